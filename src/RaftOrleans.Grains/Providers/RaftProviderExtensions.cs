@@ -32,6 +32,7 @@ public static class RaftProviderExtensions
         silo.AddProviderGroups($"grain storage '{name}'", options, groups);
         silo.Services.AddTransient<IConfigurationValidator>(services => new StorageCircleValidator(
             name, services.GetRequiredService<IOptions<RaftGrainsOptions>>()));
+        silo.Services.TryAddEnumerable(ServiceDescriptor.Singleton<ILifecycleParticipant<ISiloLifecycle>, SerializerWarmUp>());
         silo.Services.AddGrainStorage(name, (services, _) => new DocumentGrainStorage(
             new StorageGroups(
                 name, [.. groups.Select(group => new ProviderGroup(group, options.Timeout, services))], options.Raft.MaxCommandBytes - CommandOverhead),
