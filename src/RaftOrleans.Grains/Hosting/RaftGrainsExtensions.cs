@@ -62,7 +62,13 @@ public static class RaftGrainsExtensions
         services.AddSerializer(AddLabTypes);
         services.AddKeyedSingleton<IGrainStorageSerializer>(
             KeyedService.AnyKey, (provider, _) => new RecordSerializer(provider.GetRequiredService<IGrainStorageSerializer>()));
-        return silo.AddMemoryGrainStorage(RaftGrainsOptions.MemoryProvider);
+        services.AddSingleton<MemoryDocuments>();
+        services.AddKeyedSingleton<IGrainStorage>(RaftGrainsOptions.MemoryProvider, static (provider, name) => new DocumentGrainStorage(
+            provider.GetRequiredService<MemoryDocuments>(),
+            provider.GetRequiredKeyedService<IGrainStorageSerializer>(name),
+            provider.GetRequiredService<IActivatorProvider>(),
+            StorageGroups.NameOf));
+        return silo;
     }
 
     /// <summary>

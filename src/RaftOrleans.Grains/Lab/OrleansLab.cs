@@ -177,7 +177,7 @@ public sealed class OrleansLab : ILab, IBareCall, IBareSync, ITracingLab, IGroup
             {
                 null => "Orleans grain storage, as the silos are configured; the in-memory provider does not survive the end of its silo",
                 RaftGrainsOptions.MemoryProvider =>
-                    "Orleans' in-memory grain storage: survives the crash of a node, not the end of the silo that holds its records",
+                    "in-memory grain storage: survives the crash of a node, not the end of the silo that holds its records",
                 string name => $"Orleans grain storage provider '{name}'",
             };
 

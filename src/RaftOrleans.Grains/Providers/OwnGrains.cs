@@ -18,7 +18,7 @@ internal sealed class OwnGrains(IServiceProvider services) : IGrainDirectoryReso
     /// </summary>
     public const string Directory = "raft-nodes";
 
-    /// <summary>The grains in which Orleans' memory provider keeps records; nodes without files have their disks there.</summary>
+    /// <summary>The grains in which Orleans' memory provider keeps records; an application may put the disks of nodes there.</summary>
     private const string MemoryStorage = "memorystorage";
 
     /// <remarks>Orleans understands a resolved directory that is null as its built-in one.</remarks>
