@@ -172,7 +172,7 @@ internal sealed class CallTable<T>
     private readonly Stack<int> _free = new();
 
     /// <summary>The order is that of the calls; 0 for a free place.</summary>
-    private (long Order, T Call)[] _places = new (long, T)[16];
+    private (long Order, T Call)[] _places = new (long, T)[1];
     private int _used;
     private long _lastOrder;
 

@@ -7,9 +7,10 @@ namespace RaftOrleans.Grains;
 internal interface IEventFeedGrain : IGrainWithStringKey
 {
     /// <summary>Takes events; the feed gives them their numbers.</summary>
+    /// <returns>Whether the feed keeps only its last few events, because it has never had a reader.</returns>
     [AlwaysInterleave]
     [Alias("Publish")]
-    Task Publish([Immutable] EventBatch events);
+    Task<bool> Publish([Immutable] EventBatch events);
 
     /// <summary>Events after a number; waits for one where there is none yet.</summary>
     /// <param name="after">Number of the last event that is not wanted any more.</param>

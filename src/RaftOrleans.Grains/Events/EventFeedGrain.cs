@@ -45,20 +45,21 @@ internal sealed class EventFeedGrain : Grain, IEventFeedGrain
         return Task.CompletedTask;
     }
 
-    public Task Publish(EventBatch events)
+    public Task<bool> Publish(EventBatch events)
     {
         if (!_isClosed)
         {
+            string group = this.GetPrimaryKeyString();
             foreach (LabEvent happened in events.Events)
             {
                 _events.Add(happened);
-                FaultMetrics.Count(this.GetPrimaryKeyString(), happened);
+                FaultMetrics.Count(group, happened);
             }
 
             SignalMore();
         }
 
-        return Task.CompletedTask;
+        return Task.FromResult(!_hasPlace && _toldAt is null);
     }
 
     public async Task<EventPage> Read(long after, int max, TimeSpan wait)

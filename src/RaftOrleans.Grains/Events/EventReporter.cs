@@ -13,6 +13,9 @@ internal sealed class EventReporter(string group, IEventFeedGrain feed, NodeCloc
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(10);
 
+    /// <summary>For events without a reader. The reports of many groups would otherwise cost more than their work.</summary>
+    private static readonly TimeSpan LongPatience = TimeSpan.FromSeconds(1);
+
     private readonly List<TraceEvent> _waiting = [];
     private TimeSpan _flushAt = TimeSpan.MaxValue;
     private int _lastCommitted = -1;
@@ -21,11 +24,25 @@ internal sealed class EventReporter(string group, IEventFeedGrain feed, NodeCloc
     private Task _sent = Task.CompletedTask;
     private bool _isSending;
     private bool _isStopped;
+    private bool _isFeedShort;
+    private TimeSpan _readUntil;
+
+    /// <summary>Whether the waiting events, and those sent last, stand for more commits or reads than they list.</summary>
+    private (bool Waiting, bool Sent) _isFolded;
 
     /// <summary>A call that fails is expensive, and the feeds of thousands of groups may be lost with one silo.</summary>
     private bool _hasFailed;
 
     public Action<NodeId, long>? Leads { get; init; }
+
+    private bool CanWait => _isFeedShort || (_isFolded.Sent && _waiting.Count == (_lastCommitted < 0 ? 0 : 1) + (_lastConfirmed < 0 ? 0 : 1));
+
+    /// <summary>The feed has a reader, so events are sent promptly until the given time.</summary>
+    public void Hurry(TimeSpan until)
+    {
+        _readUntil = until;
+        SendSoon(clock.Now);
+    }
 
     public void Report(List<TraceEvent> trace, TimeSpan now)
     {
@@ -79,9 +96,10 @@ internal sealed class EventReporter(string group, IEventFeedGrain feed, NodeCloc
 
     private void SendSoon(TimeSpan now)
     {
-        if (_waiting.Count > 0 && _flushAt == TimeSpan.MaxValue && !_isSending)
+        if (_waiting.Count > 0 && !_isSending)
         {
-            _flushAt = now + (_hasFailed ? Timeout : Patience);
+            TimeSpan due = now + (_hasFailed ? Timeout : now >= _readUntil && CanWait ? LongPatience : Patience);
+            _flushAt = due < _flushAt ? due : _flushAt;
             timer.SetAtLatest(_flushAt);
         }
     }
@@ -92,9 +110,11 @@ internal sealed class EventReporter(string group, IEventFeedGrain feed, NodeCloc
         {
             case TraceKind.Committed when _lastCommitted >= 0:
                 _waiting[_lastCommitted] = step;
+                _isFolded.Waiting = true;
                 return;
             case TraceKind.ReadConfirmed when _lastConfirmed >= 0:
                 _waiting[_lastConfirmed] = step;
+                _isFolded.Waiting = true;
                 return;
         }
 
@@ -137,7 +157,7 @@ internal sealed class EventReporter(string group, IEventFeedGrain feed, NodeCloc
         await earlier;
         try
         {
-            await feed.Publish(new EventBatch(events)).WaitAsync(Timeout);
+            _isFeedShort = await feed.Publish(new EventBatch(events)).WaitAsync(Timeout);
             _hasFailed = false;
         }
         catch (Exception)
@@ -164,6 +184,8 @@ internal sealed class EventReporter(string group, IEventFeedGrain feed, NodeCloc
         }
 
         _waiting.Clear();
+        _waiting.Capacity = _isFeedShort ? 0 : _waiting.Capacity;
+        _isFolded = (false, _isFolded.Waiting);
         _lastCommitted = -1;
         _lastConfirmed = -1;
         return events;

@@ -44,7 +44,7 @@ internal static class GrainCall
             {
                 // An earlier question may only have been slow.
                 asked.Add(question());
-                return await await Task.WhenAny(asked).WaitAsync(patience, cancellation);
+                return await (asked is [var first] ? first : Task.WhenAny(asked).Unwrap()).WaitAsync(patience, cancellation);
             }
             catch (TimeoutException) when (patience * 2 < Timeout)
             {

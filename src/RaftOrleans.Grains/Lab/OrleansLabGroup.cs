@@ -31,7 +31,11 @@ internal sealed partial class OrleansLabGroup : ILabGroup
         _clock = clock;
         _control = grains.GetControl(name);
         _hint = new LeaderHint(clock.Provider, node => local?.IsAbsent(name, node) == true);
-        _proposals = new ProposalChannel(Node, _hint, clock.Provider) { GroupIsGone = Forget };
+        _proposals = new ProposalChannel(Node, _hint, clock.Provider)
+        {
+            GroupIsGone = Forget,
+            FindLocal = node => local?.Find(name, node) is { IsLeader: true } leader ? leader : null,
+        };
     }
 
     public string Name { get; }

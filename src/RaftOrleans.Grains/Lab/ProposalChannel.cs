@@ -42,6 +42,9 @@ internal sealed class ProposalChannel : IThreadPoolWorkItem
 
     public Action? GroupIsGone { get; set; }
 
+    /// <summary>Finds the activation of a node if it is on this silo, where it needs no grain call.</summary>
+    public Func<NodeId, RaftNodeGrain?>? FindLocal { get; init; }
+
     public Task<ProposalAnswer> ProposeAsync(ReadOnlyMemory<byte> command, int nodes, TimeSpan within, CancellationToken cancellation)
     {
         PendingProposal proposal = new(command, _time.GetTimestamp() + ToTicks(within));
@@ -153,7 +156,8 @@ internal sealed class ProposalChannel : IThreadPoolWorkItem
             string?[]? parents = proposals.Exists(static proposal => proposal.Parent is not null)
                 ? [.. proposals.Select(static proposal => proposal.Parent)]
                 : null;
-            replies = (await _grainOf(call.Node).Propose(new ProposalBatch(commands, parents))).Replies;
+            ProposalBatch batch = new(commands, parents);
+            replies = (await (FindLocal?.Invoke(call.Node)?.PostAsync(batch) ?? _grainOf(call.Node).Propose(batch))).Replies;
         }
         catch (Exception)
         {

@@ -28,6 +28,9 @@ internal sealed class Peer(string key, IRaftNodeGrain grain, SiloNodes nodes)
     /// <summary>Whether its home is down. Orleans would try several times to place it for each call.</summary>
     public bool IsAway => IsLost && Home is { } home && !nodes.IsThere(home);
 
+    /// <summary>Its activation, if that is on this silo. A turn on it costs a fraction of a grain call.</summary>
+    public RaftNodeGrain? Local => Link is null ? nodes.Find(key) : null;
+
     private bool IsLost => Greeting is null || Link is { IsDead: true };
 
     /// <returns>Whether the greeting is news.</returns>
@@ -50,6 +53,10 @@ internal sealed class Peer(string key, IRaftNodeGrain grain, SiloNodes nodes)
         {
             link.Send(new Parcel(key, envelope));
         }
+        else if (Greeting is { IsRunning: true } && Local is { } local)
+        {
+            local.Post(envelope);
+        }
         else if (!IsAway)
         {
             grain.Deliver(envelope).Ignore();
@@ -60,7 +67,7 @@ internal sealed class Peer(string key, IRaftNodeGrain grain, SiloNodes nodes)
     {
         if (Link is null)
         {
-            nodes.Find(key)?.Post(farewell);
+            Local?.Post(farewell);
         }
         else if (!Link.IsDead)
         {

@@ -53,9 +53,8 @@ internal sealed partial class NodeProcess
             IStateMachine machine = environment.Machines.Create(environment.Group.StateMachine);
             ulong seed = DeterministicRandom.Derive(environment.Seed, (ulong)_storage.Incarnation);
             TimeSpan now = environment.LocalClock.Now;
-            RaftNode core = await AsideAsync(state.Snapshot?.EstimatedBytes ?? 0, () => new RaftNode(
-                environment.Id, environment.Founders, environment.Group.Options, state, machine, seed, now)
-            { IsTracing = true });
+            RaftNode Build() => new(environment.Id, environment.Founders, environment.Group.Options, state, machine, seed, now) { IsTracing = true };
+            RaftNode core = state.Snapshot is { } snapshot ? await AsideAsync(snapshot.EstimatedBytes, Build) : Build();
             if (HasEnded)
             {
                 return;

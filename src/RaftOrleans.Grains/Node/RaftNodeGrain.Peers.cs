@@ -9,6 +9,9 @@ internal sealed partial class RaftNodeGrain
     /// <summary>Whether the node has stopped its timers. May be asked from any thread.</summary>
     public bool IsAsleep => _process is { Core.IsAsleep: true };
 
+    /// <summary>Whether a peer has not answered a greeting yet. May be asked from any thread.</summary>
+    public bool IsGreeting => Array.Exists(_peers, static peer => peer is { IsBeingTold: true });
+
     /// <summary>Users who watch a group want to see its heartbeats, and silos know nothing of the faults that a laboratory causes.</summary>
     private bool MustStayAwake =>
         _awakeUntil is not null || _trace.Recorder is not null || _environment is not { Network.HasFaults: false };
@@ -16,16 +19,23 @@ internal sealed partial class RaftNodeGrain
     /// <summary>Whether the silo of a peer is silent. May be asked from any thread.</summary>
     public bool Misses(NodeId peer) => _greeting.IsRunning && _peers.ElementAtOrDefault(peer.Number - 1) is { Link.IsPresent: false };
 
-    public Task<Greeting> Greet(Greeting greeting)
+    /// <summary>The activation of this node, or of a peer on the same silo. May be asked from any thread.</summary>
+    public RaftNodeGrain? FindLocal(NodeId node) => node.Number == _server.Number ? this : _peers.ElementAtOrDefault(node.Number - 1)?.Local;
+
+    public async Task<Greeting> Greet(Greeting greeting)
     {
         Meet(greeting);
-        return Task.FromResult(_greeting);
+
+        // The greeting may have activated this node. Its sender starts no more nodes than this silo can take.
+        await (_configuring ?? Task.CompletedTask);
+        return _greeting;
     }
 
     public Task StayAwake(TimeSpan time)
     {
         _awakeUntil = _clock.Now + time;
         _timer.SetAtLatest(_awakeUntil.Value);
+        _reporter.Hurry(_awakeUntil.Value);
         WatchPeers();
         return Task.CompletedTask;
     }
@@ -33,8 +43,11 @@ internal sealed partial class RaftNodeGrain
     /// <summary>Hands the node messages. May be called from any thread.</summary>
     public void Post(MessageEnvelope envelope) => GrainContext.Scheduler.QueueAction(_deliver ??= sent => Deliver((MessageEnvelope)sent).Ignore(), envelope);
 
-    /// <summary>Hands the node the farewell of a peer. May be called from any thread.</summary>
-    public void Post(Greeting farewell) => GrainContext.Scheduler.QueueAction(() => Meet(farewell));
+    /// <summary>Hands the node the greeting or farewell of a peer. May be called from any thread.</summary>
+    public void Post(Greeting greeting) => GrainContext.Scheduler.QueueAction(() => Meet(greeting));
+
+    /// <summary>Hands the node proposals. May be called from any thread.</summary>
+    public Task<ProposalReplies> PostAsync(ProposalBatch batch) => InTurnAsync(() => Propose(batch)).Unwrap();
 
     /// <summary>Has the node look at its peers. May be called from any thread.</summary>
     /// <returns>Whether that has woken it.</returns>
@@ -66,7 +79,7 @@ internal sealed partial class RaftNodeGrain
 
     private Task<T> InTurnAsync<T>(Func<T> work)
     {
-        Task<T> turn = new(work, TaskCreationOptions.RunContinuationsAsynchronously);
+        Task<T> turn = new(work);
         GrainContext.Scheduler.QueueTask(turn);
         return turn;
     }
@@ -148,6 +161,14 @@ internal sealed partial class RaftNodeGrain
     private async Task GreetAsync(Peer peer)
     {
         Greeting greeting = _greeting;
+        if (peer.Local is { } local && (peer.Home == _silo.Name || local._greeting.IsRunning))
+        {
+            peer.Told = greeting.Stamp;
+            local.Post(greeting);
+            Post(local._greeting);
+            return;
+        }
+
         peer.IsBeingTold = true;
         try
         {
@@ -189,7 +210,7 @@ internal sealed partial class RaftNodeGrain
         }
 
         WatchPeers();
-        if (!greeting.Silo.Equals(before?.Silo))
+        if (peer.Link is not null && !greeting.Silo.Equals(before?.Silo))
         {
             // A call makes this silo learn the peer's address now. When callers need it, the silo that knows it may be lost with the leader.
             peer.Told = 0;

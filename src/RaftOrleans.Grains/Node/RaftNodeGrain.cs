@@ -50,7 +50,7 @@ internal sealed partial class RaftNodeGrain : Grain, IRaftNodeGrain
     private RaftOptions? _newestOptions;
     private int _wipes;
     private Peer?[] _peers = [];
-    private Greeting _greeting;
+    private volatile Greeting _greeting;
     private int _watchedVersion;
     private TimeSpan? _awakeUntil;
     private Action<object>? _deliver;

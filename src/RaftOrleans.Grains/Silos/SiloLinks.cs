@@ -8,7 +8,7 @@ namespace RaftOrleans.Grains;
 /// </summary>
 internal sealed class SiloLinks(SiloNodes nodes, SiloPosts posts, ISiloStatusOracle silos) : SiloWorker
 {
-    /// <summary>Most nodes that are woken and not asleep again. A node that is called does not wait for its turn.</summary>
+    /// <summary>Most nodes that are woken and not asleep again, or start a peer. A node that is called does not wait for its turn.</summary>
     private const int WokenAtOnce = 32;
 
     /// <summary>How many beats a woken node keeps its place at most: its group may have work, or no leader.</summary>
@@ -81,7 +81,7 @@ internal sealed class SiloLinks(SiloNodes nodes, SiloPosts posts, ISiloStatusOra
     private async ValueTask TellAsync(RaftNodeGrain node, CancellationToken stop)
     {
         bool hasWoken = await node.WatchPeersAsync();
-        for (int beats = 0; hasWoken && !node.IsAsleep && beats < MostBeatsAwake * Slowdown; beats++)
+        for (int beats = 0; (node.IsGreeting || (hasWoken && !node.IsAsleep)) && beats < MostBeatsAwake * Slowdown; beats++)
         {
             await DelayAsync(BeatPeriod, stop);
         }

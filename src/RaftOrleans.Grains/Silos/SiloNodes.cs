@@ -39,6 +39,8 @@ internal sealed class SiloNodes(ISiloStatusOracle silos, TimeProvider? time = nu
 
     public RaftNodeGrain? Find(string key) => _nodes.GetValueOrDefault(key);
 
+    public RaftNodeGrain? Find(string group, NodeId node) => _oneOfGroup.GetValueOrDefault(group)?.FindLocal(node);
+
     public (int All, int Asleep) CountLeaders() => All.Where(static node => node.IsLeader)
         .Aggregate((All: 0, Asleep: 0), static (count, node) => (count.All + 1, count.Asleep + (node.IsAsleep ? 1 : 0)));
 

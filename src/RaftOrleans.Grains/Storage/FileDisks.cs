@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Text;
 
@@ -6,11 +7,17 @@ namespace RaftOrleans.Grains;
 /// <summary>The disks of nodes in the write-ahead log of this silo, and what the silos know together of all disks.</summary>
 /// <param name="shared">Storage that all silos can read and that outlives each of them.</param>
 /// <param name="isComplete">Whether the storage has a note of every disk; see <see cref="ClusterDocuments"/>.</param>
+[SuppressMessage("Design", "CA1001", Justification = "The semaphore has no handle, and nodes may use it while the silo stops.")]
 internal sealed class FileDisks(WriteAheadLog log, IDocuments shared, ILocalSiloDetails silo, bool isComplete = true)
 {
+    /// <summary>Disks that are opened at a time. Thousands of questions to the shared storage would time out together, again and again.</summary>
+    public const int MostOpenings = 128;
+
+    private readonly SemaphoreSlim _openings = new(MostOpenings);
+
     /// <param name="member">Which member it is: how often it has lost its disk.</param>
     public INodeStorage Of(string node, int member) =>
-        new RememberedDisk(new FileNodeStorage(log, node, member), shared, node, new DiskNote(member, log.Id), isComplete);
+        new RememberedDisk(new FileNodeStorage(log, node, member), shared, node, new DiskNote(member, log.Id), isComplete, _openings);
 
     /// <summary>Says which silo has this log. A silo may have another name than when the disks of its nodes were made.</summary>
     public async Task AnnounceAsync()
@@ -50,11 +57,25 @@ internal sealed class FileDisks(WriteAheadLog log, IDocuments shared, ILocalSilo
 /// <param name="node">The node with its group.</param>
 /// <param name="mine">The note of this disk.</param>
 /// <param name="isComplete">Whether a disk without a note must be empty.</param>
-internal sealed class RememberedDisk(FileNodeStorage disk, IDocuments shared, string node, DiskNote mine, bool isComplete) : INodeStorage
+internal sealed class RememberedDisk(FileNodeStorage disk, IDocuments shared, string node, DiskNote mine, bool isComplete, SemaphoreSlim openings)
+    : INodeStorage
 {
     public long Incarnation => disk.Incarnation;
 
     public async Task<PersistentState> OpenAsync()
+    {
+        await openings.WaitAsync();
+        try
+        {
+            return await CheckAndOpenAsync();
+        }
+        finally
+        {
+            openings.Release();
+        }
+    }
+
+    private async Task<PersistentState> CheckAndOpenAsync()
     {
         DocumentVersion found = await shared.ReadAsync(DiskNote.NameOf(node));
         DiskNote? note = DiskNote.Parse(found);
