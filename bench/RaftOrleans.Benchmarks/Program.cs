@@ -1,5 +1,5 @@
 // dotnet run -c Release --project bench/RaftOrleans.Benchmarks -- growth | allocation | simulation | check [dir] | --filter '*'
-//     | groups <RaftOrleans.Silo.dll> <groups> | losses <RaftOrleans.Silo.dll> <groups> <minutes>
+//     | groups <RaftOrleans.Silo.dll> <groups> | losses <RaftOrleans.Silo.dll> <groups> <minutes> | http <RaftOrleans.Silo.dll>
 using System.Reflection;
 using BenchmarkDotNet.Running;
 using RaftOrleans.Benchmarks;
@@ -12,6 +12,7 @@ switch (args)
     case ["check", string directory]: CheckTable.Write(Console.Out, directory); break;
     case ["simulation"]: SimulationTable.Write(Console.Out); break;
     case ["groups", string host, string groups]: await GroupsTable.WriteAsync(Console.Out, host, int.Parse(groups)); break;
+    case ["http", string host]: await HttpTable.WriteAsync(Console.Out, host); break;
     case ["losses", string host, string groups, string minutes]:
         await SiloLossTable.WriteAsync(Console.Out, host, int.Parse(groups), TimeSpan.FromMinutes(int.Parse(minutes)));
         break;

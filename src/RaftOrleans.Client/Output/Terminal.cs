@@ -15,10 +15,9 @@ internal sealed class Terminal
         _host = host;
         _canRedraw = host.OutputIsTerminal && host.Variable("TERM") != "dumb";
         HasColours = _canRedraw && string.IsNullOrEmpty(host.Variable("NO_COLOR"));
-        Ansi = Make(HasColours);
     }
 
-    public IAnsiConsole Ansi { get; }
+    public IAnsiConsole Ansi => field ??= Make(HasColours);
 
     public bool HasColours { get; }
 

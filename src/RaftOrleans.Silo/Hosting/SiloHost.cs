@@ -69,6 +69,12 @@ internal sealed class SiloHost(SiloSettings settings, TextWriter output, TextWri
 
         // The program reports a failed start in one line. The host would add a stack trace.
         builder.Logging.AddFilter("Microsoft.Extensions.Hosting.Internal.Host", LogLevel.Critical);
+        if (!builder.Configuration.GetSection(SettingKeys.Logging).Exists() && settings.Telemetry.Otlp.Endpoint is null)
+        {
+            // At any other level, the server creates an activity and a logging scope for each request.
+            builder.Logging.AddFilter("Microsoft.AspNetCore.Hosting.Diagnostics", LogLevel.None);
+        }
+
         builder.Services.Configure<HostOptions>(host => host.ShutdownTimeout = ShutdownTimeout);
         builder.Services.Configure<ConsoleLifetimeOptions>(console => console.SuppressStatusMessages = true);
         builder.WebHost.UseKestrelCore().UseKestrelHttpsConfiguration();
@@ -97,7 +103,11 @@ internal sealed class SiloHost(SiloSettings settings, TextWriter output, TextWri
         app.Lifetime.ApplicationStopping.Register(world.OnStopping);
         app.Services.GetService<OtlpExport>();
         app.UseRaftApi();
-        app.MapRaftApi();
+
+        // The guards have run before routing. What follows it is for the dashboard.
+        RouteGroupBuilder api = app.MapGroup("");
+        api.ShortCircuit();
+        api.MapRaftApi();
         app.MapRaftDashboard();
         app.MapRaftSite(Path.Combine(AppContext.BaseDirectory, "lab"));
         return app;

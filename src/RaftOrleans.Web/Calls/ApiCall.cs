@@ -15,33 +15,28 @@ internal sealed class ApiCall : IDisposable
     /// <summary>How much longer than the lab a request may take, so that the lab's own words about a timeout arrive.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
 
-    private readonly CancellationTokenSource _timeout;
-    private readonly CancellationTokenSource _ended;
-    private readonly CancellationToken _stopping;
+    private readonly ApiServices _services;
+    private CancellationTokenSource? _ended;
+    private CancellationTokenRegistration _onAbort;
+    private CancellationTokenRegistration _onStop;
 
-    public ApiCall(HttpContext http)
+    public ApiCall(HttpContext http, ApiServices services)
     {
         Http = http;
-        Lab = http.RequestServices.GetRequiredService<ILab>();
-        Options = http.RequestServices.GetRequiredService<IOptions<RaftApiOptions>>().Value;
-        Random = http.RequestServices.GetRequiredService<Random>();
-        Query = new QueryValues(http.Request.Query);
+        _services = services;
+        Query = new QueryValues(http.Request.QueryString.HasValue ? http.Request.Query : QueryCollection.Empty);
         Within = Query.Milliseconds(TimeoutName, Proposals.MaxTimeout);
-        TimeSpan most = Options.RequestTimeout;
-        Longest = Within < most ? Within.Value : most;
-        _stopping = http.RequestServices.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
-        _timeout = new CancellationTokenSource(Longest + Grace < most ? Longest + Grace : most, http.RequestServices.GetRequiredService<TimeProvider>());
-        _ended = CancellationTokenSource.CreateLinkedTokenSource(http.RequestAborted, _stopping, _timeout.Token);
+        Longest = Within < Options.RequestTimeout ? Within.Value : Options.RequestTimeout;
     }
 
     public HttpContext Http { get; }
 
-    public ILab Lab { get; }
+    public ILab Lab => _services.Lab;
 
-    public RaftApiOptions Options { get; }
+    public RaftApiOptions Options => _services.Options;
 
     /// <summary>Draws a node where the client named a role.</summary>
-    public Random Random { get; }
+    public Random Random => _services.Random;
 
     public QueryValues Query { get; }
 
@@ -59,10 +54,11 @@ internal sealed class ApiCall : IDisposable
     public ILabGroup Group => Lab.Group(GroupName);
 
     /// <summary>Cancelled when the client has gone, the server stops, or the request has taken too long.</summary>
-    public CancellationToken Ended => _ended.Token;
+    public CancellationToken Ended => (_ended ??= StartLimit()).Token;
 
     /// <summary>Whether it has been cancelled because it took too long.</summary>
-    public bool IsTimedOut => _timeout.IsCancellationRequested && !_stopping.IsCancellationRequested;
+    public bool IsTimedOut =>
+        _ended is { IsCancellationRequested: true } && !_services.Stopping.IsCancellationRequested && !Http.RequestAborted.IsCancellationRequested;
 
     /// <summary>The node of the path.</summary>
     /// <exception cref="ApiException">The path's text is not a node's name.</exception>
@@ -82,7 +78,7 @@ internal sealed class ApiCall : IDisposable
     /// <exception cref="ApiException">It is no such object.</exception>
     public async Task<T> BodyAsync<T>(bool isOptional = false) => (T)await BodyAsync(typeof(T), isOptional);
 
-    public async Task<object> BodyAsync(Type type, bool isOptional = false) =>
+    public async ValueTask<object> BodyAsync(Type type, bool isOptional = false) =>
         RequestBinder.Bind(Http, await RequestBody.ReadAsync(Http.Request, Options.MaxBodyBytes, isOptional, Ended), type);
 
     /// <summary>The probable reason of a timeout in words; empty where none is known.</summary>
@@ -104,7 +100,32 @@ internal sealed class ApiCall : IDisposable
 
     public void Dispose()
     {
-        _ended.Dispose();
-        _timeout.Dispose();
+        _onAbort.Dispose();
+        _onStop.Dispose();
+        _ended?.Dispose();
     }
+
+    private static void Cancel(object? source) => ((CancellationTokenSource)source!).Cancel();
+
+    private CancellationTokenSource StartLimit()
+    {
+        CancellationTokenSource ended = new(Longest + Grace < Options.RequestTimeout ? Longest + Grace : Options.RequestTimeout, _services.Time);
+        _onAbort = Http.RequestAborted.UnsafeRegister(Cancel, ended);
+        _onStop = _services.Stopping.UnsafeRegister(Cancel, ended);
+        return ended;
+    }
+}
+
+/// <summary>The services of all requests. Asking for those of one request would create a scope each time.</summary>
+internal sealed class ApiServices(IServiceProvider services)
+{
+    public ILab Lab { get; } = services.GetRequiredService<ILab>();
+
+    public RaftApiOptions Options { get; } = services.GetRequiredService<IOptions<RaftApiOptions>>().Value;
+
+    public Random Random { get; } = services.GetRequiredService<Random>();
+
+    public TimeProvider Time { get; } = services.GetRequiredService<TimeProvider>();
+
+    public CancellationToken Stopping { get; } = services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
 }

@@ -38,7 +38,7 @@ internal static class RequestBody
 
     /// <summary>Reads the body of a request.</summary>
     /// <exception cref="ApiException">It is too large, not JSON by its type or its content, or not an object.</exception>
-    public static async Task<JsonElement> ReadAsync(HttpRequest request, int maxBytes, bool isOptional, CancellationToken cancellation)
+    public static async ValueTask<JsonElement> ReadAsync(HttpRequest request, int maxBytes, bool isOptional, CancellationToken cancellation)
     {
         byte[] bytes = await ReadBytesAsync(request, maxBytes, cancellation);
         if (bytes.Length == 0 && isOptional)
@@ -65,14 +65,14 @@ internal static class RequestBody
             + "'Content-Type: application/json' is wanted",
             HeaderNames.ContentType);
 
-    private static bool IsJson(string? contentType) =>
-        MediaTypeHeaderValue.TryParse(contentType, out MediaTypeHeaderValue? type)
-        && (type.MediaType.Equals("application/json", StringComparison.OrdinalIgnoreCase)
-            || type.Suffix.Equals("json", StringComparison.OrdinalIgnoreCase))
-        && (!type.Charset.HasValue || type.Charset.Equals("utf-8", StringComparison.OrdinalIgnoreCase));
+    private static bool IsJson(string? contentType) => contentType is "application/json" or "application/json; charset=utf-8"
+        || (MediaTypeHeaderValue.TryParse(contentType, out MediaTypeHeaderValue? type)
+            && (type.MediaType.Equals("application/json", StringComparison.OrdinalIgnoreCase)
+                || type.Suffix.Equals("json", StringComparison.OrdinalIgnoreCase))
+            && (!type.Charset.HasValue || type.Charset.Equals("utf-8", StringComparison.OrdinalIgnoreCase)));
 
     // An escaped letter counts as one byte, so that clients that escape every letter beyond ASCII have the same limit.
-    private static async Task<byte[]> ReadBytesAsync(HttpRequest request, int maxBytes, CancellationToken cancellation)
+    private static async ValueTask<byte[]> ReadBytesAsync(HttpRequest request, int maxBytes, CancellationToken cancellation)
     {
         if (request.ContentLength > (long)maxBytes * EscapeLength)
         {

@@ -19,7 +19,7 @@ internal static class RequestNames
     /// <exception cref="ApiException">The route does not know a parameter.</exception>
     public static void CheckQuery(HttpContext context)
     {
-        if (context.Request.Query.Count == 0)
+        if (!context.Request.QueryString.HasValue || (context.Request.Query is { Count: 1 } only && only.ContainsKey(ApiCall.TimeoutName)))
         {
             return;
         }

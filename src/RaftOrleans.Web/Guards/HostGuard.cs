@@ -25,7 +25,7 @@ internal sealed class HostGuard(RequestDelegate next, IOptions<RaftApiOptions> o
     public Task InvokeAsync(HttpContext context)
     {
         IHeaderDictionary headers = context.Response.Headers;
-        headers[HeaderNames.XContentTypeOptions] = "nosniff";
+        headers.XContentTypeOptions = "nosniff";
         headers["Cross-Origin-Resource-Policy"] = "same-origin";
 
         // Every browser names the host; some monitors speak HTTP/1.0 and do not.
@@ -52,7 +52,7 @@ internal sealed class HostGuard(RequestDelegate next, IOptions<RaftApiOptions> o
     }
 
     private static bool IsAddress(string name) =>
-        IPAddress.TryParse(name, out _) || name.Equals("localhost", StringComparison.OrdinalIgnoreCase);
+        IPAddress.IsValid(name) || name.Equals("localhost", StringComparison.OrdinalIgnoreCase);
 
     // Without a port the browser uses that of the scheme, which only the proxy knows.
     private static bool IsAllowed(HostString allowed, HostString host) =>

@@ -53,9 +53,8 @@ internal sealed partial class ProxyMiddleware(RequestDelegate next, IOptions<Raf
         return next(context);
     }
 
-    private static string? First(HttpRequest request, string header) => request.Headers[header].ToString().Split(',')[0].Trim() is { Length: > 0 } first
-        ? first
-        : null;
+    private static string? First(HttpRequest request, string header) =>
+        request.Headers[header] is [{ } text, ..] && text.Split(',')[0].Trim() is { Length: > 0 } first ? first : null;
 
     private bool IsTrusted(IPAddress? proxy)
     {

@@ -4,23 +4,27 @@ using System.Text;
 using System.Text.Unicode;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace RaftOrleans.Web;
 
 internal sealed class ApiEndpoint(ApiHandler handler)
 {
+    private ApiServices? _services;
+
     /// <summary>The method that the description of the API reads: it lists only endpoints that have one.</summary>
     public static MethodInfo Method { get; } = typeof(ApiEndpoint).GetMethod(nameof(InvokeAsync))!;
 
     public async Task InvokeAsync(HttpContext context)
     {
-        using ApiCall call = new(context);
+        using ApiCall call = new(context, _services ??= context.RequestServices.GetRequiredService<ApiServices>());
         IResult answer;
         try
         {
             RequestAddress.Check(context);
             RequestNames.CheckQuery(context);
-            if (!HttpMethods.IsPost(context.Request.Method) && !HttpMethods.IsPatch(context.Request.Method))
+            if (!HttpMethods.IsPost(context.Request.Method) && !HttpMethods.IsPatch(context.Request.Method)
+                && context.Features.Get<IHttpRequestBodyDetectionFeature>() is not { CanHaveBody: false })
             {
                 // These routes have no body. A body with fields asks for something that would not happen.
                 await call.BodyAsync<NoRequest>(isOptional: true);

@@ -87,10 +87,19 @@ internal sealed record QueryDescription(string Name, string Meaning);
 /// <summary>The replies of the routes. The project imports its members into every file.</summary>
 internal static class Replies
 {
-    public static IResult Json<TAnswer>(TAnswer answer, int status = StatusCodes.Status200OK) =>
-        Results.Json(answer, ApiJson.Options, statusCode: status);
+    public static IResult Json<TAnswer>(TAnswer answer, int status = StatusCodes.Status200OK) => new JsonReply(answer, status);
 
     /// <summary>The reply to a control that was carried out.</summary>
     public static IResult Done(string message, params IEnumerable<NodeId> nodes) =>
         Json(new ControlAnswer(true, message, [.. nodes.Select(node => node.ToString())]));
+
+    /// <summary>The framework's own result looks for a logger in the services of each request.</summary>
+    private sealed class JsonReply(object? answer, int status) : IResult
+    {
+        public Task ExecuteAsync(HttpContext httpContext)
+        {
+            httpContext.Response.StatusCode = status;
+            return httpContext.Response.WriteAsJsonAsync(answer, ApiJson.Options.GetTypeInfo(answer?.GetType() ?? typeof(object)));
+        }
+    }
 }
