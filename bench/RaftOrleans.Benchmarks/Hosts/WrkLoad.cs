@@ -36,8 +36,8 @@ internal sealed class WrkLoad(Uri server, IEnumerable<string> paths, string? bod
                 function request() last = last % #requests + 1; return requests[last] end
                 function done(sum) print((sum.requests - sum.errors.status) / sum.duration * 1e6) end
                 """);
-            using Process wrk = Process.Start(
-                new ProcessStartInfo("wrk", ["-t1", $"-c{connections}", $"-d{seconds}", "-s", script, $"{server}"]) { RedirectStandardOutput = true })!;
+            string[] arguments = ["-t1", $"-c{connections}", $"-d{seconds}", "-s", script, $"{server}"];
+            using Process wrk = Process.Start(new ProcessStartInfo("wrk", arguments) { RedirectStandardOutput = true, UseShellExecute = false })!;
             return double.Parse((await wrk.StandardOutput.ReadToEndAsync()).TrimEnd().Split('\n')[^1], CultureInfo.InvariantCulture);
         }
         finally
