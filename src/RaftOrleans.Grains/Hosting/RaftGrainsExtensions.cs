@@ -146,6 +146,11 @@ public static class RaftGrainsExtensions
 
     internal static void AddLabTypes(ISerializerBuilder serializer)
     {
+        if (serializer.Services.Any(static service => service.ServiceType == typeof(LabTypeCodec)))
+        {
+            return;
+        }
+
         serializer.Services.AddSingleton<LabTypeCodec>();
         serializer.Services.AddFromExisting<IGeneralizedCodec, LabTypeCodec>();
         serializer.Services.AddFromExisting<IGeneralizedCopier, LabTypeCodec>();

@@ -5,6 +5,7 @@ using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
 using Orleans.Messaging;
+using Orleans.Serialization;
 using RaftOrleans.Grains;
 
 namespace RaftOrleans;
@@ -38,6 +39,9 @@ public static class RaftClusteringExtensions
     private static void AddFounders(IServiceCollection services, Action<RaftClusteringOptions> configure, bool isSilo)
     {
         services.Configure(configure);
+
+        // In development, Orleans checks that it can serialize the calls of all grains that it has loaded, and it loads those of this assembly.
+        services.AddSerializer(RaftGrainsExtensions.AddLabTypes);
         services.AddSingleton(provider => new FoundingGroup(
             FoundingMembers.Of(provider.GetRequiredService<IOptions<RaftClusteringOptions>>().Value, isSilo),
             provider.GetService<WriteAheadLog>(),

@@ -26,7 +26,8 @@ public class RaftClusteringTests
 
     private static IHost Build(int[] ports, Action<HostApplicationBuilder> configure)
     {
-        HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(null);
+        // Only in development does Orleans check the serializers of all loaded grains.
+        HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(new() { EnvironmentName = Environments.Development });
         builder.Configuration.AddInMemoryCollection(new Dictionary<string, string?>
         {
             ["Orleans:ClusterId"] = "test",
