@@ -64,7 +64,7 @@ internal sealed class LocalClock(Func<TimeSpan> worldTime)
         SetDrift(driftMillionths);
     }
 
-    private TimeSpan LocalTimeOf(TimeSpan time) => _localOrigin + (_rate == Millionths
+    public TimeSpan LocalTimeOf(TimeSpan time) => _localOrigin + (_rate == Millionths
         ? time - _worldOrigin
         : new TimeSpan(Scale((time - _worldOrigin).Ticks, _rate, Millionths).Whole));
 

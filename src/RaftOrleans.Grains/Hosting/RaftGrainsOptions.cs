@@ -46,6 +46,9 @@ public sealed class RaftGrainsOptions
 
     internal ulong SeedOrRandom => Seed is { } seed ? (ulong)seed : _randomSeed;
 
+    internal SegmentLimits SegmentLimits =>
+        new(SegmentEntries, SegmentBytes) { EnoughBytes = StorageProvider == MemoryProvider ? 1 << 10 : int.MaxValue };
+
     /// <summary>Replaces <see cref="NodePlacement.Automatic"/> by what fits the disks.</summary>
     internal void ChoosePlacement(bool areDisksInFiles)
     {

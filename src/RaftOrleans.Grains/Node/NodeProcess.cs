@@ -23,6 +23,9 @@ internal sealed partial class NodeProcess : NodeHost
     private bool _hasTicked;
     private TimeSpan _turnBegan;
 
+    /// <summary>The time of the last step. It serves all that follows from the step, because reading the clock is a tenth of a write.</summary>
+    private TimeSpan _steppedAt;
+
     /// <param name="failed">Told why it ends by itself, and whether it was the disk that failed.</param>
     public NodeProcess(NodeEnvironment environment, INodeStorage storage, Action<NodeProcess, Exception, bool> failed)
         : base(environment.LocalClock, HostDuties.Standard)
@@ -149,7 +152,7 @@ internal sealed partial class NodeProcess : NodeHost
     protected override void Stepped(NodeOutput output, StepCause cause)
     {
         RaftNode core = Core!;
-        TimeSpan now = _environment.Clock.Now;
+        TimeSpan now = _steppedAt = _environment.Clock.Now;
         _metrics!.Stepped(core, output, _turnBegan, now);
         if (_environment.Steps is { } steps)
         {
@@ -174,10 +177,10 @@ internal sealed partial class NodeProcess : NodeHost
         // The followers write while this disk does.
         SendAll(output);
         Store(output);
-        _environment.Reporter.Report(output.Trace, _environment.Clock.Now);
+        _environment.Reporter.Report(output.Trace, _steppedAt);
     }
 
-    protected override void Send(List<Message> messages) => _environment.Network.Send(messages, _environment.Clock.Now);
+    protected override void Send(List<Message> messages) => _environment.Network.Send(messages, _steppedAt);
 
     protected override void WakeAt(TimeSpan deadline) => _environment.Timer.SetAtLatest(_environment.LocalClock.WorldTimeOf(deadline));
 
@@ -213,14 +216,14 @@ internal sealed partial class NodeProcess : NodeHost
     {
         try
         {
-            if (IsRunning && !IsBusy && Core!.NextDeadline <= _environment.LocalClock.Now)
+            _turnBegan = _environment.Clock.Now;
+            if (IsRunning && !IsBusy && Core!.NextDeadline <= _environment.LocalClock.LocalTimeOf(_turnBegan))
             {
                 // On a busy machine the timer itself may be late.
                 OnDeadline();
             }
 
             _isTurnQueued = false;
-            _turnBegan = _environment.Clock.Now;
             if (IsRunning)
             {
                 Turn(new StepCause("turn", TraceEvents.Tick));

@@ -36,7 +36,7 @@ internal sealed partial class RaftNodeGrain
         return new GrainNodeStorage(
             isCorrupt ? new DamagedReads(provider) : provider,
             GrainKeys.RecordsOfNode(_group, _server),
-            new SegmentLimits(_options.SegmentEntries, _options.SegmentBytes),
+            _options.SegmentLimits,
             _id.Incarnation);
     }
 

@@ -96,6 +96,11 @@ internal sealed class GrainNodeStorage(IGrainStorage provider, GrainId node, Seg
             await AppendAsync(run, maySeal);
         }
 
+        if (maySeal && _tail.Bytes >= limits.EnoughBytes)
+        {
+            await SealAsync();
+        }
+
         if (batch.DropTo is { } position)
         {
             DropTo(position);

@@ -38,7 +38,9 @@ internal sealed class NodeDisk(NodeClock clock)
 
     /// <summary>Completes, always well, when a write that begins now may go on to the storage, or when the process has ended.</summary>
     /// <param name="hasEnded">Whether the process has ended. The code that ends it calls <see cref="Awaken"/>.</param>
-    public async Task WaitAsync(Func<bool> hasEnded)
+    public Task WaitAsync(Func<bool> hasEnded) => _latency == TimeSpan.Zero && _stalledUntil == TimeSpan.Zero ? Task.CompletedTask : DelayAsync(hasEnded);
+
+    private async Task DelayAsync(Func<bool> hasEnded)
     {
         TimeSpan began = clock.Now;
         while (!hasEnded())

@@ -94,6 +94,12 @@ internal sealed class StoredSegments(StoredRecords records)
 /// <param name="Bytes">Most bytes of commands and their headers, but one entry always fits; 1 or more.</param>
 internal readonly record struct SegmentLimits(int Entries, int Bytes)
 {
+    /// <summary>
+    /// The size from which the end of the log is sealed at once. Each write repeats all entries that are not sealed, so small segments pay where a
+    /// further record costs no round trip.
+    /// </summary>
+    public int EnoughBytes { get; init; } = int.MaxValue;
+
     /// <summary>How many of these entries may be added.</summary>
     /// <param name="count">Entries that are there.</param>
     /// <param name="bytes">Bytes that are there.</param>

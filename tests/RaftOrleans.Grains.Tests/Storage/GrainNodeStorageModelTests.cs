@@ -47,7 +47,10 @@ public class GrainNodeStorageModelTests
 
         public async Task RunAsync()
         {
-            _limits = new SegmentLimits(1 + _random.NextInt32(6), 40 + _random.NextInt32(400));
+            _limits = new SegmentLimits(1 + _random.NextInt32(6), 40 + _random.NextInt32(400))
+            {
+                EnoughBytes = _random.NextInt32(2) == 0 ? 1 + _random.NextInt32(200) : int.MaxValue,
+            };
             bool hasSecondOwners = _random.Chance(0.5);
             for (_life = 0; _life < 12; _life++)
             {
