@@ -16,7 +16,7 @@ for host in 1 2 3; do export "Orleans__Clustering__Members__$((host - 1))=$(addr
 make_hosts
 
 echo "== three hosts start, and each opens carts"
-for host in 1 2 3; do start_silo "$host" "$folder/Carts.dll" --contentRoot="$PWD/$folder" --Raft:Address="$(address "$host")" --Raft:Silos=3; done
+for host in 1 2 3; do start_silo "$host" "$folder/Carts.dll" --contentRoot="$PWD/$folder"; done
 for cart in $carts; do ask $((cart % 3 + 1)) "/$cart/apple" apple -X POST; done
 
 echo "== host 3 is cut off, and the others open its carts"

@@ -36,8 +36,8 @@ internal sealed partial class FoundingGroup : IAsyncDisposable
         if (log is null && founders.Length > 1)
         {
             throw new OrleansConfigurationException(
-                $"{members.Addresses[members.Self - 1]} is one of {founders.Length} founding silos and has no files: AddRaftFiles. Without them it"
-                + " would forget at each start what it has promised to the others");
+                $"{members.Addresses[members.Self - 1]} is one of {founders.Length} founding silos and has no files: set Raft:Data, or call"
+                + " AddRaftFiles. Without them it would forget at each start what it has promised to the others");
         }
 
         // A founder may have been added that the settings of this one do not have yet.

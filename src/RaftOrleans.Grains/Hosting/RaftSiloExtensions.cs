@@ -45,18 +45,24 @@ public static class RaftSiloExtensions
         }
 
         (RaftSiloOptions options, RaftSiloSettings settings, WriteAheadLog? log) = Read(silo.Configuration, configure: null);
-        if (ClusteringKeys(options).Keys.FirstOrDefault() is { } key)
+        if (options.Cluster is not null || silo.Configuration.GetSection($"{RaftSiloSettings.Section}:{nameof(options.Members)}").Exists())
         {
             // Orleans has set up clustering before its other providers.
             throw new OrleansConfigurationException(
                 $"{RaftSiloSettings.Section}:{nameof(options.Members)} and {RaftSiloSettings.Section}:{nameof(options.Cluster)} need a call of"
-                + $" {nameof(AddRaftSilo)}; without it, name the other silos in the section of {key}");
+                + $" {nameof(AddRaftSilo)}; without it, name the other silos in the section {RaftSiloSettings.OrleansClustering}");
         }
 
         silo.Services.AddSingleton(settings);
+        silo.Services.PostConfigure<RaftClusteringOptions>(founders => (founders.Self, founders.Secret) = (options.Self, options.Secret));
         Configure(silo, options, settings, log);
         silo.ConfigureLogging(static logging => logging.AddRaftFilters());
     }
+
+    /// <summary>Gives silos and clients the default name under which the console looks for a cluster behind a gateway.</summary>
+    internal static void NameCluster(this IServiceCollection services, IConfiguration configuration) =>
+        services.Configure<ClusterOptions>(cluster => cluster.ClusterId = configuration[$"Orleans:{nameof(cluster.ClusterId)}"]
+            ?? (cluster.ClusterId is ClusterOptions.DefaultClusterId ? "raft" : cluster.ClusterId));
 
     private static (RaftSiloOptions Options, RaftSiloSettings Settings, WriteAheadLog? Log) Read(
         IConfiguration configuration, Action<RaftSiloOptions>? configure)
@@ -87,7 +93,7 @@ public static class RaftSiloExtensions
     /// <summary>The settings by which Orleans finds the provider of its list of silos.</summary>
     private static Dictionary<string, string?> ClusteringKeys(RaftSiloOptions options)
     {
-        const string section = "Orleans:Clustering";
+        const string section = RaftSiloSettings.OrleansClustering;
         Dictionary<string, string?> keys = new(StringComparer.OrdinalIgnoreCase);
         if (options.Cluster is { } directory)
         {
@@ -96,7 +102,7 @@ public static class RaftSiloExtensions
         }
         else if (options.Members.Count > 0)
         {
-            keys[$"{section}:ProviderType"] = "Raft";
+            keys[$"{section}:ProviderType"] = RaftClustering.Type;
             keys[$"{section}:{nameof(options.Self)}"] = options.Self;
             keys[$"{section}:{nameof(options.Secret)}"] = options.Secret;
             for (int i = 0; i < options.Members.Count; i++)
@@ -116,13 +122,7 @@ public static class RaftSiloExtensions
         }
 
         silo.Configure<SiloOptions>(named => named.SiloName = settings.Name);
-
-        // The console looks for a cluster of these names behind a gateway.
-        silo.Configure<ClusterOptions>(cluster =>
-        {
-            cluster.ClusterId = silo.Configuration[$"Orleans:{nameof(cluster.ClusterId)}"] ?? "raft";
-            cluster.ServiceId = silo.Configuration[$"Orleans:{nameof(cluster.ServiceId)}"] ?? "RaftOrleans";
-        });
+        silo.Services.NameCluster(silo.Configuration);
         silo.Configure<EndpointOptions>(endpoints =>
         {
             endpoints.AdvertisedIPAddress = settings.Address ?? endpoints.AdvertisedIPAddress;

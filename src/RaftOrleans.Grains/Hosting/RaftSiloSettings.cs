@@ -11,7 +11,7 @@ namespace RaftOrleans.Grains;
 internal sealed record RaftSiloSettings(string Name, IPAddress? Address, int Port, int GatewayPort, bool IsClustered)
 {
     public const string Section = "Raft";
-    private const string OrleansClustering = "Orleans:Clustering";
+    public const string OrleansClustering = "Orleans:Clustering";
     private const int DefaultPort = 11_111;
     private const int DefaultGatewayPort = 30_000;
     private const int LastPort = 65_535;
@@ -38,6 +38,14 @@ internal sealed record RaftSiloSettings(string Name, IPAddress? Address, int Por
             Self = section[nameof(RaftSiloOptions.Self)],
             Secret = section[nameof(RaftSiloOptions.Secret)],
         };
+
+        IConfigurationSection clustering = configuration.GetSection(OrleansClustering);
+        if (options.Members.Count == 0 && RaftClustering.Type.Equals(clustering["ProviderType"], StringComparison.OrdinalIgnoreCase))
+        {
+            RaftClusteringOptions founders = new();
+            RaftClustering.Read(clustering, founders);
+            (options.Members, options.Self, options.Secret) = (founders.Members, options.Self ?? founders.Self, options.Secret ?? founders.Secret);
+        }
 
         options.LostAfter = Read<TimeSpan>(
             $"{Section}:{nameof(options.LostAfter)}",

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
 using Orleans.Messaging;
@@ -15,13 +16,25 @@ internal sealed class RaftClustering : IProviderBuilder<ISiloBuilder>, IProvider
 {
     public const string Type = "Raft";
 
-    public void Configure(ISiloBuilder builder, string? name, IConfigurationSection configurationSection) =>
+    public void Configure(ISiloBuilder builder, string? name, IConfigurationSection configurationSection)
+    {
         builder.UseRaftClustering(options => Read(configurationSection, options));
+        builder.Services.NameCluster(builder.Configuration);
 
-    public void Configure(IClientBuilder builder, string? name, IConfigurationSection configurationSection) =>
+        // Without the section, the application may still set up nodes and files in its code.
+        if (builder.Configuration.GetSection(RaftSiloSettings.Section).Exists())
+        {
+            builder.EnsureRaftSilo();
+        }
+    }
+
+    public void Configure(IClientBuilder builder, string? name, IConfigurationSection configurationSection)
+    {
         builder.UseRaftClustering(options => Read(configurationSection, options));
+        builder.Services.NameCluster(builder.Configuration);
+    }
 
-    private static void Read(IConfigurationSection section, RaftClusteringOptions options)
+    public static void Read(IConfigurationSection section, RaftClusteringOptions options)
     {
         // A list, or a text with commas, which is easier to set in an environment variable.
         IConfigurationSection members = section.GetSection(nameof(options.Members));
@@ -30,6 +43,20 @@ internal sealed class RaftClustering : IProviderBuilder<ISiloBuilder>, IProvider
             : [.. members.GetChildren().Select(static member => member.Value ?? "")];
         options.Self = section[nameof(options.Self)];
         options.Secret = section[nameof(options.Secret)];
+    }
+}
+
+/// <summary>Stops a silo that cannot host nodes. The others would place nodes and parts of their grain directory on it all the same.</summary>
+internal sealed class NodesRequired(IServiceProviderIsService services) : IConfigurationValidator
+{
+    public void ValidateConfiguration()
+    {
+        if (!services.IsService(typeof(SiloNodes)))
+        {
+            throw new OrleansConfigurationException(
+                $"the silo cannot start: {RaftSiloSettings.Section}:{nameof(RaftSiloOptions.Data)} is not set, and each silo with Raft clustering needs"
+                + " a directory for the disks of its nodes; with UseRaftClustering, call AddRaftGrains and AddRaftFiles");
+        }
     }
 }
 

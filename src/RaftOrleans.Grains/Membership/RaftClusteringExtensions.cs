@@ -14,12 +14,13 @@ namespace RaftOrleans;
 public static class RaftClusteringExtensions
 {
     /// <summary>
-    /// Lets the silo find the others by the founding silos. If it is one of them, it needs files (<c>AddRaftFiles</c>), and its start waits until
-    /// a majority of them runs; the very first start waits for all.
+    /// Lets the silo find the others by the founding silos. It needs <c>AddRaftGrains</c> and <c>AddRaftFiles</c>. Its start waits until a majority
+    /// of the founding silos runs; the very first start waits for all.
     /// </summary>
     public static ISiloBuilder UseRaftClustering(this ISiloBuilder silo, Action<RaftClusteringOptions> configure)
     {
         silo.UseQuickMembership();
+        silo.Services.AddTransient<IConfigurationValidator, NodesRequired>();
         EndedSilos.AddTo(silo.Services);
         AddFounders(silo.Services, configure, isSilo: true);
         silo.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, FoundingLifecycle>();

@@ -82,6 +82,13 @@ public sealed class RaftSiloTests
     }
 
     [Fact]
+    public void The_address_of_a_silo_follows_from_members_in_the_section_of_Orleans_too() => Assert.Equal(
+        IPAddress.Parse("10.0.0.2"),
+        Make(
+            ("Orleans:Clustering:ProviderType", "Raft"), ("Orleans:Clustering:Members", "10.0.0.1:5001, 10.0.0.2:5001"),
+            ("Orleans:Clustering:Self", "10.0.0.2:5001"), ("Raft:Data", "data")).Address);
+
+    [Fact]
     public async Task A_silo_does_not_share_its_ports_with_another_process()
     {
         using TcpListener silo = new(IPAddress.Loopback, 0);
