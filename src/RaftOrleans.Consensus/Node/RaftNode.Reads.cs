@@ -93,6 +93,7 @@ public partial class RaftNode
     private void OnReadIndexReply(ReadIndexReply reply)
     {
         EntersTermOf(reply);
+        EndDoubt(reply);
 
         // The answer of a former leader stays true in later terms: what was committed stays committed.
         for (int i = _forwardedReads.Count; i > 0; i--)

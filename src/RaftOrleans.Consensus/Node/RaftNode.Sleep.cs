@@ -50,8 +50,16 @@ public partial class RaftNode
             {
                 Wake();
             }
+
+            return;
         }
-        else if (Leader.IsNone ? CanReachQuorum : PresenceOf(Leader) != ServerPresence.Present)
+
+        if (PresenceOf(Leader) != ServerPresence.Present || Find(before, Leader) != ServerPresence.Present)
+        {
+            _doubt = (Term, _lastReadRequest);
+        }
+
+        if (Leader.IsNone ? CanReachQuorum : PresenceOf(Leader) != ServerPresence.Present)
         {
             Wake();
         }
@@ -136,15 +144,25 @@ public partial class RaftNode
         && (IsAsleep || Array.TrueForAll(_peers, peer => peer.AcknowledgedRound >= _sleepRound || PresenceOf(peer.Id) == ServerPresence.Absent));
 
     /// <summary>Follower: sleeps after the last heartbeat, or tells the leader that it needs more of them.</summary>
+    /// <remarks>A late heartbeat may be from a leader that has restarted since. If it has lost its disk, too, it would never wake this node.</remarks>
     private void AcceptSleep(long round, long verified)
     {
-        if (PresenceOf(Leader) == ServerPresence.Present && verified == _log.LastIndex)
+        if (PresenceOf(Leader) == ServerPresence.Present && verified == _log.LastIndex && _doubt.Term != Term)
         {
             (IsAsleep, _sleepRound) = (true, round);
         }
         else
         {
             Rouse(Leader);
+        }
+    }
+
+    /// <summary>Follower: a leader that grants a request from after the news of its absence still leads.</summary>
+    private void EndDoubt(ReadIndexReply reply)
+    {
+        if (reply.IsGranted && reply.Request > _doubt.Request && reply.Request <= _lastReadRequest)
+        {
+            _doubt = default;
         }
     }
 

@@ -78,6 +78,7 @@ public partial class RaftNode
     private IReadOnlyList<ServerPresence>? _presence; // what the host knows of the servers; null while it does not watch them
     private TimeSpan _activeAt; // when the group last had something to do
     private long _sleepRound; // the round of the last heartbeat; on a leader 0 while it offers no sleep
+    private (long Term, long Request) _doubt; // the term whose leader may have restarted, and the last read request before that news
 
     // ---- Membership -------------------------------------------------------------------------------------------------
     private readonly MembershipHistory _memberships; // those in the log

@@ -58,6 +58,36 @@ public class SleepTests
     }
 
     [Fact]
+    public void A_last_heartbeat_from_before_the_restart_of_the_leader_puts_no_follower_to_sleep()
+    {
+        Cluster cluster = Sleeping();
+        cluster.Isolate(N1);
+        foreach (NodeId follower in (NodeId[])[N2, N3])
+        {
+            Tell(cluster[follower], Unknown, Present, Present);
+            Tell(cluster[follower], Present, Present, Present);
+            AppendEntries late = new(N1, follower, 1, N1, At(1, 1), default, 1, 100) { IsLast = true };
+            cluster[follower].Do(core => core.Receive(late, cluster[follower].Now));
+        }
+
+        cluster.Elapse(Second * 2);
+
+        Assert.Contains(cluster.Leaders, static leader => leader.Id != N1);
+    }
+
+    [Fact]
+    public void A_group_sleeps_again_in_the_same_term_if_its_leader_only_seemed_to_be_gone()
+    {
+        Cluster cluster = Sleeping();
+
+        Tell(cluster[N2], Unknown, Present, Present);
+        Tell(cluster[N2], Present, Present, Present);
+        cluster.Elapse(Second);
+
+        Assert.All(cluster.Nodes, static node => Assert.Equal((true, 1), (node.Core.IsAsleep, node.Term)));
+    }
+
+    [Fact]
     public void A_call_to_a_follower_brings_an_election_if_no_host_has_noticed_the_loss_of_the_leader()
     {
         Cluster cluster = Sleeping();

@@ -19,6 +19,14 @@ public class SleepingGroupTests
         Assert.NotEqual(first, group.Leader!.Id);
     }
 
+    [Theory]
+    [InlineData(246_072)]
+    [InlineData(310_730)]
+    [InlineData(566_067)]
+    [InlineData(598_331)]
+    public void A_group_replaces_a_leader_that_loses_its_disk_while_its_last_heartbeats_are_under_way(long seed) =>
+        Assert.Empty(SearchRun.Execute(new SwarmSearchOptions { Faults = FaultKinds.Sleep, DrawsFaultsToo = true }.PlanOf(seed)).Violations);
+
     [Fact]
     public void The_search_finds_nothing_in_groups_that_sleep_while_faults_happen()
     {
