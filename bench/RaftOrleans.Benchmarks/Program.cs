@@ -1,5 +1,5 @@
 // dotnet run -c Release --project bench/RaftOrleans.Benchmarks -- growth | allocation | simulation | check [dir] | --filter '*'
-//     | groups <RaftOrleans.Silo.dll> <groups> | losses <RaftOrleans.Silo.dll> <groups> <minutes> | http <RaftOrleans.Silo.dll>
+//     | groups <host> <groups> | losses <host> <groups> <minutes> | http <host>
 using System.Reflection;
 using BenchmarkDotNet.Running;
 using RaftOrleans.Benchmarks;

@@ -6,7 +6,7 @@ using System.Text.Json;
 namespace RaftOrleans.Benchmarks;
 
 /// <summary>A host in a process of its own on loopback, which can be killed and started again with the same arguments.</summary>
-/// <param name="program">The path of <c>RaftOrleans.Silo.dll</c>.</param>
+/// <param name="program">The path of the published program <c>RaftOrleans.Silo</c>.</param>
 /// <param name="arguments">Its command line, without ports.</param>
 internal sealed class HostProcess(string program, params string[] arguments) : IDisposable
 {
@@ -61,7 +61,7 @@ internal sealed class HostProcess(string program, params string[] arguments) : I
     {
         string[] ports = ["--port", $"{Http.BaseAddress!.Port}", "--node-ports", "off", $"--Orleans:Endpoints:SiloPort={_siloPort}", "--Orleans:Endpoints:GatewayPort=0"];
         _process?.Dispose();
-        _process = Process.Start(new ProcessStartInfo("dotnet", [program, .. ports, .. arguments]) { RedirectStandardOutput = true, UseShellExecute = false })!;
+        _process = Process.Start(new ProcessStartInfo(program, [.. ports, .. arguments]) { RedirectStandardOutput = true, UseShellExecute = false })!;
         while (await _process.StandardOutput.ReadLineAsync().WaitAsync(Patience) is { } line)
         {
             if (line.StartsWith("ready", StringComparison.Ordinal))
