@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
-# Packs everything, installs the tools into an empty directory, does the main things with them, and builds an application and a test.
+# Packs a clone of the last commit, installs the tools into an empty directory, does the main things with them, and builds an application and a test.
 # 'eng/packages.sh <dir>' also leaves the packages in that directory.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 top=$PWD
 work=$(mktemp -d)
-feed=${1:-$work/feed}
+feed=$(realpath -m "${1:-$work/feed}")
 server=""
 trap 'if [ -n "$server" ]; then kill "$server" 2>/dev/null || true; wait "$server" 2>/dev/null || true; fi; rm -rf "$work"' EXIT
 
@@ -48,6 +48,8 @@ stop() {
 
 # A version of its own, because NuGet takes packages that it knows from its cache.
 version=0.1.0-check.$(date +%s)
+quietly git clone --depth 1 "file://$top" "$work/source"
+cd "$work/source"
 quietly dotnet pack -p:Version="$version" --output "$feed"
 for package in RaftOrleans RaftOrleans.{Abstractions,Consensus,Simulation,Storage,Verification,Host,Tool}; do
   [ -f "$feed/$package.$version.nupkg" ] || fail "there is no package $package"
