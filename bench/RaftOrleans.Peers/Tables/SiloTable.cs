@@ -9,7 +9,7 @@ internal static class SiloTable
     private const string Notes = """
 
         - All silos and the client share one process, its cores and one disk. With three silos, each group has one node on each.
-        - Orleans' memory grain storage spreads its records over the silos. With three silos, most writes to it cross TCP, too.
+        - Records in memory are spread over the silos. With three silos, most writes to them cross TCP, too.
         """;
 
     public static async Task WriteAsync(TextWriter output, Schedule schedule, string disk)
