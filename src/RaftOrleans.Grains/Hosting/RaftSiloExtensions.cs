@@ -54,7 +54,8 @@ public static class RaftSiloExtensions
         }
 
         silo.Services.AddSingleton(settings);
-        silo.Services.PostConfigure<RaftClusteringOptions>(founders => (founders.Self, founders.Secret) = (options.Self, options.Secret));
+        silo.Services.PostConfigure<RaftClusteringOptions>(
+            founders => (founders.Self, founders.Secret) = (options.Self ?? founders.Self, options.Secret ?? founders.Secret));
         Configure(silo, options, settings, log);
         silo.ConfigureLogging(static logging => logging.AddRaftFilters());
     }
