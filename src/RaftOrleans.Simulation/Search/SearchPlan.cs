@@ -186,7 +186,7 @@ public sealed record SearchPlan
     }
 
     /// <summary>Only a group whose members stay the same can always do without one disk.</summary>
-    private static bool MayHaveStuckDisk(int nodes, FaultKinds faults)
+    internal static bool MayHaveStuckDisk(int nodes, FaultKinds faults)
     {
         const FaultKinds comings = FaultKinds.MembershipChanges | FaultKinds.Wipes | FaultKinds.BitRot | FaultKinds.Beyond;
         return nodes >= 3 && faults.HasFlag(FaultKinds.Disks) && (faults & comings) == FaultKinds.None;

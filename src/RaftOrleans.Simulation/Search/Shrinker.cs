@@ -124,7 +124,7 @@ public sealed class Shrinker
         bool isSmaller = false;
         for (int nodes = 1; nodes < _plan.Nodes && !IsOver; nodes++)
         {
-            if (Try(_plan with { Nodes = nodes }))
+            if (Try(_plan with { Nodes = nodes, HasStuckDisk = _plan.HasStuckDisk && SearchPlan.MayHaveStuckDisk(nodes, _plan.Faults) }))
             {
                 return true;
             }
