@@ -96,7 +96,7 @@ public partial class RaftNode
     internal void Describe(List<ContentFact> facts)
     {
         // Whether it has led matters only to a broken rule.
-        bool mayAppend = _rules.MayAppendOwn(Role == Role.Leader, _hasLed);
+        bool mayAppend = _rules.MayAppendOwn(Role == Role.Leader, _ledTerm > 0);
         facts.Add(new ContentFact(ContentKind.Role, NodeId.None, NodeId.None, (long)Role, mayAppend ? 1 : 0));
         facts.Add(new ContentFact(ContentKind.HardState, VotedFor, NodeId.None, Term));
         facts.Add(new ContentFact(ContentKind.Applied, NodeId.None, NodeId.None, CommitIndex, LastApplied));

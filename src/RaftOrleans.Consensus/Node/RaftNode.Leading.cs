@@ -28,7 +28,7 @@ public partial class RaftNode
     {
         Advance(now);
         Wake();
-        if (!_rules.MayAppendOwn(Role == Role.Leader, _hasLed))
+        if (!_rules.MayAppendOwn(Role == Role.Leader, _ledTerm > 0))
         {
             RefuseProposal(proposal, ProposalAnswer.NotLeader(Leader), "this node does not lead");
         }
@@ -60,7 +60,7 @@ public partial class RaftNode
         NodeId[] voters = [.. Membership.All.Where(Membership.IsVoter)];
         SetRole(Role.Leader, $"{voters.Count(voter => _ballot.VotesOf(voter) > 0)} of {voters.Length} voted for it");
         SetLeader(Id);
-        _hasLed = true;
+        _ledTerm = Term;
         foreach (Progress peer in _peers)
         {
             peer.Reset(_log.LastIndex + 1, _now);

@@ -117,11 +117,12 @@ public partial class RaftNode
     private void Rouse(NodeId node) => SendAfter(_storage.HardStateTicket, new ReadIndexRequest(Id, node, Term, ++_lastReadRequest));
 
     /// <summary>A former leader that cannot stand for election must not leave its followers asleep.</summary>
+    /// <remarks>It uses the term that it led, which is durable: its disk may be stuck with a later one.</remarks>
     private void RouseFollowers()
     {
-        if (_presence is not null && _hasLed && Leader.IsNone)
+        if (_presence is not null && _ledTerm > 0 && Leader.IsNone)
         {
-            Array.ForEach(_peers, peer => Rouse(peer.Id));
+            Array.ForEach(_peers, peer => Send(new ReadIndexRequest(Id, peer.Id, _ledTerm, ++_lastReadRequest)));
         }
     }
 

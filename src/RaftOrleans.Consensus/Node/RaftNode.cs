@@ -66,7 +66,7 @@ public partial class RaftNode
     // ---- Leader -----------------------------------------------------------------------------------------------------
     private TimeSpan _heartbeatDeadline;
     private bool _isHeartbeatDue;
-    private bool _hasLed; // whether it has led any term since it started
+    private long _ledTerm; // the last term that it has led since it started; 0 for none
     private long _uncommittedBytes;
     private long _round; // the latest confirmation round; followers acknowledge rounds, which confirms reads and leases
     private readonly Queue<(long Round, TimeSpan OpenedAt)> _roundTimes = new(); // rounds that no quorum has acknowledged yet

@@ -20,11 +20,12 @@ public class SleepingGroupTests
     }
 
     [Theory]
-    [InlineData(246_072)]
+    [InlineData(246_072)] // It loses its disk while its last heartbeats are under way.
     [InlineData(310_730)]
     [InlineData(566_067)]
     [InlineData(598_331)]
-    public void A_group_replaces_a_leader_that_loses_its_disk_while_its_last_heartbeats_are_under_way(long seed) =>
+    [InlineData(984_544)] // Its disk gets stuck with the term of its next election.
+    public void A_sleeping_group_replaces_a_leader_that_cannot_stand_for_election_again(long seed) =>
         Assert.Empty(SearchRun.Execute(new SwarmSearchOptions { Faults = FaultKinds.Sleep, DrawsFaultsToo = true }.PlanOf(seed)).Violations);
 
     [Fact]
