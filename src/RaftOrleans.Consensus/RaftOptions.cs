@@ -5,6 +5,8 @@ namespace RaftOrleans.Consensus;
 /// <summary>The options of a node. Every limit has a unit, a default and a range; <see cref="Validate"/> checks them all.</summary>
 public sealed record RaftOptions
 {
+    private static RaftOptions? _lastValid;
+
     /// <summary>The default options.</summary>
     public static RaftOptions Default { get; } = new();
 
@@ -142,6 +144,12 @@ public sealed record RaftOptions
     /// <returns>One line for each option that is out of its range, with name, value and allowed values; empty if all are valid.</returns>
     public IReadOnlyList<string> Validate()
     {
+        // Every start of a node checks its options, and thousands of nodes have the same.
+        if (this == _lastValid)
+        {
+            return [];
+        }
+
         const long kilobyte = 1 << 10;
         const long megabyte = kilobyte << 10;
         List<string> errors = [];
@@ -171,6 +179,7 @@ public sealed record RaftOptions
         CheckTime(SleepAfter, TimeSpan.Zero, TimeSpan.MaxValue, $"0 or more");
         Check(LeaseDriftBound is >= 1 and <= 10, LeaseDriftBound, $"1 to 10");
         Check(DiskStallTimeout >= TimeSpan.Zero && DiskStallTimeout <= hour, DiskStallTimeout, $"0 to 1 h");
+        _lastValid = errors.Count == 0 ? this : _lastValid;
         return errors;
 
         void CheckTime(
@@ -180,7 +189,6 @@ public sealed record RaftOptions
         void CheckRange(long value, long most, string unit, [CallerArgumentExpression(nameof(value))] string name = "") =>
             Check(value >= 1 && value <= most, value, $"1 to {most}{unit}", name);
 
-        // Every start of a node checks its options, so texts are only made for errors.
         void Check(bool holds, object value, FormattableString allowed, [CallerArgumentExpression(nameof(value))] string name = "")
         {
             if (!holds)

@@ -100,7 +100,11 @@ internal abstract partial class NodeHost(LocalClock clock, HostDuties duties)
         {
             Stepped(output, cause);
             CarryOut(output);
-            output.SnapshotWork.ForEach(Begin);
+            foreach (SnapshotWork work in output.SnapshotWork)
+            {
+                Begin(work);
+            }
+
             if (Core == core)
             {
                 Wake(core.NextDeadline);

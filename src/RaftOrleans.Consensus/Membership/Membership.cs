@@ -23,7 +23,7 @@ public sealed record Membership(
     public bool IsEmpty => Voters.IsEmpty;
 
     /// <summary>All members in order, without duplicates.</summary>
-    public IEnumerable<NodeId> All => Voters.Concat(Outgoing).Concat(Learners).Concat(Joining).Distinct().Order();
+    public IEnumerable<NodeId> All => IsPlain ? Voters : Voters.Concat(Outgoing).Concat(Learners).Concat(Joining).Distinct().Order();
 
     /// <summary>A membership of voters alone.</summary>
     public static Membership Of(params IEnumerable<NodeId> voters) => new([.. voters.Order()], [], [], []);
@@ -45,6 +45,11 @@ public sealed record Membership(
         if (!All.All(node => node.IsMember))
         {
             return "a member must be a node";
+        }
+
+        if (IsPlain)
+        {
+            return null;
         }
 
         foreach (ImmutableArray<NodeId> part in Parts)
@@ -86,6 +91,21 @@ public sealed record Membership(
     internal ReadOnlySpan<ImmutableArray<NodeId>> Parts => (ImmutableArray<NodeId>[])[Voters, Outgoing, Learners, Joining];
 
     internal static ImmutableArray<NodeId> Sorted(IEnumerable<NodeId> nodes) => [.. nodes.Distinct().Order()];
+
+    /// <summary>Whether there are only voters, in order. That is usual, and needs no sorting.</summary>
+    private bool IsPlain
+    {
+        get
+        {
+            bool isPlain = Outgoing.IsEmpty && Learners.IsEmpty && Joining.IsEmpty;
+            for (int i = 1; isPlain && i < Voters.Length; i++)
+            {
+                isPlain = Voters[i - 1].CompareTo(Voters[i]) < 0;
+            }
+
+            return isPlain;
+        }
+    }
 }
 
 /// <summary>A change of a group's membership. Nodes that it does not name stay what they are.</summary>
