@@ -71,7 +71,7 @@ internal sealed partial class SegmentedLog
     private void RewriteOldest()
     {
         int first = FirstNeeded;
-        foreach (StreamState stream in _streams.Values.Where(stream => stream.FirstSegment == first).ToList())
+        foreach (StreamState stream in _streams.Values.Where(stream => stream.FirstSegment == first).OrderBy(stream => stream.Name, StringComparer.Ordinal))
         {
             Stage(stream.ToWhole());
         }

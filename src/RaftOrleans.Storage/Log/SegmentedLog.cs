@@ -16,7 +16,7 @@ internal sealed partial class SegmentedLog : IDisposable
     private readonly IStorageFiles _files;
     private readonly WriteAheadLogOptions _options;
     private readonly Guid _log;
-    private readonly SortedDictionary<string, StreamState> _streams = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, StreamState> _streams = new(StringComparer.Ordinal);
 
     // ---- The current file -------------------------------------------------------------------------------------------
     private IStorageFile _file = null!;

@@ -38,7 +38,7 @@ internal sealed record StreamChange(string Stream, StreamHead Head)
 
     /// <summary>Carries out the change, which file number <paramref name="segment"/> contains.</summary>
     /// <exception cref="ArgumentException">The change cannot follow what was before.</exception>
-    public void ApplyTo(SortedDictionary<string, StreamState> streams, int segment)
+    public void ApplyTo(IDictionary<string, StreamState> streams, int segment)
     {
         if (IsRemoval)
         {
