@@ -25,6 +25,11 @@ internal interface IControlGrain : IGrainWithStringKey
     [Alias("StayAwake")]
     Task StayAwake();
 
+    /// <summary>The events that the group has held back for lack of a reader, in order. It holds no further ones.</summary>
+    [AlwaysInterleave]
+    [Alias("TakeEvents")]
+    Task<EventBatch> TakeEvents();
+
     /// <summary>How the group was made, or null where there is none.</summary>
     [AlwaysInterleave]
     [Alias("GetSpecification")]

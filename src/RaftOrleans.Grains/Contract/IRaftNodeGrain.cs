@@ -45,9 +45,19 @@ internal interface IRaftNodeGrain : IGrainWithStringKey
     [Alias("ReadLog")]
     Task<IReadOnlyList<LogLine>> ReadLog(long from, int count);
 
+    /// <summary>See <see cref="IControlGrain.TakeEvents"/>.</summary>
+    [AlwaysInterleave]
+    [Alias("TakeEvents")]
+    Task<EventBatch> TakeEvents();
+
     [AlwaysInterleave]
     [Alias("Crash")]
     Task Crash();
+
+    /// <summary>Starts the process of a new node, unless its activation has done so. Completes when it runs.</summary>
+    [AlwaysInterleave]
+    [Alias("Start")]
+    Task Start();
 
     /// <summary>Starts the process from its disk; one that runs is ended first. Completes when it runs.</summary>
     [AlwaysInterleave]

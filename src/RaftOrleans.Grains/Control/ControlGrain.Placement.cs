@@ -105,13 +105,7 @@ internal sealed partial class ControlGrain
         }
     }
 
-    private List<string> ActiveSilos() =>
-    [
-        .. _silos.GetActiveSilos()
-            .Select(silo => _silos.TryGetSiloName(silo, out string? name) ? name : null)
-            .OfType<string>()
-            .Order(StringComparer.Ordinal),
-    ];
+    private IReadOnlyList<string> ActiveSilos() => _nodes.ActiveSilos;
 
     /// <summary>The silo with the fewest nodes of this group. Of several, groups begin with different ones, so that all get their share.</summary>
     private string EmptiestOf(IReadOnlyList<string> silos, SortedDictionary<int, string> places)

@@ -20,8 +20,9 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
     private readonly RaftGrainsOptions _options;
     private readonly StoredDocument<ControlState> _state;
     private readonly StepTraces _traces;
-    private readonly ISiloStatusOracle _silos;
     private readonly FileDisks? _disks;
+    private readonly SiloControls _controls;
+    private readonly SiloNodes _nodes;
     private readonly ILogger _logger;
     private readonly string _name;
     private readonly Dictionary<NodeId, NodeStatus> _lastKnown = [];
@@ -29,19 +30,20 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
     private NodeClock _clock = null!;
     private List<NodeId> _members = [];
 
-    public ControlGrain(IServiceProvider services, IOptions<RaftGrainsOptions> options, StepTraces traces, ISiloStatusOracle silos, ILogger<ControlGrain> logger)
+    public ControlGrain(IServiceProvider services, IOptions<RaftGrainsOptions> options, StepTraces traces, ILogger<ControlGrain> logger)
     {
         _disks = services.GetService<FileDisks>();
+        _controls = services.GetRequiredService<SiloControls>();
+        _nodes = services.GetRequiredService<SiloNodes>();
         _logger = logger;
         _options = options.Value;
         _traces = traces;
-        _silos = silos;
         _name = this.GetPrimaryKeyString();
         _state = new StoredDocument<ControlState>(
             services.GetRequiredKeyedService<IGrainStorage>(_options.StorageProvider),
             "raft-control",
             GrainKeys.RecordsOfControl(_name),
-            DeactivateOnIdle);
+            Leave);
     }
 
     private StepRecorder? Steps => _traces.Of(_name).Recorder;
@@ -69,7 +71,14 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
         }
 
         ListMembers();
+        _controls.Add(_name, this);
         _waking = WakeNodesAsync();
+    }
+
+    public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken)
+    {
+        _controls.Remove(_name, this);
+        return Task.CompletedTask;
     }
 
     public async Task Create(GroupSpecification specification)
@@ -83,8 +92,13 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
         GiveHomes();
         await _state.SaveAsync();
         ListMembers();
-        await ReportAsync(LabEvents.Group(_clock.Now, "Created", $"{specification.Nodes} nodes"));
-        await Task.WhenAll(_members.Select(node => AskAsync(node, grain => grain.Restart())));
+        _held = LabEvents.Group(_clock.Now, "Created", $"{specification.Nodes} nodes");
+        if (!_nodes.AreMany)
+        {
+            await ReportAsync();
+        }
+
+        await Task.WhenAll(_members.Select(node => AskAsync(node, grain => grain.Start())));
     }
 
     public async Task Delete()
@@ -103,7 +117,7 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
         await GrainFactory.GetEventFeed(_name).Close();
         await _state.ClearAsync();
         _members = [];
-        DeactivateOnIdle();
+        Leave();
     }
 
     public async Task<bool> Wake()
@@ -122,10 +136,11 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
         return haveAnswered && IsSettled(ActiveSilos());
     }
 
-    public Task StayAwake()
+    public async Task StayAwake()
     {
         LeaveUnlessNeeded();
-        return TellNodesAsync(static grain => grain.StayAwake(WatchedFor));
+        await (_held is null ? Task.CompletedTask : ReportAsync());
+        await TellNodesAsync(static grain => grain.StayAwake(WatchedFor));
     }
 
     public Task<GroupSpecification?> GetSpecification()
@@ -189,7 +204,7 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
         await _state.SaveAsync();
         ListMembers();
         NodeId node = _members[^1];
-        await AskAsync(node, grain => grain.Restart());
+        await AskAsync(node, grain => grain.Start());
         await ReportAsync(LabEvents.Process(_clock.Now, node, "Added"));
         return node;
     }
@@ -255,9 +270,9 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
 
     /// <summary>Calls all nodes whose silos are there.</summary>
     /// <returns>Whether these have answered.</returns>
-    private async Task<bool> TellNodesAsync(Func<IRaftNodeGrain, Task> call)
+    private async Task<bool> TellNodesAsync(Func<IRaftNodeGrain, Task> call, TimeSpan? within = null)
     {
-        Task told = Task.WhenAll(_members.Select(TellAsync)).WaitAsync(_options.NodeTimeout);
+        Task told = Task.WhenAll(_members.Select(TellAsync)).WaitAsync(within ?? _options.NodeTimeout);
         await told.ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
         return told.IsCompletedSuccessfully;
 
@@ -307,19 +322,6 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
         }
     }
 
-    private async Task ReportAsync(LabEvent happened)
-    {
-        try
-        {
-            EventBatch events = new([happened with { Group = _name }]);
-            await GrainFactory.GetEventFeed(_name).Publish(events).WaitAsync(_options.NodeTimeout);
-        }
-        catch (Exception error) when (error is TimeoutException or OrleansException)
-        {
-            // The change is in force even if the feed does not get its event.
-        }
-    }
-
     private void ListMembers() => _members = Exists ? AllNodes() : [];
 
     private List<NodeId> AllNodes() => [.. Enumerable.Range(1, State.Group!.Nodes + State.AddedNodes).Select(NodeId.Of)];
@@ -329,8 +331,15 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
     {
         if (State.Group is null)
         {
-            DeactivateOnIdle();
+            Leave();
         }
+    }
+
+    /// <summary>Ends this activation. Questions wait for the next one from now on.</summary>
+    private void Leave()
+    {
+        _controls.Remove(_name, this);
+        DeactivateOnIdle();
     }
 
     private void CheckExists()

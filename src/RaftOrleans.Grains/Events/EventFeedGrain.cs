@@ -23,13 +23,16 @@ internal sealed class EventFeedGrain : Grain, IEventFeedGrain
     private readonly EventHistory _events;
     private readonly FeedPlaces _places;
     private readonly bool _hasPlace;
+    private readonly SiloNodes _nodes;
     private long? _toldAt;
+    private Task _fetching = Task.CompletedTask;
     private TaskCompletionSource _more = new();
     private int _waiting;
     private bool _isClosed;
 
-    public EventFeedGrain(FeedPlaces places)
+    public EventFeedGrain(FeedPlaces places, SiloNodes nodes)
     {
+        _nodes = nodes;
         _places = places;
         _hasPlace = places.TryTake();
         _events = new EventHistory(this.GetPrimaryKeyString(), _hasPlace ? Capacity : UnreadCapacity);
@@ -65,6 +68,7 @@ internal sealed class EventFeedGrain : Grain, IEventFeedGrain
     public async Task<EventPage> Read(long after, int max, TimeSpan wait)
     {
         NoteReader();
+        await _fetching;
         if (after == _events.LastNumber && !_isClosed && wait > TimeSpan.Zero)
         {
             // An empty answer is valid.
@@ -104,8 +108,27 @@ internal sealed class EventFeedGrain : Grain, IEventFeedGrain
         if (!_isClosed && (_toldAt is not { } told || TimeProvider.System.GetElapsedTime(told) >= TellEvery))
         {
             _toldAt = TimeProvider.System.GetTimestamp();
-            GrainFactory.GetControl(this.GetPrimaryKeyString()).StayAwake().Ignore();
+            _fetching = _fetching.IsCompleted ? FetchAsync() : _fetching;
         }
+    }
+
+    /// <summary>Tells the group of its reader. On a silo with few nodes, the reader does not wait for what others hold back.</summary>
+    private async Task FetchAsync()
+    {
+        IControlGrain control = GrainFactory.GetControl(this.GetPrimaryKeyString());
+        try
+        {
+            if (_nodes.HaveBeenMany && await control.TakeEvents().WaitAsync(TellEvery) is { Events.Length: > 0 } held)
+            {
+                await Publish(held);
+            }
+        }
+        catch (Exception failure) when (failure is TimeoutException or OrleansException)
+        {
+            // The reader gets what the feed has.
+        }
+
+        control.StayAwake().Ignore();
     }
 
     private void SignalMore()

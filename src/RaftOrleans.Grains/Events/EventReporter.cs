@@ -5,10 +5,16 @@ namespace RaftOrleans.Grains;
 /// One call to the feed is under way at a time: one-way calls could overtake each other, and would pile up if the feed is slow. What does
 /// not fit is counted and reported as lost. Of successive commit events only the last one is kept.
 /// </remarks>
-internal sealed class EventReporter(string group, IEventFeedGrain feed, NodeClock clock, NodeTimer timer)
+/// <param name="isHolding">
+/// Whether it keeps its latest events to itself until a user reads them or the process is disturbed. Reporting is a large part of starting a group.
+/// </param>
+internal sealed class EventReporter(string group, IGrainFactory grains, NodeClock clock, NodeTimer timer, bool isHolding)
     : INodeReporter
 {
     public const int MaxWaiting = 4_096;
+
+    /// <summary>Most steps that a holding node keeps: enough for an election.</summary>
+    public const int MaxHeld = 8;
 
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(10);
@@ -26,6 +32,8 @@ internal sealed class EventReporter(string group, IEventFeedGrain feed, NodeCloc
     private bool _isStopped;
     private bool _isFeedShort;
     private TimeSpan _readUntil;
+    private bool _isHolding = isHolding;
+    private LabEvent? _heldStart;
 
     /// <summary>Whether the waiting events, and those sent last, stand for more commits or reads than they list.</summary>
     private (bool Waiting, bool Sent) _isFolded;
@@ -35,13 +43,23 @@ internal sealed class EventReporter(string group, IEventFeedGrain feed, NodeCloc
 
     public Action<NodeId, long>? Leads { get; init; }
 
+    private bool HasNews => !_isHolding && (_waiting.Count > 0 || _heldStart is not null);
+
     private bool CanWait => _isFeedShort || (_isFolded.Sent && _waiting.Count == (_lastCommitted < 0 ? 0 : 1) + (_lastConfirmed < 0 ? 0 : 1));
 
     /// <summary>The feed has a reader, so events are sent promptly until the given time.</summary>
     public void Hurry(TimeSpan until)
     {
-        _readUntil = until;
+        (_readUntil, _isHolding) = (until, false);
         SendSoon(clock.Now);
+    }
+
+    /// <summary>Hands over what it holds, and reports from now on.</summary>
+    public LabEvent[] TakeHeld()
+    {
+        LabEvent[] held = _isHolding ? [.. TakeWaiting(clock.Now)] : [];
+        _isHolding = false;
+        return held;
     }
 
     public void Report(List<TraceEvent> trace, TimeSpan now)
@@ -63,10 +81,23 @@ internal sealed class EventReporter(string group, IEventFeedGrain feed, NodeCloc
         SendSoon(now);
     }
 
+    /// <summary>As <see cref="ReportProcessAsync"/>, but the first start is no disturbance.</summary>
+    public Task ReportStartAsync(string what, NodeId node, string details)
+    {
+        if (!_isHolding || _heldStart is not null)
+        {
+            return ReportProcessAsync(what, node, details);
+        }
+
+        _heldStart = LabEvents.Process(clock.Now, node, what, details);
+        return Task.CompletedTask;
+    }
+
     /// <returns>Completes when the feed has it, or will never have it.</returns>
     public Task ReportProcessAsync(string what, NodeId node, string details = "")
     {
         TimeSpan now = clock.Now;
+        _isHolding = false;
         List<LabEvent> events = TakeWaiting(now);
         events.Add(LabEvents.Process(now, node, what, details) with { Group = group });
         return SendAsync([.. events]);
@@ -76,7 +107,7 @@ internal sealed class EventReporter(string group, IEventFeedGrain feed, NodeCloc
     public Task StopAsync()
     {
         _isStopped = true;
-        return _waiting.Count == 0 ? _sent : SendAsync([.. TakeWaiting(clock.Now)]);
+        return _waiting.Count == 0 || _isHolding ? _sent : SendAsync([.. TakeWaiting(clock.Now)]);
     }
 
     public void OnTimer(TimeSpan now)
@@ -88,7 +119,7 @@ internal sealed class EventReporter(string group, IEventFeedGrain feed, NodeCloc
         }
 
         _flushAt = TimeSpan.MaxValue;
-        if (!_isSending && _waiting.Count > 0)
+        if (!_isSending && HasNews)
         {
             SendWaitingAsync(now).Ignore();
         }
@@ -96,7 +127,7 @@ internal sealed class EventReporter(string group, IEventFeedGrain feed, NodeCloc
 
     private void SendSoon(TimeSpan now)
     {
-        if (_waiting.Count > 0 && !_isSending)
+        if (HasNews && !_isSending)
         {
             TimeSpan due = now + (_hasFailed ? Timeout : now >= _readUntil && CanWait ? LongPatience : Patience);
             _flushAt = due < _flushAt ? due : _flushAt;
@@ -118,7 +149,14 @@ internal sealed class EventReporter(string group, IEventFeedGrain feed, NodeCloc
                 return;
         }
 
-        if (_waiting.Count >= MaxWaiting)
+        if (_isHolding && _waiting.Count == MaxHeld)
+        {
+            _waiting.RemoveAt(0);
+            _lastCommitted = Math.Max(_lastCommitted - 1, -1);
+            _lastConfirmed = Math.Max(_lastConfirmed - 1, -1);
+            _lost++;
+        }
+        else if (_waiting.Count >= MaxWaiting)
         {
             _lost++;
             return;
@@ -157,7 +195,7 @@ internal sealed class EventReporter(string group, IEventFeedGrain feed, NodeCloc
         await earlier;
         try
         {
-            _isFeedShort = await feed.Publish(new EventBatch(events)).WaitAsync(Timeout);
+            _isFeedShort = await grains.GetEventFeed(group).Publish(new EventBatch(events)).WaitAsync(Timeout);
             _hasFailed = false;
         }
         catch (Exception)
@@ -171,6 +209,12 @@ internal sealed class EventReporter(string group, IEventFeedGrain feed, NodeCloc
     private List<LabEvent> TakeWaiting(TimeSpan now)
     {
         List<LabEvent> events = new(_waiting.Count + 1);
+        if (_heldStart is { } start)
+        {
+            events.Add(start);
+            _heldStart = null;
+        }
+
         foreach (TraceEvent step in _waiting)
         {
             events.Add(LabEvents.Of(in step) with { Group = group });

@@ -27,6 +27,7 @@ internal sealed partial class FounderNode(
     {
         End();
         ulong seed = (ulong)Random.Shared.NextInt64();
+        NodeTurns turns = new(_turns.Scheduler!);
         _environment = new NodeEnvironment(
             id,
             new GroupSpecification
@@ -40,7 +41,8 @@ internal sealed partial class FounderNode(
             seed,
             _clock,
             new LocalClock(() => _clock.Now),
-            new FounderTimer(_turns, _clock, () => _process?.OnTimer()),
+            turns,
+            new NodeTimer(_clock, turns, () => _process?.OnTimer()),
             new NodeNetwork(id.WithoutIncarnation(), linkTo, seed),
             new NodeDisk(_clock),
             this,
@@ -122,7 +124,7 @@ internal sealed partial class FounderNode(
         _storageIdle = process.StorageIdle;
 
         // What is damaged, and a state machine that fails, would fail again.
-        if (error is NoTurnsException || (isDisk && error is not StorageDamagedException))
+        if (isDisk && error is not StorageDamagedException)
         {
             RetryAsync(environment).Ignore();
         }
@@ -169,18 +171,4 @@ internal sealed partial class FounderNode(
 
         public Task ClearAsync() => Task.CompletedTask;
     }
-}
-
-/// <summary>The timer of a node that has turns of its own.</summary>
-internal sealed class FounderTimer : NodeTimer
-{
-    private readonly ITimer _timer;
-
-    public FounderTimer(TaskFactory turns, NodeClock clock, Action elapsed)
-        : base(clock, elapsed) => _timer = clock.Provider.CreateTimer(
-            _ => turns.StartNew(Elapse).Ignore(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
-
-    public override void Stop() => _timer.Dispose();
-
-    protected override void Set(TimeSpan wait) => _timer.Change(wait, Timeout.InfiniteTimeSpan);
 }

@@ -49,6 +49,7 @@ public static class RaftGrainsExtensions
         services.AddSingleton<GroupMaker>();
         services.AddFromExisting<ILifecycleParticipant<ISiloLifecycle>, GroupMaker>();
         services.AddSingleton<SiloNodes>();
+        services.AddSingleton<SiloControls>();
         services.AddSingleton<FeedPlaces>();
         silo.AddGrainService<SiloPost>();
         services.AddSingleton<SiloPosts>();

@@ -13,12 +13,16 @@ internal sealed record NodeEnvironment(
     ulong Seed,
     NodeClock Clock,
     LocalClock LocalClock,
+    NodeTurns Turns,
     NodeTimer Timer,
     NodeNetwork Network,
     NodeDisk Disk,
     INodeReporter Reporter,
     StepTrace Trace)
 {
+    /// <summary>Returns a task that completes if the node still gets calls. Null where nothing takes a node away.</summary>
+    public Func<Task>? Probe { get; init; }
+
     /// <summary>Makes the steps of a trace, or null without a reader.</summary>
     public StepRecorder? Steps => Trace.Recorder;
 

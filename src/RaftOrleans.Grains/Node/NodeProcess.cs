@@ -1,8 +1,8 @@
 namespace RaftOrleans.Grains;
 
 /// <summary>
-/// One life of a node's process, from opening its disk to its end. It carries out what the <see cref="NodeHost"/> orders, and runs on the turns on
-/// which it was made: those of a grain, or of a founding silo.
+/// One life of a node's process, from opening its disk to its end. It carries out what the <see cref="NodeHost"/> orders, and runs on the
+/// <see cref="NodeTurns"/> of a grain or of a founding silo.
 /// </summary>
 /// <remarks>
 /// The node's turn is queued behind all that has arrived, so simultaneous inputs share one write and one envelope to each peer.
@@ -12,18 +12,18 @@ internal sealed partial class NodeProcess : NodeHost
     /// <summary>Most inputs that wait for a paused or slow process. Further ones are lost or rejected, except control commands.</summary>
     public const int MaxWaiting = 10_000;
 
-    private readonly TaskScheduler _scheduler = TaskScheduler.Current;
     private readonly INodeStorage _storage;
     private readonly Action<NodeProcess, Exception, bool> _failed;
     private readonly Func<bool> _hasEnded;
     private NodeEnvironment _environment;
     private NodeMetrics? _metrics;
+    private LatestMessages? _messages;
     private ServerPresence[]? _presence;
     private bool _isTurnQueued;
     private bool _hasTicked;
     private TimeSpan _turnBegan;
 
-    /// <summary>The time of the last step. It serves all that follows from the step, because reading the clock is a tenth of a write.</summary>
+    /// <summary>The time of the last step. It serves all that follows from the step, because reading the clock is a noticeable part of a write.</summary>
     private TimeSpan _steppedAt;
 
     /// <param name="failed">Told why it ends by itself, and whether it was the disk that failed.</param>
@@ -40,7 +40,8 @@ internal sealed partial class NodeProcess : NodeHost
 
     public TimeSpan PausedAt { get; private set; }
 
-    public LatestMessages Messages { get; } = new();
+    /// <summary>What it has received since a user first looked.</summary>
+    public LatestMessages Messages => _messages ??= new LatestMessages();
 
     /// <summary>When the node stands for election unless it hears from a leader before, by the right time; the end of time where it does not.</summary>
     public TimeSpan ElectionTime => _environment.LocalClock.WorldTimeOf(Core?.ElectionDeadline ?? TimeSpan.MaxValue);
@@ -133,9 +134,9 @@ internal sealed partial class NodeProcess : NodeHost
 
     protected override void Took(StepCause cause)
     {
-        if (cause.Message is { } message)
+        if (cause.Message is { } message && _messages is { } latest)
         {
-            Messages.Note(message, _environment.Clock.Now);
+            latest.Note(message, _environment.Clock.Now);
         }
 
         if (cause.Event == TraceEvents.Tick)
@@ -203,12 +204,7 @@ internal sealed partial class NodeProcess : NodeHost
         if (!_isTurnQueued)
         {
             _isTurnQueued = true;
-            _ = Task.Factory.StartNew(
-                static process => ((NodeProcess)process!).TakeTurn(),
-                this,
-                CancellationToken.None,
-                TaskCreationOptions.DenyChildAttach,
-                _scheduler);
+            _environment.Turns.Post(static process => ((NodeProcess)process).TakeTurn(), this);
         }
     }
 

@@ -4,15 +4,32 @@ namespace RaftOrleans.Grains;
 /// One timer for all deadlines of a node. Each message of the leader postpones the election, so only an earlier deadline sets the timer
 /// anew.
 /// </summary>
-/// <param name="elapsed">Called on the node's turns at the deadline or earlier; has to set the timer again.</param>
-internal abstract class NodeTimer(NodeClock clock, Action elapsed)
+/// <remarks>It is no grain timer, because each tick of those costs as much as a grain call.</remarks>
+internal sealed class NodeTimer
 {
+    private readonly NodeClock _clock;
+    private readonly NodeTurns _turns;
+    private readonly Action _elapsed;
+    private readonly ITimer _timer;
     private TimeSpan _setTo = TimeSpan.MaxValue;
+    private bool _isStopped;
+
+    /// <param name="elapsed">Called on the node's turns at the deadline or earlier; has to set the timer again.</param>
+    public NodeTimer(NodeClock clock, NodeTurns turns, Action elapsed)
+    {
+        (_clock, _turns, _elapsed) = (clock, turns, elapsed);
+
+        // The ticks do not belong to the call that has started the node.
+        using (ExecutionContext.SuppressFlow())
+        {
+            _timer = clock.Provider.CreateTimer(static timer => ((NodeTimer)timer!).Post(), this, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
+        }
+    }
 
     /// <summary>Makes sure that the timer elapses at this time or before.</summary>
     public void SetAtLatest(TimeSpan deadline)
     {
-        if (deadline >= _setTo)
+        if (deadline >= _setTo || _isStopped)
         {
             return;
         }
@@ -20,43 +37,25 @@ internal abstract class NodeTimer(NodeClock clock, Action elapsed)
         _setTo = deadline;
 
         // The timer counts whole milliseconds and would elapse a little too early.
-        TimeSpan wait = deadline - clock.Now;
+        TimeSpan wait = deadline - _clock.Now;
         double milliseconds = Math.Clamp(Math.Ceiling(wait.TotalMilliseconds), 0, TimeSpan.FromDays(1).TotalMilliseconds);
-        Set(TimeSpan.FromMilliseconds(milliseconds));
+        _timer.Change(TimeSpan.FromMilliseconds(milliseconds), Timeout.InfiniteTimeSpan);
     }
 
-    /// <summary>Whether the timer should have elapsed so long ago and has not.</summary>
-    public bool IsOverdueBy(TimeSpan time) => _setTo < clock.Now - time;
-
-    public abstract void Stop();
-
-    /// <summary>Sets the timer, which then calls <see cref="Elapse"/> once.</summary>
-    protected abstract void Set(TimeSpan wait);
-
-    protected void Elapse()
+    public void Stop()
     {
-        _setTo = TimeSpan.MaxValue;
-        elapsed();
+        _isStopped = true;
+        _timer.Dispose();
     }
-}
 
-/// <summary>The timer of a node that is a grain.</summary>
-internal sealed class GrainNodeTimer : NodeTimer
-{
-    private readonly IGrainTimer _timer;
+    private void Post() => _turns.Post(static timer => ((NodeTimer)timer).Elapse(), this);
 
-    public GrainNodeTimer(IGrainBase grain, NodeClock clock, Action elapsed)
-        : base(clock, elapsed) => _timer = grain.RegisterGrainTimer(
-            OnTickAsync,
-            new GrainTimerCreationOptions(Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan) { Interleave = true });
-
-    public override void Stop() => _timer.Dispose();
-
-    protected override void Set(TimeSpan wait) => _timer.Change(wait, Timeout.InfiniteTimeSpan);
-
-    private Task OnTickAsync(CancellationToken cancellation)
+    private void Elapse()
     {
-        Elapse();
-        return Task.CompletedTask;
+        if (!_isStopped)
+        {
+            _setTo = TimeSpan.MaxValue;
+            _elapsed();
+        }
     }
 }

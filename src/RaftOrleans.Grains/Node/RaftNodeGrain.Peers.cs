@@ -41,13 +41,23 @@ internal sealed partial class RaftNodeGrain
     }
 
     /// <summary>Hands the node messages. May be called from any thread.</summary>
-    public void Post(MessageEnvelope envelope) => GrainContext.Scheduler.QueueAction(_deliver ??= sent => Deliver((MessageEnvelope)sent).Ignore(), envelope);
+    public void Post(MessageEnvelope envelope) => _turns.Post(_deliver ??= sent => Deliver((MessageEnvelope)sent).Ignore(), envelope);
 
     /// <summary>Hands the node the greeting or farewell of a peer. May be called from any thread.</summary>
-    public void Post(Greeting greeting) => GrainContext.Scheduler.QueueAction(() => Meet(greeting));
+    public void Post(Greeting greeting) => _turns.Post(sent => Meet((Greeting)sent), greeting);
 
     /// <summary>Hands the node proposals. May be called from any thread.</summary>
-    public Task<ProposalReplies> PostAsync(ProposalBatch batch) => InTurnAsync(() => Propose(batch)).Unwrap();
+    public Task<ProposalReplies> PostAsync(ProposalBatch batch)
+    {
+        if (batch.Parents is not null)
+        {
+            return InTurnAsync(() => Propose(batch)).Unwrap();
+        }
+
+        ProposalCall call = new(batch.Commands);
+        _turns.Post(_propose ??= posted => Propose((ProposalCall)posted), call);
+        return call.Task;
+    }
 
     /// <summary>Has the node look at its peers. May be called from any thread.</summary>
     /// <returns>Whether that has woken it.</returns>

@@ -30,17 +30,25 @@ internal sealed partial class RaftNodeGrain
         }
     }
 
-    public async Task Restart()
+    public Task Start() => RunAsync(mustEnd: false);
+
+    public Task Restart() => RunAsync(mustEnd: _environment is not null);
+
+    private async Task RunAsync(bool mustEnd)
     {
-        bool mustEnd = _environment is not null;
         _condition = NodeCondition.Running;
         await ConfiguredAsync();
         if (mustEnd || _process is null)
         {
             await StartAsync();
         }
+        else
+        {
+            // The activation has started it, and may not be done.
+            await (_configuring ?? Task.CompletedTask);
+        }
 
-        if (_state == NodeState.Failed && _retryAt == TimeSpan.MaxValue)
+        if (_state == NodeState.Failed && _retry is null)
         {
             throw new LabException(LabFailure.Unavailable, $"{_id} does not start: {_failure}");
         }
@@ -158,7 +166,10 @@ internal sealed partial class RaftNodeGrain
             _id = new NodeId(_server.Number, configuration.Incarnation);
             GroupSpecification group = configuration.Group with { Options = _newestOptions ?? configuration.Group.Options };
             NodeEnvironment environment = new(
-                _id, group, _machines, seed, _clock, new LocalClock(() => _clock.Now), _timer, network, new NodeDisk(_clock), _reporter, _trace);
+                _id, group, _machines, seed, _clock, new LocalClock(() => _clock.Now), _turns, _timer, network, new NodeDisk(_clock), _reporter, _trace)
+            {
+                Probe = ProbeAsync,
+            };
             network.Disturbed = (message, happened, why) =>
                 _trace.Recorder?.Disturbed(_clock.Now, _id, _process?.Core, happened, message, why);
 
@@ -194,7 +205,7 @@ internal sealed partial class RaftNodeGrain
         {
             wipes = _wipes;
             _newestOptions = null;
-            configuration = await GrainCall.AskAsync(() => GrainFactory.GetControl(_group).GetConfiguration(_server));
+            configuration = await _controls.AskAsync(_group, control => control.GetConfiguration(_server));
         }
         while (wipes != _wipes);
         return configuration;
@@ -219,7 +230,7 @@ internal sealed partial class RaftNodeGrain
         EndProcess(NodeState.Starting);
         NodeProcess process = new(_environment!, NewStorage(_environment!.Disk.IsCorrupt), OnFailed);
         _process = process;
-        _retryAt = TimeSpan.MaxValue;
+        CancelRetry();
         if (_condition == NodeCondition.Paused)
         {
             process.Pause();
@@ -237,7 +248,7 @@ internal sealed partial class RaftNodeGrain
 
             _state = process.IsPaused ? NodeState.Paused : NodeState.Running;
             Arrive();
-            await _reporter.ReportProcessAsync(
+            await _reporter.ReportStartAsync(
                 process.Incarnation == 1 ? "Started" : "Restarted",
                 _id,
                 $"life {process.Incarnation} with {core.Log.LastIndex} entries on silo {_silo.Name}");
@@ -315,12 +326,19 @@ internal sealed partial class RaftNodeGrain
 
     private void RetryLater()
     {
-        _retryAt = _clock.Now + RetryAfter;
-        _timer.SetAtLatest(_retryAt);
+        CancelRetry();
+        _retry = After(RetryAfter, () => RetryAsync().Ignore());
+    }
+
+    private void CancelRetry()
+    {
+        _retry?.Dispose();
+        _retry = null;
     }
 
     private Task RetryAsync()
     {
+        CancelRetry();
         bool isDown = _process is null && (_state is NodeState.Failed or NodeState.Starting);
         return _environment is null ? ConfigureAsync() : isDown ? StartAsync() : Task.CompletedTask;
     }

@@ -28,11 +28,13 @@ internal sealed partial class RaftNodeGrain : Grain, IRaftNodeGrain
     private readonly ILocalSiloDetails _silo;
     private readonly SiloNodes _neighbours;
     private readonly SiloLinks _links;
+    private readonly SiloControls _controls;
     private readonly ILogger _logger;
     private readonly string _group;
     private readonly NodeId _server;
     private NodeId _id;
     private NodeClock _clock = null!;
+    private NodeTurns _turns = null!;
     private NodeTimer _timer = null!;
     private EventReporter _reporter = null!;
     private readonly StepTrace _trace;
@@ -44,7 +46,7 @@ internal sealed partial class RaftNodeGrain : Grain, IRaftNodeGrain
     private NodeState _state = NodeState.Starting;
     private Task _storageIdle = Task.CompletedTask;
     private Task? _configuring;
-    private TimeSpan _retryAt = TimeSpan.MaxValue;
+    private IGrainTimer? _retry;
     private NodeCondition? _condition;
     private FaultPlan _newestPlan = FaultPlan.None;
     private RaftOptions? _newestOptions;
@@ -54,6 +56,7 @@ internal sealed partial class RaftNodeGrain : Grain, IRaftNodeGrain
     private int _watchedVersion;
     private TimeSpan? _awakeUntil;
     private Action<object>? _deliver;
+    private Action<object>? _propose;
 
     public RaftNodeGrain(
         StateMachineRegistry machines,
@@ -61,6 +64,7 @@ internal sealed partial class RaftNodeGrain : Grain, IRaftNodeGrain
         ILocalSiloDetails silo,
         SiloNodes neighbours,
         SiloLinks links,
+        SiloControls controls,
         StepTraces traces,
         ILogger<RaftNodeGrain> logger)
     {
@@ -69,6 +73,7 @@ internal sealed partial class RaftNodeGrain : Grain, IRaftNodeGrain
         _silo = silo;
         _neighbours = neighbours;
         _links = links;
+        _controls = controls;
         _logger = logger;
         (_group, _server) = GrainKeys.Parse(this.GetPrimaryKeyString());
         _id = _server;
@@ -83,13 +88,14 @@ internal sealed partial class RaftNodeGrain : Grain, IRaftNodeGrain
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
-        _neighbours.Add(this);
         _clock = new NodeClock(ServiceProvider.GetKeyedService<TimeProvider>(TimeProviderNames.Grains) ?? TimeProvider.System);
-        _timer = new GrainNodeTimer(this, _clock, OnTimer);
-        _reporter = new EventReporter(_group, GrainFactory.GetEventFeed(_group), _clock, _timer)
+        _turns = new NodeTurns(TaskScheduler.Current);
+        _timer = new NodeTimer(_clock, _turns, OnTimer);
+        _reporter = new EventReporter(_group, GrainFactory, _clock, _timer, isHolding: _neighbours.AreMany)
         {
             Leads = (node, term) => LogLeads(_group, node, term),
         };
+        _neighbours.Add(this);
 
         // Not awaited: the control may be asking this node something at the same time.
         ConfigureAsync().Ignore();
@@ -132,16 +138,9 @@ internal sealed partial class RaftNodeGrain : Grain, IRaftNodeGrain
 
     public Task<ProposalReplies> Propose(ProposalBatch batch)
     {
-        WatchSilos();
-        if (_process is { } process)
-        {
-            Task<ProposalReplies> call = process.Propose(batch.Commands);
-            return batch.Parents is { } parents ? FollowAsync(call, parents) : call;
-        }
-
-        ProposalReply[] replies = new ProposalReply[batch.Commands.Length];
-        Array.Fill(replies, ProposalReply.Refused(_state));
-        return Task.FromResult(new ProposalReplies(replies));
+        ProposalCall call = new(batch.Commands);
+        Propose(call);
+        return batch.Parents is { } parents && _process is not null ? FollowAsync(call.Task, parents) : call.Task;
     }
 
     public Task<ReadReply> Read(ReadOnlyMemory<byte> query, ReadConsistency consistency, TimeSpan maxAge, long minIndex)
@@ -235,6 +234,8 @@ internal sealed partial class RaftNodeGrain : Grain, IRaftNodeGrain
         return lines;
     }
 
+    public Task<EventBatch> TakeEvents() => Task.FromResult(new EventBatch(_reporter.TakeHeld()));
+
     public Task StepDown()
     {
         Process().Input("step down", static (core, now) => core.StepDown(now));
@@ -262,6 +263,19 @@ internal sealed partial class RaftNodeGrain : Grain, IRaftNodeGrain
             && await GrainFactory.GetControl(_group).GetConfiguration(_server) is { } configuration)
         {
             PutIntoForce(configuration.Plan);
+        }
+    }
+
+    private void Propose(ProposalCall call)
+    {
+        WatchSilos();
+        if (_process is { } process)
+        {
+            process.Propose(call);
+        }
+        else
+        {
+            call.AnswerAll(ProposalReply.Refused(_state));
         }
     }
 
@@ -307,14 +321,21 @@ internal sealed partial class RaftNodeGrain : Grain, IRaftNodeGrain
         }
 
         _timer.SetAtLatest(_awakeUntil ?? TimeSpan.MaxValue);
-        if (now >= _retryAt)
+    }
+
+    /// <summary>Does something after a time, unless the runtime takes the grain away: it then gets neither calls nor ticks of its timers.</summary>
+    private IGrainTimer After(TimeSpan time, Action work) => this.RegisterGrainTimer(
+        () =>
         {
-            _retryAt = TimeSpan.MaxValue;
-            RetryAsync().Ignore();
-        }
-        else
-        {
-            _timer.SetAtLatest(_retryAt);
-        }
+            work();
+            return Task.CompletedTask;
+        },
+        new GrainTimerCreationOptions(time, Timeout.InfiniteTimeSpan) { Interleave = true });
+
+    private async Task ProbeAsync()
+    {
+        TaskCompletionSource ticked = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        using IGrainTimer timer = After(TimeSpan.Zero, ticked.SetResult);
+        await ticked.Task;
     }
 }

@@ -35,13 +35,13 @@ internal sealed class NodePlacementStrategy : PlacementStrategy
 
 /// <summary>Places a node where its group's control wants it. While its home silo is down, calls fail and messages vanish.</summary>
 internal sealed class NodePlacementDirector(
-    IOptions<RaftGrainsOptions> options, IGrainFactory grains, ISiloStatusOracle silos, SiloNodes nodes)
+    IOptions<RaftGrainsOptions> options, SiloControls controls, ISiloStatusOracle silos, SiloNodes nodes)
     : IPlacementDirector
 {
     public async Task<SiloAddress> OnAddActivation(PlacementStrategy strategy, PlacementTarget target, IPlacementContext context)
     {
         (string group, NodeId node) = GrainKeys.Parse(target.GrainIdentity.Key.ToString()!);
-        string? place = await GrainCall.AskAsync(() => grains.GetControl(group).GetPlace(node));
+        string? place = await controls.AskAsync(group, control => control.GetPlace(node));
         SiloAddress[] there = context.GetCompatibleSilos(target);
         if (Array.Find(there, silo => silos.TryGetSiloName(silo, out string? name) && name == place) is { } found)
         {

@@ -7,6 +7,8 @@ namespace RaftOrleans.Grains;
 /// <param name="silos">The silos of the cluster.</param>
 internal sealed class SiloNodes(ISiloStatusOracle silos, TimeProvider? time = null)
 {
+    public const int Many = 200;
+
     /// <summary>A node may move to another silo, and this silo is not informed.</summary>
     private static readonly TimeSpan TryAgainAfter = TimeSpan.FromSeconds(5);
 
@@ -14,19 +16,48 @@ internal sealed class SiloNodes(ISiloStatusOracle silos, TimeProvider? time = nu
     private readonly ConcurrentDictionary<string, RaftNodeGrain> _nodes = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, RaftNodeGrain> _oneOfGroup = new(StringComparer.Ordinal);
     private ImmutableDictionary<string, (string Home, long Since)> _away = ImmutableDictionary<string, (string, long)>.Empty;
+    private volatile NamedSilos _named = new([], []);
     private long _lastStamp;
 
-    public int Count => _nodes.Count;
+    /// <summary>Counting a concurrent dictionary takes all of its locks.</summary>
+    private int _count;
+
+    public int Count => Volatile.Read(ref _count);
+
+    /// <summary>Whether there are so many that further ones report no events until a user reads them.</summary>
+    public bool AreMany => Count >= Many;
+
+    public bool HaveBeenMany { get; private set; }
+
+    /// <summary>The names of the active silos, in order. Starting a group asks for them dozens of times.</summary>
+    public IReadOnlyList<string> ActiveSilos
+    {
+        get
+        {
+            (SiloAddress[] active, NamedSilos known) = (silos.GetActiveSilos(), _named);
+            bool isCurrent = known.Addresses == active && known.Names.Length == active.Length;
+            return (isCurrent ? known : _named = new NamedSilos(active, NamesOf(active))).Names;
+        }
+    }
 
     public IEnumerable<RaftNodeGrain> All => _nodes.Select(static node => node.Value);
 
     /// <summary>The groups of which a node of this silo leads.</summary>
     public IReadOnlyList<string> LedGroups => [.. All.Where(static node => node.IsLeader).Select(static node => node.Group).Distinct()];
 
-    public void Add(RaftNodeGrain node) => _nodes[node.GetPrimaryKeyString()] = _oneOfGroup[node.Group] = node;
+    public void Add(RaftNodeGrain node)
+    {
+        if (Interlocked.Increment(ref _count) >= Many)
+        {
+            HaveBeenMany = true;
+        }
+
+        _nodes[node.GetPrimaryKeyString()] = _oneOfGroup[node.Group] = node;
+    }
 
     public void Remove(RaftNodeGrain node)
     {
+        Interlocked.Decrement(ref _count);
         _nodes.TryRemove(KeyValuePair.Create(node.GetPrimaryKeyString(), node));
         _oneOfGroup.TryRemove(KeyValuePair.Create(node.Group, node));
     }
@@ -70,5 +101,10 @@ internal sealed class SiloNodes(ISiloStatusOracle silos, TimeProvider? time = nu
     }
 
     /// <summary>Whether a silo of this name is active.</summary>
-    public bool IsThere(string name) => silos.GetActiveSilos().Any(silo => silos.TryGetSiloName(silo, out string? found) && found == name);
+    public bool IsThere(string name) => ActiveSilos.Contains(name);
+
+    private string[] NamesOf(SiloAddress[] active) =>
+        [.. active.Select(silo => silos.TryGetSiloName(silo, out string? name) ? name : null).OfType<string>().Order(StringComparer.Ordinal)];
+
+    private sealed record NamedSilos(SiloAddress[] Addresses, string[] Names);
 }

@@ -77,10 +77,13 @@ internal sealed class RememberedDisk(FileNodeStorage disk, IDocuments shared, st
 
     private async Task<PersistentState> CheckAndOpenAsync()
     {
-        DocumentVersion found = await shared.ReadAsync(DiskNote.NameOf(node));
+        // Together, because each waits for a round of the log's thread. The disk may be made in between, so its absence is checked again.
+        Task<DocumentVersion> reading = shared.ReadAsync(DiskNote.NameOf(node));
+        bool exists = await disk.ExistsAsync();
+        DocumentVersion found = await reading;
         DiskNote? note = DiskNote.Parse(found);
         bool isKnown = note?.Member >= mine.Member;
-        if (isKnown && (!await disk.ExistsAsync() || (note!.Log ?? mine.Log) != mine.Log))
+        if (isKnown && (!(exists || await disk.ExistsAsync()) || (note!.Log ?? mine.Log) != mine.Log))
         {
             // The local log may be an old copy from an earlier stay of the node on this silo.
             throw new StorageDamagedException(
@@ -89,7 +92,7 @@ internal sealed class RememberedDisk(FileNodeStorage disk, IDocuments shared, st
         }
 
         // A group that is new to the silos must not begin on the disks of another one: other nodes of it may be on empty disks.
-        if (!isKnown && isComplete && await disk.PeekAsync() != default)
+        if (!isKnown && isComplete && exists && await disk.PeekAsync() != default)
         {
             throw new StorageDamagedException(
                 "the files of this silo hold a disk of it that the cluster does not know: from a deleted group of this name, or from before the silos"

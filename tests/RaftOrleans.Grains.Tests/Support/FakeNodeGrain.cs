@@ -38,6 +38,10 @@ internal sealed class FakeNodeGrain : IRaftNodeGrain
 
     public Task StayAwake(TimeSpan time) => throw new NotSupportedException();
 
+    public Task Start() => throw new NotSupportedException();
+
+    public Task<EventBatch> TakeEvents() => throw new NotSupportedException();
+
     public Task Wipe() => throw new NotSupportedException();
 
     public Task TakeSnapshot() => throw new NotSupportedException();

@@ -1,0 +1,32 @@
+using RaftOrleans.Consensus;
+using RaftOrleans.Lab;
+
+namespace RaftOrleans.Grains.Tests.Events;
+
+/// <summary>On a silo with many nodes, further groups keep their events to themselves.</summary>
+public class HeldEventsTests
+{
+    [Fact]
+    public async Task A_group_reports_nothing_until_it_is_read_and_then_its_first_reader_gets_its_beginning()
+    {
+        await using RaftCluster cluster = await RaftCluster.StartAsync(1);
+        await Task.WhenAll(Enumerable.Range(0, (SiloNodes.Many / 3) + 1).Select(_ => TestGroup.CreateAsync(cluster.Lab)));
+        TestGroup group = await TestGroup.CreateAsync(cluster.Lab);
+        await group.SetAsync("k", 1);
+        NodeId leader = await group.LeaderAsync();
+        GrainId feed = cluster.Grains.GetEventFeed(group.Name).GetGrainId();
+        Assert.DoesNotContain(await cluster.Grains.GetGrain<IManagementGrain>(0).GetActiveGrains(feed.Type), active => active == feed);
+
+        List<LabEvent> events = await group.Lab.EventsAsync(follow: false).ToListAsync();
+
+        Assert.Equal("Created", events[0].Name);
+        Assert.Equal(3, events.Count(static happened => happened.Name == "Started"));
+        Assert.Contains(events, happened => LabEvents.IsElection(happened) && happened.Node == leader);
+        Assert.All(events, happened => Assert.Equal(group.Name, happened.Group));
+
+        await group.Lab.CrashAsync(leader);
+        using CancellationTokenSource patience = new(TestGroup.Patience);
+        LabEvent next = await group.Lab.EventsAsync(events[^1].Number, cancellation: patience.Token).FirstAsync(LabEvents.IsElection);
+        Assert.NotEqual(leader, next.Node);
+    }
+}
