@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 
@@ -7,7 +8,7 @@ namespace RaftOrleans.Web;
 /// <summary>A field of a request, as its record declares it: what it takes, and that in words.</summary>
 internal sealed class RequestField
 {
-    private static readonly ConcurrentDictionary<Type, IReadOnlyList<RequestField>> Known = new();
+    private static readonly ConcurrentDictionary<Type, RequestField[]> Known = new();
 
     private readonly AllowedAttribute? _range;
     private readonly bool _isNode;
@@ -15,6 +16,7 @@ internal sealed class RequestField
     private RequestField(JsonPropertyInfo property)
     {
         Name = property.Name;
+        Utf8Name = Encoding.UTF8.GetBytes(Name);
         Type = Nullable.GetUnderlyingType(property.PropertyType) ?? property.PropertyType;
         IsRequired = property.AssociatedParameter is { HasDefaultValue: false };
         object[] attributes = (property.AssociatedParameter?.AttributeProvider ?? property.AttributeProvider)?.GetCustomAttributes(inherit: true) ?? [];
@@ -27,6 +29,8 @@ internal sealed class RequestField
 
     public string Name { get; }
 
+    public byte[] Utf8Name { get; }
+
     public Type Type { get; }
 
     public bool IsRequired { get; }
@@ -35,7 +39,7 @@ internal sealed class RequestField
     public string Allowed { get; }
 
     /// <summary>The fields of a record.</summary>
-    public static IReadOnlyList<RequestField> Of(JsonTypeInfo record) =>
+    public static RequestField[] Of(JsonTypeInfo record) =>
         Known.GetOrAdd(record.Type, static (_, record) => [.. record.Properties.Select(property => new RequestField(property))], record);
 
     /// <summary>Whether it takes a value, or an element of one; what is inside of that is not looked at.</summary>

@@ -22,6 +22,9 @@ internal sealed class HostGuard(RequestDelegate next, IOptions<RaftApiOptions> o
 
     private readonly HostString[] _allowed = [.. options.Value.AllowedHosts.Select(static name => new HostString(name))];
 
+    /// <summary>Nearly all requests name the same host.</summary>
+    private string? _lastAdmitted;
+
     public Task InvokeAsync(HttpContext context)
     {
         IHeaderDictionary headers = context.Response.Headers;
@@ -29,13 +32,11 @@ internal sealed class HostGuard(RequestDelegate next, IOptions<RaftApiOptions> o
         headers["Cross-Origin-Resource-Policy"] = "same-origin";
 
         // Every browser names the host; some monitors speak HTTP/1.0 and do not.
-        HostString host = context.Request.Host;
-        if (host.HasValue && !IsAddress(host.Host) && !_allowed.Any(name => IsAllowed(name, host)))
+        string? named = context.Request.Headers.Host;
+        if (named != _lastAdmitted)
         {
-            throw new ApiException(
-                StatusCodes.Status403Forbidden,
-                $"this server is not called '{host}': {Setting} gives it further names; without one it is reached by its IP address or as localhost",
-                HeaderNames.Host);
+            CheckHost(context.Request.Host);
+            _lastAdmitted = named;
         }
 
         StringValues origin = context.Request.Headers.Origin;
@@ -49,6 +50,17 @@ internal sealed class HostGuard(RequestDelegate next, IOptions<RaftApiOptions> o
         }
 
         return next(context);
+    }
+
+    private void CheckHost(HostString host)
+    {
+        if (host.HasValue && !IsAddress(host.Host) && !_allowed.Any(name => IsAllowed(name, host)))
+        {
+            throw new ApiException(
+                StatusCodes.Status403Forbidden,
+                $"this server is not called '{host}': {Setting} gives it further names; without one it is reached by its IP address or as localhost",
+                HeaderNames.Host);
+        }
     }
 
     private static bool IsAddress(string name) =>

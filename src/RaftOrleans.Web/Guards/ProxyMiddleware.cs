@@ -11,6 +11,7 @@ namespace RaftOrleans.Web;
 /// </summary>
 internal sealed partial class ProxyMiddleware(RequestDelegate next, IOptions<RaftApiOptions> options)
 {
+    private const string ForwardedProto = "X-Forwarded-Proto";
     private const string ForwardedPrefix = "X-Forwarded-Prefix";
 
     private readonly string _basePath = options.Value.BasePath;
@@ -23,10 +24,10 @@ internal sealed partial class ProxyMiddleware(RequestDelegate next, IOptions<Raf
     {
         HttpRequest request = context.Request;
         string basePath = _basePath;
-        if (IsTrusted(context.Connection.RemoteIpAddress))
+        if ((request.Headers.ContainsKey(ForwardedProto) || request.Headers.ContainsKey(ForwardedPrefix)) && IsTrusted(context.Connection.RemoteIpAddress))
         {
             // Several proxies add theirs one after the other; the first is the one that the browser spoke to.
-            if (First(request, "X-Forwarded-Proto") is { } scheme && scheme.ToLowerInvariant() is "http" or "https")
+            if (First(request, ForwardedProto) is { } scheme && scheme.ToLowerInvariant() is "http" or "https")
             {
                 request.Scheme = scheme.ToLowerInvariant();
             }

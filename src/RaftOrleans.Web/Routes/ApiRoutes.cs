@@ -1,3 +1,4 @@
+using System.Text.Json;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Metadata;
@@ -93,13 +94,15 @@ internal static class Replies
     public static IResult Done(string message, params IEnumerable<NodeId> nodes) =>
         Json(new ControlAnswer(true, message, [.. nodes.Select(node => node.ToString())]));
 
-    /// <summary>The framework's own result looks for a logger in the services of each request.</summary>
+    /// <summary>The framework's own result looks for a logger in the services of each request, and sends chunks, which take two packets.</summary>
     private sealed class JsonReply(object? answer, int status) : IResult
     {
         public Task ExecuteAsync(HttpContext httpContext)
         {
-            httpContext.Response.StatusCode = status;
-            return httpContext.Response.WriteAsJsonAsync(answer, ApiJson.Options.GetTypeInfo(answer?.GetType() ?? typeof(object)));
+            byte[] json = JsonSerializer.SerializeToUtf8Bytes(answer, ApiJson.Options.GetTypeInfo(answer?.GetType() ?? typeof(object)));
+            HttpResponse response = httpContext.Response;
+            (response.StatusCode, response.ContentType, response.ContentLength) = (status, "application/json; charset=utf-8", json.Length);
+            return response.Body.WriteAsync(json).AsTask();
         }
     }
 }

@@ -53,10 +53,11 @@ internal sealed record KeyValueWriteRoute(string Name, string Summary, Operation
         KeyValueAnswer answer = await Proposals.WaitAsync(call, how, expected == Null
             ? client.SetIfNullAsync(key, value!, how, call.Ended)
             : client.SendAsync(Function, key, command, how, call.Ended));
-        Proposals.RequireApplied(answer.Answer, answer.Describe());
+        string words = answer.Describe();
+        Proposals.RequireApplied(answer.Answer, words);
         return new WriteAnswer(
             answer.IsDone,
-            answer.Describe(),
+            words,
             answer.Answer.Index,
             Names.Of(answer.Status!.Value),
             JsonOf(answer.Value),
@@ -82,7 +83,8 @@ internal sealed record KeyValueWriteRoute(string Name, string Summary, Operation
     /// <exception cref="ApiException">A field is missing, or does not belong to the operation.</exception>
     public static void CheckFields(CommandBody body, string prefix, bool hasValue, bool hasExpected)
     {
-        foreach ((string name, JsonElement value, bool isWanted) in new[] { ("expected", body.Expected, hasExpected), ("value", body.Value, hasValue) })
+        foreach ((string name, JsonElement value, bool isWanted) in
+            (ReadOnlySpan<(string, JsonElement, bool)>)[("expected", body.Expected, hasExpected), ("value", body.Value, hasValue)])
         {
             if (value.ValueKind == JsonValueKind.Undefined == isWanted)
             {
