@@ -102,4 +102,12 @@ internal static class CommandGroups
         new CheckCommands(),
         new DiagramCommands(),
     ];
+
+    /// <summary>The groups that a command line needs. Scripts run some commands in loops, and making all others takes a tenth of their time.</summary>
+    public static IReadOnlyList<ICommandGroup> For(IReadOnlyList<string> arguments) => arguments switch
+    {
+        ["set" or "get" or "delete" or "cas" or "append", ..] => [new KeyValueCommands()],
+        ["status", ..] => [new StatusCommands()],
+        _ => All,
+    };
 }

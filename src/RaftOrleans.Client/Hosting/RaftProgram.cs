@@ -10,7 +10,7 @@ public static class RaftProgram
     /// <param name="host">The process around the program.</param>
     /// <returns>One of <see cref="ExitCode"/>.</returns>
     public static Task<int> RunAsync(IReadOnlyList<string> arguments, ConsoleHost host, CancellationToken cancellation = default) =>
-        RunAsync(arguments, host, CommandGroups.All, cancellation);
+        RunAsync(arguments, host, CommandGroups.For(arguments), cancellation);
 
     internal static async Task<int> RunAsync(
         IReadOnlyList<string> arguments, ConsoleHost host, IReadOnlyList<ICommandGroup> groups, CancellationToken cancellation)

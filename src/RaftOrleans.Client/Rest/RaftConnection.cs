@@ -1,5 +1,4 @@
 using System.Net.Http.Headers;
-using System.Net.Http.Json;
 using System.Text.Json;
 
 namespace RaftOrleans.Client;
@@ -176,6 +175,12 @@ internal sealed partial class RaftConnection : IAsyncDisposable
 
     public static double ServerTimeout(TimeSpan within) => Math.Min(within.TotalMilliseconds, MaxServerTimeout.TotalMilliseconds);
 
+    /// <summary>With its length, so that it arrives in one piece with the headers.</summary>
+    private static ByteArrayContent ContentOf(object body) => new(JsonSerializer.SerializeToUtf8Bytes(body, body.GetType(), WireJson.Request))
+    {
+        Headers = { ContentType = new MediaTypeHeaderValue("application/json") },
+    };
+
     private static string OfNode(string? node, string route) => node is null ? route : $"nodes/{Uri.EscapeDataString(node)}/{route}";
 
     // Relative to the host's address: a proxy may serve the host below a path, which an absolute path would leave.
@@ -187,7 +192,7 @@ internal sealed partial class RaftConnection : IAsyncDisposable
         string path = PathOf(route);
         char separator = path.Contains('?', StringComparison.Ordinal) ? '&' : '?';
         using HttpRequestMessage request = new(method, $"{path}{separator}timeout_ms={ServerTimeout(within)}");
-        request.Content = body is null ? null : JsonContent.Create(body, options: WireJson.Request);
+        request.Content = body is null ? null : ContentOf(body);
         bool changes = method != HttpMethod.Get;
         using CancellationTokenSource limit = new(within + Grace, _time);
         using var both = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellation);

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
 
 namespace RaftOrleans.Client;
 
@@ -27,6 +28,17 @@ internal static class WireJson
         NumberHandling = JsonNumberHandling.AllowReadingFromString | JsonNumberHandling.AllowNamedFloatingPointLiterals,
         Encoder = ReadableJsonEncoder.Instance,
         MaxDepth = MaxDepth,
+        TypeInfoResolver = JsonTypeInfoResolver.Combine(UsualJson.Default, new DefaultJsonTypeInfoResolver()),
         Converters = { new JsonStringEnumConverter(JsonNamingPolicy.SnakeCaseLower) },
     };
 }
+
+/// <summary>What the usual commands send and get. Reflection would take a fifth of their time.</summary>
+[JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata)]
+[JsonSerializable(typeof(SetRequest))]
+[JsonSerializable(typeof(DeleteRequest))]
+[JsonSerializable(typeof(CasRequest))]
+[JsonSerializable(typeof(WriteAnswer))]
+[JsonSerializable(typeof(ValueAnswer))]
+[JsonSerializable(typeof(GroupStatusAnswer))]
+internal sealed partial class UsualJson : JsonSerializerContext;
