@@ -36,6 +36,19 @@ public abstract partial class GroupContract
     });
 
     [Fact]
+    public Task A_write_with_an_id_is_applied_once_by_any_leader() => WithGroupAsync(3, async group =>
+    {
+        SessionCommand command = SessionCommand.Of(new CommandId(5, 7), KeyValueCommand.Append("list", "1"));
+        ProposalAnswer first = await group.Group.ProposeOnceAsync(command, within: GroupUnderTest.Patience);
+        await group.Group.CrashAsync((await group.LeaderAsync()).Id);
+
+        ProposalAnswer second = await group.Group.ProposeOnceAsync(command, within: GroupUnderTest.Patience);
+
+        Assert.Equal((ProposalOutcome.Applied, ProposalOutcome.Applied), (first.Outcome, second.Outcome));
+        Assert.Equal("[1]", await group.GetAsync("list"));
+    });
+
+    [Fact]
     public Task A_write_whose_leader_falls_silent_is_sent_to_the_next_one() => WithGroupAsync(3, async group =>
     {
         long session = await group.Group.OpenSessionAsync(LongSession, GroupUnderTest.Patience);

@@ -54,7 +54,7 @@ public static class LabGroupSessions
     }
 
     /// <summary>Proposes a session's command, again if the outcome is unknown: it is applied once, and the first answer counts.</summary>
-    /// <param name="command">The command, its session and its number there.</param>
+    /// <param name="command">The command with its session and its number there, or with its id.</param>
     /// <param name="via">The node to ask, once, or null for the current leader.</param>
     /// <param name="within">How long to try, in the world's time; null for 5 s.</param>
     /// <param name="cancellation">Ends the wait; the command may still be applied.</param>
@@ -69,7 +69,9 @@ public static class LabGroupSessions
         TimeSpan? within = null,
         CancellationToken cancellation = default)
     {
-        SessionCommandRequest request = new(command.Session, command.Sequence, command.FirstOutstanding, command.Command);
+        LeaderRequest request = command.Id is { } id
+            ? new NamedCommandRequest(id, command.Command)
+            : new SessionCommandRequest(command.Session, command.Sequence, command.FirstOutstanding, command.Command);
         if (via is not null)
         {
             return await group.RequestAsync(request, via, within ?? DefaultWithin, cancellation);
@@ -77,7 +79,10 @@ public static class LabGroupSessions
 
         (ProposalAnswer answer, bool wasUnknown) = await AskAsync(group, request, within, cancellation);
         return answer.Outcome == ProposalOutcome.SessionExpired && wasUnknown
-            ? ProposalAnswer.Unknown(answer.Leader) with { Reason = $"session {command.Session} expired before it was known" }
+            ? ProposalAnswer.Unknown(answer.Leader) with
+            {
+                Reason = $"{(command.Id is null ? $"session {command.Session}" : "its id")} expired before it was known",
+            }
             : answer;
     }
 

@@ -6,6 +6,7 @@ namespace RaftOrleans.Lab;
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "request")]
 [JsonDerivedType(typeof(OpenSessionRequest), "open-session")]
 [JsonDerivedType(typeof(SessionCommandRequest), "session-command")]
+[JsonDerivedType(typeof(NamedCommandRequest), "named-command")]
 [JsonDerivedType(typeof(KeepSessionAliveRequest), "keep-session-alive")]
 [JsonDerivedType(typeof(CloseSessionRequest), "close-session")]
 [JsonDerivedType(typeof(MembershipRequest), "membership")]
@@ -50,6 +51,19 @@ public sealed record SessionCommandRequest(long Session, long Sequence, long Fir
         ? $"session {Session}, command {Sequence}, first outstanding {FirstOutstanding}: numbers begin with 1, and what is outstanding does "
             + "not come after the command"
         : null;
+
+    /// <inheritdoc/>
+    public override int CommandSize() => Command.Length;
+}
+
+/// <summary>A command that is applied once however often it comes, by its id.</summary>
+public sealed record NamedCommandRequest(CommandId Id, ReadOnlyMemory<byte> Command) : LeaderRequest
+{
+    /// <inheritdoc/>
+    public override void Ask(RaftNode node, long number, TimeSpan now) => node.ProposeOnce(number, SessionCommand.Of(Id, Command), now);
+
+    /// <inheritdoc/>
+    public override string? Validate() => Id.IsValid ? null : $"the id is {Id}, its numbers begin with 1";
 
     /// <inheritdoc/>
     public override int CommandSize() => Command.Length;

@@ -31,8 +31,9 @@ public static class LogLines
     }
 
     /// <summary>A session's command in words.</summary>
-    internal static string Describe(SessionCommand command, IStateMachine machine) =>
-        $"{machine.Describe(command.Command)} (session {command.Session}, command {command.Sequence})";
+    internal static string Describe(SessionCommand command, IStateMachine machine) => command.Id is not null
+        ? machine.Describe(command.Command)
+        : $"{machine.Describe(command.Command)} (session {command.Session}, command {command.Sequence})";
 }
 
 /// <summary>One entry of a log as a person reads it.</summary>

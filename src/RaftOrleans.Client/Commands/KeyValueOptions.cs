@@ -28,7 +28,7 @@ internal sealed class NodeOption
         run.Get(_node) is { } node ? await NodeArgument.FindAsync(connection, NodeArgument.Parse(node), cancellation) : null;
 }
 
-/// <summary>How a write is sent: in a session of its own, in one that the user has opened, or in none.</summary>
+/// <summary>How a write is sent: with an id, in a session, or just once.</summary>
 internal sealed class WriteOptions
 {
     private static readonly TimeSpan LeastLifetime = TimeSpan.FromMinutes(1);
@@ -36,12 +36,12 @@ internal sealed class WriteOptions
 
     private readonly Option<bool> _none = new("--no-session")
     {
-        Description = "Send it once, in no session: one entry in the log instead of three, and nothing sent again after a lost answer",
+        Description = "Send it once, without a session or an id: nothing is sent again after a lost answer",
     };
 
     private readonly Option<long?> _session = new("--session")
     {
-        Description = "The session it belongs to, from: session open [default: one of its own, or the interactive console's]",
+        Description = "The session it belongs to, from: session open [default: none, or the interactive console's]",
         HelpName = "n",
     };
 
@@ -57,9 +57,15 @@ internal sealed class WriteOptions
         HelpName = "n",
     };
 
+    private readonly Option<string?> _id = new("--id")
+    {
+        Description = "The id of a write whose outcome is unknown, from its message: it is the same write, sent again [default: a new one]",
+        HelpName = "id",
+    };
+
     public Command AddTo(Command command)
     {
-        foreach (Option option in (Option[])[_none, _session, _sequence, _outstanding])
+        foreach (Option option in (Option[])[_none, _session, _sequence, _outstanding, _id])
         {
             command.Add(option);
         }
@@ -72,6 +78,13 @@ internal sealed class WriteOptions
     public ChangeRequest Place(Invocation run, ChangeRequest write)
     {
         (long? session, long? sequence, long? outstanding) = (run.Get(_session), run.Get(_sequence), run.Get(_outstanding) ?? 1);
+        if (run.Get(_id) is { } id)
+        {
+            write = session is not null || run.Get(_none) ? throw CommandException.Usage("--id goes with neither --session nor --no-session")
+                : CommandId.TryParse(id, out _) ? write with { Id = id }
+                : throw CommandException.Usage($"--id is '{id}', allowed is the id from the message of a write, such as 1767225600000000-4711");
+        }
+
         if (session is null)
         {
             string? lonely = sequence is not null ? "--sequence" : run.IsGiven(_outstanding) ? "--first-outstanding" : null;
@@ -98,18 +111,43 @@ internal sealed class WriteOptions
             return await connection.WriteAsync(write, connection.Timeout, cancellation);
         }
 
-        if (run.Sessions?.For(run.Settings) is { } kept)
+        Deadline deadline = new(run.Time, connection.Timeout);
+        if (write.Body.Id is not null)
         {
-            return await kept.WriteAsync(connection, write, cancellation);
+            return await SendWithIdAsync(run, connection, write, deadline, cancellation);
         }
 
+        if (run.Sessions?.For(run.Settings) is { } kept)
+        {
+            return await kept.WriteAsync(connection, write, deadline, cancellation);
+        }
+
+        try
+        {
+            CommandId id = new((run.Time.GetUtcNow() - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond, Random.Shared.NextInt64(1, long.MaxValue));
+            return await SendWithIdAsync(run, connection, write with { Body = write.Body with { Id = id.ToString() } }, deadline, cancellation);
+        }
+        catch (RequestException failure) when (failure.Reason is RequestFailure.SessionExpired or RequestFailure.Unsupported)
+        {
+            // It was not applied: this clock is behind those of other clients, or the nodes of this world remember no ids.
+            return await SendInSessionAsync(run, connection, write, deadline, cancellation);
+        }
+    }
+
+    private static Task<Answer<WriteAnswer>> SendWithIdAsync(
+        Invocation run, RaftConnection connection, Write write, Deadline deadline, CancellationToken cancellation) =>
+        RepeatedWrite.SendAsync(connection, write, deadline, run.Time, $"send it again with --id {write.Body.Id}: it is applied once", cancellation);
+
+    private static async Task<Answer<WriteAnswer>> SendInSessionAsync(
+        Invocation run, RaftConnection connection, Write write, Deadline deadline, CancellationToken cancellation)
+    {
         // Long enough that the user can send the write again by hand when the last attempt has failed.
         TimeSpan lifetime = connection.Timeout + LeastLifetime;
         WriteSession session = new(lifetime < MostLifetime ? lifetime : MostLifetime, run.Time, run.Terminal.ErrorLine);
         bool isUnknown = false;
         try
         {
-            return await session.WriteAsync(connection, write, cancellation);
+            return await session.WriteAsync(connection, write, deadline, cancellation);
         }
         catch (RequestException failure) when (failure.Reason == RequestFailure.Unknown)
         {

@@ -32,7 +32,7 @@ internal static class Refusals
         bool saysOutcome = text.Contains("may have been applied", StringComparison.OrdinalIgnoreCase)
             || text.Contains("perhaps", StringComparison.Ordinal);
         return new RequestException(
-            reason, reason == RequestFailure.Unknown && !saysOutcome ? $"{text}: {MayHaveBeenApplied}" : text, Advice(reason, problem?.Leader));
+            reason, reason == RequestFailure.Unknown && !saysOutcome ? $"{text}: {MayHaveBeenApplied}" : text, Advice(reason, text, problem?.Leader));
     }
 
     /// <summary>There is no server, or the connection broke before the answer came.</summary>
@@ -87,12 +87,13 @@ internal static class Refusals
         _ => RequestFailure.Failed,
     };
 
-    private static string? Advice(RequestFailure reason, string? leader) => reason switch
+    private static string? Advice(RequestFailure reason, string text, string? leader) => reason switch
     {
         RequestFailure.NoLeader => "try again in a moment, or look with: raft status",
         RequestFailure.NotLeader when leader is not null => $"ask {leader}, or leave --node out to ask whoever leads",
         RequestFailure.NotLeader => "leave --node out to ask whoever leads",
         RequestFailure.Unknown => "check the state with: raft status, raft get <key> or raft ask",
+        RequestFailure.SessionExpired when text.StartsWith("id ", StringComparison.Ordinal) => "look with: raft get <key>",
         RequestFailure.SessionExpired => "open another session with: raft session open",
         RequestFailure.TimedOut => "a majority may be missing, look with: raft status",
         RequestFailure.Unauthorized => "give the host's token with --token or the environment variable RAFT_TOKEN",

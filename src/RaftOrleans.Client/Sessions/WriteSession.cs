@@ -10,19 +10,16 @@ internal sealed class WriteSession(TimeSpan lifetime, TimeProvider time, Action<
 {
     public static readonly TimeSpan CloseLimit = TimeSpan.FromSeconds(1);
 
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
-
     private long? _number;
     private long _lastSequence;
 
-    /// <summary>Writes within the connection's timeout, which is for opening the session and for every attempt together.</summary>
+    /// <summary>Writes before the deadline, which is for opening the session and for every attempt together.</summary>
     /// <exception cref="RequestException">
     /// <see cref="RequestFailure.Unknown"/> where no attempt was answered in time; the message tells how to send it again.
     /// <see cref="RequestFailure.TimedOut"/> where the time was over before it was sent.
     /// </exception>
-    public async Task<Answer<WriteAnswer>> WriteAsync(RaftConnection connection, Write write, CancellationToken cancellation)
+    public async Task<Answer<WriteAnswer>> WriteAsync(RaftConnection connection, Write write, Deadline deadline, CancellationToken cancellation)
     {
-        Deadline deadline = new(time, connection.Timeout);
         if (_number is not { } number)
         {
             try
@@ -102,37 +99,9 @@ internal sealed class WriteSession(TimeSpan lifetime, TimeProvider time, Action<
         // The writes before this one are over: one that was given up unanswered is not applied any more once this one is.
         long place = ++_lastSequence;
         write = write with { Body = write.Body with { Session = _number, Sequence = place, FirstOutstanding = place } };
-        RequestException? lost = null;
-        while (true)
-        {
-            RequestException? last = null;
-            try
-            {
-                return await connection.WriteAsync(write, deadline.Left, cancellation);
-            }
-            catch (RequestException failure) when (failure.Reason == RequestFailure.Unknown)
-            {
-                lost = failure;
-            }
-            catch (RequestException failure) when (lost is not null)
-            {
-                // That this attempt was not applied says nothing about the one before it.
-                last = failure;
-            }
-
-            bool mayHelp = last is null or { Reason: RequestFailure.NoServer or RequestFailure.NoLeader or RequestFailure.Failed };
-            if (!mayHelp || deadline.Left <= Pause)
-            {
-                throw new RequestException(
-                    RequestFailure.Unknown,
-                    lost.Message + (last is null ? "" : $"; then: {last.Message}"),
-                    $"send it again with --session {_number} --sequence {place} --first-outstanding {place} "
-                        + "before any other write of this session: it is applied once",
-                    lost);
-            }
-
-            await Task.Delay(Pause, time, cancellation);
-        }
+        string advice = $"send it again with --session {_number} --sequence {place} --first-outstanding {place} "
+            + "before any other write of this session: it is applied once";
+        return await RepeatedWrite.SendAsync(connection, write, deadline, time, advice, cancellation);
     }
 }
 

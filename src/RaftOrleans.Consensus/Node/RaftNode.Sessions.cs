@@ -10,7 +10,12 @@ public partial class RaftNode
     public void ProposeOnce(long proposal, in SessionCommand command, TimeSpan now)
     {
         CheckSize(command.Command);
-        if (command.Session < 1 || command.FirstOutstanding < 1 || command.Sequence < command.FirstOutstanding)
+        if (command.Id is { IsValid: false } id)
+        {
+            throw new ArgumentException($"the id is {id}, its numbers begin with 1", nameof(command));
+        }
+
+        if (command.Id is null && (command.Session < 1 || command.FirstOutstanding < 1 || command.Sequence < command.FirstOutstanding))
         {
             throw new ArgumentException(
                 $"session {command.Session}, command {command.Sequence}, first outstanding {command.FirstOutstanding}: "

@@ -1,3 +1,5 @@
+using System.Buffers.Binary;
+
 namespace RaftOrleans.Consensus;
 
 /// <summary>The target of committed entries: the state machine, and the client sessions that let each command through once.</summary>
@@ -9,7 +11,7 @@ internal sealed class ReplicatedState(IStateMachine machine, SafetyRules rules)
 
     public IStateMachine Machine { get; } = machine;
 
-    public int Sessions => _sessions.Count;
+    public int Sessions => _sessions.Opened;
 
     public AppliedResult Apply(LogEntry entry)
     {
@@ -111,6 +113,11 @@ internal sealed class ReplicatedState(IStateMachine machine, SafetyRules rules)
     private AppliedResult ApplyOnce(LogEntry entry)
     {
         SessionCommand command = SessionCommand.Decode(entry.Command);
+        if (command.Id is { } id)
+        {
+            return ApplyOnce(entry.Index, id, command.Command);
+        }
+
         if (_sessions.Find(command.Session) is not { } session)
         {
             return Expired;
@@ -133,6 +140,29 @@ internal sealed class ReplicatedState(IStateMachine machine, SafetyRules rules)
             ? Machine.Apply(entry.Index, command.Command)
             : _sessionMachine.Apply(entry.Index, session.Number, command.Command);
         _sessions.Remember(session, command.Sequence, answer);
+        return AppliedResult.Of(answer);
+    }
+
+    /// <summary>A kept answer begins with the random part of its id. A second id with the same time is refused like one that is too old.</summary>
+    private AppliedResult ApplyOnce(long index, CommandId id, ReadOnlyMemory<byte> command)
+    {
+        ClientSession common = _sessions.Common();
+        Span<byte> owner = stackalloc byte[sizeof(long)];
+        BinaryPrimitives.WriteInt64BigEndian(owner, id.Random);
+        if (common.Answers.TryGetValue(id.Time, out ReadOnlyMemory<byte> kept) && rules.IsDuplicate(isAnswerKnown: true))
+        {
+            return ClientSession.IsOmitted(kept) ? AppliedResult.Forgotten("the answer for this id was too large to be kept")
+                : kept.Span.StartsWith(owner) ? AppliedResult.Of(kept[owner.Length..])
+                : Expired;
+        }
+
+        if (id.Time < common.FirstOutstanding)
+        {
+            return Expired;
+        }
+
+        ReadOnlyMemory<byte> answer = Machine.Apply(index, command);
+        _sessions.Remember(common, id.Time, (byte[])[.. owner, .. answer.Span]);
         return AppliedResult.Of(answer);
     }
 }

@@ -15,6 +15,9 @@ internal sealed class ClientSessions(SafetyRules rules)
     /// </summary>
     public const int MaxAnswerBytes = 1 << 20;
 
+    /// <summary>The number of the <see cref="Common"/> session, which no entry has as its index.</summary>
+    private const long CommonNumber = long.MaxValue;
+
     private readonly SortedDictionary<long, ClientSession> _sessions = [];
 
     /// <summary>No session expires before this time, so most entries need no look at the sessions.</summary>
@@ -32,6 +35,20 @@ internal sealed class ClientSessions(SafetyRules rules)
     public IEnumerable<ClientSession> All => _sessions.Values;
 
     public int Count => _sessions.Count;
+
+    /// <summary>The sessions that clients have opened.</summary>
+    public int Opened => Count - (_sessions.ContainsKey(CommonNumber) ? 1 : 0);
+
+    /// <summary>Keeps the answers to commands with a <see cref="CommandId"/>, by its time. It begins with its first use and never ends.</summary>
+    public ClientSession Common()
+    {
+        if (!_sessions.ContainsKey(CommonNumber))
+        {
+            Open(CommonNumber, TimeSpan.MaxValue);
+        }
+
+        return _sessions[CommonNumber];
+    }
 
     /// <summary>Moves the clock to an entry's time stamp and ends the sessions that have expired.</summary>
     public void Advance(TimeSpan timestamp)
@@ -58,6 +75,11 @@ internal sealed class ClientSessions(SafetyRules rules)
     /// <summary>Finds a session and counts that as a sign of life. Returns null if it has expired, was closed, or never existed.</summary>
     public ClientSession? Find(long number)
     {
+        if (number == CommonNumber)
+        {
+            return null;
+        }
+
         if (_sessions.TryGetValue(number, out ClientSession? session))
         {
             session.LastActive = Clock;
@@ -95,7 +117,7 @@ internal sealed class ClientSessions(SafetyRules rules)
 
     public bool Close(long number)
     {
-        if (!_sessions.Remove(number))
+        if (number == CommonNumber || !_sessions.Remove(number))
         {
             return false;
         }

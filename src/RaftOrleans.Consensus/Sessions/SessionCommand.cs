@@ -10,6 +10,12 @@ public readonly record struct SessionCommand(long Session, long Sequence, long F
     /// <summary>Most bytes that a session adds to a command.</summary>
     public const int MaxOverhead = 1 + (3 * Varint.MaxSize);
 
+    /// <summary>The id of a command that <see cref="Of"/> has made; null for a command of an opened session.</summary>
+    public CommandId? Id { get; private init; }
+
+    /// <summary>A command that needs no opened session.</summary>
+    public static SessionCommand Of(CommandId id, ReadOnlyMemory<byte> command) => new(0, 0, 0, command) { Id = id };
+
     /// <summary>The command as bytes: that of an entry of kind <see cref="EntryKind.SessionCommand"/>.</summary>
     public ReadOnlyMemory<byte> Encode() => Codec.Encode(this, Write, MaxOverhead + Command.Length);
 
@@ -18,15 +24,22 @@ public readonly record struct SessionCommand(long Session, long Sequence, long F
 
     private static void Write(ref CodecWriter writer, SessionCommand command)
     {
-        writer.Unsigned(command.Session);
-        writer.Unsigned(command.Sequence);
-        writer.Unsigned(command.FirstOutstanding);
+        // No session has the number 0.
+        writer.Unsigned(command.Id is null ? command.Session : 0);
+        writer.Unsigned(command.Id?.Time ?? command.Sequence);
+        writer.Unsigned(command.Id?.Random ?? command.FirstOutstanding);
         writer.Bytes(command.Command.Span);
     }
 
     private static SessionCommand Read(ref CodecReader reader)
     {
-        long session = reader.Unsigned("the session", 1);
+        long session = reader.Unsigned("the session");
+        if (session == 0)
+        {
+            CommandId id = new(reader.Unsigned("the time of the id", 1), reader.Unsigned("the random part of the id", 1));
+            return Of(id, reader.Slice(reader.Remaining, "the command"));
+        }
+
         long sequence = reader.Unsigned("the number of the command", 1);
         long firstOutstanding = reader.Unsigned("the first number whose answer is waited for", 1, sequence);
         return new SessionCommand(session, sequence, firstOutstanding, reader.Slice(reader.Remaining, "the command"));

@@ -183,6 +183,7 @@ public static class LessonTexts
         "read" => $"A client wants to read from {step.Node}.",
         "propose" => $"A client hands {step.Node} a write.",
         "OpenSessionRequest" => $"A client opens a session at {step.Node}.",
+        "NamedCommandRequest" => $"A client hands {step.Node} a write with an id.",
         "SessionCommandRequest" => $"A client hands {step.Node} a write of its session.",
         "MembershipRequest" => $"{step.Node} is asked to change the members of the group.",
         "TransferRequest" => $"{step.Node} is asked to hand over its leadership.",

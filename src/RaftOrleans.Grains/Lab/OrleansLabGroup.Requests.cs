@@ -51,13 +51,15 @@ internal sealed partial class OrleansLabGroup
         }
 
         ProposalAnswer last = ProposalAnswer.NotLeader(NodeId.None);
-        bool mayRepeat = via is null && request is SessionCommandRequest or KeepSessionAliveRequest;
+        bool mayRepeat = via is null && request is SessionCommandRequest or NamedCommandRequest or KeepSessionAliveRequest;
         bool isRepeated = false;
-        while (true)
+        for (TimeSpan least = TimeSpan.Zero; ; least = ProposalChannel.AnswerTime)
         {
             NodeId target = via ?? _hint.Next(nodes);
             TimeSpan left = deadline - _clock.Now;
-            TimeSpan limit = left <= TimeSpan.Zero ? TimeSpan.Zero : mayRepeat && left > AskAgainAfter ? AskAgainAfter : left;
+
+            // An attempt just before the deadline still gets its answer, which says more than that the outcome is unknown.
+            TimeSpan limit = left <= least ? least : mayRepeat && left > AskAgainAfter ? AskAgainAfter : left;
             if (await TryRequestAsync(target, request, limit, cancellation) is not { } reply)
             {
                 isRepeated = true;

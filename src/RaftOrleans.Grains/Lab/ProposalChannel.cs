@@ -10,11 +10,13 @@ namespace RaftOrleans.Grains;
 /// </remarks>
 internal sealed class ProposalChannel : IThreadPoolWorkItem
 {
+    /// <summary>How long a call may take although its deadline has passed.</summary>
+    public static readonly TimeSpan AnswerTime = TimeSpan.FromMilliseconds(100);
+
     private const int MaxCallsUnderWay = 4;
     private const int MaxCommandsPerCall = 1_024;
     private const long MaxBytesPerCall = 1 << 20;
     private static readonly TimeSpan SilentAfter = TimeSpan.FromMilliseconds(500);
-    private static readonly TimeSpan AnswerTime = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(20);
 
     private readonly Lock _lock = new();

@@ -5,7 +5,7 @@ namespace RaftOrleans.Web;
 
 /// <summary>
 /// A change of what a group replicates: how long the server may try, and the change's place in a client session. A client may send it again
-/// only in a session.
+/// only in a session, or with an id.
 /// </summary>
 internal abstract record ChangeRequest
 {
@@ -24,6 +24,11 @@ internal abstract record ChangeRequest
     /// <summary>The lowest number whose answer the client still waits for; default 1.</summary>
     [Allowed(1, long.MaxValue)]
     public long? FirstOutstanding { get; init; }
+
+    /// <summary>
+    /// Instead of a session: microseconds since the Unix epoch, a hyphen and a random number. The same id is the same change, sent again.
+    /// </summary>
+    public string? Id { get; init; }
 }
 
 /// <summary>A key and a value.</summary>

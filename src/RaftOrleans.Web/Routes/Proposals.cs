@@ -17,7 +17,7 @@ internal static class Proposals
     /// <param name="via">The node to ask, or null for the leader.</param>
     /// <exception cref="ApiException">A number lacks those that belong to it.</exception>
     public static CommandOptions Options(ApiCall call, ChangeRequest request, NodeId? via) =>
-        new() { Via = via, Within = Within(call, request.TimeoutMs), Session = SessionOf(request) };
+        new() { Via = via, Within = Within(call, request.TimeoutMs), Session = IdOf(request) ?? SessionOf(request) };
 
     /// <summary>Waits for the answer to a command.</summary>
     /// <exception cref="ApiException">The request ran out of time, or the server stops.</exception>
@@ -57,6 +57,11 @@ internal static class Proposals
         };
         throw failure.With("leader", Names.NodeOrNull(answer.Leader));
     }
+
+    private static SessionCommand? IdOf(ChangeRequest request) => request.Id is null ? null
+        : SessionOf(request) is not null ? throw ApiException.Invalid("id", "id and session contradict each other: a write has one of them")
+        : CommandId.TryParse(request.Id, out CommandId id) ? SessionCommand.Of(id, default)
+        : throw ApiException.Invalid("id", "id is malformed, allowed is microseconds since the Unix epoch, '-' and a random number: 1767225600000000-4711");
 
     private static SessionCommand? SessionOf(ChangeRequest request)
     {

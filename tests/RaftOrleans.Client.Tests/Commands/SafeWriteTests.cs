@@ -7,23 +7,47 @@ namespace RaftOrleans.Client.Tests;
 public sealed class SafeWriteTests
 {
     private const string NoAnswer = "no answer in time: the command may have been applied";
+    private const string TooEarly = "id 5-7 is earlier than those that the group remembers";
 
     [Theory]
     [InlineData("set x 1", "POST /api/set")]
     [InlineData("delete x", "POST /api/delete")]
     [InlineData("cas x 1 2", "POST /api/cas")]
     [InlineData("append x 1", "POST /api/append")]
-    public async Task A_write_opens_a_session_and_closes_it(string command, string route)
+    public async Task A_write_is_one_request_with_a_new_id(string command, string route)
     {
         await using StubServer server = await Canned.ServerAsync();
 
         Raft run = (await Raft.RunAsync(server, command.Split(' '))).Succeeds();
 
         Assert.Equal("ok, committed, index 13", run.Lines.Single());
+        Assert.Equal([route], server.Requests.Select(request => $"{request.Method} {request.Path}"));
+        (await Raft.RunAsync(server, command.Split(' '))).Succeeds();
+        Assert.Equal(2, server.Requests.Select(IdOf).Distinct().Count());
+    }
+
+    [Fact]
+    public async Task A_write_whose_id_is_refused_opens_a_session_and_closes_it()
+    {
+        await using StubServer server = await ServerThatRefusesIdsAsync();
+
+        (await Raft.RunAsync(new RunOptions(server.Url), "set", "x", "1")).Succeeds();
+
         Assert.Equal(
-            ["POST /api/sessions", route, "DELETE /api/sessions/17"], server.Requests.Select(request => $"{request.Method} {request.Path}"));
+            ["POST /api/set", "POST /api/sessions", "POST /api/set", "DELETE /api/sessions/17"],
+            server.Requests.Select(request => $"{request.Method} {request.Path}"));
         Assert.Equal("70000ms", server.Only("POST /api/sessions")["timeout"].GetString());
-        Assert.Equal((17, 1, 1), PlaceOf(server.Only(route)));
+        Assert.Equal((17, 1, 1), PlaceOf(server.Requests.Last(request => request.Path == "/api/set")));
+    }
+
+    [Fact]
+    public async Task An_id_that_the_user_gives_is_never_replaced_by_a_session()
+    {
+        await using StubServer server = await ServerThatRefusesIdsAsync();
+
+        (await Raft.RunAsync(server, "set", "x", "1", "--id", "5-7")).EndsWith(1).Says(TooEarly, "raft get");
+
+        Assert.Equal("5-7", IdOf(Assert.Single(server.Requests)));
     }
 
     [Fact]
@@ -43,7 +67,7 @@ public sealed class SafeWriteTests
         Assert.Equal("ok, committed, index 13", run.Lines.Single());
         StubRequest[] writes = [.. server.Requests.Where(request => request.Path == "/api/append")];
         Assert.Equal(3, writes.Length);
-        Assert.All(writes, write => Assert.Equal((17, 1, 1), PlaceOf(write)));
+        Assert.Single(writes.Select(IdOf).Distinct());
     }
 
     [Fact]
@@ -69,7 +93,7 @@ public sealed class SafeWriteTests
     }
 
     [Fact]
-    public async Task After_an_unknown_outcome_the_session_stays_open_and_the_command_to_retry_is_printed()
+    public async Task After_an_unknown_outcome_the_id_to_retry_with_is_printed()
     {
         await using StubServer server = await Canned.ServerAsync();
         HandClock clock = new();
@@ -80,25 +104,24 @@ public sealed class SafeWriteTests
         });
 
         (await Raft.RunAsync(new RunOptions(server.Url) { Time = clock }, "set", "x", "1", "--timeout", "60s")).EndsWith(1)
-            .Says("may have been applied", "send it again with --session 17 --sequence 1 --first-outstanding 1 before any other write of this session: it is applied once");
+            .Says("may have been applied", $"send it again with --id {IdOf(server.Requests[0])}: it is applied once");
 
         Assert.Equal(2, server.Requests.Count(request => request.Path == "/api/set"));
-        Assert.DoesNotContain(server.Requests, request => request.Method == "DELETE");
     }
 
     [Fact]
-    public async Task A_session_that_expires_after_an_unknown_outcome_leaves_it_unknown()
+    public async Task An_id_that_is_refused_after_an_unknown_outcome_leaves_it_unknown()
     {
         await using StubServer server = await Canned.ServerAsync();
         int asked = 0;
         server.On("POST /api/set", _ => ++asked == 1
             ? StubAnswer.Problem(504, NoAnswer)
-            : StubAnswer.Problem(410, "session 17 is not known: it has expired"));
+            : StubAnswer.Problem(410, TooEarly));
 
         (await Raft.RunAsync(server, "set", "x", "1")).EndsWith(1)
-            .Says("may have been applied", "then: session 17 is not known: it has expired");
+            .Says("may have been applied", $"then: {TooEarly}");
 
-        Assert.Single(server.Requests, request => request.Path == "/api/sessions");
+        Assert.DoesNotContain(server.Requests, request => request.Path == "/api/sessions");
     }
 
     [Fact]
@@ -110,25 +133,24 @@ public sealed class SafeWriteTests
         (await Raft.RunAsync(server, "set", "x", "1")).EndsWith(3).Says("had no leader in time");
 
         server.Only("POST /api/set");
-        server.Only("DELETE /api/sessions/17");
     }
 
     [Fact]
     public async Task Without_a_session_nothing_was_written()
     {
-        await using StubServer server = await Canned.ServerAsync();
+        await using StubServer server = await ServerThatRefusesIdsAsync();
         server.On("POST /api/sessions", StubAnswer.Problem(504, "no answer in time: perhaps no session was opened, perhaps it was"));
 
         (await Raft.RunAsync(server, "set", "x", "1")).EndsWith(3)
             .Says("no session could be opened in time, so nothing was written");
 
-        Assert.DoesNotContain(server.Requests, request => request.Path == "/api/set");
+        server.Only("POST /api/set");
     }
 
     [Fact]
     public async Task A_session_that_cannot_be_closed_does_no_harm()
     {
-        await using StubServer server = await Canned.ServerAsync();
+        await using StubServer server = await ServerThatRefusesIdsAsync();
         server.On("DELETE /api/sessions/17", StubAnswer.Problem(503, "group 'default' had no leader in time"));
 
         (await Raft.RunAsync(server, "set", "x", "1")).Succeeds();
@@ -146,7 +168,7 @@ public sealed class SafeWriteTests
 
         StubRequest request = Assert.Single(server.Requests);
         Assert.Equal(path, request.Path);
-        Assert.DoesNotContain("session", request.Body, StringComparison.Ordinal);
+        Assert.DoesNotMatch("session|\"id\"", request.Body);
     }
 
     [Fact]
@@ -204,6 +226,11 @@ public sealed class SafeWriteTests
         Assert.Equal(
             [(17, 1, 1), (17, 2, 2), (18, 1, 1)], server.Requests.Where(request => request.Path == "/api/set").Select(PlaceOf));
     }
+
+    private static async Task<StubServer> ServerThatRefusesIdsAsync() => (await Canned.ServerAsync()).On(
+        "POST /api/set", request => request.Body.Contains("\"id\"", StringComparison.Ordinal) ? StubAnswer.Problem(410, TooEarly) : StubAnswer.Json(Canned.Written));
+
+    private static string IdOf(StubRequest request) => request["id"].GetString()!;
 
     private static (long Session, long Sequence, long FirstOutstanding) PlaceOf(StubRequest request)
     {

@@ -97,7 +97,7 @@ public sealed class FailureTests
         (await Raft.RunAsync(server, [.. words, "--no-session"])).EndsWith(1)
             .Says("no answer in time", "may have been applied", "raft get");
         (await Raft.RunAsync(server, [.. words, "--timeout", "1s"])).EndsWith(1)
-            .Says("no answer in time", "may have been applied", "--session 17 --sequence 1");
+            .Says("no answer in time", "may have been applied", "send it again with --id ");
     }
 
     [Fact]

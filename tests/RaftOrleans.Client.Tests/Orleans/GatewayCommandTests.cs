@@ -125,7 +125,7 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
 
         (await silo.RaftAsync(group, "set", "x", "1", "--timeout", "2s", "--no-session")).EndsWith(3)
             .Says($"group '{group}' had no leader in time");
-        (await silo.RaftAsync(group, "set", "x", "1", "--timeout", "2s")).EndsWith(3).Says("no session");
+        (await silo.RaftAsync(group, "set", "x", "1", "--timeout", "2s")).EndsWith(3).Says($"group '{group}' had no leader in time");
     }
 
     [Fact]

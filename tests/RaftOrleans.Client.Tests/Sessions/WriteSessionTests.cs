@@ -100,5 +100,6 @@ public sealed class WriteSessionTests : IAsyncLifetime
         (_opening, _expired) = (4, 5);
     }
 
-    private Task<Answer<WriteAnswer>> WriteAsync() => _session.WriteAsync(_connection, Write, CancellationToken.None);
+    private Task<Answer<WriteAnswer>> WriteAsync() =>
+        _session.WriteAsync(_connection, Write, new Deadline(_clock, _connection.Timeout), CancellationToken.None);
 }

@@ -16,6 +16,7 @@ internal sealed class FakeGroup : ILabGroup
     private readonly Channel<LabEvent> _live = Channel.CreateUnbounded<LabEvent>();
     private readonly Lock _lock = new();
     private readonly Dictionary<long, Dictionary<long, ReadOnlyMemory<byte>>> _sessions = [];
+    private readonly Dictionary<CommandId, ReadOnlyMemory<byte>> _named = [];
     private long _index;
 
     public FakeGroup(FakeLab lab, string name, int nodes, string machine = StateMachineRegistry.KeyValue)
@@ -284,6 +285,13 @@ internal sealed class FakeGroup : ILabGroup
                 }
 
                 return ProposalAnswer.Applied(index, answer, leader);
+            case NamedCommandRequest named:
+                if (!_named.TryGetValue(named.Id, out ReadOnlyMemory<byte> first))
+                {
+                    _named[named.Id] = first = _store.Apply(index, named.Command);
+                }
+
+                return ProposalAnswer.Applied(index, first, leader);
             case SessionCommandRequest:
                 return expired;
             default:

@@ -33,6 +33,13 @@ public sealed class SessionRoutesTests : ApiTest
     }
 
     [Theory]
+    [InlineData("""{"key": "x", "value": 1, "id": "seven"}""", "id is malformed")]
+    [InlineData("""{"key": "x", "value": 1, "id": "5-7", "session": 1, "sequence": 1}""", "id and session contradict each other")]
+    public async Task A_wrong_id_is_rejected(string body, string complaint) =>
+        Assert.Contains(complaint, (await Host.SendAsync("/api/set", body, HttpStatusCode.BadRequest)).Detail(), StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("append", """{"key": "x", "value": 1, "id": "5-7"}""", "[1]")]
     [InlineData("set", """{"key": "x", "value": 1, "session": 1, "sequence": 1}""", "1")]
     [InlineData("append", """{"key": "x", "value": 1, "session": 1, "sequence": 1, "first_outstanding": 1}""", "[1]")]
     [InlineData("cas", """{"key": "x", "expected": null, "value": 1, "session": 1, "sequence": 1}""", "1")]
