@@ -12,7 +12,7 @@ internal sealed class NodeTimer
     private readonly Action _elapsed;
     private readonly ITimer _timer;
     private TimeSpan _setTo = TimeSpan.MaxValue;
-    private bool _isStopped;
+    private volatile bool _isStopped;
 
     /// <param name="elapsed">Called on the node's turns at the deadline or earlier; has to set the timer again.</param>
     public NodeTimer(NodeClock clock, NodeTurns turns, Action elapsed)
@@ -42,6 +42,7 @@ internal sealed class NodeTimer
         _timer.Change(TimeSpan.FromMilliseconds(milliseconds), Timeout.InfiniteTimeSpan);
     }
 
+    /// <summary>May be called from any thread.</summary>
     public void Stop()
     {
         _isStopped = true;

@@ -19,7 +19,7 @@ namespace RaftOrleans.Grains;
 [Immovable]
 [NodePlacement]
 [GrainType("raft.node")]
-internal sealed partial class RaftNodeGrain : Grain, IRaftNodeGrain
+internal sealed partial class RaftNodeGrain : Grain, IRaftNodeGrain, IDisposable
 {
     private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(1);
 
@@ -115,6 +115,9 @@ internal sealed partial class RaftNodeGrain : Grain, IRaftNodeGrain
         _timer.Stop();
         return Task.CompletedTask;
     }
+
+    /// <summary>A silo that is stopped abruptly deactivates no grains, and would leave the timer running in its process.</summary>
+    public void Dispose() => _timer?.Stop();
 
     public Task Deliver(MessageEnvelope envelope)
     {
