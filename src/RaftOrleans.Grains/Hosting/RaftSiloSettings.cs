@@ -80,8 +80,8 @@ internal sealed record RaftSiloSettings(string Name, IPAddress? Address, int Por
     /// <param name="errors">Gets a line for each error: the key, its value, what is allowed.</param>
     public static RaftSiloSettings Make(RaftSiloOptions options, IConfiguration configuration, List<string> errors)
     {
-        FounderAddress[] members = [.. options.Members.Select(member => ParseMember(nameof(options.Members), member, errors)).OfType<FounderAddress>()];
-        FounderAddress? self = options.Self is { } named and not FoundingMembers.NoFounder ? ParseMember(nameof(options.Self), named, errors) : null;
+        FounderAddress[] members = [.. options.Members.Select(member => ParseMember(KeyOf(nameof(options.Members), member), member, errors)).OfType<FounderAddress>()];
+        FounderAddress? self = options.Self is { } named and not FoundingMembers.NoFounder ? ParseMember(KeyOf(nameof(options.Self), named), named, errors) : null;
         bool hasNeighbours = self is not null && members.Count(member => member.Host == self.Host) > 1;
         bool isClustered = members.Length > 0 || options.Cluster is not null || configuration.GetSection(OrleansClustering).GetChildren().Any();
         IPAddress? address = AddressOf(options, self, members, isClustered, errors);
@@ -110,6 +110,10 @@ internal sealed record RaftSiloSettings(string Name, IPAddress? Address, int Por
             options.Name ?? (isShared ? FormattableString.Invariant($"{Environment.MachineName}-{port}") : Environment.MachineName),
             address, port, gatewayPort, isClustered);
 
+        // Members may stand in Orleans' section, too.
+        string KeyOf(string name, string value) =>
+            $"{(configuration.GetSection($"{OrleansClustering}:{name}").AsEnumerable().Any(setting => setting.Value == value) ? OrleansClustering : Section)}:{name}";
+
         void Require(bool holds, string key, object? value, string allowed)
         {
             if (!holds)
@@ -124,7 +128,7 @@ internal sealed record RaftSiloSettings(string Name, IPAddress? Address, int Por
         FounderAddress? member = FounderAddress.TryParse(text);
         if (member is null)
         {
-            errors.Add($"{Section}:{key} has '{text}', allowed is host:port with a port from 1 to {LastPort}");
+            errors.Add($"{key} has '{text}', allowed is host:port with a port from 1 to {LastPort}");
         }
 
         return member;

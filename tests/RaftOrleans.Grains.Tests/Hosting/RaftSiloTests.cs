@@ -58,6 +58,12 @@ public sealed class RaftSiloTests
     }
 
     [Fact]
+    public void A_wrong_member_is_reported_by_the_key_that_the_user_wrote() => Assert.Contains(
+        "Orleans:Clustering:Members has 'a', allowed is host:port",
+        Assert.Throws<OrleansConfigurationException>(() => Add(("Orleans:Clustering:ProviderType", "Raft"), ("Orleans:Clustering:Members:0", "a"))).Message,
+        StringComparison.Ordinal);
+
+    [Fact]
     public void A_lone_silo_stays_on_loopback() => Assert.Contains(
         "Raft:Address is '10.0.0.1', and the silo is alone; allowed is a loopback address",
         Assert.Throws<OrleansConfigurationException>(() => Add(("Raft:Address", "10.0.0.1"))).Message,
