@@ -51,7 +51,7 @@ internal sealed partial class RaftNodeGrain
     {
         if (batch.Parents is not null)
         {
-            return InTurnAsync(() => Propose(batch)).Unwrap();
+            return this.InTurnAsync(() => Propose(batch)).Unwrap();
         }
 
         ProposalCall call = new(batch.Commands);
@@ -61,7 +61,7 @@ internal sealed partial class RaftNodeGrain
 
     /// <summary>Has the node look at its peers. May be called from any thread.</summary>
     /// <returns>Whether that has woken it.</returns>
-    public Task<bool> WatchPeersAsync() => InTurnAsync(() =>
+    public Task<bool> WatchPeersAsync() => this.InTurnAsync(() =>
     {
         bool wasAsleep = IsAsleep;
         WatchSilos();
@@ -70,7 +70,7 @@ internal sealed partial class RaftNodeGrain
 
     /// <summary>Hands the leadership to a voter on another silo that has all committed entries. May be called from any thread.</summary>
     /// <returns>Whether there was one to ask.</returns>
-    public Task<bool> TryHandOverAsync(SiloLink silo) => InTurnAsync(async () =>
+    public Task<bool> TryHandOverAsync(SiloLink silo) => this.InTurnAsync(async () =>
     {
         if (MustStayAwake || _process is not { IsPaused: false, Core: { Role: Role.Leader } core } process)
         {
@@ -86,13 +86,6 @@ internal sealed partial class RaftNodeGrain
 
         return heir.IsMember;
     }).Unwrap();
-
-    private Task<T> InTurnAsync<T>(Func<T> work)
-    {
-        Task<T> turn = new(work);
-        GrainContext.Scheduler.QueueTask(turn);
-        return turn;
-    }
 
     private Peer PeerOf(int server)
     {

@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 
 namespace RaftOrleans.Grains;
 
-/// <summary>The controls on this silo. Each node that starts asks its control twice, and a turn on it costs a fraction of a grain call.</summary>
+/// <summary>The controls on this silo. Each node that starts asks its control twice.</summary>
 internal sealed class SiloControls(IGrainFactory grains)
 {
     private readonly ConcurrentDictionary<string, ControlGrain> _controls = new(StringComparer.Ordinal);
@@ -13,15 +13,7 @@ internal sealed class SiloControls(IGrainFactory grains)
 
     /// <summary>Asks the control of a group, wherever it is.</summary>
     /// <param name="question">A call that changes nothing and interleaves with all others.</param>
-    public Task<T> AskAsync<T>(string group, Func<IControlGrain, Task<T>> question)
-    {
-        if (!_controls.TryGetValue(group, out ControlGrain? control))
-        {
-            return GrainCall.AskAsync(() => question(grains.GetControl(group)));
-        }
-
-        Task<Task<T>> turn = new(() => question(control));
-        control.GrainContext.Scheduler.QueueTask(turn);
-        return turn.Unwrap();
-    }
+    public Task<T> AskAsync<T>(string group, Func<IControlGrain, Task<T>> question) => _controls.TryGetValue(group, out ControlGrain? control)
+        ? control.InTurnAsync(() => question(control)).Unwrap()
+        : GrainCall.AskAsync(() => question(grains.GetControl(group)));
 }

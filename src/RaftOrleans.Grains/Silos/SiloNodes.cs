@@ -7,7 +7,7 @@ namespace RaftOrleans.Grains;
 /// <param name="silos">The silos of the cluster.</param>
 internal sealed class SiloNodes(ISiloStatusOracle silos, TimeProvider? time = null)
 {
-    public const int Many = 200;
+    public const int Many = SiloLoad.FewestNodes;
 
     /// <summary>A node may move to another silo, and this silo is not informed.</summary>
     private static readonly TimeSpan TryAgainAfter = TimeSpan.FromSeconds(5);
