@@ -136,6 +136,48 @@ public sealed class SafeWriteTests
     }
 
     [Fact]
+    public async Task After_an_unknown_outcome_the_session_stays_open_and_the_command_to_retry_is_printed()
+    {
+        HandClock clock = new();
+        await using StubServer server = await ServerThatRefusesIdsAsync(() =>
+        {
+            clock.Pass(seconds: 30);
+            return StubAnswer.Problem(504, NoAnswer);
+        });
+
+        (await Raft.RunAsync(new RunOptions(server.Url) { Time = clock }, "set", "x", "1", "--timeout", "60s")).EndsWith(1)
+            .Says("may have been applied", "send it again with --session 17 --sequence 1 --first-outstanding 1 before any other write of this session: it is applied once");
+
+        Assert.Equal([(17, 1, 1), (17, 1, 1)], server.Requests.Where(request => request.Path == "/api/set").Skip(1).Select(PlaceOf));
+        Assert.DoesNotContain(server.Requests, request => request.Method == "DELETE");
+    }
+
+    [Fact]
+    public async Task A_session_that_expires_after_an_unknown_outcome_leaves_it_unknown()
+    {
+        int asked = 0;
+        await using StubServer server = await ServerThatRefusesIdsAsync(() => ++asked == 1
+            ? StubAnswer.Problem(504, NoAnswer)
+            : StubAnswer.Problem(410, "session 17 is not known: it has expired"));
+
+        (await Raft.RunAsync(server, "set", "x", "1")).EndsWith(1)
+            .Says("may have been applied", "then: session 17 is not known: it has expired");
+
+        Assert.Single(server.Requests, request => request.Path == "/api/sessions");
+    }
+
+    [Fact]
+    public async Task The_session_of_a_write_that_was_certainly_not_applied_is_closed()
+    {
+        await using StubServer server = await ServerThatRefusesIdsAsync(
+            static () => StubAnswer.Problem(503, "group 'default' had no leader in time", "\"leader\":null"));
+
+        (await Raft.RunAsync(server, "set", "x", "1")).EndsWith(3).Says("had no leader in time");
+
+        server.Only("DELETE /api/sessions/17");
+    }
+
+    [Fact]
     public async Task Without_a_session_nothing_was_written()
     {
         await using StubServer server = await ServerThatRefusesIdsAsync();
@@ -227,8 +269,12 @@ public sealed class SafeWriteTests
             [(17, 1, 1), (17, 2, 2), (18, 1, 1)], server.Requests.Where(request => request.Path == "/api/set").Select(PlaceOf));
     }
 
-    private static async Task<StubServer> ServerThatRefusesIdsAsync() => (await Canned.ServerAsync()).On(
-        "POST /api/set", request => request.Body.Contains("\"id\"", StringComparison.Ordinal) ? StubAnswer.Problem(410, TooEarly) : StubAnswer.Json(Canned.Written));
+    /// <param name="inSession">Answers the writes without an id; by default they succeed.</param>
+    private static async Task<StubServer> ServerThatRefusesIdsAsync(Func<StubAnswer>? inSession = null) => (await Canned.ServerAsync()).On(
+        "POST /api/set",
+        request => request.Body.Contains("\"id\"", StringComparison.Ordinal)
+            ? StubAnswer.Problem(410, TooEarly)
+            : inSession?.Invoke() ?? StubAnswer.Json(Canned.Written));
 
     private static string IdOf(StubRequest request) => request["id"].GetString()!;
 
