@@ -103,7 +103,7 @@ internal static class CommandGroups
         new DiagramCommands(),
     ];
 
-    /// <summary>The groups that a command line needs. Scripts run some commands in loops, and making all others takes a tenth of their time.</summary>
+    /// <summary>The groups that a command line needs. Scripts run some commands in loops, and those should not pay for all others.</summary>
     public static IReadOnlyList<ICommandGroup> For(IReadOnlyList<string> arguments) => arguments switch
     {
         ["set" or "get" or "delete" or "cas" or "append", ..] => [new KeyValueCommands()],

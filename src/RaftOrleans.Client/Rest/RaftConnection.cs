@@ -175,7 +175,7 @@ internal sealed partial class RaftConnection : IAsyncDisposable
 
     public static double ServerTimeout(TimeSpan within) => Math.Min(within.TotalMilliseconds, MaxServerTimeout.TotalMilliseconds);
 
-    /// <summary>With its length, so that it arrives in one piece with the headers.</summary>
+    /// <summary>The content has a length, so that it arrives in one piece with the headers.</summary>
     private static ByteArrayContent ContentOf(object body) => new(JsonSerializer.SerializeToUtf8Bytes(body, body.GetType(), WireJson.Request))
     {
         Headers = { ContentType = new MediaTypeHeaderValue("application/json") },

@@ -33,7 +33,7 @@ internal static class WireJson
     };
 }
 
-/// <summary>What the usual commands send and get. Reflection would take a fifth of their time.</summary>
+/// <summary>What the usual commands send and get. Reflection would compile code for it at each start.</summary>
 [JsonSourceGenerationOptions(GenerationMode = JsonSourceGenerationMode.Metadata)]
 [JsonSerializable(typeof(SetRequest))]
 [JsonSerializable(typeof(DeleteRequest))]

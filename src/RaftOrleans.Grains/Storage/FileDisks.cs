@@ -77,7 +77,7 @@ internal sealed class RememberedDisk(FileNodeStorage disk, IDocuments shared, st
 
     private async Task<PersistentState> CheckAndOpenAsync()
     {
-        // Together, because each waits for a round of the log's thread. The disk may be made in between, so its absence is checked again.
+        // Both reads share a round of the log's thread. The disk may be made in between, so its absence is checked again.
         Task<DocumentVersion> reading = shared.ReadAsync(DiskNote.NameOf(node));
         bool exists = await disk.ExistsAsync();
         DocumentVersion found = await reading;

@@ -94,7 +94,7 @@ internal static class Replies
     public static IResult Done(string message, params IEnumerable<NodeId> nodes) =>
         Json(new ControlAnswer(true, message, [.. nodes.Select(node => node.ToString())]));
 
-    /// <summary>The framework's own result looks for a logger in the services of each request, and sends chunks, which take two packets.</summary>
+    /// <summary>The framework's own result looks for a logger in the services of each request, and sends chunks instead of a length.</summary>
     private sealed class JsonReply(object? answer, int status) : IResult
     {
         public Task ExecuteAsync(HttpContext httpContext)
