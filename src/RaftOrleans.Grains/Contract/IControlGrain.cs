@@ -25,7 +25,7 @@ internal interface IControlGrain : IGrainWithStringKey
     [Alias("StayAwake")]
     Task StayAwake();
 
-    /// <summary>The events that the group has held back for lack of a reader, in order. It holds no further ones.</summary>
+    /// <summary>The events that the group has held back for lack of a reader, in order. <see cref="StayAwake"/> releases later ones.</summary>
     [AlwaysInterleave]
     [Alias("TakeEvents")]
     Task<EventBatch> TakeEvents();

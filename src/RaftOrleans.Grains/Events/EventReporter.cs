@@ -54,13 +54,8 @@ internal sealed class EventReporter(string group, IGrainFactory grains, NodeCloc
         SendSoon(clock.Now);
     }
 
-    /// <summary>Hands over what it holds, and reports from now on.</summary>
-    public LabEvent[] TakeHeld()
-    {
-        LabEvent[] held = _isHolding ? [.. TakeWaiting(clock.Now)] : [];
-        _isHolding = false;
-        return held;
-    }
+    /// <summary>Hands over what it holds. It holds later events until <see cref="Hurry"/>, because they would overtake these.</summary>
+    public LabEvent[] TakeHeld() => _isHolding ? [.. TakeWaiting(clock.Now)] : [];
 
     public void Report(List<TraceEvent> trace, TimeSpan now)
     {

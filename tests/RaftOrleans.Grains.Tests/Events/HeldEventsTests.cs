@@ -29,4 +29,18 @@ public class HeldEventsTests
         LabEvent next = await group.Lab.EventsAsync(events[^1].Number, cancellation: patience.Token).FirstAsync(LabEvents.IsElection);
         Assert.NotEqual(leader, next.Node);
     }
+
+    [Fact]
+    public async Task Later_events_wait_until_the_feed_has_those_that_were_taken()
+    {
+        await using RaftCluster cluster = await RaftCluster.StartAsync(1);
+        await Task.WhenAll(Enumerable.Range(0, (SiloNodes.Many / 3) + 1).Select(_ => TestGroup.CreateAsync(cluster.Lab)));
+        TestGroup group = await TestGroup.CreateAsync(cluster.Lab);
+        IControlGrain control = cluster.Grains.GetControl(group.Name);
+        await control.TakeEvents();
+
+        await group.SetAsync("k", 1);
+
+        Assert.Contains((await control.TakeEvents()).Events, static happened => happened.Name == nameof(TraceKind.Committed));
+    }
 }
