@@ -140,7 +140,7 @@ internal abstract partial class NodeHost
                 return;
             }
 
-            if (Take(what, input, static (core, input, now) => input(core, now)))
+            if (Take(what, input, static (core, input, now) => input(core, now), clock.Now))
             {
                 Took(cause);
             }
@@ -149,14 +149,14 @@ internal abstract partial class NodeHost
 
     private void Handle<T>(T argument, Action<RaftNode, T, TimeSpan> input, StepCause cause)
     {
-        if (Take(cause.What, argument, input))
+        if (Take(cause.What, argument, input, clock.Now))
         {
             WantTurn(cause);
         }
     }
 
     /// <param name="argument">Passed to the input, so that it needs no closure: this runs at every event.</param>
-    private bool Take<T>(string what, T argument, Action<RaftNode, T, TimeSpan> input)
+    private bool Take<T>(string what, T argument, Action<RaftNode, T, TimeSpan> input, TimeSpan now)
     {
         if (Core is null)
         {
@@ -165,7 +165,7 @@ internal abstract partial class NodeHost
 
         try
         {
-            input(Core, argument, clock.Now);
+            input(Core, argument, now);
             return true;
         }
         catch (DiskFailedException error)

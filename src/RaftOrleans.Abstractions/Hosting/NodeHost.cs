@@ -96,7 +96,7 @@ internal abstract partial class NodeHost(LocalClock clock, HostDuties duties)
             output = new NodeOutput();
         }
 
-        if (Core is { } core && Take(cause.What, output, static (core, output, _) => core.Collect(output)))
+        if (Core is { } core && Take(cause.What, output, static (core, output, _) => core.Collect(output), now: default))
         {
             Stepped(output, cause);
             CarryOut(output);

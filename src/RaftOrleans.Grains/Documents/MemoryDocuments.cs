@@ -26,11 +26,19 @@ internal sealed class MemoryDocuments(IGrainFactory grains) : IDocuments
 
     public Task<bool> RemoveAsync(string name, long version) => ShelfOf(name).Remove(name, version);
 
+    public static int ShelfNumberOf(string name) => (int)(GrainKeys.StableHash(name) % Shelves);
+
     private IShelfGrain ShelfOf(string name)
     {
-        int shelf = (int)(GrainKeys.StableHash(name) % Shelves);
+        int shelf = ShelfNumberOf(name);
         return Local[shelf] ?? (_references[shelf] ??= grains.GetGrain<IShelfGrain>(shelf));
     }
+}
+
+/// <summary>The content of a document in memory. It never changes.</summary>
+internal interface IDocumentContent
+{
+    ReadOnlyMemory<byte> ToBytes();
 }
 
 /// <summary>A share of the <see cref="MemoryDocuments"/>.</summary>
@@ -55,7 +63,7 @@ internal interface IShelfGrain : IGrainWithIntegerKey
 internal sealed class ShelfGrain(MemoryDocuments silo) : Grain, IShelfGrain
 {
     private readonly Lock _lock = new();
-    private readonly Dictionary<string, (long Version, ReadOnlyMemory<byte> Bytes)> _documents = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, (long Version, IDocumentContent Content)> _documents = new(StringComparer.Ordinal);
 
     /// <summary>A random start keeps the versions apart from those of an earlier activation.</summary>
     private readonly long _start = Random.Shared.NextInt64(1L << 62);
@@ -75,23 +83,29 @@ internal sealed class ShelfGrain(MemoryDocuments silo) : Grain, IShelfGrain
 
     public Task<(long Version, ReadOnlyMemory<byte> Bytes)> Read(string name)
     {
+        (long Version, IDocumentContent? Content) found;
         lock (_lock)
         {
-            return Task.FromResult(_documents.GetValueOrDefault(name));
+            found = _documents.GetValueOrDefault(name);
         }
+
+        return Task.FromResult((found.Version, found.Content?.ToBytes() ?? default));
     }
 
-    public Task<long?> Write(string name, long version, ReadOnlyMemory<byte> bytes)
+    public Task<long?> Write(string name, long version, ReadOnlyMemory<byte> bytes) => Task.FromResult(Replace(name, version, new Encoded(bytes)));
+
+    /// <returns>The new version, or null if the document has another one than the given.</returns>
+    public long? Replace(string name, long version, IDocumentContent content)
     {
         lock (_lock)
         {
             if (!Matches(name, version))
             {
-                return Task.FromResult<long?>(null);
+                return null;
             }
 
-            _documents[name] = (_start + ++_writes, bytes);
-            return Task.FromResult<long?>(_start + _writes);
+            _documents[name] = (_start + ++_writes, content);
+            return _start + _writes;
         }
     }
 
@@ -112,4 +126,9 @@ internal sealed class ShelfGrain(MemoryDocuments silo) : Grain, IShelfGrain
     /// <summary>A node whose records were lost with an earlier activation keeps running; one whose records were removed is fenced.</summary>
     private bool Matches(string name, long version) =>
         _documents.TryGetValue(name, out var found) ? found.Version == version : version <= _start || version > _start + _writes;
+
+    private sealed class Encoded(ReadOnlyMemory<byte> bytes) : IDocumentContent
+    {
+        public ReadOnlyMemory<byte> ToBytes() => bytes;
+    }
 }

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Logging;
 namespace RaftOrleans.Grains;
 
 /// <summary>
-/// A founder's node. It runs before Orleans does, so it has turns and timers of its own, and its messages go over <see cref="FounderLink"/>s. All
+/// A founder's node. It runs before Orleans does, so it has no grain, and its messages go over <see cref="FounderLink"/>s. All
 /// else is as for a node in a grain.
 /// </summary>
 /// <param name="log">Holds its disk; null for a single founder that may forget everything when it stops.</param>
@@ -15,7 +15,7 @@ internal sealed partial class FounderNode(
     private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(1);
 
     private readonly ILogger _logger = logger;
-    private readonly TaskFactory _turns = new(new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler);
+    private readonly NodeTurns _turns = new(error => LogFailed(logger, NodeId.Of(members.Self), error));
     private readonly NodeClock _clock = new(TimeProvider.System);
     private NodeEnvironment? _environment;
     private NodeProcess? _process;
@@ -23,11 +23,11 @@ internal sealed partial class FounderNode(
 
     /// <summary>Starts the node as this member, after it has ended the one that runs.</summary>
     /// <param name="first">With how many members the group began.</param>
-    public Task StartAsync(NodeId id, int first) => _turns.StartNew(() =>
+    public async Task StartAsync(NodeId id, int first)
     {
+        await _turns;
         End();
         ulong seed = (ulong)Random.Shared.NextInt64();
-        NodeTurns turns = new(_turns.Scheduler!);
         _environment = new NodeEnvironment(
             id,
             new GroupSpecification
@@ -41,26 +41,27 @@ internal sealed partial class FounderNode(
             seed,
             _clock,
             new LocalClock(() => _clock.Now),
-            turns,
-            new NodeTimer(_clock, turns, () => _process?.OnTimer()),
+            _turns,
+            new NodeTimer(_clock, _turns, () => _process?.OnTimer()),
             new NodeNetwork(id.WithoutIncarnation(), linkTo, seed),
             new NodeDisk(_clock),
             this,
             new StepTrace());
-        return StartProcessAsync();
-    }).Unwrap();
+        await StartProcessAsync();
+    }
 
     /// <summary>Ends the node. Completes when nothing of it is under way to the disk.</summary>
-    public Task StopAsync() => _turns.StartNew(() =>
+    public async Task StopAsync()
     {
+        await _turns;
         End();
-        return _storageIdle;
-    }).Unwrap();
+        await _storageIdle;
+    }
 
-    public void Receive(Message[] messages) => _turns.StartNew(() => _process?.Receive(messages)).Ignore();
+    public void Receive(Message[] messages) => _turns.Post(_ => _process?.Receive(messages), null);
 
     public Task<FounderAnswer> AskAsync(FounderQuestion question, CancellationToken cancellation) =>
-        _turns.StartNew(() => AnswerAsync(question), cancellation).Unwrap().WaitAsync(cancellation);
+        AnswerInTurnAsync(question, cancellation).WaitAsync(cancellation);
 
     void INodeReporter.Report(List<TraceEvent> trace, TimeSpan now)
     {
@@ -71,6 +72,13 @@ internal sealed partial class FounderNode(
                 LogLeads(step.Node, step.Term);
             }
         }
+    }
+
+    private async Task<FounderAnswer> AnswerInTurnAsync(FounderQuestion question, CancellationToken cancellation)
+    {
+        await _turns;
+        cancellation.ThrowIfCancellationRequested();
+        return await AnswerAsync(question);
     }
 
     private async Task<FounderAnswer> AnswerAsync(FounderQuestion question) => question switch
@@ -118,7 +126,7 @@ internal sealed partial class FounderNode(
             return;
         }
 
-        LogFailed(environment.Id, error);
+        LogFailed(_logger, environment.Id, error);
         _process = null;
         process.End();
         _storageIdle = process.StorageIdle;
@@ -154,7 +162,7 @@ internal sealed partial class FounderNode(
     private partial void LogLeads(NodeId node, long term);
 
     [LoggerMessage(Level = LogLevel.Error, Message = "The node of the founding silo {Node} has failed")]
-    private partial void LogFailed(NodeId node, Exception error);
+    private static partial void LogFailed(ILogger logger, NodeId node, Exception error);
 
     /// <summary>A disk that keeps nothing.</summary>
     private sealed class ForgetfulDisk : INodeStorage

@@ -108,7 +108,7 @@ internal sealed partial class OrleansLabGroup
         TimeSpan begun = _clock.Now;
         try
         {
-            return await Node(node).Request(request, RaftActivities.CurrentParent).WaitAsync(limit, _clock.Provider, cancellation);
+            return await WayTo(node).Request(request, RaftActivities.CurrentParent).WaitAsync(limit, _clock.Provider, cancellation);
         }
         catch (OperationCanceledException) when (_clock.Now - begun >= LeastSilence)
         {
@@ -263,7 +263,7 @@ internal sealed partial class OrleansLabGroup
         try
         {
             TimeSpan limit = within > TimeSpan.Zero ? within : TimeSpan.Zero;
-            return await Node(node).Read(request.Query, request.Consistency, request.MaxAge, request.MinIndex)
+            return await WayTo(node).Read(request.Query, request.Consistency, request.MaxAge, request.MinIndex)
                 .WaitAsync(limit, _clock.Provider, cancellation);
         }
         catch (Exception error) when (error is TimeoutException or OrleansException)

@@ -19,6 +19,7 @@ internal sealed partial class OrleansLabGroup : ILabGroup
     private readonly ProposalChannel _proposals;
     private readonly IRaftNodeGrain?[] _nodes = new IRaftNodeGrain?[GroupSpecification.MaxNodes];
     private readonly Action<OrleansLabGroup> _found;
+    private readonly SiloNodes? _local;
     private GroupSpecification? _specification;
 
     /// <param name="found">Told when the group turns out to exist.</param>
@@ -28,14 +29,11 @@ internal sealed partial class OrleansLabGroup : ILabGroup
         _found = found;
         Name = name;
         _grains = grains;
+        _local = local;
         _clock = clock;
         _control = grains.GetControl(name);
         _hint = new LeaderHint(clock.Provider, node => local?.IsAbsent(name, node) == true);
-        _proposals = new ProposalChannel(Node, _hint, clock.Provider)
-        {
-            GroupIsGone = Forget,
-            FindLocal = node => local?.Find(name, node) is { IsLeader: true } leader ? leader : null,
-        };
+        _proposals = new ProposalChannel(WayTo, _hint, clock.Provider) { GroupIsGone = Forget };
     }
 
     public string Name { get; }
@@ -250,6 +248,9 @@ internal sealed partial class OrleansLabGroup : ILabGroup
             throw new LabException(LabFailure.Invalid, $"no node would send this message: {error.Message}", error);
         }
     }
+
+    /// <summary>The way of reads and writes to a node. A leader on this silo needs no grain call.</summary>
+    private IRaftNodeGrain WayTo(NodeId node) => _local?.Find(Name, node) is { IsLeader: true } leader ? leader.Calls : Node(node);
 
     private IRaftNodeGrain Node(NodeId node) => _nodes[node.Number - 1] ??= _grains.GetNode(Name, node);
 

@@ -9,6 +9,7 @@ internal sealed class PendingProposal : TaskCompletionSource<ProposalAnswer>, IT
     private readonly long _deadline;
     private CancellationTokenRegistration _cancellation;
     private ProposalAnswer _answer;
+    private ProposalChannel? _channel;
 
     /// <param name="deadline">When to give up, as a timestamp of the lab's clock.</param>
     public PendingProposal(ReadOnlyMemory<byte> command, long deadline)
@@ -58,9 +59,9 @@ internal sealed class PendingProposal : TaskCompletionSource<ProposalAnswer>, IT
     }
 
     /// <summary>Answers on another thread, unless the client has given up.</summary>
-    public void AnswerSoon(in ProposalAnswer answer)
+    public void AnswerSoon(in ProposalAnswer answer, ProposalChannel channel)
     {
-        _answer = answer;
+        (_answer, _channel) = (answer, channel);
         ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: true);
     }
 
@@ -74,7 +75,11 @@ internal sealed class PendingProposal : TaskCompletionSource<ProposalAnswer>, IT
         (Proposal: this, Error: error),
         preferLocal: true);
 
-    void IThreadPoolWorkItem.Execute() => Answer(_answer);
+    void IThreadPoolWorkItem.Execute()
+    {
+        _channel!.Delivered();
+        Answer(_answer);
+    }
 }
 
 /// <summary>A call that proposes commands and is not answered yet.</summary>

@@ -15,6 +15,12 @@ internal sealed class ProposalChannel : IThreadPoolWorkItem
 
     private const int MaxCallsUnderWay = 4;
     private const int MaxCommandsPerCall = 1_024;
+
+    /// <summary>After so many lonely calls in a row, a caller no longer waits for company.</summary>
+    private const int LonelyCalls = 8;
+
+    /// <summary>So many proposals are worth a call even if more are about to come.</summary>
+    private const int EnoughForCall = 32;
     private const long MaxBytesPerCall = 1 << 20;
     private static readonly TimeSpan SilentAfter = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(20);
@@ -28,10 +34,15 @@ internal sealed class ProposalChannel : IThreadPoolWorkItem
     private readonly ITimer _timer;
     private int _nodes;
     private int _counted;
+
+    /// <summary>Answers that wait for a thread. Their callers are likely to propose again at once.</summary>
+    private int _undelivered;
+
+    /// <summary>How many calls in a row have had one proposal and overlapped with no other call.</summary>
+    private long _lonelyCalls = LonelyCalls;
     private bool _isQueued;
     private bool _isTicking;
     private bool _isResting;
-    private bool _isLonely;
 
     public ProposalChannel(Func<NodeId, IRaftNodeGrain> grainOf, LeaderHint hint, TimeProvider time)
     {
@@ -43,9 +54,6 @@ internal sealed class ProposalChannel : IThreadPoolWorkItem
     }
 
     public Action? GroupIsGone { get; set; }
-
-    /// <summary>Finds the activation of a node if it is on this silo, where it needs no grain call.</summary>
-    public Func<NodeId, RaftNodeGrain?>? FindLocal { get; init; }
 
     public Task<ProposalAnswer> ProposeAsync(ReadOnlyMemory<byte> command, int nodes, TimeSpan within, CancellationToken cancellation)
     {
@@ -62,8 +70,7 @@ internal sealed class ProposalChannel : IThreadPoolWorkItem
                 _timer.Change(Tick, Timeout.InfiniteTimeSpan);
             }
 
-            // A single caller need not wait for others.
-            if (_isLonely && _counted == 0 && _waiting.Count == 1)
+            if (IsAlone())
             {
                 call = TakeCall();
             }
@@ -81,30 +88,42 @@ internal sealed class ProposalChannel : IThreadPoolWorkItem
         return proposal.Task;
     }
 
+    /// <summary>An answer has found a thread.</summary>
+    public void Delivered()
+    {
+        if (Interlocked.Decrement(ref _undelivered) == 0)
+        {
+            lock (_lock)
+            {
+                QueueSending();
+            }
+        }
+    }
+
     /// <summary>Sends what waits. It runs behind the callers that were just answered, and so finds their next proposals.</summary>
     void IThreadPoolWorkItem.Execute()
     {
-        while (true)
+        ProposalCallUnderWay? call;
+        lock (_lock)
         {
-            ProposalCallUnderWay? call;
-            lock (_lock)
-            {
-                _isQueued = false;
-                call = TakeCall();
-            }
+            _isQueued = false;
+            call = TakeCall();
+            QueueSending();
+        }
 
-            if (call is null)
-            {
-                return;
-            }
-
+        if (call is not null)
+        {
             SendAsync(call).Ignore();
         }
     }
 
+    /// <summary>A caller that is answered on its own thread never leaves it, so others may be waiting for a thread. Now and then it looks.</summary>
+    private bool IsAlone() => _lonelyCalls >= LonelyCalls && _counted == 0 && _waiting.Count == 1
+        && (_lonelyCalls % LonelyCalls != LonelyCalls - 1 || ThreadPool.PendingWorkItemCount == 0);
+
     private void QueueSending()
     {
-        if (!_isQueued && !_isResting && _counted < MaxCallsUnderWay && _waiting.Count > 0)
+        if (!_isQueued && !_isResting && _counted < MaxCallsUnderWay && _waiting.Count >= (_undelivered > 0 ? EnoughForCall : 1))
         {
             _isQueued = true;
             ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
@@ -113,12 +132,12 @@ internal sealed class ProposalChannel : IThreadPoolWorkItem
 
     private ProposalCallUnderWay? TakeCall()
     {
-        if (_isResting || _counted >= MaxCallsUnderWay)
+        if (_isResting || _counted >= MaxCallsUnderWay || _waiting.Count == 0)
         {
             return null;
         }
 
-        List<PendingProposal> proposals = [];
+        List<PendingProposal> proposals = new(Math.Min(_waiting.Count, MaxCommandsPerCall));
         long bytes = 0;
         while (_waiting.TryPeek(out PendingProposal? next) && proposals.Count < MaxCommandsPerCall
             && (proposals.Count == 0 || bytes + next.Command.Length <= MaxBytesPerCall))
@@ -137,7 +156,7 @@ internal sealed class ProposalChannel : IThreadPoolWorkItem
         }
 
         ProposalCallUnderWay call = new(_hint.Next(_nodes), proposals, _time.GetTimestamp());
-        _isLonely = proposals.Count == 1;
+        _lonelyCalls = proposals.Count == 1 && _counted == 0 ? _lonelyCalls + 1 : 0;
         _underWay.Add(call);
         _counted++;
         return call;
@@ -159,7 +178,7 @@ internal sealed class ProposalChannel : IThreadPoolWorkItem
                 ? [.. proposals.Select(static proposal => proposal.Parent)]
                 : null;
             ProposalBatch batch = new(commands, parents);
-            replies = (await (FindLocal?.Invoke(call.Node)?.PostAsync(batch) ?? _grainOf(call.Node).Propose(batch))).Replies;
+            replies = (await _grainOf(call.Node).Propose(batch)).Replies;
         }
         catch (Exception)
         {
@@ -169,6 +188,7 @@ internal sealed class ProposalChannel : IThreadPoolWorkItem
 
         bool mayHurry = true;
         List<PendingProposal>? again = replies is null ? null : FindRefused(call, replies, out mayHurry);
+        Interlocked.Add(ref _undelivered, proposals.Count - 1);
         lock (_lock)
         {
             _underWay.Remove(call);
@@ -184,26 +204,25 @@ internal sealed class ProposalChannel : IThreadPoolWorkItem
 
         for (int i = proposals.Count - 1; i > 0; i--)
         {
-            Answer(proposals[i], replies, i, static (proposal, answer) => proposal.AnswerSoon(answer));
+            if (replies is null || IsFinal(in replies[i]))
+            {
+                proposals[i].AnswerSoon(AnswerOf(replies, i), this);
+            }
+            else
+            {
+                Delivered();
+            }
         }
 
-        Answer(proposals[0], replies, 0, static (proposal, answer) => proposal.Answer(answer));
+        if (replies is null || IsFinal(in replies[0]))
+        {
+            proposals[0].Answer(AnswerOf(replies, 0));
+        }
     }
 
     private static bool IsFinal(in ProposalReply reply) => reply.Outcome is ProposalOutcome.Applied or ProposalOutcome.Unknown;
 
-    private static void Answer(
-        PendingProposal proposal, ProposalReply[]? replies, int place, Action<PendingProposal, ProposalAnswer> answer)
-    {
-        if (replies is null)
-        {
-            answer(proposal, ProposalAnswer.Unknown(NodeId.None));
-        }
-        else if (IsFinal(in replies[place]))
-        {
-            answer(proposal, replies[place].ToAnswer());
-        }
-    }
+    private static ProposalAnswer AnswerOf(ProposalReply[]? replies, int place) => replies?[place].ToAnswer() ?? ProposalAnswer.Unknown(NodeId.None);
 
     private List<PendingProposal>? FindRefused(ProposalCallUnderWay call, ProposalReply[] replies, out bool mayHurry)
     {

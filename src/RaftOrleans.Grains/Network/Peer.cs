@@ -4,6 +4,8 @@ namespace RaftOrleans.Grains;
 /// <param name="key">The key of its grain.</param>
 internal sealed class Peer(string key, IRaftNodeGrain grain, SiloNodes nodes)
 {
+    private NodeServer? _local;
+
     public IRaftNodeGrain Grain => grain;
 
     /// <summary>The silo where it is at home; null if it may be anywhere.</summary>
@@ -29,7 +31,7 @@ internal sealed class Peer(string key, IRaftNodeGrain grain, SiloNodes nodes)
     public bool IsAway => IsLost && Home is { } home && !nodes.IsThere(home);
 
     /// <summary>Its activation, if that is on this silo. A turn on it costs a fraction of a grain call.</summary>
-    public RaftNodeGrain? Local => Link is null ? nodes.Find(key) : null;
+    public NodeServer? Local => Link is not null ? null : _local is { IsOn: true } known ? known : _local = nodes.Find(key);
 
     private bool IsLost => Greeting is null || Link is { IsDead: true };
 

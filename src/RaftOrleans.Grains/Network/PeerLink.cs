@@ -64,6 +64,15 @@ internal sealed class PeerLink(Action<MessageEnvelope> send, Func<bool> isAway)
     /// <summary>Sends the added messages in one call, or several if they are large, and does not wait for the answer.</summary>
     public void Flush()
     {
+        if (_outgoing.Count > 0)
+        {
+            SendOutgoing();
+            _outgoing.Clear();
+        }
+    }
+
+    private void SendOutgoing()
+    {
         int first = 0;
         long bytes = 0;
         for (int next = 0; next < _outgoing.Count && _outgoing.Count > 1; next++)
@@ -78,18 +87,14 @@ internal sealed class PeerLink(Action<MessageEnvelope> send, Func<bool> isAway)
             bytes += size;
         }
 
-        if (_outgoing.Count > 0)
-        {
-            Send(first == 0 ? _outgoing : _outgoing[first..]);
-            _outgoing.Clear();
-        }
+        Send(first == 0 ? _outgoing : _outgoing[first..]);
     }
 
     private void Send(List<Message> messages)
     {
         if (!isAway())
         {
-            send(new MessageEnvelope([.. messages]));
+            send(new MessageEnvelope(messages is [var single] ? [single] : [.. messages]));
         }
     }
 }

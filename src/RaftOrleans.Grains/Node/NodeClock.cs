@@ -14,7 +14,10 @@ internal sealed class NodeClock
         _startedAt = time.GetTimestamp();
     }
 
-    public TimeSpan Now => _started + _time.GetElapsedTime(_startedAt);
+    public TimeSpan Now => Latest = _started + _time.GetElapsedTime(_startedAt);
+
+    /// <summary>The time that was read last. Reading the clock is a noticeable part of a write.</summary>
+    public TimeSpan Latest { get; private set; }
 
     public TimeProvider Provider => _time;
 }

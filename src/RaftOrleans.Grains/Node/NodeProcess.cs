@@ -23,7 +23,7 @@ internal sealed partial class NodeProcess : NodeHost
     private bool _hasTicked;
     private TimeSpan _turnBegan;
 
-    /// <summary>The time of the last step. It serves all that follows from the step, because reading the clock is a noticeable part of a write.</summary>
+    /// <summary>The time of the last step. It serves all that follows from the step.</summary>
     private TimeSpan _steppedAt;
 
     /// <param name="failed">Told why it ends by itself, and whether it was the disk that failed.</param>
@@ -153,7 +153,7 @@ internal sealed partial class NodeProcess : NodeHost
     protected override void Stepped(NodeOutput output, StepCause cause)
     {
         RaftNode core = Core!;
-        TimeSpan now = _steppedAt = _environment.Clock.Now;
+        TimeSpan now = _steppedAt = output.Applied.Count == 0 ? _turnBegan : _environment.Clock.Now;
         _metrics!.Stepped(core, output, _turnBegan, now);
         if (_environment.Steps is { } steps)
         {
@@ -204,7 +204,7 @@ internal sealed partial class NodeProcess : NodeHost
         if (!_isTurnQueued)
         {
             _isTurnQueued = true;
-            _environment.Turns.Post(static process => ((NodeProcess)process).TakeTurn(), this);
+            _environment.Turns.AfterInputs(static process => ((NodeProcess)process!).TakeTurn(), this);
         }
     }
 
@@ -212,7 +212,8 @@ internal sealed partial class NodeProcess : NodeHost
     {
         try
         {
-            _turnBegan = _environment.Clock.Now;
+            // The last input has just read the clock.
+            _turnBegan = _environment.Clock.Latest;
             if (IsRunning && !IsBusy && Core!.NextDeadline <= _environment.LocalClock.LocalTimeOf(_turnBegan))
             {
                 // On a busy machine the timer itself may be late.

@@ -49,7 +49,7 @@ internal sealed class NodeTimer
         _timer.Dispose();
     }
 
-    private void Post() => _turns.Post(static timer => ((NodeTimer)timer).Elapse(), this);
+    private void Post() => _turns.Post(static timer => ((NodeTimer)timer!).Elapse(), this);
 
     private void Elapse()
     {

@@ -15,6 +15,10 @@ internal sealed class DocumentGrainStorage(
     /// <summary>Whether clearing removes the document. Otherwise an empty one stays, and its ETag fences older writers.</summary>
     public bool DeletesOnClear { get; init; } = true;
 
+    /// <returns>Null unless the documents are in memory.</returns>
+    public LocalHead? FindLocalHead(GrainId node) =>
+        documents is MemoryDocuments memory ? new LocalHead(memory, nameOf(GrainNodeStorage.HeadName, node)) : null;
+
     public async Task ReadStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
     {
         DocumentVersion found = await documents.ReadAsync(nameOf(stateName, grainId));
@@ -56,9 +60,9 @@ internal sealed class DocumentGrainStorage(
 
     private T NewState<T>() => activators.GetActivator<T>().Create();
 
-    private static string? TagOf(long version) => version == 0 ? null : version.ToString(CultureInfo.InvariantCulture);
+    public static string? TagOf(long version) => version == 0 ? null : version.ToString(CultureInfo.InvariantCulture);
 
-    private static long VersionOf(string? tag) => string.IsNullOrEmpty(tag)
+    public static long VersionOf(string? tag) => string.IsNullOrEmpty(tag)
         ? 0
         : long.TryParse(tag, NumberStyles.None, CultureInfo.InvariantCulture, out long version) && version > 0 ? version : ForeignVersion;
 

@@ -14,6 +14,14 @@ internal sealed class SiloControls(IGrainFactory grains)
     /// <summary>Asks the control of a group, wherever it is.</summary>
     /// <param name="question">A call that changes nothing and interleaves with all others.</param>
     public Task<T> AskAsync<T>(string group, Func<IControlGrain, Task<T>> question) => _controls.TryGetValue(group, out ControlGrain? control)
-        ? control.InTurnAsync(() => question(control)).Unwrap()
+        ? AskInTurnAsync(control, question)
         : GrainCall.AskAsync(() => question(grains.GetControl(group)));
+
+    /// <summary>A turn on the activation costs a fraction of a grain call.</summary>
+    private static Task<T> AskInTurnAsync<T>(ControlGrain control, Func<IControlGrain, Task<T>> question)
+    {
+        Task<Task<T>> turn = new(() => question(control));
+        control.GrainContext.Scheduler.QueueTask(turn);
+        return turn.Unwrap();
+    }
 }

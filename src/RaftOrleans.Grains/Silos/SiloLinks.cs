@@ -78,7 +78,7 @@ internal sealed class SiloLinks(SiloNodes nodes, SiloPosts posts, ISiloStatusOra
         return _links.TryRemove(link.Address, out _);
     }
 
-    private async ValueTask TellAsync(RaftNodeGrain node, CancellationToken stop)
+    private async ValueTask TellAsync(NodeServer node, CancellationToken stop)
     {
         bool hasWoken = await node.WatchPeersAsync();
         for (int beats = 0; (node.IsGreeting || (hasWoken && !node.IsAsleep)) && beats < MostBeatsAwake * Slowdown; beats++)

@@ -13,8 +13,8 @@ internal sealed class SiloNodes(ISiloStatusOracle silos, TimeProvider? time = nu
     private static readonly TimeSpan TryAgainAfter = TimeSpan.FromSeconds(5);
 
     private readonly TimeProvider _time = time ?? TimeProvider.System;
-    private readonly ConcurrentDictionary<string, RaftNodeGrain> _nodes = new(StringComparer.Ordinal);
-    private readonly ConcurrentDictionary<string, RaftNodeGrain> _oneOfGroup = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, NodeServer> _nodes = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, NodeServer> _oneOfGroup = new(StringComparer.Ordinal);
     private ImmutableDictionary<string, (string Home, long Since)> _away = ImmutableDictionary<string, (string, long)>.Empty;
     private volatile NamedSilos _named = new([], []);
     private long _lastStamp;
@@ -40,37 +40,37 @@ internal sealed class SiloNodes(ISiloStatusOracle silos, TimeProvider? time = nu
         }
     }
 
-    public IEnumerable<RaftNodeGrain> All => _nodes.Select(static node => node.Value);
+    public IEnumerable<NodeServer> All => _nodes.Select(static node => node.Value);
 
     /// <summary>The groups of which a node of this silo leads.</summary>
     public IReadOnlyList<string> LedGroups => [.. All.Where(static node => node.IsLeader).Select(static node => node.Group).Distinct()];
 
-    public void Add(RaftNodeGrain node)
+    public void Add(NodeServer node)
     {
         if (Interlocked.Increment(ref _count) >= Many)
         {
             HaveBeenMany = true;
         }
 
-        _nodes[node.GetPrimaryKeyString()] = _oneOfGroup[node.Group] = node;
+        _nodes[node.Key] = _oneOfGroup[node.Group] = node;
     }
 
-    public void Remove(RaftNodeGrain node)
+    public void Remove(NodeServer node)
     {
         Interlocked.Decrement(ref _count);
-        _nodes.TryRemove(KeyValuePair.Create(node.GetPrimaryKeyString(), node));
+        _nodes.TryRemove(KeyValuePair.Create(node.Key, node));
         _oneOfGroup.TryRemove(KeyValuePair.Create(node.Group, node));
     }
 
     /// <summary>Whether a node of this silo knows that the silo of another node of its group is silent.</summary>
-    public bool IsAbsent(string group, NodeId node) => _oneOfGroup.TryGetValue(group, out RaftNodeGrain? local) && local.Misses(node);
+    public bool IsAbsent(string group, NodeId node) => _oneOfGroup.TryGetValue(group, out NodeServer? local) && local.Misses(node);
 
     /// <summary>See <see cref="Greeting.Stamp"/>.</summary>
     public long NextStamp() => Interlocked.Increment(ref _lastStamp);
 
-    public RaftNodeGrain? Find(string key) => _nodes.GetValueOrDefault(key);
+    public NodeServer? Find(string key) => _nodes.GetValueOrDefault(key);
 
-    public RaftNodeGrain? Find(string group, NodeId node) => _oneOfGroup.GetValueOrDefault(group)?.FindLocal(node);
+    public NodeServer? Find(string group, NodeId node) => _oneOfGroup.GetValueOrDefault(group)?.FindLocal(node);
 
     public (int All, int Asleep) CountLeaders() => All.Where(static node => node.IsLeader)
         .Aggregate((All: 0, Asleep: 0), static (count, node) => (count.All + 1, count.Asleep + (node.IsAsleep ? 1 : 0)));

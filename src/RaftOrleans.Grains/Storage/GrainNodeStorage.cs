@@ -25,7 +25,7 @@ namespace RaftOrleans.Grains;
 /// <param name="owner">Which member the node is: its <see cref="NodeId.Incarnation"/>.</param>
 internal sealed class GrainNodeStorage(IGrainStorage provider, GrainId node, SegmentLimits limits, int owner = 0) : INodeStorage
 {
-    private const string HeadName = "raft-head";
+    public const string HeadName = "raft-head";
     private static readonly StoredRecordHeader Empty = new(StoredRecordKind.Head, 0, 0, FirstIndex: 1, 0);
 
     private readonly GrainState<StoredRecord> _head = new(new StoredRecord());
@@ -51,13 +51,41 @@ internal sealed class GrainNodeStorage(IGrainStorage provider, GrainId node, Seg
 
     public long Incarnation { get; private set; }
 
+    /// <summary>A faster way to write the head than the provider, or null.</summary>
+    public LocalHead? LocalHead { get; init; }
+
+    private SegmentLimits Limits => LocalHead is { IsHere: true } ? LocalHead.Limits : limits;
+
     private int NextSegment => _firstSegment + _sealed.Count;
 
     public Task<PersistentState> OpenAsync() => LoadAsync(mustOwn: true);
 
     public Task<PersistentState> ReadAsync() => LoadAsync(mustOwn: false);
 
-    public async Task WriteAsync(StorageBatch batch)
+    public Task WriteAsync(StorageBatch batch)
+    {
+        // Most writes add a few entries to the tail. In memory, the asynchronous steps would cost more than that.
+        if (_isUncertain || _isOverfull || LocalHead is not { IsHere: true }
+            || batch is not { HardState: null, Snapshot: null, ResetTo: null, DropTo: null, TruncateFrom: 0, Entries: [var run] }
+            || Limits.Room(_tail.Count, _tail.Bytes, run.Span) < run.Length)
+        {
+            return ChangeAsync(batch);
+        }
+
+        _isUncertain = true;
+        _tail.Append(run.Span);
+        Task written = WriteHeadAsync();
+        _isUncertain = !written.IsCompletedSuccessfully;
+        return _isUncertain ? EndChangeAsync(written) : written;
+    }
+
+    private async Task EndChangeAsync(Task written)
+    {
+        await written;
+        _isUncertain = false;
+    }
+
+    private async Task ChangeAsync(StorageBatch batch)
     {
         if (_isUncertain)
         {
@@ -85,18 +113,18 @@ internal sealed class GrainNodeStorage(IGrainStorage provider, GrainId node, Seg
 
         if (maySeal && _isOverfull)
         {
-            LogEntry[] entries = [.. _tail.Entries];
+            ReadOnlyMemory<LogEntry> entries = _tail.Entries;
             _tail.Reset(_tail.FirstIndex);
             await AppendAsync(entries, maySeal: true);
         }
 
         _isOverfull = !maySeal;
-        foreach (ReadOnlyMemory<LogEntry> run in batch.Entries)
+        for (int run = 0; run < batch.Entries.Count; run++)
         {
-            await AppendAsync(run, maySeal);
+            await AppendAsync(batch.Entries[run], maySeal);
         }
 
-        if (maySeal && _tail.Bytes >= limits.EnoughBytes)
+        if (maySeal && _tail.Bytes >= Limits.EnoughBytes)
         {
             await SealAsync();
         }
@@ -193,6 +221,7 @@ internal sealed class GrainNodeStorage(IGrainStorage provider, GrainId node, Seg
     private async Task<PersistentState> LoadAsync(bool mustOwn)
     {
         await provider.ReadStateAsync(HeadName, node, _head);
+        LocalHead?.Forget();
         StoredRecordHeader header = HeaderOf(_head);
         Incarnation = header.Incarnation;
         if (mustOwn && header.Owner > owner)
@@ -236,7 +265,7 @@ internal sealed class GrainNodeStorage(IGrainStorage provider, GrainId node, Seg
     {
         while (!run.IsEmpty)
         {
-            int room = maySeal ? limits.Room(_tail.Count, _tail.Bytes, run.Span) : run.Length;
+            int room = maySeal ? Limits.Room(_tail.Count, _tail.Bytes, run.Span) : run.Length;
             if (room == 0)
             {
                 await SealAsync();
@@ -327,9 +356,9 @@ internal sealed class GrainNodeStorage(IGrainStorage provider, GrainId node, Seg
 
     private Task WriteHeadAsync() => WriteHeadAsync(NextSegment, _snapshot.Place, _snapshot.Parts);
 
-    private async Task WriteHeadAsync(int nextSegment, byte snapshotPlace, int snapshotParts)
+    private Task WriteHeadAsync(int nextSegment, byte snapshotPlace, int snapshotParts)
     {
-        _head.State = _tail.ToRecord(new StoredRecordHeader(StoredRecordKind.Head, Incarnation, nextSegment, 0, 0)
+        StoredRecordHeader header = new(StoredRecordKind.Head, Incarnation, nextSegment, _tail.FirstIndex, _tail.Count)
         {
             HardState = _hardState,
             FirstSegment = _firstSegment,
@@ -337,8 +366,14 @@ internal sealed class GrainNodeStorage(IGrainStorage provider, GrainId node, Seg
             SnapshotPlace = snapshotPlace,
             SnapshotParts = snapshotParts,
             Owner = owner,
-        });
-        await provider.WriteStateAsync(HeadName, node, _head);
+        };
+        if (LocalHead?.TryWrite(_head, header, _tail.Entries) == true)
+        {
+            return Task.CompletedTask;
+        }
+
+        _head.State = _tail.ToRecord(header);
+        return provider.WriteStateAsync(HeadName, node, _head);
     }
 
     private async Task<List<LogEntry>> ReadSegmentsAsync(int end, long tailBegins)

@@ -5,34 +5,37 @@ namespace RaftOrleans.Grains;
 
 /// <summary>
 /// Neighbouring entries with their encoding, so that each entry is encoded once, however often its record is written. The encoding is a
-/// sequence of runs, each with its length in four bytes before it.
+/// sequence of runs, each with its length in four bytes before it. It is made when a record needs it.
 /// </summary>
 internal sealed class StoredEntries : IBufferWriter<byte>
 {
     private const int RunHeaderSize = sizeof(int);
 
-    private readonly List<LogEntry> _entries = [];
-    private byte[] _bytes = new byte[256];
+    /// <summary>It only grows, so that <see cref="Entries"/> never changes.</summary>
+    private LogEntry[] _entries = [];
+    private byte[] _bytes = [];
+    private int _encoded;
+    private int _unencodedBytes;
     private int _length;
     private uint _checksum;
 
     /// <summary>Index of the first entry, or of the next one where there is none.</summary>
     public long FirstIndex { get; private set; } = 1;
 
-    public int Count => _entries.Count;
+    public int Count { get; private set; }
 
-    public long NextIndex => FirstIndex + _entries.Count;
+    public long NextIndex => FirstIndex + Count;
 
-    public int Bytes => _length;
+    /// <summary>The size of the encoding; an estimate for entries that have none yet.</summary>
+    public int Bytes => _length + _unencodedBytes;
 
-    public IReadOnlyList<LogEntry> Entries => _entries;
+    public ReadOnlyMemory<LogEntry> Entries => new(_entries, 0, Count);
 
     public void Reset(long nextIndex)
     {
         FirstIndex = nextIndex;
-        _entries.Clear();
-        _length = 0;
-        _checksum = 0;
+        _entries = [];
+        (Count, _encoded, _unencodedBytes, _length, _checksum) = (0, 0, 0, 0, 0);
     }
 
     /// <summary>Adds entries, which must follow the last one.</summary>
@@ -48,13 +51,16 @@ internal sealed class StoredEntries : IBufferWriter<byte>
             throw new ArgumentException($"entry {run[0].Position} cannot follow index {NextIndex - 1}", nameof(run));
         }
 
-        int start = _length;
-        Ensure(RunHeaderSize);
-        _length += RunHeaderSize;
-        EntryCodec.EncodeRun(run, this);
-        BinaryPrimitives.WriteInt32LittleEndian(_bytes.AsSpan(start), _length - start - RunHeaderSize);
-        _checksum = Checksum.Append(_checksum, _bytes.AsSpan(start.._length));
-        _entries.AddRange(run);
+        if (_entries.Length - Count < run.Length)
+        {
+            Array.Resize(ref _entries, Math.Max(Count * 4, Count + run.Length));
+        }
+
+        foreach (LogEntry entry in run)
+        {
+            _entries[Count++] = entry;
+            _unencodedBytes += entry.Command.Length + SegmentLimits.EntryOverhead;
+        }
     }
 
     /// <param name="index">Not below <see cref="FirstIndex"/>.</param>
@@ -62,7 +68,7 @@ internal sealed class StoredEntries : IBufferWriter<byte>
     {
         if (index < NextIndex)
         {
-            LogEntry[] kept = [.. _entries.Take((int)(index - FirstIndex))];
+            ReadOnlySpan<LogEntry> kept = Entries.Span[..(int)(index - FirstIndex)];
             Reset(FirstIndex);
             Append(kept);
         }
@@ -73,16 +79,27 @@ internal sealed class StoredEntries : IBufferWriter<byte>
     {
         if (index >= FirstIndex)
         {
-            LogEntry[] kept = [.. _entries.Skip((int)(index + 1 - FirstIndex))];
+            ReadOnlySpan<LogEntry> kept = Entries.Span[(int)(index + 1 - FirstIndex)..];
             Reset(index + 1);
             Append(kept);
         }
     }
 
-    public StoredRecord ToRecord(StoredRecordHeader header) => new()
+    public StoredRecord ToRecord(StoredRecordHeader header)
     {
-        Bytes = (header with { FirstIndex = FirstIndex, Count = Count }).ToRecord(_bytes.AsSpan(0, _length), _checksum),
-    };
+        if (_encoded < Count)
+        {
+            int start = _length;
+            Ensure(RunHeaderSize + _unencodedBytes);
+            _length += RunHeaderSize;
+            EntryCodec.EncodeRun(Entries.Span[_encoded..], this);
+            BinaryPrimitives.WriteInt32LittleEndian(_bytes.AsSpan(start), _length - start - RunHeaderSize);
+            _checksum = Checksum.Append(_checksum, _bytes.AsSpan(start.._length));
+            (_encoded, _unencodedBytes) = (Count, 0);
+        }
+
+        return new StoredRecord { Bytes = (header with { FirstIndex = FirstIndex, Count = Count }).ToRecord(_bytes.AsSpan(0, _length), _checksum) };
+    }
 
     /// <exception cref="StorageDamagedException">The entries are not what the header says.</exception>
     public static List<LogEntry> Read(StoredRecordHeader header, ReadOnlyMemory<byte> record, string name)

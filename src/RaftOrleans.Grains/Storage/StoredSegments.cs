@@ -94,6 +94,9 @@ internal sealed class StoredSegments(StoredRecords records)
 /// <param name="Bytes">Most bytes of commands and their headers, but one entry always fits; 1 or more.</param>
 internal readonly record struct SegmentLimits(int Entries, int Bytes)
 {
+    /// <summary>The bytes that an entry counts besides its command.</summary>
+    public const int EntryOverhead = 16;
+
     /// <summary>
     /// The size from which the end of the log is sealed at once. Each write repeats all entries that are not sealed, so small segments pay where a
     /// further record costs no round trip.
@@ -106,12 +109,11 @@ internal readonly record struct SegmentLimits(int Entries, int Bytes)
     /// <param name="run">Entries that wait.</param>
     public int Room(int count, int bytes, ReadOnlySpan<Consensus.LogEntry> run)
     {
-        const int overhead = 16;
         int taken = 0;
         long size = bytes;
         while (taken < run.Length && count + taken < Entries)
         {
-            size += run[taken].Command.Length + overhead;
+            size += run[taken].Command.Length + EntryOverhead;
             if (size > Bytes && count + taken > 0)
             {
                 break;

@@ -1,69 +1,170 @@
+using System.Collections.Concurrent;
+
 namespace RaftOrleans.Grains.Tests.Nodes;
 
 public class NodeTurnsTests
 {
-    private readonly HandScheduler _scheduler = new();
-    private readonly List<object> _done = [];
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+
+    private readonly ConcurrentQueue<object?> _done = new();
+    private readonly NodeTurns _turns;
+
+    public NodeTurnsTests() => _turns = new NodeTurns(error => _done.Enqueue(error.Message));
 
     [Fact]
-    public void Work_that_arrives_before_or_during_a_task_shares_it_in_order()
+    public async Task Work_from_many_threads_runs_one_piece_at_a_time_and_in_the_order_of_each()
     {
-        NodeTurns turns = new(_scheduler);
-        turns.Post(_ => turns.Post(_done.Add, "during"), "");
-        turns.Post(_done.Add, "before");
-
-        Assert.Equal(1, _scheduler.RunAll());
-        Assert.Equal(["before", "during"], _done);
-    }
-
-    [Fact]
-    public void A_node_that_always_has_work_lets_other_tasks_run()
-    {
-        NodeTurns turns = new(_scheduler);
-        for (int work = 0; work <= NodeTurns.MostInARow; work++)
+        const int threads = 4, pieces = 20_000;
+        int[] next = new int[threads];
+        int total = 0;
+        await Task.WhenAll(Enumerable.Range(0, threads).Select(thread => Task.Run(() =>
         {
-            turns.Post(_done.Add, work);
-        }
-
-        new Task(() => _done.Add("other")).Start(_scheduler);
-        _scheduler.RunAll();
-
-        Assert.Equal(["other", NodeTurns.MostInARow], _done[^2..]);
-    }
-
-    [Fact]
-    public void Work_that_fails_does_not_stop_the_rest()
-    {
-        NodeTurns turns = new(_scheduler);
-        turns.Post(static _ => throw new InvalidOperationException(), "");
-        turns.Post(_done.Add, "next");
-        _scheduler.RunAll();
-        turns.Post(_done.Add, "later");
-        _scheduler.RunAll();
-
-        Assert.Equal(["next", "later"], _done);
-    }
-
-    private sealed class HandScheduler : TaskScheduler
-    {
-        private readonly Queue<Task> _tasks = new();
-
-        /// <returns>How many tasks it has run.</returns>
-        public int RunAll()
-        {
-            int count = 0;
-            while (_tasks.TryDequeue(out Task? task))
+            for (int piece = 0; piece < pieces; piece++)
             {
-                count += TryExecuteTask(task) ? 1 : 0;
+                Action<SendOrPostCallback, object?> hand = piece % 2 == 0 ? _turns.Post : _turns.Run;
+                hand(number => total += next[thread]++ == (int)number! ? 1 : 0, piece);
             }
+        })));
+        await IdleAsync();
 
-            return count;
+        Assert.Equal(threads * pieces, total);
+    }
+
+    [Fact]
+    public async Task Inputs_that_arrive_together_come_before_their_consequences()
+    {
+        TaskCompletionSource ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        _turns.Post(
+            _ =>
+            {
+                _turns.Post(
+                    _ =>
+                    {
+                        _done.Enqueue("first");
+                        _turns.AfterInputs(_done.Enqueue, "turn");
+                        _turns.AfterInputs(_ => ended.SetResult(), null);
+                    },
+                    null);
+                _turns.Post(_done.Enqueue, "second");
+            },
+            null);
+        await ended.Task.WaitAsync(Patience);
+
+        Assert.Equal(["first", "second", "turn"], _done);
+    }
+
+    [Fact]
+    public async Task A_node_that_always_has_consequences_still_takes_inputs()
+    {
+        bool hasInput = false;
+        void Again(object? state)
+        {
+            if (!hasInput)
+            {
+                _turns.AfterInputs(Again, null);
+            }
         }
 
-        protected override IEnumerable<Task> GetScheduledTasks() => _tasks;
+        _turns.Post(Again, null);
+        await IdleAsync();
+        _turns.Post(_ => hasInput = true, null);
+        await IdleAsync();
 
-        protected override void QueueTask(Task task) => _tasks.Enqueue(task);
+        Assert.True(hasInput);
+    }
 
-        protected override bool TryExecuteTaskInline(Task task, bool taskWasPreviouslyQueued) => false;
+    [Fact]
+    public async Task Work_that_fails_is_reported_and_does_not_stop_the_rest()
+    {
+        _turns.Post(static _ => throw new InvalidOperationException("failed"), null);
+        _turns.Post(_done.Enqueue, "next");
+        await IdleAsync();
+
+        Assert.Equal(["failed", "next"], _done);
+    }
+
+    [Fact]
+    public async Task A_free_thread_of_the_pool_runs_the_node_and_those_that_it_wakes()
+    {
+        NodeTurns peer = new(_done.Enqueue);
+        int caller = await Task.Run(() =>
+        {
+            _turns.Run(_ => peer.Post(_ => _done.Enqueue(Environment.CurrentManagedThreadId), null), null);
+            Assert.Null(SynchronizationContext.Current);
+            Assert.Single(_done);
+            return Environment.CurrentManagedThreadId;
+        });
+
+        Assert.Equal([caller], _done);
+    }
+
+    [Fact]
+    public async Task A_caller_on_a_scheduler_such_as_a_grain_does_not_run_the_node()
+    {
+        using ManualResetEventSlim hasReturned = new();
+        await new TaskFactory(new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler).StartNew(() =>
+        {
+            _turns.Run(_ => _done.Enqueue(hasReturned.Wait(Patience)), null);
+            hasReturned.Set();
+        });
+        await IdleAsync();
+
+        Assert.Equal([true], _done);
+    }
+
+    [Fact]
+    public async Task Nodes_that_wake_each_other_for_ever_let_the_caller_return()
+    {
+        NodeTurns peer = new(_done.Enqueue);
+        using CancellationTokenSource stop = new();
+        CancellationToken stopped = stop.Token;
+        void Bounce(object? to)
+        {
+            if (!stopped.IsCancellationRequested)
+            {
+                ((NodeTurns)to!).Post(Bounce, to == peer ? _turns : peer);
+            }
+        }
+
+        await Task.Run(() => _turns.Run(Bounce, peer)).WaitAsync(Patience);
+        await stop.CancelAsync();
+
+        Assert.Empty(_done);
+    }
+
+    [Fact]
+    public async Task A_node_whose_last_run_was_long_does_not_hold_up_its_caller()
+    {
+        using ManualResetEventSlim hasReturned = new();
+        await Task.Run(() =>
+        {
+            _turns.Run(static _ => Thread.Sleep(5), null);
+            _turns.Run(_ => _done.Enqueue(hasReturned.Wait(Patience)), null);
+            hasReturned.Set();
+        });
+        await IdleAsync();
+
+        Assert.Equal([true], _done);
+    }
+
+    [Fact]
+    public async Task A_method_stays_on_the_turns_after_an_await()
+    {
+        SynchronizationContext? context = await Task.Run(async () =>
+        {
+            await _turns;
+            await Task.Run(static () => { });
+            await Task.Yield();
+            return SynchronizationContext.Current;
+        });
+
+        Assert.Same(_turns, context);
+    }
+
+    private Task IdleAsync()
+    {
+        TaskCompletionSource reached = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        _turns.Post(_ => reached.SetResult(), null);
+        return reached.Task.WaitAsync(Patience);
     }
 }

@@ -4,7 +4,7 @@ namespace RaftOrleans.Grains;
 /// What the node knows of its peers without heartbeats, so that it may sleep. A process greets its peers when it starts and takes leave when it
 /// ends; <see cref="SiloLinks"/> watches their silos.
 /// </content>
-internal sealed partial class RaftNodeGrain
+internal sealed partial class NodeServer
 {
     /// <summary>Whether the node has stopped its timers. May be asked from any thread.</summary>
     public bool IsAsleep => _process is { Core.IsAsleep: true };
@@ -17,10 +17,10 @@ internal sealed partial class RaftNodeGrain
         _awakeUntil is not null || _trace.Recorder is not null || _environment is not { Network.HasFaults: false };
 
     /// <summary>Whether the silo of a peer is silent. May be asked from any thread.</summary>
-    public bool Misses(NodeId peer) => _greeting.IsRunning && _peers.ElementAtOrDefault(peer.Number - 1) is { Link.IsPresent: false };
+    public bool Misses(NodeId peer) => _greeting.IsRunning && FindPeer(peer) is { Link.IsPresent: false };
 
     /// <summary>The activation of this node, or of a peer on the same silo. May be asked from any thread.</summary>
-    public RaftNodeGrain? FindLocal(NodeId node) => node.Number == _server.Number ? this : _peers.ElementAtOrDefault(node.Number - 1)?.Local;
+    public NodeServer? FindLocal(NodeId node) => node.Number == _server.Number ? this : FindPeer(node)?.Local;
 
     public async Task<Greeting> Greet(Greeting greeting)
     {
@@ -31,47 +31,35 @@ internal sealed partial class RaftNodeGrain
         return _greeting;
     }
 
-    public Task StayAwake(TimeSpan time)
+    public void StayAwake(TimeSpan time)
     {
         _awakeUntil = _clock.Now + time;
         _timer.SetAtLatest(_awakeUntil.Value);
         _reporter.Hurry(_awakeUntil.Value);
         WatchPeers();
-        return Task.CompletedTask;
     }
 
     /// <summary>Hands the node messages. May be called from any thread.</summary>
-    public void Post(MessageEnvelope envelope) => _turns.Post(_deliver ??= sent => Deliver((MessageEnvelope)sent).Ignore(), envelope);
+    public void Post(MessageEnvelope envelope) => _turns.Post(_deliver ??= sent => Deliver((MessageEnvelope)sent!), envelope);
 
     /// <summary>Hands the node the greeting or farewell of a peer. May be called from any thread.</summary>
-    public void Post(Greeting greeting) => _turns.Post(sent => Meet((Greeting)sent), greeting);
-
-    /// <summary>Hands the node proposals. May be called from any thread.</summary>
-    public Task<ProposalReplies> PostAsync(ProposalBatch batch)
-    {
-        if (batch.Parents is not null)
-        {
-            return this.InTurnAsync(() => Propose(batch)).Unwrap();
-        }
-
-        ProposalCall call = new(batch.Commands);
-        _turns.Post(_propose ??= posted => Propose((ProposalCall)posted), call);
-        return call.Task;
-    }
+    public void Post(Greeting greeting) => _turns.Post(sent => Meet((Greeting)sent!), greeting);
 
     /// <summary>Has the node look at its peers. May be called from any thread.</summary>
     /// <returns>Whether that has woken it.</returns>
-    public Task<bool> WatchPeersAsync() => this.InTurnAsync(() =>
+    public async Task<bool> WatchPeersAsync()
     {
+        await _turns;
         bool wasAsleep = IsAsleep;
         WatchSilos();
         return wasAsleep && !IsAsleep;
-    });
+    }
 
     /// <summary>Hands the leadership to a voter on another silo that has all committed entries. May be called from any thread.</summary>
     /// <returns>Whether there was one to ask.</returns>
-    public Task<bool> TryHandOverAsync(SiloLink silo) => this.InTurnAsync(async () =>
+    public async Task<bool> TryHandOverAsync(SiloLink silo)
     {
+        await _turns;
         if (MustStayAwake || _process is not { IsPaused: false, Core: { Role: Role.Leader } core } process)
         {
             return false;
@@ -85,7 +73,9 @@ internal sealed partial class RaftNodeGrain
         }
 
         return heir.IsMember;
-    }).Unwrap();
+    }
+
+    private Peer? FindPeer(NodeId node) => _peers is var peers && (uint)(node.Number - 1) < peers.Length ? peers[node.Number - 1] : null;
 
     private Peer PeerOf(int server)
     {
@@ -97,7 +87,7 @@ internal sealed partial class RaftNodeGrain
         if (_peers[server - 1] is not { } peer)
         {
             string key = GrainKeys.Of(_group, NodeId.Of(server));
-            _peers[server - 1] = peer = new Peer(key, GrainFactory.GetNode(key), _neighbours);
+            _peers[server - 1] = peer = new Peer(key, _grains.GetNode(key), _neighbours);
         }
 
         return peer;

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Logging;
 namespace RaftOrleans.Grains;
 
 /// <content>What is written to the log of the host.</content>
-internal sealed partial class RaftNodeGrain
+internal sealed partial class NodeServer
 {
     [LoggerMessage(
         Level = LogLevel.Warning, Message = "Node {Node} of group '{Group}' could not ask its control what it is; it tries again")]

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Grains;
 
 /// <content>The life of the node's process: its start, its end and its status.</content>
-internal sealed partial class RaftNodeGrain
+internal sealed partial class NodeServer
 {
     public async Task<NodeStatus> GetStatus()
     {
@@ -115,14 +115,13 @@ internal sealed partial class RaftNodeGrain
     private static async Task IdleAfterAsync(Task clearing) => await clearing.ConfigureAwait(
         ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
 
-    public Task Move()
+    public void Move()
     {
         // Not a mere deactivation: the others' next message would make a new activation here, before the control's choice is asked for. Where
         // the runtime finds that the node belongs here after all, it stays, and starts again.
         EndProcess(_condition == NodeCondition.Crashed ? NodeState.Crashed : NodeState.Starting);
         RetryLater();
-        this.MigrateOnIdle();
-        return Task.CompletedTask;
+        _grain.Migrate();
     }
 
     public async Task Delete()
@@ -132,7 +131,7 @@ internal sealed partial class RaftNodeGrain
         await _reporter.StopAsync();
         await _storageIdle;
         await NewStorage().ClearAsync();
-        DeactivateOnIdle();
+        _grain.Leave();
     }
 
     /// <summary>Asks the control what this node is, and starts its process unless it is crashed. The task never fails.</summary>
@@ -145,14 +144,14 @@ internal sealed partial class RaftNodeGrain
             if (await AskControlAsync() is not { } configuration)
             {
                 _state = NodeState.Absent;
-                DeactivateOnIdle();
+                _grain.Leave();
                 return;
             }
 
             if (configuration.Home is { } home && home != _silo.Name)
             {
                 // The runtime makes an activation wherever a message arrives. Its sender did not know yet that the node's own silo was lost.
-                DeactivateOnIdle();
+                _grain.Leave();
                 return;
             }
 
@@ -230,7 +229,7 @@ internal sealed partial class RaftNodeGrain
         EndProcess(NodeState.Starting);
         NodeProcess process = new(_environment!, NewStorage(_environment!.Disk.IsCorrupt), OnFailed);
         _process = process;
-        CancelRetry();
+        _retry = null;
         if (_condition == NodeCondition.Paused)
         {
             process.Pause();
@@ -296,7 +295,7 @@ internal sealed partial class RaftNodeGrain
         {
             // Another activation has opened the disk. It is the node now, or messages make a new activation when this one is gone.
             LogFenced(_group, _id, process.Incarnation);
-            DeactivateOnIdle();
+            _grain.Leave();
             return;
         }
 
@@ -326,19 +325,18 @@ internal sealed partial class RaftNodeGrain
 
     private void RetryLater()
     {
-        CancelRetry();
-        _retry = After(RetryAfter, () => RetryAsync().Ignore());
+        object retry = _retry = new object();
+        _grain.After(RetryAfter, () => RetryAsync(retry).Ignore());
     }
 
-    private void CancelRetry()
+    private Task RetryAsync(object retry)
     {
-        _retry?.Dispose();
+        if (retry != _retry || !_isOn)
+        {
+            return Task.CompletedTask;
+        }
+
         _retry = null;
-    }
-
-    private Task RetryAsync()
-    {
-        CancelRetry();
         bool isDown = _process is null && (_state is NodeState.Failed or NodeState.Starting);
         return _environment is null ? ConfigureAsync() : isDown ? StartAsync() : Task.CompletedTask;
     }

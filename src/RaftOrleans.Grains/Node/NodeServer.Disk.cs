@@ -4,7 +4,7 @@ using Orleans.Storage;
 namespace RaftOrleans.Grains;
 
 /// <content>The node's disk.</content>
-internal sealed partial class RaftNodeGrain
+internal sealed partial class NodeServer
 {
     /// <summary>The status of a node that was crashed before this activation.</summary>
     private async Task<NodeStatus> PeekAsync()
@@ -26,18 +26,18 @@ internal sealed partial class RaftNodeGrain
 
     private INodeStorage NewStorage(bool isCorrupt = false)
     {
-        if (ServiceProvider.GetService<FileDisks>() is { } files)
+        if (_services.GetService<FileDisks>() is { } files)
         {
             INodeStorage disk = files.Of(GrainKeys.Of(_group, _server), _id.Incarnation);
             return isCorrupt ? new DamagedDisk(disk) : disk;
         }
 
-        IGrainStorage provider = ServiceProvider.GetRequiredKeyedService<IGrainStorage>(_options.StorageProvider);
-        return new GrainNodeStorage(
-            isCorrupt ? new DamagedReads(provider) : provider,
-            GrainKeys.RecordsOfNode(_group, _server),
-            _options.SegmentLimits,
-            _id.Incarnation);
+        IGrainStorage provider = _services.GetRequiredKeyedService<IGrainStorage>(_options.StorageProvider);
+        GrainId records = GrainKeys.RecordsOfNode(_group, _server);
+        return new GrainNodeStorage(isCorrupt ? new DamagedReads(provider) : provider, records, _options.SegmentLimits, _id.Incarnation)
+        {
+            LocalHead = provider is DocumentGrainStorage documents ? documents.FindLocalHead(records) : null,
+        };
     }
 
     /// <summary>Whether a write has failed because another activation has opened the disk.</summary>
