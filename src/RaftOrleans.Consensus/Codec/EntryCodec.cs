@@ -118,7 +118,7 @@ public static class EntryCodec
             }
 
             int length = (int)reader.Unsigned("the length of a command", 0, CodecLimits.MaxEntryBytes);
-            ReadOnlyMemory<byte> command = reader.Slice(length, "a command as long as its length says");
+            ReadOnlyMemory<byte> command = length == 0 ? default : reader.Slice(length, "a command as long as its length says");
             entries[i] = new LogEntry(previousIndex + 1 + i, term, timestamp, kind, command);
         }
 

@@ -78,7 +78,7 @@ public sealed class RaftLog
         if (slot >= _segments[^1].Length)
         {
             // The first segment grows, because most of thousands of groups have short logs.
-            LogEntry[] longer = new LogEntry[Math.Min(SegmentLength, (slot + 2) * 4)];
+            LogEntry[] longer = new LogEntry[Math.Min(SegmentLength, slot + 8 + _segments[^1].Length)];
             _segments[^1].CopyTo(longer, 0);
             _segments[^1] = longer;
         }
@@ -97,7 +97,7 @@ public sealed class RaftLog
         _segments.RemoveRange(keptSegments, _segments.Count - keptSegments);
         if (slot != 0)
         {
-            LogEntry[] copy = new LogEntry[SegmentLength];
+            LogEntry[] copy = new LogEntry[_segments[^1].Length];
             Array.Copy(_segments[^1], copy, slot);
             _segments[^1] = copy;
         }
@@ -118,17 +118,16 @@ public sealed class RaftLog
             return;
         }
 
-        // The segment in which the log continues stays, even if it is empty: its free slots were never handed out.
+        if (index == LastIndex)
+        {
+            ResetTo(Last);
+            return;
+        }
+
         Base = new LogPosition(index, TermAt(index));
         int dropped = SegmentOf(FirstIndex);
         _segments.RemoveRange(0, dropped);
         _firstSegment += dropped;
-        if (index == LastIndex)
-        {
-            _termStarts.Clear();
-            return;
-        }
-
         int run = RunOf(FirstIndex);
         _termStarts.RemoveRange(0, run);
         _termStarts[0] = this[FirstIndex].Position;

@@ -18,6 +18,8 @@ public partial class RaftNode
     /// <summary>Bytes of a leader's snapshot that have arrived; 0 if none is coming.</summary>
     public int IncomingSnapshotBytes => (int)Math.Min(_incoming?.Received ?? 0, int.MaxValue);
 
+    private long AppliedSinceSnapshot => LastApplied - (_snapshot?.Last.Index ?? 0);
+
     /// <summary>
     /// Hands the work that takes longer the larger the state is to the host (<see cref="NodeOutput.SnapshotWork"/>). The node continues
     /// meanwhile. Call it once, after creating the node: that may have taken long, too, so the timers start again.
@@ -60,6 +62,22 @@ public partial class RaftNode
         _isSnapshotWanted = true;
     }
 
+    /// <summary>
+    /// Has a sleeping node replace its whole log by a snapshot, to save memory. It does so only if no peer is missing, which would need the
+    /// snapshot then, and if the log is not much smaller than the state. The node sleeps on.
+    /// </summary>
+    /// <param name="leastEntries">How many entries it must have applied since its last snapshot.</param>
+    /// <returns>Whether the next <see cref="Collect"/> takes the snapshot.</returns>
+    public bool TrimLog(int leastEntries, TimeSpan now)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(leastEntries, 1);
+        Advance(now);
+        long applied = AppliedSinceSnapshot;
+        _isTrimWanted = IsAsleep && _options.SnapshotEntries > 0 && applied >= leastEntries && IsLogWorthItsState(applied)
+            && Array.TrueForAll(_peers, peer => PresenceOf(peer.Id) == ServerPresence.Present);
+        return _isTrimWanted;
+    }
+
     /// <summary>Replaces the bytes of the latest snapshot by a frozen view of the state, which needs no extra memory.</summary>
     private void FreezeSnapshot()
     {
@@ -72,11 +90,12 @@ public partial class RaftNode
     /// <summary>Takes a snapshot before new entries are applied: then earlier writes contain everything that it replaces.</summary>
     private void TakeSnapshotIfDue()
     {
-        long applied = LastApplied - (_snapshot?.Last.Index ?? 0);
+        long applied = AppliedSinceSnapshot;
         bool isLong = (_options.SnapshotEntries > 0 && applied >= _options.SnapshotEntries)
             || (_options.SnapshotBytes > 0 && _bytesSinceSnapshot >= _options.SnapshotBytes);
-        bool isDue = _isSnapshotWanted || (isLong && IsWorthASnapshot(applied));
-        _isSnapshotWanted = false;
+        bool isDue = _isSnapshotWanted || _isTrimWanted || (isLong && IsWorthASnapshot(applied));
+        long trailing = _isTrimWanted ? 0 : _options.SnapshotTrailing;
+        _isSnapshotWanted = _isTrimWanted = false;
         if (!isDue || applied == 0)
         {
             return;
@@ -87,22 +106,21 @@ public partial class RaftNode
         _bytesSinceSnapshot = 0;
         _storage.SnapshotTaken(_snapshot);
         Trace(TraceKind.SnapshotTaken, index: LastApplied);
-        Compact();
+        Compact(trailing);
     }
 
     /// <summary>Whether the log has grown enough for the cost of writing a large state.</summary>
-    private bool IsWorthASnapshot(long applied)
-    {
-        long state = _snapshot?.EstimatedBytes ?? 0;
-        return state < LargeState || _bytesSinceSnapshot + (applied * EntryOverhead) >= state / LargeStatePerLog;
-    }
+    private bool IsWorthASnapshot(long applied) => (_snapshot?.EstimatedBytes ?? 0) < LargeState || IsLogWorthItsState(applied);
+
+    private bool IsLogWorthItsState(long applied) =>
+        _bytesSinceSnapshot + (applied * EntryOverhead) >= (_snapshot?.EstimatedBytes ?? 0) / LargeStatePerLog;
 
     /// <summary>Removes the entries that the snapshot covers, except for some that spare slightly slower followers the snapshot.</summary>
-    private void Compact()
+    private void Compact(long trailing)
     {
         long index = _snapshot!.Last.Index;
         long bytes = 0;
-        while (index > _log.Base.Index && _snapshot.Last.Index - index < _options.SnapshotTrailing
+        while (index > _log.Base.Index && _snapshot.Last.Index - index < trailing
             && (bytes += _log[index].Command.Length) <= _options.SnapshotTrailingBytes)
         {
             index--;

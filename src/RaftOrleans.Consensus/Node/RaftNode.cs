@@ -88,6 +88,7 @@ public partial class RaftNode
     // ---- Snapshots --------------------------------------------------------------------------------------------------
     private long _bytesSinceSnapshot; // of commands that were applied
     private bool _isSnapshotWanted; // whether the host has asked for one
+    private bool _isTrimWanted; // whether no entries stay behind that one
     private IncomingSnapshot? _incoming; // the pieces that have come from a leader
     private SnapshotToInstall? _installing; // a leader's whole snapshot, which the host reads
 

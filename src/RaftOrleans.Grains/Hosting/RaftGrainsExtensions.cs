@@ -56,6 +56,7 @@ public static class RaftGrainsExtensions
         services.AddSingleton<SiloLinks>();
         services.AddFromExisting<ILifecycleParticipant<ISiloLifecycle>, SiloLinks>();
         services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, LeaderBalancer>();
+        services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, LogTrimmer>();
         services.AddSingleton<HandoverService>();
         services.AddFromExisting<ILifecycleParticipant<ISiloLifecycle>, HandoverService>();
         services.AddPlacementDirector<NodePlacementStrategy, NodePlacementDirector>();

@@ -6,6 +6,18 @@ namespace RaftOrleans.Grains;
 /// <content>The node's disk.</content>
 internal sealed partial class NodeServer
 {
+    /// <summary>Whether the node sleeps and has at least so many entries. May be asked from any thread, and may be out of date.</summary>
+    public bool SleepsWith(int entries) => _process is { Core: { IsAsleep: true, Log: var log } } && log.LastIndex - log.Base.Index >= entries;
+
+    /// <summary>See <see cref="RaftNode.TrimLog"/>. May be called from any thread.</summary>
+    public async Task<bool> TrimLogAsync(int leastEntries)
+    {
+        await _turns;
+        bool isTrimmed = false;
+        _process?.Input("snapshot", (core, now) => isTrimmed = core.TrimLog(leastEntries, now));
+        return isTrimmed;
+    }
+
     /// <summary>The status of a node that was crashed before this activation.</summary>
     private async Task<NodeStatus> PeekAsync()
     {

@@ -93,7 +93,7 @@ internal static class StreamChangeCodec
         BinaryPrimitives.WriteInt32LittleEndian(output.At(start, sizeof(int)), output.Position - start - sizeof(int));
     }
 
-    /// <summary>Reads all changes of a frame. The entries keep its content in memory.</summary>
+    /// <summary>Reads all changes of a frame.</summary>
     /// <exception cref="CodecException">The content is something else.</exception>
     public static IEnumerable<StreamChange> ReadAll(ReadOnlyMemory<byte> content)
     {
@@ -117,7 +117,8 @@ internal static class StreamChangeCodec
         ReadOnlyMemory<byte> rest = bytes[(1 + name + FixedSize)..];
         while (!rest.IsEmpty)
         {
-            runs.Add(EntryCodec.DecodeRun(Part(ref rest)));
+            // A copy, because a single entry that lives on would keep its whole file in memory.
+            runs.Add(EntryCodec.DecodeRun(Part(ref rest).ToArray()));
         }
 
         return change with { Entries = runs };

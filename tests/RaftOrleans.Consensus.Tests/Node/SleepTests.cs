@@ -164,6 +164,46 @@ public class SleepTests
         Assert.Equal(isLast, Assert.IsType<AppendEntries>(MessageCodec.Decode(bytes.WrittenMemory)).IsLast);
     }
 
+    [Fact]
+    public void A_sleeping_node_trims_its_whole_log_sleeps_on_and_replicates_afterwards()
+    {
+        Cluster cluster = Sleeping();
+        cluster[N1].Propose("a");
+        cluster.Elapse(Second);
+
+        Assert.All(cluster.Nodes, static node => Assert.True(TrimsLog(node, leastEntries: 2)));
+        cluster.Elapse(Second);
+
+        AssertAsleep(cluster);
+        Assert.All(cluster.Nodes, static node => Assert.Equal((3, 2), (node.Core.Log.FirstIndex, node.Core.Log.LastIndex)));
+        cluster[N1].Propose("b");
+        cluster.Elapse(Second);
+        Assert.All(cluster.Nodes, static node => Assert.Equal((3, 3), (node.Core.Log.FirstIndex, node.Core.LastApplied)));
+    }
+
+    [Fact]
+    public void A_log_stays_if_it_is_short_a_peer_is_absent_the_node_is_awake_or_snapshots_are_off()
+    {
+        Cluster cluster = Sleeping();
+        Assert.False(TrimsLog(cluster[N1], leastEntries: 2));
+
+        Tell(cluster[N2], Present, Present, Absent);
+        Assert.True(cluster[N2].Core.IsAsleep);
+        Assert.False(TrimsLog(cluster[N2], leastEntries: 1));
+
+        cluster[N1].Propose("a");
+        Assert.False(TrimsLog(cluster[N1], leastEntries: 1));
+
+        Assert.False(TrimsLog(Sleeping(RaftOptions.Default with { SnapshotEntries = 0 })[N1], leastEntries: 1));
+    }
+
+    private static bool TrimsLog(NodeUnderTest node, int leastEntries)
+    {
+        bool isTrimmed = false;
+        node.Do(core => isTrimmed = core.TrimLog(leastEntries, node.Now));
+        return isTrimmed;
+    }
+
     private static Cluster Sleeping(RaftOptions? options = null)
     {
         Cluster cluster = Cluster.Of(3, options ?? RaftOptions.Default);

@@ -1,0 +1,44 @@
+namespace RaftOrleans.Grains;
+
+/// <summary>
+/// Has the sleeping nodes of a crowded silo replace their logs by snapshots. Each log may hold thousands of entries before its regular snapshot,
+/// and each election adds one, so thousands of idle groups would fill the memory.
+/// </summary>
+internal sealed class LogTrimmer(SiloNodes nodes) : SiloWorker
+{
+    public const int LeastEntries = 32;
+
+    private static readonly TimeSpan Period = TimeSpan.FromSeconds(2);
+
+    /// <summary>Between two snapshots. Each is a file, and the disk is there for writes.</summary>
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
+
+    protected override Task RunAsync(CancellationToken stop) => Task.Run(
+        async () =>
+        {
+            while (!stop.IsCancellationRequested)
+            {
+                await DelayAsync(Period, stop);
+                foreach (NodeServer node in nodes.All.TakeWhile(_ => nodes.AreMany && !stop.IsCancellationRequested))
+                {
+                    if (node.SleepsWith(LeastEntries) && await TrimAsync(node, stop))
+                    {
+                        await DelayAsync(Pause, stop);
+                    }
+                }
+            }
+        },
+        CancellationToken.None);
+
+    private static async Task<bool> TrimAsync(NodeServer node, CancellationToken stop)
+    {
+        try
+        {
+            return await node.TrimLogAsync(LeastEntries).WaitAsync(stop);
+        }
+        catch (OperationCanceledException)
+        {
+            return false;
+        }
+    }
+}
