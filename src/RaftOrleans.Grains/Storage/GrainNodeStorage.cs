@@ -72,17 +72,8 @@ internal sealed class GrainNodeStorage(IGrainStorage provider, GrainId node, Seg
             return ChangeAsync(batch);
         }
 
-        _isUncertain = true;
         _tail.Append(run.Span);
-        Task written = WriteHeadAsync();
-        _isUncertain = !written.IsCompletedSuccessfully;
-        return _isUncertain ? EndChangeAsync(written) : written;
-    }
-
-    private async Task EndChangeAsync(Task written)
-    {
-        await written;
-        _isUncertain = false;
+        return LocalHead.TryExtend(_head, _tail.Entries) ? Task.CompletedTask : ChangeAsync(new StorageBatch());
     }
 
     private async Task ChangeAsync(StorageBatch batch)

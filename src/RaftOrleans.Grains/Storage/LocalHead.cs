@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace RaftOrleans.Grains;
 
 /// <summary>
@@ -15,6 +17,9 @@ internal sealed class LocalHead(MemoryDocuments documents, string name)
     /// <summary>The version that this object has written last, while the head's ETag is out of date.</summary>
     private long? _version;
 
+    /// <summary>Most writes change only the tail, and share the rest.</summary>
+    private StrongBox<StoredRecordHeader>? _header;
+
     public bool IsHere => documents.Local[_shelf] is not null;
 
     /// <summary>The head was read again, so its ETag counts.</summary>
@@ -23,7 +28,16 @@ internal sealed class LocalHead(MemoryDocuments documents, string name)
     /// <returns>False if the document is on another silo or has another writer. The head then has the ETag for a write by the provider.</returns>
     public bool TryWrite(IGrainState<StoredRecord> head, in StoredRecordHeader header, ReadOnlyMemory<LogEntry> tail)
     {
-        long? written = documents.Local[_shelf]?.Replace(name, _version ?? DocumentGrainStorage.VersionOf(head.ETag), new Unencoded(header, tail));
+        _header = new StrongBox<StoredRecordHeader>(header);
+        return TryWrite(head, _version ?? DocumentGrainStorage.VersionOf(head.ETag), tail);
+    }
+
+    /// <summary>The same for a head whose tail has only grown. It also fails unless this object has made the last write.</summary>
+    public bool TryExtend(IGrainState<StoredRecord> head, ReadOnlyMemory<LogEntry> tail) => _version is { } version && TryWrite(head, version, tail);
+
+    private bool TryWrite(IGrainState<StoredRecord> head, long version, ReadOnlyMemory<LogEntry> tail)
+    {
+        long? written = documents.Local[_shelf]?.Replace(name, version, new Unencoded(_header!, tail));
         if (written is null && _version is { } last)
         {
             head.ETag = DocumentGrainStorage.TagOf(last);
@@ -33,14 +47,14 @@ internal sealed class LocalHead(MemoryDocuments documents, string name)
         return written is not null;
     }
 
-    private sealed class Unencoded(StoredRecordHeader header, ReadOnlyMemory<LogEntry> tail) : IDocumentContent
+    private sealed class Unencoded(StrongBox<StoredRecordHeader> header, ReadOnlyMemory<LogEntry> tail) : IDocumentContent
     {
         public ReadOnlyMemory<byte> ToBytes()
         {
             StoredEntries entries = new();
-            entries.Reset(header.FirstIndex);
+            entries.Reset(header.Value.FirstIndex);
             entries.Append(tail.Span);
-            return entries.ToRecord(header).Bytes;
+            return entries.ToRecord(header.Value).Bytes;
         }
     }
 }

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using RaftOrleans.Consensus;
 using RaftOrleans.Simulation;
 
@@ -30,6 +31,25 @@ public sealed class FileNodeStorageTests : IDisposable
             Assert.Equal((model.HardState, model.LastIndex), await new FileNodeStorage(log, "default/n1").PeekAsync());
             Assert.True(model.Equals(await new FileNodeStorage(log, "default/n1").ReadAsync()));
         }
+    }
+
+    [Fact]
+    public async Task An_entry_that_was_read_does_not_keep_its_file_in_memory()
+    {
+        using (WriteAheadLog written = WriteAheadLog.Open(_directory.Path))
+        {
+            FileNodeStorage disk = new(written, "default/n1");
+            await disk.OpenAsync();
+            StorageBatch batch = new();
+            batch.Add(new StorageWrite(1, null, 0, [new[] { new LogEntry(1, 1, TimeSpan.Zero, EntryKind.Command, new byte[8]) }]));
+            await disk.WriteAsync(batch);
+        }
+
+        using WriteAheadLog log = WriteAheadLog.Open(_directory.Path);
+        LogEntry entry = Assert.Single((await new FileNodeStorage(log, "default/n1").OpenAsync()).Entries);
+
+        Assert.True(MemoryMarshal.TryGetArray(entry.Command, out ArraySegment<byte> command));
+        Assert.InRange(command.Array!.Length, 8, 64);
     }
 
     [Fact]
