@@ -18,7 +18,7 @@ internal sealed class NodeTurns(Action<Exception> failed) : SynchronizationConte
     private const int MostInARow = 2;
 
     /// <summary>Most runs after which a thread returns to its caller or to the pool.</summary>
-    public const int MostRuns = 16;
+    private const int MostRuns = 16;
 
     /// <summary>A run of this many timestamp ticks is worth a change of threads.</summary>
     private static readonly long LongRun = Stopwatch.Frequency / 10_000;
@@ -43,7 +43,7 @@ internal sealed class NodeTurns(Action<Exception> failed) : SynchronizationConte
     /// <summary>Whether the caller is neither a grain nor anything else that others wait behind.</summary>
     private static bool IsThreadFree => Current is null && Thread.CurrentThread.IsThreadPoolThread && TaskScheduler.Current == TaskScheduler.Default;
 
-    /// <summary>Queues work, which never begins before this call returns to the code of the calling thread.</summary>
+    /// <summary>Queues work. It does not run in this call.</summary>
     public override void Post(SendOrPostCallback d, object? state)
     {
         if (Enqueue(d, state))
