@@ -10,7 +10,7 @@ internal static class DotNextTable
         - On disk, RaftOrleans answers after a majority has synced the entry. Its three nodes share the log of their silo, and so its syncs.
         - dotNext 6.12.2 answers after the leader has synced the entry. Followers acknowledge it without waiting for their sync.
           Each node has its own files. A row shows the faster of two configurations of its log.
-        - In memory, dotNext drops the payloads and has no state machine. RaftOrleans encodes them for each node, and takes snapshots.
+        - In memory, dotNext drops the payloads and has no state machine. RaftOrleans keeps them for each node, and takes snapshots.
           That log of dotNext is not meant for data and can be slower than its files in RAM, which are the closer comparison.
         """;
 

@@ -24,6 +24,7 @@ public sealed class RaftGrainsOptions
     public int SegmentEntries { get; set; } = 128;
 
     /// <summary>Most bytes of a log in one record of the storage, but one entry always fits; 1 KiB to 16 MiB, default 16 KiB.</summary>
+    /// <remarks>Neither this nor <see cref="SegmentEntries"/> applies to records in the memory of a node's own silo.</remarks>
     public int SegmentBytes { get; set; } = 16 << 10;
 
     /// <summary>How long a node may take to do what a person asks of it; 10 ms to 1 min, default 5 s.</summary>
