@@ -70,7 +70,7 @@ internal sealed class ProposalChannel : IThreadPoolWorkItem
                 _timer.Change(Tick, Timeout.InfiniteTimeSpan);
             }
 
-            if (IsAlone())
+            if (_lonelyCalls >= LonelyCalls && _counted == 0 && _waiting.Count == 1)
             {
                 call = TakeCall();
             }
@@ -116,10 +116,6 @@ internal sealed class ProposalChannel : IThreadPoolWorkItem
             SendAsync(call).Ignore();
         }
     }
-
-    /// <summary>A caller that is answered on its own thread never leaves it, so others may be waiting for a thread. Now and then it looks.</summary>
-    private bool IsAlone() => _lonelyCalls >= LonelyCalls && _counted == 0 && _waiting.Count == 1
-        && (_lonelyCalls % LonelyCalls != LonelyCalls - 1 || ThreadPool.PendingWorkItemCount == 0);
 
     private void QueueSending()
     {

@@ -20,12 +20,18 @@ internal sealed class NodeTurns(Action<Exception> failed) : SynchronizationConte
     /// <summary>Most runs after which a thread returns to its caller or to the pool.</summary>
     private const int MostRuns = 16;
 
+    /// <summary>A thread looks for other work in the pool once in so many calls, because counting that work takes locks.</summary>
+    private const int CallsBetweenLooks = 8;
+
     /// <summary>A run of this many timestamp ticks is worth a change of threads.</summary>
     private static readonly long LongRun = Stopwatch.Frequency / 10_000;
 
     /// <summary>The nodes that this thread has woken and will run next.</summary>
     [ThreadStatic]
     private static Queue<NodeTurns>? _woken;
+
+    [ThreadStatic]
+    private static uint _calls;
 
     private readonly Lock _lock = new();
     private readonly Queue<Work> _consequences = new();
@@ -60,13 +66,18 @@ internal sealed class NodeTurns(Action<Exception> failed) : SynchronizationConte
             return;
         }
 
-        if (!_isHeavy && IsThreadFree)
+        if (_isHeavy || !IsThreadFree)
         {
-            RunWithWoken();
+            Schedule();
+        }
+        else if (++_calls % CallsBetweenLooks == 0 && ThreadPool.PendingWorkItemCount > 0)
+        {
+            // A caller that is always answered at once would never return its thread to the pool.
+            ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
         }
         else
         {
-            Schedule();
+            RunWithWoken();
         }
     }
 

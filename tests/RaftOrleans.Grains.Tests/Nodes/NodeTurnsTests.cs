@@ -86,16 +86,41 @@ public class NodeTurnsTests
     [Fact]
     public async Task A_free_thread_of_the_pool_runs_the_node_and_those_that_it_wakes()
     {
-        NodeTurns peer = new(_done.Enqueue);
-        int caller = await Task.Run(() =>
+        // One of two calls may give way to other work of the pool.
+        bool hasRunBoth = await Task.Run(() => RunsBoth() || RunsBoth());
+
+        Assert.True(hasRunBoth);
+
+        static bool RunsBoth()
         {
-            _turns.Run(_ => peer.Post(_ => _done.Enqueue(Environment.CurrentManagedThreadId), null), null);
+            (NodeTurns node, NodeTurns peer, int thread) = (new(static _ => { }), new(static _ => { }), 0);
+            node.Run(_ => peer.Post(_ => thread = Environment.CurrentManagedThreadId, null), null);
             Assert.Null(SynchronizationContext.Current);
-            Assert.Single(_done);
-            return Environment.CurrentManagedThreadId;
+            return thread == Environment.CurrentManagedThreadId;
+        }
+    }
+
+    [Fact]
+    public async Task A_caller_that_is_always_answered_at_once_gives_way_to_other_work_of_the_pool()
+    {
+        const int calls = 64;
+        int ranHere = await Task.Run(() =>
+        {
+            int caller = Environment.CurrentManagedThreadId, here = 0;
+            for (int call = 0; call < calls; call++)
+            {
+                for (int other = 0; other < 100; other++)
+                {
+                    ThreadPool.QueueUserWorkItem(static _ => Thread.SpinWait(200));
+                }
+
+                new NodeTurns(static _ => { }).Run(_ => Interlocked.Add(ref here, Environment.CurrentManagedThreadId == caller ? 1 : 0), null);
+            }
+
+            return Volatile.Read(ref here);
         });
 
-        Assert.Equal([caller], _done);
+        Assert.InRange(ranHere, 1, calls - 1);
     }
 
     [Fact]
@@ -138,7 +163,15 @@ public class NodeTurnsTests
         using ManualResetEventSlim hasReturned = new();
         await Task.Run(() =>
         {
-            _turns.Run(static _ => Thread.Sleep(5), null);
+            using ManualResetEventSlim hasRun = new();
+            _turns.Run(
+                _ =>
+                {
+                    Thread.Sleep(5);
+                    hasRun.Set();
+                },
+                null);
+            hasRun.Wait(Patience);
             _turns.Run(_ => _done.Enqueue(hasReturned.Wait(Patience)), null);
             hasReturned.Set();
         });
