@@ -15,13 +15,14 @@ internal sealed class ProposalChannel : IThreadPoolWorkItem
 
     private const int MaxCallsUnderWay = 4;
     private const int MaxCommandsPerCall = 1_024;
+    private const long MaxBytesPerCall = 1 << 20;
 
     /// <summary>After so many lonely calls in a row, a caller no longer waits for company.</summary>
     private const int LonelyCalls = 8;
 
     /// <summary>So many proposals are worth a call even if more are about to come.</summary>
     private const int EnoughForCall = 32;
-    private const long MaxBytesPerCall = 1 << 20;
+
     private static readonly TimeSpan SilentAfter = TimeSpan.FromMilliseconds(500);
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(20);
 

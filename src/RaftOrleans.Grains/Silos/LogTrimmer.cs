@@ -10,7 +10,7 @@ internal sealed class LogTrimmer(SiloNodes nodes) : SiloWorker
 
     private static readonly TimeSpan Period = TimeSpan.FromSeconds(2);
 
-    /// <summary>Between two snapshots. Each is a file, and the disk is there for writes.</summary>
+    /// <summary>The pause between two snapshots leaves the disk to writes, because each snapshot is a file.</summary>
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
 
     protected override Task RunAsync(CancellationToken stop) => Task.Run(

@@ -117,7 +117,7 @@ internal static class StreamChangeCodec
         ReadOnlyMemory<byte> rest = bytes[(1 + name + FixedSize)..];
         while (!rest.IsEmpty)
         {
-            // A copy, because a single entry that lives on would keep its whole file in memory.
+            // The run is copied, because a single live entry would keep its whole file in memory.
             runs.Add(EntryCodec.DecodeRun(Part(ref rest).ToArray()));
         }
 

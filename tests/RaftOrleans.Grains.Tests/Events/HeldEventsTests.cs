@@ -10,7 +10,7 @@ public class HeldEventsTests
     public async Task A_group_reports_nothing_until_it_is_read_and_then_its_first_reader_gets_its_beginning()
     {
         await using RaftCluster cluster = await RaftCluster.StartAsync(1);
-        await Task.WhenAll(Enumerable.Range(0, (SiloNodes.Many / 3) + 1).Select(_ => TestGroup.CreateAsync(cluster.Lab)));
+        await TestGroup.CrowdAsync(cluster.Lab);
         TestGroup group = await TestGroup.CreateAsync(cluster.Lab);
         await group.SetAsync("k", 1);
         NodeId leader = await group.LeaderAsync();
@@ -34,7 +34,7 @@ public class HeldEventsTests
     public async Task Later_events_wait_until_the_feed_has_those_that_were_taken()
     {
         await using RaftCluster cluster = await RaftCluster.StartAsync(1);
-        await Task.WhenAll(Enumerable.Range(0, (SiloNodes.Many / 3) + 1).Select(_ => TestGroup.CreateAsync(cluster.Lab)));
+        await TestGroup.CrowdAsync(cluster.Lab);
         TestGroup group = await TestGroup.CreateAsync(cluster.Lab);
         IControlGrain control = cluster.Grains.GetControl(group.Name);
         await control.TakeEvents();

@@ -8,7 +8,7 @@ public class LogTrimmerTests
     public async Task A_sleeping_group_on_a_crowded_silo_drops_its_log_and_keeps_its_state()
     {
         await using RaftCluster cluster = await RaftCluster.StartAsync(1);
-        TestGroup[] others = await Task.WhenAll(Enumerable.Range(0, SiloNodes.Many / 3).Select(_ => TestGroup.CreateAsync(cluster.Lab)));
+        TestGroup[] others = await TestGroup.CrowdAsync(cluster.Lab);
         TestGroup group = await TestGroup.CreateAsync(cluster.Lab);
         for (int value = 1; value <= LogTrimmer.LeastEntries; value++)
         {

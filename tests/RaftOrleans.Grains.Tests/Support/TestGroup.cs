@@ -41,6 +41,10 @@ internal sealed class TestGroup : IAsyncDisposable
         return group;
     }
 
+    /// <summary>Creates enough groups for a single silo to count as crowded.</summary>
+    public static Task<TestGroup[]> CrowdAsync(OrleansLab lab) =>
+        Task.WhenAll(Enumerable.Range(0, (SiloNodes.Many / 3) + 1).Select(_ => CreateAsync(lab)));
+
     /// <summary>A group that is there.</summary>
     public static TestGroup Of(OrleansLab lab, string name) => new(lab, name);
 
