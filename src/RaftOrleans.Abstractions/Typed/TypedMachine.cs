@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.InteropServices;
 using System.Text.Json;
 using RaftOrleans.Lab;
 
@@ -17,7 +18,7 @@ public static class TypedMachine
 }
 
 /// <summary>Replicates an object of the application: its handlers apply commands, and its public properties are the snapshot.</summary>
-internal sealed class TypedMachine<TState> : IStateMachine
+internal sealed class TypedMachine<TState> : IComparableStateMachine
     where TState : class, new()
 {
     private static readonly List<string> AllErrors = [];
@@ -76,6 +77,15 @@ internal sealed class TypedMachine<TState> : IStateMachine
     {
         using InvariantCulture culture = InvariantCulture.Enter();
         JsonSerializer.Serialize(output, _state, StateJson<TState>.Options);
+    }
+
+    public void WriteParts(Func<string, Stream> part)
+    {
+        using InvariantCulture culture = InvariantCulture.Enter();
+        foreach (JsonProperty property in JsonSerializer.SerializeToElement(_state, StateJson<TState>.Options).EnumerateObject())
+        {
+            part(property.Name).Write(JsonMarshal.GetRawUtf8Value(property.Value));
+        }
     }
 
     public void ReadSnapshot(Stream input)

@@ -79,3 +79,17 @@ public interface ISessionStateMachine : IStateMachine
     /// <param name="session">The session, which the state machine may not know.</param>
     void EndSession(long session);
 }
+
+/// <summary>
+/// A state machine that writes its state as named parts when the nodes compare their copies. A report then names the first part that differs.
+/// Without this interface the whole snapshot is one part.
+/// </summary>
+public interface IComparableStateMachine : IStateMachine
+{
+    /// <summary>
+    /// Writes the state part by part, without changing it. Equal parts must give equal bytes on every node, also after a snapshot was read and
+    /// in every version of the application. A part is compared only among the nodes that write it, so a version may add or remove parts.
+    /// </summary>
+    /// <param name="part">Begins the part with a name that no other has, and returns its stream, which is valid until the next call.</param>
+    void WriteParts(Func<string, Stream> part);
+}
