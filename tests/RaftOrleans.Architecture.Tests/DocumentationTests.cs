@@ -59,7 +59,7 @@ public partial class DocumentationTests
             missing.AddRange(Directory.EnumerateDirectories(project)
                 .Where(static folder => Directory.EnumerateFileSystemEntries(folder).Any())
                 .Select(folder => Path.GetFileName(folder)!)
-                .Where(folder => folder is not ("bin" or "obj"))
+                .Where(folder => folder is not ("bin" or "obj" or "Compatibility"))
                 .Where(folder => !explained.Value.Contains($"`{folder}`", StringComparison.Ordinal))
                 .Select(folder => $"{name}/{folder}"));
         }

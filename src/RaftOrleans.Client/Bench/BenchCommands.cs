@@ -60,7 +60,7 @@ internal sealed class BenchCommands : ICommandGroup
         RaftConnection connection = await run.ConnectAsync(cancellation);
         Answer<BenchAnswer> answer = run.Get(_overHttp)
             ? await OverHttpAsync(run, connection, callers, duration, payload, cancellation)
-            : await InHostAsync(run, connection, new BenchRequest(callers, duration.TotalSeconds, payload), cancellation);
+            : await InHostAsync(run, connection, new Web.BenchRequest(callers, duration.TotalSeconds, payload), cancellation);
         run.Show(answer, bench =>
         {
             string where = !run.Get(_overHttp) ? "inside the host" : run.Settings.Gateway is null ? "over HTTP" : "through the gateway";
@@ -69,8 +69,8 @@ internal sealed class BenchCommands : ICommandGroup
                 + $"{DurationArgument.Format(duration)} each, measured {where}");
             run.Terminal.Write(Make(run.Terminal, bench.Rows));
         });
-        IReadOnlyList<BenchRow> rows = answer.Value.Rows;
-        BenchRow? idle = rows.FirstOrDefault(row => row.Writes == 0);
+        IReadOnlyList<Web.BenchRow> rows = answer.Value.Rows;
+        Web.BenchRow? idle = rows.FirstOrDefault(row => row.Writes == 0);
         return rows.Count == 0 || idle is not null
             ? throw CommandException.Failed(
                 $"no write was committed with {Words.Count(idle?.Callers ?? callers[0], "caller")}", "look with: raft status")
@@ -78,7 +78,7 @@ internal sealed class BenchCommands : ICommandGroup
     }
 
     private static Task<Answer<BenchAnswer>> InHostAsync(
-        Invocation run, RaftConnection connection, BenchRequest request, CancellationToken cancellation)
+        Invocation run, RaftConnection connection, Web.BenchRequest request, CancellationToken cancellation)
     {
         if (run.Settings.Gateway is not null)
         {
@@ -102,7 +102,7 @@ internal sealed class BenchCommands : ICommandGroup
     {
         string world = (await connection.GetAsync<WorldAnswer>("/api/world", cancellation)).Value.World;
         HttpLoad load = new(connection, run.Time, duration, payload);
-        List<BenchRow> rows = [];
+        List<Web.BenchRow> rows = [];
         foreach (int count in callers)
         {
             rows.Add(await load.RunAsync(count, cancellation));
@@ -130,7 +130,7 @@ internal sealed class BenchCommands : ICommandGroup
         return callers;
     }
 
-    private static Table Make(Terminal terminal, IReadOnlyList<BenchRow> rows)
+    private static Table Make(Terminal terminal, IReadOnlyList<Web.BenchRow> rows)
     {
         bool grains = rows.Any(row => row.GrainCallsPerSecond is not null);
         bool disk = rows.Any(row => row.DiskSyncP50Us is not null);
@@ -157,7 +157,7 @@ internal sealed class BenchCommands : ICommandGroup
             column.RightAligned();
         }
 
-        foreach (BenchRow row in rows)
+        foreach (Web.BenchRow row in rows)
         {
             List<string> cells =
             [

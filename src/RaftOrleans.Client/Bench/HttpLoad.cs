@@ -8,7 +8,7 @@ namespace RaftOrleans.Client;
 internal sealed class HttpLoad(RaftConnection connection, TimeProvider time, TimeSpan duration, int payloadBytes)
 {
     /// <summary>Runs this many callers; each waits for one write at a time.</summary>
-    public async Task<BenchRow> RunAsync(int callers, CancellationToken cancellation)
+    public async Task<Web.BenchRow> RunAsync(int callers, CancellationToken cancellation)
     {
         // The first write of each caller opens its connection and is not counted.
         await Task.WhenAll(Enumerable.Range(1, callers).Select(caller => CallAsync(caller, TimeSpan.Zero, cancellation)));
@@ -16,7 +16,7 @@ internal sealed class HttpLoad(RaftConnection connection, TimeProvider time, Tim
         Caller[] results = await Task.WhenAll(Enumerable.Range(1, callers).Select(caller => CallAsync(caller, duration, cancellation)));
         TimeSpan took = time.GetElapsedTime(started);
         double[] latencies = [.. results.SelectMany(result => result.Microseconds).Order()];
-        return new BenchRow(
+        return new Web.BenchRow(
             callers,
             latencies.Length,
             took > TimeSpan.Zero ? latencies.Length / took.TotalSeconds : 0,

@@ -60,7 +60,7 @@ internal sealed class StateMachineCommands : ICommandGroup
 
         RaftConnection connection = await run.ConnectAsync(cancellation);
         string? node = await _node.FindAsync(run, connection, cancellation);
-        CallRequest request = new([.. run.Get(_words).Select(word => JsonSerializer.SerializeToElement(word))])
+        Web.CallRequest request = new([.. run.Get(_words).Select(word => JsonSerializer.SerializeToElement(word))])
         {
             Session = session,
             Sequence = sequence,

@@ -18,7 +18,8 @@ public static class ExitCode
 }
 
 /// <summary>Ends a command: one line that says what is wrong, perhaps one that says what to do, and the exit code.</summary>
-public class CommandException(int exitCode, string message, string? advice = null, Exception? inner = null) : Exception(message, inner)
+public partial class CommandException(int exitCode, string message, string? advice = null, Exception? inner = null)
+    : Exception(message, inner)
 {
     public int ExitCode => exitCode;
 
@@ -36,6 +37,9 @@ public sealed class RequestException(RequestFailure reason, string message, stri
     : CommandException(ExitCodeOf(reason), message, advice, inner)
 {
     public RequestFailure Reason => reason;
+
+    /// <summary>The leader that the answering node knows of, or null.</summary>
+    public string? Leader { get; init; }
 
     private static int ExitCodeOf(RequestFailure reason) => reason switch
     {

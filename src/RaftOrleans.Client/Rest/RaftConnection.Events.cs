@@ -24,8 +24,12 @@ internal sealed partial class RaftConnection
     /// </summary>
     /// <param name="after">Number of the last event that the caller knows; 0 for all that the host keeps.</param>
     /// <param name="follow">True to wait for further events.</param>
+    public IAsyncEnumerable<Answer<EventRow>> EventsAsync(long after, bool follow, CancellationToken cancellation) =>
+        EventsAsync(PathOf("events"), after, follow, cancellation);
+
+    /// <summary>The events of the stream at a path, which has no query.</summary>
     public async IAsyncEnumerable<Answer<EventRow>> EventsAsync(
-        long after, bool follow, [EnumeratorCancellation] CancellationToken cancellation)
+        string path, long after, bool follow, [EnumeratorCancellation] CancellationToken cancellation)
     {
         long last = after;
         EventRow? told = null;
@@ -37,14 +41,14 @@ internal sealed partial class RaftConnection
             HttpResponseMessage? response = null;
             try
             {
-                response = await OpenStreamAsync(last, follow, cancellation);
+                response = await OpenStreamAsync(path, last, follow, cancellation);
             }
             catch (RequestException failure) when (wasOpen && IsRestarting(failure))
             {
                 goneSince ??= _time.GetTimestamp();
             }
 
-            if (response is not null && wasOpen && await HasBegunAnewAsync(told, cancellation))
+            if (response is not null && wasOpen && await HasBegunAnewAsync(path, told, cancellation))
             {
                 response.Dispose();
                 (last, told) = (0, null);
@@ -84,7 +88,7 @@ internal sealed partial class RaftConnection
 
     // A restarted host may have more events by now than the console has seen, and then does not notice that the numbers have begun again. But
     // its event with the number of the last one seen is another event.
-    private async Task<bool> HasBegunAnewAsync(EventRow? told, CancellationToken cancellation)
+    private async Task<bool> HasBegunAnewAsync(string path, EventRow? told, CancellationToken cancellation)
     {
         if (told is null or { Kind: Lost })
         {
@@ -95,7 +99,7 @@ internal sealed partial class RaftConnection
         using var both = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellation);
         try
         {
-            using HttpResponseMessage response = await OpenStreamAsync(told.Number - 1, follow: false, both.Token);
+            using HttpResponseMessage response = await OpenStreamAsync(path, told.Number - 1, follow: false, both.Token);
             await foreach (Answer<EventRow> first in ReadStreamAsync(response, follow: false, both.Token))
             {
                 return first.Value.Number == told.Number && first.Value.Kind != Lost && first.Value != told;
@@ -109,10 +113,10 @@ internal sealed partial class RaftConnection
         return false;
     }
 
-    private async Task<HttpResponseMessage> OpenStreamAsync(long after, bool follow, CancellationToken cancellation)
+    private async Task<HttpResponseMessage> OpenStreamAsync(string path, long after, bool follow, CancellationToken cancellation)
     {
         string number = $"{after}";
-        using HttpRequestMessage request = new(HttpMethod.Get, PathOf($"events?after={number}&follow={(follow ? "true" : "false")}"));
+        using HttpRequestMessage request = new(HttpMethod.Get, $"{path}?after={number}&follow={(follow ? "true" : "false")}");
         request.Headers.Accept.Add(new MediaTypeWithQualityHeaderValue("text/event-stream"));
         if (after > 0)
         {

@@ -84,6 +84,9 @@ internal sealed partial class RaftConnection : IAsyncDisposable
     public static async Task<RaftConnection> OpenAsync(ConnectionSettings settings, TimeProvider time, CancellationToken cancellation) =>
         new(settings, time, settings.Gateway is null ? null : await GatewayApi.StartAsync(settings, time, cancellation));
 
+    /// <summary>Prepares a connection to <see cref="ConnectionSettings.Server"/>, even if the settings name a gateway.</summary>
+    public static RaftConnection ToServer(ConnectionSettings settings, TimeProvider time) => new(settings with { Gateway = null }, time, null);
+
     public Task<Answer<T>> GetAsync<T>(string route, CancellationToken cancellation) =>
         SendAsync<T>(HttpMethod.Get, route, null, Timeout, cancellation);
 
@@ -164,9 +167,12 @@ internal sealed partial class RaftConnection : IAsyncDisposable
         + (choice.MinIndex == 0 ? "" : $"&min_index={choice.MinIndex}")
         + (node is null ? "" : $"&node={Uri.EscapeDataString(node)}");
 
+    /// <summary>All that a connection without a gateway has to release.</summary>
+    public void CloseHttp() => _http.Dispose();
+
     public async ValueTask DisposeAsync()
     {
-        _http.Dispose();
+        CloseHttp();
         if (_gateway is not null)
         {
             await _gateway.DisposeAsync();
@@ -193,7 +199,13 @@ internal sealed partial class RaftConnection : IAsyncDisposable
         char separator = path.Contains('?', StringComparison.Ordinal) ? '&' : '?';
         using HttpRequestMessage request = new(method, $"{path}{separator}timeout_ms={ServerTimeout(within)}");
         request.Content = body is null ? null : ContentOf(body);
-        bool changes = method != HttpMethod.Get;
+        return await SendAsync<T>(request, within, cancellation);
+    }
+
+    /// <summary>Sends a request as it is.</summary>
+    public async Task<Answer<T>> SendAsync<T>(HttpRequestMessage request, TimeSpan within, CancellationToken cancellation)
+    {
+        bool changes = request.Method != HttpMethod.Get;
         using CancellationTokenSource limit = new(within + Grace, _time);
         using var both = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellation);
         try

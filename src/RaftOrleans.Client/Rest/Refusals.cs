@@ -31,8 +31,8 @@ internal static class Refusals
         RequestFailure reason = Reason(response.StatusCode, problem, text, changes);
         bool saysOutcome = text.Contains("may have been applied", StringComparison.OrdinalIgnoreCase)
             || text.Contains("perhaps", StringComparison.Ordinal);
-        return new RequestException(
-            reason, reason == RequestFailure.Unknown && !saysOutcome ? $"{text}: {MayHaveBeenApplied}" : text, Advice(reason, text, problem?.Leader));
+        string message = reason == RequestFailure.Unknown && !saysOutcome ? $"{text}: {MayHaveBeenApplied}" : text;
+        return new RequestException(reason, message, Advice(reason, text, problem?.Leader)) { Leader = problem?.Leader };
     }
 
     /// <summary>There is no server, or the connection broke before the answer came.</summary>
