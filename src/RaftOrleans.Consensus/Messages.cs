@@ -123,7 +123,7 @@ public sealed class AppendEntriesReply(NodeId from, NodeId to, long term, bool i
 }
 
 /// <summary>A piece of a snapshot for a follower that needs entries which the leader no longer has (paper, section 7, figure 13).</summary>
-public sealed class InstallSnapshot(
+public sealed partial class InstallSnapshot(
     NodeId from,
     NodeId to,
     long term,
@@ -173,7 +173,8 @@ public sealed class InstallSnapshot(
 }
 
 /// <summary>The reply to <see cref="InstallSnapshot"/>.</summary>
-public sealed class InstallSnapshotReply(NodeId from, NodeId to, long term, LogPosition last, long received, bool isInstalled, long round)
+public sealed partial class InstallSnapshotReply(
+    NodeId from, NodeId to, long term, LogPosition last, long received, bool isInstalled, long round)
     : Message(from, to, term)
 {
     /// <summary>The last entry that the snapshot covers.</summary>

@@ -2,7 +2,7 @@ namespace RaftOrleans.Lab;
 
 /// <summary>Client sessions (dissertation, 6.3). Repeating a session's request is safe, so these methods retry unknown outcomes.</summary>
 /// <remarks>Attempts take a growing share of the time: a silent leader costs an eighth. No clock is read, so any world will do.</remarks>
-public static class LabGroupSessions
+public static partial class LabGroupSessions
 {
     /// <summary>The default time for a request, in the world's time.</summary>
     public static readonly TimeSpan DefaultWithin = TimeSpan.FromSeconds(5);

@@ -202,7 +202,7 @@ public sealed record LessonLine(string Words, string? Section = null, bool? Hold
 }
 
 /// <summary>The speed at which a lesson plays: users need time to see messages and to read.</summary>
-public static class LessonPace
+public static partial class LessonPace
 {
     private const double Slowest = 0.001;
 
@@ -232,10 +232,16 @@ public static class LessonPace
             return;
         }
 
-        TimeSpan wanted = way < TimeSpan.FromMilliseconds(20) ? ShortWay : LongWay;
-        double speed = Math.Max(Slowest, way / wanted);
+        (double speed, TimeSpan time) = Travel(way);
         await lab.Clock.SetSpeedAsync(speed, cancellation);
         await lab.Clock.ResumeAsync(cancellation);
-        await Task.Delay(way * Share / speed, cancellation);
+        await Task.Delay(time, cancellation);
+    }
+
+    private static (double Speed, TimeSpan Time) Travel(TimeSpan way)
+    {
+        TimeSpan wanted = way < TimeSpan.FromMilliseconds(20) ? ShortWay : LongWay;
+        double speed = Math.Max(Slowest, way / wanted);
+        return (speed, way * Share / speed);
     }
 }

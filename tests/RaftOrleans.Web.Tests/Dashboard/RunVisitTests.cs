@@ -16,6 +16,36 @@ public sealed class RunVisitTests
     public async Task Only_the_page_that_showed_the_hosts_world_shows_it_when_it_is_loaded_again(bool isLoadedAgain)
     {
         await using SimulatedLab host = SimulatedLab.Start();
+        await using ServiceProvider services = await OpenLinkAsync(host, isLoadedAgain);
+        await using AsyncServiceScope browser = services.CreateAsyncScope();
+        RunVisit visit = browser.ServiceProvider.GetRequiredService<RunVisit>();
+        await visit.FollowAsync();
+
+        Assert.Null(visit.Problem);
+        Assert.Equal(isLoadedAgain, visit.World is null);
+        Assert.Equal(isLoadedAgain, browser.ServiceProvider.GetRequiredService<DashboardState>().Lab == host);
+    }
+
+    [Fact]
+    [Obsolete("The subject is obsolete.")]
+    public async Task A_visit_without_a_browser_returns_to_the_hosts_world()
+    {
+        await using SimulatedLab host = SimulatedLab.Start();
+        await using ServiceProvider services = await OpenLinkAsync(host, isLoadedAgain: false);
+        await using AsyncServiceScope browser = services.CreateAsyncScope();
+        await using RunVisit visit = new(
+            Get<DashboardState>(), Get<RunOpener>(), Get<SavedRuns>(), host, Get<GroupWatches>(), Get<GroupActivities>(), TimeProvider.System);
+        await visit.FollowAsync();
+
+        Assert.Null(visit.Problem);
+        Assert.Null(visit.World);
+
+        T Get<T>() where T : notnull => browser.ServiceProvider.GetRequiredService<T>();
+    }
+
+    /// <summary>The services of a page whose address names the present moment of the host's world.</summary>
+    private static async Task<ServiceProvider> OpenLinkAsync(SimulatedLab host, bool isLoadedAgain)
+    {
         await host.CreateGroupAsync(new GroupSpecification { Name = "default" });
         await host.Clock.PauseAsync();
         ClockStatus clock = await host.Clock.GetStatusAsync();
@@ -27,14 +57,7 @@ public sealed class RunVisitTests
         IServiceCollection all = new ServiceCollection().AddSingleton<ILab>(host).AddSingleton(TimeProvider.System);
         all.AddRaftDashboard();
         all.AddLogging().AddScoped<NavigationManager>(_ => new FakeAddress(address)).AddScoped<IJSRuntime>(_ => new Tab(isLoadedAgain ? run : null));
-        await using ServiceProvider services = all.BuildServiceProvider();
-        await using AsyncServiceScope browser = services.CreateAsyncScope();
-        RunVisit visit = browser.ServiceProvider.GetRequiredService<RunVisit>();
-        await visit.FollowAsync();
-
-        Assert.Null(visit.Problem);
-        Assert.Equal(isLoadedAgain, visit.World is null);
-        Assert.Equal(isLoadedAgain, browser.ServiceProvider.GetRequiredService<DashboardState>().Lab == host);
+        return all.BuildServiceProvider();
     }
 
     /// <summary>A browser's tab that remembers a run, or nothing.</summary>
