@@ -23,8 +23,8 @@ public sealed class RaftRestClientTests : IAsyncLifetime, IDisposable
     public async Task InitializeAsync()
     {
         _lab = SimulatedLab.Start();
-        await _lab.Clock.SetSpeedAsync(10);
         await _lab.CreateGroupAsync(new GroupSpecification { Name = "default", Nodes = 3 });
+        Assert.True(await _lab.WaitUntilAsync(async () => (await _lab.Group("default").GetStatusAsync()).Leader.IsMember, Within));
         WebApplicationBuilder builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.WebHost.UseKestrelCore().ConfigureKestrel(static kestrel => kestrel.Listen(IPAddress.Loopback, 0));
         builder.Services.AddSingleton<ILab>(_lab).AddRaftApi();

@@ -6,7 +6,7 @@ namespace RaftOrleans.Grains.Tests.Hosting;
 
 public class HandoverTests
 {
-    private readonly ILabGroup _group = Substitute.For<ILabGroup>();
+    private readonly IRaftGroup _group = Substitute.For<IRaftGroup>();
     private readonly List<int> _asked = [];
     private Func<NodeId, ProposalAnswer> _answer = Applied;
     private NodeId _leader = NodeId.Of(1);

@@ -42,26 +42,28 @@ public class MovedMemberTests
     public async Task The_extensions_that_take_a_lab_group_work()
     {
         await using SimulatedLab lab = SimulatedLab.Start();
-        await lab.Clock.SetSpeedAsync(10);
         await lab.CreateGroupAsync(new GroupSpecification { Name = "g", Nodes = 3 });
         ILabGroup group = lab.Group("g");
-        NodeId second = NodeId.Of(2);
+        (NodeId second, TimeSpan within) = (NodeId.Of(2), TimeSpan.FromMinutes(1));
 
-        long session = await (Task<long>)Call(typeof(LabGroupSessions), "OpenSessionAsync", TimeSpan.FromHours(1));
-        SessionCommand command = new(session, 1, 1, KeyValueCommand.Delete("x"));
-        ProposalAnswer answer = await (Task<ProposalAnswer>)Call(typeof(LabGroupSessions), "ProposeOnceAsync", command, null);
-        await Call(typeof(LabGroupSessions), "KeepSessionAliveAsync", session);
-        await Call(typeof(LabGroupSessions), "CloseSessionAsync", session);
-        await Call(typeof(LabGroupRequests), "TransferLeadershipAsync", second);
+        long session = await group.OpenSessionAsync(TimeSpan.FromHours(1), within);
+        ProposalAnswer answer = await group.ProposeOnceAsync(new SessionCommand(session, 1, 1, KeyValueCommand.Delete("x")), via: null, within);
+        await group.KeepSessionAliveAsync(session, within);
+        await group.CloseSessionAsync(session, within);
+        await group.TransferLeadershipAsync(second, within);
 
         Assert.Equal(ProposalOutcome.Applied, answer.Outcome);
-        await Assert.ThrowsAsync<LabException>(() => Call(typeof(LabGroupSessions), "KeepSessionAliveAsync", session));
-        Assert.Equal(Role.Leader, (await group.GetStatusAsync()).Nodes.Single(node => node.Id == second).Role);
+        await Assert.ThrowsAsync<LabException>(() => group.KeepSessionAliveAsync(session, within));
+        Assert.Equal(Role.Leader, (await group.GetStatusAsync()).Node(second).Role);
+    }
 
-        // The compiler would choose the overloads for IRaftGroup.
-        Task Call(Type type, string name, params object?[] arguments) => (Task)type.GetMethods()
-            .Single(method => method.Name == name && method.GetParameters()[0].ParameterType == typeof(ILabGroup))
-            .Invoke(null, [group, .. arguments, TimeSpan.FromMinutes(1), CancellationToken.None])!;
+    [Fact]
+    public async Task An_extension_calls_what_a_test_has_set_up_on_a_mock()
+    {
+        ILabGroup group = Substitute.For<ILabGroup>();
+        group.RequestAsync(default!).ReturnsForAnyArgs(ProposalAnswer.Applied(7, default, NodeId.Of(1)));
+
+        Assert.Equal(7, await group.OpenSessionAsync(TimeSpan.FromHours(1)));
     }
 
     private static MethodInfo? Twin(Type type, MethodInfo method) =>
