@@ -1,7 +1,7 @@
 using System.Net;
-using System.Net.Sockets;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
 
@@ -10,15 +10,32 @@ namespace RaftOrleans.Grains;
 /// <summary>Declares silos dead whose processes have ended, before this one learns of them and before it listens itself.</summary>
 /// <remarks>
 /// A silo that believes in an earlier process of another one connects to the next process in its place, and uses the connection for both. Orleans
-/// closes the connections to a dead silo after 10 s. What is under way on them then gets no answer, and its callers wait for half a minute.
+/// closes the connections to a dead silo after 10 s. Calls in flight then get no answer, and their callers wait for half a minute.
+/// <para>
+/// A failed connection proves nothing, because a firewall causes the same error. A silo has ended if this one has its endpoint, if its port on this
+/// machine has no listener, or if it also writes no keep-alive while this silo watches. This silo stays out of the list as long as it cannot
+/// reach an active one, because Orleans lets a joining silo vote.
+/// </para>
 /// </remarks>
-internal sealed class EndedSilos(IMembershipTable table, ILocalSiloDetails silo, IOptions<ClusterMembershipOptions> options)
+internal sealed partial class EndedSilos(
+    IMembershipTable table, ILocalSiloDetails silo, IOptions<ClusterMembershipOptions> options, ILogger<EndedSilos> logger)
     : ILifecycleParticipant<ISiloLifecycle>
 {
     /// <summary>The founding silos are there by then, and the silo listens in the next stage.</summary>
     private const int Stage = ServiceLifecycleStage.RuntimeInitialize - 2;
 
-    private static readonly TimeSpan ConnectWithin = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan LookAgainAfter = TimeSpan.FromMilliseconds(200);
+
+    private readonly ILogger _logger = logger;
+    private readonly HashSet<SiloAddress> _living = [];
+
+    /// <summary>The last keep-alive of each silo that accepts no connection, and when this silo first saw it.</summary>
+    private readonly Dictionary<SiloAddress, (DateTime KeepAlive, long Since)> _unreached = [];
+    private bool _wasBelievedIn;
+
+    internal TimeProvider Time { get; init; } = TimeProvider.System;
+
+    internal Func<IPEndPoint, CancellationToken, Task<PortState>> ProbeAsync { get; init; } = PortProbe.RunAsync;
 
     public static void AddTo(IServiceCollection services) =>
         services.TryAddEnumerable(ServiceDescriptor.Singleton<ILifecycleParticipant<ISiloLifecycle>, EndedSilos>());
@@ -34,53 +51,104 @@ internal sealed class EndedSilos(IMembershipTable table, ILocalSiloDetails silo,
         }
     });
 
+    /// <summary>Completes when each active silo is dead or accepts connections.</summary>
     /// <returns>Whether silos live that may believe in an earlier process of this one.</returns>
+    /// <exception cref="OrleansConfigurationException">A silo lives, and this one has not reached it in Orleans' time to join.</exception>
     public async Task<bool> DeclareDeadAsync(CancellationToken cancellation)
     {
-        bool wasBelievedIn = false;
-        HashSet<SiloAddress> living = [];
+        long start = Time.GetTimestamp();
         while (true)
         {
-            MembershipTableData found = await table.ReadAllAsync(cancellation);
-            if (found.Members.FirstOrDefault(member => member.Item1.Status != SiloStatus.Dead && !living.Contains(member.Item1.SiloAddress))
-                is not (MembershipEntry other, string version))
+            bool isLate = Time.GetElapsedTime(start) >= options.Value.MaxJoinAttemptTime;
+            try
             {
-                return wasBelievedIn && living.Count > 0;
+                if (await LookAsync(cancellation) is not { } unreached)
+                {
+                    return _wasBelievedIn && _living.Count > 0;
+                }
+
+                if (isLate)
+                {
+                    throw new OrleansConfigurationException(
+                        $"the silo cannot join: it cannot connect to the active silo {unreached.Endpoint}; let the firewalls pass that port between all silos");
+                }
+            }
+            catch (IOException) when (!isLate)
+            {
+                // Without a majority of the founders no silo can write a keep-alive, so their silence counts anew.
+                _unreached.Clear();
             }
 
-            bool isOwn = other.SiloAddress.Endpoint.Equals(silo.SiloAddress.Endpoint);
-            if (isOwn || await RefusesAsync(other.SiloAddress.Endpoint, cancellation))
-            {
-                // Where another silo has changed the table meanwhile, the next round sees it.
-                wasBelievedIn |= isOwn;
-                other.Status = SiloStatus.Dead;
-                await table.UpdateRowAsync(other, version, found.Version.Next(), cancellation);
-            }
-            else
-            {
-                living.Add(other.SiloAddress);
-            }
+            await Task.Delay(LookAgainAfter, cancellation);
         }
     }
 
-    /// <summary>Whether the machine is there and no process listens.</summary>
-    private static async Task<bool> RefusesAsync(IPEndPoint endpoint, CancellationToken cancellation)
+    /// <returns>An active silo that this one cannot reach, or null.</returns>
+    private async Task<SiloAddress?> LookAsync(CancellationToken cancellation)
     {
-        using CancellationTokenSource limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        limit.CancelAfter(ConnectWithin);
-        try
+        while (true)
         {
-            using Socket socket = new(endpoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
-            await socket.ConnectAsync(endpoint, limit.Token);
-            return false;
-        }
-        catch (SocketException failure)
-        {
-            return failure.SocketErrorCode == SocketError.ConnectionRefused;
-        }
-        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
-        {
-            return false;
+            // The list shows each keep-alive that was written before this moment, however long the read and the probes take.
+            long asked = Time.GetTimestamp();
+            MembershipTableData found = await table.ReadAllAsync(cancellation);
+            Tuple<MembershipEntry, string>[] open =
+                [.. found.Members.Where(member => member.Item1.Status != SiloStatus.Dead && !_living.Contains(member.Item1.SiloAddress))];
+
+            // The own past comes first: other silos that start may wait for that.
+            Tuple<MembershipEntry, string>? ended = Array.Find(open, member => member.Item1.SiloAddress.Endpoint.Equals(silo.SiloAddress.Endpoint));
+            _wasBelievedIn |= ended is not null;
+            if (ended is null)
+            {
+                PortState[] ports = await Task.WhenAll(open.Select(member => ProbeAsync(member.Item1.SiloAddress.Endpoint, cancellation)));
+                ended = open.Where((member, i) => HasEnded(member.Item1, ports[i], asked)).FirstOrDefault();
+            }
+
+            if (ended is not (MembershipEntry entry, string version))
+            {
+                return Array.Find(open, member => member.Item1.Status == SiloStatus.Active && !_living.Contains(member.Item1.SiloAddress))?.Item1.SiloAddress;
+            }
+
+            // Where another silo has changed the table meanwhile, the next round sees it.
+            entry.Status = SiloStatus.Dead;
+            await table.UpdateRowAsync(entry, version, found.Version.Next(), cancellation);
         }
     }
+
+    private bool HasEnded(MembershipEntry other, PortState port, long asked)
+    {
+        if (port == PortState.Open)
+        {
+            _living.Add(other.SiloAddress);
+            return false;
+        }
+
+        if (port == PortState.UnusedHere && other.HostName == silo.DnsHostName)
+        {
+            return true;
+        }
+
+        // Only active silos write keep-alives. Orleans does not wait for the others.
+        if (other.Status != SiloStatus.Active)
+        {
+            return false;
+        }
+
+        bool isKnown = _unreached.TryGetValue(other.SiloAddress, out (DateTime KeepAlive, long Since) seen);
+        if (isKnown && seen.KeepAlive == other.IAmAliveTime)
+        {
+            return Time.GetElapsedTime(seen.Since, asked) >= options.Value.IAmAliveTablePublishTimeout * options.Value.NumMissedTableIAmAliveLimit;
+        }
+
+        if (isKnown)
+        {
+            LogUnreached(other.SiloAddress.Endpoint);
+        }
+
+        _unreached[other.SiloAddress] = (other.IAmAliveTime, Time.GetTimestamp());
+        return false;
+    }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning, Message = "The silo {Endpoint} runs, but this silo cannot connect to it and waits. Does a firewall block that port?")]
+    private partial void LogUnreached(IPEndPoint endpoint);
 }

@@ -1,7 +1,5 @@
 using System.Net;
-using System.Net.Sockets;
 using Microsoft.Extensions.Options;
-using NSubstitute;
 using Orleans.Configuration;
 
 namespace RaftOrleans.Grains.Tests.Silos;
@@ -48,34 +46,6 @@ public sealed class DocumentMembershipTableTests : IDisposable
         Assert.False(await Open().UpdateRow(Silo(1, SiloStatus.Dead), tag, next.Version.Next()));
         Assert.Equal(SiloStatus.Active, Assert.Single(next.Members).Item1.Status);
         Assert.Equal(2, next.Version.Version);
-    }
-
-    [Fact]
-    public async Task A_silo_that_starts_declares_those_dead_whose_processes_have_ended()
-    {
-        using TcpListener listener = new(IPAddress.Loopback, 0);
-        listener.Start();
-        int[] ports = TestPorts.Take(2);
-        SiloAddress past = SiloAddress.New(IPAddress.Loopback, ports[0], 1);
-        SiloAddress crashed = SiloAddress.New(IPAddress.Loopback, ports[1], 1);
-        SiloAddress living = SiloAddress.New((IPEndPoint)listener.LocalEndpoint, 1);
-        DocumentMembershipTable table = Open();
-        foreach (SiloAddress silo in (SiloAddress[])[past, crashed, living])
-        {
-            MembershipEntry entry = Silo(1, SiloStatus.Active);
-            entry.SiloAddress = silo;
-            Assert.True(await table.InsertRow(entry, (await table.ReadAll()).Version.Next()));
-        }
-
-        ILocalSiloDetails self = Substitute.For<ILocalSiloDetails>();
-        self.SiloAddress.Returns(SiloAddress.New(past.Endpoint, 2));
-        EndedSilos ended = new(table, self, Options.Create(new ClusterMembershipOptions()));
-
-        Assert.True(await ended.DeclareDeadAsync(default));
-        Assert.Equal(
-            [(past, SiloStatus.Dead), (crashed, SiloStatus.Dead), (living, SiloStatus.Active)],
-            (await table.ReadAll()).Members.Select(member => (member.Item1.SiloAddress, member.Item1.Status)).OrderBy(member => Array.IndexOf([past, crashed, living], member.SiloAddress)));
-        Assert.False(await ended.DeclareDeadAsync(default));
     }
 
     [Fact]

@@ -1,0 +1,53 @@
+using System.Net;
+using System.Net.NetworkInformation;
+using System.Net.Sockets;
+
+namespace RaftOrleans.Grains;
+
+internal enum PortState
+{
+    /// <summary>A process accepts connections.</summary>
+    Open,
+
+    /// <summary>The connection failed: the process has ended, its machine is off, or a firewall is in between.</summary>
+    Unreached,
+
+    /// <summary>The address is one of this machine, and the operating system knows no listener on the port.</summary>
+    UnusedHere,
+}
+
+/// <summary>Finds out whether the port of a silo accepts connections.</summary>
+internal static class PortProbe
+{
+    private static readonly TimeSpan ConnectWithin = TimeSpan.FromSeconds(1);
+
+    public static async Task<PortState> RunAsync(IPEndPoint endpoint, CancellationToken cancellation)
+    {
+        using CancellationTokenSource limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        limit.CancelAfter(ConnectWithin);
+        try
+        {
+            using Socket socket = new(endpoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
+            await socket.ConnectAsync(endpoint, limit.Token);
+            return PortState.Open;
+        }
+        catch (Exception failure) when (failure is SocketException or OperationCanceledException && !cancellation.IsCancellationRequested)
+        {
+            return IsUnusedHere(endpoint) ? PortState.UnusedHere : PortState.Unreached;
+        }
+    }
+
+    private static bool IsUnusedHere(IPEndPoint endpoint)
+    {
+        try
+        {
+            bool isHere = IPAddress.IsLoopback(endpoint.Address) || NetworkInterface.GetAllNetworkInterfaces()
+                .SelectMany(static adapter => adapter.GetIPProperties().UnicastAddresses).Any(own => own.Address.Equals(endpoint.Address));
+            return isHere && !IPGlobalProperties.GetIPGlobalProperties().GetActiveTcpListeners().Any(listener => listener.Port == endpoint.Port);
+        }
+        catch (Exception failure) when (failure is NetworkInformationException or IOException or UnauthorizedAccessException or PlatformNotSupportedException)
+        {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,89 @@
+using System.Net;
+using System.Net.Sockets;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Options;
+using NSubstitute;
+using Orleans.Configuration;
+
+namespace RaftOrleans.Grains.Tests.Silos;
+
+/// <summary>A silo that starts declares another one dead only with proof.</summary>
+public sealed class EndedSilosTests : IDisposable
+{
+    private readonly TemporaryDirectory _directory = new();
+    private readonly DocumentMembershipTable _table;
+    private readonly ManualTime _time = new();
+    private readonly SiloAddress[] _silos = [.. TestPorts.Take(2).Select(static port => SiloAddress.New(IPAddress.Loopback, port, 1))];
+
+    public EndedSilosTests() => _table = new(new SharedDocuments(_directory.Path), Options.Create(new ClusterOptions()));
+
+    public void Dispose() => _directory.Dispose();
+
+    [Fact]
+    public async Task The_own_past_and_a_process_that_is_gone_from_this_machine_are_dead_at_once()
+    {
+        using TcpListener listener = new(IPAddress.Loopback, 0);
+        listener.Start();
+        SiloAddress living = SiloAddress.New((IPEndPoint)listener.LocalEndpoint, 1);
+        await AddAsync(_silos[0], _silos[1], living);
+
+        Assert.True(await Newcomer(PortProbe.RunAsync).DeclareDeadAsync(default).WaitAsync(TestGroup.Patience));
+
+        Assert.Equal([SiloStatus.Dead, SiloStatus.Dead, SiloStatus.Active], await Task.WhenAll(_silos.Append(living).Select(StatusAsync)));
+        Assert.False(await Newcomer(PortProbe.RunAsync).DeclareDeadAsync(default));
+    }
+
+    [Fact]
+    public async Task A_silo_behind_a_firewall_stays_active_and_the_newcomer_fails()
+    {
+        await AddAsync(_silos[1]);
+        EndedSilos newcomer = Newcomer(async (_, _) =>
+        {
+            // Its clock is decades behind, which must not matter.
+            _time.Advance(TimeSpan.FromMinutes(2));
+            await _table.UpdateIAmAlive(new MembershipEntry { SiloAddress = _silos[1], IAmAliveTime = _time.GetUtcNow().UtcDateTime });
+            return PortState.Unreached;
+        });
+
+        OrleansConfigurationException refusal = await Assert.ThrowsAsync<OrleansConfigurationException>(() => newcomer.DeclareDeadAsync(default));
+
+        Assert.Contains($"cannot connect to the active silo {_silos[1].Endpoint}", refusal.Message, StringComparison.Ordinal);
+        Assert.Equal(SiloStatus.Active, await StatusAsync(_silos[1]));
+    }
+
+    [Fact]
+    public async Task A_silo_that_accepts_no_connection_is_dead_after_three_missed_keep_alives()
+    {
+        await AddAsync(_silos[1]);
+        int periods = 0;
+
+        await Newcomer((_, _) =>
+        {
+            periods++;
+            _time.Advance(new ClusterMembershipOptions().IAmAliveTablePublishTimeout);
+            return Task.FromResult(PortState.Unreached);
+        }).DeclareDeadAsync(default);
+
+        Assert.Equal(SiloStatus.Dead, await StatusAsync(_silos[1]));
+        Assert.InRange(periods, 4, 5);
+    }
+
+    private EndedSilos Newcomer(Func<IPEndPoint, CancellationToken, Task<PortState>> probe)
+    {
+        ILocalSiloDetails self = Substitute.For<ILocalSiloDetails>();
+        self.SiloAddress.Returns(SiloAddress.New(_silos[0].Endpoint, 2));
+        self.DnsHostName.Returns("host");
+        return new(_table, self, Options.Create(new ClusterMembershipOptions()), NullLogger<EndedSilos>.Instance) { Time = _time, ProbeAsync = probe };
+    }
+
+    private async Task AddAsync(params SiloAddress[] silos)
+    {
+        foreach (SiloAddress silo in silos)
+        {
+            MembershipEntry entry = new() { SiloAddress = silo, SiloName = "silo", HostName = "host", Status = SiloStatus.Active };
+            Assert.True(await _table.InsertRow(entry, (await _table.ReadAll()).Version.Next()));
+        }
+    }
+
+    private async Task<SiloStatus> StatusAsync(SiloAddress silo) => (await _table.ReadRow(silo)).Members.Single().Item1.Status;
+}
