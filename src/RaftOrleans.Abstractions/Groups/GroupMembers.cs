@@ -55,6 +55,13 @@ public static class GroupMembers
         node.CommitIndex >= other.MembershipIndex && node.MembershipIndex < other.MembershipIndex;
 }
 
+/// <summary>A group that may refuse <see cref="ILabGroup.WipeAsync"/> as a fault, and still lets an operator replace a node.</summary>
+internal interface IRepairableGroup
+{
+    /// <summary>Removes the disk of a node. The caller has checked that the others have a majority without it.</summary>
+    Task<NodeId> WipeToReplaceAsync(NodeId node, CancellationToken cancellation);
+}
+
 /// <summary>Brings back a node whose disk is lost or damaged, as a new member that gets everything from the others.</summary>
 public static class ReplacedNode
 {
@@ -72,7 +79,7 @@ public static class ReplacedNode
         NodeId[] former = [.. membership.All.Distinct().Where(member => member.Number == node.Number)];
         bool votes = former.Any(member => membership.IsVoter(member) || membership.Joining.Contains(member));
 
-        NodeId next = await group.WipeAsync(node, cancellation);
+        NodeId next = await (group is IRepairableGroup repairable ? repairable.WipeToReplaceAsync(node, cancellation) : group.WipeAsync(node, cancellation));
         await group.RestartAsync(next, cancellation);
         MembershipChange change = new() { Removed = [.. former], Voters = votes ? [next] : [], Learners = votes ? [] : [next] };
         await ChangeAsync(lab, group, change, within, cancellation);

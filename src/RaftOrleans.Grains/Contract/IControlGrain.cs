@@ -69,6 +69,11 @@ internal interface IControlGrain : IGrainWithStringKey
     [Alias("Wipe")]
     Task<NodeId> Wipe(NodeId node);
 
+    /// <summary>The same as the first step of a repair, which a silo also allows if it refuses faults.</summary>
+    [ResponseTimeout(LongTimeout.Text)]
+    [Alias("WipeToReplace")]
+    Task<NodeId> WipeToReplace(NodeId node);
+
     /// <summary>Changes the options of the nodes if the current ones are the expected ones; null expects none in particular.</summary>
     [Alias("ChangeOptions")]
     Task ChangeOptions(RaftOptions options, RaftOptions? expected);

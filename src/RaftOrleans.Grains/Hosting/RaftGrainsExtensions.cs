@@ -1,7 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
-using Orleans.Configuration;
-using Orleans.Runtime.GrainDirectory;
 using Orleans.Serialization;
 using Orleans.Serialization.Cloning;
 using Orleans.Serialization.Serializers;
@@ -11,15 +9,20 @@ namespace RaftOrleans.Grains;
 
 public static class RaftGrainsExtensions
 {
-    /// <summary>Largest message between silos: what a leader may have under way. Orleans closes the connection over a larger one.</summary>
-    private const int LargestEnvelope = (1 << 30) + (64 << 20);
-
     /// <summary>Lets a silo host Raft nodes, with an <see cref="OrleansLab"/> that can cause faults.</summary>
     /// <param name="configure">Changes the options.</param>
     public static ISiloBuilder AddRaftGrains(this ISiloBuilder silo, Action<RaftGrainsOptions>? configure = null)
     {
         silo.Services.TryAddSingleton<OrleansLab>();
-        return silo.AddRaftNodes(configure);
+        return silo.AddRaftNodes(configure).TuneConnections();
+    }
+
+    /// <summary>Adapts Orleans' connections to Raft groups. Providers leave them as the application has them.</summary>
+    internal static ISiloBuilder TuneConnections(this ISiloBuilder silo)
+    {
+        MessageSize.FitAnyGroup(silo.Services);
+        silo.UseQuickRetransmission();
+        return silo;
     }
 
     /// <summary>Lets a silo host Raft nodes. The application gets <see cref="IRaftGroups"/>, which cannot cause faults.</summary>
@@ -36,9 +39,8 @@ public static class RaftGrainsExtensions
         services.AddOptions<RaftGrainsOptions>()
             .PostConfigure<IServiceProvider>(static (options, provider) => options.ChoosePlacement(provider.GetService<WriteAheadLog>() is not null));
         services.AddTransient<IConfigurationValidator, RaftGrainsOptionsValidator>();
-        services.PostConfigure<SiloMessagingOptions>(
-            static messaging => messaging.MaxMessageBodySize = Math.Max(messaging.MaxMessageBodySize, LargestEnvelope));
-        silo.UseQuickRetransmission();
+        MessageSize.FitRegisteredGroups(services);
+        FaultGate.AddTo(silo);
         services.TryAddSingleton<StateMachineRegistry>();
         services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, StateMachineCollector>();
         services.TryAddSingleton<StepTraces>();
@@ -77,14 +79,10 @@ public static class RaftGrainsExtensions
     /// Keeps the grains of Raft groups in Orleans' distributed grain directory, as <c>AddRaftSilo</c> does. The default directory ends grains on
     /// the other silos, too, when one is lost. All silos of a cluster must agree on this.
     /// </summary>
+    /// <remarks>An application that calls <c>AddDistributedGrainDirectory</c> shares the directory, and keeps its name and its range lease.</remarks>
     public static ISiloBuilder UseRaftNodeDirectory(this ISiloBuilder silo)
     {
-        // The directory would keep the grains of a lost silo away for 30 s, in case that it still runs. Disks fence nodes already.
-        silo.Configure<GrainDirectoryOptions>(static directory => directory.RangeLeaseDuration = TimeSpan.Zero);
-#pragma warning disable ORLEANSEXP003 // Orleans' own tests run on this directory.
-        silo.AddDistributedGrainDirectory(OwnGrains.Directory);
-#pragma warning restore ORLEANSEXP003
-        silo.Services.TryAddEnumerable(ServiceDescriptor.Singleton<IGrainDirectoryResolver, OwnGrains>());
+        NodeDirectory.AddTo(silo);
         return silo;
     }
 

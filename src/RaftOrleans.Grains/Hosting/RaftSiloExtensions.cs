@@ -3,6 +3,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
+using Orleans.Providers;
 using RaftOrleans.Grains;
 
 namespace RaftOrleans;
@@ -10,6 +11,8 @@ namespace RaftOrleans;
 /// <summary>Makes an application a silo with Raft groups.</summary>
 public static class RaftSiloExtensions
 {
+    internal const string ClusterName = "raft";
+
     /// <summary>A silo is lost when it has missed so many answers in a row.</summary>
     private const int MissedProbes = 3;
 
@@ -24,54 +27,93 @@ public static class RaftSiloExtensions
     {
         ArgumentNullException.ThrowIfNull(builder);
         (RaftSiloOptions options, RaftSiloSettings settings, WriteAheadLog? log) = Read(builder.Configuration, configure);
+        bool namesClustering = builder.Configuration.GetSection(RaftSiloSettings.OrleansClustering).Exists();
+        bool hasSilo = builder.Services.Any(static service => service.ServiceType == typeof(ILocalSiloDetails));
         builder.Configuration.AddInMemoryCollection(ClusteringKeys(options));
         builder.Services.AddSingleton(settings);
-        builder.UseOrleans(silo => Configure(silo, options, settings, log));
+        builder.Services.AddSingleton(new FaultGate(options.AllowFaults ?? builder.Environment.IsDevelopment()));
+        builder.UseOrleans(silo =>
+        {
+            // Orleans reads its section once, at the first call of UseOrleans.
+            if (hasSilo && !namesClustering && settings.IsClustered)
+            {
+                IProviderBuilder<ISiloBuilder> clustering = options.Cluster is null ? new RaftClustering() : new DirectoryClustering();
+                clustering.Configure(silo, name: null, builder.Configuration.GetSection(RaftSiloSettings.OrleansClustering));
+            }
+
+            Configure(silo, options, settings, log);
+        });
         builder.Logging.AddRaftFilters();
         return builder;
     }
 
-    /// <summary>
-    /// Does the same for a provider that the section <c>Orleans</c> names, where the application has not called <see cref="AddRaftSilo"/>. Its
-    /// code need not speak of Raft then. An application that has configured <see cref="RaftGrainsOptions"/> sets up the silo by itself.
-    /// </summary>
+    /// <summary>Does the same for a silo whose section <c>Orleans</c> names Raft clustering. Its code need not speak of Raft then.</summary>
     /// <exception cref="OrleansConfigurationException">As above.</exception>
     internal static void EnsureRaftSilo(this ISiloBuilder silo)
     {
-        if (silo.Services.Any(static service =>
-            service.ServiceType == typeof(RaftSiloSettings) || service.ServiceType == typeof(IConfigureOptions<RaftGrainsOptions>)))
+        if (silo.IsSetUp())
         {
             return;
         }
 
+        RequireNoMembers(silo.Configuration);
         (RaftSiloOptions options, RaftSiloSettings settings, WriteAheadLog? log) = Read(silo.Configuration, configure: null);
-        if (options.Cluster is not null || silo.Configuration.GetSection($"{RaftSiloSettings.Section}:{nameof(options.Members)}").Exists())
-        {
-            // Orleans has set up clustering before its other providers.
-            throw new OrleansConfigurationException(
-                $"{RaftSiloSettings.Section}:{nameof(options.Members)} and {RaftSiloSettings.Section}:{nameof(options.Cluster)} need a call of"
-                + $" {nameof(AddRaftSilo)}; without it, name the other silos in the section {RaftSiloSettings.OrleansClustering}");
-        }
-
         silo.Services.AddSingleton(settings);
-        silo.Services.PostConfigure<RaftClusteringOptions>(
-            founders => (founders.Self, founders.Secret) = (options.Self ?? founders.Self, options.Secret ?? founders.Secret));
+        silo.PassToFounders(options);
         Configure(silo, options, settings, log);
         silo.ConfigureLogging(static logging => logging.AddRaftFilters());
+    }
+
+    /// <summary>Whether the section <c>Raft</c> has been applied. An application that has configured the grains' options sets up its silo itself.</summary>
+    internal static bool IsSetUp(this ISiloBuilder silo) => silo.Services.Any(static service =>
+        service.ServiceType == typeof(RaftSiloSettings) || service.ServiceType == typeof(IConfigureOptions<RaftGrainsOptions>));
+
+    /// <summary>Rejects keys that come too late for a provider: Orleans has set up clustering before.</summary>
+    internal static void RequireNoMembers(IConfiguration configuration)
+    {
+        const string members = $"{RaftSiloSettings.Section}:{nameof(RaftSiloOptions.Members)}";
+        const string cluster = $"{RaftSiloSettings.Section}:{nameof(RaftSiloOptions.Cluster)}";
+        if (configuration[cluster] is not null || configuration.GetSection(members).Exists())
+        {
+            throw new OrleansConfigurationException(
+                $"{members} and {cluster} need a call of {nameof(AddRaftSilo)}; without it, name the other silos in the section {RaftSiloSettings.OrleansClustering}");
+        }
+    }
+
+    /// <summary>Lets <c>Raft:Self</c> and <c>Raft:Secret</c> count for founding silos that are named elsewhere.</summary>
+    internal static void PassToFounders(this ISiloBuilder silo, RaftSiloOptions options) => silo.Services.PostConfigure<RaftClusteringOptions>(
+        founders => (founders.Self, founders.Secret) = (options.Self ?? founders.Self, options.Secret ?? founders.Secret));
+
+    internal static void DeclareLostAfter(this ISiloBuilder silo, TimeSpan silence) => silo.Configure<ClusterMembershipOptions>(membership =>
+    {
+        membership.NumMissedProbesLimit = MissedProbes;
+        membership.ProbeTimeout = silence / MissedProbes;
+        membership.MaxProbeTimeout = membership.ProbeTimeout;
+    });
+
+    internal static void AddNodesAndDisks(this ISiloBuilder silo, RaftSiloOptions options, bool isClustered, WriteAheadLog? log)
+    {
+        silo.AddRaftNodes();
+        silo.Services.AddOptions<RaftGrainsOptions>().Configure<IEnumerable<GroupSpecification>>(
+            (grains, groups) => grains.Silos = options.Silos ?? SilosFor(options, isClustered, groups));
+        if (log is not null)
+        {
+            silo.AddRaftFiles(log);
+        }
     }
 
     /// <summary>Gives silos and clients the default name under which the console looks for a cluster behind a gateway.</summary>
     internal static void NameCluster(this IServiceCollection services, IConfiguration configuration) =>
         services.Configure<ClusterOptions>(cluster => cluster.ClusterId = configuration[$"Orleans:{nameof(cluster.ClusterId)}"]
-            ?? (cluster.ClusterId is ClusterOptions.DefaultClusterId ? "raft" : cluster.ClusterId));
+            ?? (cluster.ClusterId is ClusterOptions.DefaultClusterId ? ClusterName : cluster.ClusterId));
 
-    private static (RaftSiloOptions Options, RaftSiloSettings Settings, WriteAheadLog? Log) Read(
-        IConfiguration configuration, Action<RaftSiloOptions>? configure)
+    internal static (RaftSiloOptions Options, RaftSiloSettings Settings, WriteAheadLog? Log) Read(
+        IConfiguration configuration, Action<RaftSiloOptions>? configure, OwnClustering? own = null)
     {
         List<string> errors = [];
         RaftSiloOptions options = RaftSiloSettings.ReadOptions(configuration, errors);
         configure?.Invoke(options);
-        RaftSiloSettings settings = RaftSiloSettings.Make(options, configuration, errors);
+        RaftSiloSettings settings = RaftSiloSettings.Make(options, configuration, errors, own);
         WriteAheadLog? log = errors.Count == 0 && options.Data is { } data ? Open(data, errors) : null;
         return errors.Count == 0
             ? (options, settings, log)
@@ -119,37 +161,32 @@ public static class RaftSiloExtensions
     {
         if (!settings.IsClustered)
         {
-            silo.UseLocalhostClustering();
+            LoneClustering.AddTo(silo);
         }
 
         silo.Configure<SiloOptions>(named => named.SiloName = settings.Name);
         silo.Services.NameCluster(silo.Configuration);
         silo.Configure<EndpointOptions>(endpoints =>
         {
-            endpoints.AdvertisedIPAddress = settings.Address ?? endpoints.AdvertisedIPAddress;
+            // The setter rejects null.
+            if (settings.Address is not null)
+            {
+                endpoints.AdvertisedIPAddress = settings.Address;
+            }
+
             endpoints.SiloPort = settings.Port;
             endpoints.GatewayPort = settings.GatewayPort;
         });
-        silo.Configure<ClusterMembershipOptions>(membership =>
-        {
-            membership.NumMissedProbesLimit = MissedProbes;
-            membership.ProbeTimeout = options.LostAfter / MissedProbes;
-            membership.MaxProbeTimeout = membership.ProbeTimeout;
-        });
+        silo.DeclareLostAfter(options.LostAfter);
         silo.Services.AddTransient<IConfigurationValidator, SiloPorts>();
         silo.UseQuickMembership();
-        silo.AddRaftNodes();
+        silo.TuneConnections();
         silo.UseRaftNodeDirectory();
-        silo.Services.AddOptions<RaftGrainsOptions>().Configure<IEnumerable<GroupSpecification>>(
-            (grains, groups) => grains.Silos = options.Silos ?? SilosFor(options, settings, groups));
-        if (log is not null)
-        {
-            silo.AddRaftFiles(log);
-        }
+        silo.AddNodesAndDisks(options, settings.IsClustered, log);
     }
 
-    private static int SilosFor(RaftSiloOptions options, RaftSiloSettings settings, IEnumerable<GroupSpecification> groups) =>
+    private static int SilosFor(RaftSiloOptions options, bool isClustered, IEnumerable<GroupSpecification> groups) =>
         options.Members.Count > 0 ? options.Members.Count
-        : settings.IsClustered ? groups.Select(static group => group.Nodes).DefaultIfEmpty(1).Max()
+        : isClustered ? groups.Select(static group => group.Nodes).DefaultIfEmpty(1).Max()
         : 1;
 }

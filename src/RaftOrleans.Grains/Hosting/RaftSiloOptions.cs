@@ -50,4 +50,10 @@ public sealed class RaftSiloOptions
 
     /// <summary>A secret that all silos share. Members on other machines need it.</summary>
     public string? Secret { get; set; }
+
+    /// <summary>
+    /// Whether the silo accepts the faults of the laboratory, such as crashes and partitions, from clients and from the console. Default: only in
+    /// the environment Development.
+    /// </summary>
+    public bool? AllowFaults { get; set; }
 }

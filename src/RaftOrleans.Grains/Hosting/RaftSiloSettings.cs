@@ -37,6 +37,7 @@ internal sealed record RaftSiloSettings(string Name, IPAddress? Address, int Por
             Members = [.. section.GetSection(nameof(RaftSiloOptions.Members)).GetChildren().Select(static member => member.Value ?? "")],
             Self = section[nameof(RaftSiloOptions.Self)],
             Secret = section[nameof(RaftSiloOptions.Secret)],
+            AllowFaults = Read<bool>(FaultGate.Setting, static text => bool.TryParse(text, out bool allows) ? allows : null, "true or false"),
         };
 
         IConfigurationSection clustering = configuration.GetSection(OrleansClustering);
@@ -78,13 +79,15 @@ internal sealed record RaftSiloSettings(string Name, IPAddress? Address, int Por
 
     /// <summary>Checks the options together and chooses what they leave open.</summary>
     /// <param name="errors">Gets a line for each error: the key, its value, what is allowed.</param>
-    public static RaftSiloSettings Make(RaftSiloOptions options, IConfiguration configuration, List<string> errors)
+    /// <param name="own">Null if these settings choose the clustering.</param>
+    public static RaftSiloSettings Make(RaftSiloOptions options, IConfiguration configuration, List<string> errors, OwnClustering? own = null)
     {
         FounderAddress[] members = [.. options.Members.Select(member => ParseMember(KeyOf(nameof(options.Members), member), member, errors)).OfType<FounderAddress>()];
         FounderAddress? self = options.Self is { } named and not FoundingMembers.NoFounder ? ParseMember(KeyOf(nameof(options.Self), named), named, errors) : null;
         bool hasNeighbours = self is not null && members.Count(member => member.Host == self.Host) > 1;
-        bool isClustered = members.Length > 0 || options.Cluster is not null || configuration.GetSection(OrleansClustering).GetChildren().Any();
-        IPAddress? address = AddressOf(options, self, members, isClustered, errors);
+        bool isClustered = own?.IsConfigured
+            ?? (members.Length > 0 || options.Cluster is not null || configuration.GetSection(OrleansClustering).GetChildren().Any());
+        IPAddress? address = AddressOf(options, self, members, isClustered || own is not null, errors);
         int port = options.Port ?? (hasNeighbours ? self!.Port + 100 : DefaultPort);
         int gatewayPort = options.GatewayPort ?? (hasNeighbours ? self!.Port + 200 : DefaultGatewayPort);
 

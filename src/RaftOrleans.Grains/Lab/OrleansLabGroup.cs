@@ -4,7 +4,7 @@ using System.Runtime.CompilerServices;
 namespace RaftOrleans.Grains;
 
 /// <summary>The controls of one group, over its grains.</summary>
-internal sealed partial class OrleansLabGroup : ILabGroup
+internal sealed partial class OrleansLabGroup : ILabGroup, IRepairableGroup
 {
     private static readonly TimeSpan DefaultWithin = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan RawWithin = TimeSpan.FromSeconds(1);
@@ -120,12 +120,9 @@ internal sealed partial class OrleansLabGroup : ILabGroup
         return node;
     }
 
-    public async Task<NodeId> WipeAsync(NodeId node, CancellationToken cancellation = default)
-    {
-        NodeId next = await Ask(_control.Wipe(node), cancellation);
-        _hint.IsSilent(node);
-        return next;
-    }
+    public Task<NodeId> WipeAsync(NodeId node, CancellationToken cancellation = default) => WipedAsync(node, _control.Wipe(node), cancellation);
+
+    public Task<NodeId> WipeToReplaceAsync(NodeId node, CancellationToken cancellation) => WipedAsync(node, _control.WipeToReplace(node), cancellation);
 
     public async Task<RaftOptions> GetOptionsAsync(CancellationToken cancellation = default)
     {
@@ -229,6 +226,13 @@ internal sealed partial class OrleansLabGroup : ILabGroup
 
     /// <summary>The group may be gone, or another with the same name: its properties are read again.</summary>
     internal void Forget() => _specification = null;
+
+    private async Task<NodeId> WipedAsync(NodeId node, Task<NodeId> wiping, CancellationToken cancellation)
+    {
+        NodeId next = await Ask(wiping, cancellation);
+        _hint.IsSilent(node);
+        return next;
+    }
 
     private static async Task<bool> Done(Task call)
     {

@@ -17,6 +17,20 @@ internal sealed class DirectoryClustering : IProviderBuilder<ISiloBuilder>
     /// <summary>The key of the directory in the provider's section.</summary>
     public const string PathKey = "Path";
 
+    /// <summary>
+    /// Keeps the name of a cluster that an earlier version has created. Its providers named the cluster, and the list of groups is stored under
+    /// that name.
+    /// </summary>
+    public static void KeepEarlierName(ISiloBuilder silo)
+    {
+        IConfigurationSection section = silo.Configuration.GetSection(RaftSiloSettings.OrleansClustering);
+        if (Type.Equals(section["ProviderType"], StringComparison.OrdinalIgnoreCase) && section[PathKey] is { } path
+            && Directory.Exists(Path.Combine(path, RaftSiloExtensions.ClusterName)))
+        {
+            silo.Services.NameCluster(silo.Configuration);
+        }
+    }
+
     public void Configure(ISiloBuilder builder, string? name, IConfigurationSection configurationSection)
     {
         string path = configurationSection[PathKey]

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.DependencyInjection;
 using Orleans.Concurrency;
 using Orleans.Placement;
 
@@ -44,7 +45,8 @@ internal sealed class RaftNodeGrain : Grain, IRaftNodeGrain, IDisposable
 
     public Task<ProposalReply> Relay(LeaderRequest request, NodeId leader) => GrainFactory.GetNode(_server.Group, leader).Request(request);
 
-    public Task<MessageEnvelope?> SendRaw(MessageEnvelope message, TimeSpan within) => InTurnAsync(server => server.SendRaw(message, within));
+    public Task<MessageEnvelope?> SendRaw(MessageEnvelope message, TimeSpan within) =>
+        Fault("send a raw message").InTurnAsync(server => server.SendRaw(message, within));
 
     public Task<NodeStatus> GetStatus() => InTurnAsync(static server => server.GetStatus());
 
@@ -68,13 +70,13 @@ internal sealed class RaftNodeGrain : Grain, IRaftNodeGrain, IDisposable
 
     public Task ChangeOptions(RaftOptions options) => InTurnAsync(server => server.ChangeOptions(options));
 
-    public Task StepDown() => InTurnAsync(static server => server.StepDown());
+    public Task StepDown() => Fault("force a role (raft transfer moves a leader)").InTurnAsync(static server => server.StepDown());
 
-    public Task Campaign(bool isForced) => InTurnAsync(server => server.Campaign(isForced));
+    public Task Campaign(bool isForced) => Fault("force a role (raft transfer moves a leader)").InTurnAsync(server => server.Campaign(isForced));
 
-    public Task<bool> Duplicate() => InTurnAsync(static server => server.Duplicate());
+    public Task<bool> Duplicate() => Fault("duplicate a node").InTurnAsync(static server => server.Duplicate());
 
-    public Task LoseRecords() => InTurnAsync(static server => server.LoseRecords());
+    public Task LoseRecords() => Fault("lose the records of a node").InTurnAsync(static server => server.LoseRecords());
 
     public Task Apply(FaultPlan plan) => InTurnAsync(server => server.Apply(plan));
 
@@ -107,6 +109,13 @@ internal sealed class RaftNodeGrain : Grain, IRaftNodeGrain, IDisposable
             },
             new GrainTimerCreationOptions(time, Timeout.InfiniteTimeSpan) { Interleave = true });
     });
+
+    /// <exception cref="LabException">The silo refuses faults.</exception>
+    private RaftNodeGrain Fault(string what)
+    {
+        ServiceProvider.GetRequiredService<FaultGate>().Require(what);
+        return this;
+    }
 
     private async Task InTurnAsync(Action<NodeServer> call)
     {

@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Reflection;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.GrainDirectory;
 using Orleans.Metadata;
@@ -21,12 +22,19 @@ internal sealed class OwnGrains(IServiceProvider services) : IGrainDirectoryReso
     /// <summary>The grains in which Orleans' memory provider keeps records; an application may put the disks of nodes there.</summary>
     private const string MemoryStorage = "memorystorage";
 
+    /// <summary>The grains of this library. An application may begin the names of its own with the same word.</summary>
+    private static readonly HashSet<GrainType> Types =
+    [
+        .. typeof(OwnGrains).Assembly.GetTypes().SelectMany(
+            static type => type.GetCustomAttributes<GrainTypeAttribute>().Select(name => name.GetGrainType(null!, type))),
+        GrainType.Create(MemoryStorage),
+    ];
+
     /// <remarks>Orleans understands a resolved directory that is null as its built-in one.</remarks>
     public bool TryResolveGrainDirectory(
         GrainType grainType, GrainProperties? properties, [NotNullWhen(true)] out IGrainDirectory? grainDirectory)
     {
-        string name = grainType.ToString()!;
-        bool isOwn = name.StartsWith("raft.", StringComparison.Ordinal) || name == MemoryStorage;
+        bool isOwn = Types.Contains(grainType);
         grainDirectory = isOwn ? services.GetKeyedService<IGrainDirectory>(Directory) : null;
 #pragma warning disable CS8762 // The interface does not foresee a null here, see the remark.
         return isOwn;

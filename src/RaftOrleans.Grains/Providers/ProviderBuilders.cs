@@ -20,7 +20,7 @@ internal sealed class GrainStorageBuilder : IProviderBuilder<ISiloBuilder>
 {
     public void Configure(ISiloBuilder builder, string? name, IConfigurationSection configurationSection)
     {
-        builder.EnsureRaftSilo();
+        builder.PrepareForProvider();
         builder.AddRaftGrainStorage(name!, configurationSection.Bind);
     }
 }
@@ -29,7 +29,7 @@ internal sealed class RemindersBuilder : IProviderBuilder<ISiloBuilder>
 {
     public void Configure(ISiloBuilder builder, string? name, IConfigurationSection configurationSection)
     {
-        builder.EnsureRaftSilo();
+        builder.PrepareForProvider();
         builder.UseRaftReminders(configurationSection.Bind);
     }
 }
@@ -40,7 +40,7 @@ internal sealed class GrainDirectoryBuilder : IProviderBuilder<ISiloBuilder>
     public void Configure(ISiloBuilder builder, string? name, IConfigurationSection configurationSection)
     {
         const string all = GrainDirectoryAttribute.DEFAULT_GRAIN_DIRECTORY;
-        builder.EnsureRaftSilo();
+        builder.PrepareForProvider();
         builder.AddRaftGrainDirectory(all.Equals(name, StringComparison.OrdinalIgnoreCase) ? all : name!, configurationSection.Bind);
     }
 }

@@ -1,0 +1,74 @@
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+using Orleans.Configuration;
+using Orleans.GrainDirectory;
+using Orleans.Runtime.GrainDirectory;
+
+namespace RaftOrleans.Grains;
+
+/// <summary>Keeps the grains of Raft groups in Orleans' distributed directory, and leaves that directory to the application, too.</summary>
+/// <remarks>
+/// A silo has one distributed directory, and Orleans ignores each registration after the first. It recognizes the first by the identity of a
+/// service descriptor. This class registers a copy of that descriptor, so the application's call counts before and after it.
+/// </remarks>
+internal static class NodeDirectory
+{
+    public static void AddTo(ISiloBuilder silo)
+    {
+        IServiceCollection services = silo.Services;
+        if (services.Any(static service => service.ServiceType == typeof(IGrainDirectory) && Equals(service.ServiceKey, OwnGrains.Directory)))
+        {
+            return;
+        }
+
+        ServiceDescriptor[] added = Describe(silo.Configuration);
+        ServiceDescriptor directory = added.Single(static service => !service.IsKeyedService && service.ServiceType.IsAssignableTo(typeof(IGrainDirectory)));
+        foreach (ServiceDescriptor service in added)
+        {
+            if (service == directory)
+            {
+                services.TryAddSingleton(service.ServiceType);
+            }
+            else if (service.ServiceType == typeof(ILifecycleParticipant<ISiloLifecycle>))
+            {
+                // The directory must start once.
+                services.AddSingleton(service.ServiceType, provider => IsShared() ? new Bystander() : service.ImplementationFactory!(provider));
+            }
+            else if (service.ServiceType.GenericTypeArguments.Contains(typeof(IGrainDirectory)))
+            {
+                // Orleans lists the names of all directories as services of one type.
+                services.Add(service);
+            }
+            else
+            {
+                services.TryAdd(service);
+            }
+        }
+
+        // The lease keeps the grains of a lost silo away for 30 s, in case that it still runs. Nodes do not need it, because disks fence them.
+        services.Configure<GrainDirectoryOptions>(options => options.RangeLeaseDuration = IsShared() ? options.RangeLeaseDuration : TimeSpan.Zero);
+        services.TryAddEnumerable(ServiceDescriptor.Singleton<IGrainDirectoryResolver, OwnGrains>());
+
+        bool IsShared() => services.Contains(directory);
+    }
+
+    /// <summary>Finds the services that Orleans registers for the directory. Their types are internal.</summary>
+    private static ServiceDescriptor[] Describe(IConfiguration configuration)
+    {
+        Draft draft = new(new ServiceCollection(), configuration);
+#pragma warning disable ORLEANSEXP003 // Orleans' own tests run on this directory.
+        draft.AddDistributedGrainDirectory(OwnGrains.Directory);
+#pragma warning restore ORLEANSEXP003
+        return [.. draft.Services];
+    }
+
+    private sealed record Draft(IServiceCollection Services, IConfiguration Configuration) : ISiloBuilder;
+
+    private sealed class Bystander : ILifecycleParticipant<ISiloLifecycle>
+    {
+        public void Participate(ISiloLifecycle lifecycle)
+        {
+        }
+    }
+}

@@ -1,0 +1,22 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+
+namespace RaftOrleans.Grains.Tests;
+
+/// <summary>Builds hosts as applications do: in the environment Production, with nothing but the given settings.</summary>
+internal static class TestApplication
+{
+    public static HostApplicationBuilder Builder(params (string Key, string Value)[] settings)
+    {
+        HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings());
+        Array.ForEach(settings, setting => builder.Configuration[setting.Key] = setting.Value);
+        return builder;
+    }
+
+    /// <summary>The same with a free port for a lone silo.</summary>
+    public static HostApplicationBuilder Lone(params (string Key, string Value)[] settings) =>
+        Builder([("Raft:Port", $"{TestPorts.Take(1)[0]}"), ("Raft:GatewayPort", "0"), .. settings]);
+
+    public static T Get<T>(this IHost host)
+        where T : notnull => host.Services.GetRequiredService<T>();
+}
