@@ -22,6 +22,11 @@ internal sealed class DocumentGrainStorage(
     public async Task ReadStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
     {
         DocumentVersion found = await documents.ReadAsync(nameOf(stateName, grainId));
+        if (found.Version == 0)
+        {
+            found = found with { Bytes = await ReadEarlierAsync(stateName, grainId) };
+        }
+
         grainState.RecordExists = !found.Bytes.IsEmpty;
         grainState.ETag = TagOf(found.Version);
         grainState.State = (found.Bytes.IsEmpty ? default : serializer.Deserialize<T>(new BinaryData(found.Bytes))) ?? NewState<T>();
@@ -36,7 +41,9 @@ internal sealed class DocumentGrainStorage(
     public async Task ClearStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
     {
         string name = nameOf(stateName, grainId);
-        if (!DeletesOnClear)
+
+        // An empty document hides the state under an earlier name.
+        if (!DeletesOnClear || !(await ReadEarlierAsync(stateName, grainId)).IsEmpty)
         {
             await ReplaceAsync(name, grainState, default);
         }
@@ -57,6 +64,9 @@ internal sealed class DocumentGrainStorage(
         grainState.ETag = await documents.WriteAsync(name, VersionOf(grainState.ETag), bytes) is { } version
             ? TagOf(version)
             : throw await ChangedAsync(name, grainState.ETag);
+
+    private async ValueTask<ReadOnlyMemory<byte>> ReadEarlierAsync(string stateName, GrainId grain) =>
+        documents is StorageGroups groups ? await groups.ReadEarlierAsync(stateName, grain) : default;
 
     private T NewState<T>() => activators.GetActivator<T>().Create();
 

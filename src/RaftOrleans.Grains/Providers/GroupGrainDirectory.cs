@@ -15,6 +15,9 @@ internal sealed class GroupGrainDirectory(Lazy<SiloLeases> leases) : IGrainDirec
     /// <summary>Comes after all names with the prefix.</summary>
     private const string EndOfNames = "grain0";
 
+    /// <summary>Stands in an entry for an identity that JSON cannot hold. A reader knows the grain that it asks for.</summary>
+    private static readonly GrainId NoGrain = GrainId.Create("#", "#");
+
     private SiloLeases Leases => leases.Value;
 
     private ProviderGroup Group => leases.Value.Group;
@@ -27,7 +30,7 @@ internal sealed class GroupGrainDirectory(Lazy<SiloLeases> leases) : IGrainDirec
     {
         await Leases.HoldAsync(address, cancellationToken);
         string name = NameOf(address.GrainId);
-        byte[] entry = JsonSerializer.SerializeToUtf8Bytes(address);
+        byte[] entry = JsonSerializer.SerializeToUtf8Bytes(name == Prefix + address.GrainId ? address : With(address, NoGrain));
         long replaced = 0;
         while (true)
         {
@@ -36,7 +39,7 @@ internal sealed class GroupGrainDirectory(Lazy<SiloLeases> leases) : IGrainDirec
                 return address;
             }
 
-            (replaced, GrainAddress? found) = await FindAsync(name, cancellationToken);
+            (replaced, GrainAddress? found) = await FindAsync(address.GrainId, cancellationToken);
             if (found is not null)
             {
                 if (!found.Matches(previousAddress))
@@ -52,14 +55,14 @@ internal sealed class GroupGrainDirectory(Lazy<SiloLeases> leases) : IGrainDirec
     public Task<GrainAddress?> Lookup(GrainId grainId) => Lookup(grainId, default);
 
     public async Task<GrainAddress?> Lookup(GrainId grainId, CancellationToken cancellationToken) =>
-        (await FindAsync(NameOf(grainId), cancellationToken)).Address;
+        (await FindAsync(grainId, cancellationToken)).Address;
 
     public Task Unregister(GrainAddress address) => Unregister(address, default);
 
     public async Task Unregister(GrainAddress address, CancellationToken cancellationToken)
     {
         string name = NameOf(address.GrainId);
-        while (await FindAsync(name, cancellationToken) is { Address: { } found } entry && found.Matches(address))
+        while (await FindAsync(address.GrainId, cancellationToken) is { Address: { } found } entry && found.Matches(address))
         {
             await Leases.WaitUntilOverAsync(found.SiloAddress!, cancellationToken);
             if ((await Group.SendAsync(DocumentCommand.Remove(name, entry.Version), cancellationToken)).IsDone)
@@ -94,13 +97,16 @@ internal sealed class GroupGrainDirectory(Lazy<SiloLeases> leases) : IGrainDirec
         }
     }
 
-    private static string NameOf(GrainId grain) => Prefix + grain;
+    private static string NameOf(GrainId grain) => DocumentNames.Choose(Prefix + grain, grain, prefix: Prefix);
+
+    private static GrainAddress With(GrainAddress address, GrainId grain) =>
+        new() { GrainId = grain, ActivationId = address.ActivationId, SiloAddress = address.SiloAddress, MembershipVersion = address.MembershipVersion };
 
     private static GrainAddress Read(ReadOnlyMemory<byte> content) => JsonSerializer.Deserialize<GrainAddress>(content.Span)!;
 
-    private async Task<(long Version, GrainAddress? Address)> FindAsync(string name, CancellationToken cancellation)
+    private async Task<(long Version, GrainAddress? Address)> FindAsync(GrainId grain, CancellationToken cancellation)
     {
-        DocumentVersion found = await Group.ReadAsync(name, cancellation);
-        return (found.Version, found.Version == 0 ? null : Read(found.Bytes));
+        DocumentVersion found = await Group.ReadAsync(NameOf(grain), cancellation);
+        return (found.Version, found.Version == 0 ? null : With(Read(found.Bytes), grain));
     }
 }

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 
 namespace RaftOrleans.Grains;
 
@@ -14,10 +15,8 @@ internal sealed class GroupReminders(ProviderGroup group) : IReminderTable
 
     public async Task<ReminderTableData> ReadRows(GrainId grainId)
     {
-        string names = NamesOf(grainId);
-        List<ReminderEntry> found = await ReadRangeAsync($"{names}/", $"{names}{(char)('/' + 1)}");
-
-        // The key of another grain with the same hash may contain the slash.
+        // Other grains may have the same hash.
+        List<ReminderEntry> found = await ReadRangeAsync(NamesOf(grainId), After(grainId.GetUniformHashCode()));
         return new ReminderTableData(found.Where(reminder => reminder.GrainId == grainId));
     }
 
@@ -55,9 +54,11 @@ internal sealed class GroupReminders(ProviderGroup group) : IReminderTable
         }
     }
 
-    private static string NameOf(GrainId grain, string reminder) => $"{NamesOf(grain)}/{DocumentNames.Part(reminder)}";
+    private static string NameOf(GrainId grain, string reminder) => DocumentNames.Choose(TextOf(grain, reminder), grain, reminder, NamesOf(grain));
 
-    private static string NamesOf(GrainId grain) => $"{grain.GetUniformHashCode():X8}/{grain}";
+    private static string TextOf(GrainId grain, string reminder) => $"{NamesOf(grain)}{grain}/{DocumentNames.Part(reminder)}";
+
+    private static string NamesOf(GrainId grain) => $"{grain.GetUniformHashCode():X8}/";
 
     /// <summary>Where the names of the next hash begin.</summary>
     private static string After(uint hash) => hash == uint.MaxValue ? End : $"{hash + 1:X8}";
@@ -76,7 +77,16 @@ internal sealed class GroupReminders(ProviderGroup group) : IReminderTable
     /// <summary>The content of a document.</summary>
     private sealed record StoredReminder(string Grain, string Name, DateTime StartAt, TimeSpan Period)
     {
-        public static StoredReminder Of(ReminderEntry entry) => new(entry.GrainId.ToString(), entry.ReminderName, entry.StartAt, entry.Period);
+        /// <summary>Replaces the two texts if they are not in the document's name.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public ExactIdentity? Exact { get; init; }
+
+        public static StoredReminder Of(ReminderEntry entry) => NameOf(entry.GrainId, entry.ReminderName) == TextOf(entry.GrainId, entry.ReminderName)
+            ? new(entry.GrainId.ToString(), entry.ReminderName, entry.StartAt, entry.Period)
+            : new("", "", entry.StartAt, entry.Period)
+            {
+                Exact = new(entry.GrainId.Type.AsSpan().ToArray(), IdSpan.UnsafeGetArray(entry.GrainId.Key), [.. entry.ReminderName]),
+            };
 
         public static string TagOf(long version) => version.ToString(CultureInfo.InvariantCulture);
 
@@ -85,12 +95,20 @@ internal sealed class GroupReminders(ProviderGroup group) : IReminderTable
             StoredReminder stored = JsonSerializer.Deserialize<StoredReminder>(content.Span)!;
             return new ReminderEntry
             {
-                GrainId = GrainId.Parse(stored.Grain, CultureInfo.InvariantCulture),
-                ReminderName = stored.Name,
+                GrainId = stored.Exact?.ToGrain() ?? GrainId.Parse(stored.Grain, CultureInfo.InvariantCulture),
+                ReminderName = stored.Exact?.ToName() ?? stored.Name,
                 StartAt = stored.StartAt,
                 Period = stored.Period,
                 ETag = TagOf(version),
             };
         }
+    }
+
+    /// <param name="Name">The code units of the reminder's name.</param>
+    private sealed record ExactIdentity(byte[] Type, byte[]? Key, ushort[] Name)
+    {
+        public GrainId ToGrain() => new(new GrainType(Type), Key is null ? default : new IdSpan(Key));
+
+        public string ToName() => new([.. Name.Select(static unit => (char)unit)]);
     }
 }

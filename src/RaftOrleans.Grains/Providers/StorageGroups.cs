@@ -11,10 +11,29 @@ internal sealed class StorageGroups(string storage, IReadOnlyList<IDocuments> gr
     /// <summary>The document that records the number of groups, in the first group. The names of states contain a slash.</summary>
     private const string CountName = "groups";
 
+    /// <summary>The document that each group has from before its first write with exact names.</summary>
+    private const string MarkName = "exact-names";
+
+    private readonly bool[] _isMarked = new bool[groups.Count];
     private volatile bool _isChecked;
 
     /// <summary>Names the document of a state. Different states have different names, whatever characters they use.</summary>
-    public static string NameOf(string stateName, GrainId grain) => $"{DocumentNames.Part(stateName)}/{grain}";
+    public static string NameOf(string stateName, GrainId grain) => DocumentNames.Choose(TextOf(stateName, grain), grain, stateName);
+
+    /// <summary>Reads what an earlier version stored for a grain whose identity is not text, under a name that other grains may have, too.</summary>
+    /// <returns>Empty if there is nothing.</returns>
+    public async Task<ReadOnlyMemory<byte>> ReadEarlierAsync(string stateName, GrainId grain)
+    {
+        if (DocumentNames.IsText(grain) || TextOf(stateName, grain) is var name && !DocumentNames.Fits(name))
+        {
+            return default;
+        }
+
+        // Versions rise within a group. A later document belongs to the grain that has exactly this text.
+        IDocuments group = await GroupOfAsync(name);
+        DocumentVersion found = await group.ReadAsync(name);
+        return found.Version > 0 && found.Version < (await group.ReadAsync(MarkName)).Version ? found.Bytes : default;
+    }
 
     public async Task<DocumentVersion> ReadAsync(string name) => await (await GroupOfAsync(name)).ReadAsync(name);
 
@@ -25,6 +44,8 @@ internal sealed class StorageGroups(string storage, IReadOnlyList<IDocuments> gr
 
     public async Task<bool> RemoveAsync(string name, long version) => await (await GroupOfAsync(name)).RemoveAsync(name, version);
 
+    private static string TextOf(string stateName, GrainId grain) => $"{DocumentNames.Part(stateName)}/{grain}";
+
     private async ValueTask<IDocuments> GroupOfAsync(string name)
     {
         if (!_isChecked)
@@ -33,7 +54,14 @@ internal sealed class StorageGroups(string storage, IReadOnlyList<IDocuments> gr
             _isChecked = true;
         }
 
-        return groups[(int)(GrainKeys.StableHash(name) % (ulong)groups.Count)];
+        int number = (int)(GrainKeys.StableHash(name) % (ulong)groups.Count);
+        if (!_isMarked[number] && (await groups[number].ReadAsync(MarkName)).Version == 0)
+        {
+            await groups[number].WriteAsync(MarkName, 0, default);
+        }
+
+        _isMarked[number] = true;
+        return groups[number];
     }
 
     /// <exception cref="OrleansConfigurationException">The states were spread over another number of groups.</exception>
@@ -56,12 +84,4 @@ internal sealed class StorageGroups(string storage, IReadOnlyList<IDocuments> gr
                 + $" where they would not be found; allowed is {made}");
         }
     }
-}
-
-/// <summary>Makes the names of documents of several parts, divided by slashes.</summary>
-internal static class DocumentNames
-{
-    /// <summary>A part without slashes, different for every text.</summary>
-    public static string Part(string text) =>
-        text.Replace("%", "%25", StringComparison.Ordinal).Replace("/", "%2F", StringComparison.Ordinal);
 }

@@ -1,4 +1,7 @@
 using System.Text;
+using NSubstitute;
+using Orleans.Serialization.Serializers;
+using Orleans.Storage;
 
 namespace RaftOrleans.Grains.Tests.Providers;
 
@@ -78,6 +81,33 @@ public sealed class StorageGroupsTests : IDisposable
         ];
 
         Assert.Equal(["s/t/a/b", "s%2Ft/a/b", "s%252Ft/a/b"], names);
+    }
+
+    [Fact]
+    public async Task A_state_that_an_earlier_version_stored_under_an_inexact_name_is_read_until_it_is_cleared()
+    {
+        GrainId binary = GrainId.Create(GrainType.Create("t"), new IdSpan([0xFF]));
+        await _groups[0].WriteAsync("s/t/\uFFFD", 0, "\"old\""u8.ToArray());
+        IGrainStorageSerializer serializer = Substitute.For<IGrainStorageSerializer>();
+        serializer.Deserialize<string>(Arg.Any<BinaryData>()).Returns(static call => call.Arg<BinaryData>()!.ToObjectFromJson<string>());
+        DocumentGrainStorage storage = new(Over(1), serializer, Substitute.For<IActivatorProvider>(), StorageGroups.NameOf);
+        GrainState<string> state = new();
+
+        await storage.ReadStateAsync("s", binary, state);
+        Assert.Equal("old", state.State);
+        await storage.ClearStateAsync("s", binary, state);
+        await storage.ReadStateAsync("s", binary, state);
+
+        Assert.False(state.RecordExists);
+    }
+
+    [Fact]
+    public void The_name_of_a_long_identity_never_changes()
+    {
+        Assert.Equal($"s/t/{new string('k', 1020)}", StorageGroups.NameOf("s", GrainId.Create("t", new string('k', 1020))));
+        Assert.Equal(
+            $"#t_{new string('k', 58)}#8ad199f91f8136a6384b242ee04730ced56d9b5e83554c1a304bfec0bf25814a",
+            StorageGroups.NameOf("s", GrainId.Create("t", new string('k', 1021))));
     }
 
     private StorageGroups Over(int groups) => new("Default", [.. _groups.Take(groups)], maxBytes: 100);
