@@ -136,6 +136,10 @@ public sealed class KeyValueClient(ILab lab, ILabGroup group)
         _ => throw new ArgumentOutOfRangeException(nameof(function), function, "not a write"),
     };
 
+    /// <summary>The command that changes several keys at once, if each still has the value that was found. A null value deletes its key.</summary>
+    internal static ReadOnlyMemory<byte> BatchOf(IReadOnlyList<(string Key, string? Found, string? Json)> changes) =>
+        changes is [(string key, null, string json)] ? KeyValueCommand.Set(key, json) : KeyValueBatch.Make(changes);
+
     internal static async Task<StatePage> ListAsync(
         Func<ReadOnlyMemory<byte>, Task<ReadAnswer>> ask, string prefix = "", string after = "", int limit = int.MaxValue)
     {

@@ -60,7 +60,7 @@ public sealed class NodeMetrics
     /// <param name="now">When it was done, by the same clock; the same time where the world's time stands still meanwhile.</param>
     public void Stepped(RaftNode node, NodeOutput output, TimeSpan began, TimeSpan now)
     {
-        MeasureWrites(node, output.Write, began, now);
+        Listeners.Call((this, node, output.Write, began, now), static step => step.Item1.MeasureWrites(step.node, step.Write, step.began, step.now));
         _isAsleep = node.IsAsleep;
         if (!RaftMeter.IsListenedTo)
         {
@@ -80,13 +80,8 @@ public sealed class NodeMetrics
             }
         }
 
-        CountRole(node.Role);
-        CountTrace(output.Trace);
-        CountMessages(output.Messages);
-        if (output.Applied.Count > 0)
-        {
-            RaftMeter.Applied.Add(output.Applied.Count, _group, _node);
-        }
+        Listeners.Call((this, node.Role, output), static step => step.Item1.Count(step.Role, step.output));
+        _role = node.Role;
     }
 
     /// <summary>How long the disk took for the last entries, or has taken so far for unwritten ones.</summary>
@@ -101,14 +96,19 @@ public sealed class NodeMetrics
     /// <summary>The process is over.</summary>
     public void End() => RaftMeter.Remove(this);
 
-    private void CountRole(Role role)
+    private void Count(Role role, NodeOutput output)
     {
         if (role == Role.Leader && _role != Role.Leader)
         {
             RaftMeter.LeaderChanges.Add(1, _group, _node);
         }
 
-        _role = role;
+        CountTrace(output.Trace);
+        CountMessages(output.Messages);
+        if (output.Applied.Count > 0)
+        {
+            RaftMeter.Applied.Add(output.Applied.Count, _group, _node);
+        }
     }
 
     private void CountTrace(List<TraceEvent> trace)

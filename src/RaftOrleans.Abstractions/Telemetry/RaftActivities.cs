@@ -28,7 +28,7 @@ public static class RaftActivities
     /// <summary>Follows a write from its caller's side.</summary>
     public static Task<ProposalAnswer> FollowAsync(string group, Func<Task<ProposalAnswer>> propose) =>
         Source.HasListeners()
-            ? FollowAsync(() => Source.StartActivity(Proposal)?.SetTag(RaftMeter.Group, group), propose)
+            ? FollowAsync(() => Start(Proposal, parent: null)?.SetTag(RaftMeter.Group, group), propose)
             : propose();
 
     /// <summary>Follows a write at one node, in the same process.</summary>
@@ -41,7 +41,7 @@ public static class RaftActivities
     /// <returns>To be ended by <see cref="End"/>; null where no listener wants it.</returns>
     public static Activity? StartCommit(string group, NodeId node, string? parent) => parent is null
         ? null
-        : Source.StartActivity(Commit, ActivityKind.Internal, parent)?.SetTag(RaftMeter.Group, group).SetTag(RaftMeter.Node, node.ToString());
+        : Start(Commit, parent)?.SetTag(RaftMeter.Group, group).SetTag(RaftMeter.Node, node.ToString());
 
     /// <summary>A write was answered.</summary>
     public static void End(Activity? activity, ProposalOutcome outcome, long index)
@@ -61,15 +61,39 @@ public static class RaftActivities
             activity.SetStatus(ActivityStatusCode.Error, outcome.ToString());
         }
 
-        activity.Dispose();
+        Stop(activity);
     }
+
+    private static Activity? Start(string name, string? parent)
+    {
+        Activity? before = Activity.Current;
+        try
+        {
+            return Source.StartActivity(name, ActivityKind.Internal, parent);
+        }
+        catch (Exception)
+        {
+            // A listener of the application has failed, which must not fail the write.
+            Activity.Current = before;
+            return null;
+        }
+    }
+
+    private static void Stop(Activity? activity) => Listeners.Call(activity, static ended => ended?.Dispose());
 
     /// <summary>Starts the activity itself: started by its caller, it would still be the current one there when it is over.</summary>
     private static async Task<ProposalAnswer> FollowAsync(Func<Activity?> start, Func<Task<ProposalAnswer>> ask)
     {
-        using Activity? activity = start();
-        ProposalAnswer answer = await ask();
-        End(activity, answer.Outcome, answer.Index);
-        return answer;
+        Activity? activity = start();
+        try
+        {
+            ProposalAnswer answer = await ask();
+            End(activity, answer.Outcome, answer.Index);
+            return answer;
+        }
+        finally
+        {
+            Stop(activity);
+        }
     }
 }

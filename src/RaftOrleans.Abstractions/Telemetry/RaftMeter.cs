@@ -160,7 +160,7 @@ public static class FaultMetrics
             && happened.Kind is LabEventKind.Process or LabEventKind.Network
             && Kinds.TryGetValue(happened.Name, out string? kind))
         {
-            RaftMeter.Faults.Add(1, new(RaftMeter.Group, group), new(RaftMeter.Kind, kind));
+            Listeners.Call((group, kind), static fault => RaftMeter.Faults.Add(1, new(RaftMeter.Group, fault.group), new(RaftMeter.Kind, fault.kind)));
         }
     }
 }

@@ -35,7 +35,7 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
         _disks = services.GetService<FileDisks>();
         _controls = services.GetRequiredService<SiloControls>();
         _nodes = services.GetRequiredService<SiloNodes>();
-        _logger = logger;
+        _logger = new GuardedLogger(logger);
         _options = options.Value;
         _traces = traces;
         _name = this.GetPrimaryKeyString();

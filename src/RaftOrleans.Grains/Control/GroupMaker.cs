@@ -17,19 +17,25 @@ internal sealed partial class GroupMaker(
     private static readonly TimeSpan Period = TimeSpan.FromMilliseconds(200);
 
     private readonly ConcurrentDictionary<string, TaskCompletionSource> _made = new(StringComparer.Ordinal);
-    private readonly ILogger _logger = logger;
+    private readonly ILogger _logger = new GuardedLogger(logger);
+    private List<GroupSpecification>? _failed;
 
     /// <summary>Completes when the group is there.</summary>
     public Task WhenMade(string group) => MadeOf(group).Task;
 
     protected override async Task RunAsync(CancellationToken stop)
     {
-        foreach (GroupSpecification group in specifications)
+        for (List<GroupSpecification>? open = [.. specifications]; open is not null && !stop.IsCancellationRequested; (open, _failed) = (_failed, null))
         {
-            while (!stop.IsCancellationRequested && !await TryMakeAsync(group, stop))
+            foreach (GroupSpecification group in open)
             {
-                await DelayAsync(Period, stop);
+                while (!stop.IsCancellationRequested && !await TryMakeAsync(group, stop))
+                {
+                    await DelayAsync(Period, stop);
+                }
             }
+
+            await DelayAsync(_failed is null ? TimeSpan.Zero : options.Value.WakeInterval, stop);
         }
     }
 
@@ -60,6 +66,13 @@ internal sealed partial class GroupMaker(
         {
             // Another silo has just made it, or the silo that knows the groups does not answer yet.
             return false;
+        }
+        catch (Exception failure)
+        {
+            // The application's factory of the state machine has failed. The other groups must not wait for this one.
+            LogInvalid(group.Name, failure.Message);
+            (_failed ??= []).Add(group);
+            return true;
         }
     }
 

@@ -9,7 +9,7 @@ internal sealed class StepTraces
 
     /// <summary>Begins a trace of a group that is created later.</summary>
     /// <param name="sink">Gets the steps, one at a time, in the order of their times.</param>
-    public void Begin(string group, Action<TraceStep> sink) => Of(group).Sinks.SetTrace(sink);
+    public void Begin(string group, Action<TraceStep> sink) => Of(group).Sinks.SetTrace(Guard(sink));
 
     public void End(string group) => Of(group).Sinks.SetTrace(null);
 
@@ -17,12 +17,16 @@ internal sealed class StepTraces
     public IDisposable Follow(string group, Action<TraceStep> sink)
     {
         StepSinks sinks = Of(group).Sinks;
-        sinks.Add(sink);
-        return new Following(sinks, sink);
+        Action<TraceStep> guarded = Guard(sink);
+        sinks.Add(guarded);
+        return new Following(sinks, guarded);
     }
 
     /// <summary>The trace of a group. Its nodes keep this object, because readers may come and go while they run.</summary>
     public StepTrace Of(string group) => _traces.GetOrAdd(group, static _ => new StepTrace());
+
+    /// <summary>Sinks are code of the application, and run in the turn of a node.</summary>
+    private static Action<TraceStep> Guard(Action<TraceStep> sink) => step => Listeners.Call((sink, step), static call => call.sink(call.step));
 
     private sealed class Following(StepSinks sinks, Action<TraceStep> sink) : IDisposable
     {

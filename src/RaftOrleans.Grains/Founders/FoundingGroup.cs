@@ -23,7 +23,7 @@ internal sealed partial class FoundingGroup : IAsyncDisposable
     public FoundingGroup(FoundingMembers members, WriteAheadLog? log, ILogger<FoundingGroup> logger)
     {
         _members = members;
-        _logger = logger;
+        _logger = new GuardedLogger(logger);
         FounderLink[] links = [.. members.Addresses.Select(address => new FounderLink(address, members.Secret, _stop.Token))];
         IFounder[] founders = [.. links];
         Group = new FounderGroup(founders, members);
@@ -41,12 +41,12 @@ internal sealed partial class FoundingGroup : IAsyncDisposable
         }
 
         // A founder may have been added that the settings of this one do not have yet.
-        _node = new FounderNode(members, log, peer => envelope => links.ElementAtOrDefault(peer.Number - 1)?.Send(envelope, _group), logger);
+        _node = new FounderNode(members, log, peer => envelope => links.ElementAtOrDefault(peer.Number - 1)?.Send(envelope, _group), _logger);
         founders[members.Self - 1] = _node;
         if (log is not null)
         {
             _own = new LogDocuments(log);
-            _founding = new Founding(members, founders, log.Id, _own, Documents, logger);
+            _founding = new Founding(members, founders, log.Id, _own, Documents, _logger);
         }
     }
 

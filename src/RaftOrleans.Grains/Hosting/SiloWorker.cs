@@ -1,17 +1,34 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
+
 namespace RaftOrleans.Grains;
 
-/// <summary>Work in the background while the silo is active.</summary>
-internal abstract class SiloWorker : ILifecycleParticipant<ISiloLifecycle>, IDisposable
+/// <summary>Work in the background while the silo is active. Work that fails starts again.</summary>
+internal abstract partial class SiloWorker : ILifecycleParticipant<ISiloLifecycle>, IDisposable
 {
+    private static readonly TimeSpan RestartAfter = TimeSpan.FromSeconds(1);
+
     private readonly CancellationTokenSource _stop = new();
     private Task _work = Task.CompletedTask;
+    private ILogger _failures = NullLogger.Instance;
+
+    /// <summary>Registers a worker as a service and with the silo's lifecycle.</summary>
+    public static void Add<TWorker>(IServiceCollection services)
+        where TWorker : SiloWorker =>
+        services.AddSingleton<TWorker>().AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(static provider =>
+        {
+            TWorker worker = provider.GetRequiredService<TWorker>();
+            worker._failures = new GuardedLogger(provider.GetRequiredService<ILogger<TWorker>>());
+            return worker;
+        });
 
     public void Participate(ISiloLifecycle lifecycle) =>
         lifecycle.Subscribe(GetType().Name, ServiceLifecycleStage.Active, StartAsync, StopAsync);
 
     public void Dispose() => _stop.Dispose();
 
-    /// <summary>Does the work. Must not throw, and must end soon after <paramref name="stop"/> is cancelled.</summary>
+    /// <summary>Does the work. Must end soon after <paramref name="stop"/> is cancelled.</summary>
     protected abstract Task RunAsync(CancellationToken stop);
 
     protected static async Task DelayAsync(TimeSpan time, CancellationToken stop) =>
@@ -19,7 +36,7 @@ internal abstract class SiloWorker : ILifecycleParticipant<ISiloLifecycle>, IDis
 
     private Task StartAsync(CancellationToken cancellation)
     {
-        _work = RunAsync(_stop.Token);
+        _work = KeepRunningAsync(_stop.Token);
         return Task.CompletedTask;
     }
 
@@ -28,4 +45,28 @@ internal abstract class SiloWorker : ILifecycleParticipant<ISiloLifecycle>, IDis
         await _stop.CancelAsync();
         await _work;
     }
+
+    private async Task KeepRunningAsync(CancellationToken stop)
+    {
+        while (!stop.IsCancellationRequested)
+        {
+            try
+            {
+                await RunAsync(stop);
+                return;
+            }
+            catch (Exception failure)
+            {
+                if (!stop.IsCancellationRequested)
+                {
+                    LogFailed(_failures, failure);
+                }
+
+                await DelayAsync(RestartAfter, stop);
+            }
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "Background work of the silo has failed and starts again")]
+    private static partial void LogFailed(ILogger logger, Exception failure);
 }

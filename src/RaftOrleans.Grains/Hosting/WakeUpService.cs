@@ -11,7 +11,7 @@ internal sealed partial class WakeUpService(
 {
     private readonly FileDisks? _disks = services.GetService<FileDisks>();
     private readonly SiloLinks _links = services.GetRequiredService<SiloLinks>();
-    private readonly ILogger _logger = logger;
+    private readonly ILogger _logger = new GuardedLogger(logger);
 
     protected override async Task RunAsync(CancellationToken stop)
     {

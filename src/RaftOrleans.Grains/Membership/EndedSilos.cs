@@ -26,7 +26,7 @@ internal sealed partial class EndedSilos(
 
     private static readonly TimeSpan LookAgainAfter = TimeSpan.FromMilliseconds(200);
 
-    private readonly ILogger _logger = logger;
+    private readonly ILogger _logger = new GuardedLogger(logger);
     private readonly HashSet<SiloAddress> _living = [];
 
     /// <summary>The last keep-alive of each silo that accepts no connection, and when this silo first saw it.</summary>

@@ -65,7 +65,7 @@ internal sealed partial class NodeServer
         _neighbours = services.GetRequiredService<SiloNodes>();
         _links = services.GetRequiredService<SiloLinks>();
         _controls = services.GetRequiredService<SiloControls>();
-        _logger = services.GetRequiredService<ILogger<RaftNodeGrain>>();
+        _logger = new GuardedLogger(services.GetRequiredService<ILogger<RaftNodeGrain>>());
         (_group, _server) = GrainKeys.Parse(key);
         _id = _server;
         _trace = services.GetRequiredService<StepTraces>().Of(_group);

@@ -54,7 +54,7 @@ internal sealed partial class SiloLeases : ILifecycleParticipant<ISiloLifecycle>
         _cluster = services.GetRequiredService<IClusterMembershipService>();
         _contexts = services.GetRequiredService<IGrainContextAccessor>();
         _clock = services.GetRequiredService<TimeProvider>();
-        _logger = services.GetRequiredService<ILogger<SiloLeases>>();
+        _logger = new GuardedLogger(services.GetRequiredService<ILogger<SiloLeases>>());
         _end = _clock.CreateTimer(_ => EndIfOver(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
 
@@ -272,8 +272,9 @@ internal sealed partial class SiloLeases : ILifecycleParticipant<ISiloLifecycle>
             await work(cancellation);
             return true;
         }
-        catch (Exception failure) when (failure is OperationCanceledException or TimeoutException or LabException or OutcomeUnknownException)
+        catch (Exception)
         {
+            // Whatever the reason is, a silo that stopped renewing could never activate a grain again.
             return false;
         }
     }

@@ -1,3 +1,5 @@
+using Microsoft.Extensions.Logging;
+
 namespace RaftOrleans.Grains;
 
 /// <summary>A client session that is kept alive in the background, and that tells by the local clock when it may have ended.</summary>
@@ -14,16 +16,18 @@ internal sealed class KeptSession : IAsyncDisposable
     private readonly TimeSpan _timeout;
     private readonly TimeProvider _time;
     private readonly long _session;
-    private readonly CancellationTokenSource _lost;
+    private readonly CancellationTokenSource _deadline;
+    private readonly GuardedCancellation _lost;
     private readonly CancellationTokenSource _stop = new();
     private readonly Task _keeping;
     private long _sequence;
     private int _isDisposed;
 
-    private KeptSession(IRaftGroup group, TimeSpan timeout, TimeProvider time, long session, long begun)
+    private KeptSession(IRaftGroup group, TimeSpan timeout, TimeProvider time, ILogger logger, long session, long begun)
     {
         (_group, _timeout, _time, _session) = (group, timeout, time, session);
-        _lost = new CancellationTokenSource(LeftSince(begun), time);
+        _deadline = new CancellationTokenSource(LeftSince(begun), time);
+        _lost = new GuardedCancellation(logger, _deadline.Token);
         Lost = _lost.Token;
         _keeping = KeepAsync(_stop.Token);
     }
@@ -32,14 +36,14 @@ internal sealed class KeptSession : IAsyncDisposable
     public CancellationToken Lost { get; }
 
     /// <summary>Opens a session; again until the group is there and has a leader.</summary>
-    public static async Task<KeptSession> OpenAsync(IRaftGroup group, TimeSpan timeout, TimeProvider time, CancellationToken cancellation)
+    public static async Task<KeptSession> OpenAsync(IRaftGroup group, TimeSpan timeout, TimeProvider time, ILogger logger, CancellationToken cancellation)
     {
         while (true)
         {
             long begun = time.GetTimestamp();
             try
             {
-                return new KeptSession(group, timeout, time, await group.OpenSessionAsync(timeout, cancellation: cancellation), begun);
+                return new KeptSession(group, timeout, time, logger, await group.OpenSessionAsync(timeout, cancellation: cancellation), begun);
             }
             catch (LabException failure) when (failure.Reason is LabFailure.TimedOut or LabFailure.Unavailable or LabFailure.NotFound)
             {
@@ -69,7 +73,7 @@ internal sealed class KeptSession : IAsyncDisposable
             if (answer.Outcome == ProposalOutcome.Applied)
             {
                 // An answer that comes too late is worth nothing: the session may be over.
-                return Lost.IsCancellationRequested ? null : answer.Result;
+                return Lost.IsCancellationRequested ? default(ReadOnlyMemory<byte>?) : answer.Result;
             }
 
             if (answer.Outcome == ProposalOutcome.SessionExpired || answer.Reason is not null)
@@ -91,7 +95,9 @@ internal sealed class KeptSession : IAsyncDisposable
 
         await _stop.CancelAsync();
         await _keeping;
-        await _lost.CancelAsync();
+
+        // The holder learns of the end before the next one gets the lock, but a callback that blocks does not keep the lock.
+        await _lost.CancelAsync().WaitAsync(_timeout / 2, _time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         try
         {
             await _group.CloseSessionAsync(_session, CloseWithin);
@@ -102,6 +108,7 @@ internal sealed class KeptSession : IAsyncDisposable
         }
 
         _lost.Dispose();
+        _deadline.Dispose();
         _stop.Dispose();
     }
 
@@ -115,15 +122,16 @@ internal sealed class KeptSession : IAsyncDisposable
             try
             {
                 await _group.KeepSessionAliveAsync(_session, _timeout / 2, stop);
-                _lost.CancelAfter(LeftSince(begun));
+                _deadline.CancelAfter(LeftSince(begun));
             }
             catch (LabException failure) when (failure.Reason == LabFailure.SessionExpired)
             {
-                await _lost.CancelAsync();
+                _lost.CancelAsync().Ignore();
             }
-            catch (Exception failure) when (failure is LabException or OrleansException or OperationCanceledException)
+            catch (Exception)
             {
                 // The group has no leader just now. The time that is left runs on.
+                continue;
             }
         }
     }

@@ -13,7 +13,7 @@ internal sealed partial class LeaderService<TService>(
 {
     private static readonly TimeSpan RestartAfter = TimeSpan.FromSeconds(1);
 
-    private readonly ILogger _logger = logger;
+    private readonly ILogger _logger = new GuardedLogger(logger);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -42,7 +42,20 @@ internal sealed partial class LeaderService<TService>(
         scope.ServiceProvider.GetRequiredService<LeaderScope>().Held = held;
         TService service = ActivatorUtilities.CreateInstance<TService>(scope.ServiceProvider);
         LogStarted(name, held.Token);
-        using CancellationTokenSource end = CancellationTokenSource.CreateLinkedTokenSource(stop, held.Lost);
+        try
+        {
+            await RunAsync(service, held, stop);
+        }
+        finally
+        {
+            await DisposeAsync(service);
+        }
+    }
+
+    private async Task RunAsync(TService service, IRaftLockHandle held, CancellationToken stop)
+    {
+        using CancellationTokenSource ending = CancellationTokenSource.CreateLinkedTokenSource(stop, held.Lost);
+        using GuardedCancellation end = new(_logger, ending.Token);
         try
         {
             await service.StartAsync(end.Token);
@@ -51,16 +64,16 @@ internal sealed partial class LeaderService<TService>(
         finally
         {
             // The group keeps a lost lock for this long.
-            using CancellationTokenSource patience = new();
-            using CancellationTokenRegistration lost = held.Lost.Register(() => patience.CancelAfter(options.Value.SessionTimeout / 2));
-            await service.StopAsync(patience.Token);
-            if (patience.IsCancellationRequested)
+            using CancellationTokenSource deadline = new();
+            using GuardedCancellation late = new(_logger, deadline.Token);
+            using CancellationTokenRegistration lost = held.Lost.Register(() => deadline.CancelAfter(options.Value.SessionTimeout / 2));
+            await service.StopAsync(late.Token);
+            if (deadline.IsCancellationRequested)
             {
                 LogDidNotStop(name);
             }
 
             LogStopped(name, held.Lost.IsCancellationRequested ? "its lock is lost" : stop.IsCancellationRequested ? "the silo stops" : "it has failed");
-            await DisposeAsync(service);
         }
     }
 

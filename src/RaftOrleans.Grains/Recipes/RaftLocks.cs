@@ -1,5 +1,7 @@
 using System.Text;
 using System.Text.Json;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Options;
 using RaftOrleans.Grains;
 
@@ -52,8 +54,9 @@ public sealed class RaftLockOptions
 }
 
 /// <summary>Locks of a group that replicates a <see cref="LockMachine"/>. Each holder has a client session of its own.</summary>
-internal sealed class RaftLocks(IRaftGroup group, IOptions<RaftLockOptions> options, TimeProvider? time = null) : IRaftLocks
+internal sealed class RaftLocks(IRaftGroup group, IOptions<RaftLockOptions> options, TimeProvider? time = null, ILogger? logger = null) : IRaftLocks
 {
+    private readonly ILogger _logger = new GuardedLogger(logger ?? NullLogger.Instance);
     private readonly GroupReader _reader = new(group);
     private readonly TimeProvider _time = time ?? TimeProvider.System;
 
@@ -72,7 +75,7 @@ internal sealed class RaftLocks(IRaftGroup group, IOptions<RaftLockOptions> opti
 
         while (true)
         {
-            KeptSession session = await KeptSession.OpenAsync(group, options.Value.SessionTimeout, _time, cancellation);
+            KeptSession session = await KeptSession.OpenAsync(group, options.Value.SessionTimeout, _time, _logger, cancellation);
             Holder? holder = null;
             try
             {

@@ -30,7 +30,9 @@ public static class RaftRecipes
             static options => options.IsValid, $"{nameof(RaftLockOptions)}.{nameof(RaftLockOptions.SessionTimeout)} is out of its range, allowed is 1 s to 10 min");
         services.AddServedGroup(GroupOf(LocksGroup, nodes, StateMachineRegistry.Locks));
         return services.AddSingleton<IRaftLocks>(static provider => new RaftLocks(
-            provider.GetRequiredService<IRaftGroups>().Group(LocksGroup), provider.GetRequiredService<IOptions<RaftLockOptions>>()));
+            provider.GetRequiredService<IRaftGroups>().Group(LocksGroup),
+            provider.GetRequiredService<IOptions<RaftLockOptions>>(),
+            logger: provider.GetService<ILogger<RaftLocks>>()));
     }
 
     /// <summary>
@@ -64,6 +66,10 @@ public static class RaftRecipes
     /// Adds values to the configuration that all silos share, and registers <see cref="IRaftConfiguration"/>, which changes them. They come
     /// before all sources that were added earlier, and options that are watched (<see cref="IOptionsMonitor{TOptions}"/>) change with them.
     /// </summary>
+    /// <remarks>
+    /// The start of the host waits for the values, for <see cref="RaftGroupOptions.Timeout"/> at most. Options keep their last good values if a shared
+    /// value does not bind or validate; the health check <c>raft configuration values</c> reports that.
+    /// </remarks>
     /// <param name="nodes">How many nodes the group has; 1 to 99.</param>
     public static IHostApplicationBuilder AddRaftConfiguration(this IHostApplicationBuilder builder, int nodes = 3)
     {
@@ -73,8 +79,18 @@ public static class RaftRecipes
         builder.Services.AddServedGroup(GroupOf(ConfigurationGroup, nodes, StateMachineRegistry.KeyValue));
         builder.Services.AddSingleton<IRaftConfiguration>(
             static provider => new RaftConfiguration(provider.GetRequiredKeyedService<GroupClient>(ConfigurationGroup)));
-        builder.Services.AddHostedService(
-            provider => new ConfigurationWatcher(provider.GetRequiredService<IRaftGroups>().Group(ConfigurationGroup), values));
+        new GuardedOptions(values).AddTo(builder.Services);
+        bool startsAfterOrleans = builder.Services.Any(static service => service.ServiceType == typeof(IClusterClient));
+        builder.Services.AddSingleton(provider => new ConfigurationWatcher(
+            provider.GetRequiredService<IRaftGroups>().Group(ConfigurationGroup),
+            values,
+            provider.GetRequiredService<GuardedOptions>(),
+            provider.GetRequiredService<IOptions<RaftGroupOptions>>().Value.Timeout,
+            startsAfterOrleans,
+            provider.GetRequiredService<ILogger<ConfigurationWatcher>>()));
+        builder.Services.AddHostedService(static provider => provider.GetRequiredService<ConfigurationWatcher>());
+        builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(static provider => provider.GetRequiredService<ConfigurationWatcher>());
+        builder.Services.AddHealthChecks().AddCheck<ConfigurationWatcher>("raft configuration values");
         return builder;
     }
 

@@ -11,7 +11,7 @@ internal sealed partial class HandoverService(SiloLab groups, SiloNodes nodes, I
     /// <summary>A stopping silo has little time, and a group without its leader soon elects another one.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
 
-    private readonly ILogger _logger = logger;
+    private readonly ILogger _logger = new GuardedLogger(logger);
 
     public void Participate(ISiloLifecycle lifecycle) =>
         lifecycle.Subscribe(nameof(HandoverService), ServiceLifecycleStage.Active, static _ => Task.CompletedTask, StopAsync);

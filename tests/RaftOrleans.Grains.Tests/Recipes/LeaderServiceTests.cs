@@ -1,6 +1,7 @@
 using System.Threading.Channels;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Recipes;
@@ -35,6 +36,23 @@ public sealed class LeaderServiceTests(OneSilo silo)
     }
 
     [Fact]
+    public async Task A_service_that_fails_in_each_of_its_steps_is_started_again_and_stops_no_host()
+    {
+        await using TestGroup group = await TestGroup.CreateAsync(silo.Cluster.Lab, nodes: 1, machine: StateMachineRegistry.Locks);
+        Attempts attempts = new();
+        HostApplicationBuilder builder = TestApplication.Builder();
+        builder.Services.AddSingleton<IRaftLocks>(new RaftLocks(group.Lab, Microsoft.Extensions.Options.Options.Create(new RaftLockOptions())));
+        builder.Services.AddSingleton(attempts).AddSingleton<ILoggerProvider>(new FailingLogs()).AddLeaderService<Failing>("failing");
+        using IHost host = builder.Build();
+        await host.StartAsync();
+
+        await attempts.Runs.Task.WaitAsync(TestGroup.Patience);
+        await host.StopAsync();
+
+        Assert.Equal((3, 2), (attempts.Created, attempts.Disposed));
+    }
+
+    [Fact]
     public void Only_a_leader_service_gets_a_lock_in_its_constructor()
     {
         ServiceCollection services = new();
@@ -56,6 +74,30 @@ public sealed class LeaderServiceTests(OneSilo silo)
         services.AddSingleton<IRaftLocks>(new RaftLocks(group.Lab, Microsoft.Extensions.Options.Options.Create(new RaftLockOptions())));
         services.AddLeaderService<Worker>("worker");
         return services.BuildServiceProvider();
+    }
+
+    private sealed class Attempts
+    {
+        public int Created { get; set; }
+
+        public int Disposed { get; set; }
+
+        public TaskCompletionSource Runs { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    }
+
+    private sealed class Failing(Attempts attempts) : IHostedService, IAsyncDisposable
+    {
+        private readonly int _number = ++attempts.Created == 1 ? throw new InvalidOperationException("constructor") : attempts.Created;
+
+        public Task StartAsync(CancellationToken cancellationToken)
+        {
+            cancellationToken.Register(static () => throw new InvalidOperationException("callback"));
+            return _number == 2 ? throw new InvalidOperationException("start") : Task.FromResult(attempts.Runs.TrySetResult());
+        }
+
+        public Task StopAsync(CancellationToken cancellationToken) => throw new InvalidOperationException("stop");
+
+        public ValueTask DisposeAsync() => throw new InvalidOperationException($"disposal {++attempts.Disposed}");
     }
 
     private sealed record Place(string Name, ChannelWriter<string> Told);

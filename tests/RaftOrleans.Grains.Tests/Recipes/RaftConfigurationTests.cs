@@ -1,53 +1,136 @@
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Options;
+using RaftOrleans.Consensus;
+using RaftOrleans.Grains.Tests.Providers;
+using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Recipes;
 
-[Collection(nameof(OneSilo))]
-public sealed class RaftConfigurationTests(OneSilo silo)
+/// <summary>The shared configuration in the host of an application.</summary>
+public sealed class RaftConfigurationTests : IDisposable
 {
+    private readonly TemporaryDirectory _directory = new();
+
+    public void Dispose() => _directory.Dispose();
+
     [Fact]
-    public async Task Values_of_the_group_appear_in_options_and_change_there()
+    public async Task Options_follow_the_values_and_neither_a_bad_one_nor_a_callback_stops_the_host()
     {
-        await using TestGroup group = await TestGroup.CreateAsync(silo.Cluster.Lab);
-        GroupConfigurationProvider values = new();
-        IConfigurationRoot configuration = new ConfigurationBuilder()
-            .AddInMemoryCollection([new("Limits:Seats", "5"), new("Limits:Names:0", "eve")]).Add(values).Build();
-        using ServiceProvider services = new ServiceCollection().Configure<Limits>(configuration.GetSection("Limits")).BuildServiceProvider();
-        IOptionsMonitor<Limits> limits = services.GetRequiredService<IOptionsMonitor<Limits>>();
-        Assert.Equal(5, limits.CurrentValue.Seats);
+        using IHost host = await StartAsync();
+        IRaftConfiguration shared = host.Get<IRaftConfiguration>();
+        IOptionsMonitor<Limits> limits = host.Get<IOptionsMonitor<Limits>>();
+        await shared.SetAsync("Limits", new { Seats = 7, Names = new[] { "bob" } });
+        await ApplicationCluster.UntilAsync(() => limits.CurrentValue is { Seats: 7, Names: ["bob"] }, "the options have changed");
 
-        using ConfigurationWatcher watcher = new(group.Lab, values);
-        await watcher.StartAsync(CancellationToken.None);
-        RaftConfiguration shared = new(new GroupClient(group.Lab, 3, TestGroup.Patience));
-        await UntilAsync(() => shared.SetAsync("Limits:Seats", 7), static now => now.Seats == 7);
-        await UntilAsync(() => shared.SetAsync("Limits", new { Names = new[] { "bob" }, IsOpen = true }), static now => now.IsOpen && now.Names is ["bob"]);
-        await UntilAsync(() => shared.RemoveAsync("Limits:Seats"), static now => now.Seats == 5);
-        Assert.False(await shared.RemoveAsync("Limits:Seats"));
-        await watcher.StopAsync(CancellationToken.None);
-
-        async Task UntilAsync(Func<Task> change, Func<Limits, bool> condition)
+        foreach ((string bad, string reason) in new[] { ("1O", "Limits:Seats"), ("-1", "too few") })
         {
-            TaskCompletionSource seen = new(TaskCreationOptions.RunContinuationsAsynchronously);
-            using IDisposable? watch = limits.OnChange(now =>
-            {
-                if (condition(now))
-                {
-                    seen.TrySetResult();
-                }
-            });
-            await change();
-            await seen.Task.WaitAsync(TestGroup.Patience);
+            await shared.SetAsync("Limits:Seats", bad);
+            await UntilHealthAsync(host, HealthStatus.Degraded, reason);
+            Assert.Equal((bad, 7), (host.Get<IConfiguration>()["Limits:Seats"], limits.CurrentValue.Seats));
         }
+
+        using (limits.OnChange(static _ => throw new InvalidOperationException("my callback")))
+        {
+            await shared.SetAsync("Limits:Seats", 8);
+            await UntilHealthAsync(host, HealthStatus.Degraded, "my callback");
+            Assert.Equal(8, limits.CurrentValue.Seats);
+        }
+
+        await shared.RemoveAsync("limits");
+        await UntilHealthAsync(host, HealthStatus.Healthy, "");
+        Assert.Equal(5, limits.CurrentValue.Seats);
+        Assert.False(host.Get<IHostApplicationLifetime>().ApplicationStopping.IsCancellationRequested);
+        await host.StopAsync();
+    }
+
+    [Theory]
+    [InlineData("10", 10, HealthStatus.Healthy)]
+    [InlineData("1O", 5, HealthStatus.Degraded)]
+    public async Task A_hosted_service_finds_the_values_when_it_starts(string stored, int seats, HealthStatus health)
+    {
+        using (IHost first = await StartAsync())
+        {
+            await first.Get<IRaftConfiguration>().SetAsync("Limits:Seats", stored);
+            await first.StopAsync();
+        }
+
+        using IHost host = await StartAsync();
+
+        Assert.Equal(seats, host.Get<Reader>().Seats);
+        Assert.Equal(health, (await HealthAsync(host)).Status);
+        await host.StopAsync();
+    }
+
+    [Fact]
+    public async Task Without_a_majority_the_host_starts_after_the_timeout_and_gets_the_values_later()
+    {
+        using (IHost first = await StartAsync())
+        {
+            await first.Get<IRaftConfiguration>().SetAsync("Limits:Seats", 10);
+            await GroupOf(first).CrashAsync(NodeId.Of(1));
+            await first.StopAsync();
+        }
+
+        using IHost host = await StartAsync(timeout: TimeSpan.FromMilliseconds(300));
+
+        Assert.Equal(5, host.Get<Reader>().Seats);
+        await UntilHealthAsync(host, HealthStatus.Degraded, "have not arrived");
+        await GroupOf(host).RestartAsync(NodeId.Of(1));
+        await UntilHealthAsync(host, HealthStatus.Healthy, "");
+        Assert.Equal("10", host.Get<IConfiguration>()["Limits:Seats"]);
+        await host.StopAsync();
+
+        static ILabGroup GroupOf(IHost host) => host.Get<SiloLab>().Lab.Group(RaftRecipes.ConfigurationGroup);
+    }
+
+    [Fact]
+    public async Task The_first_silo_of_a_new_cluster_does_not_wait_for_the_others()
+    {
+        using IHost host = await StartAsync(timeout: TimeSpan.FromHours(1), silos: 3).WaitAsync(TestGroup.Patience);
+
+        Assert.Empty(await host.Get<IRaftGroups>().GetGroupsAsync());
+        await host.StopAsync();
+    }
+
+    private static async Task<HealthReportEntry> HealthAsync(IHost host) =>
+        (await host.Get<HealthCheckService>().CheckHealthAsync(static check => check.Name == "raft configuration values")).Entries.Single().Value;
+
+    private static async Task UntilHealthAsync(IHost host, HealthStatus status, string text) => Assert.True(
+        await host.Get<SiloLab>().Lab.WaitUntilAsync(
+            async () => await HealthAsync(host) is var health && health.Status == status && health.Description!.Contains(text, StringComparison.Ordinal),
+            TestGroup.Patience),
+        (await HealthAsync(host)).Description);
+
+    private async Task<IHost> StartAsync(TimeSpan? timeout = null, int silos = 1)
+    {
+        HostApplicationBuilder builder = TestApplication.Lone(
+            ("Raft:Data", _directory.Path), ("Raft:AllowFaults", "true"), ("Raft:Silos", $"{silos}"), ("Limits:Seats", "5"));
+        builder.AddRaftSilo();
+        builder.Services.AddSingleton<Reader>().AddHostedService(static services => services.GetRequiredService<Reader>());
+        builder.AddRaftConfiguration(nodes: 1);
+        builder.Services.AddOptions<Limits>().BindConfiguration("Limits").Validate(static limits => limits.Seats > 0, "too few").ValidateOnStart();
+        builder.Services.Configure<RaftGroupOptions>(options => options.Timeout = timeout ?? options.Timeout);
+        IHost host = builder.Build();
+        await host.StartAsync();
+        return host;
     }
 
     private sealed class Limits
     {
         public int Seats { get; set; }
 
-        public bool IsOpen { get; set; }
-
         public IList<string> Names { get; set; } = [];
+    }
+
+    private sealed class Reader(IOptions<Limits> limits) : IHostedService
+    {
+        public int Seats { get; private set; }
+
+        public Task StartAsync(CancellationToken cancellationToken) => Task.FromResult(Seats = limits.Value.Seats);
+
+        public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
     }
 }

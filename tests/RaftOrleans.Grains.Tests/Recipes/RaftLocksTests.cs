@@ -61,6 +61,32 @@ public sealed class RaftLocksTests(OneSilo silo)
         await Assert.ThrowsAsync<ArgumentException>(() => locks.AcquireAsync("a lock"));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_callback_on_Lost_that_throws_stops_nothing(bool expires)
+    {
+        await using TestGroup group = await TestGroup.CreateAsync(silo.Cluster.Lab, nodes: 1, machine: StateMachineRegistry.Locks);
+        ManualTime time = new();
+        RaftLocks locks = new(group.Lab, Options.Create(new RaftLockOptions { SessionTimeout = TimeSpan.FromMinutes(10) }), time);
+        IRaftLockHandle held = await locks.AcquireAsync("printer");
+        int calls = 0;
+        held.Lost.Register(() => throw new InvalidOperationException($"call {Interlocked.Increment(ref calls)}"));
+        if (expires)
+        {
+            await group.Lab.PauseAsync(Consensus.NodeId.Of(1));
+            time.Advance(TimeSpan.FromMinutes(6));
+            Assert.True(held.Lost.IsCancellationRequested);
+            await group.Lab.ResumeAsync(Consensus.NodeId.Of(1));
+        }
+
+        await held.DisposeAsync();
+
+        Assert.Equal(1, calls);
+        await using IRaftLockHandle? next = await locks.TryAcquireAsync("printer");
+        Assert.NotNull(next);
+    }
+
     private static RaftLocks LocksOf(IRaftGroup group, TimeSpan timeout) =>
         new(group, Options.Create(new RaftLockOptions { SessionTimeout = timeout }));
 }

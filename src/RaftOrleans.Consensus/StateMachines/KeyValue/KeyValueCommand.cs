@@ -192,4 +192,5 @@ internal enum KeyValueOperation : byte
     Append = 4,
     Get = 5,
     List = 6,
+    Batch = 7,
 }

@@ -68,7 +68,9 @@ internal static class KeyValueDescription
     {
         if (KeyValueCommandView.Read(command, out KeyValueCommandView view) is { } error)
         {
-            return string.Create(CultureInfo.InvariantCulture, $"malformed command of {command.Length} bytes: {error}");
+            return KeyValueBatch.Read(command) is { } steps
+                ? string.Create(CultureInfo.InvariantCulture, $"BATCH of {steps.Count}, the last: {Of(steps[^1].Command)}")
+                : string.Create(CultureInfo.InvariantCulture, $"malformed command of {command.Length} bytes: {error}");
         }
 
         string key = Key(view.Key.Span);

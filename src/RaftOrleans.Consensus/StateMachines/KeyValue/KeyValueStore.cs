@@ -24,7 +24,7 @@ public sealed class KeyValueStore : IFreezableStateMachine
     {
         if (KeyValueCommandView.Read(command, out KeyValueCommandView view) is { } error)
         {
-            return KeyValueResultWriter.Invalid($"the command is malformed: {error}");
+            return ApplyBatch(index, command) ?? KeyValueResultWriter.Invalid($"the command is malformed: {error}");
         }
 
         switch (view.Operation)
@@ -81,6 +81,27 @@ public sealed class KeyValueStore : IFreezableStateMachine
     /// <inheritdoc/>
     public void Use(IStateView state) => _tree = KeyValueTree.From(
         state as KeyValueTreeView ?? throw new ArgumentException("this is not a state of a key-value store", nameof(state)));
+
+    /// <returns>Null if the command is not a batch.</returns>
+    private ReadOnlyMemory<byte>? ApplyBatch(long index, ReadOnlyMemory<byte> command)
+    {
+        if (KeyValueBatch.Read(command) is not { } steps)
+        {
+            return null;
+        }
+
+        foreach ((_, ReadOnlyMemory<byte> key, ReadOnlyMemory<byte> condition) in steps)
+        {
+            ref readonly KeyValueItem item = ref _tree.Find(key.Span);
+            if (!condition.IsEmpty && (Unsafe.IsNullRef(in item) || !condition.Span.SequenceEqual(KeyValueBatch.ConditionOf(item.Value.Span))))
+            {
+                return KeyValueResultWriter.Mismatch;
+            }
+        }
+
+        steps.ForEach(step => Apply(index, step.Command));
+        return KeyValueResultWriter.Ok;
+    }
 
     private ReadOnlyMemory<byte> CompareAndSet(in KeyValueCommandView view)
     {

@@ -1,0 +1,164 @@
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+
+namespace RaftOrleans.Grains;
+
+/// <summary>Follows the group, and gives each new state of it to the configuration. No failure stops it.</summary>
+/// <remarks>The start of the host waits for the first values at the earliest point where Orleans can call the group.</remarks>
+/// <param name="timeout">How long the start waits.</param>
+/// <param name="startsAfterOrleans">Whether Orleans' hosted service was registered first.</param>
+internal sealed partial class ConfigurationWatcher(
+    IRaftGroup group, GroupConfigurationProvider provider, GuardedOptions options, TimeSpan timeout, bool startsAfterOrleans, ILogger logger)
+    : IHostedLifecycleService, ILifecycleParticipant<ISiloLifecycle>, IHealthCheck, IDisposable
+{
+    private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(1);
+
+    /// <summary>The smallest query: only the index of its answer matters.</summary>
+    private static readonly ReadOnlyMemory<byte> AnyQuery = KeyValueQuery.List("", "", 1);
+
+    private readonly GroupReader _reader = new(group);
+    private readonly ILogger _logger = new GuardedLogger(logger);
+    private readonly CancellationTokenSource _stop = new();
+    private readonly TaskCompletionSource _ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly Lock _lock = new();
+    private Task? _starting;
+    private Task _watching = Task.CompletedTask;
+    private volatile string? _problem = "the shared values have not arrived yet";
+
+    public void Participate(ISiloLifecycle lifecycle) => lifecycle.Subscribe(nameof(ConfigurationWatcher), ServiceLifecycleStage.Active + 1, BeginAsync);
+
+    public Task StartingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public Task StartAsync(CancellationToken cancellationToken) => startsAfterOrleans ? BeginAsync(cancellationToken) : Task.CompletedTask;
+
+    public Task StartedAsync(CancellationToken cancellationToken) => BeginAsync(cancellationToken);
+
+    public Task StoppingAsync(CancellationToken cancellationToken) => _stop.CancelAsync();
+
+    public async Task StopAsync(CancellationToken cancellationToken) =>
+        await _watching.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+    public Task StoppedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    /// <remarks>The container calls this once for each registration, and also if the host was not stopped.</remarks>
+    public void Dispose() => _stop.Cancel();
+
+    public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
+    {
+        // Never unhealthy: all silos have the same values, and a restart does not repair them.
+        string problems = string.Join("; ", options.Problems.Prepend(_problem).OfType<string>());
+        return Task.FromResult(problems.Length == 0 ? HealthCheckResult.Healthy("the shared values are in use") : HealthCheckResult.Degraded(problems));
+    }
+
+    private Task BeginAsync(CancellationToken cancellation)
+    {
+        lock (_lock)
+        {
+            if (_starting is null)
+            {
+                options.Rejected = LogRejected;
+                _watching = Task.Run(() => WatchAsync(_stop.Token), CancellationToken.None);
+                _starting = WaitForValuesAsync(cancellation);
+            }
+
+            return _starting;
+        }
+    }
+
+    private async Task WaitForValuesAsync(CancellationToken cancellation)
+    {
+        try
+        {
+            await _ready.Task.WaitAsync(timeout, cancellation);
+        }
+        catch (TimeoutException)
+        {
+            // The silos that complete the majority may start only after this one.
+            LogLate(timeout.TotalSeconds);
+        }
+    }
+
+    private async Task WatchAsync(CancellationToken stop)
+    {
+        while (!stop.IsCancellationRequested)
+        {
+            try
+            {
+                await FollowAsync(stop);
+            }
+            catch (Exception failure)
+            {
+                if (!stop.IsCancellationRequested)
+                {
+                    _problem = $"the shared values cannot be read: {failure.Message}";
+                    LogNotRead(failure);
+                }
+
+                await Task.Delay(RetryAfter, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            }
+        }
+
+        _ready.TrySetResult();
+    }
+
+    private async Task FollowAsync(CancellationToken stop)
+    {
+        try
+        {
+            await group.GetStateMachineAsync(stop);
+        }
+        catch (LabException failure) when (failure.Reason == LabFailure.NotFound)
+        {
+            // A new cluster has no values, and creates the group only when enough silos have started.
+            _problem = null;
+            _ready.TrySetResult();
+        }
+
+        ReadAnswer change = await _reader.ReadAsync(AnyQuery, cancellation: stop);
+        for (bool isFirst = true; ; isFirst = false)
+        {
+            ConfigurationEntries entries = await ConfigurationEntries.ReadAsync(query => _reader.ReadAsync(query, cancellation: stop));
+            if (provider.Use(entries.ToValues()))
+            {
+                Announce();
+            }
+            else if (isFirst)
+            {
+                _problem = null;
+            }
+
+            _ready.TrySetResult();
+            change = await _reader.ReadNextAsync(AnyQuery, change, stop);
+        }
+    }
+
+    private void Announce()
+    {
+        options.Retry();
+        try
+        {
+            provider.Announce();
+            _problem = null;
+        }
+        catch (Exception failure)
+        {
+            _problem = $"a callback has failed at the last change of the shared values: {failure.GetBaseException().Message}";
+            LogCallbackFailed(failure);
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "A value of the shared configuration is invalid, so {Reason}")]
+    private partial void LogRejected(string reason, Exception failure);
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "A callback has failed at a change of the shared configuration; the new values are in use")]
+    private partial void LogCallbackFailed(Exception failure);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "The shared configuration cannot be read; the next attempt follows")]
+    private partial void LogNotRead(Exception failure);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The shared configuration has not arrived within {Seconds} s, so the host starts without it; its group needs a majority of its nodes")]
+    private partial void LogLate(double seconds);
+}

@@ -1,0 +1,105 @@
+using System.Collections.Concurrent;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
+
+namespace RaftOrleans.Grains;
+
+/// <summary>Keeps shared values that do not bind or validate from the application's options, which keep their last good values.</summary>
+/// <remarks>Otherwise each reader of the options would throw, on all silos and after each restart, and a background service would stop its host.</remarks>
+internal sealed class GuardedOptions(GroupConfigurationProvider provider)
+{
+    private static readonly ConfigurationValues None = new([]);
+
+    private readonly ConcurrentDictionary<(Type Type, string Name), ConfigurationValues> _lastGood = new();
+    private readonly ConcurrentDictionary<(Type Type, string Name), (string Reason, Action Retry)> _rejected = new();
+
+    /// <summary>Reports options that reject the current values for a new reason. The logger depends on options, so this class cannot have one.</summary>
+    public Action<string, Exception>? Rejected { get; set; }
+
+    /// <summary>One line for each kind of options that rejects the current values.</summary>
+    public IEnumerable<string> Problems => _rejected.Values.Select(static rejected => rejected.Reason).Order(StringComparer.Ordinal);
+
+    /// <summary>Replaces the standard factory of options. A factory of the application stays.</summary>
+    public void AddTo(IServiceCollection services)
+    {
+        services.AddOptions().AddSingleton(this);
+        if (services.Last(static service => service.ServiceType == typeof(IOptionsFactory<>) && !service.IsKeyedService).ImplementationType == typeof(OptionsFactory<>))
+        {
+            services.AddTransient(typeof(IOptionsFactory<>), typeof(GuardedOptionsFactory<>));
+        }
+    }
+
+    /// <summary>Creates options from the current values, else from the last good ones, else without shared values.</summary>
+    public T Create<T>(string name, Func<T> create)
+    {
+        (Type, string) key = (typeof(T), name);
+        ConfigurationValues values = provider.Values;
+        try
+        {
+            T options = provider.With(values, create);
+            _lastGood[key] = values;
+            _rejected.TryRemove(key, out _);
+            return options;
+        }
+        catch (Exception failure)
+        {
+            ConfigurationValues good = _lastGood.GetValueOrDefault(key, None);
+            if (good == values || !TryCreate(good, create, out T options))
+            {
+                // Other shared values do not help, so the application gets the error as it would without them.
+                throw;
+            }
+
+            string reason = $"the options {typeof(T).Name}{(name.Length == 0 ? "" : $" '{name}'")} keep their earlier values: {failure.Message}";
+            bool isNew = _rejected.GetValueOrDefault(key).Reason != reason;
+            _rejected[key] = (reason, () => Create(name, create));
+            if (isNew)
+            {
+                Rejected?.Invoke(reason, failure);
+            }
+
+            return options;
+        }
+    }
+
+    /// <summary>Tries the rejecting options with the current values. Options that no monitor watches are not created again otherwise.</summary>
+    public void Retry()
+    {
+        foreach (((Type, string) key, (_, Action retry)) in _rejected)
+        {
+            try
+            {
+                retry();
+            }
+            catch (Exception)
+            {
+                // The services that configured them are gone; the next reader finds out.
+                _rejected.TryRemove(key, out _);
+            }
+        }
+    }
+
+    private bool TryCreate<T>(ConfigurationValues values, Func<T> create, out T options)
+    {
+        try
+        {
+            options = provider.With(values, create);
+            return true;
+        }
+        catch (Exception)
+        {
+            options = default!;
+            return false;
+        }
+    }
+}
+
+internal sealed class GuardedOptionsFactory<T>(
+    IEnumerable<IConfigureOptions<T>> setups, IEnumerable<IPostConfigureOptions<T>> postSetups, IEnumerable<IValidateOptions<T>> validations, GuardedOptions guard)
+    : IOptionsFactory<T>
+    where T : class
+{
+    private readonly OptionsFactory<T> _factory = new(setups, postSetups, validations);
+
+    public T Create(string name) => guard.Create(name, () => _factory.Create(name));
+}

@@ -1,0 +1,90 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
+using Microsoft.Extensions.Configuration;
+using RaftOrleans.Grains;
+
+namespace RaftOrleans;
+
+/// <summary>Changes the configuration of all silos. <see cref="RaftRecipes.AddRaftConfiguration"/> registers it.</summary>
+/// <remarks>Keys ignore case, as in <see cref="IConfiguration"/>. Each call takes effect as a whole, and the last one wins.</remarks>
+public interface IRaftConfiguration
+{
+    /// <summary>Gives a key a value. All silos have it in their <see cref="IConfiguration"/> within a moment.</summary>
+    /// <remarks>
+    /// The value replaces the earlier value of this key with all its properties. Keys below it that were set separately stay, unless the value has
+    /// them, too. An array replaces all elements.
+    /// </remarks>
+    /// <param name="key">The key, as <c>Limits:Seats</c>; at most 1,024 bytes.</param>
+    /// <param name="value">Text, a number, null, or an object or array whose properties or elements become keys below this one.</param>
+    /// <param name="cancellation">Ends the wait; the value may still be set.</param>
+    Task SetAsync<TValue>(string key, TValue value, CancellationToken cancellation = default);
+
+    /// <summary>Removes a key and all keys below it, so that the other sources count again, such as <c>appsettings.json</c>.</summary>
+    /// <returns>Whether there was a value of this key or below it.</returns>
+    Task<bool> RemoveAsync(string key, CancellationToken cancellation = default);
+}
+
+/// <summary>Writes configuration into a group that replicates a <see cref="KeyValueStore"/>.</summary>
+internal sealed class RaftConfiguration(GroupClient group) : IRaftConfiguration
+{
+    /// <summary>Not the format of commands: the binder of options reads these values, and knows neither references nor names of types.</summary>
+    private static readonly JsonSerializerOptions Format = new()
+    {
+        PropertyNamingPolicy = JsonNamingPolicy.CamelCase,
+        IncludeFields = true,
+        NumberHandling = JsonNumberHandling.AllowNamedFloatingPointLiterals,
+        Converters = { new JsonStringEnumConverter() },
+        TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { UseKeyNames } },
+    };
+
+    public async Task SetAsync<TValue>(string key, TValue value, CancellationToken cancellation = default)
+    {
+        ArgumentException.ThrowIfNullOrEmpty(key);
+        JsonElement json = JsonSerializer.SerializeToElement(value, Format);
+        await ChangeAsync(key, entries => entries.Set(key, json), cancellation);
+    }
+
+    public async Task<bool> RemoveAsync(string key, CancellationToken cancellation = default)
+    {
+        ArgumentException.ThrowIfNullOrEmpty(key);
+        return await ChangeAsync(key, entries => entries.Remove(key), cancellation);
+    }
+
+    /// <returns>Whether there was something to change.</returns>
+    private async Task<bool> ChangeAsync(
+        string key, Func<ConfigurationEntries, List<(string Key, string? Found, string? Json)>> plan, CancellationToken cancellation)
+    {
+        while (true)
+        {
+            var changes = plan(await ConfigurationEntries.ReadAsync(query => group.AskAsync(query, ReadConsistency.Linearizable, cancellation)));
+            if (changes.Count == 0)
+            {
+                return false;
+            }
+
+            KeyValueResult result = KeyValueResult.Parse(await group.SendAsync(KeyValueClient.BatchOf(changes), cancellation));
+            if (result.Status == KeyValueStatus.Ok)
+            {
+                return true;
+            }
+
+            // After a mismatch, another writer has changed one of the entries first.
+            if (result.Status != KeyValueStatus.Mismatch)
+            {
+                throw new RaftCommandException(result.Reason ?? $"'{key}' was not changed");
+            }
+        }
+    }
+
+    private static void UseKeyNames(JsonTypeInfo type)
+    {
+        foreach (JsonPropertyInfo property in type.Properties)
+        {
+            if (property.AttributeProvider?.GetCustomAttributes(typeof(ConfigurationKeyNameAttribute), inherit: true) is [ConfigurationKeyNameAttribute key])
+            {
+                property.Name = key.Name;
+            }
+        }
+    }
+}
