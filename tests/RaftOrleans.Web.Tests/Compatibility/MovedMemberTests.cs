@@ -9,19 +9,21 @@ namespace RaftOrleans.Web.Tests;
 public class MovedMemberTests
 {
     [Theory]
-    [InlineData(true, typeof(IRaftGroup))]
-    [InlineData(false, typeof(ILabGroup))]
-    public void A_call_through_one_interface_reaches_the_implementation_of_the_other(bool implementsLabGroup, Type calledThrough)
+    [InlineData(typeof(ExplicitLabGroup), typeof(IRaftGroup), typeof(IRaftGroup), 13)]
+    [InlineData(typeof(ExplicitRaftGroup), typeof(IRaftGroup), typeof(ILabGroup), 13)]
+    [InlineData(typeof(ExplicitLab), typeof(IRaftGroups), typeof(IRaftGroups), 3)]
+    [InlineData(typeof(ExplicitRaftGroups), typeof(IRaftGroups), typeof(ILab), 3)]
+    public void A_call_through_one_interface_reaches_the_implementation_of_the_other(Type decorator, Type movedTo, Type calledThrough, int members)
     {
-        MethodInfo[] moved = [.. typeof(IRaftGroup).GetMethods().Where(static method => Twin(typeof(ILabGroup), method) is not null)];
-        Assert.Equal(13, moved.Length);
+        Type movedFrom = movedTo == typeof(IRaftGroup) ? typeof(ILabGroup) : typeof(ILab);
+        MethodInfo[] moved = [.. movedTo.GetMethods().Where(method => Twin(movedFrom, method)?.ReturnType == method.ReturnType)];
+        Assert.Equal(members, moved.Length);
         foreach (MethodInfo method in moved)
         {
-            IRaftGroup inner = Substitute.For<IRaftGroup>();
-            ILabGroup group = implementsLabGroup ? new ExplicitLabGroup(inner) : new ExplicitRaftGroup(inner);
+            object inner = Substitute.For([movedTo], []);
             object?[] arguments = [.. method.GetParameters().Select(Argument)];
 
-            Twin(calledThrough, method)!.Invoke(group, arguments);
+            Twin(calledThrough, method)!.Invoke(Activator.CreateInstance(decorator, inner), arguments);
 
             ICall call = Assert.Single(inner.ReceivedCalls());
             Assert.Equal(method, call.GetMethodInfo());
@@ -80,6 +82,8 @@ public class MovedMemberTests
         "expected" => new RaftOptions { PreVote = false },
         "after" or "from" => 4L,
         "count" => 5,
+        "group" => "g",
+        "specification" => new GroupSpecification { Name = "g" },
         "follow" => false,
         "command" or "query" => new ReadOnlyMemory<byte>([6]),
         _ => parameter.ParameterType == typeof(LeaderRequest) ? new TransferRequest(NodeId.Of(3)) : Activator.CreateInstance(parameter.ParameterType),
