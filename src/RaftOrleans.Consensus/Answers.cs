@@ -112,4 +112,7 @@ public enum ReadOutcome
 
     /// <summary>The leadership was not confirmed, or the index was not applied, in time.</summary>
     TimedOut,
+
+    /// <summary>The state machine threw, and would on other nodes too. The result is the type and message of the exception in UTF-8.</summary>
+    Failed,
 }

@@ -18,6 +18,9 @@ public abstract class Message
 
     /// <summary>The sender's term. A PreVote request, and the reply that grants it, carry the next term instead.</summary>
     public long Term { get; }
+
+    /// <summary>What rides along for the comparison of copies, or null. It is set before the message leaves its node.</summary>
+    internal CopyNote? Note { get; set; }
 }
 
 /// <summary>Asks for a vote (paper, section 5.2), or whether the voter would give one (PreVote, dissertation, section 9.6).</summary>

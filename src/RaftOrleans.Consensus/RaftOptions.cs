@@ -110,6 +110,18 @@ public sealed record RaftOptions
     /// </summary>
     public TimeSpan SleepAfter { get; init; }
 
+    /// <summary>
+    /// Time between comparisons of the nodes' copies of the state; at most 1 h, zero for never, default 5 s. A group also compares before it
+    /// sleeps. Large states are compared less often, so that the cost stays bounded.
+    /// </summary>
+    public TimeSpan CompareInterval { get; init; } = TimeSpan.FromSeconds(5);
+
+    /// <summary>
+    /// Whether the group stops when its copies differ and it cannot replace a minority without interruption. Default false: it continues and
+    /// reports the difference.
+    /// </summary>
+    public bool StopWhenCopiesDiffer { get; init; }
+
     /// <summary>The options of running nodes after a change to the given ones: the promise that leases rely on stays as it was.</summary>
     public RaftOptions GoingOnWith(RaftOptions options)
     {
@@ -177,6 +189,7 @@ public sealed record RaftOptions
         Check(SnapshotBytesPerSecond >= 0, SnapshotBytesPerSecond, $"0 bytes or more");
         CheckTime(LeasePromise, TimeSpan.Zero, hour, $"0 to 1 h");
         CheckTime(SleepAfter, TimeSpan.Zero, TimeSpan.MaxValue, $"0 or more");
+        CheckTime(CompareInterval, TimeSpan.Zero, hour, $"0 to 1 h");
         Check(LeaseDriftBound is >= 1 and <= 10, LeaseDriftBound, $"1 to 10");
         Check(DiskStallTimeout >= TimeSpan.Zero && DiskStallTimeout <= hour, DiskStallTimeout, $"0 to 1 h");
         _lastValid = errors.Count == 0 ? this : _lastValid;

@@ -74,4 +74,13 @@ public enum TraceKind
 
     /// <summary>The node ignored a message; the reason says why.</summary>
     MessageIgnored,
+
+    /// <summary>The node could not write its snapshot, or could not read the leader's; the reason says why. It tries again later.</summary>
+    SnapshotFailed,
+
+    /// <summary>The node learned that copies of the state differ; the reason says where.</summary>
+    CopiesDiffer,
+
+    /// <summary>The group no longer reports a difference between its copies.</summary>
+    CopiesAgree,
 }

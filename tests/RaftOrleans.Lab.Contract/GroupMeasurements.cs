@@ -4,7 +4,7 @@ using System.Diagnostics.Metrics;
 namespace RaftOrleans.Lab.Contract;
 
 /// <summary>What is measured of one group, while others run beside it.</summary>
-internal sealed class GroupMeasurements : IDisposable
+public sealed class GroupMeasurements : IDisposable
 {
     private readonly MeterListener _listener = new();
     private readonly ConcurrentDictionary<string, double> _sums = new();

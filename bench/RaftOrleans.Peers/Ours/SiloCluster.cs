@@ -70,7 +70,7 @@ internal sealed class SiloCluster(int silos) : IAsyncDisposable
         silo.UseLocalhostClustering(_ports[number], _ports[silos + number], new IPEndPoint(IPAddress.Loopback, _ports[0]));
         silo.Configure<SiloOptions>(options => options.SiloName = $"silo-{number}");
         silo.AddRaftGrains();
-        silo.Services.AddRaftStateMachine(GrainGroups.Machine);
+        silo.Services.AddRaftStateMachine(GrainGroups.Machine).AddRaftStateMachine(CopiesTable.Machine);
         if (files is not null)
         {
             silo.AddRaftFiles(WriteAheadLog.Open(files.NewPath()));

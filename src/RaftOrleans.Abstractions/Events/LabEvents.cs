@@ -61,7 +61,7 @@ public static class LabEvents
     /// <summary>Whether an event is kept although many follow it: faults and controls, elections, memberships, violations.</summary>
     public static bool Matters(LabEvent labEvent) => labEvent.Kind switch
     {
-        LabEventKind.Node => labEvent.Name == nameof(TraceKind.MembershipChanged) || IsElection(labEvent),
+        LabEventKind.Node => labEvent.Name is nameof(TraceKind.MembershipChanged) or nameof(TraceKind.CopiesDiffer) || IsElection(labEvent),
         LabEventKind.Lost => false,
         _ => true,
     };
@@ -94,6 +94,9 @@ public static class LabEvents
             TraceKind.TransferStarted => $"{trace.Node} hands its leadership over to {trace.Peer}",
             TraceKind.TransferEnded when trace.Reason.Length == 0 => $"{trace.Node} has handed its leadership over to {trace.Peer}",
             TraceKind.TransferEnded => $"{trace.Node} has not handed its leadership over to {trace.Peer}{because}",
+            TraceKind.SnapshotFailed => $"{trace.Node} continues and will try again{because}",
+            TraceKind.CopiesDiffer => $"{trace.Node} reports that copies differ{because}",
+            TraceKind.CopiesAgree => $"{trace.Node} no longer reports that copies differ",
             _ => $"{trace.Node} {trace.Kind}{because}",
         };
     }

@@ -76,12 +76,10 @@ public static class ReplacedNode
         ILab lab, ILabGroup group, NodeId node, TimeSpan within, CancellationToken cancellation = default)
     {
         Membership membership = Check(await group.GetStatusAsync(cancellation), node);
-        NodeId[] former = [.. membership.All.Distinct().Where(member => member.Number == node.Number)];
-        bool votes = former.Any(member => membership.IsVoter(member) || membership.Joining.Contains(member));
-
         NodeId next = await (group is IRepairableGroup repairable ? repairable.WipeToReplaceAsync(node, cancellation) : group.WipeAsync(node, cancellation));
         await group.RestartAsync(next, cancellation);
-        MembershipChange change = new() { Removed = [.. former], Voters = votes ? [next] : [], Learners = votes ? [] : [next] };
+        MembershipChange change = ChangeFor(membership, next);
+        bool votes = !change.Voters.IsEmpty;
         await ChangeAsync(lab, group, change, within, cancellation);
         bool isThere = await lab.WaitUntilAsync(
             async () => HasCaughtUp(await group.GetStatusAsync(cancellation), next, votes), within, cancellation);
@@ -91,6 +89,14 @@ public static class ReplacedNode
                 LabFailure.TimedOut,
                 $"{next} belongs to the group in the place of {node} and is still catching up;"
                 + $" {(votes ? "it votes as soon as it has, and " : "")}nothing else has to be done");
+    }
+
+    /// <summary>The change by which a node takes the place of its earlier incarnations.</summary>
+    internal static MembershipChange ChangeFor(Membership membership, NodeId next)
+    {
+        NodeId[] former = [.. membership.All.Where(member => member.Number == next.Number)];
+        bool votes = former.Any(member => membership.IsVoter(member) || membership.Joining.Contains(member));
+        return new MembershipChange { Removed = [.. former], Voters = votes ? [next] : [], Learners = votes ? [] : [next] };
     }
 
     /// <summary>Changes the membership. A leader that has just been elected refuses that for a moment, as does one that changes it.</summary>

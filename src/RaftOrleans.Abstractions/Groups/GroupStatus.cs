@@ -90,6 +90,18 @@ public sealed record NodeStatus
     /// <summary>Why its process ended by itself or does not start, in words; null where it runs, or a user has ended it.</summary>
     public string? Failure { get; init; }
 
+    /// <summary>The kind of <see cref="Failure"/>, where the group or an operator must act on it.</summary>
+    public NodeStop Stop { get; init; }
+
+    /// <summary>Where the copies of its group differ, and what follows from that; null where it knows of no difference.</summary>
+    public string? CopyDifference { get; init; }
+
+    /// <summary>On a leader: the last entry after which it has compared copies; 0 for none.</summary>
+    public long ComparedIndex { get; init; }
+
+    /// <summary>Why it cannot write its snapshot or read the leader's; null where it can. It runs, and tries again.</summary>
+    public string? SnapshotFailure { get; init; }
+
     /// <summary>When it will stand for election unless it hears from a leader; null if it will not.</summary>
     public TimeSpan? ElectionAt { get; init; }
 
@@ -127,6 +139,22 @@ public enum NodeHealth
     Unreachable,
 }
 
+/// <summary>Why a node has stopped by itself although its disk is sound.</summary>
+public enum NodeStop
+{
+    /// <summary>It runs, or has stopped for another reason.</summary>
+    None,
+
+    /// <summary>It has met a command or snapshot of a newer version of the application, and continues when its silo has that version.</summary>
+    NewerVersion,
+
+    /// <summary>Its copy differs from that of the majority, so a new member takes its place.</summary>
+    CopyDiffers,
+
+    /// <summary>The copies of its group differ, and <see cref="RaftOptions.StopWhenCopiesDiffer"/> is set.</summary>
+    GroupDiffers,
+}
+
 /// <summary>A leader's knowledge of a follower.</summary>
 /// <param name="Id">The follower.</param>
 /// <param name="MatchIndex">Up to here its durable log is known to equal the leader's.</param>
@@ -158,9 +186,20 @@ public static class NodeStatuses
             LastApplied = core.LastApplied,
             ElectionAt = process.Health == NodeHealth.Running && electionAt != TimeSpan.MaxValue ? electionAt : null,
             IsAsleep = core.IsAsleep,
+            CopyDifference = core.CopyDifference,
+            ComparedIndex = core.ComparedIndex,
+            SnapshotFailure = core.SnapshotFailure,
             Votes = core.Votes,
             Peers = core.Role == Role.Leader ? [.. core.Followers.Select(PeerStatusOf)] : [],
         };
+
+    /// <summary>The kind of the failure that has ended a node.</summary>
+    internal static NodeStop StopOf(Exception failure) => failure switch
+    {
+        NewerVersionException => NodeStop.NewerVersion,
+        CopyDiffersException differs => differs.IsToBeReplaced ? NodeStop.CopyDiffers : NodeStop.GroupDiffers,
+        _ => NodeStop.None,
+    };
 
     private static PeerStatus PeerStatusOf(FollowerProgress progress) => new(
         progress.Id, progress.MatchIndex, progress.NextIndex, progress.State.ToString().ToLowerInvariant(), progress.Inflight);

@@ -41,3 +41,12 @@ public enum LabFailure
     /// <summary>The session is not known: it has expired, was closed, or never was. It is never opened again by itself.</summary>
     SessionExpired,
 }
+
+/// <summary>Turns the failure of a query into an exception, so that no caller takes the query to the next node.</summary>
+internal static class FailedQueries
+{
+    /// <exception cref="LabException"><see cref="LabFailure.Invalid"/> if the state machine threw.</exception>
+    public static ReadAnswer OrThrow(this ReadAnswer answer) => answer.Outcome == ReadOutcome.Failed
+        ? throw new LabException(LabFailure.Invalid, $"the query has failed in the state machine: {System.Text.Encoding.UTF8.GetString(answer.Result.Span)}")
+        : answer;
+}

@@ -28,6 +28,10 @@ public static class LogLines
         {
             return $"malformed {entry.Kind}: {error.Message}";
         }
+        catch (Exception error)
+        {
+            return $"{entry.Command.Length} bytes that the state machine cannot describe: {MachineFailures.Describe(error)}";
+        }
     }
 
     /// <summary>A session's command in words.</summary>

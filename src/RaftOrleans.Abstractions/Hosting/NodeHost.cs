@@ -31,6 +31,11 @@ internal abstract partial class NodeHost(LocalClock clock, HostDuties duties)
     protected void Start(RaftNode core)
     {
         Core = core;
+        if (Compares(core))
+        {
+            core.CompareCopies();
+        }
+
         _wakeAt = TimeSpan.MaxValue;
     }
 
@@ -105,7 +110,12 @@ internal abstract partial class NodeHost(LocalClock clock, HostDuties duties)
                 Begin(work);
             }
 
-            if (Core == core)
+            if (Core == core && core.Halt is { } halt)
+            {
+                // No caller gets an answer from a copy that is known to be wrong.
+                Failed("compare", halt, isDisk: false);
+            }
+            else if (Core == core)
             {
                 Wake(core.NextDeadline);
                 Answer(output, core);
@@ -160,6 +170,9 @@ internal abstract partial class NodeHost(LocalClock clock, HostDuties duties)
             WakeAt(deadline);
         }
     }
+
+    /// <summary>Whether a node takes part in the comparison of copies.</summary>
+    protected virtual bool Compares(RaftNode core) => true;
 
     /// <summary>Whether an exception comes from the node, and not from the world around it.</summary>
     protected virtual bool IsOfNode(Exception error) => true;

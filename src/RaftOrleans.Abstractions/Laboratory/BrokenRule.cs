@@ -105,6 +105,8 @@ public sealed record BrokenRule(int Number, string Name, string Broken, IReadOnl
             [Monotonicity, ElectionSafety, CommittedOnQuorum, LeaderCompleteness]) { Section = "dissertation 3.8", Host = new LetsEarlierLivesWrite() },
         new(42, "failed-write-repeated", "a failed write is repeated, and what it has lost is taken for written",
             [CommittedOnQuorum, Monotonicity, LeaderCompleteness]) { Section = "dissertation 3.8", Host = new ContinuesAfterFailedWrite() },
+        new(43, "copy-differs", "one node's state machine also changes by something that is not in the log",
+            [StateMachineSafety]) { Section = "paper 2", Host = new ChangesOneCopy() },
     ];
 
     /// <summary>Finds one by its number or name.</summary>
@@ -146,6 +148,9 @@ public class HostDuties
 
     /// <summary>Whether a process keeps writes of its earlier lives from its disk once it has read it.</summary>
     public virtual bool FencesEarlierLives() => true;
+
+    /// <summary>Whether only committed commands change a state machine, so that all copies stay equal (paper, section 2).</summary>
+    public virtual bool LeavesStateToLog() => true;
 
     /// <summary>Whether a process refuses to start from a corrupt log. Unlike a torn end, a corrupt record may be acknowledged.</summary>
     public virtual bool RefusesDamagedLog() => true;

@@ -273,3 +273,9 @@ internal sealed class ContinuesAfterFailedWrite : HostDuties
 {
     public override bool StopsWhenWriteFails() => false;
 }
+
+/// <summary>One node writes a key of its own into its copy.</summary>
+internal sealed class ChangesOneCopy : HostDuties
+{
+    public override bool LeavesStateToLog() => false;
+}

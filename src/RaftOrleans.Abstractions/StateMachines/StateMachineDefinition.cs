@@ -117,6 +117,10 @@ public sealed record StateMachineOperation
         {
             throw new LabException(LabFailure.Invalid, $"'{Name}' is refused: {error.Message}; wanted is: {Usage.Form}", error);
         }
+        catch (Exception error) when (error is not LabException)
+        {
+            throw new LabException(LabFailure.Invalid, $"'{Name}' has failed with {MachineFailures.Describe(error)}; wanted is: {Usage.Form}", error);
+        }
     }
 }
 

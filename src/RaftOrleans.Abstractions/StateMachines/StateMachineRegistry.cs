@@ -102,7 +102,7 @@ public sealed class StateMachineCatalog(StateMachineRegistry registry) : IStateM
         {
             return Task.FromResult(registry.Find(machine).ReadResult(result));
         }
-        catch (FormatException error)
+        catch (Exception error) when (error is not LabException)
         {
             throw new LabException(LabFailure.Conflict, $"this is no answer of '{machine}': {error.Message}", error);
         }

@@ -46,6 +46,9 @@ public sealed class NodeMetrics
     /// <summary>Its role, and whether it sleeps.</summary>
     internal (Role Role, bool IsAsleep) State => (_role, _isAsleep);
 
+    /// <summary>Whether it reports that copies differ.</summary>
+    internal bool HasDifference { get; private set; }
+
     internal long Sessions { get; private set; }
 
     /// <summary>Messages with entries that its followers have not acknowledged.</summary>
@@ -62,6 +65,7 @@ public sealed class NodeMetrics
     {
         Listeners.Call((this, node, output.Write, began, now), static step => step.Item1.MeasureWrites(step.node, step.Write, step.began, step.now));
         _isAsleep = node.IsAsleep;
+        HasDifference = node.CopyDifference is not null;
         if (!RaftMeter.IsListenedTo)
         {
             _role = node.Role;
@@ -128,6 +132,9 @@ public sealed class NodeMetrics
                     break;
                 case TraceKind.SnapshotInstalled:
                     CountSnapshot("installed");
+                    break;
+                case TraceKind.SnapshotFailed:
+                    CountSnapshot("failed");
                     break;
             }
         }

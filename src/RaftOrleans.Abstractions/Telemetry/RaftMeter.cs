@@ -69,7 +69,7 @@ public static class RaftMeter
 
     /// <summary>Snapshots by what was done with them.</summary>
     internal static readonly Counter<long> Snapshots = Meter.CreateCounter<long>(
-        "raft.snapshots", "{snapshot}", "Snapshots that the node has taken, begun to send, or installed");
+        "raft.snapshots", "{snapshot}", "Snapshots that the node has taken, begun to send, installed, or failed to write or read");
 
     internal static readonly Counter<long> Messages = Meter.CreateCounter<long>(
         "raft.messages", "{message}", "Messages that the node has sent, by kind; some may be lost on their way");
@@ -97,6 +97,11 @@ public static class RaftMeter
             "By",
             "Commands that the node holds uncommitted as the leader; 0 where it does not lead"),
         Snapshots,
+        Meter.CreateObservableGauge(
+            "raft.copies.differences",
+            () => OfNodes(static node => node.HasDifference ? 1 : 0),
+            "{difference}",
+            "1 while the node reports that the copies of its group differ, otherwise 0"),
         Meter.CreateObservableGauge(
             "raft.sessions", () => OfNodes(static node => node.Sessions), "{session}", "Client sessions in the node's state"),
         Messages,

@@ -133,7 +133,7 @@ internal sealed class TypedMachine<TState> : IComparableStateMachine
 
 /// <summary>A newer version of the application has sent this message. A node that skipped it would differ from the others.</summary>
 internal sealed class UnknownMessageException(string machine, string message, string why)
-    : Exception($"the message '{message}' of the state machine '{machine}' {why} here, so a newer version of the application has sent it; update this silo");
+    : NewerVersionException($"the message '{message}' of the state machine '{machine}' {why} here, so a newer version of the application has sent it; update this silo");
 
 /// <summary>Lets handlers compare, parse and format in the same way on every machine.</summary>
 internal readonly ref struct InvariantCulture(CultureInfo before)

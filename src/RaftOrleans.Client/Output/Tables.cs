@@ -72,6 +72,7 @@ internal static class StatusTable
         new[]
         {
             node.Failure is { } failure ? $"does not run: {failure}" : null,
+            node.Warning,
             node.Disk is { } disk ? $"disk {disk}" : null,
             node.Clock is { } clock ? $"clock {clock}" : null,
             node.StepMs > 0 ? $"takes {DurationArgument.Format(TimeSpan.FromMilliseconds(node.StepMs))} for every input" : null,

@@ -303,7 +303,7 @@ public static class MessageBatch
         long size = 1 + Varint.MaxSize;
         foreach (Message message in messages)
         {
-            size += MessageCodec.EstimateBody(message);
+            size += MessageCodec.EstimateBody(message) + (message.Note is null ? 0 : MessageCodec.EstimateBody(CopyNoteCodec.Wrap(message)));
         }
 
         return EntryCodec.Clamp(size);
@@ -311,21 +311,42 @@ public static class MessageBatch
 
     private static void Write(ref CodecWriter writer, ReadOnlySpan<Message> messages)
     {
-        writer.Unsigned(messages.Length);
+        int notes = 0;
+        foreach (Message message in messages)
+        {
+            notes += message.Note is null ? 0 : 1;
+        }
+
+        // The leader asks again for what a full batch has no room for.
+        notes = Math.Min(notes, CodecLimits.MaxMessagesPerBatch - messages.Length);
+        writer.Unsigned(messages.Length + notes);
         foreach (Message message in messages)
         {
             MessageCodec.WriteBody(ref writer, message);
+            if (message.Note is not null && notes-- > 0)
+            {
+                MessageCodec.WriteBody(ref writer, CopyNoteCodec.Wrap(message));
+            }
         }
     }
 
     private static Message[] Read(ref CodecReader reader)
     {
         Message[] messages = new Message[reader.Count("the number of messages", CodecLimits.MaxMessagesPerBatch, MessageCodec.MinBodySize)];
+        int count = 0;
         for (int i = 0; i < messages.Length; i++)
         {
-            messages[i] = MessageCodec.ReadBody(ref reader);
+            Message message = MessageCodec.ReadBody(ref reader);
+            if (count > 0 && CopyNoteCodec.Unwrap(message) is { } note)
+            {
+                messages[count - 1].Note = note;
+            }
+            else
+            {
+                messages[count++] = message;
+            }
         }
 
-        return messages;
+        return count == messages.Length ? messages : messages[..count];
     }
 }

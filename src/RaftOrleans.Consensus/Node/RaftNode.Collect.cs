@@ -31,7 +31,7 @@ public partial class RaftNode
         {
             TimeSpan timer = Role switch
             {
-                _ when IsAsleep => TimeSpan.MaxValue,
+                _ when IsAsleep => ComparisonDeadline,
                 Role.Leader => FirstLeaderDeadline,
 
                 // Also a candidate may learn that it does not vote any more.
@@ -55,6 +55,7 @@ public partial class RaftNode
         }
 
         Take(message);
+        TakeNote(message);
     }
 
     /// <summary>Handles a message that is for this node.</summary>
@@ -90,6 +91,7 @@ public partial class RaftNode
         GiveUpTransfer();
         if (IsAsleep)
         {
+            WakeToCompare();
             return;
         }
 
@@ -176,6 +178,7 @@ public partial class RaftNode
             OpenReadRound();
             ConfirmReads();
             DriveTransfer();
+            DriveComparisons();
             Replicate();
             SleepIfAcknowledged();
             StepDownIfRemoved();
@@ -188,6 +191,7 @@ public partial class RaftNode
         AnswerReads();
         output.Write = _storage.TakeWrite(_hardState, _now);
         _outbox.Release(_storage.DurableTicket, output.Messages);
+        AttachNotes(output.Messages);
     }
 
     private static TimeSpan Earlier(TimeSpan one, TimeSpan other) => one < other ? one : other;
@@ -210,7 +214,14 @@ public partial class RaftNode
 
     private TimeSpan Slowed(TimeSpan time) => new(time.Ticks * Slowdown);
 
-    private void Advance(TimeSpan now) => _now = now > _now ? now : _now;
+    private void Advance(TimeSpan now)
+    {
+        _now = now > _now ? now : _now;
+        if (_hasStalled)
+        {
+            ForgiveStall();
+        }
+    }
 
     /// <summary>Applies committed entries, but only so many at once that a node with a long log stays responsive.</summary>
     private void ApplyCommitted(NodeOutput output)
@@ -229,8 +240,12 @@ public partial class RaftNode
             {
                 UseMembership();
             }
+
+            CompareAfter(entry);
         }
 
+        // A node that applies entries needs no snapshot from the leader any more.
+        _reading = output.Applied.Count > 0 ? default : _reading;
         _hasMoreToApply = LastApplied < CommitIndex;
     }
 

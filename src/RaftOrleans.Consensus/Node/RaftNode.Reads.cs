@@ -1,3 +1,5 @@
+using System.Text;
+
 namespace RaftOrleans.Consensus;
 
 /// <content>
@@ -248,8 +250,20 @@ public partial class RaftNode
         _confirmedReads.RemoveAll(read => _rules.MayAnswerRead(read.Index, LastApplied));
     }
 
-    private void AnswerRead(long read, ReadOnlyMemory<byte> query) =>
-        _readAnswers.Add((read, new ReadAnswer(ReadOutcome.Answered, LastApplied, _state.Machine.Query(query), Leader)));
+    private void AnswerRead(long read, ReadOnlyMemory<byte> query)
+    {
+        try
+        {
+            _readAnswers.Add((read, new ReadAnswer(ReadOutcome.Answered, LastApplied, _state.Machine.Query(query), Leader)));
+        }
+        catch (Exception error)
+        {
+            // A query changes nothing, so the node can continue whatever was thrown.
+            string failure = MachineFailures.Describe(error);
+            Trace(TraceKind.ReadRefused, reason: $"the state machine threw {failure}");
+            _readAnswers.Add((read, new ReadAnswer(ReadOutcome.Failed, LastApplied, Encoding.UTF8.GetBytes(failure), Leader)));
+        }
+    }
 
     private void RefuseRead(PendingRead read, ReadOutcome outcome, string reason)
     {

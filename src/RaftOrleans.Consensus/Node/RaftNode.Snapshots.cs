@@ -1,24 +1,13 @@
 namespace RaftOrleans.Consensus;
 
-/// <content>Snapshots and log compaction (paper, section 7; dissertation, chapter 5).</content>
+/// <content>Starting from a snapshot, and sending one to a follower (paper, section 7; dissertation, chapter 5).</content>
 public partial class RaftNode
 {
     /// <summary>The limit for indexes, as <see cref="MaxTerm"/> for terms: no log could continue after the last 64-bit number.</summary>
     private const long MaxSnapshotIndex = 1L << 62;
 
-    /// <summary>From this size on, in bytes, a state waits for a longer log before the next snapshot.</summary>
-    private const long LargeState = 64 << 20;
-
-    /// <summary>How many times as large as the log since its last snapshot a large state may be when the next one is taken.</summary>
-    private const int LargeStatePerLog = 4;
-
-    /// <summary>The approximate bytes of memory for an entry besides its command.</summary>
-    private const int EntryOverhead = 100;
-
     /// <summary>Bytes of a leader's snapshot that have arrived; 0 if none is coming.</summary>
     public int IncomingSnapshotBytes => (int)Math.Min(_incoming?.Received ?? 0, int.MaxValue);
-
-    private long AppliedSinceSnapshot => LastApplied - (_snapshot?.Last.Index ?? 0);
 
     /// <summary>
     /// Hands the work that takes longer the larger the state is to the host (<see cref="NodeOutput.SnapshotWork"/>). The node continues
@@ -53,84 +42,13 @@ public partial class RaftNode
         {
             Install(_installing);
         }
-    }
-
-    /// <summary>Takes a snapshot of the applied state and compacts the log; does nothing if there is one already.</summary>
-    public void TakeSnapshot(TimeSpan now)
-    {
-        Advance(now);
-        _isSnapshotWanted = true;
-    }
-
-    /// <summary>
-    /// Has a sleeping node replace its whole log by a snapshot, to save memory. It does so only if no peer is missing, which would need the
-    /// snapshot then, and if the log is not much smaller than the state. The node sleeps on.
-    /// </summary>
-    /// <param name="leastEntries">How many entries it must have applied since its last snapshot.</param>
-    /// <returns>Whether the next <see cref="Collect"/> takes the snapshot.</returns>
-    public bool TrimLog(int leastEntries, TimeSpan now)
-    {
-        ArgumentOutOfRangeException.ThrowIfLessThan(leastEntries, 1);
-        Advance(now);
-        long applied = AppliedSinceSnapshot;
-        _isTrimWanted = IsAsleep && _options.SnapshotEntries > 0 && applied >= leastEntries && IsLogWorthItsState(applied)
-            && Array.TrueForAll(_peers, peer => PresenceOf(peer.Id) == ServerPresence.Present);
-        return _isTrimWanted;
-    }
-
-    /// <summary>Replaces the bytes of the latest snapshot by a frozen view of the state, which needs no extra memory.</summary>
-    private void FreezeSnapshot()
-    {
-        if (_hasHelpfulHost && _snapshot is not null && _state.IsFreezable)
+        else if (work == _taking)
         {
-            _snapshot = _snapshot.With(_state.Freeze());
+            OnTaken(_taking);
         }
-    }
-
-    /// <summary>Takes a snapshot before new entries are applied: then earlier writes contain everything that it replaces.</summary>
-    private void TakeSnapshotIfDue()
-    {
-        long applied = AppliedSinceSnapshot;
-        bool isLong = (_options.SnapshotEntries > 0 && applied >= _options.SnapshotEntries)
-            || (_options.SnapshotBytes > 0 && _bytesSinceSnapshot >= _options.SnapshotBytes);
-        bool isDue = _isSnapshotWanted || _isTrimWanted || (isLong && IsWorthASnapshot(applied));
-        long trailing = _isTrimWanted ? 0 : _options.SnapshotTrailing;
-        _isSnapshotWanted = _isTrimWanted = false;
-        if (!isDue || applied == 0)
+        else if (work is StateToHash hashed)
         {
-            return;
-        }
-
-        (long membershipIndex, Membership membership) = _memberships.At(LastApplied);
-        _snapshot = Snapshot.Of(new LogPosition(LastApplied, _log.TermAt(LastApplied)), membership, membershipIndex, _state.Freeze());
-        _bytesSinceSnapshot = 0;
-        _storage.SnapshotTaken(_snapshot);
-        Trace(TraceKind.SnapshotTaken, index: LastApplied);
-        Compact(trailing);
-    }
-
-    /// <summary>Whether the log has grown enough for the cost of writing a large state.</summary>
-    private bool IsWorthASnapshot(long applied) => (_snapshot?.EstimatedBytes ?? 0) < LargeState || IsLogWorthItsState(applied);
-
-    private bool IsLogWorthItsState(long applied) =>
-        _bytesSinceSnapshot + (applied * EntryOverhead) >= (_snapshot?.EstimatedBytes ?? 0) / LargeStatePerLog;
-
-    /// <summary>Removes the entries that the snapshot covers, except for some that spare slightly slower followers the snapshot.</summary>
-    private void Compact(long trailing)
-    {
-        long index = _snapshot!.Last.Index;
-        long bytes = 0;
-        while (index > _log.Base.Index && _snapshot.Last.Index - index < trailing
-            && (bytes += _log[index].Command.Length) <= _options.SnapshotTrailingBytes)
-        {
-            index--;
-        }
-
-        if (index > _log.Base.Index)
-        {
-            _log.CompactTo(index);
-            _memberships.CompactTo(index);
-            _storage.LogCompacted();
+            OnHashed(hashed);
         }
     }
 
@@ -215,9 +133,9 @@ public partial class RaftNode
             return;
         }
 
-        if (_installing is not null)
+        if (_installing is not null || (_reading.Attempts > 1 && _reading.IsWaiting(_now)))
         {
-            // The host is reading a snapshot. Afterwards this piece is not needed, or the leader repeats it.
+            // The host is reading a snapshot, or has failed to more than once. Afterwards this piece is not needed, or the leader repeats it.
             return;
         }
 
@@ -271,7 +189,9 @@ public partial class RaftNode
         Snapshot snapshot = work.Snapshot;
         if (work.State is not { } state)
         {
+            _reading = _reading.After($"it cannot read the snapshot of {work.Piece.From}, so it stays behind: {work.Damage}", _now);
             RefuseDamaged(work.Piece, work.Damage ?? "it was not read");
+            Trace(TraceKind.SnapshotFailed, work.Piece.From, snapshot.Last.Index, _reading.Failure!);
             return;
         }
 
@@ -279,6 +199,8 @@ public partial class RaftNode
         {
             _state.Use(state);
             TakeOver(snapshot);
+            (_reading, _writing) = (default, default);
+            _copy?.Skipped(LastApplied);
             _storage.SnapshotTaken(snapshot);
             _installed = snapshot;
             _proposals.Skipped(snapshot.Last, Leader, _proposalAnswers);

@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+
 namespace RaftOrleans.Consensus;
 
 /// <summary>
@@ -91,6 +93,18 @@ public partial class RaftNode
     private bool _isTrimWanted; // whether no entries stay behind that one
     private IncomingSnapshot? _incoming; // the pieces that have come from a leader
     private SnapshotToInstall? _installing; // a leader's whole snapshot, which the host reads
+    private SnapshotToTake? _taking; // its own snapshot, which the host turns into bytes
+    private BackOff _writing; // of attempts to write its own snapshot
+    private BackOff _reading; // of attempts to read a leader's snapshot
+
+    // ---- Comparing copies; also Halt --------------------------------------------------------------------------------
+    private OwnCopy? _copy; // its digests; null where the host does not compare
+    private CopyRounds? _rounds; // leader: the comparisons in flight
+    private ImmutableArray<CopyDigest> _owedDigests = []; // follower: they wait for the next reply to the leader
+    private CopyFinding? _finding; // the difference that the group reports
+    private TimeSpan _differedAt; // when the node last learned of a difference
+    private TimeSpan _repairedAt = -CopyVerdicts.ComesBackWithin; // when it last learned that a node is replaced for its copy
+    private bool _hasStalled; // whether a digest has taken long since the last input
 
     // ---- Waiting callers --------------------------------------------------------------------------------------------
     private readonly PendingProposals _proposals = new();

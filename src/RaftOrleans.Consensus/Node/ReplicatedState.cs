@@ -11,6 +11,12 @@ internal sealed class ReplicatedState(IStateMachine machine, SafetyRules rules)
 
     public IStateMachine Machine { get; } = machine;
 
+    /// <summary>Whether the state machine is one of this library. It does not throw, and all versions write the same snapshots.</summary>
+    public bool IsBuiltIn { get; } = machine.GetType().Assembly == typeof(ReplicatedState).Assembly;
+
+    /// <summary>The hash of the state machine's answers since it was last cleared; null where they are not compared.</summary>
+    public CopyHash? Answers { get; private set; }
+
     public int Sessions => _sessions.Opened;
 
     public AppliedResult Apply(LogEntry entry)
@@ -18,7 +24,7 @@ internal sealed class ReplicatedState(IStateMachine machine, SafetyRules rules)
         _sessions.Advance(entry.Timestamp);
         try
         {
-            return entry.Kind == EntryKind.Command ? AppliedResult.Of(Machine.Apply(entry.Index, entry.Command)) : ApplyToSessions(entry);
+            return entry.Kind == EntryKind.Command ? AppliedResult.Of(Noted(Machine.Apply(entry.Index, entry.Command))) : ApplyToSessions(entry);
         }
         catch (CodecException)
         {
@@ -34,7 +40,7 @@ internal sealed class ReplicatedState(IStateMachine machine, SafetyRules rules)
     public IStateView Freeze()
     {
         ClientSessions sessions = rules.SnapshotHoldsSessions() ? _sessions : new ClientSessions(rules);
-        return new FrozenState(Codec.Encode(sessions, SessionsCodec.Write), _freezable?.Freeze() ?? Write());
+        return new FrozenState(Codec.Encode(sessions, SessionsCodec.Write), _freezable is null ? Write() : new SizedView(_freezable.Freeze()));
     }
 
     /// <summary>Reads a whole state. With a freezable state machine any thread may do that while this state changes.</summary>
@@ -52,6 +58,27 @@ internal sealed class ReplicatedState(IStateMachine machine, SafetyRules rules)
 
         return new ReadState(clock, sessions, _freezable?.Read(input));
     }
+
+    /// <summary>Returns what restores the state after <see cref="Read"/> has thrown, perhaps halfway; null if nothing can.</summary>
+    public Action? PrepareUndo()
+    {
+        if (_freezable is not null || IsBuiltIn)
+        {
+            return static () => { };
+        }
+
+        try
+        {
+            SnapshotBytes before = Write();
+            return () => Machine.ReadSnapshot(before.Read(0));
+        }
+        catch (Exception)
+        {
+            return null;
+        }
+    }
+
+    public void HashAnswers() => Answers = IsBuiltIn ? null : new CopyHash();
 
     public void Use(ReadState state)
     {
@@ -88,6 +115,13 @@ internal sealed class ReplicatedState(IStateMachine machine, SafetyRules rules)
         using SnapshotWriter writer = new(mustKeep: true);
         Machine.WriteSnapshot(writer);
         return writer.End();
+    }
+
+    private ReadOnlyMemory<byte> Noted(ReadOnlyMemory<byte> answer)
+    {
+        Answers?.Separate(answer.Length);
+        Answers?.Write(answer.Span);
+        return answer;
     }
 
     private static AppliedResult Expired => new(ProposalOutcome.SessionExpired, default);
@@ -136,9 +170,9 @@ internal sealed class ReplicatedState(IStateMachine machine, SafetyRules rules)
             return AppliedResult.Forgotten("the session has said that it does not wait for this answer any more, so it is not kept");
         }
 
-        answer = _sessionMachine is null
+        answer = Noted(_sessionMachine is null
             ? Machine.Apply(entry.Index, command.Command)
-            : _sessionMachine.Apply(entry.Index, session.Number, command.Command);
+            : _sessionMachine.Apply(entry.Index, session.Number, command.Command));
         _sessions.Remember(session, command.Sequence, answer);
         return AppliedResult.Of(answer);
     }
@@ -161,7 +195,7 @@ internal sealed class ReplicatedState(IStateMachine machine, SafetyRules rules)
             return Expired;
         }
 
-        ReadOnlyMemory<byte> answer = Machine.Apply(index, command);
+        ReadOnlyMemory<byte> answer = Noted(Machine.Apply(index, command));
         _sessions.Remember(common, id.Time, (byte[])[.. owner, .. answer.Span]);
         return AppliedResult.Of(answer);
     }

@@ -111,6 +111,35 @@ internal sealed class SnapshotToSend(Snapshot snapshot) : SnapshotWork(snapshot)
     public override void Run() => Bytes = Snapshot.ToBytes();
 }
 
+/// <summary>Turns the frozen state of an application into bytes, before the node compacts its log.</summary>
+internal sealed class SnapshotToTake(Snapshot snapshot, long coveredBytes, long trailing) : SnapshotWork(snapshot)
+{
+    /// <summary>Bytes of the commands between the last snapshot and this one.</summary>
+    public long CoveredBytes => coveredBytes;
+
+    /// <summary>How many entries before the snapshot stay in the log.</summary>
+    public long Trailing => trailing;
+
+    public Snapshot? Written { get; private set; }
+
+    /// <summary>What the state machine threw, or null.</summary>
+    public Exception? Failure { get; private set; }
+
+    public override bool WillBeWritten => false;
+
+    public override void Run()
+    {
+        try
+        {
+            Written = Snapshot.With(Snapshot.ToBytes());
+        }
+        catch (Exception error)
+        {
+            Failure = error;
+        }
+    }
+}
+
 /// <summary>Reads the state that a leader has sent.</summary>
 internal sealed class SnapshotToInstall(Snapshot snapshot, ReplicatedState state, InstallSnapshot piece) : SnapshotWork(snapshot)
 {
@@ -126,13 +155,20 @@ internal sealed class SnapshotToInstall(Snapshot snapshot, ReplicatedState state
 
     public override void Run()
     {
+        Action? undo = state.PrepareUndo();
         try
         {
             State = state.Read(Snapshot);
         }
-        catch (Exception error) when (error is InvalidDataException or FormatException)
+        catch (Exception error) when (error is InvalidDataException or CodecException)
         {
+            // The state is unchanged after these.
             Damage = error.Message;
+        }
+        catch (Exception error) when (error is not NewerVersionException && undo is not null)
+        {
+            undo();
+            Damage = MachineFailures.Describe(error);
         }
     }
 }

@@ -6,7 +6,7 @@ namespace RaftOrleans.Consensus;
 /// </summary>
 /// <remarks>
 /// A command from the log can no longer be rejected. If it makes no sense, the state machine must keep its state and say so in the result,
-/// in the same way on every node. An exception stops the node.
+/// in the same way on every node. An exception from <see cref="Apply"/> stops the node; one from a query or from writing a snapshot does not.
 /// </remarks>
 public interface IStateMachine
 {

@@ -25,6 +25,7 @@ public static class SelectionTexts
     public const string Clock = "Clock";
     public const string Process = "Process";
     public const string Failure = "Why it stopped";
+    public const string Warning = "What it reports";
     public const string Side = "Can reach";
 
     public const string Peer = "Follower";

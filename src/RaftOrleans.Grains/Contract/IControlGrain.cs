@@ -74,6 +74,10 @@ internal interface IControlGrain : IGrainWithStringKey
     [Alias("WipeToReplace")]
     Task<NodeId> WipeToReplace(NodeId node);
 
+    /// <summary>Has a node replaced that has stopped because its copy differs. Completes when the request is stored.</summary>
+    [Alias("Replace")]
+    Task Replace(NodeId node);
+
     /// <summary>Changes the options of the nodes if the current ones are the expected ones; null expects none in particular.</summary>
     [Alias("ChangeOptions")]
     Task ChangeOptions(RaftOptions options, RaftOptions? expected);

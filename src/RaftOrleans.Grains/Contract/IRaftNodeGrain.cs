@@ -217,5 +217,6 @@ internal readonly record struct ReadReply(
 
     public NodeId LeaderId => NodeId.TryUnpack(Leader, out NodeId leader) ? leader : NodeId.None;
 
-    public ReadAnswer ToAnswer() => new(Outcome, Index, Result, LeaderId);
+    /// <exception cref="LabException">The state machine threw.</exception>
+    public ReadAnswer ToAnswer() => new ReadAnswer(Outcome, Index, Result, LeaderId).OrThrow();
 }

@@ -124,6 +124,12 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
     {
         // The call that activates the control finds it at work.
         bool haveAnswered = await (_waking.IsCompleted ? WakeNodesAsync() : _waking);
+        if (Exists && State.Differing.Count > 0)
+        {
+            RepairAsync().Ignore();
+            return false;
+        }
+
         if (HasHomes)
         {
             SettleAsync().Ignore();

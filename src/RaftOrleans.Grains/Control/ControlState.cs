@@ -15,6 +15,9 @@ internal sealed class ControlState
     /// <summary>Numbers of the nodes that got another home, where they begin as new members.</summary>
     public SortedSet<int> Moved { get; set; } = [];
 
+    /// <summary>The incarnations that have stopped because their copies differ and are being replaced, by the number of the node.</summary>
+    public SortedDictionary<int, int> Differing { get; set; } = [];
+
     public bool IsDeleting { get; set; }
 
     /// <summary>The processes that users have crashed or paused, by the number of the node.</summary>

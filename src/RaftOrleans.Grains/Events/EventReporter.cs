@@ -43,6 +43,9 @@ internal sealed class EventReporter(string group, IGrainFactory grains, NodeCloc
 
     public Action<NodeId, long>? Leads { get; init; }
 
+    /// <summary>Told of each step about copies or failed snapshots.</summary>
+    public Action<TraceEvent>? Warns { get; init; }
+
     private bool HasNews => !_isHolding && (_waiting.Count > 0 || _heldStart is not null);
 
     private bool CanWait => _isFeedShort || (_isFolded.Sent && _waiting.Count == (_lastCommitted < 0 ? 0 : 1) + (_lastConfirmed < 0 ? 0 : 1));
@@ -70,6 +73,10 @@ internal sealed class EventReporter(string group, IGrainFactory grains, NodeCloc
             if (step is { Kind: TraceKind.RoleChanged, Role: Role.Leader })
             {
                 Leads?.Invoke(step.Node, step.Term);
+            }
+            else if (step.Kind is TraceKind.CopiesDiffer or TraceKind.CopiesAgree or TraceKind.SnapshotFailed)
+            {
+                Warns?.Invoke(step);
             }
         }
 

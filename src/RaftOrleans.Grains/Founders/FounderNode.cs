@@ -19,7 +19,11 @@ internal sealed partial class FounderNode(
     private readonly NodeClock _clock = new(TimeProvider.System);
     private NodeEnvironment? _environment;
     private NodeProcess? _process;
+    private Exception? _failure;
     private Task _storageIdle = Task.CompletedTask;
+
+    /// <summary>Told when the node has stopped because its copy differs, and its evidence is kept.</summary>
+    public Action<NodeId>? Differs { get; set; }
 
     /// <summary>Starts the node as this member, after it has ended the one that runs.</summary>
     /// <param name="first">With how many members the group began.</param>
@@ -71,6 +75,8 @@ internal sealed partial class FounderNode(
             {
                 LogLeads(step.Node, step.Term);
             }
+
+            _logger.LogStep(FounderGroup.GroupName, step);
         }
     }
 
@@ -99,12 +105,13 @@ internal sealed partial class FounderNode(
     private Task StartProcessAsync()
     {
         NodeEnvironment environment = _environment!;
-        INodeStorage disk = log is null
-            ? new ForgetfulDisk()
-            : new FileNodeStorage(log, GrainKeys.Of(FounderGroup.GroupName, environment.Id), environment.Id.Incarnation);
-        _process = new NodeProcess(environment, disk, OnFailed);
+        _failure = null;
+        _process = new NodeProcess(environment, DiskOf(FounderGroup.GroupName, environment.Id), OnFailed);
         return _process.StartAsync(_storageIdle);
     }
+
+    private INodeStorage DiskOf(string group, NodeId node) =>
+        log is null ? new ForgetfulDisk() : new FileNodeStorage(log, GrainKeys.Of(group, node), node.Incarnation);
 
     private void End()
     {
@@ -127,13 +134,33 @@ internal sealed partial class FounderNode(
         }
 
         LogFailed(_logger, environment.Id, error);
-        _process = null;
+        bool differs = NodeStatuses.StopOf(error) == NodeStop.CopyDiffers;
+        Snapshot? evidence = differs ? process.Core?.TryWriteState() : null;
+        (_process, _failure) = (null, error);
         process.End();
-        _storageIdle = process.StorageIdle;
+        _storageIdle = differs ? HandOverAsync(environment, process.StorageIdle, evidence) : process.StorageIdle;
 
         // What is damaged, and a state machine that fails, would fail again.
         if (isDisk && error is not StorageDamagedException)
         {
+            RetryAsync(environment).Ignore();
+        }
+    }
+
+    private async Task HandOverAsync(NodeEnvironment environment, Task earlier, Snapshot? state)
+    {
+        try
+        {
+            await earlier;
+            await Evidence.KeepAsync(FounderGroup.GroupName, state, group => DiskOf(group, environment.Id));
+            (string files, string kept) = Evidence.NamesOf(FounderGroup.GroupName);
+            _logger.LogEvidenceKept(FounderGroup.GroupName, environment.Id, files, kept);
+            Differs?.Invoke(environment.Id);
+        }
+        catch (Exception error)
+        {
+            // The leader stops the node again, which is the next attempt.
+            _logger.LogNotReplaced(FounderGroup.GroupName, environment.Id, error.Message);
             RetryAsync(environment).Ignore();
         }
     }
@@ -154,6 +181,8 @@ internal sealed partial class FounderNode(
             Id = _environment?.Id ?? NodeId.Of(members.Self),
             Health = _process?.Core is null ? NodeHealth.Crashed : NodeHealth.Running,
             LastSeen = _clock.Now,
+            Failure = _failure?.Message,
+            Stop = _failure is null ? NodeStop.None : NodeStatuses.StopOf(_failure),
         };
         return _process is { Core: { } core } process ? status.With(core, process.ElectionTime) with { SyncTime = process.SyncTime } : status;
     }

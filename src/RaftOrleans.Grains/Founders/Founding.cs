@@ -42,6 +42,8 @@ internal sealed partial class Founding(
     private bool _isLost;
     private string _reported = "";
 
+    private string PlaceName => $"founder/{NodeId.Of(members.Self)}";
+
     /// <summary>Answers another founder that asks who this one is.</summary>
     public FounderIdentity Answer(FounderIdentity asker)
     {
@@ -108,7 +110,7 @@ internal sealed partial class Founding(
     /// <returns>Its incarnation.</returns>
     public async Task<int> ClaimAsync(IReadOnlyList<Guid> logs, CancellationToken cancellation)
     {
-        string name = $"founder/{NodeId.Of(members.Self)}";
+        string name = PlaceName;
         while (true)
         {
             cancellation.ThrowIfCancellationRequested();
@@ -133,6 +135,17 @@ internal sealed partial class Founding(
             {
                 await ReportLossAsync(cancellation);
             }
+        }
+    }
+
+    /// <summary>Gives the place of this founder to its next incarnation, which begins with an empty disk.</summary>
+    /// <exception cref="IOException">No majority has answered; the place may have been given all the same.</exception>
+    public async Task GiveUpAsync(int incarnation)
+    {
+        DocumentVersion found = await shared.ReadAsync(PlaceName);
+        if (found.Version == 0 || JsonSerializer.Deserialize<FounderPlace>(found.Bytes.Span)!.Incarnation == incarnation)
+        {
+            await shared.WriteAsync(PlaceName, found.Version, JsonSerializer.SerializeToUtf8Bytes(new FounderPlace(incarnation + 1, log)));
         }
     }
 

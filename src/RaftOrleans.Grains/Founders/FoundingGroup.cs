@@ -1,3 +1,4 @@
+using System.Threading.Channels;
 using Microsoft.Extensions.Logging;
 
 namespace RaftOrleans.Grains;
@@ -14,6 +15,9 @@ internal sealed partial class FoundingGroup : IAsyncDisposable
     private readonly FounderNode? _node;
     private readonly Founding? _founding;
     private readonly LogDocuments? _own;
+
+    /// <summary>The incarnations of this founder that have stopped because their copies differ.</summary>
+    private readonly Channel<NodeId> _differing = Channel.CreateUnbounded<NodeId>();
     private Task _work = Task.CompletedTask;
     private long _group;
     private bool _hasMetStranger;
@@ -42,6 +46,7 @@ internal sealed partial class FoundingGroup : IAsyncDisposable
 
         // A founder may have been added that the settings of this one do not have yet.
         _node = new FounderNode(members, log, peer => envelope => links.ElementAtOrDefault(peer.Number - 1)?.Send(envelope, _group), _logger);
+        _node.Differs = node => _differing.Writer.TryWrite(node);
         founders[members.Self - 1] = _node;
         if (log is not null)
         {
@@ -154,11 +159,36 @@ internal sealed partial class FoundingGroup : IAsyncDisposable
         try
         {
             await KeepPlaceAsync(record);
+            await foreach (NodeId stopped in _differing.Reader.ReadAllAsync(_stop.Token))
+            {
+                await ReplaceAsync(record with { Incarnation = stopped.Incarnation }, stopped);
+            }
         }
         catch (Exception failure) when (!_stop.IsCancellationRequested)
         {
             LogNoMember(_members.Addresses[_members.Self - 1], failure);
         }
+    }
+
+    /// <summary>Comes back as a new member, or as the old one if the others have no majority without it.</summary>
+    private async Task ReplaceAsync(FoundingRecord record, NodeId stopped)
+    {
+        try
+        {
+            if (CopyRepair.Next(await Group.GetStatusAsync(_stop.Token), stopped) == RepairStep.Replace)
+            {
+                await _founding!.GiveUpAsync(stopped.Incarnation);
+                await KeepPlaceAsync(record);
+                return;
+            }
+        }
+        catch (IOException failure)
+        {
+            _logger.LogNotReplaced(FounderGroup.GroupName, stopped, failure.Message);
+        }
+
+        await _node!.StartAsync(stopped, record.Logs.Count);
+        await KeepPlaceAsync(record);
     }
 
     /// <summary>Makes sure that the group counts on this founder as the member that it is; see <see cref="Founding"/>.</summary>

@@ -49,6 +49,7 @@ public static class RaftGrainsExtensions
         SiloWorker.Add<WakeUpService>(services);
         SiloWorker.Add<GroupMaker>(services);
         services.AddSingleton<SiloNodes>();
+        services.AddHealthChecks().AddCheck<NodesHealthCheck>(NodesHealthCheck.Name);
         services.AddSingleton<SiloControls>();
         services.AddSingleton<FeedPlaces>();
         silo.AddGrainService<SiloPost>();

@@ -174,8 +174,8 @@ internal sealed partial class OrleansLabGroup
             TimeSpan left = deadline - _clock.Now;
             ReadReply? reply = await ReadFromAsync(target, request, left < AskFor ? left : AskFor, cancellation);
             bool isLeader = reply is { } told && told.LeaderId.Number == target.Number;
-            if (reply is { Outcome: ReadOutcome.Answered } answered
-                && (consistency == ReadConsistency.Linearizable || isLeader || deadline <= _clock.Now))
+            if (reply is { Outcome: ReadOutcome.Answered or ReadOutcome.Failed } answered
+                && (answered.Outcome == ReadOutcome.Failed || consistency == ReadConsistency.Linearizable || isLeader || deadline <= _clock.Now))
             {
                 if (isLeader)
                 {

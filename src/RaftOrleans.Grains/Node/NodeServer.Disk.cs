@@ -52,6 +52,15 @@ internal sealed partial class NodeServer
         };
     }
 
+    /// <summary>The disk of this server in a group, without a note of where it is.</summary>
+    private INodeStorage PlainDiskOf(string group) => _services.GetService<FileDisks>() is { } files
+        ? files.Plain(GrainKeys.Of(group, _server), _id.Incarnation)
+        : new GrainNodeStorage(
+            _services.GetRequiredKeyedService<IGrainStorage>(_options.StorageProvider),
+            GrainKeys.RecordsOfNode(group, _server),
+            _options.SegmentLimits,
+            _id.Incarnation);
+
     /// <summary>Whether a write has failed because another activation has opened the disk.</summary>
     private static bool IsFence(Exception error) => error is InconsistentStateException or StorageTakenException;
 

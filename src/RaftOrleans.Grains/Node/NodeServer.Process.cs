@@ -131,6 +131,7 @@ internal sealed partial class NodeServer
         await _reporter.StopAsync();
         await _storageIdle;
         await NewStorage().ClearAsync();
+        await (_id.Incarnation > 0 || _handOver is not null ? Evidence.DeleteAsync(_group, PlainDiskOf) : Task.CompletedTask);
         _grain.Leave();
     }
 
@@ -288,6 +289,8 @@ internal sealed partial class NodeServer
             return;
         }
 
+        _stop = NodeStatuses.StopOf(error);
+        Snapshot? evidence = _stop == NodeStop.CopyDiffers ? process.Core?.TryWriteState() : null;
         EndProcess(NodeState.Failed);
         _failure = error is StorageDamagedException ? $"its disk is damaged: {error.Message}" : error.Message;
         _reporter.ReportProcessAsync("Failed", _id, _failure).Ignore();
@@ -317,7 +320,11 @@ internal sealed partial class NodeServer
             LogWithoutDisk(_group, _id, error.Message);
         }
 
-        if (isDisk && error is not (StorageDamagedException or DiskFaultException))
+        if (_stop == NodeStop.CopyDiffers)
+        {
+            HandOverAsync(evidence).Ignore();
+        }
+        else if (isDisk && error is not (StorageDamagedException or DiskFaultException or NewerVersionException))
         {
             RetryLater();
         }
@@ -355,6 +362,9 @@ internal sealed partial class NodeServer
             {
                 Health = NodeHealth.Crashed,
                 Failure = _state == NodeState.Failed ? _failure : null,
+                Stop = _state == NodeState.Failed ? _stop : NodeStop.None,
+                CopyDifference = null,
+                SnapshotFailure = null,
                 Role = Role.Follower,
                 Leader = NodeId.None,
                 LastIndex = last.DurableIndex,

@@ -13,6 +13,7 @@ namespace RaftOrleans.Grains;
 internal sealed partial class NodeServer
 {
     private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan HandOverAgainAfter = TimeSpan.FromSeconds(5);
 
     private readonly RaftNodeGrain _grain;
     private readonly IServiceProvider _services;
@@ -36,6 +37,10 @@ internal sealed partial class NodeServer
     private NodeProcess? _process;
     private NodeStatus? _lastStatus;
     private string? _failure;
+    private NodeStop _stop;
+
+    /// <summary>Stands for the latest request to be replaced.</summary>
+    private object? _handOver;
     private bool _isWithoutDisk;
     private NodeState _state = NodeState.Starting;
     private Task _storageIdle = Task.CompletedTask;
@@ -76,6 +81,7 @@ internal sealed partial class NodeServer
         _reporter = new EventReporter(_group, _grains, _clock, _timer, isHolding: _neighbours.AreMany)
         {
             Leads = (node, term) => LogLeads(_group, node, term),
+            Warns = step => _logger.LogStep(_group, step),
         };
     }
 

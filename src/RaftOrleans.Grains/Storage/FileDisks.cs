@@ -19,6 +19,9 @@ internal sealed class FileDisks(WriteAheadLog log, IDocuments shared, ILocalSilo
     public INodeStorage Of(string node, int member) =>
         new RememberedDisk(new FileNodeStorage(log, node, member), shared, node, new DiskNote(member, log.Id), isComplete, _openings);
 
+    /// <summary>A disk of which the other silos know nothing.</summary>
+    public INodeStorage Plain(string node, int member) => new FileNodeStorage(log, node, member);
+
     /// <summary>Says which silo has this log. A silo may have another name than when the disks of its nodes were made.</summary>
     public async Task AnnounceAsync()
     {

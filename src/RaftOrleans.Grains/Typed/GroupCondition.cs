@@ -8,18 +8,20 @@ internal sealed record GroupCondition(HealthStatus Status, string Reason)
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
     /// <summary>Asks the group. This takes a few seconds at most.</summary>
-    public static async Task<GroupCondition> FindAsync(IRaftGroup group, CancellationToken cancellation)
+    public static Task<GroupCondition> FindAsync(IRaftGroup group, CancellationToken cancellation) => FindAsync(group, null, cancellation);
+
+    /// <summary>The same for the health of a silo.</summary>
+    /// <param name="silo">The name of the silo that asks; null on a client.</param>
+    public static async Task<GroupCondition> FindAsync(IRaftGroup group, string? silo, CancellationToken cancellation)
     {
         bool serves = false;
         try
         {
-            // No state machine knows this query, and each of them answers it. The answer counts, since a busy node may be late with its status.
-            ReadAnswer answer = await group.ReadAsync(ReadOnlyMemory<byte>.Empty, within: Patience, cancellation: cancellation);
+            // The answer counts, since a busy node may be late with its status.
+            ReadAnswer answer = await ProbeAsync(group, cancellation);
             serves = answer.Outcome == ReadOutcome.Answered;
             GroupStatus status = await group.GetStatusAsync(cancellation).WaitAsync(Patience, cancellation);
-            return serves ? Of(status, answer.Leader)
-                : Unhealthy(GroupMembers.WhyNoMajority(status)
-                    ?? (status.Leader.IsNone ? "its nodes are electing a leader" : $"{status.Leader} leads, and a majority does not confirm it"));
+            return serves ? Of(status, answer.Leader.IsNone ? status.Leader : answer.Leader, silo) : Unhealthy(WhyNotServing(status));
         }
         catch (LabException failure) when (failure.Reason == LabFailure.NotFound)
         {
@@ -32,13 +34,41 @@ internal sealed record GroupCondition(HealthStatus Status, string Reason)
         }
     }
 
-    private static GroupCondition Of(GroupStatus status, NodeId leader)
+    /// <summary>Sends a query that no state machine knows. One that throws at it has served it, too.</summary>
+    private static async Task<ReadAnswer> ProbeAsync(IRaftGroup group, CancellationToken cancellation)
+    {
+        try
+        {
+            return await group.ReadAsync(ReadOnlyMemory<byte>.Empty, within: Patience, cancellation: cancellation);
+        }
+        catch (LabException failure) when (failure.Reason == LabFailure.Invalid)
+        {
+            return new ReadAnswer(ReadOutcome.Answered, 0, default, NodeId.None);
+        }
+    }
+
+    private static string WhyNotServing(GroupStatus status) => string.Join(
+        "; ",
+        status.Nodes.Where(static node => node.Failure is not null).Select(Describe).Prepend(GroupMembers.WhyNoMajority(status)
+            ?? (status.Leader.IsNone ? "its nodes are electing a leader" : $"{status.Leader} leads, and a majority does not confirm it")));
+
+    private static GroupCondition Of(GroupStatus status, NodeId leader, string? silo)
     {
         Membership members = GroupMembers.Of(status.Nodes);
         NodeStatus[] missing = [.. status.Nodes.Where(node => node.Health != NodeHealth.Running && members.All.Contains(node.Id))];
-        return missing.Length == 0
+        NodeStatus[] running = [.. status.Nodes.Where(node => node.Health == NodeHealth.Running && members.Contains(node.Id))];
+        string[] troubles =
+        [
+            .. missing.Length == 0 ? [] : new[] { string.Join(", ", missing.Select(Describe)) },
+            .. running.Select(static node => node.CopyDifference).OfType<string>().Distinct(),
+            .. running.Where(static node => node.SnapshotFailure is not null).Select(static node => $"{node.Id} on silo '{node.Silo}': {node.SnapshotFailure}"),
+        ];
+
+        // A rollout continues past a degraded silo, and the next outdated node would end the group.
+        bool isOutdated = silo is not null && Array.Exists(missing, node => node.Stop == NodeStop.NewerVersion && node.Silo == silo);
+        return troubles.Length == 0
             ? new GroupCondition(HealthStatus.Healthy, $"{leader} leads, and all nodes run")
-            : new GroupCondition(HealthStatus.Degraded, $"{leader} leads; {string.Join(", ", missing.Select(Describe))}");
+            : new GroupCondition(isOutdated ? HealthStatus.Unhealthy : HealthStatus.Degraded, $"{leader} leads; {string.Join("; ", troubles)}");
     }
 
     private static string Describe(NodeStatus node) =>
@@ -47,12 +77,13 @@ internal sealed record GroupCondition(HealthStatus Status, string Reason)
     private static GroupCondition Unhealthy(string reason) => new(HealthStatus.Unhealthy, reason);
 }
 
-/// <summary>The health check of a group: healthy when it serves and all its nodes run, degraded when it serves without some.</summary>
-internal sealed class GroupHealthCheck(IRaftGroup group) : IHealthCheck
+/// <summary>The health check of a group: healthy when it serves and all its nodes run, degraded when it serves without some or reports a problem.</summary>
+/// <param name="silo">The name of this silo, which is unhealthy if its own node has stopped for its version; null on a client.</param>
+internal sealed class GroupHealthCheck(IRaftGroup group, string? silo = null) : IHealthCheck
 {
     public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
     {
-        GroupCondition condition = await GroupCondition.FindAsync(group, cancellationToken);
+        GroupCondition condition = await GroupCondition.FindAsync(group, silo, cancellationToken);
         return new HealthCheckResult(
             condition.Status == HealthStatus.Unhealthy ? context.Registration.FailureStatus : condition.Status, condition.Reason);
     }

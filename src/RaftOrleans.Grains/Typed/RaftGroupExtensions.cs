@@ -88,7 +88,7 @@ public static class RaftGroupExtensions
             provider.GetRequiredService<IOptions<RaftGroupOptions>>().Value.Timeout));
         services.AddHealthChecks().Add(new HealthCheckRegistration(
             $"raft {group.Name}",
-            provider => new GroupHealthCheck(provider.GetRequiredService<IRaftGroups>().Group(group.Name)),
+            provider => new GroupHealthCheck(provider.GetRequiredService<IRaftGroups>().Group(group.Name), provider.GetService<ILocalSiloDetails>()?.Name),
             failureStatus: null,
             tags: null));
         return RaftGrainsExtensions.AddRaftGroup(services, group);

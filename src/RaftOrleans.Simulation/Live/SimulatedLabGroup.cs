@@ -58,7 +58,7 @@ internal sealed partial class SimulatedLabGroup(SimulatedLab lab, string name) :
         return RetryAsync(
             via,
             within,
-            (node, left) => TryReadAsync(node, request with { Query = bytes }, left, cancellation),
+            async (node, left) => (await TryReadAsync(node, request with { Query = bytes }, left, cancellation)).OrThrow(),
             static answer => answer.Outcome == ReadOutcome.Answered,
             new ReadAnswer(ReadOutcome.NotLeader, 0, default, NodeId.None),
             cancellation);

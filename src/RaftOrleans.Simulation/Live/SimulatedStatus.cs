@@ -28,6 +28,7 @@ internal static class SimulatedStatus
                 Clock = ClockOf(node),
                 StepTime = node.StepTime,
                 Failure = node.Failure,
+                Stop = node.Failure is null ? NodeStop.None : node.Stop,
             };
         }
 

@@ -329,6 +329,11 @@ public sealed partial class SimulatedGroup : IDurableLogs
     internal void OnStepped(RaftNode node, NodeOutput output)
     {
         _invariants.Stepped(node, output, _world.Now);
+        if (MustAgree && node.CopyDifference is { } difference)
+        {
+            _invariants.Differed(node.Id, difference, _world.Now);
+        }
+
         Stepped?.Invoke(node, output);
         if (output.Write?.LogStart is not null)
         {

@@ -7,6 +7,12 @@ public sealed partial class SimulatedNode
     internal static bool IsOfCode(Exception error) => error is InvalidOperationException or ArgumentException or IndexOutOfRangeException
         or NullReferenceException or KeyNotFoundException or FormatException or ArithmeticException or InvalidDataException;
 
+    /// <summary>Whether a state machine is one of this project that watches a class of the user, or stands in for one. A test then judges its states.</summary>
+    private static bool IsWatched(IStateMachine machine) => machine.GetType().Assembly == typeof(SimulatedNode).Assembly;
+
+    /// <summary>Whether a state machine may throw anything.</summary>
+    private static bool IsOfApplication(IStateMachine machine) => !IsWatched(machine) && machine.GetType().Assembly != typeof(RaftNode).Assembly;
+
     private sealed class Host(SimulatedNode server) : NodeHost(server._clock, server._group.Settings.Host)
     {
         /// <summary>Most waiting inputs that share a turn.</summary>
@@ -65,7 +71,20 @@ public sealed partial class SimulatedNode
             server._world.Log.Step(server, cause.What, message, output);
             server.Record(output, cause);
             server._group.OnStepped(Core!, output);
+            if (Core?.SnapshotFailure is { } failure && IsWatched(Core.StateMachine))
+            {
+                server._group.OnFailed(server, cause.What, failure);
+            }
+
+            if (!server._group.Settings.Host.LeavesStateToLog() && server.Id == NodeId.Of(2) && output.Applied.Count > 0 && Core is { } core)
+            {
+                (core.StateMachine as KeyValueStore)?.Apply(core.LastApplied, KeyValueCommand.Set("written by", "2"));
+            }
         }
+
+        /// <summary>With another broken rule the laboratory shows its consequences, which a repair would hide.</summary>
+        protected override bool Compares(RaftNode core) => server._group.Settings is { Guest: null } settings && !IsWatched(core.StateMachine)
+            && ((settings.Rules == SafetyRules.Standard && settings.Host == HostDuties.Standard) || !settings.Host.LeavesStateToLog());
 
         protected override void Write(StorageWrite write) => server._disk.Write(write);
 
@@ -80,7 +99,16 @@ public sealed partial class SimulatedNode
 
         protected override void Begin(SnapshotWork work) => InThisLife(() =>
         {
-            work.Run();
+            try
+            {
+                work.Run();
+            }
+            catch (Exception error) when (IsOfNode(error))
+            {
+                Failed("snapshot", error, isDisk: false);
+                return;
+            }
+
             WorkDone(work);
         });
 
@@ -112,7 +140,8 @@ public sealed partial class SimulatedNode
 
         protected override void Lost(Message message, string why) => server.NoteLost(message, why);
 
-        protected override bool IsOfNode(Exception error) => IsOfCode(error);
+        protected override bool IsOfNode(Exception error) =>
+            IsOfCode(error) || error is NewerVersionException || (Core is { } core && IsOfApplication(core.StateMachine));
 
         /// <summary>Does something after the time that long work takes, unless the process has ended.</summary>
         private void InThisLife(Action work)
@@ -130,10 +159,15 @@ public sealed partial class SimulatedNode
         /// <summary>A process whose disk or code fails ends, as any would.</summary>
         protected override void Failed(string what, Exception error, bool isDisk)
         {
-            if (isDisk)
+            NodeStop stop = NodeStatuses.StopOf(error);
+            if (isDisk || stop != NodeStop.None)
             {
                 server.Crash();
-                server.Tell(error.Message);
+                server.Tell(error.Message, stop);
+                if (stop == NodeStop.CopyDiffers)
+                {
+                    server._group.Repair(server.Id);
+                }
             }
             else
             {

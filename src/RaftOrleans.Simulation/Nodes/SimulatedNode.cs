@@ -49,6 +49,9 @@ public sealed partial class SimulatedNode
     /// <summary>When its process last ran.</summary>
     public TimeSpan LastSeen { get; private set; }
 
+    /// <summary>The kind of <see cref="Failure"/>, if there is one.</summary>
+    internal NodeStop Stop { get; private set; }
+
     /// <summary>How often its process has started.</summary>
     internal long Lives { get; private set; }
 
@@ -101,7 +104,12 @@ public sealed partial class SimulatedNode
                 core.LeaveSnapshotWorkToHost(_clock.Now);
             }
         }
-        catch (Exception error) when (IsOfCode(error))
+        catch (NewerVersionException newer)
+        {
+            Tell(newer.Message, NodeStop.NewerVersion);
+            return;
+        }
+        catch (Exception error) when (IsOfCode(error) || IsOfApplication(machine))
         {
             _group.OnFailed(this, "start", $"{error.GetType().Name}: {error.Message}");
             return;
@@ -192,9 +200,9 @@ public sealed partial class SimulatedNode
     }
 
     /// <summary>A process that ends by itself, or does not start, says why.</summary>
-    private void Tell(string why)
+    private void Tell(string why, NodeStop stop = NodeStop.None)
     {
-        Failure = why;
+        (Failure, Stop) = (why, stop);
         _world.Log.Note(Id, $"does not run: {why}");
         _group.OnStopped(this, why);
     }

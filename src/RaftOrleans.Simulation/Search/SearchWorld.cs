@@ -64,6 +64,7 @@ public sealed class SearchWorld
         };
         SimulatedGroup group = world.CreateGroup(settings, created =>
         {
+            created.MustAgree = true;
             created.Steps = observer.Steps;
             observer.AtBegin?.Invoke(created);
         });

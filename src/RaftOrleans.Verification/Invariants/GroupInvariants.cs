@@ -89,6 +89,13 @@ public sealed partial class GroupInvariants(IDurableLogs disks)
         Report(SafetyProperty.NodeIntegrity, $"{node} was handling '{input}'", $"it failed: {error}");
     }
 
+    /// <summary>A node has found, or has learned, that copies of the state differ.</summary>
+    internal void Differed(NodeId node, string difference, TimeSpan now)
+    {
+        _now = now;
+        Report(SafetyProperty.StateMachineSafety, "the nodes have applied the same entries", $"{node} reports: {difference}");
+    }
+
     /// <summary>Checks a node between inputs that share one output. What it commits depends on the membership before the next.</summary>
     public void Took(RaftNode node, TimeSpan now)
     {

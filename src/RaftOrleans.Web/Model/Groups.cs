@@ -90,6 +90,7 @@ internal sealed record GroupStatusAnswer(
 /// <param name="Peers">On a leader, what it knows of every other node.</param>
 /// <param name="Member"><c>voter</c>, <c>learner</c>, or <c>none</c> for a node that was removed or is not a member yet.</param>
 /// <param name="IsAsleep">Whether it has stopped its timers, because its group is idle or no quorum can be reached.</param>
+/// <param name="Warning">What it reports while it runs: that copies differ, or that it cannot write or read a snapshot; or null.</param>
 internal sealed record NodeRow(
     string NodeId,
     string State,
@@ -111,7 +112,8 @@ internal sealed record NodeRow(
     string? Failure,
     IReadOnlyList<PeerRow> Peers,
     string Member,
-    bool IsAsleep = false)
+    bool IsAsleep = false,
+    string? Warning = null)
 {
     /// <summary>The row of a node.</summary>
     /// <param name="members">Who belongs to the group.</param>
@@ -137,7 +139,8 @@ internal sealed record NodeRow(
         node.Failure,
         [.. node.Peers.Select(PeerRow.From)],
         members.IsVoter(node.Id) ? "voter" : members.Contains(node.Id) ? "learner" : "none",
-        node.IsAsleep);
+        node.IsAsleep,
+        node.CopyDifference ?? node.SnapshotFailure);
 }
 
 /// <summary>What a leader knows of a follower.</summary>

@@ -13,7 +13,7 @@ public sealed class GroupSpecificationTests
 
     [Theory]
     [InlineData("0")]
-    [InlineData("43")]
+    [InlineData("44")]
     [InlineData("-1")]
     [InlineData("Commit-Earlier-Term")]
     [InlineData("")]
@@ -21,7 +21,7 @@ public sealed class GroupSpecificationTests
     {
         string error = Assert.Single(new GroupSpecification { Name = "g", BrokenRule = rule }.Validate());
 
-        Assert.StartsWith($"broken rule is '{rule}', allowed is a number from 1 to 42 or a name: change-before-own-commit, ", error, StringComparison.Ordinal);
+        Assert.StartsWith($"broken rule is '{rule}', allowed is a number from 1 to 43 or a name: change-before-own-commit, ", error, StringComparison.Ordinal);
     }
 
     [Fact]

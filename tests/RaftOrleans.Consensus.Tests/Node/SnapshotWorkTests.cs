@@ -83,6 +83,11 @@ public class SnapshotWorkTests
         node.Acknowledge(N2, index: 2);
         node.Acknowledge(N3, index: 2);
         node.Forget().TakeSnapshot();
+
+        // The log is compacted only when the view of an application has proved that it can be written.
+        Assert.Null(node.Core.Snapshot);
+        Done(node, Assert.Single(_work));
+        _work.RemoveAt(0);
         Assert.False(Assert.Single(_work).WillBeWritten);
         Assert.Empty(node.SentOf<InstallSnapshot>());
 

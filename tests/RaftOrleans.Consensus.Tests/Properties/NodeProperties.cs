@@ -12,7 +12,7 @@ namespace RaftOrleans.Consensus.Tests.Properties;
 public class NodeProperties
 {
     private static readonly string[] Words =
-        [.. Enum.GetNames<TraceKind>(), "Applied", "Busy", "Refused", "SessionExpired", "Answered", "TimedOut", "NotLeader"];
+        [.. Enum.GetValues<TraceKind>().Where(static kind => kind < TraceKind.SnapshotFailed).Select(static kind => $"{kind}"), "Applied", "Busy", "Refused", "SessionExpired", "Answered", "TimedOut", "NotLeader"];
 
     private static readonly RaftOptions Compacting =
         Given.Options with { SnapshotEntries = 4, SnapshotTrailing = 0, SnapshotChunkBytes = 8 };

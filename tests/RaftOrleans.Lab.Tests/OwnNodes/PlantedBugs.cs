@@ -129,6 +129,7 @@ internal static class PlantedBugs
         [37] = Host,
         [41] = Host,
         [42] = Host,
+        [43] = "the laboratory does not see its state",
     };
 
     private const string Members = "its members stay the same";

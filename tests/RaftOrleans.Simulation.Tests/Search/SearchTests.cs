@@ -154,6 +154,7 @@ public sealed class SearchTests
         { 40, 1 },
         { 41, 51 },
         { 42, 3 },
+        { 43, 1 },
     };
 
     [Fact]

@@ -39,7 +39,7 @@ public sealed class StatusRoutesTests : ApiTest
             "voted_for":null,"leader":null,"log_length":9,"durable_index":8,"commit_index":7,"last_applied":6,"silo":"silo-a",
             """
             + """
-            "disk":null,"clock":null,"step_ms":0,"failure":null,"peers":[],"member":"voter","is_asleep":false}
+            "disk":null,"clock":null,"step_ms":0,"failure":null,"peers":[],"member":"voter","is_asleep":false,"warning":null}
             """,
             candidate.GetRawText());
         Assert.Equal("leader", leader.GetProperty("state").GetString());

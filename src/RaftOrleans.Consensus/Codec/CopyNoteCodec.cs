@@ -1,0 +1,112 @@
+using System.Collections.Immutable;
+using System.Text;
+
+namespace RaftOrleans.Consensus;
+
+/// <summary>A <see cref="CopyNote"/> as bytes.</summary>
+/// <remarks>
+/// In a batch a note follows its message, wrapped as a piece of a snapshot for no node. A node of an earlier version ignores that, whereas an unknown
+/// type of message would make it drop the whole batch.
+/// </remarks>
+internal static class CopyNoteCodec
+{
+    private const int MaxTextBytes = 16 << 10;
+
+    /// <summary>The message that carries the note of another.</summary>
+    public static InstallSnapshot Wrap(Message message)
+    {
+        ReadOnlyMemory<byte> bytes = Codec.Encode(message.Note!, Write);
+        return new InstallSnapshot(message.From, NodeId.None, 0, default, Membership.None, 0, bytes.Length, 0, 0, bytes, 0);
+    }
+
+    /// <returns>The note, or null if the message carries none.</returns>
+    public static CopyNote? Unwrap(Message message) =>
+        message is InstallSnapshot { To.IsNone: true, Term: 0, Data: { IsEmpty: false } bytes } && bytes.Span[0] == CodecLimits.Version
+            ? Codec.Decode(bytes, Read)
+            : null;
+
+    private static void Write(ref CodecWriter writer, CopyNote note)
+    {
+        writer.Unsigned(note.Asked.Length);
+        foreach (long index in note.Asked)
+        {
+            writer.Unsigned(index);
+        }
+
+        writer.Unsigned(note.Digests.Length);
+        foreach (CopyDigest digest in note.Digests)
+        {
+            Write(ref writer, digest);
+        }
+
+        writer.Unsigned((long)note.Order);
+        writer.Flag(note.Finding is not null);
+        if (note.Finding is { } finding)
+        {
+            writer.Unsigned(finding.Index);
+            writer.Signed((long)finding.Build);
+            writer.Unsigned(finding.Differing.Length);
+            foreach (NodeId node in finding.Differing)
+            {
+                writer.Node(node);
+            }
+
+            writer.Flag(finding.IsRepaired);
+            writer.Counted(Encoding.UTF8.GetBytes(finding.Text));
+        }
+    }
+
+    private static void Write(ref CodecWriter writer, CopyDigest digest)
+    {
+        writer.Unsigned(digest.Index);
+        writer.Signed((long)digest.Build);
+        writer.Signed(digest.AnswersAfter);
+        writer.Signed((long)digest.Answers);
+        writer.Unsigned(digest.Parts.Length);
+        foreach (CopyPart part in digest.Parts)
+        {
+            writer.Counted(Encoding.UTF8.GetBytes(part.Name));
+            writer.Signed((long)part.Hash);
+        }
+    }
+
+    private static CopyNote Read(ref CodecReader reader) => new()
+    {
+        Asked = ReadAll(ref reader, "the number of digests to take", CopyDigest.MaxInFlight, static (ref reader) => reader.Unsigned("an index")),
+        Digests = ReadAll(ref reader, "the number of digests", CopyDigest.MaxInFlight, ReadDigest),
+        Order = (CopyOrder)reader.Unsigned("what the node must do", 0, (long)CopyOrder.Stop),
+        Finding = reader.Flag("whether copies differ") ? ReadFinding(ref reader) : null,
+    };
+
+    private static CopyDigest ReadDigest(ref CodecReader reader) => new(
+        reader.Unsigned("the index of a digest"),
+        (ulong)reader.Signed("a build"),
+        reader.Signed("the index before the answers"),
+        (ulong)reader.Signed("the hash of the answers"),
+        ReadAll(
+            ref reader,
+            "the number of parts",
+            CopyDigest.MaxParts + 1,
+            static (ref reader) => new CopyPart(ReadText(ref reader), (ulong)reader.Signed("the hash of a part"))));
+
+    private static CopyFinding ReadFinding(ref CodecReader reader) => new(
+        reader.Unsigned("the index of a difference"),
+        (ulong)reader.Signed("a build"),
+        ReadAll(ref reader, "the number of nodes that differ", int.MaxValue, static (ref reader) => reader.Node("a node that differs")),
+        reader.Flag("whether the nodes are replaced"),
+        ReadText(ref reader));
+
+    private static string ReadText(ref CodecReader reader) =>
+        Encoding.UTF8.GetString(reader.Slice(reader.Count("the length of a text", MaxTextBytes, 1), "a text").Span);
+
+    private static ImmutableArray<T> ReadAll<T>(ref CodecReader reader, string count, int max, Codec.Read<T> read)
+    {
+        T[] all = new T[reader.Count(count, max, 1)];
+        for (int i = 0; i < all.Length; i++)
+        {
+            all[i] = read(ref reader);
+        }
+
+        return [.. all];
+    }
+}

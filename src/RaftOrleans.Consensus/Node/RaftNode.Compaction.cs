@@ -1,0 +1,156 @@
+namespace RaftOrleans.Consensus;
+
+/// <content>Taking snapshots and compacting the log (paper, section 7; dissertation, chapter 5).</content>
+public partial class RaftNode
+{
+    /// <summary>From this size on, in bytes, a state waits for a longer log before the next snapshot.</summary>
+    private const long LargeState = 64 << 20;
+
+    /// <summary>How many times as large as the log since its last snapshot a large state may be when the next one is taken.</summary>
+    private const int LargeStatePerLog = 4;
+
+    /// <summary>The approximate bytes of memory for an entry besides its command.</summary>
+    private const int EntryOverhead = 100;
+
+    /// <summary>Why the node cannot write its state, or cannot read the leader's; null if it can. It continues, and tries again.</summary>
+    internal string? SnapshotFailure => _reading.Failure ?? _writing.Failure ?? _copy?.Failure;
+
+    private long AppliedSinceSnapshot => LastApplied - (_snapshot?.Last.Index ?? 0);
+
+    /// <summary>Takes a snapshot of the applied state and compacts the log; does nothing if there is one already.</summary>
+    public void TakeSnapshot(TimeSpan now)
+    {
+        Advance(now);
+        _isSnapshotWanted = true;
+    }
+
+    /// <summary>
+    /// Has a sleeping node replace its whole log by a snapshot, to save memory. It does so only if no peer is missing, which would need the
+    /// snapshot then, and if the log is not much smaller than the state. The node sleeps on.
+    /// </summary>
+    /// <param name="leastEntries">How many entries it must have applied since its last snapshot.</param>
+    /// <returns>Whether the next <see cref="Collect"/> takes the snapshot.</returns>
+    public bool TrimLog(int leastEntries, TimeSpan now)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(leastEntries, 1);
+        Advance(now);
+        long applied = AppliedSinceSnapshot;
+        _isTrimWanted = IsAsleep && _options.SnapshotEntries > 0 && applied >= leastEntries && IsLogWorthItsState(applied)
+            && Array.TrueForAll(_peers, peer => PresenceOf(peer.Id) == ServerPresence.Present);
+        return _isTrimWanted;
+    }
+
+    /// <summary>Replaces the bytes of the latest snapshot by a frozen view of the state, which needs no extra memory.</summary>
+    private void FreezeSnapshot()
+    {
+        if (_hasHelpfulHost && _snapshot is not null && _state is { IsFreezable: true, IsBuiltIn: true })
+        {
+            _snapshot = _snapshot.With(_state.Freeze());
+        }
+    }
+
+    /// <summary>Takes a snapshot before new entries are applied: then earlier writes contain everything that it replaces.</summary>
+    private void TakeSnapshotIfDue()
+    {
+        long applied = AppliedSinceSnapshot;
+        bool isLong = (_options.SnapshotEntries > 0 && applied >= _options.SnapshotEntries)
+            || (_options.SnapshotBytes > 0 && _bytesSinceSnapshot >= _options.SnapshotBytes);
+        bool isDue = _isSnapshotWanted || ((_isTrimWanted || _writing.Failure is not null || (isLong && IsWorthASnapshot(applied))) && !_writing.IsWaiting(_now));
+        long trailing = _isTrimWanted ? 0 : _options.SnapshotTrailing;
+        _isSnapshotWanted = _isTrimWanted = false;
+        if (!isDue || applied == 0 || _taking is not null)
+        {
+            return;
+        }
+
+        Snapshot frozen;
+        try
+        {
+            frozen = FreezeApplied();
+        }
+        catch (Exception error) when (!_state.IsBuiltIn)
+        {
+            NoteUnwritten(error);
+            return;
+        }
+
+        if (_state.IsBuiltIn || !_state.IsFreezable)
+        {
+            UseSnapshot(frozen, _bytesSinceSnapshot, trailing);
+            return;
+        }
+
+        // The view of an application may throw whenever it is written. So it becomes bytes first, while the log still has its entries.
+        _taking = new SnapshotToTake(frozen, _bytesSinceSnapshot, trailing);
+        if (_hasHelpfulHost)
+        {
+            _snapshotWork.Add(_taking);
+        }
+        else
+        {
+            _taking.Run();
+            OnTaken(_taking);
+        }
+    }
+
+    private Snapshot FreezeApplied()
+    {
+        (long membershipIndex, Membership membership) = _memberships.At(LastApplied);
+        return Snapshot.Of(new LogPosition(LastApplied, _log.TermAt(LastApplied)), membership, membershipIndex, _state.Freeze());
+    }
+
+    private void OnTaken(SnapshotToTake work)
+    {
+        _taking = null;
+        if (work.Failure is { } error)
+        {
+            NoteUnwritten(error);
+        }
+        else if (work.Snapshot.Last.Index > (_snapshot?.Last.Index ?? 0))
+        {
+            UseSnapshot(work.Written!, work.CoveredBytes, work.Trailing);
+        }
+    }
+
+    /// <param name="coveredBytes">Bytes of the commands between the last snapshot and this one.</param>
+    private void UseSnapshot(Snapshot snapshot, long coveredBytes, long trailing)
+    {
+        _snapshot = snapshot;
+        _writing = default;
+        _bytesSinceSnapshot -= coveredBytes;
+        _storage.SnapshotTaken(snapshot);
+        Trace(TraceKind.SnapshotTaken, index: snapshot.Last.Index);
+        Compact(trailing);
+    }
+
+    private void NoteUnwritten(Exception error)
+    {
+        _writing = _writing.After($"its snapshot cannot be written, so its log grows: {MachineFailures.Describe(error)}", _now);
+        Trace(TraceKind.SnapshotFailed, index: LastApplied, reason: _writing.Failure!);
+    }
+
+    /// <summary>Whether the log has grown enough for the cost of writing a large state.</summary>
+    private bool IsWorthASnapshot(long applied) => (_snapshot?.EstimatedBytes ?? 0) < LargeState || IsLogWorthItsState(applied);
+
+    private bool IsLogWorthItsState(long applied) =>
+        _bytesSinceSnapshot + (applied * EntryOverhead) >= (_snapshot?.EstimatedBytes ?? 0) / LargeStatePerLog;
+
+    /// <summary>Removes the entries that the snapshot covers, except for some that spare slightly slower followers the snapshot.</summary>
+    private void Compact(long trailing)
+    {
+        long index = _snapshot!.Last.Index;
+        long bytes = 0;
+        while (index > _log.Base.Index && _snapshot.Last.Index - index < trailing
+            && (bytes += _log[index].Command.Length) <= _options.SnapshotTrailingBytes)
+        {
+            index--;
+        }
+
+        if (index > _log.Base.Index)
+        {
+            _log.CompactTo(index);
+            _memberships.CompactTo(index);
+            _storage.LogCompacted();
+        }
+    }
+}

@@ -1,0 +1,307 @@
+using System.Collections.Immutable;
+
+namespace RaftOrleans.Consensus;
+
+/// <content>
+/// Comparing copies. The leader names the entry that it has just applied, in every message that tells a follower of its commit. So each follower
+/// can take a digest of its state after the same entry. The leader compares the digests, and <see cref="CopyVerdicts"/> decides what follows.
+/// </content>
+public partial class RaftNode
+{
+    /// <summary>How long the leader waits for digests, beyond the time that the size of the state allows for.</summary>
+    private static readonly TimeSpan DigestTimeout = TimeSpan.FromSeconds(5);
+
+    /// <summary>The difference between copies that the group reports, or null.</summary>
+    internal string? CopyDifference => _finding?.Text;
+
+    /// <summary>Leader: the last entry after which it has compared the copies of at least two members; 0 for none.</summary>
+    internal long ComparedIndex { get; private set; }
+
+    /// <summary>Why the host must end this node, after it has sent the node's messages; null while the node may run.</summary>
+    internal CopyDiffersException? Halt { get; private set; }
+
+    private bool MayCompare => _copy is not null && _options.CompareInterval > TimeSpan.Zero && _rounds!.HasRoom && _peers.Length > 0;
+
+    /// <summary>A sleeping leader wakes once more if it has not compared its last state, because that would have cost too much.</summary>
+    private TimeSpan ComparisonDeadline => Role != Role.Leader || _copy is null ? TimeSpan.MaxValue
+        : _rounds!.Open.Count > 0 ? _rounds.Open.Min(static round => round.Deadline)
+        : MayCompare && _copy.LastTaken != LastApplied ? _copy.PaidAt
+        : TimeSpan.MaxValue;
+
+    /// <summary>Lets the node take part in comparisons. The host must then obey <see cref="Halt"/>.</summary>
+    internal void CompareCopies()
+    {
+        _state.HashAnswers();
+        _copy = new OwnCopy(_state, LastApplied);
+        _rounds = new CopyRounds();
+    }
+
+    /// <summary>The applied state as a snapshot, to keep as evidence; null if the state machine cannot write it.</summary>
+    internal Snapshot? TryWriteState()
+    {
+        try
+        {
+            Snapshot frozen = FreezeApplied();
+            return _state.IsBuiltIn ? frozen : frozen.With(frozen.ToBytes());
+        }
+        catch (Exception)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Takes the digest that is due after an entry. The first command of each kind gets one, because the next may overwrite its value.</summary>
+    private void CompareAfter(LogEntry entry)
+    {
+        if (_copy is null)
+        {
+            return;
+        }
+
+        if (Role == Role.Leader && !_state.IsBuiltIn && MayCompare && _copy.HasBudget(_now) && _rounds!.IsNewKind(_state.Machine, entry))
+        {
+            OpenComparison();
+        }
+
+        TakeDigestIfAsked();
+    }
+
+    /// <summary>Leader: compares regularly and before it sleeps, judges what is complete, and stops if its own copy is in the minority.</summary>
+    private void DriveComparisons()
+    {
+        if (_copy is null)
+        {
+            return;
+        }
+
+        if (_isHeartbeatDue && MayCompare && HasCommittedInTerm
+            && (_sleepRound > 0 || _now >= _rounds!.DueAt) && (_copy.LastTaken == LastApplied || _copy.HasBudget(_now)))
+        {
+            _rounds!.Postpone(_now + _options.CompareInterval);
+            OpenComparison();
+        }
+
+        // Comparisons are judged in order, so that the first difference is the one that is reported.
+        while (_rounds!.Open is [var round, ..] && IsComplete(round))
+        {
+            _rounds.Remove(round);
+            Judge(round);
+        }
+
+        if (_finding is not null && _options.CompareInterval == TimeSpan.Zero)
+        {
+            Adopt(null);
+        }
+        else if (_finding is not null && _isHeartbeatDue)
+        {
+            // If it stops, the heartbeats of this turn tell the others why.
+            Obey(OrderFor(Id), _finding);
+        }
+    }
+
+    private void WakeToCompare()
+    {
+        if (_now >= ComparisonDeadline && _rounds!.Open.Count == 0)
+        {
+            Wake();
+        }
+    }
+
+    private void OpenComparison()
+    {
+        if (_rounds!.Find(LastApplied) is null)
+        {
+            CopyRound round = new(LastApplied, _log.LastIndex);
+            _rounds.Add(round);
+            AskOwnCopy(LastApplied);
+            round.Deadline = _now + Slowed(DigestTimeout) + (_copy!.LastCost / 4);
+        }
+    }
+
+    private bool IsComplete(CopyRound round)
+    {
+        bool isComplete = round.Has(Id);
+        foreach (Progress peer in _peers)
+        {
+            isComplete &= round.Has(peer.Id) || PresenceOf(peer.Id) == ServerPresence.Absent;
+        }
+
+        return isComplete || _now >= round.Deadline;
+    }
+
+    private void Judge(CopyRound round)
+    {
+        List<(NodeId Node, CopyDigest Digest)> digests = round.Of(Membership);
+        int compared = digests.Count(static one => !one.Digest.Parts.IsEmpty);
+        ComparedIndex = compared > 1 ? round.Index : ComparedIndex;
+        CopyFinding? finding = _finding;
+        if (CopyVerdicts.Compare(Membership, digests) is { } difference)
+        {
+            finding = CopyVerdicts.Decide(difference, round.Index, _copy!.Build, finding, _now - _repairedAt < CopyVerdicts.ComesBackWithin);
+            _differedAt = _now;
+        }
+        else if (finding is not null && compared == Membership.All.Count() && CopyVerdicts.IsOver(finding, Membership, _copy!.Build, _now - _differedAt))
+        {
+            finding = null;
+        }
+
+        if (finding != _finding)
+        {
+            Adopt(finding);
+            Wake();
+            _isHeartbeatDue = true;
+        }
+    }
+
+    private void Adopt(CopyFinding? finding)
+    {
+        if (finding?.Text != _finding?.Text)
+        {
+            Trace(finding is null ? TraceKind.CopiesAgree : TraceKind.CopiesDiffer, index: finding?.Index ?? LastApplied, reason: finding?.Text ?? "");
+            _differedAt = _now;
+            _repairedAt = finding is { IsRepaired: true } ? _now : _repairedAt;
+        }
+
+        _finding = finding;
+    }
+
+    private CopyOrder OrderFor(NodeId node)
+    {
+        IEnumerable<NodeId> reachable = _peers
+            .Where(peer => PresenceOf(peer.Id) != ServerPresence.Absent && _now - peer.LastContact < Slowed(_options.ElectionTimeoutMin))
+            .Select(static peer => peer.Id);
+        return CopyVerdicts.OrderFor(node, _finding!, Membership, reachable.Append(Id), _options.StopWhenCopiesDiffer);
+    }
+
+    private void Obey(CopyOrder order, CopyFinding finding) =>
+        Halt ??= order == CopyOrder.Continue ? null : new CopyDiffersException(finding.Text, order == CopyOrder.StopAndBeReplaced);
+
+    private void AskOwnCopy(long index)
+    {
+        if (_copy!.Ask(index, LastApplied) is { } digest)
+        {
+            PassOn(digest);
+        }
+
+        TakeDigestIfAsked();
+    }
+
+    private void TakeDigestIfAsked()
+    {
+        if (_copy!.NextAsked == LastApplied
+            && _copy.Take(new LogPosition(LastApplied, _log.TermAt(LastApplied)), _now, _hasHelpfulHost ? _snapshotWork : null) is { } digest)
+        {
+            _hasStalled |= _copy.HasStalled;
+            PassOn(digest);
+        }
+    }
+
+    private void OnHashed(StateToHash work)
+    {
+        PassOn(_copy!.Keep(work.Digest, work.Failure, _now));
+        if (IsAsleep && Role != Role.Leader)
+        {
+            // The digest needs a reply to ride on.
+            Wake();
+        }
+    }
+
+    private void PassOn(CopyDigest digest)
+    {
+        if (Role == Role.Leader)
+        {
+            _rounds!.Find(digest.Index)?.Add(Id, digest);
+        }
+        else if (_owedDigests.Length < CopyDigest.MaxInFlight && !_owedDigests.Any(owed => owed.Index == digest.Index))
+        {
+            _owedDigests = _owedDigests.Add(digest);
+        }
+    }
+
+    /// <summary>Takes the note of a message that the node has handled.</summary>
+    private void TakeNote(Message message)
+    {
+        if (_copy is null || message.Term != Term || !message.From.IsMember)
+        {
+            return;
+        }
+
+        if (message is AppendEntriesReply { Note: { } reply } && Role == Role.Leader)
+        {
+            foreach (CopyDigest digest in reply.Digests)
+            {
+                _rounds!.Find(digest.Index)?.Add(message.From, digest);
+            }
+        }
+        else if (message is AppendEntries append && Role == Role.Follower && message.From == Leader)
+        {
+            foreach (long index in append.Note?.Asked ?? [])
+            {
+                AskOwnCopy(index);
+            }
+
+            // Each heartbeat carries the leader's finding, so one without it ends the report.
+            if (append.Entries.IsEmpty)
+            {
+                Adopt(append.Note?.Finding);
+            }
+
+            if (append.Note is { Finding: { } finding } note)
+            {
+                Obey(note.Order, finding);
+            }
+        }
+    }
+
+    /// <summary>Adds notes to the messages that leave now.</summary>
+    private void AttachNotes(List<Message> messages)
+    {
+        if (_copy is null || (_rounds!.Open.Count == 0 && _finding is null && _owedDigests.IsEmpty))
+        {
+            return;
+        }
+
+        if (Role != Role.Leader)
+        {
+            _rounds.Clear();
+        }
+
+        foreach (Message message in messages)
+        {
+            if (message is AppendEntriesReply && message.To == Leader && !_owedDigests.IsEmpty)
+            {
+                message.Note = new CopyNote { Digests = _owedDigests };
+                _owedDigests = [];
+            }
+            else if (message is AppendEntries { Entries.IsEmpty: var isHeartbeat } && Role == Role.Leader && FindPeer(message.To) is { } peer)
+            {
+                ImmutableArray<long> asked = _rounds.AskedOf(peer, isHeartbeat);
+                CopyFinding? finding = isHeartbeat ? _finding : null;
+                message.Note = asked.IsEmpty && finding is null
+                    ? null
+                    : new CopyNote { Asked = asked, Finding = finding, Order = finding is null ? CopyOrder.Continue : OrderFor(peer.Id) };
+            }
+        }
+    }
+
+    /// <summary>All nodes hash a large state at the same moment, so the silence meanwhile is no reason for an election. A late timer breaks no rule.</summary>
+    private void ForgiveStall()
+    {
+        _hasStalled = false;
+        if (Role == Role.Leader)
+        {
+            Array.ForEach(_peers, peer => peer.Contacted(_now, 0));
+        }
+        else if (!IsAsleep)
+        {
+            ResetElectionTimer();
+        }
+    }
+}
+
+/// <summary>Ends a node because the copies of its group differ.</summary>
+/// <param name="isToBeReplaced">Whether the node is in the minority; otherwise <see cref="RaftOptions.StopWhenCopiesDiffer"/> stops the whole group.</param>
+internal sealed class CopyDiffersException(string message, bool isToBeReplaced) : Exception(message)
+{
+    public bool IsToBeReplaced => isToBeReplaced;
+}

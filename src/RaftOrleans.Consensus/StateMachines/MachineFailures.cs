@@ -1,0 +1,47 @@
+namespace RaftOrleans.Consensus;
+
+/// <summary>
+/// A state machine has met a command or a snapshot of a newer version of the application. Its node stops, keeps its disk as it is, and continues
+/// when its silo runs the newer version.
+/// </summary>
+/// <param name="message">What is unknown, and what the operator should do.</param>
+public class NewerVersionException(string message) : Exception(message);
+
+/// <summary>What the node makes of the exceptions of a state machine.</summary>
+internal static class MachineFailures
+{
+    private const int MaxLength = 1000;
+
+    /// <summary>Type and message. The message of an exception is code of the application, too.</summary>
+    public static string Describe(Exception error)
+    {
+        try
+        {
+            string message = error.Message;
+            return $"{error.GetType().Name}: {message[..Math.Min(message.Length, MaxLength)]}";
+        }
+        catch (Exception)
+        {
+            return error.GetType().Name;
+        }
+    }
+}
+
+/// <summary>A failure that lasts, and when to try again: after 1 s, and then after twice as long each time, up to a minute.</summary>
+internal readonly record struct BackOff(string? Failure, int Attempts, TimeSpan RetryAt)
+{
+    private const int MaxSeconds = 60;
+
+    public bool IsWaiting(TimeSpan now) => Failure is not null && now < RetryAt;
+
+    public BackOff After(string failure, TimeSpan now) =>
+        new(failure, Attempts + 1, now + TimeSpan.FromSeconds(Math.Min(Math.Pow(2, Attempts), MaxSeconds)));
+}
+
+/// <summary>A view of an application's state whose size was asked for once, where an exception is expected.</summary>
+internal sealed class SizedView(IStateView view) : IStateView
+{
+    public long EstimatedBytes { get; } = view.EstimatedBytes;
+
+    public void Write(Stream output) => view.Write(output);
+}

@@ -1,0 +1,177 @@
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+using RaftOrleans.Consensus;
+using RaftOrleans.Grains.Tests.Founders;
+using RaftOrleans.Lab;
+using RaftOrleans.Lab.Contract;
+
+namespace RaftOrleans.Grains.Tests.Copies;
+
+public sealed class CopiesInSilosTests(ThreeApplications silos) : IClassFixture<ThreeApplications>
+{
+    private static readonly byte[] Add = "add"u8.ToArray();
+
+    [Fact]
+    public async Task A_handler_that_reads_the_clock_is_reported_after_its_only_command_with_the_property()
+    {
+        using GroupMeasurements measured = new("stamps");
+
+        await silos.Service<IRaftGroup<Stamps>>().SendAsync(new Stamp());
+
+        // This check wakes no group.
+        await silos.UntilHealthAsync(1, "raft-nodes", HealthStatus.Degraded, "differ in 'Last' after entry");
+        await silos.UntilHealthAsync(2, "raft stamps", HealthStatus.Degraded, "differ in 'Last' after entry");
+        Assert.Contains(silos.Logged, static line => line.StartsWith("Error", StringComparison.Ordinal) && line.Contains("'stamps' reports that copies differ", StringComparison.Ordinal));
+        Assert.InRange(measured.Sums["raft.copies.differences"], 1, 3);
+        Assert.Equal(2, await silos.Service<IRaftGroup<Stamps>>().SendAsync(new Stamp()));
+    }
+
+    [Fact]
+    public async Task A_node_whose_copy_differs_keeps_its_evidence_and_is_replaced()
+    {
+        IRaftGroup group = silos.Group("drifting");
+        await SendAsync(group);
+        NodeId wrong = (await silos.NodeOnAsync(1, "drifting")).Id;
+        await UntilSumAsync(group, wrong, 3);
+        await group.TakeSnapshotAsync(wrong);
+
+        // Only this copy drifts, and only once.
+        TallyFaults faults = silos.Faults(1, "drifting");
+        int applied = 0;
+        faults.Applying = _ => faults.Drift = applied++ == 0 ? 100 : 0;
+        long index = await SendAsync(group);
+
+        await silos.UntilAsync(async () => (await silos.NodeOnAsync(1, "drifting")).Id == wrong.NextIncarnation(), () => "no node was replaced");
+        await silos.UntilHealthAsync(0, "raft drifting", HealthStatus.Healthy);
+        Assert.True(GroupMembers.Of((await group.GetStatusAsync()).Nodes).Contains(wrong.NextIncarnation()));
+        await UntilSumAsync(group, wrong.NextIncarnation(), 6);
+
+        WriteAheadLog log = silos.Service<WriteAheadLog>(1);
+        Assert.Equal(3, Replay(await new FileNodeStorage(log, $"drifting@files/{wrong}").ReadAsync(), index - 1));
+        Assert.Equal(6, Replay(await new FileNodeStorage(log, $"drifting@files/{wrong}").ReadAsync(), index));
+        Assert.Equal(106, Replay(await new FileNodeStorage(log, $"drifting@state/{wrong}").ReadAsync(), index));
+
+        static long Replay(PersistentState disk, long index)
+        {
+            Tally machine = new(new TallyFaults());
+            StateReplay.Run(disk, index, machine);
+            return Tally.SumIn(machine.Query(default));
+        }
+    }
+
+    [Fact]
+    public async Task A_query_that_runs_out_of_memory_fails_once_and_ends_no_node()
+    {
+        int asked = 0;
+        IRaftGroup group = silos.Group("asked");
+        await SendAsync(group);
+        ForAll("asked", faults => faults.Asking = query =>
+        {
+            Interlocked.Add(ref asked, query == "huge" ? 1 : 0);
+            TallyFaults.RunOutOfMemory();
+        });
+
+        LabException failure = await Assert.ThrowsAsync<LabException>(() => group.ReadAsync("huge"u8.ToArray(), within: TestGroup.Patience));
+
+        Assert.Contains("OutOfMemoryException", failure.Message, StringComparison.Ordinal);
+        Assert.Equal(1, asked);
+        await silos.UntilHealthAsync(0, "raft asked", HealthStatus.Healthy);
+    }
+
+    [Fact]
+    public async Task A_snapshot_that_cannot_be_written_degrades_the_health_until_it_can()
+    {
+        IRaftGroup group = silos.Group("unwritten");
+        await SendAsync(group);
+        NodeId node = (await silos.NodeOnAsync(2, "unwritten")).Id;
+        await UntilSumAsync(group, node, 3);
+        silos.Faults(2, "unwritten").Writing = static () => throw new IOException("too deep");
+
+        await group.TakeSnapshotAsync(node);
+
+        await silos.UntilHealthAsync(0, "raft unwritten", HealthStatus.Degraded, "its snapshot cannot be written, so its log grows: IOException: too deep");
+        silos.Faults(2, "unwritten").Writing = null;
+        await silos.UntilHealthAsync(0, "raft unwritten", HealthStatus.Healthy);
+        Assert.NotEqual(0, (await silos.NodeOnAsync(2, "unwritten")).SnapshotIndex);
+    }
+
+    [Fact]
+    public async Task A_node_that_stops_for_its_version_makes_only_its_own_silo_unhealthy()
+    {
+        IRaftGroup group = silos.Group("versioned");
+        TallyFaults old = silos.Faults(2, "versioned");
+        old.Applying = static _ => throw new NewerVersionException("update this silo");
+
+        await group.ProposeAsync(Add, within: TestGroup.Patience);
+
+        await silos.UntilHealthAsync(2, "raft-nodes", HealthStatus.Unhealthy, "update this silo");
+        await silos.UntilHealthAsync(0, "raft versioned", HealthStatus.Degraded, "update this silo");
+        Assert.Equal(HealthStatus.Unhealthy, (await silos.HealthAsync(2, "raft versioned")).Status);
+        Assert.NotEqual(HealthStatus.Unhealthy, (await silos.HealthAsync(0, "raft-nodes")).Status);
+
+        old.Applying = null;
+        await silos.RestartAsync(2, "versioned");
+        await silos.UntilHealthAsync(2, "raft versioned", HealthStatus.Healthy);
+        Assert.Equal(0, (await silos.NodeOnAsync(2, "versioned")).Id.Incarnation);
+    }
+
+    [Fact]
+    public async Task A_group_that_a_command_has_stopped_continues_with_a_version_that_survives_the_command()
+    {
+        IRaftGroup group = silos.Group("poisoned");
+        await SendAsync(group);
+        ForAll("poisoned", static faults => faults.Applying = static command => _ = command == "huge" ? new List<string>(int.MaxValue) : null);
+        await group.ProposeAsync("huge"u8.ToArray(), within: TestGroup.Patience);
+        await silos.UntilHealthAsync(0, "raft poisoned", HealthStatus.Unhealthy, "which is no majority; n");
+
+        ForAll("poisoned", static faults => faults.Applying = null);
+        for (int silo = 0; silo < 3; silo++)
+        {
+            await silos.RestartAsync(silo, "poisoned");
+        }
+
+        await silos.UntilHealthAsync(0, "raft poisoned", HealthStatus.Healthy);
+        Assert.Equal(7, Tally.SumIn((await group.ReadAsync(ReadOnlyMemory<byte>.Empty, within: TestGroup.Patience)).Result));
+    }
+
+    [Fact]
+    public async Task A_founder_whose_copy_differs_comes_back_as_a_new_member()
+    {
+        await using TestFounders founders = new(3);
+        await founders.StartAsync(1, 2, 3);
+        Assert.NotNull(await founders[3].Documents.WriteAsync("list", 0, "one"u8.ToArray()));
+        Assert.NotEqual(0, (await founders[3].Documents.ReadAsync("list")).Version);
+        await founders.StopAsync(3);
+        using (WriteAheadLog log = founders.OpenFiles(3))
+        {
+            // The log is sound by all its checksums, and holds another command.
+            FileNodeStorage disk = new(log, "@founders/n3");
+            LogEntry[] entries = [.. (await disk.OpenAsync()).Entries.Select(Falsify)];
+            StorageBatch batch = new();
+            batch.Add(new StorageWrite(1, null, truncateFrom: 1, [entries]));
+            await disk.WriteAsync(batch);
+        }
+
+        await founders.StartAsync(3);
+
+        await founders.UntilMembersAreAsync("n1 n2 n3.1");
+        Assert.Contains(founders.Logged, static line => line.Contains("its disk is kept as '@founders@files'", StringComparison.Ordinal));
+
+        static LogEntry Falsify(LogEntry entry) => entry.Command.Span.IndexOf("one"u8) < 0
+            ? entry
+            : new LogEntry(entry.Index, entry.Term, entry.Timestamp, EntryKind.NoOp, default);
+    }
+
+    private static async Task<long> SendAsync(IRaftGroup group)
+    {
+        ProposalAnswer answer = await group.ProposeAsync(Add, within: TestGroup.Patience);
+        Assert.Equal(ProposalOutcome.Applied, answer.Outcome);
+        return answer.Index;
+    }
+
+    private void ForAll(string group, Action<TallyFaults> change) => Array.ForEach([0, 1, 2], silo => change(silos.Faults(silo, group)));
+
+    private Task UntilSumAsync(IRaftGroup group, NodeId node, long sum) => silos.UntilAsync(
+        async () => await group.ReadAsync(ReadOnlyMemory<byte>.Empty, ReadConsistency.Stale, node) is { Outcome: ReadOutcome.Answered } answer
+            && Tally.SumIn(answer.Result) == sum,
+        () => $"{node} does not have the sum {sum}");
+}
