@@ -136,7 +136,10 @@ internal sealed partial class EndedSilos(
         bool isKnown = _unreached.TryGetValue(other.SiloAddress, out (DateTime KeepAlive, long Since) seen);
         if (isKnown && seen.KeepAlive == other.IAmAliveTime)
         {
-            return Time.GetElapsedTime(seen.Since, asked) >= options.Value.IAmAliveTablePublishTimeout * options.Value.NumMissedTableIAmAliveLimit;
+            // A cluster that lets machines pause for longer gives them that time here, too.
+            TimeSpan silence = Time.GetElapsedTime(seen.Since, asked);
+            return silence >= options.Value.IAmAliveTablePublishTimeout * options.Value.NumMissedTableIAmAliveLimit
+                && silence >= options.Value.ProbeTimeout * options.Value.NumMissedProbesLimit;
         }
 
         if (isKnown)

@@ -12,6 +12,7 @@ public sealed class EndedSilosTests : IDisposable
 {
     private readonly TemporaryDirectory _directory = new();
     private readonly DocumentMembershipTable _table;
+    private readonly ClusterMembershipOptions _options = new();
     private readonly ManualTime _time = new();
     private readonly SiloAddress[] _silos = [.. TestPorts.Take(2).Select(static port => SiloAddress.New(IPAddress.Loopback, port, 1))];
 
@@ -51,21 +52,24 @@ public sealed class EndedSilosTests : IDisposable
         Assert.Equal(SiloStatus.Active, await StatusAsync(_silos[1]));
     }
 
-    [Fact]
-    public async Task A_silo_that_accepts_no_connection_is_dead_after_three_missed_keep_alives()
+    [Theory]
+    [InlineData(5, 3)]
+    [InlineData(50, 5)]
+    public async Task A_silo_that_accepts_no_connection_is_dead_after_three_missed_keep_alives_and_probes(int probeSeconds, int silentPeriods)
     {
+        _options.ProbeTimeout = TimeSpan.FromSeconds(probeSeconds);
         await AddAsync(_silos[1]);
         int periods = 0;
 
         await Newcomer((_, _) =>
         {
             periods++;
-            _time.Advance(new ClusterMembershipOptions().IAmAliveTablePublishTimeout);
+            _time.Advance(_options.IAmAliveTablePublishTimeout);
             return Task.FromResult(PortState.Unreached);
         }).DeclareDeadAsync(default);
 
         Assert.Equal(SiloStatus.Dead, await StatusAsync(_silos[1]));
-        Assert.InRange(periods, 4, 5);
+        Assert.InRange(periods, silentPeriods + 1, silentPeriods + 2);
     }
 
     private EndedSilos Newcomer(Func<IPEndPoint, CancellationToken, Task<PortState>> probe)
@@ -73,7 +77,7 @@ public sealed class EndedSilosTests : IDisposable
         ILocalSiloDetails self = Substitute.For<ILocalSiloDetails>();
         self.SiloAddress.Returns(SiloAddress.New(_silos[0].Endpoint, 2));
         self.DnsHostName.Returns("host");
-        return new(_table, self, Options.Create(new ClusterMembershipOptions()), NullLogger<EndedSilos>.Instance) { Time = _time, ProbeAsync = probe };
+        return new(_table, self, Options.Create(_options), NullLogger<EndedSilos>.Instance) { Time = _time, ProbeAsync = probe };
     }
 
     private async Task AddAsync(params SiloAddress[] silos)
