@@ -6,7 +6,7 @@ namespace RaftOrleans;
 /// longer than <c>RaftGroupOptions.Timeout</c> ends with a <see cref="TimeoutException"/> that says what the group lacks. Tests get one that runs in
 /// simulated time from the package <c>RaftOrleans.Simulation</c>.
 /// </remarks>
-/// <typeparam name="TState">The state: its public properties are the snapshot, its handlers are the commands and queries.</typeparam>
+/// <typeparam name="TState">The state: its fields and properties are the snapshot, its handlers are the commands and queries.</typeparam>
 public interface IRaftGroup<TState>
     where TState : class, new()
 {
@@ -16,12 +16,14 @@ public interface IRaftGroup<TState>
     /// <summary>Sends a command. It is applied exactly once, whichever node leads and however often it has to be sent.</summary>
     /// <param name="cancellation">Ends the wait; the command may still be applied.</param>
     /// <returns>What the state's handler returned.</returns>
-    /// <exception cref="RaftCommandException">The handler threw an exception.</exception>
+    /// <exception cref="ArgumentException">The command would not arrive as it is; nothing was sent.</exception>
+    /// <exception cref="RaftCommandException">The handler threw an exception, or the group has refused the command.</exception>
     /// <exception cref="TimeoutException">The group did not answer in time; the command may still be applied.</exception>
     /// <exception cref="OutcomeUnknownException">The group cannot tell any more whether the command was applied.</exception>
     Task<TResult> SendAsync<TResult>(ICommand<TResult> command, CancellationToken cancellation = default);
 
     /// <summary>Asks a query. The answer is linearizable: it contains everything that was answered before the call.</summary>
+    /// <exception cref="ArgumentException">The query would not arrive as it is; nothing was sent.</exception>
     /// <exception cref="RaftCommandException">The handler threw an exception.</exception>
     /// <exception cref="TimeoutException">The group did not answer in time.</exception>
     Task<TResult> AskAsync<TResult>(IQuery<TResult> query, CancellationToken cancellation = default);

@@ -3,17 +3,39 @@ using System.Text;
 
 namespace RaftOrleans;
 
-/// <summary>A message in the log: a version, a checksum, then its name and its JSON in UTF-8.</summary>
+/// <summary>The first byte of a message: how its JSON was written, and what its sender asks of the nodes.</summary>
+[Flags]
+internal enum MessageForm : byte
+{
+    None = 0,
+
+    /// <summary>Written by <see cref="System.Text.Json.JsonSerializer"/>, as released versions did. It stands alone.</summary>
+    Released = 1,
+
+    /// <summary>Written by <see cref="ValueWriter"/>.</summary>
+    Faithful = 2,
+
+    /// <summary>The nodes check afterwards that the state can be kept, and take the command back if not.</summary>
+    Checked = 4,
+
+    /// <summary>The nodes refuse the command until they have agreed on the words that all of them know.</summary>
+    AfterAgreement = 8,
+}
+
+/// <summary>A message as it was read from its bytes.</summary>
+internal readonly record struct TypedMessage(MessageForm Form, string Name, ReadOnlyMemory<byte> Json);
+
+/// <summary>A message in the log: its form, a checksum, then its name and its JSON in UTF-8.</summary>
 /// <remarks>
 /// The checksum tells a command of a newer application, which stops a node, from bytes that no application has sent, which must not.
 /// </remarks>
 internal static class MessageBytes
 {
-    private const byte Version = 1;
+    private const MessageForm Wishes = MessageForm.Checked | MessageForm.AfterAgreement;
     private const byte Space = (byte)' ';
     private const int HeaderSize = 1 + Checksum.Size;
 
-    public static ReadOnlyMemory<byte> Write(string name, ReadOnlySpan<byte> json)
+    public static ReadOnlyMemory<byte> Write(string name, ReadOnlySpan<byte> json, MessageForm form = MessageForm.Faithful)
     {
         int nameSize = Encoding.UTF8.GetByteCount(name);
         byte[] bytes = new byte[HeaderSize + nameSize + 1 + json.Length];
@@ -21,17 +43,17 @@ internal static class MessageBytes
         Encoding.UTF8.GetBytes(name, content);
         content[nameSize] = Space;
         json.CopyTo(content[(nameSize + 1)..]);
-        bytes[0] = Version;
+        bytes[0] = (byte)form;
         BinaryPrimitives.WriteUInt32LittleEndian(bytes.AsSpan(1), Checksum.Compute(content));
         return bytes;
     }
 
     /// <returns>False if these are not the bytes of a message.</returns>
-    public static bool TryRead(ReadOnlyMemory<byte> bytes, out string name, out ReadOnlyMemory<byte> json)
+    public static bool TryRead(ReadOnlyMemory<byte> bytes, out TypedMessage message)
     {
-        name = "";
-        json = default;
-        if (bytes.Length <= HeaderSize || bytes.Span[0] != Version)
+        message = default;
+        MessageForm form = bytes.Length > HeaderSize ? (MessageForm)bytes.Span[0] : MessageForm.None;
+        if (form != MessageForm.Released && (form & ~Wishes) != MessageForm.Faithful)
         {
             return false;
         }
@@ -43,12 +65,11 @@ internal static class MessageBytes
             return false;
         }
 
-        name = Encoding.UTF8.GetString(content.Span[..space]);
-        json = content[(space + 1)..];
+        message = new TypedMessage(form, Encoding.UTF8.GetString(content.Span[..space]), content[(space + 1)..]);
         return true;
     }
 
     /// <summary>The message in words, for people who read a log.</summary>
     public static string Describe(ReadOnlyMemory<byte> bytes) =>
-        TryRead(bytes, out _, out _) ? Encoding.UTF8.GetString(bytes.Span[HeaderSize..]) : $"malformed command of {bytes.Length} bytes";
+        TryRead(bytes, out _) ? Encoding.UTF8.GetString(bytes.Span[HeaderSize..]) : $"malformed command of {bytes.Length} bytes";
 }

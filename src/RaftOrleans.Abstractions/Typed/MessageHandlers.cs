@@ -1,22 +1,11 @@
 using System.Reflection;
-using System.Text.Json;
 
 namespace RaftOrleans;
 
 /// <summary>A command or query that a state handles.</summary>
 /// <param name="Name">Its name in the log.</param>
-/// <param name="Call">Calls the handler with the message and the index, and writes the answer.</param>
-internal sealed record MessageHandler<TState>(string Name, Type Message, bool IsQuery, Func<TState, object, long, byte[]> Call)
-{
-    /// <summary>A message as bytes for the group.</summary>
-    public ReadOnlyMemory<byte> Encode(object message) =>
-        MessageBytes.Write(Name, JsonSerializer.SerializeToUtf8Bytes(message, Message, MessageJson.Options));
-
-    /// <summary>A message from its JSON.</summary>
-    /// <exception cref="JsonException">It is none.</exception>
-    public object Decode(ReadOnlySpan<byte> json, JsonSerializerOptions options) =>
-        JsonSerializer.Deserialize(json, Message, options) ?? throw new JsonException("null is no message");
-}
+/// <param name="Call">Calls the handler with the message and the index.</param>
+internal sealed record MessageHandler<TState>(string Name, Type Message, Type Result, bool IsQuery, Func<TState, object, long, object?> Call);
 
 /// <summary>The handlers of a state, by the names of their messages. They are found once; calls go through delegates.</summary>
 internal sealed class MessageHandlers<TState>
@@ -79,19 +68,19 @@ internal sealed class MessageHandlers<TState>
             MethodInfo maker = typeof(MessageHandlers<TState>)
                 .GetMethod(isQuery ? nameof(Answer) : nameof(Apply), BindingFlags.Static | BindingFlags.NonPublic)!
                 .MakeGenericMethod(messageAndResult);
-            MessageHandler<TState> handler = new(name, message, isQuery, maker.CreateDelegate<Func<TState, object, long, byte[]>>());
+            MessageHandler<TState> handler = new(name, message, messageAndResult[1], isQuery, maker.CreateDelegate<Func<TState, object, long, object?>>());
             _byName.Add(name, handler);
             _byMessage.Add(message, handler);
         }
     }
 
-    private static byte[] Apply<TCommand, TResult>(TState state, object command, long index)
+    private static object? Apply<TCommand, TResult>(TState state, object command, long index)
         where TCommand : ICommand<TResult> =>
-        HandlerAnswer.Of(((IApply<TCommand, TResult>)state).Apply((TCommand)command, index));
+        ((IApply<TCommand, TResult>)state).Apply((TCommand)command, index);
 
-    private static byte[] Answer<TQuery, TResult>(TState state, object query, long index)
+    private static object? Answer<TQuery, TResult>(TState state, object query, long index)
         where TQuery : IQuery<TResult> =>
-        HandlerAnswer.Of(((IAnswer<TQuery, TResult>)state).Answer((TQuery)query));
+        ((IAnswer<TQuery, TResult>)state).Answer((TQuery)query);
 }
 
 /// <summary>The names under which logs and settings know types of the application.</summary>
@@ -109,27 +98,4 @@ internal static class MessageNames
 
     public static bool IsValid(string name) =>
         name.Length > 0 && name.All(static letter => char.IsLetterOrDigit(letter) || letter is '-' or '_' or '.');
-}
-
-/// <summary>What a handler answered: <c>{"ok":true,"result":...}</c>, or <c>{"ok":false,"error":"..."}</c> for an exception.</summary>
-internal static class HandlerAnswer
-{
-    public static byte[] Of<TResult>(TResult result) =>
-        JsonSerializer.SerializeToUtf8Bytes(new Success<TResult>(true, result), MessageJson.Options);
-
-    public static byte[] Refuse(string error) => JsonSerializer.SerializeToUtf8Bytes(new Failure(false, error), MessageJson.Options);
-
-    /// <exception cref="RaftCommandException">The handler threw an exception.</exception>
-    public static TResult Read<TResult>(ReadOnlyMemory<byte> answer)
-    {
-        // Failures are rare, so the whole answer is first read as a success.
-        Success<TResult>? success = JsonSerializer.Deserialize<Success<TResult>>(answer.Span, MessageJson.Options);
-        return success is { Ok: true }
-            ? success.Result
-            : throw new RaftCommandException(JsonSerializer.Deserialize<Failure>(answer.Span, MessageJson.Options)?.Error ?? "no reason");
-    }
-
-    private sealed record Success<TResult>(bool Ok, TResult Result);
-
-    private sealed record Failure(bool Ok, string Error);
 }

@@ -6,7 +6,7 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans;
 
-/// <summary>JSON of messages, results and states. It survives new and removed properties, and properties in another order.</summary>
+/// <summary>The options of <see cref="JsonSerializer"/> for converters of the application, and for what released versions have written.</summary>
 internal static class MessageJson
 {
     public static JsonSerializerOptions Options { get; } = Make();

@@ -3,7 +3,7 @@ namespace RaftOrleans;
 /// <summary>A message that changes the state of a group. The state handles it with <see cref="IApply{TCommand, TResult}"/>.</summary>
 /// <remarks>
 /// Logs hold commands as JSON under the name of their type. To rename a type, give it the old name by Orleans' <c>[Alias]</c>. New properties
-/// get their defaults when an older command is read.
+/// get their defaults when an older command is read; removed ones are declared by <see cref="RemovedPropertiesAttribute"/>.
 /// </remarks>
 /// <typeparam name="TResult">What the sender gets back.</typeparam>
 public interface ICommand<TResult>;
@@ -33,6 +33,19 @@ public interface IAnswer<TQuery, TResult>
     TResult Answer(TQuery query);
 }
 
-/// <summary>A handler of the state threw an exception. All nodes did the same, and the group continues.</summary>
-/// <param name="message">The message of the handler's exception.</param>
+/// <summary>Names properties that an earlier version of a class had, and whose stored values may be dropped.</summary>
+/// <remarks>Without it, a node that finds such a property in its log or its snapshot takes it for one of a newer version, and stops.</remarks>
+/// <param name="names">The names that they had in C# or in JSON.</param>
+[AttributeUsage(AttributeTargets.Class | AttributeTargets.Struct, AllowMultiple = true)]
+public sealed class RemovedPropertiesAttribute(params string[] names) : Attribute
+{
+    /// <summary>The names of the properties.</summary>
+    public IReadOnlyList<string> Names { get; } = names;
+}
+
+/// <summary>
+/// The group has answered with a failure, and continues: a handler threw an exception, a command would have left a state that cannot be kept,
+/// or a node may be too old for the message.
+/// </summary>
+/// <param name="message">The message of the handler's exception, or the reason with its remedy.</param>
 public sealed class RaftCommandException(string message) : Exception(message);

@@ -1,6 +1,3 @@
-using System.Globalization;
-using System.Runtime.InteropServices;
-using System.Text.Json;
 using RaftOrleans.Lab;
 
 namespace RaftOrleans;
@@ -12,45 +9,73 @@ public static class TypedMachine
     /// <exception cref="InvalidOperationException">The class cannot be replicated; the message gives each reason with its remedy.</exception>
     public static StateMachineDefinition Define<TState>()
         where TState : class, new() =>
-        TypedMachine<TState>.Errors.Count == 0
-            ? TypedMachine<TState>.Definition
-            : throw new InvalidOperationException($"{typeof(TState).Name} cannot be the state of a group: {string.Join("; ", TypedMachine<TState>.Errors)}");
+        TypedModel<TState>.Instance is { Errors.Count: > 0 } refused
+            ? throw new InvalidOperationException($"{typeof(TState).Name} cannot be the state of a group: {string.Join("; ", refused.Errors.Distinct())}")
+            : TypedModel<TState>.Instance.Definition;
 }
 
-/// <summary>Replicates an object of the application: its handlers apply commands, and its public properties are the snapshot.</summary>
-internal sealed class TypedMachine<TState> : IComparableStateMachine
+/// <summary>Replicates an object of the application: its handlers apply commands, and its fields are the snapshot.</summary>
+internal sealed partial class TypedMachine<TState> : IComparableStateMachine
     where TState : class, new()
 {
-    private static readonly List<string> AllErrors = [];
+    private static readonly TypedModel<TState> Model = TypedModel<TState>.Instance;
 
-    private TState _state = new();
+    // ---- Replicated: the snapshot holds these -----------------------------------------------------------------------
+    private TState _state;
+    private bool _isOrdinal; // false until the first entry that no released version has written
+    private AgreedWords? _agreed;
 
-    /// <summary>Why the class cannot be replicated; empty where it can.</summary>
-    public static IReadOnlyList<string> Errors => AllErrors;
+    // ---- Derived ----------------------------------------------------------------------------------------------------
+    private bool _knowsOnlyAgreedWords;
+    private ReadOnlyMemory<byte>? _checked; // the JSON of the state, while no command has followed its last check
+    private int _stateBytes; // its length when it was last written or read
 
-    public static MessageHandlers<TState> Handlers { get; } = new(AllErrors);
+    public TypedMachine()
+    {
+        using InvariantCulture culture = InvariantCulture.Enter();
+        _state = new TState();
+    }
 
     /// <summary>The object as it is now.</summary>
     public TState State => _state;
 
-    public static StateMachineDefinition Definition { get; } = TypedWords.Define(Handlers, AllErrors);
-
     public ReadOnlyMemory<byte> Apply(long index, ReadOnlyMemory<byte> command)
     {
-        if (!MessageBytes.TryRead(command, out string name, out ReadOnlyMemory<byte> json))
+        if (!MessageBytes.TryRead(command, out TypedMessage message))
         {
             return HandlerAnswer.Refuse("the command is malformed");
         }
 
         using InvariantCulture culture = InvariantCulture.Enter();
-        return Handlers.Find(name, isQuery: false) is { } handler
-            ? Call(handler, json, index)
-            : throw new UnknownMessageException(Definition.Name, name, "is not known");
+        if (message.Name == TypedWords.Agree)
+        {
+            return Agree(message.Json);
+        }
+
+        if (message.Form == MessageForm.Released)
+        {
+            _checked = null;
+            return CallReleased(Model.Handlers.Find(message.Name, isQuery: false) ?? throw Unknown(message.Name, "is not known"), message.Json, index);
+        }
+
+        UseOrdinalOrder();
+        if (ReadAgreed(message) is not var (handler, value))
+        {
+            return HandlerAnswer.NotAgreed;
+        }
+
+        if (message.Form.HasFlag(MessageForm.Checked))
+        {
+            return CallChecked(handler, value, index);
+        }
+
+        _checked = null;
+        return Call(handler, value, index);
     }
 
     public ReadOnlyMemory<byte> Query(ReadOnlyMemory<byte> query)
     {
-        if (!MessageBytes.TryRead(query, out string name, out ReadOnlyMemory<byte> json))
+        if (!MessageBytes.TryRead(query, out TypedMessage message))
         {
             return HandlerAnswer.Refuse("the query is malformed");
         }
@@ -58,92 +83,66 @@ internal sealed class TypedMachine<TState> : IComparableStateMachine
         using InvariantCulture culture = InvariantCulture.Enter();
         try
         {
-            return name == TypedWords.WholeState ? JsonSerializer.SerializeToUtf8Bytes(_state, StateJson<TState>.Options)
-                : name == TypedWords.KnownCommands ? HandlerAnswer.Of(Handlers.Commands)
-                : Handlers.Find(name, isQuery: true) is { } handler
-                    ? Call(handler, json, index: 0)
-                    : throw new UnknownMessageException(Definition.Name, name, "is not known");
+            return message.Name switch
+            {
+                TypedWords.WholeState => new ValueWriter(Model.Values.State, default).WriteRoot(StateShape, _state),
+                TypedWords.KnownCommands => HandlerAnswer.Of(Model.Handlers.Commands),
+                TypedWords.Vocabulary => HandlerAnswer.Of(new NodeWords([.. Model.KnownWords.Order(StringComparer.Ordinal)], _agreed)),
+                TypedWords.StateBytes => HandlerAnswer.Of(_stateBytes),
+                _ => Answer(Model.Handlers.Find(message.Name, isQuery: true) ?? throw Unknown(message.Name, "is not known"), message),
+            };
         }
-        catch (UnknownMessageException unknown)
+        catch (Exception failure)
         {
-            // A query changes nothing, so the node can continue without it.
-            return HandlerAnswer.Refuse(unknown.Message);
+            // A query changes nothing, so the node can continue without it, whatever has failed.
+            return HandlerAnswer.Refuse(ApplicationFailures.MessageOf(failure));
         }
     }
 
     public string Describe(ReadOnlyMemory<byte> command) => MessageBytes.Describe(command);
 
-    public void WriteSnapshot(Stream output)
-    {
-        using InvariantCulture culture = InvariantCulture.Enter();
-        JsonSerializer.Serialize(output, _state, StateJson<TState>.Options);
-    }
+    /// <summary>A node that skipped a message of a newer version, or a part of it, would differ from the others.</summary>
+    private static NewerVersionException Unknown(string message, string why, string advice = "") => new(
+        $"the message '{message}' of the state machine '{Model.Name}' {why} here, so a newer version of the application has sent it; update this silo{advice}");
 
-    public void WriteParts(Func<string, Stream> part)
-    {
-        using InvariantCulture culture = InvariantCulture.Enter();
-        foreach (JsonProperty property in JsonSerializer.SerializeToElement(_state, StateJson<TState>.Options).EnumerateObject())
-        {
-            part(property.Name).Write(JsonMarshal.GetRawUtf8Value(property.Value));
-        }
-    }
+    private ReadOnlyMemory<byte> Answer(MessageHandler<TState> handler, TypedMessage query) => query.Form == MessageForm.Released
+        ? CallReleased(handler, query.Json, index: 0)
+        : Call(handler, Read(handler, new ValueReader(Model.Values.Messages, query.Json)), index: 0);
 
-    public void ReadSnapshot(Stream input)
+    private ReadOnlyMemory<byte> CallReleased(MessageHandler<TState> handler, ReadOnlyMemory<byte> json, long index)
     {
-        using InvariantCulture culture = InvariantCulture.Enter();
+        object message;
         try
         {
-            _state = JsonSerializer.Deserialize<TState>(input, StateJson<TState>.Options) ?? throw new JsonException("null is no state");
+            message = Model.Released.ReadMessage(handler.Message, json);
         }
-        catch (JsonException error)
+        catch (ValueException failure)
         {
-            throw new InvalidDataException($"this is no snapshot of {Definition.Name}: {error.Message}", error);
+            throw Unknown(handler.Name, $"cannot be read ({failure.Message})");
         }
+        catch (Exception failure) when (!ApplicationFailures.IsOfThisMachine(failure))
+        {
+            return HandlerAnswer.Refuse(ApplicationFailures.MessageOf(failure));
+        }
+
+        return Call(handler, message, index);
     }
 
     /// <summary>Calls a handler. Its exception is the answer, because the command is committed and every node throws the same.</summary>
-    private byte[] Call(MessageHandler<TState> handler, ReadOnlyMemory<byte> json, long index)
+    private ReadOnlyMemory<byte> Call(MessageHandler<TState> handler, object message, long index)
     {
         try
         {
-            return handler.Call(_state, Read(handler, json), index);
+            object? result = handler.Call(_state, message, index);
+            return new ValueWriter(Model.Values.Answers, new WriteMode(IsProven: true)).WriteResult(Model.Values.Answers.Of(handler.Result), result).ToArray();
         }
-        catch (Exception error) when (!StopsNode(error))
+        catch (ValueException failure)
         {
-            return HandlerAnswer.Refuse(error.Message);
+            return HandlerAnswer.Refuse($"the handler of {handler.Name} has run, and its answer cannot be sent: {failure.Message}");
+        }
+        catch (Exception failure) when (!ApplicationFailures.IsOfThisMachine(failure))
+        {
+            return HandlerAnswer.Refuse(ApplicationFailures.MessageOf(failure));
         }
     }
-
-    private static object Read(MessageHandler<TState> handler, ReadOnlyMemory<byte> json)
-    {
-        try
-        {
-            return handler.Decode(json.Span, MessageJson.Options);
-        }
-        catch (JsonException error)
-        {
-            throw new UnknownMessageException(Definition.Name, handler.Name, $"cannot be read ({error.Message})");
-        }
-    }
-
-    /// <summary>Whether other nodes may not have thrown the same: a message of another version, no memory, a missing assembly.</summary>
-    private static bool StopsNode(Exception error) => error is
-        UnknownMessageException or OutOfMemoryException or InsufficientExecutionStackException or TypeLoadException or MissingMemberException;
-}
-
-/// <summary>A newer version of the application has sent this message. A node that skipped it would differ from the others.</summary>
-internal sealed class UnknownMessageException(string machine, string message, string why)
-    : NewerVersionException($"the message '{message}' of the state machine '{machine}' {why} here, so a newer version of the application has sent it; update this silo");
-
-/// <summary>Lets handlers compare, parse and format in the same way on every machine.</summary>
-internal readonly ref struct InvariantCulture(CultureInfo before)
-{
-    public static InvariantCulture Enter()
-    {
-        InvariantCulture entered = new(CultureInfo.CurrentCulture);
-        CultureInfo.CurrentCulture = CultureInfo.InvariantCulture;
-        return entered;
-    }
-
-    public void Dispose() => CultureInfo.CurrentCulture = before;
 }

@@ -1,6 +1,5 @@
 using System.Text;
 using System.Text.Json;
-using System.Text.Json.Serialization.Metadata;
 using RaftOrleans.Lab;
 
 namespace RaftOrleans;
@@ -11,60 +10,133 @@ internal static class TypedWords
     /// <summary>The query for the whole state. No type has this name.</summary>
     public const string WholeState = "whole-state";
 
-    /// <summary>The query for the names of all commands, by which clients find nodes that are too old for a command.</summary>
+    /// <summary>The query for the names of all commands.</summary>
     public const string KnownCommands = "known-commands";
 
-    private static readonly string[] Reserved = [WholeState, KnownCommands];
+    /// <summary>The query for <see cref="NodeWords"/>.</summary>
+    public const string Vocabulary = "$words";
 
-    /// <param name="errors">Gets a line for everything that keeps the class from being replicated.</param>
-    public static StateMachineDefinition Define<TState>(MessageHandlers<TState> handlers, List<string> errors)
-        where TState : class, new()
-    {
-        string name = MessageNames.Of(typeof(TState));
-        if (!MessageNames.IsValid(name))
+    /// <summary>The query for the size that the state had when it was last written.</summary>
+    public const string StateBytes = "$bytes";
+
+    /// <summary>The command that sets the <see cref="AgreedWords"/>.</summary>
+    public const string Agree = "$agree";
+
+    /// <summary>Deeper than any value is written.</summary>
+    private const int MaxDepth = 2_000;
+
+    /// <summary>The names that a message of the application could have, and must not.</summary>
+    public static IReadOnlyList<string> Reserved { get; } = [WholeState, KnownCommands];
+
+    public static StateMachineDefinition Define<TState>(TypedModel<TState> model)
+        where TState : class, new() => new()
         {
-            errors.Add($"{typeof(TState)} has the name '{name}', {MessageNames.Allowed}");
-        }
-
-        errors.AddRange(handlers.All.Where(static handler => Reserved.Contains(handler.Name, StringComparer.OrdinalIgnoreCase))
-            .Select(static handler => $"{handler.Message} has the name '{handler.Name}', which every group has for a query of its own; choose another"));
-
-        errors.AddRange(new StateRules(StateJson<TState>.Options).Check(typeof(TState)));
-        return new StateMachineDefinition
-        {
-            Name = name,
+            Name = model.Name,
             Summary = $"The class {typeof(TState).Name} of the application.",
             Create = static () => new TypedMachine<TState>(),
             Operations =
             [
-                .. handlers.All.Select(Operation),
+                .. model.Handlers.All.Select(handler => Operation(model, handler)),
                 StateMachineOperation.Query(WholeState, "Everything it holds", static _ => MessageBytes.Write(WholeState, "{}"u8)),
                 StateMachineOperation.Query(KnownCommands, "The commands that the node knows", static _ => MessageBytes.Write(KnownCommands, "{}"u8)),
             ],
             StateQuery = WholeState,
+            ReadResult = ReadResult,
         };
+
+    /// <summary>An answer or a state for people and scripts: without the marks that only say how to restore a collection.</summary>
+    /// <exception cref="FormatException">It is no JSON object.</exception>
+    public static StateMachineResult ReadResult(ReadOnlyMemory<byte> result)
+    {
+        if (result.Span.IndexOf("\"$"u8) < 0)
+        {
+            return StateMachineResult.FromJson(result);
+        }
+
+        try
+        {
+            JsonOutput plain = new();
+            WritePlain(JsonElement.Parse(result.Span, new JsonDocumentOptions { MaxDepth = MaxDepth }), plain, isRoot: true);
+            return StateMachineResult.FromJson(plain.Memory);
+        }
+        catch (JsonException error)
+        {
+            throw new FormatException($"the result is not a JSON object: {error.Message}", error);
+        }
     }
 
-    private static StateMachineOperation Operation<TState>(MessageHandler<TState> handler)
+    private static void WritePlain(JsonElement value, JsonOutput output, bool isRoot = false)
     {
-        string[] members = [.. MessageJson.Options.GetTypeInfo(handler.Message).Properties.Select(static member => $"\"{member.Name}\": {KindOf(member)}")];
+        if (value.ValueKind == JsonValueKind.Array)
+        {
+            output.Open('[');
+            value.EnumerateArray().ToList().ForEach(element => WritePlain(element, output));
+            output.Close(']');
+        }
+        else if (value.ValueKind != JsonValueKind.Object)
+        {
+            output.Raw(value.GetRawText());
+        }
+        else if (value.TryGetProperty(Marks.Value, out JsonElement content) && (!isRoot || content.ValueKind == JsonValueKind.Object)
+            && value.EnumerateObject().All(static member => member.Name.StartsWith('$') && !member.NameEquals(Marks.Id) && !member.NameEquals(Marks.More)))
+        {
+            WritePlain(content, output);
+        }
+        else
+        {
+            output.Open('{');
+            foreach (JsonProperty member in value.EnumerateObject().Where(static member => !member.NameEquals(Marks.Comparer) && !member.NameEquals(Marks.Defaults)))
+            {
+                output.Name(member.Name);
+                WritePlain(member.Value, output);
+            }
+
+            output.Close('}');
+        }
+    }
+
+    private static StateMachineOperation Operation<TState>(TypedModel<TState> model, MessageHandler<TState> handler)
+        where TState : class, new()
+    {
+        Shape shape = model.Values.Messages.Of(handler.Message);
+        string[] members = [.. ((shape as ObjectShape)?.Members ?? []).Select(static member => $"\"{member.Name}\": {TypeText.Of(member.Shape.Type)}")];
         string form = members.Length == 0 ? handler.Name : $"{handler.Name} <json>";
         string meaning = members.Length == 0 ? "Has no parts" : $"{{{string.Join(", ", members)}}}";
         return handler.IsQuery ? StateMachineOperation.Query(form, meaning, Encode) : StateMachineOperation.Command(form, meaning, Encode);
 
-        ReadOnlyMemory<byte> Encode(IReadOnlyList<string> words)
-        {
-            try
-            {
-                return handler.Encode(handler.Decode(Encoding.UTF8.GetBytes(words.Count == 0 ? "{}" : words[0]), MessageJson.Strict));
-            }
-            catch (JsonException error)
-            {
-                throw new FormatException(error.Message, error);
-            }
-        }
+        ReadOnlyMemory<byte> Encode(IReadOnlyList<string> words) =>
+            model.Encode(ReadTyped(model.Values.Messages, shape, Encoding.UTF8.GetBytes(words.Count == 0 ? "{}" : words[0])));
     }
 
-    private static string KindOf(JsonPropertyInfo member) =>
-        (Nullable.GetUnderlyingType(member.PropertyType) ?? member.PropertyType).Name.Split('`')[0];
+    /// <summary>Reads what a user has typed: the JSON that logs show, or else any that <see cref="JsonSerializer"/> reads.</summary>
+    /// <exception cref="FormatException">It is neither, or has a property that the message lacks.</exception>
+    private static object ReadTyped(ShapeCatalog catalog, Shape shape, byte[] json)
+    {
+        using InvariantCulture culture = InvariantCulture.Enter();
+        string problem;
+        try
+        {
+            ValueReader reader = new(catalog, json) { IsTyped = true };
+            object message = reader.ReadRoot(shape);
+            if ((reader.UnknownValue ?? reader.UnknownMember) is not { } unknown)
+            {
+                return message;
+            }
+
+            problem = $"{unknown} is not known";
+        }
+        catch (ValueException failure)
+        {
+            problem = failure.Message.TrimStart();
+        }
+
+        try
+        {
+            return JsonSerializer.Deserialize(json, shape.Type, MessageJson.Strict) ?? throw new FormatException(problem);
+        }
+        catch (Exception failure) when (failure is not FormatException)
+        {
+            throw new FormatException(problem, failure);
+        }
+    }
 }

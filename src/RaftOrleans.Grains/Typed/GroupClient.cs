@@ -3,13 +3,11 @@ using System.Diagnostics.CodeAnalysis;
 namespace RaftOrleans.Grains;
 
 /// <summary>Speaks with a group in bytes. Every call ends: after a time limit it says what the group lacks.</summary>
-/// <param name="nodes">How many nodes the group was made with.</param>
 [SuppressMessage("Design", "CA1001", Justification = "The session expires by itself, and containers may dispose of their services synchronously.")]
-internal sealed class GroupClient(IRaftGroup group, int nodes, TimeSpan timeout)
+internal sealed class GroupClient(IRaftGroup group, TimeSpan timeout)
 {
     private readonly GroupSession _session = new(group);
     private readonly GroupReader _reader = new(group);
-    private readonly NodeVersions _versions = new(group, nodes);
 
     public string Name => group.Name;
 
@@ -17,15 +15,15 @@ internal sealed class GroupClient(IRaftGroup group, int nodes, TimeSpan timeout)
     public Task<ReadOnlyMemory<byte>> SendAsync(ReadOnlyMemory<byte> command, CancellationToken cancellation) =>
         LimitAsync(stop => _session.SendAsync(command, stop), "; the command may still be applied", cancellation);
 
-    /// <summary>Sends a command of a typed group, unless a node is too old for it.</summary>
-    public Task<ReadOnlyMemory<byte>> SendAsync(string name, ReadOnlyMemory<byte> command, CancellationToken cancellation) => LimitAsync(
-        async stop =>
-        {
-            await _versions.RequireAsync(name, stop);
-            return await _session.SendAsync(command, stop);
-        },
-        "; the command may still be applied",
-        cancellation);
+    /// <summary>A sender of typed commands that uses the session of this client.</summary>
+    public CommandSender<TState> SenderOf<TState>()
+        where TState : class, new() => new(group, _session.SendAsync, TimeProvider.System);
+
+    /// <summary>Sends a command of a typed group, which is applied once.</summary>
+    public Task<ReadOnlyMemory<byte>> SendAsync<TState>(
+        CommandSender<TState> sender, MessageHandler<TState> handler, ReadOnlyMemory<byte> json, CancellationToken cancellation)
+        where TState : class, new() =>
+        LimitAsync(stop => sender.SendAsync(handler, json, stop), "; the command may still be applied", cancellation);
 
     /// <summary>Asks a query.</summary>
     public Task<ReadAnswer> AskAsync(ReadOnlyMemory<byte> query, ReadConsistency consistency, CancellationToken cancellation) =>

@@ -43,8 +43,10 @@ public static class RaftGroupExtensions
         ArgumentNullException.ThrowIfNull(group);
         StateMachineDefinition machine = TypedMachine.Define<TState>();
         services.AddRaftStateMachine(machine).AddServedGroup(group with { StateMachine = machine.Name });
-        services.AddKeyedSingleton<IRaftGroup<TState>>(
-            group.Name, (provider, _) => new TypedGroup<TState>(provider.GetRequiredKeyedService<GroupClient>(group.Name)));
+        services.AddKeyedSingleton(group.Name, (provider, _) => new TypedGroup<TState>(provider.GetRequiredKeyedService<GroupClient>(group.Name)));
+        services.AddKeyedSingleton<IRaftGroup<TState>>(group.Name, (provider, _) => provider.GetRequiredKeyedService<TypedGroup<TState>>(group.Name));
+        services.AddSingleton(new VersionedGroup(group.Name, provider => provider.GetRequiredKeyedService<TypedGroup<TState>>(group.Name).Versions));
+        services.TryAddEnumerable(ServiceDescriptor.Singleton<ILifecycleParticipant<ISiloLifecycle>, VersionAnnouncer>());
         services.TryAddSingleton(provider => provider.GetRequiredKeyedService<IRaftGroup<TState>>(group.Name));
         return services;
     }
@@ -84,7 +86,6 @@ public static class RaftGroupExtensions
             static options => options.IsValid, $"{nameof(RaftGroupOptions)}.{nameof(RaftGroupOptions.Timeout)} is out of its range, allowed is 10 ms to 1 h");
         services.AddKeyedSingleton(group.Name, (provider, _) => new GroupClient(
             provider.GetRequiredService<IRaftGroups>().Group(group.Name),
-            group.Nodes,
             provider.GetRequiredService<IOptions<RaftGroupOptions>>().Value.Timeout));
         services.AddHealthChecks().Add(new HealthCheckRegistration(
             $"raft {group.Name}",

@@ -30,6 +30,7 @@ internal sealed class RecordedMachine(RecordedAnswers answers, Func<int> countSt
             Create = () => new RecordedMachine(answers, () => ++starts),
             Operations = [StateMachineOperation.Query(TypedWords.WholeState, "Everything it holds", static _ => MessageBytes.Write(TypedWords.WholeState, "{}"u8))],
             StateQuery = TypedWords.WholeState,
+            ReadResult = TypedWords.ReadResult,
         };
     }
 
@@ -46,8 +47,8 @@ internal sealed class RecordedMachine(RecordedAnswers answers, Func<int> countSt
     }
 
     public ReadOnlyMemory<byte> Query(ReadOnlyMemory<byte> query) =>
-        MessageBytes.TryRead(query, out string name, out _) && name == TypedWords.WholeState
-            ? Encoding.UTF8.GetBytes(_state)
+        MessageBytes.TryRead(query, out TypedMessage message) && message.Name == TypedWords.WholeState
+            ? TypedSnapshot.StateOf(Encoding.UTF8.GetBytes(_state))
             : HandlerAnswer.Refuse("this program lacks the class that could answer");
 
     public string Describe(ReadOnlyMemory<byte> command) => MessageBytes.Describe(command);

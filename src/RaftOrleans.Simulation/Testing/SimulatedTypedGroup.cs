@@ -16,28 +16,30 @@ internal sealed class SimulatedTypedGroup<TState>(TestWorld world, IRaftGroup gr
 
     private static readonly TimeSpan BetweenLooks = TimeSpan.FromMilliseconds(20);
 
+    private static readonly TypedModel<TState> Model = TypedModel<TState>.Instance;
+
     private readonly GroupSession _session = new(group, world.DelayAsync);
 
     public string Name => group.Name;
 
     public async Task<TResult> SendAsync<TResult>(ICommand<TResult> command, CancellationToken cancellation = default)
     {
-        ReadOnlyMemory<byte> bytes = TypedMachine<TState>.Handlers.Of(command).Encode(command);
-        return HandlerAnswer.Read<TResult>(await LimitAsync(stop => _session.SendAsync(bytes, stop), "; the command may still be applied", cancellation));
+        ReadOnlyMemory<byte> bytes = Model.Encode(command);
+        return Model.ReadAnswer<TResult>(await LimitAsync(stop => _session.SendAsync(bytes, stop), "; the command may still be applied", cancellation));
     }
 
     public Task<TResult> AskAsync<TResult>(IQuery<TResult> query, CancellationToken cancellation = default) =>
         AskAsync(query, ReadConsistency.Linearizable, cancellation);
 
     public async Task<TResult> AskAsync<TResult>(IQuery<TResult> query, ReadConsistency consistency, CancellationToken cancellation = default) =>
-        HandlerAnswer.Read<TResult>(await ReadAsync(query, consistency, cancellation));
+        Model.ReadAnswer<TResult>(await ReadAsync(query, consistency, cancellation));
 
     public async IAsyncEnumerable<TResult> WatchAsync<TResult>(IQuery<TResult> query, [EnumeratorCancellation] CancellationToken cancellation = default)
     {
         ReadOnlyMemory<byte> last = await ReadAsync(query, ReadConsistency.Linearizable, cancellation);
         while (true)
         {
-            yield return HandlerAnswer.Read<TResult>(last);
+            yield return Model.ReadAnswer<TResult>(last);
             ReadOnlyMemory<byte> next = last;
             while (next.Span.SequenceEqual(last.Span))
             {
@@ -54,7 +56,7 @@ internal sealed class SimulatedTypedGroup<TState>(TestWorld world, IRaftGroup gr
 
     private async Task<ReadOnlyMemory<byte>> AskUntilAnsweredAsync(object query, ReadConsistency consistency, CancellationToken cancellation)
     {
-        ReadOnlyMemory<byte> bytes = TypedMachine<TState>.Handlers.Of(query).Encode(query);
+        ReadOnlyMemory<byte> bytes = Model.Encode(query);
         while (true)
         {
             cancellation.ThrowIfCancellationRequested();

@@ -39,8 +39,8 @@ internal sealed class StateWorkload<TState>(Func<Random, object> next, Func<TSta
     {
         int before = numbers.Drawn;
         object message = next(numbers);
-        MessageHandler<TState> handler = TypedMachine<TState>.Handlers.Of(message);
-        ClientMessage chosen = new(handler.Encode(message), handler.IsQuery);
+        TypedModel<TState> model = TypedModel<TState>.Instance;
+        ClientMessage chosen = new(model.Encode(message), model.Handlers.Of(message).IsQuery);
         recorder?.Sent(client, chosen.Bytes, chosen.IsQuery, numbers.Drawn - before);
         return chosen;
     }

@@ -17,7 +17,7 @@ public sealed class GroupClientTests
                 ? Task.FromException<ProposalAnswer>(new LabException(LabFailure.Unavailable, "the control of the group cannot be reached"))
                 : Task.FromResult(ProposalAnswer.Applied(2, "done"u8.ToArray(), NodeId.Of(1))));
 
-        ReadOnlyMemory<byte> answer = await new GroupClient(group, 3, TestGroup.Patience).SendAsync("x"u8.ToArray(), CancellationToken.None);
+        ReadOnlyMemory<byte> answer = await new GroupClient(group, TestGroup.Patience).SendAsync("x"u8.ToArray(), CancellationToken.None);
 
         Assert.Equal("done"u8.ToArray(), answer.ToArray());
         Assert.Equal(2, sent);

@@ -34,7 +34,7 @@ public sealed class TypedGroupTests(SiloOfApplication silo)
         Reserved[] answers = await Task.WhenAll(Enumerable.Range(0, 20).Select(n => hall.SendAsync(new Reserve("A1", $"c{n}"))));
         Sale sale = Assert.Single(answers, static answer => answer.IsNew).Sale;
 
-        TypedGroup<Hall> client = new(new GroupClient(silo.Cluster.ClientLab.Group("opera"), 3, TestGroup.Patience));
+        TypedGroup<Hall> client = new(new GroupClient(silo.Cluster.ClientLab.Group("opera"), TestGroup.Patience));
         Assert.Equal(sale, await client.AskAsync(new Find("A1")));
         Assert.Equal(sale, await client.AskAsync(new Find("A1"), ReadConsistency.Stale));
         Assert.Null(await client.AskAsync(new Find("A2")));
@@ -71,7 +71,7 @@ public sealed class TypedGroupTests(SiloOfApplication silo)
     public async Task A_call_without_a_majority_ends_and_says_what_is_missing_as_the_health_check_does()
     {
         TestGroup group = TestGroup.Of(silo.Cluster.Lab, "health");
-        TypedGroup<Hall> hall = new(new GroupClient(group.Lab, 3, TimeSpan.FromSeconds(1)));
+        TypedGroup<Hall> hall = new(new GroupClient(group.Lab, TimeSpan.FromSeconds(1)));
         await Services.GetRequiredKeyedService<IRaftGroup<Hall>>("health").SendAsync(new Reserve("A1", "eve"));
         await group.ConvergedAsync();
         Assert.Equal(HealthStatus.Healthy, (await CheckAsync()).Status);
@@ -97,7 +97,7 @@ public sealed class TypedGroupTests(SiloOfApplication silo)
     public async Task A_command_that_a_node_does_not_know_yet_is_not_sent_to_the_group()
     {
         // To this class, the nodes of the group run an older application.
-        TypedGroup<Elsewhere.Hall> newer = new(new GroupClient(silo.Cluster.Lab.Group("opera"), 3, TestGroup.Patience));
+        TypedGroup<Elsewhere.Hall> newer = new(new GroupClient(silo.Cluster.Lab.Group("opera"), TestGroup.Patience));
         RaftCommandException refusal = await Assert.ThrowsAsync<RaftCommandException>(() => newer.SendAsync(new Elsewhere.Upgrade("A1")));
 
         Assert.Contains("does not know the command 'Upgrade' yet; update the application on its silo first", refusal.Message, StringComparison.Ordinal);

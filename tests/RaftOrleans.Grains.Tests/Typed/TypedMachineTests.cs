@@ -1,6 +1,4 @@
-using System.Globalization;
 using System.Text;
-using System.Text.Json.Serialization;
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
 using RaftOrleans.Lab.Contract;
@@ -36,9 +34,8 @@ public sealed class TypedMachineTests
     {
         Assert.Equal("Free {\"seat\":\"A1\"}", _hall.Describe(BytesOf<Hall>(new Return("A1"))));
 
-        // An application with fewer properties has written the first, one with more the second.
+        // An application with fewer properties has written this.
         Assert.Contains("\"customer\":null", Apply("Reserve", """{"seat":"A1"}"""), StringComparison.Ordinal);
-        Assert.Contains("\"customer\":\"eve\"", Apply("Reserve", """{"seat":"A2","customer":"eve","row":7}"""), StringComparison.Ordinal);
     }
 
     [Theory]
@@ -46,7 +43,7 @@ public sealed class TypedMachineTests
     [InlineData("Reserve", """{"seat":{"row":1}}""", "the message 'Reserve' of the state machine 'Hall' cannot be read")]
     public void A_command_of_a_newer_application_stops_the_node_and_says_to_update_it(string name, string json, string reason)
     {
-        UnknownMessageException stop = Assert.Throws<UnknownMessageException>(() => Apply(name, json));
+        NewerVersionException stop = Assert.Throws<NewerVersionException>(() => Apply(name, json));
 
         Assert.StartsWith(reason, stop.Message, StringComparison.Ordinal);
         Assert.EndsWith("update this silo", stop.Message, StringComparison.Ordinal);
@@ -59,48 +56,10 @@ public sealed class TypedMachineTests
     [Fact]
     public void An_exception_of_a_handler_is_the_answer()
     {
-        RaftCommandException refusal = Assert.Throws<RaftCommandException>(() => HandlerAnswer.Read<Reserved>(
+        RaftCommandException refusal = Assert.Throws<RaftCommandException>(() => TypedModel<Hall>.Instance.ReadAnswer<Reserved>(
             _hall.Apply(1, BytesOf<Hall>(new Reserve("Z9", "eve")))));
 
         Assert.Equal("there is no seat Z9", refusal.Message);
-    }
-
-    [Fact]
-    public void Handlers_compare_and_format_alike_on_machines_of_different_cultures()
-    {
-        IStateMachine machine = TypedMachine.Define<Prices>().Create();
-        CultureInfo before = CultureInfo.CurrentCulture;
-        CultureInfo.CurrentCulture = new CultureInfo("") { NumberFormat = { NumberDecimalSeparator = "," } };
-        try
-        {
-            byte[] answer = machine.Apply(1, BytesOf<Prices>(new SetPrice(1.5))).ToArray();
-            Assert.Equal("1.5", HandlerAnswer.Read<string>(answer));
-            Assert.Equal("1,5", 1.5.ToString(CultureInfo.CurrentCulture));
-        }
-        finally
-        {
-            CultureInfo.CurrentCulture = before;
-        }
-    }
-
-    [Fact]
-    public void A_state_that_could_differ_between_nodes_is_refused_with_all_reasons()
-    {
-        InvalidOperationException refusal = Assert.Throws<InvalidOperationException>(TypedMachine.Define<Careless>);
-
-        foreach (string reason in new[]
-        {
-            "Careless.Names is a Dictionary, whose order or content can differ between nodes; use SortedDictionary or ImmutableSortedDictionary",
-            "Item.Tags is a HashSet, whose order or content can differ between nodes; use SortedSet or ImmutableSortedSet",
-            "Careless.Fixed would be lost in a snapshot; make it a public property with a setter",
-            "Careless._last would be lost in a snapshot",
-        })
-        {
-            Assert.Contains(reason, refusal.Message, StringComparison.Ordinal);
-        }
-
-        Assert.DoesNotContain("Cache", refusal.Message, StringComparison.Ordinal);
-        Assert.DoesNotContain("Total", refusal.Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -121,39 +80,10 @@ public sealed class TypedMachineTests
     }
 
     private static ReadOnlyMemory<byte> BytesOf<TState>(object message)
-        where TState : class, new() => TypedMachine<TState>.Handlers.Of(message).Encode(message);
+        where TState : class, new() => TypedModel<TState>.Instance.Encode(message);
 
     private string Apply(string name, string json) =>
         Encoding.UTF8.GetString(_hall.Apply(1, MessageBytes.Write(name, Encoding.UTF8.GetBytes(json))).Span);
-
-    private sealed record SetPrice(double Price) : ICommand<string>;
-
-    private sealed class Prices : IApply<SetPrice, string>
-    {
-        public double Last { get; set; }
-
-        public string Apply(SetPrice command, long index) => $"{Last = command.Price}";
-    }
-
-    private sealed record Item(string Name, HashSet<string> Tags);
-
-    private sealed class Careless : IApply<SetPrice, string>
-    {
-        private readonly List<string> _last = [];
-
-        public Dictionary<string, int> Names { get; set; } = [];
-
-        public List<Item> Items { get; set; } = [];
-
-        public int Fixed { get; } = 5;
-
-        [JsonIgnore]
-        public int Cache { get; set; }
-
-        public int Total => Items.Count + _last.Count;
-
-        public string Apply(SetPrice command, long index) => "";
-    }
 
     private static class Names
     {

@@ -1,0 +1,127 @@
+namespace RaftOrleans;
+
+/// <content>The state as JSON: snapshots, parts for the comparison of copies, and the check after a command.</content>
+internal sealed partial class TypedMachine<TState>
+{
+    private static Shape StateShape => Model.Values.State.Of(typeof(TState));
+
+    public void WriteSnapshot(Stream output)
+    {
+        using InvariantCulture culture = InvariantCulture.Enter();
+        object state = _state;
+        ReadOnlyMemory<byte> json = ValueJson.Write(Model.Values.State, ref state, new WriteMode(ListsDefaults: true));
+        _stateBytes = json.Length;
+        new TypedSnapshot(Model.Name, json.Length, _isOrdinal, _agreed).Write(output, json.Span);
+    }
+
+    public void WriteParts(Func<string, Stream> part)
+    {
+        using InvariantCulture culture = InvariantCulture.Enter();
+        foreach (StatePart one in new ValueWriter(Model.Values.State, default).WriteParts(StateShape, _state))
+        {
+            part(one.Name).Write(one.Json.Written);
+        }
+    }
+
+    public void ReadSnapshot(Stream input)
+    {
+        using InvariantCulture culture = InvariantCulture.Enter();
+        using MemoryStream all = new();
+        input.CopyTo(all);
+        ReadOnlyMemory<byte> bytes = all.GetBuffer().AsMemory(0, (int)all.Length);
+        TypedSnapshot? head = TypedSnapshot.Read(bytes, Model.Name);
+        _state = head is null ? ReadReleased(bytes) : ReadState(TypedSnapshot.StateOf(bytes));
+        (_isOrdinal, _checked, _stateBytes) = (head?.IsOrdinal == true, null, bytes.Length);
+        Use(head?.Agreed);
+    }
+
+    private static TState ReadReleased(ReadOnlyMemory<byte> json)
+    {
+        try
+        {
+            return Model.Released.ReadState(json);
+        }
+        catch (ValueException failure)
+        {
+            throw new InvalidDataException($"this is no snapshot of {Model.Name}: {failure.Message}", failure);
+        }
+    }
+
+    /// <summary>Its writer has made sure that it can be read. So if this node cannot, it runs another version.</summary>
+    private static TState ReadState(ReadOnlyMemory<byte> json)
+    {
+        ValueReader reader = new(Model.Values.State, json);
+        string why;
+        try
+        {
+            TState state = (TState)reader.ReadRoot(StateShape);
+            if (WhyUnknown(reader) is not { } unknown)
+            {
+                return state;
+            }
+
+            why = unknown;
+        }
+        catch (ValueException failure)
+        {
+            why = WhyUnknown(reader) ?? $"cannot be read ({failure.Message})";
+        }
+
+        throw new NewerVersionException(
+            $"the snapshot of the state machine '{Model.Name}' {why} here, so a newer version of the application has written it; update this silo{RemovalAdvice(reader)}");
+    }
+
+    /// <summary>Old entries replay with the order that they were applied in. The first new entry is the same one on every node.</summary>
+    private void UseOrdinalOrder()
+    {
+        if (!_isOrdinal)
+        {
+            _isOrdinal = true;
+            _ = Check();
+        }
+    }
+
+    /// <summary>Calls a handler, and takes its changes back if no snapshot could keep them.</summary>
+    private ReadOnlyMemory<byte> CallChecked(MessageHandler<TState> handler, object command, long index)
+    {
+        if (_checked is null)
+        {
+            _ = Check();
+        }
+
+        ReadOnlyMemory<byte>? before = _checked;
+        ReadOnlyMemory<byte> answer = Call(handler, command, index);
+
+        // If an earlier command has caused the failure, this one may be the repair. The failed snapshots report it meanwhile.
+        if (Check() is not { } failure || before is null)
+        {
+            return answer;
+        }
+
+        (_state, _checked) = (ReadState(before.Value), before);
+        return HandlerAnswer.Refuse($"{handler.Name} was refused and has changed nothing, because after it {failure}");
+    }
+
+    /// <summary>Writes the state, and gives ordinal comparers to the collections that handlers have created with those of a culture.</summary>
+    /// <returns>Why it cannot be kept, or null.</returns>
+    private string? Check()
+    {
+        _checked = null;
+        try
+        {
+            object state = _state;
+            ReadOnlyMemory<byte> json = ValueJson.Write(Model.Values.State, ref state, new WriteMode(IsOrdinal: true));
+            (_state, _stateBytes) = ((TState)state, json.Length);
+            if (Model.NeedsChecks)
+            {
+                _checked = json;
+            }
+
+            return null;
+        }
+        catch (ValueException failure)
+        {
+            return failure.Message;
+        }
+    }
+}

@@ -1,0 +1,99 @@
+using System.Text.Json;
+
+namespace RaftOrleans;
+
+/// <content>
+/// Versions of the application. The log holds the words that all nodes know. Every node, old or new, refuses a command with another word, so
+/// none of them has to understand it. A node that lacks an agreed word stops.
+/// </content>
+internal sealed partial class TypedMachine<TState>
+{
+    /// <exception cref="NewerVersionException">This version would drop or change a part of the message.</exception>
+    private static object Read(MessageHandler<TState> handler, ValueReader reader)
+    {
+        string why;
+        try
+        {
+            object message = reader.ReadRoot(Model.Values.Messages.Of(handler.Message));
+            if (WhyUnknown(reader) is not { } unknown)
+            {
+                return message;
+            }
+
+            why = unknown;
+        }
+        catch (ValueException failure)
+        {
+            why = WhyUnknown(reader) ?? $"cannot be read ({failure.Message})";
+        }
+
+        throw Unknown(handler.Name, why, RemovalAdvice(reader));
+    }
+
+    private static string? WhyUnknown(ValueReader reader) => (reader.UnknownValue ?? reader.UnknownMember) is { } word ? $"has {word}, which is not known" : null;
+
+    private static string RemovalAdvice(ValueReader reader) =>
+        reader is { UnknownValue: null, UnknownMember: not null } ? ", or name the property by [RemovedProperties] if it was removed on purpose" : "";
+
+    /// <summary>Replaces the agreed words, unless another agreement has come between.</summary>
+    private byte[] Agree(ReadOnlyMemory<byte> json)
+    {
+        UseOrdinalOrder();
+        AgreedWords next = JsonSerializer.Deserialize<AgreedWords>(json.Span, MessageJson.Options)!;
+        bool follows = next.Revision == (_agreed?.Revision ?? 0) + 1;
+        Use(follows ? next : _agreed);
+        return HandlerAnswer.Of(follows);
+    }
+
+    private void Use(AgreedWords? agreed) => (_agreed, _knowsOnlyAgreedWords) = (agreed, agreed is not null && Model.KnownWords.All(agreed.Has));
+
+    /// <summary>Reads a command; null if it has a word that is not agreed on.</summary>
+    /// <exception cref="NewerVersionException">The other nodes apply it, and this one cannot.</exception>
+    private (MessageHandler<TState> Handler, object Command)? ReadAgreed(TypedMessage message)
+    {
+        if (_agreed is null ? message.Form.HasFlag(MessageForm.AfterAgreement) : !_agreed.Has(message.Name))
+        {
+            return null;
+        }
+
+        MessageHandler<TState> handler = Model.Handlers.Find(message.Name, isQuery: false) ?? throw Unknown(message.Name, "is not known");
+        if (_agreed is null)
+        {
+            return (handler, Read(handler, new ValueReader(Model.Values.Messages, message.Json)));
+        }
+
+        // Outside of a rollout, no word needs to be looked at.
+        if (_knowsOnlyAgreedWords && ReadOwn(handler, message.Json) is { } own)
+        {
+            return (handler, own);
+        }
+
+        ValueReader reader = new(Model.Values.Messages, message.Json) { UsedWords = [] };
+        try
+        {
+            object command = Read(handler, reader);
+            return AreAgreed() ? (handler, command) : null;
+        }
+        catch (NewerVersionException) when (!AreAgreed())
+        {
+            return null;
+        }
+
+        bool AreAgreed() => TypedModel<TState>.Qualify(message.Name, reader.UsedWords).All(_agreed.Has);
+    }
+
+    /// <summary>Reads a command that has nothing of another version; otherwise returns null.</summary>
+    private static object? ReadOwn(MessageHandler<TState> handler, ReadOnlyMemory<byte> json)
+    {
+        try
+        {
+            ValueReader reader = new(Model.Values.Messages, json);
+            object command = reader.ReadRoot(Model.Values.Messages.Of(handler.Message));
+            return reader is { HasForeignMembers: false, UnknownValue: null } ? command : null;
+        }
+        catch (ValueException)
+        {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,266 @@
+using System.Collections.Concurrent;
+using System.Globalization;
+using System.Reflection;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
+
+namespace RaftOrleans.Values;
+
+/// <summary>The types that the handlers of one state can create, and their names in <c>$type</c>.</summary>
+/// <remarks>
+/// They are those in the assemblies of the state and its messages, and in all that these refer to. That is the same set in every process of one
+/// version, whatever else it has loaded. A reader creates no other type.
+/// </remarks>
+internal sealed class ApplicationTypes
+{
+    /// <summary>An array of the element type of the declared collection.</summary>
+    private const string ArrayOfDeclared = "Array";
+
+    /// <summary>Ends the name of a generic type with the arguments of the declared type.</summary>
+    private const string SameArguments = "<>";
+
+    private static readonly string[] Libraries = ["System", "Microsoft", "Orleans", "RaftOrleans", "netstandard", "mscorlib"];
+
+    private readonly Lazy<Type[]> _all;
+    private readonly Lazy<ILookup<string, Type>> _byName;
+    private readonly Lazy<FieldInfo[]> _statics;
+    private readonly ConcurrentDictionary<(Type Type, Type Declared), string?> _names = new();
+    private readonly ConcurrentDictionary<(string Name, Type Declared), Type> _found = new();
+    private readonly ConcurrentDictionary<Type, StaticObjects> _staticObjects = new();
+
+    public ApplicationTypes(Type state)
+    {
+        State = state;
+        _all = new(() => [.. AssembliesOf(state).SelectMany(TypesOf).Where(static type => !type.Name.StartsWith('<'))], LazyThreadSafetyMode.PublicationOnly);
+        _byName = new(
+            () => _all.Value.Concat(Framework()).SelectMany(static type => new[] { MessageNames.Of(type), type.FullName! }.Distinct(), static (type, name) => (type, name))
+                .ToLookup(static one => one.name.Split('`')[0], static one => one.type),
+            LazyThreadSafetyMode.PublicationOnly);
+        _statics = new(() => [.. _all.Value.Where(static type => !type.ContainsGenericParameters).SelectMany(StaticFieldsOf)], LazyThreadSafetyMode.PublicationOnly);
+    }
+
+    public Type State { get; }
+
+    /// <summary>Whether a type is a part of .NET.</summary>
+    public static bool IsOfFramework(Type type) => type.Assembly == typeof(object).Assembly || type.Assembly.FullName!.StartsWith("System.", StringComparison.Ordinal);
+
+    /// <summary>Whether a name stands for one class, and is made of no further names.</summary>
+    public static bool IsPlain(string name) => name.Replace(SameArguments, "", StringComparison.Ordinal).AsSpan().IndexOfAny('<', '[') < 0;
+
+    /// <summary>The classes that can stand in the place of a type. A generic one whose arguments the place leaves open is given as its definition.</summary>
+    public IEnumerable<Type> DerivedFrom(Type declared) => _all.Value.Concat(Listed(declared).Select(static listed => listed.DerivedType))
+        .Where(type => !type.IsAbstract && type != declared)
+        .Select(type => type.IsGenericTypeDefinition && Ancestors(type).Contains(TypeText.KindOf(declared))
+            ? Close(type, declared.GenericTypeArguments) is { } closed && closed.IsAssignableTo(declared) ? closed : type
+            : type.IsAssignableTo(declared) ? type : null)
+        .OfType<Type>().Where(type => type != declared).Distinct();
+
+    /// <summary>The name by which <see cref="Find(string, Type)"/> finds a type in the place of another; null if it has none.</summary>
+    public string? NameOf(Type type, Type declared) => _names.GetOrAdd(
+        (type, declared),
+        key => new[] { Listed(key.Declared).Where(listed => listed.DerivedType == key.Type).Select(NameOf).FirstOrDefault(), Spell(key.Type, key.Declared, isFull: false), Spell(key.Type, key.Declared, isFull: true) }
+            .FirstOrDefault(name => name is not null && Find(name, key.Declared) == key.Type));
+
+    /// <summary>The one type with a name that can stand in a place, or null.</summary>
+    public Type? Find(string name, Type declared)
+    {
+        if (_found.TryGetValue((name, declared), out Type? known))
+        {
+            return known;
+        }
+
+        Type[] fitting = [.. Listed(declared).Where(listed => NameOf(listed) == name).Select(static listed => listed.DerivedType).Take(1)];
+        fitting = fitting.Length > 0 ? fitting : [.. Parse(name, declared).Where(type => type.IsAssignableTo(declared)).Distinct()];
+        return fitting is [Type type] ? _found[(name, declared)] = type : null;
+    }
+
+    /// <summary>The objects of a class that static read-only fields hold.</summary>
+    public StaticObjects StaticsOf(Type type) => _staticObjects.GetOrAdd(
+        type, type => new StaticObjects(type, _statics.Value.Where(field => field.FieldType != typeof(object) && field.FieldType.IsAssignableFrom(type))));
+
+    /// <summary>The value of the static field with a name from <see cref="StaticObjects"/>, if it is of a type; otherwise null.</summary>
+    public object? FindStatic(string name, Type type) =>
+        _statics.Value.Where(field => StaticObjects.NameOf(field) == name).Select(StaticObjects.ValueOf).FirstOrDefault(type.IsInstanceOfType);
+
+    private static IEnumerable<JsonDerivedTypeAttribute> Listed(Type declared) => declared.GetCustomAttributes<JsonDerivedTypeAttribute>(inherit: false);
+
+    private static string? NameOf(JsonDerivedTypeAttribute listed) =>
+        listed.TypeDiscriminator is { } name ? Convert.ToString(name, CultureInfo.InvariantCulture) : null;
+
+    private static IEnumerable<Type> Ancestors(Type? type) =>
+        type is null ? [] : type.GetInterfaces().Select(TypeText.KindOf).Append(TypeText.KindOf(type)).Concat(Ancestors(type.BaseType));
+
+    private static IEnumerable<Type> Framework() => Scalars.All.Keys.Where(static type => !type.IsArray).Select(TypeText.KindOf)
+        .Concat(KnownCollections.Kinds).Concat(ShapeCatalog.ByFields)
+        .Concat([typeof(object), typeof(Nullable<>), typeof(JsonElement), typeof(JsonObject), typeof(JsonArray), typeof(DayOfWeek)])
+        .Concat(Enumerable.Range(1, 8).SelectMany(static count => new[] { $"System.ValueTuple`{count}", $"System.Tuple`{count}" }).Select(static name => Type.GetType(name)!))
+        .Distinct();
+
+    private static string Spell(Type type, Type? declared, bool isFull)
+    {
+        if (type.GetElementType() is { } element)
+        {
+            return type.IsSZArray && declared?.GenericTypeArguments is [var same] && same == element
+                ? ArrayOfDeclared
+                : $"{Spell(element, null, isFull)}[{new string(',', type.GetArrayRank() - 1)}]";
+        }
+
+        Type kind = TypeText.KindOf(type);
+        string name = (isFull ? kind.FullName! : MessageNames.Of(kind)).Split('`')[0];
+        return !type.IsGenericType ? name
+            : declared is not null && type.GenericTypeArguments.SequenceEqual(declared.GenericTypeArguments) ? name + SameArguments
+            : $"{name}<{string.Join(';', type.GenericTypeArguments.Select(argument => Spell(argument, null, isFull)))}>";
+    }
+
+    private static Type? Close(Type kind, Type[] arguments)
+    {
+        try
+        {
+            return kind.IsGenericTypeDefinition ? kind.MakeGenericType(arguments) : null;
+        }
+        catch (ArgumentException)
+        {
+            return null;
+        }
+    }
+
+    private static IEnumerable<string> SplitArguments(string list)
+    {
+        int start = 0;
+        for (int at = 0, depth = 0; at < list.Length; at++)
+        {
+            depth += list[at] switch { '<' => 1, '>' => -1, _ => 0 };
+            if (depth == 0 && list[at] == ';')
+            {
+                yield return list[start..at];
+                start = at + 1;
+            }
+        }
+
+        yield return list[start..];
+    }
+
+    private static HashSet<Assembly> AssembliesOf(Type state)
+    {
+        HashSet<Assembly> all = [.. state.GetInterfaces().Append(state).SelectMany(WithArguments).Where(static type => !IsOfFramework(type)).Select(static type => type.Assembly)];
+        all.Remove(typeof(ApplicationTypes).Assembly);
+        for (Queue<Assembly> open = new(all); open.TryDequeue(out Assembly? assembly);)
+        {
+            foreach (AssemblyName name in assembly.GetReferencedAssemblies().Where(static name => !Libraries.Contains(name.Name!.Split('.')[0])))
+            {
+                if (TryLoad(name) is { } referenced && all.Add(referenced))
+                {
+                    open.Enqueue(referenced);
+                }
+            }
+        }
+
+        return all;
+
+        static IEnumerable<Type> WithArguments(Type type) => type.GenericTypeArguments.SelectMany(WithArguments).Append(type);
+    }
+
+    private static Assembly? TryLoad(AssemblyName name)
+    {
+        try
+        {
+            return Assembly.Load(name);
+        }
+        catch (Exception missing) when (missing is IOException or BadImageFormatException)
+        {
+            // Libraries refer to assemblies that only some of their users need.
+            return null;
+        }
+    }
+
+    private static IEnumerable<Type> TypesOf(Assembly assembly)
+    {
+        try
+        {
+            return assembly.GetTypes();
+        }
+        catch (ReflectionTypeLoadException partly)
+        {
+            return partly.Types.OfType<Type>();
+        }
+    }
+
+    private static FieldInfo[] StaticFieldsOf(Type type)
+    {
+        try
+        {
+            return [.. type.GetFields(BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic).Where(static field => field.IsInitOnly && !field.FieldType.IsValueType)];
+        }
+        catch (Exception missing) when (missing is IOException or TypeLoadException)
+        {
+            return [];
+        }
+    }
+
+    /// <summary>All types that a name can mean.</summary>
+    private IEnumerable<Type> Parse(string name, Type? declared)
+    {
+        int bracket = name.EndsWith(']') ? name.LastIndexOf('[') : name.EndsWith('>') ? name.IndexOf('<', StringComparison.Ordinal) : -1;
+        if (bracket < 0)
+        {
+            return name == ArrayOfDeclared && declared?.GenericTypeArguments is [var element]
+                ? [element.MakeArrayType()]
+                : _byName.Value[name].Where(static type => !type.IsGenericTypeDefinition);
+        }
+
+        if (name.EndsWith(']'))
+        {
+            int rank = name.Length - bracket - 1;
+            return Parse(name[..bracket], null).Select(element => rank == 1 ? element.MakeArrayType() : element.MakeArrayType(rank));
+        }
+
+        Type?[] arguments = name.AsSpan(bracket).SequenceEqual(SameArguments)
+            ? [.. declared?.GenericTypeArguments ?? []]
+            : [.. SplitArguments(name[(bracket + 1)..^1]).Select(argument => Parse(argument, null).ToArray() is [var one] ? one : null)];
+        return arguments.Contains(null) ? [] : _byName.Value[name[..bracket]].Select(kind => Close(kind, arguments!)).OfType<Type>();
+    }
+}
+
+/// <summary>The objects of one class that static read-only fields hold, such as the values of an enum that is written as a class.</summary>
+internal sealed class StaticObjects
+{
+    private readonly Dictionary<object, string> _names = new(ReferenceEqualityComparer.Instance);
+
+    public StaticObjects(Type type, IEnumerable<FieldInfo> fields)
+    {
+        foreach (FieldInfo field in fields.OrderBy(field => field.DeclaringType != type).ThenBy(NameOf, StringComparer.Ordinal))
+        {
+            if (ValueOf(field) is { } value && value.GetType() == type)
+            {
+                _names.TryAdd(value, NameOf(field));
+            }
+        }
+    }
+
+    public static StaticObjects None { get; } = new(typeof(void), []);
+
+    public IEnumerable<string> Names => _names.Values;
+
+    /// <summary>The class and the field, or the property that the field belongs to.</summary>
+    public static string NameOf(FieldInfo field) => $"{MessageNames.Of(field.DeclaringType!)}.{field.Name.TrimStart('<').Split('>')[0]}";
+
+    public static object? ValueOf(FieldInfo field)
+    {
+        try
+        {
+            return field.GetValue(null);
+        }
+        catch (Exception failure) when (failure is TargetInvocationException or TypeInitializationException)
+        {
+            // No handler can have that value either.
+            return null;
+        }
+    }
+
+    /// <summary>The object with a name, or null.</summary>
+    public object? Find(string name) => _names.FirstOrDefault(one => one.Value == name).Key;
+
+    /// <summary>The name of the field that holds this very object, or null.</summary>
+    public string? NameOf(object value) => _names.Count == 0 ? null : _names.GetValueOrDefault(value);
+}

@@ -1,0 +1,83 @@
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using System.Text.Json.Serialization;
+
+namespace RaftOrleans.Values;
+
+/// <summary>A stored part of an object: a field, or a property that stands for ignored fields.</summary>
+/// <param name="storage">The field or property that is read and set.</param>
+/// <param name="declared">What the application sees, and has put its attributes on.</param>
+internal sealed class Member(ObjectShape owner, MemberInfo storage, MemberInfo declared, string codeName, string name)
+{
+    private readonly FieldInfo? _field = storage as FieldInfo;
+    private readonly PropertyInfo? _property = storage as PropertyInfo;
+    private Sampled? _sampled;
+    private StrongBox<byte[]?>? _initialJson;
+
+    /// <summary>Its name in JSON.</summary>
+    public string Name => name;
+
+    /// <summary>Its name in C#, for messages.</summary>
+    public string CodeName => codeName;
+
+    public byte[] NameUtf8 { get; } = System.Text.Encoding.UTF8.GetBytes(name);
+
+    public Type DeclaringType => declared.DeclaringType!;
+
+    public Type Type => _field?.FieldType ?? _property!.PropertyType;
+
+    /// <summary>Whether code of the application gets and sets it.</summary>
+    public bool IsProperty => _field is null;
+
+    /// <summary>Whether it keeps the object that the constructor has given it.</summary>
+    public bool IsReadOnly => _field is { IsInitOnly: true };
+
+    /// <summary>Whether it is such a member of the state itself, which only the constructor without parameters creates.</summary>
+    public bool IsOfState => IsReadOnly && owner.Type == owner.Catalog.Types.State;
+
+    /// <summary>Whether only its class changes it.</summary>
+    public bool HasNoPublicSetter => IsReadOnly || declared is PropertyInfo { SetMethod: null or { IsPrivate: true } };
+
+    public Shape Shape => field ??= declared.GetCustomAttribute<JsonConverterAttribute>() is { } converter
+        ? ConvertedShape.Of(Type, converter, owner.Catalog)
+        : owner.Catalog.Of(Type);
+
+    /// <summary>Its value in a new object, or null.</summary>
+    public object? Initial => Sample.Value;
+
+    /// <summary>The JSON of the value that it gets when it is missing; null if that is not known.</summary>
+    public byte[]? InitialJson =>
+        (_initialJson ??= new(Sample.IsKnown ? ValueWriter.InitialJson(this, Initial, owner.Construction.Sample, owner.Catalog) : null)).Value;
+
+    /// <summary>Whether each new object gets a collection of its own here. A reader fills that one, so ignored views of it stay right.</summary>
+    public bool IsFilledInPlace => Sample.IsOwn;
+
+    private Sampled Sample => _sampled ??= TakeSample();
+
+    public object? Get(object target) => _field is not null ? _field.GetValue(target) : _property!.GetValue(target, BindingFlags.DoNotWrapExceptions, null, null, null);
+
+    public void Set(object target, object? value)
+    {
+        if (_field is not null)
+        {
+            _field.SetValue(target, value);
+        }
+        else if (_property!.SetMethod is not null)
+        {
+            _property.SetValue(target, value, BindingFlags.DoNotWrapExceptions, null, null, null);
+        }
+    }
+
+    private Sampled TakeSample()
+    {
+        if (IsProperty || !owner.Construction.TryGetInitial(this, out object? value))
+        {
+            return new Sampled(null, IsKnown: false, IsOwn: false);
+        }
+
+        bool isOwn = value is not null && owner.Catalog.Of(value.GetType()) is CollectionShape { IsMutable: true } && owner.Construction.IsOwn(this);
+        return new Sampled(value, IsKnown: true, isOwn);
+    }
+
+    private sealed record Sampled(object? Value, bool IsKnown, bool IsOwn);
+}

@@ -1,0 +1,137 @@
+using System.Buffers.Binary;
+using System.Collections;
+using System.Reflection;
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
+namespace RaftOrleans.Values;
+
+/// <summary>Finds what an object remembers. That is in its fields, so each field is stored unless it is ignored; computed properties are not.</summary>
+internal sealed class MemberFinder
+{
+    private const BindingFlags Declared = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
+
+    /// <summary>The longest IL of a getter that only returns a field, or creates it first.</summary>
+    private const int MaxPlainGetterBytes = 40;
+
+    /// <summary>The instructions <c>ldarg.0</c> and <c>ldfld</c>.</summary>
+    private const byte LoadThis = 0x02, LoadField = 0x7B;
+
+    private readonly ObjectShape _owner;
+    private readonly List<Member> _members = [];
+
+    public MemberFinder(ObjectShape owner, Type? until)
+    {
+        _owner = owner;
+        List<PropertyInfo> coded = [];
+        for (Type? level = owner.Type; level is not null && level != until; level = level.BaseType)
+        {
+            FieldInfo[] fields = level.GetFields(Declared);
+            List<PropertyInfo> properties = [.. level.GetProperties(Declared).Where(static one => one.GetMethod is not null && one.GetIndexParameters() is [])];
+            foreach (FieldInfo field in fields.OrderBy(static field => field.Name, StringComparer.Ordinal))
+            {
+                AddField(field, properties);
+            }
+
+            coded.AddRange(properties);
+        }
+
+        // A property with code is the application's way to store what it has marked as ignored.
+        foreach (PropertyInfo property in coded.Where(property => HasIgnoredFields && IsVisible(property) && IsRestored(property)))
+        {
+            if (!_members.Exists(member => member.CodeName == property.Name))
+            {
+                Add(property, property, property.Name);
+            }
+        }
+
+        // Reflection promises no order, and equal states must give equal bytes on every node.
+        Members = [.. _members.OrderBy(static member => member.Name, StringComparer.Ordinal)];
+    }
+
+    public Member[] Members { get; }
+
+    /// <summary>Whether the object has fields that only its constructor restores.</summary>
+    public bool HasIgnoredFields { get; private set; }
+
+    private static bool IsIgnored(MemberInfo member) => member.GetCustomAttribute<JsonIgnoreAttribute>() is { Condition: JsonIgnoreCondition.Always };
+
+    private static bool IsVisible(PropertyInfo property) =>
+        (property.GetMethod!.IsPublic || property.IsDefined(typeof(JsonIncludeAttribute))) && !IsIgnored(property);
+
+    /// <summary>Whether a getter is short, and loads this field and no other.</summary>
+    private static bool Returns(PropertyInfo property, FieldInfo field)
+    {
+        if (!property.PropertyType.IsAssignableFrom(field.FieldType) || property.GetMethod!.GetMethodBody()?.GetILAsByteArray() is not { Length: <= MaxPlainGetterBytes } code)
+        {
+            return false;
+        }
+
+        int[] tokens = [.. Enumerable.Range(0, Math.Max(0, code.Length - 5)).Where(at => code[at] == LoadThis && code[at + 1] == LoadField)
+            .Select(at => BinaryPrimitives.ReadInt32LittleEndian(code.AsSpan(at + 2))).Distinct()];
+        try
+        {
+            return tokens is [int token] && field.Module.ResolveField(token, field.DeclaringType!.GenericTypeArguments, null)?.MetadataToken == field.MetadataToken;
+        }
+        catch (ArgumentException)
+        {
+            // The bytes only looked like these instructions.
+            return false;
+        }
+    }
+
+    private static string WithoutPrefix(string field) => field.StartsWith("m_", StringComparison.Ordinal) ? field[2..] : field.TrimStart('_');
+
+    /// <param name="properties">Those of the field's class that no field has taken yet.</param>
+    private void AddField(FieldInfo field, List<PropertyInfo> properties)
+    {
+        // The compiler names the field of a property, and that of a parameter of a primary constructor, <Name>...
+        bool isGenerated = field.Name.StartsWith('<');
+        string name = isGenerated ? field.Name[1..field.Name.IndexOf('>', StringComparison.Ordinal)] : WithoutPrefix(field.Name);
+        PropertyInfo? property = isGenerated ? properties.Find(one => one.Name == name)
+            : field.IsPublic || field.IsDefined(typeof(JsonIncludeAttribute)) ? null
+            : properties.Find(one => IsVisible(one) && one.Name.Equals(name, StringComparison.OrdinalIgnoreCase) && Returns(one, field))
+                ?? properties.Find(one => IsIgnored(field) && IsVisible(one) && IsRestored(one) && Returns(one, field));
+        bool isIgnored = isGenerated && property is not null
+            ? IsIgnored(property) || IsIgnored(field)
+            : IsIgnored(field) && !(property is not null && (IsRestored(property) || IsFilled(property)));
+        if (isIgnored || IsPlumbing(field, property))
+        {
+            HasIgnoredFields = true;
+            properties.RemoveAll(one => isGenerated && one == property && IsIgnored(one));
+            return;
+        }
+
+        properties.RemoveAll(one => one == property);
+        bool isNamedItself = property is null || field.IsDefined(typeof(JsonPropertyNameAttribute)) || property.PropertyType != field.FieldType;
+        Add(field, isNamedItself ? field : property!, property?.Name ?? (isGenerated ? name : field.Name));
+    }
+
+    /// <summary>Whether a field of a message is an event, or a private tool such as a <see cref="Lazy{T}"/> that only the constructor can create.</summary>
+    private bool IsPlumbing(FieldInfo field, PropertyInfo? property) =>
+        _owner.Catalog.Use != ValueUse.State && !field.IsPublic && !ApplicationTypes.IsOfFramework(_owner.Type)
+        && (field.DeclaringType!.GetEvent(field.Name, Declared) is not null
+            || (field.IsInitOnly && property is null && ApplicationTypes.IsOfFramework(field.FieldType) && _owner.Catalog.Of(field.FieldType).Refusal is not null
+                && !_owner.Type.GetConstructors(Declared).SelectMany(static one => one.GetParameters()).Any(one => field.FieldType.IsAssignableFrom(one.ParameterType))));
+
+    /// <summary>Whether a setter or a constructor takes the value of a property.</summary>
+    private bool IsRestored(PropertyInfo property) => property.SetMethod is not null || _owner.Type.GetConstructors()
+        .Any(constructor => constructor.GetParameters().Any(parameter => property.Name.Equals(parameter.Name, StringComparison.OrdinalIgnoreCase)));
+
+    /// <summary>A collection that the state itself shows is a part of it, also if its field is ignored.</summary>
+    private bool IsFilled(PropertyInfo property) =>
+        _owner.Type == _owner.Catalog.Types.State && property.PropertyType != typeof(string) && property.PropertyType.IsAssignableTo(typeof(IEnumerable));
+
+    private void Add(MemberInfo storage, MemberInfo declared, string codeName)
+    {
+        string name = declared.GetCustomAttribute<JsonPropertyNameAttribute>()?.Name ?? JsonNamingPolicy.CamelCase.ConvertName(WithoutPrefix(codeName));
+
+        // A base class may have a field of the same name, and names that begin with $ are marks.
+        while (name is "" or ['$', ..] || _members.Exists(member => member.Name == name))
+        {
+            name = $"_{name}";
+        }
+
+        _members.Add(new Member(_owner, storage, declared, codeName, name));
+    }
+}

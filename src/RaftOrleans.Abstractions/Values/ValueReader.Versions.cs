@@ -1,0 +1,99 @@
+using System.Text.Json;
+
+namespace RaftOrleans.Values;
+
+/// <content>What another version of the application has written: the words that the document uses, and those that this version lacks.</content>
+internal sealed partial class ValueReader
+{
+    private HashSet<string>? _defaults;
+    private Place _place = new("", "", IsListed: true);
+
+    /// <summary>Gets the <see cref="Words"/> that the document needs, if it is set. Every version notes the same ones, as far as it can read.</summary>
+    public HashSet<string>? UsedWords { get; init; }
+
+    /// <summary>Whether the document has properties that are not in this version, also removed ones and those with their initial values.</summary>
+    public bool HasForeignMembers { get; private set; }
+
+    /// <summary>The first property that this version would drop, in words; null if there is none.</summary>
+    public string? UnknownMember { get; private set; }
+
+    /// <summary>The first value that this version cannot represent, in words; null if there is none.</summary>
+    public string? UnknownValue { get; private set; }
+
+    private HashSet<string> Defaults => _defaults ??= ReadDefaults();
+
+    /// <summary>Notes a value of an enum, a derived type or a static object.</summary>
+    /// <returns>Whether it is known.</returns>
+    public bool MeetsValue(string name, bool isKnown)
+    {
+        if (_place.IsListed)
+        {
+            UsedWords?.Add(Words.OfValue(_place.Holder, _place.Member, name));
+        }
+
+        UnknownValue ??= isKnown ? null : $"the value '{name}' of '{Words.OfMember(_place.Holder, _place.Member)}'";
+        return isKnown;
+    }
+
+    /// <summary>Notes a property that the class does not have.</summary>
+    public void MeetsForeignMember(Type owner, string name, bool isRemoved)
+    {
+        HasForeignMembers = true;
+        _place = Enter(name);
+        if (!isRemoved && !Defaults.Contains(Words.OfMember(_place.Member, name)))
+        {
+            UnknownMember ??= $"the property '{name}' of {TypeText.Of(owner)}";
+        }
+    }
+
+    /// <summary>Moves into a member, and notes its word.</summary>
+    /// <returns>The place before.</returns>
+    private Place Enter(string member)
+    {
+        Place before = _place;
+        bool isListed = before.IsListed;
+        if (isListed && UsedWords is not null)
+        {
+            // A version without the property skips its initial value, so no version may note the words in there.
+            string word = Words.OfMember(before.Member, member);
+            isListed = !Defaults.Contains(word);
+            _ = isListed && UsedWords.Add(word);
+        }
+
+        _place = new Place(before.Member, member, isListed);
+        return before;
+    }
+
+    private Shape? FindShape(string name, Shape declared)
+    {
+        _place = _place with { IsListed = _place.IsListed && Words.AreListed(declared.Type, name) };
+        Type? type = catalog.Types.Find(name, declared.Type);
+        return MeetsValue(name, isKnown: type is not null) ? catalog.Of(type!) : null;
+    }
+
+    private object? FindStatic(string name, Shape shape)
+    {
+        object? held = (shape as ObjectShape)?.Statics.Find(name);
+        MeetsValue(name, isKnown: held is not null);
+        return held;
+    }
+
+    private HashSet<string> ReadDefaults()
+    {
+        HashSet<string> words = new(StringComparer.OrdinalIgnoreCase);
+        Utf8JsonReader json = new(document.Span, Options);
+        if (json.Read() && MoveTo(ref json, Marks.Defaults))
+        {
+            while (json.Read() && json.TokenType == JsonTokenType.String)
+            {
+                words.Add(json.GetString()!);
+            }
+        }
+
+        return words;
+    }
+
+    /// <summary>The member that is being read, and the one that holds its object.</summary>
+    /// <param name="IsListed">Whether words count here.</param>
+    private readonly record struct Place(string Holder, string Member, bool IsListed);
+}

@@ -1,0 +1,55 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+
+namespace RaftOrleans.Grains;
+
+/// <summary>A typed group that the application has registered.</summary>
+/// <param name="Find">Gives its agreement.</param>
+internal sealed record VersionedGroup(string Name, Func<IServiceProvider, VersionAgreement> Find);
+
+/// <summary>
+/// Lets the typed groups note what their nodes know when a silo starts. That is when it can change: the last updated silo allows the new commands,
+/// and a silo that was rolled back forbids them again.
+/// </summary>
+internal sealed partial class VersionAnnouncer(IEnumerable<VersionedGroup> groups, IServiceProvider services, ILogger<VersionAnnouncer> logger) : SiloWorker
+{
+    /// <summary>The pauses double, so silent nodes are asked for about two minutes. After that their own silos announce them.</summary>
+    private const int MaxAttempts = 11;
+
+    /// <summary>From this attempt on, a group that has never agreed does so without its silent nodes.</summary>
+    private const int BeginsAtAttempt = 6;
+
+    private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(50);
+
+    private readonly ILogger _logger = logger;
+
+    protected override Task RunAsync(CancellationToken stop) => Task.WhenAll(groups.Select(group => Task.Run(() => AnnounceAsync(group, stop), CancellationToken.None)));
+
+    private async Task AnnounceAsync(VersionedGroup group, CancellationToken stop)
+    {
+        try
+        {
+            await services.GetRequiredService<GroupMaker>().WhenMade(group.Name).WaitAsync(stop);
+            for (int attempt = 1; attempt <= MaxAttempts; attempt++)
+            {
+                if ((await group.Find(services).UpdateAsync(mayBegin: attempt >= BeginsAtAttempt, stop).WaitAsync(stop)).IsComplete)
+                {
+                    return;
+                }
+
+                await Task.Delay(FirstPause * (1 << attempt), stop);
+            }
+        }
+        catch (Exception failure)
+        {
+            // The first command that needs an agreement tries again.
+            if (!stop.IsCancellationRequested)
+            {
+                LogFailed(group.Name, failure.Message);
+            }
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Group '{Group}' could not note which commands its nodes know: {Reason}")]
+    private partial void LogFailed(string group, string reason);
+}
