@@ -53,6 +53,7 @@ internal static class CopyNoteCodec
 
             writer.Flag(finding.IsRepaired);
             writer.Counted(Encoding.UTF8.GetBytes(finding.Text));
+            writer.Flag(finding.IsOfAnswers);
         }
     }
 
@@ -94,7 +95,10 @@ internal static class CopyNoteCodec
         (ulong)reader.Signed("a build"),
         ReadAll(ref reader, "the number of nodes that differ", int.MaxValue, static (ref reader) => reader.Node("a node that differs")),
         reader.Flag("whether the nodes are replaced"),
-        ReadText(ref reader));
+        ReadText(ref reader))
+    {
+        IsOfAnswers = reader.Flag("whether only answers differ"),
+    };
 
     private static string ReadText(ref CodecReader reader) =>
         Encoding.UTF8.GetString(reader.Slice(reader.Count("the length of a text", MaxTextBytes, 1), "a text").Span);

@@ -60,4 +60,8 @@ internal readonly record struct CopyPart(string Name, ulong Hash);
 /// <param name="Differing">The minority; without a majority all nodes that were compared.</param>
 /// <param name="IsRepaired">Whether these nodes are to be replaced.</param>
 /// <param name="Text">The difference and its consequence, for people.</param>
-internal sealed record CopyFinding(long Index, ulong Build, ImmutableArray<NodeId> Differing, bool IsRepaired, string Text);
+internal sealed record CopyFinding(long Index, ulong Build, ImmutableArray<NodeId> Differing, bool IsRepaired, string Text)
+{
+    /// <summary>Whether the states were equal, and only answers differed.</summary>
+    public bool IsOfAnswers { get; init; }
+}

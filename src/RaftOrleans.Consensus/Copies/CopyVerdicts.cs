@@ -51,17 +51,20 @@ internal static class CopyVerdicts
     /// <param name="hasComeBack">Whether a node was replaced for its copy within <see cref="ComesBackWithin"/>.</param>
     public static CopyFinding Decide(CopyDifference difference, long index, ulong build, CopyFinding? known, bool hasComeBack)
     {
-        bool isKnown = known is not null && difference.Nodes.All(known.Differing.Contains);
+        bool isKnown = known is not null && (difference.IsOfAnswers || (!known.IsOfAnswers && difference.Nodes.All(known.Differing.Contains)));
         if (isKnown && (known!.IsRepaired || !difference.IsMinority || hasComeBack))
         {
-            // A lasting difference is reported once, with the entry at which it was first seen.
+            // A lasting difference is reported once, with the entry at which it was first seen. Answers add nothing to it.
             return known;
         }
 
         string consequence = !difference.IsMinority ? $". {Causes}"
             : hasComeBack ? $"; a node was replaced before, and the difference has come back. {Causes}"
             : "; it is replaced as soon as the others are a majority without it";
-        return new CopyFinding(index, build, difference.Nodes, difference.IsMinority && !hasComeBack, difference.Text + consequence);
+        return new CopyFinding(index, build, difference.Nodes, difference.IsMinority && !hasComeBack, difference.Text + consequence)
+        {
+            IsOfAnswers = difference.IsOfAnswers,
+        };
     }
 
     /// <summary>Whether a finding ends now that all members agree: a node was replaced, the code is another, or it was reported long enough.</summary>
@@ -113,8 +116,8 @@ internal static class CopyVerdicts
             if (Array.Exists(alike, other => other.Digest.Answers != one.Answers))
             {
                 ImmutableArray<NodeId> nodes = [.. alike.Select(static other => other.Node)];
-                return new CopyDifference(
-                    nodes, false, Invariant($"the answers of {Names(nodes)} to the commands in entries {one.AnswersAfter + 1} to {one.Index} differ"));
+                string text = Invariant($"the answers of {Names(nodes)} to the commands in entries {one.AnswersAfter + 1} to {one.Index} differ");
+                return new CopyDifference(nodes, IsMinority: false, text, IsOfAnswers: true);
             }
         }
 
@@ -129,4 +132,4 @@ internal static class CopyVerdicts
 /// <summary>The result of a comparison in which digests differ.</summary>
 /// <param name="Nodes">The minority; without a majority all nodes that were compared.</param>
 /// <param name="IsMinority">Whether a majority of the voters agrees against these nodes.</param>
-internal sealed record CopyDifference(ImmutableArray<NodeId> Nodes, bool IsMinority, string Text);
+internal sealed record CopyDifference(ImmutableArray<NodeId> Nodes, bool IsMinority, string Text, bool IsOfAnswers = false);

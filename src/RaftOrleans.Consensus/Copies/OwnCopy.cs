@@ -75,7 +75,9 @@ internal sealed class OwnCopy(ReplicatedState state, long applied)
     {
         state.Answers?.Clear();
         _answersAfter = index;
-        Forget(index - 1);
+
+        // The leader asks again for a digest of this very entry. One that stayed here would hold up all later ones.
+        Forget(index);
     }
 
     /// <summary>Takes a digest of the state as it is now.</summary>

@@ -20,13 +20,16 @@ public partial class RaftNode
     /// <summary>Why the host must end this node, after it has sent the node's messages; null while the node may run.</summary>
     internal CopyDiffersException? Halt { get; private set; }
 
-    private bool MayCompare => _copy is not null && _options.CompareInterval > TimeSpan.Zero && _rounds!.HasRoom && _peers.Length > 0;
+    private bool Compares => _copy is not null && _options.CompareInterval > TimeSpan.Zero && _peers.Length > 0;
 
     /// <summary>A sleeping leader wakes once more if it has not compared its last state, because that would have cost too much.</summary>
-    private TimeSpan ComparisonDeadline => Role != Role.Leader || _copy is null ? TimeSpan.MaxValue
-        : _rounds!.Open.Count > 0 ? _rounds.Open.Min(static round => round.Deadline)
-        : MayCompare && _copy.LastTaken != LastApplied ? _copy.PaidAt
-        : TimeSpan.MaxValue;
+    private TimeSpan WakeToCompareAt => Role == Role.Leader && Compares && _copy!.LastTaken != LastApplied ? _copy.PaidAt : TimeSpan.MaxValue;
+
+    /// <summary>A sleeping leader needs a timer for missing digests only if those that it has differ.</summary>
+    private TimeSpan ComparisonDeadline => Role == Role.Leader && _rounds is { Open: [var first, ..] open }
+        && open.Any(round => CopyVerdicts.Compare(Membership, round.Of(Membership)) is not null)
+            ? Earlier(first.Deadline, WakeToCompareAt)
+            : WakeToCompareAt;
 
     /// <summary>Lets the node take part in comparisons. The host must then obey <see cref="Halt"/>.</summary>
     internal void CompareCopies()
@@ -58,7 +61,7 @@ public partial class RaftNode
             return;
         }
 
-        if (Role == Role.Leader && !_state.IsBuiltIn && MayCompare && _copy.HasBudget(_now) && _rounds!.IsNewKind(_state.Machine, entry))
+        if (Role == Role.Leader && !_state.IsBuiltIn && Compares && _rounds!.HasRoom && _copy.HasBudget(_now) && _rounds.IsNewKind(_state.Machine, entry))
         {
             OpenComparison();
         }
@@ -74,7 +77,7 @@ public partial class RaftNode
             return;
         }
 
-        if (_isHeartbeatDue && MayCompare && HasCommittedInTerm
+        if (_isHeartbeatDue && Compares && HasCommittedInTerm
             && (_sleepRound > 0 || _now >= _rounds!.DueAt) && (_copy.LastTaken == LastApplied || _copy.HasBudget(_now)))
         {
             _rounds!.Postpone(_now + _options.CompareInterval);
@@ -84,7 +87,6 @@ public partial class RaftNode
         // Comparisons are judged in order, so that the first difference is the one that is reported.
         while (_rounds!.Open is [var round, ..] && IsComplete(round))
         {
-            _rounds.Remove(round);
             Judge(round);
         }
 
@@ -101,7 +103,7 @@ public partial class RaftNode
 
     private void WakeToCompare()
     {
-        if (_now >= ComparisonDeadline && _rounds!.Open.Count == 0)
+        if (_now >= WakeToCompareAt)
         {
             Wake();
         }
@@ -111,6 +113,11 @@ public partial class RaftNode
     {
         if (_rounds!.Find(LastApplied) is null)
         {
+            if (!_rounds.HasRoom)
+            {
+                Judge(_rounds.Open[0]);
+            }
+
             CopyRound round = new(LastApplied, _log.LastIndex);
             _rounds.Add(round);
             AskOwnCopy(LastApplied);
@@ -131,6 +138,7 @@ public partial class RaftNode
 
     private void Judge(CopyRound round)
     {
+        _rounds!.Remove(round);
         List<(NodeId Node, CopyDigest Digest)> digests = round.Of(Membership);
         int compared = digests.Count(static one => !one.Digest.Parts.IsEmpty);
         ComparedIndex = compared > 1 ? round.Index : ComparedIndex;

@@ -1,5 +1,6 @@
 using System.Buffers;
 using RaftOrleans.Consensus;
+using RaftOrleans.Lab.Contract;
 
 namespace RaftOrleans.Simulation.Tests.Copies;
 
@@ -11,7 +12,7 @@ public class CopyNoteTests
         {
             Asked = [7, 9],
             Digests = [new CopyDigest(7, ulong.MaxValue, -1, 5, [new CopyPart("Größe", ulong.MaxValue - 1)])],
-            Finding = new CopyFinding(7, 3, [new NodeId(2, 1)], true, "differs"),
+            Finding = new CopyFinding(7, 3, [new NodeId(2, 1)], true, "differs") { IsOfAnswers = true },
             Order = CopyOrder.StopAndBeReplaced,
         },
     };
@@ -46,6 +47,24 @@ public class CopyNoteTests
 
         Assert.Equal(TraceKind.MessageIgnored, Assert.Single(output.Trace).Kind);
         Assert.Empty(output.Messages);
+    }
+
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(1 << 20, false)]
+    public void The_time_that_a_large_digest_takes_starts_no_election(int padding, bool stands)
+    {
+        (NodeId leader, NodeId follower) = (NodeId.Of(1), NodeId.Of(2));
+        Tally machine = new(new TallyFaults { Padding = padding });
+        RaftNode node = new(follower, Membership.Of(leader, follower), RaftOptions.Default, PersistentState.Empty, machine, 1, default);
+        node.CompareCopies();
+        LogEntry[] entries = [new(1, 1, default, EntryKind.NoOp, default)];
+        node.Receive(new AppendEntries(leader, follower, 1, leader, default, entries, 1, 0) { Note = new CopyNote { Asked = [1] } }, default);
+        node.Collect(new NodeOutput());
+
+        node.Tick(TimeSpan.FromSeconds(2));
+
+        Assert.Equal(stands, node.Role != Role.Follower);
     }
 
     [Fact]

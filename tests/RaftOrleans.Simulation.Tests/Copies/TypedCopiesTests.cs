@@ -9,6 +9,7 @@ public class TypedCopiesTests
     [InlineData("differ in 'Ticket' after entry 2, and no majority agrees", "Issue")]
     [InlineData("differ in 'Ticket' after entry 2, and no majority agrees", "Issue", "Clear")]
     [InlineData("the answers of n1, n2, n3 to the commands in entries 2 to 2 differ", "Draw")]
+    [InlineData("differ in 'Ticket' after entry 3, and no majority agrees", "Draw", "Issue")]
     public void A_handler_that_uses_random_numbers_is_reported_although_the_group_then_sleeps(string report, params string[] commands)
     {
         StateMachineDefinition machine = TypedMachine.Define<Lottery>();

@@ -1,0 +1,48 @@
+using Microsoft.Extensions.DependencyInjection;
+using Orleans.Storage;
+using RaftOrleans.Consensus;
+using RaftOrleans.Lab;
+using RaftOrleans.Lab.Contract;
+
+namespace RaftOrleans.Grains.Tests.Copies;
+
+[Collection(nameof(OneSilo))]
+public sealed class CopiesInGrainStorageTests(OneSilo silo)
+{
+    [Fact]
+    public async Task A_leader_whose_copy_differs_is_replaced_and_its_evidence_is_deleted_with_the_group()
+    {
+        IServiceProvider services = silo.Cluster.Host.Silos[0].ServiceProvider;
+        string machine = $"tally-{Guid.NewGuid():N}";
+        int applied = 0;
+        services.GetRequiredService<StateMachineRegistry>().Register(machine, () =>
+        {
+            // The leader applies a command first.
+            TallyFaults faults = new();
+            faults.Applying = command => faults.Drift = command == "drift" && Interlocked.Increment(ref applied) == 1 ? 100 : 0;
+            return new Tally(faults);
+        });
+        TestGroup group = await TestGroup.CreateAsync(silo.Cluster.Lab, machine: machine);
+        await group.Lab.ChangeOptionsAsync(TestGroup.Options with { SnapshotEntries = 1, SnapshotTrailing = 1 });
+        await group.Lab.ProposeAsync("add"u8.ToArray(), within: TestGroup.Patience);
+
+        // A follower that is behind would get the snapshot of the leader, with its difference.
+        await group.ConvergedAsync();
+
+        ProposalAnswer drifted = await group.Lab.ProposeAsync("drift"u8.ToArray(), within: TestGroup.Patience);
+
+        NodeId next = drifted.Leader.NextIncarnation();
+        await group.UntilAsync(status => !status.Leader.IsNone && GroupMembers.Of(status.Nodes).IsVoter(next), $"{next} votes");
+        Assert.Equal(8, Tally.SumIn((await group.Lab.ReadAsync(ReadOnlyMemory<byte>.Empty, via: next, within: TestGroup.Patience)).Result));
+        Assert.Equal(drifted.Index, (await EvidenceAsync("state")).Snapshot?.Last.Index);
+        Assert.Equal(drifted.Index, (await EvidenceAsync("files")).LastIndex);
+
+        await group.DisposeAsync();
+        Assert.Null((await EvidenceAsync("state")).Snapshot);
+
+        Task<PersistentState> EvidenceAsync(string kind) => new GrainNodeStorage(
+            services.GetRequiredKeyedService<IGrainStorage>(RaftGrainsOptions.MemoryProvider),
+            GrainKeys.RecordsOfNode($"{group.Name}@{kind}", next),
+            new RaftGrainsOptions().SegmentLimits).ReadAsync();
+    }
+}
