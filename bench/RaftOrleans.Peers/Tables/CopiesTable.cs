@@ -44,8 +44,8 @@ internal static class CopiesTable
         string name = $"ledger-{kilobytes}";
         await groups.CreateGroupAsync(new() { Name = name, StateMachine = Machine.Name, Options = compared });
         IRaftGroup group = groups.Group(name);
-        await group.ProposeAsync(Machine.EncodeCommand(["Fill", $"{kilobytes * 1000 / LineLength}"]), within: Workload.Patience);
-        ReadOnlyMemory<byte> command = Machine.EncodeCommand(["Book", "1"]);
+        await group.ProposeAsync(Machine.EncodeCommand(["Fill", $$"""{"lines":{{kilobytes * 1000 / LineLength}}}"""]), within: Workload.Patience);
+        ReadOnlyMemory<byte> command = Machine.EncodeCommand(["Book", """{"amount":1}"""]);
         RaftOptions? inForce = null;
         Stopwatch comparing = new();
 
