@@ -68,8 +68,22 @@ public sealed class ConfigurationKeysTests(OneSilo silo)
         Assert.Equal("A:8=8 A:9=9", await ValuesAsync(group));
     }
 
+    [Fact]
+    public async Task An_object_gets_the_keys_that_the_binder_reads_also_as_its_base_class()
+    {
+        await using TestGroup group = await TestGroup.CreateAsync(silo.Cluster.Lab, nodes: 1);
+
+        await new RaftConfiguration(new GroupClient(group.Lab, TestGroup.Patience)).SetAsync<Rule>("A", new AgeRule(9));
+
+        Assert.Equal("A:MaxAge=9 A:max_age=9", await ValuesAsync(group));
+    }
+
     private static async Task<string> ValuesAsync(TestGroup group) => string.Join(
         ' ',
         (await ConfigurationEntries.ReadAsync(query => group.Lab.ReadAsync(query))).ToValues()
             .OrderBy(static value => value.Key, StringComparer.OrdinalIgnoreCase).Select(static value => $"{value.Key}={value.Value ?? "null"}"));
+
+    private abstract record Rule;
+
+    private sealed record AgeRule([property: System.Text.Json.Serialization.JsonPropertyName("max_age")] int MaxAge) : Rule;
 }

@@ -1,3 +1,4 @@
+using System.Reflection;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
@@ -41,7 +42,7 @@ internal sealed class RaftConfiguration(GroupClient group) : IRaftConfiguration
     public async Task SetAsync<TValue>(string key, TValue value, CancellationToken cancellation = default)
     {
         ArgumentException.ThrowIfNullOrEmpty(key);
-        JsonElement json = JsonSerializer.SerializeToElement(value, Format);
+        JsonElement json = JsonSerializer.SerializeToElement<object?>(value, Format);
         await ChangeAsync(key, entries => entries.Set(key, json), cancellation);
     }
 
@@ -79,11 +80,18 @@ internal sealed class RaftConfiguration(GroupClient group) : IRaftConfiguration
 
     private static void UseKeyNames(JsonTypeInfo type)
     {
-        foreach (JsonPropertyInfo property in type.Properties)
+        foreach (JsonPropertyInfo property in type.Properties.ToArray())
         {
             if (property.AttributeProvider?.GetCustomAttributes(typeof(ConfigurationKeyNameAttribute), inherit: true) is [ConfigurationKeyNameAttribute key])
             {
                 property.Name = key.Name;
+            }
+            else if (property.AttributeProvider is MemberInfo { Name: var name } && !type.Properties.Any(one => one.Name.Equals(name, StringComparison.OrdinalIgnoreCase)))
+            {
+                // The binder does not know [JsonPropertyName]. Code that reads that key itself still finds it.
+                JsonPropertyInfo bound = type.CreateJsonPropertyInfo(property.PropertyType, name);
+                (bound.Get, bound.CustomConverter) = (property.Get, property.CustomConverter);
+                type.Properties.Add(bound);
             }
         }
     }
