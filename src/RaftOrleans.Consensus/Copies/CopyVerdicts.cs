@@ -12,7 +12,7 @@ internal static class CopyVerdicts
     /// <summary>For how long after a replacement a new difference counts as one that has come back.</summary>
     public static readonly TimeSpan ComesBackWithin = TimeSpan.FromDays(1);
 
-    private const string Causes = "A handler probably uses the clock, random numbers or other input from outside, or a snapshot loses something";
+    private const string Causes = "A handler probably uses the clock, random numbers, the time zone or the default order of text, or a snapshot loses something";
 
     /// <summary>Compares the digests of one entry.</summary>
     /// <param name="digests">The digests of members, in the order of the nodes.</param>
