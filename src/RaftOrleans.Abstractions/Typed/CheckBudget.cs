@@ -14,7 +14,7 @@ internal sealed class CheckBudget(TimeProvider time)
 
     /// <summary>The budget grows with time and with commands, by what takes a few percent of either.</summary>
     private const int BytesPerSecond = 2 << 20;
-    private const int BytesPerCommand = 256;
+    private const int BytesPerCommand = 64;
     private const int MaxSavedBytes = 64 << 20;
 
     private static readonly TimeSpan SizeValidFor = TimeSpan.FromSeconds(1);
@@ -26,6 +26,7 @@ internal sealed class CheckBudget(TimeProvider time)
     private long _size;
     private long _sentSinceSize;
     private long? _sizeAskedAt;
+    private bool _wasChecked;
 
     /// <summary>Whether the caller is to ask the group for the size of its state, and report it.</summary>
     public bool TakeTurnToAsk()
@@ -56,11 +57,14 @@ internal sealed class CheckBudget(TimeProvider time)
             _savedAt = now;
 
             // The state may have grown by all that was sent since it was measured.
-            long cost = _size + _sentSinceSize;
+            long size = _size + _sentSinceSize;
             _sentSinceSize += commandBytes;
-            bool checks = (_sent.Add(command) && cost <= MaxBytesOfFirst) || (cost <= MaxBytes && cost <= _saved);
-            _saved -= checks ? cost : 0;
-            return checks;
+
+            // After an unchecked command the nodes also write the state before this one, to be able to take it back.
+            long cost = _wasChecked ? size : 2 * size;
+            _wasChecked = (_sent.Add(command) && size <= MaxBytesOfFirst) || (size <= MaxBytes && cost <= _saved);
+            _saved -= _wasChecked ? cost : 0;
+            return _wasChecked;
         }
     }
 }

@@ -26,7 +26,11 @@ internal sealed class CommandSender<TState>(IRaftGroup group, Func<ReadOnlyMemor
         if (Model.NeedsChecks)
         {
             Task? asking = _budget.TakeTurnToAsk() ? AskSizeAsync() : null;
-            await ((_firstSize ??= asking) ?? Task.CompletedTask).WaitAsync(cancellation);
+            if ((_firstSize ??= asking) is { IsCompleted: false } first)
+            {
+                await Task.WhenAny(first).WaitAsync(cancellation);
+            }
+
             form |= _budget.TrySpend(handler.Name, json.Length) ? MessageForm.Checked : MessageForm.None;
         }
 

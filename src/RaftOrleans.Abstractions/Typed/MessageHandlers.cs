@@ -26,7 +26,7 @@ internal sealed class MessageHandlers<TState>
             }
         }
 
-        if (_byName.Count == 0)
+        if (_byName.Count == 0 && errors.Count == 0)
         {
             errors.Add($"{typeof(TState).Name} handles no message; it must implement IApply<TCommand, TResult> at least once");
         }

@@ -17,15 +17,10 @@ internal sealed record NodeWords(string[] Known, AgreedWords? Agreed);
 
 /// <summary>What the members of a group have said at one time.</summary>
 /// <param name="Nodes">The answer of each member; null where it was silent.</param>
-internal sealed record VersionSurvey(Membership Members, IReadOnlyList<(NodeId Id, NodeWords? Words)> Nodes)
+/// <param name="Agreed">The agreement in force before they were asked.</param>
+internal sealed record VersionSurvey(IReadOnlyList<(NodeId Id, NodeWords? Words)> Nodes, AgreedWords? Agreed)
 {
-    /// <summary>The latest agreement that any of them has applied.</summary>
-    public AgreedWords? Agreed { get; init; } = Nodes.Select(static node => node.Words?.Agreed).MaxBy(static agreed => agreed?.Revision);
-
     public bool IsComplete => Nodes.All(static node => node.Words is not null);
-
-    /// <summary>Whether the answers include the latest agreement, as far as nodes have applied what is committed.</summary>
-    public bool HasMajority => GroupMembers.IsMajority(Members, Nodes.Where(static node => node.Words is not null).Select(static node => node.Id));
 
     /// <summary>
     /// The next agreement, or null if the present one stays. Any node can take a word away. A word is added only when all members have answered,
@@ -33,7 +28,7 @@ internal sealed record VersionSurvey(Membership Members, IReadOnlyList<(NodeId I
     /// </summary>
     public AgreedWords? Decide()
     {
-        string[][] known = [.. Nodes.Select(static node => node.Words?.Known ?? Array.Empty<string>()).Where(static words => words.Length > 0)];
+        string[][] known = [.. Nodes.Select(static node => node.Words?.Known).OfType<string[]>()];
         IEnumerable<string> candidates = Agreed is null || IsComplete ? known.FirstOrDefault() ?? [] : Agreed.Words;
         string[] common = [.. known.Aggregate(candidates, static (all, words) => all.Intersect(words, StringComparer.OrdinalIgnoreCase)).Order(StringComparer.Ordinal)];
         return Agreed is not null && common.Length == Agreed.Words.Length && common.All(Agreed.Has) ? null : new AgreedWords((Agreed?.Revision ?? 0) + 1, common);
@@ -93,9 +88,14 @@ internal sealed class VersionAgreement(IRaftGroup group, TimeProvider time)
     {
         try
         {
+            if (await AskAsync(node: null, cancellation) is not { } leader)
+            {
+                return null;
+            }
+
             Membership members = GroupMembers.Of((await group.GetStatusAsync(cancellation)).Nodes);
-            VersionSurvey survey = new(members, await Task.WhenAll(members.All.Select(async node => (node, await AskAsync(node, cancellation)))));
-            if (!survey.HasMajority)
+            VersionSurvey survey = new(await Task.WhenAll(members.All.Select(async node => (node, await AskAsync(node, cancellation)))), leader.Agreed);
+            if (!GroupMembers.IsMajority(members, survey.Nodes.Where(static node => node.Words is not null).Select(static node => node.Id)))
             {
                 return null;
             }
@@ -118,11 +118,13 @@ internal sealed class VersionAgreement(IRaftGroup group, TimeProvider time)
         }
     }
 
-    private async Task<NodeWords?> AskAsync(NodeId node, CancellationToken cancellation)
+    /// <param name="node">The node to ask, or null for a linearizable answer.</param>
+    private async Task<NodeWords?> AskAsync(NodeId? node, CancellationToken cancellation)
     {
         try
         {
-            ReadAnswer answer = await group.ReadAsync(MessageBytes.Write(TypedWords.Vocabulary, "{}"u8), ReadConsistency.Stale, node, AnswerWithin, cancellation);
+            ReadAnswer answer = await group.ReadAsync(
+                MessageBytes.Write(TypedWords.Vocabulary, "{}"u8), node is null ? ReadConsistency.Linearizable : ReadConsistency.Stale, node, AnswerWithin, cancellation);
             return answer.Outcome == ReadOutcome.Answered ? HandlerAnswer.Read<NodeWords>(answer.Result) : null;
         }
         catch (LabException)

@@ -14,7 +14,7 @@ public sealed class CheckBudgetTests
         Assert.Equal(checks, Checks(stateBytes, perSecond));
 
     [Fact]
-    public void A_busy_state_is_checked_within_the_budget() => Assert.InRange(Checks(100_000, 10_000), 600, 800);
+    public void A_busy_state_is_checked_within_the_budget() => Assert.InRange(Checks(100_000, 10_000), 650, 700);
 
     [Fact]
     public void A_burst_counts_as_growth_before_the_group_has_reported_it()
