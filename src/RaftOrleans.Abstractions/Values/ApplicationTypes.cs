@@ -77,7 +77,16 @@ internal sealed class ApplicationTypes
 
     /// <summary>The objects of a class that static read-only fields hold.</summary>
     public StaticObjects StaticsOf(Type type) => _staticObjects.GetOrAdd(
-        type, type => new StaticObjects(type, _statics.Value.Where(field => field.FieldType != typeof(object) && field.FieldType.IsAssignableFrom(type))));
+        type,
+        type => new StaticObjects(
+            type,
+            _statics.Value.Concat(Lineage(type).Where(static one => one.IsGenericType && !IsOfFramework(one)).SelectMany(StaticFieldsOf))
+                .Where(field => field.FieldType != typeof(object) && field.FieldType.IsAssignableFrom(type))));
+
+    /// <summary>The static field of the state or of a member's class that holds a plain <see cref="object"/>, or null.</summary>
+    public string? NameOfSentinel(object value, Type? owner) => _statics.Value
+        .Where(field => field.FieldType == typeof(object) && (field.DeclaringType == State || field.DeclaringType == owner) && StaticObjects.ValueOf(field) == value)
+        .Select(StaticObjects.NameOf).FirstOrDefault();
 
     /// <summary>The value of the static field with a name from <see cref="StaticObjects"/>, if it is of a type; otherwise null.</summary>
     public object? FindStatic(string name, Type type) =>
@@ -88,8 +97,9 @@ internal sealed class ApplicationTypes
     private static string? NameOf(JsonDerivedTypeAttribute listed) =>
         listed.TypeDiscriminator is { } name ? Convert.ToString(name, CultureInfo.InvariantCulture) : null;
 
-    private static IEnumerable<Type> Ancestors(Type? type) =>
-        type is null ? [] : type.GetInterfaces().Select(TypeText.KindOf).Append(TypeText.KindOf(type)).Concat(Ancestors(type.BaseType));
+    private static IEnumerable<Type> Lineage(Type? type) => type is null ? [] : Lineage(type.BaseType).Prepend(type);
+
+    private static IEnumerable<Type> Ancestors(Type type) => Lineage(type).Concat(type.GetInterfaces()).Select(TypeText.KindOf);
 
     private static IEnumerable<Type> Framework() => Scalars.All.Keys.Where(static type => !type.IsArray).Select(TypeText.KindOf)
         .Concat(KnownCollections.Kinds).Concat(ShapeCatalog.ByFields)
@@ -220,47 +230,4 @@ internal sealed class ApplicationTypes
             : [.. SplitArguments(name[(bracket + 1)..^1]).Select(argument => Parse(argument, null).ToArray() is [var one] ? one : null)];
         return arguments.Contains(null) ? [] : _byName.Value[name[..bracket]].Select(kind => Close(kind, arguments!)).OfType<Type>();
     }
-}
-
-/// <summary>The objects of one class that static read-only fields hold, such as the values of an enum that is written as a class.</summary>
-internal sealed class StaticObjects
-{
-    private readonly Dictionary<object, string> _names = new(ReferenceEqualityComparer.Instance);
-
-    public StaticObjects(Type type, IEnumerable<FieldInfo> fields)
-    {
-        foreach (FieldInfo field in fields.OrderBy(field => field.DeclaringType != type).ThenBy(NameOf, StringComparer.Ordinal))
-        {
-            if (ValueOf(field) is { } value && value.GetType() == type)
-            {
-                _names.TryAdd(value, NameOf(field));
-            }
-        }
-    }
-
-    public static StaticObjects None { get; } = new(typeof(void), []);
-
-    public IEnumerable<string> Names => _names.Values;
-
-    /// <summary>The class and the field, or the property that the field belongs to.</summary>
-    public static string NameOf(FieldInfo field) => $"{MessageNames.Of(field.DeclaringType!)}.{field.Name.TrimStart('<').Split('>')[0]}";
-
-    public static object? ValueOf(FieldInfo field)
-    {
-        try
-        {
-            return field.GetValue(null);
-        }
-        catch (Exception failure) when (failure is TargetInvocationException or TypeInitializationException)
-        {
-            // No handler can have that value either.
-            return null;
-        }
-    }
-
-    /// <summary>The object with a name, or null.</summary>
-    public object? Find(string name) => _names.FirstOrDefault(one => one.Value == name).Key;
-
-    /// <summary>The name of the field that holds this very object, or null.</summary>
-    public string? NameOf(object value) => _names.Count == 0 ? null : _names.GetValueOrDefault(value);
 }

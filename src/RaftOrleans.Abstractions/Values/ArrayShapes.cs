@@ -89,14 +89,17 @@ internal sealed class ArrayShape(Type type, ShapeCatalog catalog) : Shape(type)
 }
 
 /// <summary>A view of another value, such as a <c>ReadOnlyCollection</c> of a list. The value may stand elsewhere, too, and the view follows it.</summary>
-/// <remarks>The marks in its place are those of the value, so two references to one view become two views of one value.</remarks>
+/// <remarks>The marks in its place are those of the value, so all views of one kind of one value become one view.</remarks>
 internal sealed class ViewShape(Type type, Type viewed, Func<object, object?> unwrap, Func<object?, object> wrap, ShapeCatalog catalog) : Shape(type)
 {
     private Shape Viewed => field ??= catalog.Of(viewed);
 
     public override IEnumerable<Shape> Elements => [Viewed];
 
+    public object? Unwrap(object view) => unwrap(view);
+
     public override void Write(ValueWriter writer, object value) => writer.Write(Viewed, unwrap(value));
 
-    public override object Read(ref Utf8JsonReader json, ValueReader reader, in ValueHeader header) => wrap(reader.Read(ref json, Viewed));
+    public override object Read(ref Utf8JsonReader json, ValueReader reader, in ValueHeader header) =>
+        reader.Read(ref json, Viewed) is var content && content is not null && !Type.IsValueType ? reader.ViewOf(content, Type, wrap) : wrap(content);
 }

@@ -1,4 +1,5 @@
 using System.Collections;
+using System.Collections.ObjectModel;
 using System.Reflection;
 using System.Text.Json;
 
@@ -9,6 +10,9 @@ internal abstract class CollectionShape(Type type) : Shape(type)
 {
     /// <summary>The property that has the comparer, or null.</summary>
     public PropertyInfo? ComparerProperty { get; } = type.GetProperty("Comparer") ?? type.GetProperty("KeyComparer");
+
+    /// <summary>The protected property by which a <see cref="Collection{T}"/> shows the list that it wraps; null for other collections.</summary>
+    public PropertyInfo? Wrapped { get; } = type.GetProperty("Items", BindingFlags.Instance | BindingFlags.NonPublic);
 
     /// <summary>Whether a reader can fill an instance that exists.</summary>
     public abstract bool IsMutable { get; }
@@ -26,12 +30,18 @@ internal abstract class CollectionShape(Type type) : Shape(type)
 
     public override bool HasSubtypes => !Type.IsSealed;
 
-    public override bool IsCertain => ComparerProperty is null;
+    public override bool IsCertain => ComparerProperty is null && Wrapped is null;
 
     public override CollectionShape Collection => this;
 
     /// <summary>The comparer of a collection without <c>$comparer</c>.</summary>
     public object? UsualComparer => Compared is null ? null : field ??= Comparers.Usual(Compared, IsSorted);
+
+    /// <summary>How many handlers an <see cref="ObservableCollection{T}"/> calls when it changes.</summary>
+    public int CountSubscribers(object? collection) => Type.IsInstanceOfType(collection)
+        ? Type.GetEvents(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
+            .Sum(one => (Type.GetField(one.Name, BindingFlags.Instance | BindingFlags.NonPublic)?.GetValue(collection) as Delegate)?.GetInvocationList().Length ?? 0)
+        : 0;
 
     /// <summary>A collection of this shape with the elements of another one.</summary>
     public abstract object Copy(IEnumerable elements);
@@ -67,7 +77,11 @@ internal abstract class CollectionShape<T>(Type type, Func<Shape[]> declared) : 
 
     public override void Reset(object collection, object? comparer, bool isConstructed)
     {
-        if (isConstructed)
+        if (isConstructed && Wrapped is not null)
+        {
+            ((ICollection<T>)Wrapped.GetValue(collection)!).Clear();
+        }
+        else if (isConstructed)
         {
             Type.GetMethod(nameof(IList.Clear))!.Invoke(collection, null);
         }

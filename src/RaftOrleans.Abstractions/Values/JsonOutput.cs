@@ -36,6 +36,14 @@ internal sealed class JsonOutput
         return true;
     }
 
+    /// <summary>What <see cref="Name(string)"/> writes.</summary>
+    public static byte[] NameOf(string name)
+    {
+        JsonOutput json = new();
+        json.Name(name);
+        return json.Written.ToArray();
+    }
+
     /// <summary>Begins an object or an array.</summary>
     public void Open(char bracket)
     {

@@ -1,5 +1,4 @@
 using System.Reflection;
-using System.Runtime.CompilerServices;
 using System.Text.Json.Serialization;
 
 namespace RaftOrleans.Values;
@@ -12,7 +11,7 @@ internal sealed class Member(ObjectShape owner, MemberInfo storage, MemberInfo d
     private readonly FieldInfo? _field = storage as FieldInfo;
     private readonly PropertyInfo? _property = storage as PropertyInfo;
     private Sampled? _sampled;
-    private StrongBox<byte[]?>? _initialJson;
+    private InitialForms? _written;
 
     /// <summary>Its name in JSON.</summary>
     public string Name => name;
@@ -22,9 +21,14 @@ internal sealed class Member(ObjectShape owner, MemberInfo storage, MemberInfo d
 
     public byte[] NameUtf8 { get; } = System.Text.Encoding.UTF8.GetBytes(name);
 
+    /// <summary>The name with its quotes and its colon.</summary>
+    public byte[] NameJson { get; } = JsonOutput.NameOf(name);
+
     public Type DeclaringType => declared.DeclaringType!;
 
     public Type Type => _field?.FieldType ?? _property!.PropertyType;
+
+    public FieldInfo? Field => _field;
 
     /// <summary>Whether code of the application gets and sets it.</summary>
     public bool IsProperty => _field is null;
@@ -36,7 +40,7 @@ internal sealed class Member(ObjectShape owner, MemberInfo storage, MemberInfo d
     public bool IsOfState => IsReadOnly && owner.Type == owner.Catalog.Types.State;
 
     /// <summary>Whether only its class changes it.</summary>
-    public bool HasNoPublicSetter => IsReadOnly || declared is PropertyInfo { SetMethod: null or { IsPrivate: true } };
+    public bool HasNoPublicSetter => IsReadOnly || declared is PropertyInfo { SetMethod: null or { IsPublic: false } } or FieldInfo { IsPublic: false };
 
     public Shape Shape => field ??= declared.GetCustomAttribute<JsonConverterAttribute>() is { } converter
         ? ConvertedShape.Of(Type, converter, owner.Catalog)
@@ -46,13 +50,20 @@ internal sealed class Member(ObjectShape owner, MemberInfo storage, MemberInfo d
     public object? Initial => Sample.Value;
 
     /// <summary>The JSON of the value that it gets when it is missing; null if that is not known.</summary>
-    public byte[]? InitialJson =>
-        (_initialJson ??= new(Sample.IsKnown ? ValueWriter.InitialJson(this, Initial, owner.Construction.Sample, owner.Catalog) : null)).Value;
+    public byte[]? InitialJson => Written.Ordinal;
+
+    /// <summary>Whether the constructor gives it a collection that compares by culture.</summary>
+    public bool BeginsWithCulture => Written is ({ } ordinal, { } constructed) && !ordinal.AsSpan().SequenceEqual(constructed);
 
     /// <summary>Whether each new object gets a collection of its own here. A reader fills that one, so ignored views of it stay right.</summary>
     public bool IsFilledInPlace => Sample.IsOwn;
 
     private Sampled Sample => _sampled ??= TakeSample();
+
+    private InitialForms Written => _written ??= new InitialForms(WriteInitial(isOrdinal: true), WriteInitial(isOrdinal: false));
+
+    /// <summary>Whether JSON is that of its initial value, with or without an ordinal comparer.</summary>
+    public bool IsInitial(ReadOnlySpan<byte> json) => Written is ({ } ordinal, { } constructed) && (json.SequenceEqual(ordinal) || json.SequenceEqual(constructed));
 
     public object? Get(object target) => _field is not null ? _field.GetValue(target) : _property!.GetValue(target, BindingFlags.DoNotWrapExceptions, null, null, null);
 
@@ -68,6 +79,9 @@ internal sealed class Member(ObjectShape owner, MemberInfo storage, MemberInfo d
         }
     }
 
+    private byte[]? WriteInitial(bool isOrdinal) =>
+        Sample.IsKnown ? ValueWriter.InitialJson(this, owner.Construction.Sample, owner.Catalog, new WriteMode(IsOrdinal: isOrdinal)) : null;
+
     private Sampled TakeSample()
     {
         if (IsProperty || !owner.Construction.TryGetInitial(this, out object? value))
@@ -78,6 +92,8 @@ internal sealed class Member(ObjectShape owner, MemberInfo storage, MemberInfo d
         bool isOwn = value is not null && owner.Catalog.Of(value.GetType()) is CollectionShape { IsMutable: true } && owner.Construction.IsOwn(this);
         return new Sampled(value, IsKnown: true, isOwn);
     }
+
+    private sealed record InitialForms(byte[]? Ordinal, byte[]? Constructed);
 
     private sealed record Sampled(object? Value, bool IsKnown, bool IsOwn);
 }

@@ -1,4 +1,3 @@
-using System.Buffers.Binary;
 using System.Collections;
 using System.Reflection;
 using System.Text.Json;
@@ -10,12 +9,6 @@ namespace RaftOrleans.Values;
 internal sealed class MemberFinder
 {
     private const BindingFlags Declared = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
-
-    /// <summary>The longest IL of a getter that only returns a field, or creates it first.</summary>
-    private const int MaxPlainGetterBytes = 40;
-
-    /// <summary>The instructions <c>ldarg.0</c> and <c>ldfld</c>.</summary>
-    private const byte LoadThis = 0x02, LoadField = 0x7B;
 
     private readonly ObjectShape _owner;
     private readonly List<Member> _members = [];
@@ -37,7 +30,7 @@ internal sealed class MemberFinder
         }
 
         // A property with code is the application's way to store what it has marked as ignored.
-        foreach (PropertyInfo property in coded.Where(property => HasIgnoredFields && IsVisible(property) && IsRestored(property)))
+        foreach (PropertyInfo property in coded.Where(property => Ignored.Count > 0 && IsVisible(property) && IsRestored(property)))
         {
             if (!_members.Exists(member => member.CodeName == property.Name))
             {
@@ -51,34 +44,13 @@ internal sealed class MemberFinder
 
     public Member[] Members { get; }
 
-    /// <summary>Whether the object has fields that only its constructor restores.</summary>
-    public bool HasIgnoredFields { get; private set; }
+    /// <summary>The fields that are not stored.</summary>
+    public List<FieldInfo> Ignored { get; } = [];
 
     private static bool IsIgnored(MemberInfo member) => member.GetCustomAttribute<JsonIgnoreAttribute>() is { Condition: JsonIgnoreCondition.Always };
 
     private static bool IsVisible(PropertyInfo property) =>
         (property.GetMethod!.IsPublic || property.IsDefined(typeof(JsonIncludeAttribute))) && !IsIgnored(property);
-
-    /// <summary>Whether a getter is short, and loads this field and no other.</summary>
-    private static bool Returns(PropertyInfo property, FieldInfo field)
-    {
-        if (!property.PropertyType.IsAssignableFrom(field.FieldType) || property.GetMethod!.GetMethodBody()?.GetILAsByteArray() is not { Length: <= MaxPlainGetterBytes } code)
-        {
-            return false;
-        }
-
-        int[] tokens = [.. Enumerable.Range(0, Math.Max(0, code.Length - 5)).Where(at => code[at] == LoadThis && code[at + 1] == LoadField)
-            .Select(at => BinaryPrimitives.ReadInt32LittleEndian(code.AsSpan(at + 2))).Distinct()];
-        try
-        {
-            return tokens is [int token] && field.Module.ResolveField(token, field.DeclaringType!.GenericTypeArguments, null)?.MetadataToken == field.MetadataToken;
-        }
-        catch (ArgumentException)
-        {
-            // The bytes only looked like these instructions.
-            return false;
-        }
-    }
 
     private static string WithoutPrefix(string field) => field.StartsWith("m_", StringComparison.Ordinal) ? field[2..] : field.TrimStart('_');
 
@@ -90,14 +62,14 @@ internal sealed class MemberFinder
         string name = isGenerated ? field.Name[1..field.Name.IndexOf('>', StringComparison.Ordinal)] : WithoutPrefix(field.Name);
         PropertyInfo? property = isGenerated ? properties.Find(one => one.Name == name)
             : field.IsPublic || field.IsDefined(typeof(JsonIncludeAttribute)) ? null
-            : properties.Find(one => IsVisible(one) && one.Name.Equals(name, StringComparison.OrdinalIgnoreCase) && Returns(one, field))
-                ?? properties.Find(one => IsIgnored(field) && IsVisible(one) && IsRestored(one) && Returns(one, field));
+            : properties.Find(one => IsVisible(one) && one.Name.Equals(name, StringComparison.OrdinalIgnoreCase) && MethodCode.Returns(one, field))
+                ?? properties.Find(one => IsIgnored(field) && IsVisible(one) && IsRestored(one) && MethodCode.Returns(one, field));
         bool isIgnored = isGenerated && property is not null
             ? IsIgnored(property) || IsIgnored(field)
             : IsIgnored(field) && !(property is not null && (IsRestored(property) || IsFilled(property)));
         if (isIgnored || IsPlumbing(field, property))
         {
-            HasIgnoredFields = true;
+            Ignored.Add(field);
             properties.RemoveAll(one => isGenerated && one == property && IsIgnored(one));
             return;
         }

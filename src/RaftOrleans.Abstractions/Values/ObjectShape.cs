@@ -1,3 +1,4 @@
+using System.Collections;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
@@ -8,9 +9,11 @@ namespace RaftOrleans.Values;
 /// <summary>A class or a struct, as a JSON object of its members.</summary>
 internal sealed class ObjectShape : Shape
 {
-    private readonly bool _hasIgnoredFields;
+    private readonly List<FieldInfo> _ignored;
     private readonly bool _hasProperties;
     private readonly HashSet<string> _removed;
+    private bool? _isFlat;
+    private StrongBox<string?>? _refusal;
 
     /// <param name="framework">The base class whose fields are not stored, or null.</param>
     /// <param name="collection">The shape of that base class if it is a collection.</param>
@@ -21,13 +24,13 @@ internal sealed class ObjectShape : Shape
         Collection = collection;
         MemberFinder found = new(this, framework);
         Members = found.Members;
-        Construction = new Construction(type, Members);
-        _hasIgnoredFields = found.HasIgnoredFields;
+        _ignored = found.Ignored;
+        Construction = new Construction(type, Members, _ignored);
         _hasProperties = Array.Exists(Members, static member => member.IsProperty);
         _removed = new(
             type.GetCustomAttributes<RemovedPropertiesAttribute>(inherit: true).SelectMany(static one => one.Names).Select(static name => name.TrimStart('_')),
             StringComparer.OrdinalIgnoreCase);
-        RunsCode = _hasProperties || (_hasIgnoredFields && Construction.HasParameters)
+        RunsCode = _hasProperties || (_ignored.Count > 0 && Construction.HasParameters)
             || type.IsAssignableTo(typeof(IJsonOnDeserialized)) || type.IsAssignableTo(typeof(IJsonOnSerializing));
     }
 
@@ -39,6 +42,8 @@ internal sealed class ObjectShape : Shape
 
     public override CollectionShape? Collection { get; }
 
+    public override string? Refusal => (_refusal ??= new(WhyIgnoredIsLost())).Value;
+
     public override Identity Identity => Type.IsValueType ? Identity.None : Identity.BeforeContent;
 
     public override bool HasSubtypes => !Type.IsSealed;
@@ -48,6 +53,9 @@ internal sealed class ObjectShape : Shape
     public override IEnumerable<Shape> Elements => Collection?.Elements ?? [];
 
     public override bool IsCertain => !RunsCode && Collection?.IsCertain != false;
+
+    /// <summary>Whether it holds no other objects. As the root of a document it then cannot be shared.</summary>
+    public bool IsFlat => _isFlat ??= Collection is null && Array.TrueForAll(Members, static member => member.Shape is ScalarShape);
 
     /// <summary>The static fields that hold objects of this class, if handlers could compare with them by reference.</summary>
     public StaticObjects Statics => field ??= !Type.IsValueType && Collection is null && !ApplicationTypes.IsOfFramework(Type)
@@ -115,8 +123,9 @@ internal sealed class ObjectShape : Shape
             }
         }
 
-        bool constructs = Construction.HasParameters && Collection is null && (_hasIgnoredFields || reader.IsTyped || isRead.Contains(false));
-        if (constructs || RunsCode)
+        bool isComplete = !isRead.Contains(false);
+        bool constructs = Construction.HasParameters && Collection is null && (_ignored.Count > 0 || reader.IsTyped || !isComplete);
+        if (constructs || RunsCode || !isComplete)
         {
             FinishInTime(reader, target, values, isRead, constructs);
         }
@@ -127,6 +136,39 @@ internal sealed class ObjectShape : Shape
     public object Allocate() => Type.IsAbstract
         ? throw new ValueException($"is of the abstract class {TypeText.Of(Type)}, and names no derived one")
         : RuntimeHelpers.GetUninitializedObject(Type);
+
+    /// <summary>The objects of classes that a value is, or has as its elements if it is a collection of .NET with elements of its own.</summary>
+    private static IEnumerable<object> ObjectsIn(object? value) => value switch
+    {
+        null or string or ValueType => [],
+        IDictionary { IsReadOnly: false } map => map.Values.OfType<object>().SelectMany(ObjectsIn),
+        IList { IsReadOnly: false } list => list.OfType<object>().SelectMany(ObjectsIn),
+        _ => ApplicationTypes.IsOfFramework(value.GetType()) ? [] : [value],
+    };
+
+    /// <summary>Why the constructor cannot restore the ignored fields, where nothing else does; otherwise null.</summary>
+    private string? WhyIgnoredIsLost()
+    {
+        if (_ignored.Count == 0 || _hasProperties || Type.IsAssignableTo(typeof(IJsonOnDeserialized)))
+        {
+            return null;
+        }
+
+        if (!Construction.IsRepeatable)
+        {
+            return _ignored.Find(field => Type.GetConstructors(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic).Any(one => MethodCode.Sets(one, field))) is { } lost
+                ? $"has {lost.Name.TrimStart('<').Split('>')[0]}, which is not stored, and no constructor can set it again; store it, name the constructor's parameters as the"
+                    + " members that keep them, or set it in IJsonOnDeserialized"
+                : null;
+        }
+
+        object? sample = Construction.RunsFirst ? Construction.Sample : null;
+        HashSet<object> stored = new(sample is null ? [] : Members.SelectMany(member => ObjectsIn(member.Get(sample))), ReferenceEqualityComparer.Instance);
+        return _ignored.Find(field => stored.Count > 0 && !Array.Exists(Members, member => member.Get(sample!) == field.GetValue(sample) && member.Get(sample!) is IEnumerable)
+            && ObjectsIn(field.GetValue(sample)).Any(one => one != sample && stored.Contains(one))) is { } stale
+            ? $"has {stale.Name.TrimStart('<').Split('>')[0]}, which is not stored, and refers to objects that a snapshot replaces; store it, or set it in IJsonOnDeserialized"
+            : null;
+    }
 
     private int IndexOf(string name) => Array.FindIndex(Members, member => member.Name == name) is >= 0 and int exact
         ? exact
@@ -167,7 +209,8 @@ internal sealed class ObjectShape : Shape
         {
             if (constructs)
             {
-                Construct(target, values, isRead, mustSucceed: isTyped || _hasIgnoredFields);
+                bool needsArguments = isTyped || _ignored.Count > 0;
+                Construct(target, needsArguments ? values : [.. values.Select((value, at) => Construction.IsParameter(at) ? StandIn(value) : null)], isRead, mustSucceed: needsArguments && Construction.IsRepeatable);
             }
 
             // Properties first: a setter must not have the last word about a stored field. What a user has typed is the constructor's to correct.
@@ -177,11 +220,24 @@ internal sealed class ObjectShape : Shape
                 {
                     Members[at].Set(target, values[at]);
                 }
+                else if (!isRead[at] && Members[at].BeginsWithCulture)
+                {
+                    // A member that the writer's version lacked must order text as all others do.
+                    Members[at].Set(target, new ValueReader(Catalog, Members[at].InitialJson).ReadAlone(Members[at], Construction.RunsFirst ? target : null));
+                }
             }
 
             (target as IJsonOnDeserialized)?.OnDeserialized();
         }
     }
+
+    /// <summary>A constructor may add its object to an argument, such as a parent. It must not do that again just to initialize new members.</summary>
+    private object? StandIn(object? argument) => (argument is null ? null : Catalog.Of(argument.GetType())) switch
+    {
+        ObjectShape { Identity: Identity.BeforeContent, IsFlat: false } shape => shape.Construction.CreateSample(),
+        CollectionShape { IsMutable: true, ComparerProperty: null } shape => shape.Copy((IEnumerable)argument!),
+        _ => argument,
+    };
 
     private void Construct(object target, object?[] values, bool[] isRead, bool mustSucceed)
     {
@@ -191,7 +247,7 @@ internal sealed class ObjectShape : Shape
         }
         catch (Exception rejection) when (!mustSucceed && !ApplicationFailures.IsOfThisMachine(rejection))
         {
-            // An older version has acknowledged these values. A stricter constructor must not stop the node; the new members stay empty.
+            // An older version has acknowledged these values. A stricter constructor must not stop the node; its initializers have run.
         }
     }
 }

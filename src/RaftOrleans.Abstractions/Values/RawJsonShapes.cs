@@ -59,12 +59,17 @@ internal sealed class JsonValueShape(Type type) : RawJsonShape(type)
     /// <summary>A node can hold any object of .NET.</summary>
     public override bool IsCertain => !IsNode;
 
+    /// <summary>Precedes a node whose names ignore case. It looks like a mark, so the whole text is quoted.</summary>
+    private static ReadOnlySpan<byte> IgnoresCase => "\"$ignoreCase\":"u8;
+
     private bool IsNode => Type.IsAssignableTo(typeof(JsonNode));
 
     public static bool Fits(Type type) => type == typeof(JsonElement) || type == typeof(JsonDocument) || type.IsAssignableTo(typeof(JsonNode));
 
     protected override ReadOnlySpan<byte> ToJson(ValueWriter writer, object value) => value switch
     {
+        JsonNode { Options.PropertyNameCaseInsensitive: true } node when writer.Use != ValueUse.Answer =>
+            (byte[])[.. IgnoresCase, .. JsonSerializer.SerializeToUtf8Bytes(node, Writing)],
         JsonElement { ValueKind: JsonValueKind.Undefined } => [],
         JsonElement element => Plain(element),
         JsonDocument document => Plain(document.RootElement),
@@ -72,14 +77,27 @@ internal sealed class JsonValueShape(Type type) : RawJsonShape(type)
     };
 
     protected override object? FromJson(ReadOnlySpan<byte> json) =>
-        IsNode ? JsonNode.Parse(json, documentOptions: Reading)
+        json.StartsWith(IgnoresCase) ? JsonNode.Parse(json[IgnoresCase.Length..], new JsonNodeOptions { PropertyNameCaseInsensitive = true }, Reading)
+        : IsNode ? JsonNode.Parse(json, documentOptions: Reading)
         : Type == typeof(JsonDocument) ? JsonDocument.Parse(json.ToArray(), Reading)
         : json.IsEmpty ? default : JsonElement.Parse(json, Reading);
 
-    /// <summary>The element's own text may have comments and commas that its parser has tolerated.</summary>
-    private static ReadOnlySpan<byte> Plain(JsonElement element) => element.ValueKind is JsonValueKind.Object or JsonValueKind.Array
-        ? JsonSerializer.SerializeToUtf8Bytes(element, Writing)
-        : JsonMarshal.GetRawUtf8Value(element);
+    /// <summary>The element's own text, unless it has comments or commas that its parser has tolerated.</summary>
+    private static ReadOnlySpan<byte> Plain(JsonElement element)
+    {
+        ReadOnlySpan<byte> text = JsonMarshal.GetRawUtf8Value(element);
+        try
+        {
+            Utf8JsonReader strict = new(text, new JsonReaderOptions { MaxDepth = MaxDepth });
+            strict.Read();
+            strict.Skip();
+            return text;
+        }
+        catch (JsonException)
+        {
+            return JsonSerializer.SerializeToUtf8Bytes(element, Writing);
+        }
+    }
 }
 
 /// <summary>A type or a property with a <see cref="JsonConverterAttribute"/>.</summary>
@@ -131,9 +149,12 @@ internal sealed class ConvertedShape(Type type, JsonSerializerOptions options, S
     }
 }
 
-/// <summary>An anonymous object in an answer of the type <see cref="object"/>. No caller can name its type, so it arrives as JSON.</summary>
+/// <summary>Anonymous objects behind <see cref="object"/> in a message or an answer. No receiver can name their types, so they arrive as JSON.</summary>
 internal sealed class AnonymousShape(Type type) : RawJsonShape(type)
 {
+    public static bool Fits(Type? type) => type is not null && (type == typeof(System.Dynamic.ExpandoObject)
+        || type.Name.Contains("AnonymousType", StringComparison.Ordinal) || Fits(type.GetElementType()) || type.GenericTypeArguments.Any(Fits));
+
     protected override ReadOnlySpan<byte> ToJson(ValueWriter writer, object value) => JsonSerializer.SerializeToUtf8Bytes(value, Type, MessageJson.Options);
 
     protected override object FromJson(ReadOnlySpan<byte> json) => JsonElement.Parse(json);

@@ -23,7 +23,9 @@ internal class ScalarShape(Type type, Func<object, string> format, Func<string, 
 
     public override Identity Identity => IsMutable ? Identity.AfterContent : Identity.None;
 
-    public virtual string Format(ValueWriter writer, object value) => format(value);
+    /// <remarks>The text of a decimal zero lacks its sign. Released versions lost it, so the comparison of copies does without it.</remarks>
+    public virtual string Format(ValueWriter writer, object value) =>
+        value is decimal number and 0m && decimal.IsNegative(number) && !writer.WritesParts ? $"-{format(value)}" : format(value);
 
     public virtual object Parse(ValueReader reader, string text) => parse(text);
 
@@ -80,14 +82,21 @@ internal sealed class EnumShape : ScalarShape
     private readonly Dictionary<string, string> _stored = [];
     private readonly Dictionary<string, string> _declared = [];
 
+    /// <summary>The first name of each value. Of flags only the single ones, because a later version may give a name to a combination.</summary>
+    private readonly SortedDictionary<ulong, string> _names = [];
+    private readonly bool _isFlags;
+
     public EnumShape(Type type)
         : base(type, static value => value.ToString()!, text => Enum.Parse(type, text), isBare: true)
     {
-        foreach (FieldInfo value in type.GetFields(BindingFlags.Public | BindingFlags.Static))
+        _isFlags = type.IsDefined(typeof(FlagsAttribute));
+        foreach (FieldInfo value in type.GetFields(BindingFlags.Public | BindingFlags.Static).OrderBy(static value => value.MetadataToken))
         {
             string name = value.GetCustomAttribute<JsonStringEnumMemberNameAttribute>()?.Name ?? value.Name;
             _stored[value.Name] = name;
             _declared[name] = value.Name;
+            ulong bits = BitsOf(value.GetValue(null)!);
+            _ = (!_isFlags || BitOperations.PopCount(bits) <= 1) && _names.TryAdd(bits, name);
         }
     }
 
@@ -95,6 +104,18 @@ internal sealed class EnumShape : ScalarShape
 
     public override string Format(ValueWriter writer, object value)
     {
+        ulong bits = BitsOf(value);
+        if (_names.TryGetValue(bits, out string? single))
+        {
+            return single;
+        }
+
+        KeyValuePair<ulong, string>[] flags = _isFlags && writer.Use != ValueUse.Answer ? [.. _names.Where(flag => (flag.Key & bits) != 0)] : [];
+        if (flags.Length > 0 && flags.Length == BitOperations.PopCount(bits))
+        {
+            return string.Join(Separator, flags.Select(static flag => flag.Value));
+        }
+
         string text = base.Format(writer, value);
         return _stored.GetValueOrDefault(text) ?? string.Join(Separator, text.Split(Separator).Select(name => _stored.GetValueOrDefault(name, name)));
     }
@@ -119,12 +140,17 @@ internal sealed class EnumShape : ScalarShape
 
         return base.Parse(reader, known.Count == 0 ? "0" : string.Join(',', known));
     }
+
+    private static ulong BitsOf(object value) => Type.GetTypeCode(value.GetType()) == TypeCode.UInt64
+        ? Convert.ToUInt64(value, CultureInfo.InvariantCulture)
+        : (ulong)Convert.ToInt64(value, CultureInfo.InvariantCulture);
 }
 
 /// <summary>The scalar types of .NET that can be kept. No format depends on a culture or a time zone.</summary>
 internal static class Scalars
 {
     private const string Clock = "yyyy-MM-dd'T'HH:mm:ss.FFFFFFF";
+    private const string AbsolutePath = "<absolute> ";
     private const string Local = " local";
     private const string LocalInSummer = " local dst";
 
@@ -198,7 +224,9 @@ internal static class Scalars
     }
 
     /// <summary>A path that was created as an absolute URI would be read as a relative one.</summary>
-    private static string Format(Uri uri) => uri.IsAbsoluteUri && !ParseUri(uri.OriginalString).IsAbsoluteUri ? uri.AbsoluteUri : uri.OriginalString;
+    private static string Format(Uri uri) => uri.IsAbsoluteUri && !ParseUri(uri.OriginalString).IsAbsoluteUri ? AbsolutePath + uri.OriginalString : uri.OriginalString;
 
-    private static Uri ParseUri(string text) => new(text, UriKind.RelativeOrAbsolute);
+    private static Uri ParseUri(string text) => text.StartsWith(AbsolutePath, StringComparison.Ordinal)
+        ? new(text[AbsolutePath.Length..], UriKind.Absolute)
+        : new(text, UriKind.RelativeOrAbsolute);
 }

@@ -85,10 +85,13 @@ internal sealed class ShapeCatalog(ApplicationTypes types, ValueUse use)
     private static string Remedy(Type type) => type switch
     {
         _ when type == typeof(Random) => "pass random numbers in the command, or keep the state of a generator of your own as a number",
-        _ when type.IsAssignableTo(typeof(Delegate)) => "keep an enum or a class that says what to do, or mark it [JsonIgnore] if the constructor sets it",
+        _ when type.IsAssignableTo(typeof(Delegate)) => "keep an enum or a class that says what to do, or mark it [JsonIgnore] (an event: [field: JsonIgnore]) if the constructor sets it",
         _ when TypeText.KindOf(type) == typeof(LinkedListNode<>) => "keep the value or its key instead of the node",
+        _ when type.IsDefined(typeof(InlineArrayAttribute)) => "use an array",
+        _ when type.GetInterfaces().Any(static one => TypeText.KindOf(one) == typeof(IGrouping<,>) || TypeText.KindOf(one) == typeof(ILookup<,>)) =>
+            "turn the groups into a dictionary of lists, or into records with a key and a list",
         _ when type.IsAssignableTo(typeof(IDictionary)) => $"copy it into a {SortedDictionary}",
-        _ when type.IsAssignableTo(typeof(IEnumerable)) => "copy its elements into a List<T>, by ToList() for example",
+        _ when type.IsAssignableTo(typeof(IEnumerable)) => "copy its elements into a List<T>, and declare the property as a list or as IEnumerable<T>",
         _ => "keep the text or the numbers that it is made of, give the property a [JsonConverter], or mark it [JsonIgnore] if the constructor sets it",
     };
 
@@ -122,8 +125,7 @@ internal sealed class ShapeCatalog(ApplicationTypes types, ValueUse use)
         { IsInterface: true } => new InterfaceShape(type, KnownCollections.UsualFor(type), this),
         _ when KnownCollections.Create(type, this) is { } collection => collection,
         _ when ApplicationTypes.IsOfFramework(type) => IsTransparent(type) && type.GetFields(Fields).Length > 0 ? new ObjectShape(type, null, null, this) : Refuse(type),
-        _ when use == ValueUse.Answer && type.Name.Contains("AnonymousType", StringComparison.Ordinal) => new AnonymousShape(type),
-        _ when type.Name.StartsWith('<') || type.IsDefined(typeof(InlineArrayAttribute)) || type.IsDefined(typeof(UnsafeValueTypeAttribute)) => Refuse(type),
+        _ when (type.Name.StartsWith('<') && !type.Name.Contains(">F", StringComparison.Ordinal)) || type.IsDefined(typeof(InlineArrayAttribute)) || type.IsDefined(typeof(UnsafeValueTypeAttribute)) => Refuse(type),
         _ => CreateObject(type),
     };
 

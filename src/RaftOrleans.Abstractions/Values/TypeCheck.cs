@@ -52,6 +52,9 @@ internal sealed class TypeCheck
         // A writer moves deep objects of classes out of their places. Other recursion has a limit.
         int earlier = _path.LastIndexOf(shape);
         IsCertain &= earlier < 0 || _path.Skip(earlier).Any(static step => step is ObjectShape { Identity: Identity.BeforeContent });
+
+        // Handlers create the objects of the state's own class that lie within it, with the default comparers.
+        IsCertain &= earlier != 0 || shape is not ObjectShape own || !Array.Exists(own.Members, static member => member.Shape.Collection?.IsCertain == false);
         IsCertain &= shape.IsCertain || (isFixed && shape is CollectionShape { Compared: { } compared } && Comparers.IsSimple(compared));
         if ((!isFixed && !_seen.Add((shape, isRequired))) || _path.Count > MaxDepth)
         {
@@ -85,11 +88,12 @@ internal sealed class TypeCheck
         }
         else
         {
-            VisitPlace(member.Shape, place, place, isRequired);
+            bool isSorted = member is { IsReadOnly: true, Initial: { } given } && _catalog.Of(given.GetType()).Refusal is null;
+            VisitPlace(member.Shape, isSorted ? null : place, place, isRequired);
         }
     }
 
-    /// <param name="declared">The path, if the application has declared the type of this place; otherwise null.</param>
+    /// <param name="declared">The path, if nothing but the declared type tells what the place holds; otherwise null.</param>
     private void VisitPlace(Shape shape, string? declared, string place, bool isRequired)
     {
         if (declared is not null && _catalog.Use == ValueUse.State && shape is InterfaceShape && Vague.TryGetValue(TypeText.KindOf(shape.Type), out string? other))

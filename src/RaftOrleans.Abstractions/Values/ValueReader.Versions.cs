@@ -73,7 +73,7 @@ internal sealed partial class ValueReader
 
     private object? FindStatic(string name, Shape shape)
     {
-        object? held = (shape as ObjectShape)?.Statics.Find(name);
+        object? held = shape is ObjectShape one ? one.Statics.Find(name) : catalog.Types.FindStatic(name, shape.Type);
         MeetsValue(name, isKnown: held is not null);
         return held;
     }

@@ -18,6 +18,7 @@ internal sealed partial class ValueReader(ShapeCatalog catalog, ReadOnlyMemory<b
     /// <summary>Objects that were allocated for a reference, and whose members stand elsewhere.</summary>
     private Queue<(object Target, Shape Shape, int Offset, Place Place)>? _unread;
     private List<Action>? _postponed;
+    private Dictionary<object, object>? _views;
 
     /// <summary>Where in the document the JSON reader in use has begun.</summary>
     private int _start;
@@ -66,6 +67,15 @@ internal sealed partial class ValueReader(ShapeCatalog catalog, ReadOnlyMemory<b
         {
             throw Wrap(failure, TypeText.Of(shape.Type));
         }
+    }
+
+    /// <summary>Reads a document that is the value of a member.</summary>
+    public object? ReadAlone(Member member, object? owner)
+    {
+        Utf8JsonReader json = new(document.Span, Options);
+        object? value = ReadMember(ref json, member, owner);
+        Finish();
+        return value;
     }
 
     /// <summary>Reads from the first token of a value to its last.</summary>
@@ -151,6 +161,13 @@ internal sealed partial class ValueReader(ShapeCatalog catalog, ReadOnlyMemory<b
         {
             (_objects ??= [])[id] = value;
         }
+    }
+
+    /// <summary>The one view of a value. Records compare their collections by reference, so copies of a record must share them as before.</summary>
+    public object ViewOf(object content, Type type, Func<object?, object> wrap)
+    {
+        _views ??= new(ReferenceEqualityComparer.Instance);
+        return _views.TryGetValue(content, out object? view) && view.GetType() == type ? view : _views[content] = wrap(content);
     }
 
     /// <summary>Keeps work for the time when all objects have their members. Work for the inner objects comes first.</summary>

@@ -12,6 +12,8 @@ internal sealed partial class ValueWriter
     /// <summary>The part that is being written; null unless the writer writes parts.</summary>
     private StatePart? _part;
 
+    public bool WritesParts => _part is not null;
+
     /// <summary>Writes a state as parts, holders before their members.</summary>
     public IEnumerable<StatePart> WriteParts(Shape shape, object state)
     {

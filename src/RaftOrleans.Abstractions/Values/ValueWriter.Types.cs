@@ -1,6 +1,7 @@
 using System.Collections;
 using System.Collections.ObjectModel;
 using System.Reflection;
+using System.Text.Json.Nodes;
 
 namespace RaftOrleans.Values;
 
@@ -9,6 +10,9 @@ internal sealed partial class ValueWriter
 {
     /// <summary>What is written in place of a collection. A lazy sequence must run once, although the writer may run twice.</summary>
     private Dictionary<object, object>? _substitutes;
+
+    /// <summary>Objects that a value of the state is tied to, although a reader creates it without them.</summary>
+    private List<(object Hidden, string Member, string Reason)>? _hidden;
 
     /// <summary>The read-only list that the compiler creates for a collection expression.</summary>
     private static bool IsCollectionExpression(Type type) => type.Name.StartsWith("<>z__ReadOnly", StringComparison.Ordinal);
@@ -29,10 +33,56 @@ internal sealed partial class ValueWriter
         static bool IsStateless(object? target) => target is null || target.GetType().GetFields(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic) is [];
     }
 
+    /// <summary>Whether a value is a struct that stands behind an interface, where it can be shared and changed.</summary>
+    private static bool IsMutableBox(Shape declared, Shape shape) =>
+        declared is InterfaceShape && shape is ObjectShape { Identity: Identity.None } boxed && !Array.TrueForAll(boxed.Members, static member => member.IsReadOnly);
+
+    /// <summary>Checks the ties of a value of the state that its JSON does not hold.</summary>
+    private void RequireKeepable(Shape shape, object value, Member? member)
+    {
+        if (catalog.Use != ValueUse.State || _part is not null)
+        {
+            return;
+        }
+
+        for (JsonNode? parent = (value as JsonNode)?.Parent; parent is not null; parent = parent.Parent)
+        {
+            (_hidden ??= []).Add((parent, _member?.CodeName ?? "", "is a part of another JsonNode in the state; keep its path, or a DeepClone()"));
+        }
+
+        if (shape.Collection is not { Wrapped: { } wrapped } collection)
+        {
+            return;
+        }
+
+        (_hidden ??= []).Add((wrapped.GetValue(value)!, _member?.CodeName ?? "", "wraps a list that stands elsewhere in the state, too; use that list itself"));
+        int restored = member is { IsFilledInPlace: true } ? collection.CountSubscribers(member.Initial)
+            : shape is ObjectShape { Construction: { RunsFirst: true } own } ? collection.CountSubscribers(own.Sample) : 0;
+        if (collection.CountSubscribers(value) != restored)
+        {
+            throw new ValueException("has subscribers that no snapshot holds; subscribe in a constructor without parameters, or call the code directly");
+        }
+    }
+
+    private void RequireNoneHidden()
+    {
+        if (_hidden?.Find(one => _seen?.ContainsKey(one.Hidden) == true) is { Hidden: not null } found)
+        {
+            ValueException tied = new(found.Reason);
+            tied.Within($"...{found.Member}");
+            throw tied;
+        }
+    }
+
     /// <summary>The shape by which a value is written. It may put an equal value in its place.</summary>
     private Shape ShapeOf(Shape declared, ref object value)
     {
         Type type = value.GetType();
+        if (declared.Type == typeof(object) && declared is InterfaceShape && catalog.Use != ValueUse.State && AnonymousShape.Fits(type))
+        {
+            return new AnonymousShape(type);
+        }
+
         Shape shape = type == declared.Type || declared is RawJsonShape ? declared : catalog.Of(type);
         if (shape != declared && !declared.HasSubtypes)
         {
@@ -62,12 +112,18 @@ internal sealed partial class ValueWriter
     private bool KeepsItsType(Shape declared, Shape shape, object value) => shape switch
     {
         CollectionShape { IsInHashOrder: true } => true,
+        ViewShape view => view.Unwrap(value) is { } inner && KeepsItsType(declared, catalog.Of(inner.GetType()), inner),
         CollectionShape { ComparerProperty: { } property } collection => property.GetValue(value) is { } comparer
-            && (Comparers.IsBuiltIn(comparer) ? comparer is StringComparer && comparer != StringComparer.Ordinal : IsStorable(comparer, property.PropertyType))
+            && (Comparers.IsBuiltIn(comparer) ? ComparesUnusually(collection, comparer) : IsStorable(comparer, property.PropertyType))
             && catalog.Types.NameOf(collection.Type, declared.Type) is not null,
         ObjectShape => catalog.IsKeepable(shape) && catalog.Types.NameOf(shape.Type, declared.Type) is not null,
         _ => false,
     };
+
+    /// <summary>Whether a hash table with the default comparer would find other keys than the collection does.</summary>
+    private static bool ComparesUnusually(CollectionShape collection, object comparer) => comparer is StringComparer or ReferenceEqualityComparer
+        ? comparer != StringComparer.Ordinal
+        : collection.IsSorted && !Comparers.IsSimple(collection.Compared!);
 
     private bool IsStorable(object comparer, Type contract) =>
         catalog.Of(comparer.GetType()) is ObjectShape shape && catalog.IsKeepable(shape) && catalog.Types.NameOf(shape.Type, contract) is not null;

@@ -1,4 +1,5 @@
 using System.Collections;
+using System.Runtime.InteropServices;
 using System.Text;
 
 namespace RaftOrleans.Values;
@@ -39,6 +40,8 @@ internal sealed partial class ValueWriter(ShapeCatalog catalog, WriteMode mode)
 
     public WriteMode Mode => mode;
 
+    public ValueUse Use => catalog.Use;
+
     /// <summary>Whether code of the application takes part in reading, so that only reading proves that it works.</summary>
     public bool NeedsProof { get; private set; }
 
@@ -49,8 +52,8 @@ internal sealed partial class ValueWriter(ShapeCatalog catalog, WriteMode mode)
     public static byte[]? Fingerprint(Shape shape, object value, ShapeCatalog catalog) => TryWrite(catalog, default, writer => writer.Write(shape, value));
 
     /// <summary>The JSON of the initial value of a member; null if it has none.</summary>
-    public static byte[]? InitialJson(Member member, object? value, object? owner, ShapeCatalog catalog) =>
-        TryWrite(catalog, new WriteMode(IsOrdinal: true), writer => writer.Write(member.Shape, value, member, owner));
+    public static byte[]? InitialJson(Member member, object? owner, ShapeCatalog catalog, WriteMode mode) =>
+        TryWrite(catalog, mode, writer => writer.Write(member.Shape, member.Initial, member, owner));
 
     /// <summary>Writes a state or a message, always as a JSON object.</summary>
     public ReadOnlyMemory<byte> WriteRoot(Shape shape, object value) => WriteRoot(TypeText.Of(shape.Type), (shape, value), static (writer, root) =>
@@ -93,8 +96,10 @@ internal sealed partial class ValueWriter(ShapeCatalog catalog, WriteMode mode)
         }
 
         Shape shape = ShapeOf(declared, ref value);
-        string? held = (shape as ObjectShape)?.Statics.NameOf(value);
-        bool isTracked = shape.Identity != Identity.None && held is null && !IsEmptyForEver(shape, value);
+        RequireKeepable(shape, value, member);
+        string? held = shape.Type == typeof(object) ? catalog.Types.NameOfSentinel(value, _member?.DeclaringType) : (shape as ObjectShape)?.Statics.NameOf(value);
+        bool isTracked = (shape.Identity != Identity.None || IsMutableBox(declared, shape))
+            && held is null && !IsEmptyForEver(shape, value) && !(_depth == 0 && shape is ObjectShape { IsFlat: true });
         if (isTracked && TryWriteReference(declared, shape, value, ref isTracked))
         {
             return;
@@ -120,13 +125,13 @@ internal sealed partial class ValueWriter(ShapeCatalog catalog, WriteMode mode)
                 return;
             }
 
-            Json.Name(member.Name);
+            Json.Raw(member.NameJson);
             int start = Json.Length;
             Write(member.Shape, member.Get(owner), member, owner);
             if (mode.ListsDefaults)
             {
-                ref bool isDefault = ref System.Runtime.InteropServices.CollectionsMarshal.GetValueRefOrAddDefault(_defaults ??= [], (holder, member), out bool wasMet);
-                isDefault = (isDefault || !wasMet) && member.InitialJson is { } initial && Json.Written[start..].SequenceEqual(initial);
+                ref bool isDefault = ref CollectionsMarshal.GetValueRefOrAddDefault(_defaults ??= [], (holder, member), out bool wasMet);
+                isDefault = (isDefault || !wasMet) && member.IsInitial(Json.Written[start..]);
             }
         }
         catch (ValueException failure) when (failure.Within($".{member.CodeName}"))
@@ -218,10 +223,15 @@ internal sealed partial class ValueWriter(ShapeCatalog catalog, WriteMode mode)
             // Only the second reference shows that an object needs an id. Then everything is written once more.
             for (int pass = 0; pass == 0 || _lacksIds; pass++)
             {
-                (Json.Length, _lacksIds, _seen, _defaults) = pass < 2 ? (0, false, null as Dictionary<object, int>, null as Dictionary<(Member?, Member), bool>)
-                    : throw new ValueException("has a property that creates new shared objects at each call; store them in a field");
+                if (pass > 1)
+                {
+                    throw new ValueException("has a property that creates new shared objects at each call; store them in a field");
+                }
+
+                (Json.Length, _lacksIds, _seen, _defaults) = (0, false, null, null);
                 open(this, root);
                 WriteMore();
+                RequireNoneHidden();
             }
         }
         catch (ValueException failure) when (failure.Within(name))
@@ -306,7 +316,7 @@ internal sealed partial class ValueWriter(ShapeCatalog catalog, WriteMode mode)
         if (!isKnown)
         {
             _seen.Add(value, Unfinished);
-            if (shape is not ObjectShape || _depth < MaxInlineDepth || _pins > 0)
+            if (shape is not ObjectShape { Identity: Identity.BeforeContent } || _depth < MaxInlineDepth || _pins > 0)
             {
                 return false;
             }

@@ -22,6 +22,7 @@ public sealed class FaithfulMessageTests
         Assert.Equal("ab\uD83D", Echo("ab\uD83D"));
         Assert.Same(Size.Large, Echo(Size.Large));
         Assert.Equal(1, Echo<IReadOnlyDictionary<string, int>>(new Dictionary<string, int>(StringComparer.OrdinalIgnoreCase) { ["a"] = 1 })["A"]);
+        Assert.True(Echo<IReadOnlySet<string>>(new System.Collections.ObjectModel.ReadOnlySet<string>(new HashSet<string>(StringComparer.OrdinalIgnoreCase) { "a" })).Contains("A"));
         Assert.Equal(["$id", "\uD83D"], Echo(new Dictionary<string, int> { ["$id"] = 1, ["\uD83D"] = 2 }).Keys);
         Assert.Equal(20, Echo(Enumerable.Range(0, 20).ToImmutableDictionary(static key => $"{key}")).Count);
 
@@ -37,6 +38,7 @@ public sealed class FaithfulMessageTests
 
         Assert.Equal(values, Echo(values));
         Assert.Equal([1], Assert.IsType<List<int>>(Echo<object>(new List<int> { 1 })));
+        Assert.Equal("""[{"a":1}]""", Assert.IsType<JsonElement>(Echo<object>(new[] { new { A = 1 } })).GetRawText());
         Assert.Equal("[1]", Assert.IsType<JsonElement>(Echo<object>(JsonElement.Parse("[1]"))).GetRawText());
     }
 
@@ -106,6 +108,7 @@ public sealed class FaithfulMessageTests
 
         Assert.Throws<RaftCommandException>(() => node.Send(new Carry<object>(int.MaxValue)));
         Assert.Equal("missing", Assert.Throws<RaftCommandException>(() => node.Ask(new Fail("missing"))).Message);
+        Assert.Equal("half \uFFFD", Assert.Throws<RaftCommandException>(() => node.Ask(new Fail("half \uD83D"))).Message);
         Assert.Equal(nameof(WordlessException), Assert.Throws<RaftCommandException>(() => node.Ask(new Fail(null))).Message);
     }
 

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Collections.ObjectModel;
 using System.Globalization;
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 
@@ -48,6 +49,12 @@ public sealed class FaithfulStateTests
     public void Keys_may_be_objects_that_refer_to_their_collection() => Assert.Equal("a,b,c", AfterRestart<Ringed>("b", "c", "a"));
 
     [Fact]
+    public void Constants_and_shared_collection_expressions_keep_their_identity() => Assert.Equal("True True True True", AfterRestart<Identical>("a", "b"));
+
+    [Fact]
+    public void The_constructor_that_sets_an_ignored_member_runs_and_events_do_not_fire_again() => Assert.Equal("2 False 38", AfterRestart<Observed>("a", "b"));
+
+    [Fact]
     public void A_type_that_cannot_be_kept_is_refused_with_each_path_and_a_remedy()
     {
         string refusal = Assert.Throws<InvalidOperationException>(TypedMachine.Define<Careless>).Message;
@@ -56,6 +63,8 @@ public sealed class FaithfulStateTests
         Assert.Contains("Careless.Boxes[].Content is a HashSet, whose order or content can differ between nodes; use SortedSet", refusal, StringComparison.Ordinal);
         Assert.Contains("Careless._dice is a Random, which cannot be kept; pass random numbers in the command", refusal, StringComparison.Ordinal);
         Assert.Contains("Careless.Pattern is a Regex, which cannot be kept; keep the text", refusal, StringComparison.Ordinal);
+        Assert.Contains("Careless.Filter has _regex, which is not stored, and no constructor can set it again", refusal, StringComparison.Ordinal);
+        Assert.Contains("Careless.Indexed has _first, which is not stored, and refers to objects that a snapshot replaces", refusal, StringComparison.Ordinal);
         Assert.DoesNotContain("Cache", refusal, StringComparison.Ordinal);
     }
 
@@ -63,6 +72,9 @@ public sealed class FaithfulStateTests
     [InlineData("lazy", "Risky.Numbers is a lazy sequence, which cannot be kept; copy its elements into a List<T>", "listed")]
     [InlineData("lambda", "Risky.Sets[0] has a comparer that other nodes cannot create; keep the comparer in a static readonly field", "static")]
     [InlineData("key", "Risky.Members", "rekey")]
+    [InlineData("child", "Risky...Nodes is a part of another JsonNode in the state; keep its path, or a DeepClone()", "clone")]
+    [InlineData("subscribe", "Risky.Watched has subscribers that no snapshot holds", "nothing")]
+    [InlineData("wrap", "Risky...Wrapper wraps a list that stands elsewhere", "nothing")]
     public void A_value_that_cannot_be_kept_is_refused_at_its_command_and_the_remedy_works(string cause, string reason, string remedy)
     {
         Node<Risky> node = new();
@@ -93,6 +105,7 @@ public sealed class FaithfulStateTests
         Assert.False(Node<Chained>.Model.NeedsChecks);
         Assert.False(Node<SameEverywhereTests.Hall>.Model.NeedsChecks);
         Assert.True(Node<Risky>.Model.NeedsChecks);
+        Assert.True(Node<Nested>.Model.NeedsChecks);
     }
 
     /// <summary>The last answer of a node that restarts before each command. A plain object must give the same.</summary>
@@ -128,6 +141,13 @@ public sealed class FaithfulStateTests
                 First = new Link<int> { Next = First };
             }
         }
+    }
+
+    private sealed class Nested : Scripted
+    {
+        public SortedDictionary<string, Nested> Children { get; } = [];
+
+        protected override void Change(string what) => Children[what] = new Nested();
     }
 
     private sealed class Viewed : Scripted
@@ -229,6 +249,92 @@ public sealed class FaithfulStateTests
         protected override void Change(string what) => _ = First.Club!.Add(First) | First.Club.Add(new Member(what) { Club = First.Club });
     }
 
+    private sealed class Role(string name)
+    {
+        public string Name => name;
+    }
+
+    private sealed class Option<T>
+    {
+        public static readonly Option<T> None = new();
+    }
+
+    private sealed record Line(IReadOnlyList<string> Tags);
+
+    private sealed class Identical : Scripted
+    {
+        private static readonly Role Admin = new("admin");
+        private static readonly object Tombstone = new();
+
+        private readonly List<Line> _lines = [];
+        private Role? _role;
+        private Option<int>? _option;
+        private object? _mark;
+
+        public override string ToString() => $"{_role == Admin} {_option == Option<int>.None} {_mark == Tombstone} {_lines[0] == _lines[1]}";
+
+        protected override void Change(string what)
+        {
+            _ = (_role ??= Admin, _option ??= Option<int>.None, _mark ??= Tombstone);
+            Line line = new([what]);
+            _lines.AddRange(line, line with { });
+        }
+    }
+
+    private sealed class Tax
+    {
+        public Tax()
+        {
+        }
+
+        public Tax(int percent) => (Percent, Twice) = (percent, 2 * percent);
+
+        public int Percent { get; }
+
+        [JsonIgnore]
+        public int Twice { get; }
+    }
+
+    private sealed class Observed : Scripted
+    {
+        private readonly ObservableCollection<string> _items = [];
+        private int _changes;
+        private JsonObject? _json;
+        private Tax? _tax;
+
+        public Observed() => _items.CollectionChanged += (_, _) => _changes++;
+
+        public override string ToString() => $"{_changes} {_json!["A"] is null} {_tax!.Twice}";
+
+        protected override void Change(string what)
+        {
+            _items.Add(what);
+            _ = (_json ??= new(new JsonNodeOptions { PropertyNameCaseInsensitive = true }) { ["a"] = 1 }, _tax ??= new Tax(19));
+        }
+    }
+
+    private sealed class Filter(string text)
+    {
+        [JsonIgnore]
+        private readonly Regex _regex = new(text);
+
+        public string Pattern { get; } = text;
+
+        public bool Accepts(string what) => _regex.IsMatch(what);
+    }
+
+    private sealed class Indexed
+    {
+        [JsonIgnore]
+        private readonly Payment _first;
+
+        public Indexed() => _first = Payments[0];
+
+        public List<Payment> Payments { get; } = [new()];
+
+        public int Amount => _first.Amount;
+    }
+
     private sealed class Careless : Scripted
     {
         private readonly Random _dice = new(7);
@@ -238,6 +344,10 @@ public sealed class FaithfulStateTests
         public List<Box<HashSet<int>>> Boxes { get; } = [];
 
         public Regex? Pattern { get; set; }
+
+        public Filter? Filter { get; set; }
+
+        public Indexed? Indexed { get; set; }
 
         [JsonIgnore]
         public Dictionary<string, int> Cache { get; } = [];
@@ -255,6 +365,12 @@ public sealed class FaithfulStateTests
 
         public List<SortedSet<int>> Sets { get; } = [];
 
+        public List<JsonNode> Nodes { get; } = [new JsonObject { ["a"] = new JsonArray() }];
+
+        public ObservableCollection<int> Watched { get; } = [];
+
+        public Collection<SortedSet<int>>? Wrapper { get; set; }
+
         public SortedSet<Member> Members { get; } = [new("a"), new("b")];
 
         public override string ToString() => $"{Commands}";
@@ -268,6 +384,10 @@ public sealed class FaithfulStateTests
                 case "listed": Numbers = Sets.ConvertAll(static set => set.Count); break;
                 case "lambda": Sets.Add(new(Comparer<int>.Create(static (x, y) => y.CompareTo(x)))); break;
                 case "static": Sets.Add(new(Backwards)); break;
+                case "child": Nodes.Add(Nodes[0]["a"]!); break;
+                case "clone": Nodes.Add(Nodes[0]["a"]!.DeepClone()); break;
+                case "subscribe": Watched.CollectionChanged += (_, _) => Commands++; break;
+                case "wrap": Wrapper = new(Sets); break;
                 case "key": Members.Min!.Name = "z"; break;
                 case "rekey": _ = Members.Remove(Members.Min!) && Members.Add(new("z")); break;
             }

@@ -28,7 +28,7 @@ public interface IShape;
 
 public sealed record Circle(double Radius) : IShape;
 
-public readonly record struct Square(int Side) : IShape;
+public record struct Square(int Side) : IShape;
 
 /// <summary>An enum that is written as a class.</summary>
 public sealed class Size
@@ -87,13 +87,13 @@ internal sealed class MemberPool(Random random, List<object> existing)
     {
         OneOf(true, false), OneOf<byte>(0, 255), OneOf<short>(-1, short.MaxValue), OneOf(0, 7, int.MinValue), OneOf(0, long.MaxValue), OneOf(0UL, ulong.MaxValue),
         OneOf(Int128.MinValue, 3), OneOf(BigInteger.Pow(-7, 301), 0), OneOf(Half.Epsilon, Half.NaN), OneOf(0.1f, float.NegativeInfinity, 1e20f),
-        OneOf(double.NaN, -0.0, 0.1 + 0.2, double.Epsilon, 1e300), OneOf(1.10m, decimal.MinValue, 0.000m), OneOf('a', '\uD83D', '"', '$'), OneOf(new Rune(0x1F600)),
+        OneOf(double.NaN, -0.0, 0.1 + 0.2, double.Epsilon, 1e300), OneOf(1.10m, decimal.MinValue, 0.000m, decimal.Negate(0.0m)), OneOf('a', '\uD83D', '"', '$'), OneOf(new Rune(0x1F600)),
         OneOf("", "Zoë", "$id", "ab\uD83D", "\0\n\\\"", "😀\u2028", "null"), OneOf(Guid.Empty, Guid.AllBitsSet), OneOf(Rights.None, Rights.Read | Rights.Write, (Rights)64),
         OneOf(DateTime.SpecifyKind(default, DateTimeKind.Local), DateTime.MaxValue, DateTime.UnixEpoch.AddTicks(1)), OneOf(DayOfWeek.Friday),
         OneOf(DateTimeOffset.MinValue, DateTimeOffset.UnixEpoch.ToOffset(TimeSpan.FromHours(-5.5))), OneOf(DateOnly.MaxValue), OneOf(TimeOnly.MaxValue, default),
-        OneOf(TimeSpan.MinValue, TimeSpan.FromTicks(1)), OneOf(new Uri("a/b c", UriKind.Relative), new Uri("HTTP://Example.org/%41")), OneOf(new Version(1, 2), new Version(1, 2, 0)),
+        OneOf(TimeSpan.MinValue, TimeSpan.FromTicks(1)), OneOf(new Uri("a/b c", UriKind.Relative), new Uri("HTTP://Example.org/%41"), new Uri(Path.GetTempPath())), OneOf(new Version(1, 2), new Version(1, 2, 0)),
         OneOf(IPAddress.Loopback, IPAddress.IPv6Loopback), OneOf(new Complex(1, double.NaN)), OneOf(new Vector2(1, 2)), OneOf(Size.Small, Size.Large),
-        OneOf(default, JsonElement.Parse("null"), JsonElement.Parse("""{"$id":1,"a":[1.0]}"""), JsonElement.Parse("[2]")), OneOf<ReadOnlyMemory<byte>>(new byte[] { 1 }, default),
+        OneOf(default, JsonElement.Parse("null"), JsonElement.Parse("""{"$id":1,"a":[1.0]}"""), JsonElement.Parse("[ 2,\n\"<\" ]")), OneOf<ReadOnlyMemory<byte>>(new byte[] { 1 }, default),
         OneOf<int?>(null, 0), New<IShape>(static random => random.Next(2) == 0 ? new Circle(1) : new Square(2)),
         New(static random => new byte[random.Next(3)]), New(static _ => new StringBuilder("a")), New(static _ => new BitArray([true, false])),
         New(static _ => new JsonObject { ["$ref"] = 1 }), New(static random => random.Next(2) == 0 ? new Payment() : new Refund { Amount = 4 }),

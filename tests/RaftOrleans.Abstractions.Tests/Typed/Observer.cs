@@ -46,7 +46,9 @@ internal sealed class Observer
         DateTime time => $"{time.Ticks} {time.Kind}",
         DateTimeOffset time => $"{time.Ticks} {time.Offset}",
         TimeOnly time => $"{time.Ticks}",
-        Uri uri => $"{uri.IsAbsoluteUri} {uri}",
+        Uri uri => $"{uri.IsAbsoluteUri} {uri.OriginalString}",
+        decimal number => string.Join(' ', decimal.GetBits(number)),
+        Square => null,
         JsonElement json => json.ValueKind == JsonValueKind.Undefined ? "undefined" : json.GetRawText(),
         ReadOnlyMemory<byte> bytes => Convert.ToHexString(bytes.Span),
         Size size => size.ToString() + (ReferenceEquals(size, Size.Small) || ReferenceEquals(size, Size.Large)),
@@ -56,7 +58,7 @@ internal sealed class Observer
     };
 
     /// <summary>Whether a handler can tell two references to it from two equal objects by changing it.</summary>
-    private static bool IsMutable(object value) => value is not (Array { Length: 0 } or ITuple) && !value.GetType().IsValueType
+    private static bool IsMutable(object value) => value is not (Array { Length: 0 } or ITuple) && (value is Square || !value.GetType().IsValueType)
         && !value.GetType().Name.Contains("ReadOnly", StringComparison.Ordinal) && !value.GetType().Name.StartsWith("Immutable", StringComparison.Ordinal);
 
     private void Describe(object? value)

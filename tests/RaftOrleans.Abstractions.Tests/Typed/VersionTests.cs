@@ -52,6 +52,24 @@ public sealed class VersionTests
     }
 
     [Fact]
+    public void New_members_get_their_initial_values_and_ordinal_comparers_whatever_the_constructor_demands()
+    {
+        Node<V1.Bank> old = new();
+        Node<V2.Bank> live = new();
+        old.Send(new Do("a"));
+        live.SendUnchecked(new Do("a"));
+
+        Node<V2.Bank> updated = new Node<V2.Bank>().Restore(old.Snapshot());
+
+        V2.Account account = Assert.Single(updated.State.Accounts);
+        Assert.Equal((5, 100, 0, 7), (account.Cents, account.Limit, account.Debt, account.Level));
+        Assert.All([updated.State.Names, account.Tags], static names => Assert.Same(StringComparer.Ordinal, names.Comparer));
+        Assert.Equal(live.Parts(), updated.Parts());
+        Assert.Subset(updated.Parts().ToHashSet(), old.Parts().ToHashSet());
+        Assert.All([live.Snapshot(), updated.Snapshot()], snapshot => Assert.Equal(5, old.Restore(snapshot).State.Accounts[0].Cents));
+    }
+
+    [Fact]
     public void A_removed_property_must_be_declared_and_objects_that_it_shared_are_kept()
     {
         Agree(Node<V2.Ledger>.Model.KnownWords);
@@ -106,7 +124,7 @@ public sealed class VersionTests
         AgreedWords? before = agreed is null ? null : new AgreedWords(1, Letters(agreed));
         (NodeId Id, NodeWords?)[] answers = [.. nodes.Split(' ').Select((known, at) => (NodeId.Of(at + 1), known == "-" ? null : new NodeWords(Letters(known), before)))];
 
-        AgreedWords? decided = new VersionSurvey(Membership.Of(answers.Select(static answer => answer.Id)), answers).Decide();
+        AgreedWords? decided = new VersionSurvey(answers, before).Decide();
 
         Assert.Equal(next, decided is null ? null : string.Concat(decided.Words));
 
@@ -132,6 +150,31 @@ public sealed class VersionTests
     private static class V1
     {
         public enum Kind { Sale, Return }
+
+        [Flags]
+        public enum Access { Read = 1, Write = 2 }
+
+        public sealed class Account
+        {
+            public Account(int start, Bank bank)
+            {
+                Cents = start > 0 ? start : throw new ArgumentOutOfRangeException(nameof(start));
+                (Bank = bank).Accounts.Add(this);
+            }
+
+            public Bank Bank { get; }
+
+            public int Cents { get; }
+
+            public Access Access { get; } = Access.Read | Access.Write;
+        }
+
+        public sealed class Bank : Scripted
+        {
+            public List<Account> Accounts { get; } = [];
+
+            protected override void Change(string what) => _ = new Account(5, this);
+        }
 
         public record Line(string Name)
         {
@@ -162,6 +205,41 @@ public sealed class VersionTests
     private static class V2
     {
         public enum Kind { Sale, Gift, Return }
+
+        [Flags]
+        public enum Access { Read = 1, Write = 2, All = 3 }
+
+        public sealed class Account
+        {
+            public Account(int start, Bank bank)
+            {
+                (Cents, Level) = (start > 0 ? start : throw new ArgumentOutOfRangeException(nameof(start)), 7);
+                (Bank = bank).Accounts.Add(this);
+            }
+
+            public Bank Bank { get; }
+
+            public int Cents { get; }
+
+            public Access Access { get; } = Access.All;
+
+            public int Limit { get; set; } = 100;
+
+            public int Debt { get; set; }
+
+            public int Level { get; }
+
+            public SortedSet<string> Tags { get; } = [];
+        }
+
+        public sealed class Bank : Scripted
+        {
+            public List<Account> Accounts { get; } = [];
+
+            public SortedSet<string> Names { get; } = [];
+
+            protected override void Change(string what) => _ = new Account(5, this);
+        }
 
         public record Line(string Name, int Count = 1)
         {
