@@ -92,6 +92,9 @@ internal sealed class RaftConfiguration(GroupClient group) : IRaftConfiguration
                 JsonPropertyInfo bound = type.CreateJsonPropertyInfo(property.PropertyType, name);
                 (bound.Get, bound.CustomConverter) = (property.Get, property.CustomConverter);
                 type.Properties.Add(bound);
+
+                // Nothing is read with these options. Without this, both properties would claim the same parameter of the constructor.
+                type.CreateObject = static () => throw new NotSupportedException();
             }
         }
     }
