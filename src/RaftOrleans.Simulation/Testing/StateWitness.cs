@@ -10,6 +10,9 @@ namespace RaftOrleans.Simulation;
 internal sealed class StateWitness<TState>(Func<TState, bool>? invariant)
     where TState : class, new()
 {
+    /// <summary>The copies are compared after each of this many first commands, and then after every so many.</summary>
+    private const int ComparedEvery = 8;
+
     private readonly SortedDictionary<long, Entry> _applied = [];
     private Violation? _found;
 
@@ -20,12 +23,13 @@ internal sealed class StateWitness<TState>(Func<TState, bool>? invariant)
     public World? World { get; set; }
 
     /// <summary>A node has applied a command.</summary>
-    public void Applied(long index, ReadOnlyMemory<byte> command, ReadOnlyMemory<byte> answer, TState state)
+    public void Applied(long index, ReadOnlyMemory<byte> command, ReadOnlyMemory<byte> answer, TypedMachine<TState> machine)
     {
         if (!_applied.TryGetValue(index, out Entry? first))
         {
-            _applied.Add(index, new Entry(MessageBytes.Describe(command), command.ToArray(), answer.ToArray(), Now));
-            if (WhyNot(state) is { } problem)
+            bool isCompared = _applied.Count < ComparedEvery || _applied.Count % ComparedEvery == 0;
+            _applied.Add(index, new Entry(MessageBytes.Describe(command), command.ToArray(), answer.ToArray(), Now, isCompared ? PartsOf(machine) : []));
+            if (WhyNot(machine.State) is { } problem)
             {
                 _found ??= Wrong(Now, $"{MessageBytes.Describe(command)} was applied at index {index}", problem);
             }
@@ -38,6 +42,13 @@ internal sealed class StateWitness<TState>(Func<TState, bool>? invariant)
                 $"a node applied {first.Text} at index {index} and answered {Text(first.Answer)}",
                 $"another node answered {Text(answer)}: the state depends on more than its commands, or its snapshot loses something");
         }
+        else if (first.Parts.Length > 0 && PartsOf(machine).Except(first.Parts).Select(static part => part.Name).FirstOrDefault() is { } property)
+        {
+            _found ??= Wrong(
+                Now,
+                $"two nodes applied {first.Text} at index {index}",
+                $"their copies differ in '{property}': the state depends on more than its commands, or its snapshot loses something");
+        }
     }
 
     /// <returns>Two facts that conflict, and when the second became true; null if there are none.</returns>
@@ -49,6 +60,9 @@ internal sealed class StateWitness<TState>(Func<TState, bool>? invariant)
     private static Violation Wrong(TimeSpan time, string fact, string conflict) => new(SafetyProperty.Linearizability, time, fact, conflict);
 
     private Violation? FindWrong(List<StateOperation> answered) => FindWrongAnswer(answered) ?? FindWrongOrder(answered);
+
+    /// <summary>The digests that nodes in silos compare. The nodes of a test do not, because its file must repeat the run without the class.</summary>
+    private static CopyPart[] PartsOf(TypedMachine<TState> machine) => [.. StateDigests.Of(machine).Parts];
 
     private static string Text(ReadOnlyMemory<byte> answer) => Encoding.UTF8.GetString(answer.Span);
 
@@ -141,7 +155,7 @@ internal sealed class StateWitness<TState>(Func<TState, bool>? invariant)
         return null;
     }
 
-    private sealed record Entry(string Text, ReadOnlyMemory<byte> Command, ReadOnlyMemory<byte> Answer, TimeSpan Time);
+    private sealed record Entry(string Text, ReadOnlyMemory<byte> Command, ReadOnlyMemory<byte> Answer, TimeSpan Time, CopyPart[] Parts);
 }
 
 /// <summary>The state machine of a node, which tells the witness what it applies.</summary>
@@ -166,7 +180,7 @@ internal sealed class WitnessedMachine<TState> : IStateMachine
     {
         Begin();
         ReadOnlyMemory<byte> answer = _machine.Apply(index, command);
-        _witness.Applied(index, command, answer, _machine.State);
+        _witness.Applied(index, command, answer, _machine);
         if (_recorder is not null)
         {
             string before = _state;

@@ -54,6 +54,15 @@ public sealed class RaftSimulationTests : IDisposable
     }
 
     [Fact]
+    public void Copies_that_differ_are_found_with_their_property_although_no_answer_shows_it()
+    {
+        RaftSimulationException found = Assert.Throws<RaftSimulationException>(
+            () => RaftSimulation.Check<NumberedHall>(5, _ => new Reserve("s1", "eve"), traces: _traces));
+
+        Assert.Contains("their copies differ in 'Ticket'", found.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_message_that_the_state_does_not_handle_is_named()
     {
         ArgumentException mistake = Assert.Throws<ArgumentException>(() => RaftSimulation.Check<Hall>(10, _ => "Reserve"));
@@ -63,4 +72,15 @@ public sealed class RaftSimulationTests : IDisposable
 
     private static object Any(Random random) =>
         random.Next(3) == 0 ? new WhatIsSold() : new Reserve($"s{random.Next(40)}", $"c{random.Next()}");
+
+    private sealed class NumberedHall : IApply<Reserve, Reserved>
+    {
+        public Guid Ticket { get; private set; }
+
+        public Reserved Apply(Reserve command, long index)
+        {
+            Ticket = Guid.NewGuid();
+            return null!;
+        }
+    }
 }
