@@ -48,6 +48,9 @@ internal sealed class ApplicationTypes
     /// <summary>Whether a name stands for one class, and is made of no further names.</summary>
     public static bool IsPlain(string name) => name.Replace(SameArguments, "", StringComparison.Ordinal).AsSpan().IndexOfAny('<', '[') < 0;
 
+    /// <summary>Loads the assemblies now. In a large application that takes longer than a node may be silent.</summary>
+    public void Scan() => _ = (_byName.Value, _statics.Value);
+
     /// <summary>The classes that can stand in the place of a type. A generic one whose arguments the place leaves open is given as its definition.</summary>
     public IEnumerable<Type> DerivedFrom(Type declared) => _all.Value.Concat(Listed(declared).Select(static listed => listed.DerivedType))
         .Where(type => !type.IsAbstract && type != declared)

@@ -57,12 +57,13 @@ internal sealed class ObjectShape : Shape
     /// <summary>Whether it holds no other objects. As the root of a document it then cannot be shared.</summary>
     public bool IsFlat => _isFlat ??= Collection is null && Array.TrueForAll(Members, static member => member.Shape is ScalarShape);
 
-    /// <summary>The static fields that hold objects of this class, if handlers could compare with them by reference.</summary>
-    public StaticObjects Statics => field ??= !Type.IsValueType && Collection is null && !ApplicationTypes.IsOfFramework(Type)
+    /// <summary>Whether handlers could compare its objects with constants by reference.</summary>
+    public bool MayBeConstant => !Type.IsValueType && Collection is null && Type != Catalog.Types.State && !ApplicationTypes.IsOfFramework(Type)
         && Type.GetMethod("op_Equality", BindingFlags.Public | BindingFlags.Static | BindingFlags.DeclaredOnly, [Type, Type]) is null
-        && Array.TrueForAll(Members, static member => member.HasNoPublicSetter)
-            ? Catalog.Types.StaticsOf(Type)
-            : StaticObjects.None;
+        && Array.TrueForAll(Members, static member => member.HasNoPublicSetter);
+
+    /// <summary>The static fields that hold such constants.</summary>
+    public StaticObjects Statics => field ??= MayBeConstant ? Catalog.Types.StaticsOf(Type) : StaticObjects.None;
 
     /// <summary>Whether code of the application decides what is written or read.</summary>
     private bool RunsCode { get; }

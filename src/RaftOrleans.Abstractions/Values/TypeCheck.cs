@@ -61,6 +61,11 @@ internal sealed class TypeCheck
             return;
         }
 
+        if (shape is ObjectShape { MayBeConstant: true } or InterfaceShape)
+        {
+            _catalog.Types.Scan();
+        }
+
         _path.Add(shape);
         foreach (Shape element in shape.Elements)
         {
