@@ -23,7 +23,7 @@ internal sealed partial class ValueWriter(ShapeCatalog catalog, WriteMode mode)
     /// <summary>Stands in <see cref="_seen"/> for an object whose end was not written yet.</summary>
     private const int Unfinished = -1;
 
-    /// <summary>For each object that was met, how many values it has.</summary>
+    /// <summary>The objects that were met; for immutable ones, and for all in parts, how many values they have.</summary>
     private Dictionary<object, int>? _seen;
     private Dictionary<object, int>? _ids;
 
@@ -107,7 +107,7 @@ internal sealed partial class ValueWriter(ShapeCatalog catalog, WriteMode mode)
 
         int before = _values;
         WriteMarked(shape, value, new ValueMarks(isTracked ? IdOf(value) : 0, TypeOf(declared, shape), held, ComparerOf(shape, value, member, owner)));
-        if (isTracked)
+        if (isTracked && (WritesParts || shape.Identity == Identity.AfterContent))
         {
             _seen![value] = _values - before;
         }
@@ -299,7 +299,8 @@ internal sealed partial class ValueWriter(ShapeCatalog catalog, WriteMode mode)
     private bool TryWriteReference(Shape declared, Shape shape, object value, ref bool isTracked)
     {
         _seen ??= new(ReferenceEqualityComparer.Instance);
-        bool isKnown = _seen.TryGetValue(value, out int size);
+        bool isKnown = !_seen.TryAdd(value, Unfinished);
+        int size = isKnown ? _seen[value] : Unfinished;
         if (isKnown && IsRepeatedInParts(size))
         {
             _seen[value] = Unfinished;
@@ -315,7 +316,6 @@ internal sealed partial class ValueWriter(ShapeCatalog catalog, WriteMode mode)
 
         if (!isKnown)
         {
-            _seen.Add(value, Unfinished);
             if (shape is not ObjectShape { Identity: Identity.BeforeContent } || _depth < MaxInlineDepth || _pins > 0)
             {
                 return false;
