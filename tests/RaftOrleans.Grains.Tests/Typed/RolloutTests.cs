@@ -19,6 +19,7 @@ public sealed class RolloutTests : IAsyncLifetime, IDisposable
     public async Task A_new_property_waits_for_all_nodes_and_no_rollback_drops_it()
     {
         await Task.WhenAll(StartAsync<V1.Ledger>(0), StartAsync<V2.Ledger>(1), StartAsync<V2.Ledger>(2));
+        await UntilAgreedAsync(hasFee: false);
         IRaftGroup<V2.Ledger> updated = _silos[1]!.Get<IRaftGroup<V2.Ledger>>();
         Assert.Equal(100, await _silos[0]!.Get<IRaftGroup<V1.Ledger>>().SendAsync(new V1.Add(100)));
         Assert.Equal(200, await updated.SendAsync(new V2.Add(100)));
@@ -58,21 +59,15 @@ public sealed class RolloutTests : IAsyncLifetime, IDisposable
     public async Task A_silo_that_was_rolled_back_in_time_forbids_the_new_property_again()
     {
         await Task.WhenAll(Enumerable.Range(0, 3).Select(StartAsync<V2.Ledger>));
-        await UntilAgreedAsync(true);
+        await UntilAgreedAsync(hasFee: true);
 
         await StopAsync(0);
         await StartAsync<V1.Ledger>(0);
-        await UntilAgreedAsync(false);
+        await UntilAgreedAsync(hasFee: false);
 
         await Assert.ThrowsAsync<RaftCommandException>(() => _silos[1]!.Get<IRaftGroup<V2.Ledger>>().SendAsync(new V2.Add(100, Fee: 7)));
         Assert.Equal(100, await _silos[0]!.Get<IRaftGroup<V1.Ledger>>().SendAsync(new V1.Add(100)));
         await UntilHealthAsync(0, HealthStatus.Healthy);
-
-        // No command is sent meanwhile: the silos note it when they start.
-        Task UntilAgreedAsync(bool hasFee) => UntilAsync(
-            async () => await Raw.ReadAsync(MessageBytes.Write(TypedWords.Vocabulary, "{}"u8)) is { Outcome: ReadOutcome.Answered } answer
-                && HandlerAnswer.Read<NodeWords>(answer.Result).Agreed?.Has("Add:fee") == hasFee,
-            $"the fee is {(hasFee ? "allowed" : "forbidden")}");
     }
 
     public Task InitializeAsync() => Task.CompletedTask;
@@ -92,6 +87,12 @@ public sealed class RolloutTests : IAsyncLifetime, IDisposable
             await Task.Delay(50);
         }
     }
+
+    /// <summary>No command is sent meanwhile: the silos note what their nodes know when they start.</summary>
+    private Task UntilAgreedAsync(bool hasFee) => UntilAsync(
+        async () => await Raw.ReadAsync(MessageBytes.Write(TypedWords.Vocabulary, "{}"u8)) is { Outcome: ReadOutcome.Answered } answer
+            && HandlerAnswer.Read<NodeWords>(answer.Result).Agreed?.Has("Add:fee") == hasFee,
+        $"the fee is {(hasFee ? "allowed" : "forbidden")}");
 
     private Task UntilHealthAsync(int silo, HealthStatus status, string text = "") => UntilAsync(
         async () => (await _silos[silo]!.Get<HealthCheckService>().CheckHealthAsync(static check => check.Name == $"raft {Group}")).Entries.Single().Value is var health
