@@ -51,23 +51,7 @@ internal sealed partial class TypedMachine<TState>
     private static TState ReadState(ReadOnlyMemory<byte> json)
     {
         ValueReader reader = new(Model.Values.State, json);
-        string why;
-        try
-        {
-            TState state = (TState)reader.ReadRoot(StateShape);
-            if (WhyUnknown(reader) is not { } unknown)
-            {
-                return state;
-            }
-
-            why = unknown;
-        }
-        catch (ValueException failure)
-        {
-            why = WhyUnknown(reader) ?? $"cannot be read ({failure.Message})";
-        }
-
-        throw new NewerVersionException(
+        return (TState?)ReadWhole(reader, StateShape, out string why) ?? throw new NewerVersionException(
             $"the snapshot of the state machine '{Model.Name}' {why} here, so a newer version of the application has written it; update this silo{RemovalAdvice(reader)}");
     }
 

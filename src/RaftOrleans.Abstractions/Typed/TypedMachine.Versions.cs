@@ -9,28 +9,31 @@ namespace RaftOrleans;
 internal sealed partial class TypedMachine<TState>
 {
     /// <exception cref="NewerVersionException">This version would drop or change a part of the message.</exception>
-    private static object Read(MessageHandler<TState> handler, ValueReader reader)
+    private static object Read(MessageHandler<TState> handler, ValueReader reader) =>
+        ReadWhole(reader, Model.Values.Messages.Of(handler.Message), out string why) ?? throw Unknown(handler.Name, why, RemovalAdvice(reader));
+
+    /// <summary>Reads a message or a state; null, with the reason, if this version would drop or change a part of it.</summary>
+    private static object? ReadWhole(ValueReader reader, Shape shape, out string why)
     {
-        string why;
+        object? value = null;
+        why = "";
         try
         {
-            object message = reader.ReadRoot(Model.Values.Messages.Of(handler.Message));
-            if (WhyUnknown(reader) is not { } unknown)
-            {
-                return message;
-            }
-
-            why = unknown;
+            value = reader.ReadRoot(shape);
         }
         catch (ValueException failure)
         {
-            why = WhyUnknown(reader) ?? $"cannot be read ({failure.Message})";
+            why = $"cannot be read ({failure.Message})";
         }
 
-        throw Unknown(handler.Name, why, RemovalAdvice(reader));
-    }
+        if ((reader.UnknownValue ?? reader.UnknownMember) is not { } word)
+        {
+            return value;
+        }
 
-    private static string? WhyUnknown(ValueReader reader) => (reader.UnknownValue ?? reader.UnknownMember) is { } word ? $"has {word}, which is not known" : null;
+        why = $"has {word}, which is not known";
+        return null;
+    }
 
     private static string RemovalAdvice(ValueReader reader) =>
         reader is { UnknownValue: null, UnknownMember: not null } ? ", or name the property by [RemovedProperties] if it was removed on purpose" : "";

@@ -59,7 +59,7 @@ internal sealed class MemberFinder
     {
         // The compiler names the field of a property, and that of a parameter of a primary constructor, <Name>...
         bool isGenerated = field.Name.StartsWith('<');
-        string name = isGenerated ? field.Name[1..field.Name.IndexOf('>', StringComparison.Ordinal)] : WithoutPrefix(field.Name);
+        string name = isGenerated ? TypeText.Of(field) : WithoutPrefix(field.Name);
         PropertyInfo? property = isGenerated ? properties.Find(one => one.Name == name)
             : field.IsPublic || field.IsDefined(typeof(JsonIncludeAttribute)) ? null
             : properties.Find(one => IsVisible(one) && one.Name.Equals(name, StringComparison.OrdinalIgnoreCase) && MethodCode.Returns(one, field))

@@ -158,7 +158,7 @@ internal sealed class ObjectShape : Shape
         if (!Construction.IsRepeatable)
         {
             return _ignored.Find(field => Type.GetConstructors(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic).Any(one => MethodCode.Sets(one, field))) is { } lost
-                ? $"has {lost.Name.TrimStart('<').Split('>')[0]}, which is not stored, and no constructor can set it again; store it, name the constructor's parameters as the"
+                ? $"has {TypeText.Of(lost)}, which is not stored, and no constructor can set it again; store it, name the constructor's parameters as the"
                     + " members that keep them, or set it in IJsonOnDeserialized"
                 : null;
         }
@@ -167,7 +167,7 @@ internal sealed class ObjectShape : Shape
         HashSet<object> stored = new(sample is null ? [] : Members.SelectMany(member => ObjectsIn(member.Get(sample))), ReferenceEqualityComparer.Instance);
         return _ignored.Find(field => stored.Count > 0 && !Array.Exists(Members, member => member.Get(sample!) == field.GetValue(sample) && member.Get(sample!) is IEnumerable)
             && ObjectsIn(field.GetValue(sample)).Any(one => one != sample && stored.Contains(one))) is { } stale
-            ? $"has {stale.Name.TrimStart('<').Split('>')[0]}, which is not stored, and refers to objects that a snapshot replaces; store it, or set it in IJsonOnDeserialized"
+            ? $"has {TypeText.Of(stale)}, which is not stored, and refers to objects that a snapshot replaces; store it, or set it in IJsonOnDeserialized"
             : null;
     }
 

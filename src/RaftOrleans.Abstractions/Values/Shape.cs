@@ -1,3 +1,4 @@
+using System.Reflection;
 using System.Text.Json;
 
 namespace RaftOrleans.Values;
@@ -109,6 +110,14 @@ internal sealed class ValueException(string reason, Exception? cause = null) : E
     public override string Message =>
         $"{string.Concat(_path.Count <= MaxSteps ? _path : [.. _path[..(MaxSteps / 2)], "..", .. _path[^(MaxSteps / 2)..]])} {reason}";
 
+    /// <summary>The same for an exception of other code, with the last step of its path.</summary>
+    public static ValueException Of(Exception failure, string reason, string step)
+    {
+        ValueException wrapped = new($"{reason}: {ApplicationFailures.MessageOf(failure)}", failure);
+        wrapped.Within(step);
+        return wrapped;
+    }
+
     /// <summary>Puts one more step before the path. Always false, so that an exception filter can call it without catching.</summary>
     public bool Within(string step)
     {
@@ -149,6 +158,9 @@ internal static class TypeText
 {
     /// <summary>The name without namespace and type arguments.</summary>
     public static string Of(Type type) => type.Name.Split('`')[0];
+
+    /// <summary>The name of a field, or of the property or parameter for which the compiler has created it.</summary>
+    public static string Of(FieldInfo field) => field.Name.TrimStart('<').Split('>')[0];
 
     /// <summary>The generic definition of a type, or the type itself.</summary>
     public static Type KindOf(Type type) => type.IsGenericType ? type.GetGenericTypeDefinition() : type;

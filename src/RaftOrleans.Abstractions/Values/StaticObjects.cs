@@ -23,7 +23,7 @@ internal sealed class StaticObjects
     public IEnumerable<string> Names => _names.Values;
 
     /// <summary>The class and the field, or the property that the field belongs to.</summary>
-    public static string NameOf(FieldInfo field) => $"{MessageNames.Of(field.DeclaringType!)}.{field.Name.TrimStart('<').Split('>')[0]}";
+    public static string NameOf(FieldInfo field) => $"{MessageNames.Of(field.DeclaringType!)}.{TypeText.Of(field)}";
 
     public static object? ValueOf(FieldInfo field)
     {

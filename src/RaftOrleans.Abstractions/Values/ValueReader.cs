@@ -65,7 +65,7 @@ internal sealed partial class ValueReader(ShapeCatalog catalog, ReadOnlyMemory<b
         }
         catch (Exception failure) when (failure is not ValueException && !ApplicationFailures.IsOfThisMachine(failure))
         {
-            throw Wrap(failure, TypeText.Of(shape.Type));
+            throw ValueException.Of(failure, "cannot be read", TypeText.Of(shape.Type));
         }
     }
 
@@ -142,7 +142,7 @@ internal sealed partial class ValueReader(ShapeCatalog catalog, ReadOnlyMemory<b
         }
         catch (Exception failure) when (failure is not ValueException && !ApplicationFailures.IsOfThisMachine(failure))
         {
-            throw Wrap(failure, $".{member.CodeName}");
+            throw ValueException.Of(failure, "cannot be read", $".{member.CodeName}");
         }
     }
 
@@ -182,13 +182,6 @@ internal sealed partial class ValueReader(ShapeCatalog catalog, ReadOnlyMemory<b
         }
 
         _postponed?.RemoveRange(count, Postponed - count);
-    }
-
-    private static ValueException Wrap(Exception failure, string step)
-    {
-        ValueException wrapped = new($"cannot be read: {ApplicationFailures.MessageOf(failure)}", failure);
-        wrapped.Within(step);
-        return wrapped;
     }
 
     /// <summary>Moves from the beginning of an object to the value of a member.</summary>

@@ -140,7 +140,7 @@ internal sealed partial class ValueWriter(ShapeCatalog catalog, WriteMode mode)
         }
         catch (Exception failure) when (failure is not ValueException && !ApplicationFailures.IsOfThisMachine(failure))
         {
-            throw Wrap(failure, $".{member.CodeName}");
+            throw ValueException.Of(failure, "cannot be written", $".{member.CodeName}");
         }
         finally
         {
@@ -204,13 +204,6 @@ internal sealed partial class ValueWriter(ShapeCatalog catalog, WriteMode mode)
         }
     }
 
-    private static ValueException Wrap(Exception failure, string step)
-    {
-        ValueException wrapped = new($"cannot be written: {ApplicationFailures.MessageOf(failure)}", failure);
-        wrapped.Within(step);
-        return wrapped;
-    }
-
     /// <summary>Empty arrays and empty immutable collections are one object in any case.</summary>
     private static bool IsEmptyForEver(Shape shape, object value) =>
         value is Array { Length: 0, Rank: 1 } || (shape is CollectionShape { IsMutable: false } && value is ICollection { Count: 0 });
@@ -240,7 +233,7 @@ internal sealed partial class ValueWriter(ShapeCatalog catalog, WriteMode mode)
         }
         catch (Exception failure) when (failure is not ValueException && !ApplicationFailures.IsOfThisMachine(failure))
         {
-            throw Wrap(failure, name);
+            throw ValueException.Of(failure, "cannot be written", name);
         }
 
         WriteDefaults();
