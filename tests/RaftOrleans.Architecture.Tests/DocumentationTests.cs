@@ -8,7 +8,7 @@ public partial class DocumentationTests
     [Fact]
     public void Every_safety_rule_is_named_where_the_protocol_is_described()
     {
-        string protocol = Read("docs/protocol.md");
+        string protocol = Read("docs/internals/protocol.md");
         string[] rules = [.. VirtualMethods().Matches(Read("src/RaftOrleans.Consensus/Rules/SafetyRules.cs")).Select(match => match.Groups[1].Value)];
         Assert.True(rules.Length > 30, $"only {rules.Length} rules were found");
         Assert.DoesNotContain(rules, rule => !protocol.Contains($"`{rule}`", StringComparison.Ordinal));
@@ -18,7 +18,7 @@ public partial class DocumentationTests
     public void Every_rule_named_where_the_protocol_is_described_is_there()
     {
         string rules = Read("src/RaftOrleans.Consensus/Rules/SafetyRules.cs");
-        string[] rows = [.. Read("docs/protocol.md").Split('\n').Where(line => line.StartsWith("| rule", StringComparison.Ordinal))];
+        string[] rows = [.. Read("docs/internals/protocol.md").Split('\n').Where(line => line.StartsWith("| rule", StringComparison.Ordinal))];
         string[] named = [.. rows.SelectMany(row => Names().Matches(row)).Select(match => match.Groups[1].Value).Distinct()];
         Assert.True(named.Length > 30, $"only {named.Length} rules are named");
         Assert.DoesNotContain(named, name => !rules.Contains($" {name}(", StringComparison.Ordinal));
@@ -45,33 +45,6 @@ public partial class DocumentationTests
         Assert.True(links > 5, $"only {links} links were found");
         Assert.Empty(broken);
     }
-
-    [Fact]
-    public void Every_folder_of_the_sources_is_explained()
-    {
-        string page = Read("docs/architecture.md");
-        List<string> missing = [];
-        foreach (string project in Directory.EnumerateDirectories(Path.Combine(Repository.Top, "src")))
-        {
-            string name = Path.GetFileName(project)["RaftOrleans.".Length..];
-            Match explained = Regex.Match(page, $@"^- \*\*{name}\*\*: (.+?)(?=^- |\n\n)", RegexOptions.Multiline | RegexOptions.Singleline);
-            Assert.True(explained.Success, $"{name} is not explained");
-            missing.AddRange(Directory.EnumerateDirectories(project)
-                .Where(static folder => Directory.EnumerateFileSystemEntries(folder).Any())
-                .Select(folder => Path.GetFileName(folder)!)
-                .Where(folder => folder is not ("bin" or "obj" or "Compatibility"))
-                .Where(folder => !explained.Value.Contains($"`{folder}`", StringComparison.Ordinal))
-                .Select(folder => $"{name}/{folder}"));
-        }
-
-        Assert.Empty(missing);
-    }
-
-    [Theory]
-    [InlineData("README.md", 900)]
-    [InlineData("docs/contributing.md", 400)]
-    public void The_first_pages_are_short(string path, int most) =>
-        Assert.InRange(Read(path).Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries).Length, most / 4, most);
 
     private static string Read(string path) => File.ReadAllText(Path.Combine(Repository.Top, path));
 

@@ -21,7 +21,7 @@ public class DocumentedCodeTests
     public void An_example_of_a_state_machine_is_shown_whole_and_fits_a_page(string file)
     {
         string source = Read(file)!;
-        string page = File.ReadAllText(Path.Combine(Repository.Top, "docs", "state-machines.md"));
+        string page = File.ReadAllText(Path.Combine(Repository.Top, "docs", "library", "state-machines.md"));
         Assert.Contains((file, source), DocumentedCode.In(page));
         Assert.InRange(DocumentedCode.Lines(source), 20, PageLines);
     }

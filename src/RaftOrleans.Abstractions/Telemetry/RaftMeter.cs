@@ -3,7 +3,7 @@ using System.Diagnostics.Metrics;
 
 namespace RaftOrleans.Lab;
 
-/// <summary>The instruments of Raft groups in all worlds; <c>docs/metrics.md</c> lists them.</summary>
+/// <summary>The instruments of Raft groups in all worlds; <c>docs/reference/metrics.md</c> lists them.</summary>
 /// <remarks>The node has no clock, so its host measures, from the node's output (<see cref="NodeMetrics"/>).</remarks>
 public static class RaftMeter
 {

@@ -149,7 +149,7 @@ internal sealed class DirectoryLogs(Invocation run, LogInspection found, IReadOn
 
         if (found.Damage is not null)
         {
-            run.Terminal.ErrorLine($"      What was told here was written before that. What can be done: {Programs.Page("storage.md")}");
+            run.Terminal.ErrorLine($"      What was told here was written before that. What can be done: {Programs.Page("library/storage.md")}");
         }
 
         return Damages.Count == 0 ? ExitCode.Done : ExitCode.Failed;

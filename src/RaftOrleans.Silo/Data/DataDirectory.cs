@@ -36,7 +36,7 @@ internal static class DataDirectory
         {
             throw new InvalidDataException(
                 $"{damage.Message}\nNo node is started: one that forgot what it has promised could break its group."
-                + $" {Programs.Page("storage.md")} says what can be done.",
+                + $" {Programs.Page("library/storage.md")} says what can be done.",
                 damage);
         }
     }

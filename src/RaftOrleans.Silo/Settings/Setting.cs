@@ -2,7 +2,7 @@ using System.Reflection;
 
 namespace RaftOrleans.Silo;
 
-/// <summary>Makes a property a setting. The tables of docs/settings.md are written from these attributes.</summary>
+/// <summary>Makes a property a setting. The tables of docs/reference/settings.md are written from these attributes.</summary>
 /// <param name="meaning">What the setting does.</param>
 /// <param name="format">The name of a <see cref="SettingFormat"/>, if the type does not tell how users write a value.</param>
 [AttributeUsage(AttributeTargets.Property)]

@@ -129,7 +129,7 @@ public static class KillTableDocument
             Made by `raft kills --masters {options.Masters} --out docs`: for each master seed, which stand {KillTableOptions.SeedsApart:N0} seeds apart, how many
             runs it took until one violated what the bug is known to violate; the same program comes to the same numbers on every machine. How
             many runs one seed needs is mostly luck: read the median. The smallest run is what shrinking made of the first kills; show it
-            with `raft replay docs/{RunsDirectory}/<file>`. Nothing of this is found in the real node (see [search.md](search.md)).
+            with `raft replay docs/laboratory/{RunsDirectory}/<file>`. Nothing of this is found in the real node (see [search.md](search.md)).
             Exploration finds some of them, too, [by trying every order of events](search.md#every-order-of-events).
 
             {rows.Count(row => row.IsFound)} of {rows.Count} were found from every master seed.

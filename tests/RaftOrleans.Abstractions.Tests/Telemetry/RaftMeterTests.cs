@@ -20,5 +20,5 @@ public sealed class RaftMeterTests
     }
 
     private static string Document([CallerFilePath] string here = "") =>
-        Path.Combine(Path.GetDirectoryName(here)!, "..", "..", "..", "docs", "metrics.md");
+        Path.Combine(Path.GetDirectoryName(here)!, "..", "..", "..", "docs", "reference", "metrics.md");
 }

@@ -5,8 +5,8 @@ namespace RaftOrleans.Consensus.Tests.Golden;
 /// <summary>The documentation of the scripts is complete and correct.</summary>
 public partial class GoldenDocumentationTests
 {
-    private static readonly string Guide = File.ReadAllText(Path.Combine(GoldenScripts.Top, "docs", "golden-scripts.md"));
-    private static readonly string Protocol = File.ReadAllText(Path.Combine(GoldenScripts.Top, "docs", "protocol.md"));
+    private static readonly string Guide = File.ReadAllText(Path.Combine(GoldenScripts.Top, "docs", "internals", "golden-scripts.md"));
+    private static readonly string Protocol = File.ReadAllText(Path.Combine(GoldenScripts.Top, "docs", "internals", "protocol.md"));
 
     [Fact]
     public void The_list_names_every_script_once_with_its_subject() => Assert.Equal(

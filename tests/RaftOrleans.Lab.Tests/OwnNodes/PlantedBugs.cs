@@ -3,7 +3,7 @@ using RaftOrleans.Verification;
 
 namespace RaftOrleans.Lab.Tests;
 
-/// <summary>A known bug of Raft (docs/broken-rules.md), planted into the sample node in Python.</summary>
+/// <summary>A known bug of Raft (docs/laboratory/broken-rules.md), planted into the sample node in Python.</summary>
 /// <param name="Rule">Its number.</param>
 /// <param name="Original">What the node says, once.</param>
 /// <param name="Broken">What stands there instead.</param>

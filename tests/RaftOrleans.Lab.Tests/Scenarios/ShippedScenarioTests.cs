@@ -73,7 +73,7 @@ public sealed class ShippedScenarioTests
     [Fact]
     public void The_documentation_lists_every_scenario_and_every_key()
     {
-        string docs = File.ReadAllText(RepositoryFiles.Path("docs", "scenarios.md"));
+        string docs = File.ReadAllText(RepositoryFiles.Path("docs", "laboratory", "scenarios.md"));
 
         Assert.All(ScenarioLibrary.Shipped.LoadAll(), scenario => Assert.Contains($"`{scenario.Name}`", docs, StringComparison.Ordinal));
         Assert.All(
@@ -84,7 +84,7 @@ public sealed class ShippedScenarioTests
     [Fact]
     public void The_example_of_the_documentation_runs_and_holds()
     {
-        string docs = File.ReadAllText(RepositoryFiles.Path("docs", "scenarios.md")).ReplaceLineEndings("\n");
+        string docs = File.ReadAllText(RepositoryFiles.Path("docs", "laboratory", "scenarios.md")).ReplaceLineEndings("\n");
         int begin = docs.IndexOf("```yaml\n", StringComparison.Ordinal) + "```yaml\n".Length;
         string example = docs[begin..docs.IndexOf("\n```", begin, StringComparison.Ordinal)];
 

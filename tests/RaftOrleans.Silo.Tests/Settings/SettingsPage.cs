@@ -9,7 +9,7 @@ using RaftOrleans.Web;
 
 namespace RaftOrleans.Silo.Tests;
 
-/// <summary>Writes the tables of docs/settings.md. Each stands below a comment <c>table: section</c>; all other text stays as it is.</summary>
+/// <summary>Writes the tables of docs/reference/settings.md. Each stands below a comment <c>table: section</c>; all other text stays as it is.</summary>
 internal static partial class SettingsPage
 {
     private const string Head = "| setting | default | allowed | meaning |\n|---|---|---|---|\n";

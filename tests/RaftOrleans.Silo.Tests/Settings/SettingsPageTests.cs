@@ -1,12 +1,12 @@
 namespace RaftOrleans.Silo.Tests;
 
-/// <summary>docs/settings.md says what the code says.</summary>
+/// <summary>docs/reference/settings.md says what the code says.</summary>
 public sealed class SettingsPageTests
 {
     /// <summary>Set to 1 to write the tables instead of comparing them.</summary>
     private const string Rewrite = "RAFT_REWRITE_SETTINGS";
 
-    private static readonly string File = Path.Combine(RepositoryTop.Find(), "docs", "settings.md");
+    private static readonly string File = Path.Combine(RepositoryTop.Find(), "docs", "reference", "settings.md");
 
     [Fact]
     public void The_tables_are_those_of_the_code()
@@ -19,7 +19,7 @@ public sealed class SettingsPageTests
             return;
         }
 
-        Assert.True(page == updated, $"the settings have changed and docs/settings.md has not: run this test with {Rewrite}=1");
+        Assert.True(page == updated, $"the settings have changed and docs/reference/settings.md has not: run this test with {Rewrite}=1");
     }
 
     [Fact]
