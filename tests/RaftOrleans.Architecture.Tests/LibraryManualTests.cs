@@ -1,0 +1,49 @@
+using System.Text.RegularExpressions;
+
+namespace RaftOrleans.Architecture.Tests;
+
+/// <summary>The table of exceptions and the page of guarantees match the code.</summary>
+public partial class LibraryManualTests
+{
+    [Fact]
+    public void Every_public_exception_of_the_library_packages_is_in_the_table()
+    {
+        // Only the library packages track their public API in these files, and the analyzers keep the files complete.
+        string[] exceptions =
+        [
+            .. Repository.Files("src", "PublicAPI.*.txt")
+                .SelectMany(File.ReadLines)
+                .Select(line => ExceptionType().Match(line))
+                .Where(match => match.Success)
+                .Select(match => match.Groups[1].Value),
+        ];
+        string[] firstCells = [.. Page("exceptions.md").Split('\n').Where(line => line.StartsWith('|')).Select(row => row.Split('|')[1])];
+
+        Assert.Contains("LabException", exceptions);
+        Assert.Empty(exceptions.Except(firstCells.SelectMany(cell => cell.Split('`'))));
+    }
+
+    [Fact]
+    public void Every_guarantee_names_tests_that_exist()
+    {
+        string[] guarantees = Page("guarantees.md").Split("\n## ")[1..];
+        string[] sources = [.. Repository.Files("tests", "*.cs").Select(File.ReadAllText)];
+
+        Assert.Equal(5, guarantees.Length);
+        Assert.All(guarantees, guarantee => Assert.Matches(TestName(), guarantee));
+        string[] missing = [.. TestName().Matches(string.Concat(guarantees)).Where(test => !Exists(test)).Select(test => test.Value)];
+        Assert.Empty(missing);
+
+        bool Exists(Match test) => sources.Any(source =>
+            source.Contains($" {test.Groups[2].Value}(", StringComparison.Ordinal) && Regex.IsMatch(source, $@"\bclass {test.Groups[1].Value}\b"));
+    }
+
+    private static string Page(string name) => File.ReadAllText(Path.Combine(Repository.Top, "docs", "library", name));
+
+    [GeneratedRegex(@"^[\w.]+\.(\w+Exception)$")]
+    private static partial Regex ExceptionType();
+
+    /// <summary>A class and a method. Only the names of tests contain underscores.</summary>
+    [GeneratedRegex(@"`([A-Z]\w+)\.([A-Z]\w*_\w+)`")]
+    private static partial Regex TestName();
+}
