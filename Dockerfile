@@ -1,4 +1,4 @@
-# A silo as an image. compose.yaml runs three of them with PostgreSQL; docs/library/operations.md says how.
+# A silo as an image. compose.yaml runs three of them with PostgreSQL; docs/laboratory/host.md says how.
 FROM mcr.microsoft.com/dotnet/sdk:10.0 AS build
 WORKDIR /source
 COPY . .

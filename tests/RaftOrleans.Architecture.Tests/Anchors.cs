@@ -10,7 +10,7 @@ internal static partial class Anchors
         List<string> anchors = [];
         foreach (Match heading in Headings().Matches(FencedCode().Replace(page.ReplaceLineEndings("\n"), string.Empty)))
         {
-            string text = LinkTargets().Replace(heading.Groups[1].Value.Trim(), string.Empty);
+            string text = LinkTargets().Replace(heading.Groups["text"].Value.Trim(), string.Empty);
             string plain = Punctuation().Replace(string.Concat(text.Select(char.ToLowerInvariant)), string.Empty).Replace(' ', '-');
             string anchor = plain;
             for (int repetition = 1; anchors.Contains(anchor); repetition++)
@@ -27,7 +27,7 @@ internal static partial class Anchors
     [GeneratedRegex("^```.*?^```", RegexOptions.Multiline | RegexOptions.Singleline)]
     private static partial Regex FencedCode();
 
-    [GeneratedRegex("^#{1,6} (.+)$", RegexOptions.Multiline)]
+    [GeneratedRegex("^#{1,6} (?<text>.+)$", RegexOptions.Multiline | RegexOptions.ExplicitCapture)]
     private static partial Regex Headings();
 
     [GeneratedRegex(@"(?<=\])\([^)]*\)")]

@@ -34,17 +34,28 @@ public partial class DocumentationTests
             foreach (Match match in Links().Matches(File.ReadAllText(file)))
             {
                 links++;
-                string target = Path.Combine(Path.GetDirectoryName(file)!, match.Groups[1].Value);
-                if (!File.Exists(target) && !Directory.Exists(target))
+                (string path, string anchor) = (match.Groups[1].Value, match.Groups[2].Value);
+                string target = path.Length == 0 ? file : Path.Combine(Path.GetDirectoryName(file)!, path);
+                bool leadsSomewhere = anchor.Length > 0 && target.EndsWith(".md", StringComparison.Ordinal)
+                    ? File.Exists(target) && Anchors.Of(File.ReadAllText(target)).Contains(anchor)
+                    : Path.Exists(target);
+                if (!leadsSomewhere)
                 {
-                    broken.Add($"{Repository.Relative(file)}: {match.Groups[1].Value}");
+                    broken.Add($"{Repository.Relative(file)}: {match.Value[1..]}");
                 }
             }
         }
 
         Assert.True(links > 5, $"only {links} links were found");
-        Assert.Empty(broken);
+        Assert.True(broken.Count == 0, $"these links lead to no file or no heading:\n{string.Join('\n', broken)}");
     }
+
+    [Theory]
+    [InlineData("# One\r\n\r\n## The host's `raft-silo`, 2.0\r\n", "one the-hosts-raft-silo-20")]
+    [InlineData("## See [this](page.md)\n## Again\n## Again\n", "see-this again again-1")]
+    [InlineData("```sh\n# a comment\n```\n    # code\n# Heading\n", "heading")]
+    public void Headings_have_the_anchors_that_GitHub_gives_them(string page, string anchors) =>
+        Assert.Equal(anchors.Split(' '), Anchors.Of(page));
 
     private static string Read(string path) => File.ReadAllText(Path.Combine(Repository.Top, path));
 
@@ -54,7 +65,7 @@ public partial class DocumentationTests
     [GeneratedRegex(@"`(\w+)`")]
     private static partial Regex Names();
 
-    /// <summary>Links to files: no scheme, no place within a document.</summary>
-    [GeneratedRegex(@"\]\(([^)#:\s]+)(?:#[^)]*)?\)")]
+    /// <summary>Links without a scheme: the path, which is empty within a page, and the anchor.</summary>
+    [GeneratedRegex(@"\]\(([^)#:\s]*)(?:#([^)]*))?\)")]
     private static partial Regex Links();
 }
