@@ -115,7 +115,7 @@ public static class KillTableDocument
         // These are no single faults of the schedule.
         size += run.Plan.Faults.HasFlag(FaultKinds.Clocks) ? ", drifting clocks" : "";
         size += run.Plan.HasStuckDisk ? ", a stuck disk" : "";
-        return run.Plan.Faults.HasFlag(FaultKinds.YoungLeaders) ? $"{size}, new leaders harmed" : size;
+        return run.Plan.Faults.HasFlag(FaultKinds.YoungLeaders) ? $"{size}, faults aimed at new leaders" : size;
     }
 
     /// <summary>The page.</summary>
@@ -123,18 +123,22 @@ public static class KillTableDocument
     {
         StringBuilder page = new();
         page.Append(Invariant($"""
-            # Broken rules
+            # Known bugs
 
-            Known bugs of Raft implementations, each as a broken rule of the node or a broken duty of its host, and how the search finds it.
-            Made by `raft kills --masters {options.Masters} --out docs`: for each master seed, which stand {KillTableOptions.SeedsApart:N0} seeds apart, how many
-            runs it took until one violated what the bug is known to violate; the same program comes to the same numbers on every machine. How
-            many runs one seed needs is mostly luck: read the median. The smallest run is what shrinking made of the first kills; show it
-            with `raft replay docs/laboratory/{RunsDirectory}/<file>`. Nothing of this is found in the real node (see [search.md](search.md)).
-            Exploration finds some of them, too, [by trying every order of events](search.md#every-order-of-events).
+            Each bug in this table breaks one rule of the Raft node or one duty of its host. The laboratory plants them to show that
+            [the search](search.md) finds them. The search finds no violation in the correct node.
 
-            {rows.Count(row => row.IsFound)} of {rows.Count} were found from every master seed.
+            `raft kills --masters {options.Masters} --out docs/laboratory` generates this page, with the same numbers on every machine. It starts one search
+            from each master seed and counts the runs until one shows a violation that the bug is known to cause. The master seeds are
+            {KillTableOptions.SeedsApart:N0} apart. A single count is largely a matter of luck, so use the median. Bugs marked "exploration" are also found by
+            [trying every order of events](search.md#every-order-of-events).
 
-            | # | bug | what is broken | median | runs to the first kill | turns red | found by | smallest run |
+            The last column links to the smallest failing run after shrinking. The file begins with the violation and the two facts that
+            conflict. To see the whole run, use `raft replay docs/laboratory/{RunsDirectory}/<file>`.
+
+            The search found {rows.Count(row => row.IsFound)} of {rows.Count} bugs from every master seed.
+
+            | # | name | bug | median runs | runs per master seed | violated property | found by | smallest run |
             |---:|---|---|---:|---|---|---|---|
 
             """));
@@ -146,14 +150,6 @@ public static class KillTableDocument
             page.Append(row.Smallest is { } smallest
                 ? $"| {smallest.Violation!.Property} | {(Explored.Contains(row.Rule.Number) ? "search, exploration" : "search")} | [{Describe(smallest)}]({RunsDirectory}/{FileName(row.Rule)}) |\n"
                 : "| | | |\n");
-        }
-
-        page.Append("\n## What conflicts in the smallest runs\n\n");
-        foreach (KillRow row in rows.Where(row => row.Smallest is not null))
-        {
-            FailingRun smallest = row.Smallest!;
-            page.Append(Invariant($"- **{row.Rule.Number}, {row.Rule.Name}**, after {smallest.Violation!.Time.TotalMilliseconds:N1} ms: "));
-            page.Append(CultureInfo.InvariantCulture, $"{smallest.Violation.Fact}; but {smallest.Violation.Conflict.Split('\n')[0].TrimEnd(':')}\n");
         }
 
         return page.ToString();

@@ -32,7 +32,7 @@ public sealed class SearchCommandTests : IDisposable
 
         Raft shown = await RunAsync("replay", file, "--last", "5");
         shown.EndsWith(1);
-        Assert.Contains("broken is: up-to-date compares only the index", shown.Out, StringComparison.Ordinal);
+        Assert.Contains("broken is: a voter compares logs by last index only and ignores the last term", shown.Out, StringComparison.Ordinal);
         Assert.Contains(shown.Lines, line => line.StartsWith("seed 39 violates LeaderCompleteness at ", StringComparison.Ordinal));
         Assert.Contains(shown.Lines, line => line.EndsWith(", as recorded", StringComparison.Ordinal));
 

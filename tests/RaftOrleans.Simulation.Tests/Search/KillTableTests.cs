@@ -61,13 +61,11 @@ public sealed class KillTableTests
 
         string page = KillTableDocument.Of([found, missed], options);
 
-        Assert.Contains("1 of 2 were found from every master seed.", page, StringComparison.Ordinal);
+        Assert.Contains("The search found 1 of 2 bugs from every master seed.", page, StringComparison.Ordinal);
         Assert.Contains($"](broken-rules/{KillTableDocument.FileName(QuickToFind)}) |\n", page, StringComparison.Ordinal);
         Assert.Contains("| search, exploration | [", page, StringComparison.Ordinal);
         Assert.Contains($"| {HardToFind.Number} | `{HardToFind.Name}` | {HardToFind.Broken} | over 200 | none | | | |\n", page, StringComparison.Ordinal);
-        Assert.Contains($"- **{QuickToFind.Number}, {QuickToFind.Name}**, after ", page, StringComparison.Ordinal);
-        Assert.Contains(found.Smallest!.Violation!.Fact, page, StringComparison.Ordinal);
-        Assert.DoesNotContain($"**{HardToFind.Number}, ", page, StringComparison.Ordinal);
+        Assert.Contains($"| {found.Smallest!.Violation!.Property} | search", page, StringComparison.Ordinal);
     }
 
     [Fact]
