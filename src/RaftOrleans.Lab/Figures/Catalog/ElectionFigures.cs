@@ -35,12 +35,13 @@ internal static class ElectionLanFigure
     {
         Name = "election-lan",
         Title = "Time to elect a new leader in a local network, by range of election timeouts",
-        Method = "Five servers, logs of five lengths, so that two of the four survivors can win. The leader crashes at a random moment of its "
-            + "heartbeat interval, which is half the shortest timeout, after a heartbeat that all hear at once. Time is taken from the crash to "
-            + "the moment at which a server receives the first message of another leader. Plain Raft: no PreVote, no CheckQuorum, no "
-            + "stickiness, no leases. First round: it was over before any server stood for election a second time.",
+        Method = "Five servers have logs of five different lengths, so two of the four survivors can win. The leader crashes at a random moment "
+            + "after a heartbeat that all servers receive simultaneously. The heartbeat interval is half the minimum election timeout. A trial "
+            + "measures the time from the crash until a server receives a message from a new leader. PreVote, CheckQuorum, stickiness and leases "
+            + "are off. The column first_round is the fraction of trials in which no server started a second election.",
         Source = "Raft paper, section 9.3, figure 16",
-        Fitted = "one-way latency 0.5 to 6.5 ms, 1.5 ms for a voter's disk, timers up to 0.08 ms late, each drawn evenly; the same in all rows",
+        Fitted = "one-way latency of 0.5 to 6.5 ms, 1.5 ms for a voter's disk, and timers up to 0.08 ms late; all ranges are uniform and apply "
+            + "to every row",
         ModelTolerance = .05,
         Rows =
         [
@@ -95,9 +96,9 @@ internal static class ElectionWanFigure
     {
         Name = "election-wan",
         Title = "Time to elect a leader in a wide area network, by number of failed servers",
-        Method = "Five servers with equal logs, of which none, one or two are down. Every message takes 30 to 40 ms, election timeouts are 300 to "
-            + "600 ms, disks and processors take no time, each drawn evenly. All timers start at time zero; time is taken until a candidate has "
-            + "the votes of a majority. Plain Raft, as in election-lan.",
+        Method = "Five servers have equal logs, and up to two of them are down. Latency is uniform between 30 and 40 ms, and election timeouts "
+            + "between 300 and 600 ms. Disks and processors take no time. All timers start together, and a trial ends when a candidate has a "
+            + "majority. PreVote, CheckQuorum, stickiness and leases are off.",
         Source = "dissertation, chapter 9",
         Rows =
         [

@@ -1,6 +1,6 @@
 namespace RaftOrleans.Lab;
 
-/// <summary>Split votes and the earliest of several timeouts: closed forms, and the same measured (dissertation, chapter 9).</summary>
+/// <summary>Split votes and the earliest of several timeouts: formulas and measurements (dissertation, chapter 9).</summary>
 internal static class SplitVotesFigure
 {
     private const int Trials = 10_000;
@@ -13,10 +13,10 @@ internal static class SplitVotesFigure
     public static Figure Make() => new()
     {
         Name = "split-votes",
-        Title = "Split votes and the earliest of several timeouts: closed forms, and the same measured",
-        Method = "Real nodes with equal logs; timeouts drawn evenly from a range, every message takes the same share of the range, disks take no "
-            + "time, all timers start at time zero. A vote is split where the first term gets no leader. Earliest: where in the range, from 0 "
-            + "to 1, the first server stands for election.",
+        Title = "Split votes and the earliest of several timeouts: formulas and measurements",
+        Method = "The servers have equal logs, and all timers start together. Timeouts are uniform within a range, latency is a fixed fraction "
+            + "of that range, and disks take no time. A vote is split if the first term has no leader. The 'earliest' rows show how far into the "
+            + "range, from 0 to 1, the first election starts.",
         Source = "dissertation, chapter 9",
         SweptName = "one-way latency, share of the range of timeouts",
         Rows =

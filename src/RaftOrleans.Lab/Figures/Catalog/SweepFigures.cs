@@ -4,6 +4,7 @@ namespace RaftOrleans.Lab;
 internal static class SweepFigures
 {
     private const int Trials = 1_000;
+    private const string LanSetup = "The setup is election-lan with equal logs and timeouts of 150 to 300 ms. ";
     private static readonly double[] Latencies = [1, 2, 5, 10, 20, 40];
 
     /// <summary>In an election that loses nearly everything the end may be far; what has none by then counts as this long.</summary>
@@ -16,36 +17,33 @@ internal static class SweepFigures
     public static IEnumerable<Figure> All()
     {
         yield return Make(
-            "sweep-terms", "Time to elect a leader where servers begin in different terms", "highest initial term",
-            "As election-wan with no server down, but each server begins in a term drawn evenly from 0 to the one of the row.",
+            "sweep-terms", "Time to elect a leader when servers start in different terms", "highest initial term",
+            "The setup is election-wan with all servers running. Each server starts in a random term between 0 and the given value.",
             [0, 1, 2, 5, 10, 100], terms => Wan with { TermSpread = (int)terms });
         yield return Make(
-            "sweep-latency", "Time to elect a new leader where two of five servers are far away", "added one-way latency, ms",
-            "As election-lan with timeouts of 150 to 300 ms and equal logs, but messages from and to two servers take longer from the crash on.",
+            "sweep-latency", "Time to elect a new leader when two of five servers are far away", "added one-way latency, ms",
+            LanSetup + "After the crash, messages to and from two servers take longer.",
             [0, 10, 20, 40, 80, 120], delay => Lan with { Far = 2, FarDelay = TimeSpan.FromMilliseconds(delay) });
         yield return Make(
-            "sweep-loss", "Time to elect a new leader where messages are lost", "share of messages that are lost",
-            "As election-lan with timeouts of 150 to 300 ms and equal logs, but messages are lost from the crash on. A candidate asks "
-            + "again after every heartbeat interval.",
+            "sweep-loss", "Time to elect a new leader when messages are lost", "fraction of messages lost",
+            LanSetup + "After the crash, the network drops messages at random. Candidates resend their requests after every heartbeat interval.",
             [0, .1, .2, .3, .5, .7, .8], loss => Lan with { Loss = loss });
         yield return Make(
-            "sweep-clocks", "Time to elect a new leader where clocks run wrong", "largest drift, share",
-            "As election-lan with timeouts of 150 to 300 ms and equal logs, but from the crash on each clock runs too fast or too "
-            + "slow, by a share drawn evenly up to the one of the row.",
+            "sweep-clocks", "Time to elect a new leader when clocks drift", "maximum drift, fraction",
+            LanSetup + "After the crash, each clock runs fast or slow by a random amount up to the given limit.",
             [0, .01, .05, .1, .2, .3, .4], drift => Lan with { ClockDrift = drift });
         yield return Make(
-            "sweep-followers", "Time to elect a new leader where a follower is down too", "followers that are down",
-            "As election-lan with timeouts of 150 to 300 ms and equal logs, but so many of the four followers are down.",
+            "sweep-followers", "Time to elect a new leader when a follower is also down", "followers down",
+            LanSetup + "The given number of followers are down.",
             [0, 1], failed => Lan with { Failed = (int)failed });
         yield return Make(
-            "sweep-fixed", "Time to elect a new leader where timeouts stay as they are", "shortest one-way latency, ms",
-            "As election-lan with timeouts of 150 to 300 ms and equal logs, but each message takes once to twice the latency of the row. The "
-            + "same as sweep-adaptive, to compare with.",
+            "sweep-fixed", "Time to elect a new leader with fixed timeouts", "minimum one-way latency, ms",
+            LanSetup + "Each message takes between one and two times the given latency. This is the baseline for sweep-adaptive.",
             Latencies, Slow);
         yield return Make(
-            "sweep-adaptive", "Time to elect a new leader where timeouts follow the network", "shortest one-way latency, ms",
-            $"As sweep-fixed, but the shortest timeout is {AdaptiveTimeouts.Factor} times the longest of {AdaptiveTimeouts.Measured} round trips, "
-            + "measured before the crash, and the longest timeout is twice that.",
+            "sweep-adaptive", "Time to elect a new leader with adaptive timeouts", "minimum one-way latency, ms",
+            $"The setup is sweep-fixed, but the minimum timeout is {AdaptiveTimeouts.Factor} times the longest of {AdaptiveTimeouts.Measured} "
+            + "round trips measured before the crash. The maximum timeout is twice the minimum.",
             Latencies, Slow, AdaptiveTimeouts.Adapt);
     }
 
