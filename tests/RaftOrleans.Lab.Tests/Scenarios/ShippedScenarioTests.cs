@@ -74,11 +74,12 @@ public sealed class ShippedScenarioTests
     public void The_documentation_lists_every_scenario_and_every_key()
     {
         string docs = File.ReadAllText(RepositoryFiles.Path("docs", "laboratory", "scenarios.md"));
+        string format = File.ReadAllText(RepositoryFiles.Path("docs", "reference", "scenario-format.md"));
 
         Assert.All(ScenarioLibrary.Shipped.LoadAll(), scenario => Assert.Contains($"`{scenario.Name}`", docs, StringComparison.Ordinal));
         Assert.All(
             ScenarioGrammar.ActionNames.Concat(ScenarioGrammar.FactNames).Concat(ScenarioGrammar.Root.Fields.Select(field => field.Name)),
-            key => Assert.Contains($"`{key}", docs, StringComparison.Ordinal));
+            key => Assert.Contains($"`{key}", format, StringComparison.Ordinal));
     }
 
     [Fact]
