@@ -56,7 +56,7 @@ public static class LabEvents
     /// <summary>Whether an event tells that its node has become the leader of its term.</summary>
     public static bool IsElection(LabEvent labEvent) =>
         labEvent is { Kind: LabEventKind.Node, Name: nameof(TraceKind.RoleChanged) }
-            && labEvent.Details.StartsWith($"{labEvent.Node} is {Name(Role.Leader)} ", StringComparison.Ordinal);
+            && labEvent.Details.Contains($" is {Name(Role.Leader)} in term ", StringComparison.Ordinal);
 
     /// <summary>Whether an event is kept although many follow it: faults and controls, elections, memberships, violations.</summary>
     public static bool Matters(LabEvent labEvent) => labEvent.Kind switch

@@ -25,20 +25,7 @@ public static class ChecksTexts
         _ => Words.Sentence(Words.Of(property)),
     };
 
-    public static string Meaning(SafetyProperty property) => property switch
-    {
-        SafetyProperty.ElectionSafety => "At most one leader in a term.",
-        SafetyProperty.LeaderAppendOnly => "A leader never removes entries of its own log.",
-        SafetyProperty.LogMatching => "Logs that share an entry are equal up to it.",
-        SafetyProperty.LeaderCompleteness => "A new leader holds all that was committed before.",
-        SafetyProperty.StateMachineSafety => "No two nodes apply different commands at one index.",
-        SafetyProperty.CommittedOnQuorum => "A committed entry never changes.",
-        SafetyProperty.Monotonicity => "Terms, votes and commit indexes never go back.",
-        SafetyProperty.SnapshotWithinApplied => "A snapshot stands for nothing that was not applied.",
-        SafetyProperty.NodeIntegrity => "No node meets a state that its code holds impossible.",
-        SafetyProperty.Linearizability => "Clients see one copy that changes at one moment per operation.",
-        _ => "",
-    };
+    public static string Meaning(SafetyProperty property) => SafetyPromises.Of(property);
 
     public static string Name(CheckState state) => state switch
     {

@@ -64,8 +64,7 @@ internal sealed partial class ControlGrain
         CheckExists();
         State.Links = [];
         Steps?.Done(_clock.Now, NodeId.None, TraceEvents.Network, "heal", isFaulty: false);
-        await PutIntoForceAsync();
-        await ReportAsync(LabEvents.Network(_clock.Now, "Healed", "all links are well"));
+        await PutIntoForceAsync(LabEvents.Network(_clock.Now, "Healed", "all links are well"));
     }
 
     private Task ChangeLinkAsync(
@@ -98,8 +97,14 @@ internal sealed partial class ControlGrain
         change(links);
         State.Links = links.Links;
         Steps?.Done(_clock.Now, NodeId.None, TraceEvents.Network, $"{what}: {details}", State.Links.Count > 0);
+        await PutIntoForceAsync(LabEvents.Network(_clock.Now, what, details));
+    }
+
+    /// <param name="change">Its time is taken before the nodes hear of it, so that it precedes its effects.</param>
+    private async Task PutIntoForceAsync(LabEvent change)
+    {
         await PutIntoForceAsync();
-        await ReportAsync(LabEvents.Network(_clock.Now, what, details));
+        await ReportAsync(change);
     }
 
     /// <summary>Completes when all nodes that can be reached know the faults; the others ask when they wake.</summary>

@@ -1,3 +1,6 @@
+using RaftOrleans.Lab;
+
+// The namespace under which it was released.
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>
@@ -49,7 +52,11 @@ public sealed record StoryPart(LabEvent Headline, IReadOnlyList<LabEvent> Steps,
         {
             if (election.Count > 0)
             {
-                parts.Add(new StoryPart(election.FindLast(LabEvents.IsElection) ?? election[0], [.. election], isOver));
+                // That a leader steps down says more than that it enters a term.
+                LabEvent first = election is [{ Name: nameof(TraceKind.TermChanged) } entering, ..]
+                    ? election.Find(step => step.Node == entering.Node && step.Name == nameof(TraceKind.RoleChanged)) ?? entering
+                    : election[0];
+                parts.Add(new StoryPart(election.FindLast(LabEvents.IsElection) ?? first, [.. election], isOver));
                 election.Clear();
             }
         }
