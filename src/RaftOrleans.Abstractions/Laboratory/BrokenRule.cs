@@ -109,9 +109,10 @@ public sealed record BrokenRule(int Number, string Name, string Broken, IReadOnl
             [StateMachineSafety]) { Section = "paper 2", Host = new ChangesOneCopy() },
     ];
 
-    /// <summary>Finds one by its number or name.</summary>
+    /// <summary>Finds one by its number, or by its name in any case.</summary>
     public static BrokenRule? Find(string numberOrName) => All.FirstOrDefault(
-        rule => rule.Name == numberOrName || rule.Number.ToString(CultureInfo.InvariantCulture) == numberOrName);
+        rule => rule.Name.Equals(numberOrName, StringComparison.OrdinalIgnoreCase)
+            || rule.Number.ToString(CultureInfo.InvariantCulture) == numberOrName);
 }
 
 /// <summary>The duties of a host, on which a node's safety and liveness depend. The laboratory can override one at a time.</summary>

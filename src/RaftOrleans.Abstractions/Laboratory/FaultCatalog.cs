@@ -62,7 +62,7 @@ public static class FaultCatalog
     public static FaultDescription Of(FaultKinds kind) => All.First(fault => fault.Kind == kind);
 
     /// <summary>Finds a kind by its word, or null.</summary>
-    public static FaultDescription? Find(string name) => All.FirstOrDefault(fault => fault.Name == name);
+    public static FaultDescription? Find(string name) => All.FirstOrDefault(fault => fault.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
 
     /// <summary>The kinds in a set, in the order of their flags.</summary>
     public static IEnumerable<FaultDescription> In(FaultKinds kinds) => All.Where(fault => kinds.HasFlag(fault.Kind));

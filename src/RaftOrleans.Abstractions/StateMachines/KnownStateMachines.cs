@@ -8,7 +8,7 @@ namespace RaftOrleans.Lab;
 /// <summary>The words of the key-value store. It has commands and routes of its own besides, which know more.</summary>
 internal static class KeyValueDefinition
 {
-    private static readonly JsonSerializerOptions Json = new() { PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower };
+    private static readonly JsonSerializerOptions Json = new(ReadableJsonEncoder.Options) { PropertyNamingPolicy = JsonNamingPolicy.SnakeCaseLower };
 
     public static StateMachineDefinition Instance { get; } = new()
     {
@@ -42,7 +42,7 @@ internal static class KeyValueDefinition
         }
         catch (JsonException)
         {
-            return JsonSerializer.Serialize(word);
+            return JsonSerializer.Serialize(word, ReadableJsonEncoder.Options);
         }
     }
 
@@ -136,13 +136,14 @@ internal static class DocumentsDefinition
         }
 
         DocumentAnswer answer = DocumentAnswer.Read(bytes);
-        return new StateMachineResult(true, JsonSerializer.Serialize(new
+        var documents = new
         {
             documents = answer.Documents.ToDictionary(
                 document => document.Name,
                 document => new { version = document.Version, bytes = document.Content.Length, text = TextOf(document.Content.Span) }),
             has_more = answer.HasMore,
-        }));
+        };
+        return new StateMachineResult(true, JsonSerializer.Serialize(documents, ReadableJsonEncoder.Options));
     }
 
     /// <returns>The content as text; null if it is none.</returns>

@@ -155,7 +155,7 @@ public sealed record StateMachineResult(bool Success, string Json)
             Dictionary<string, JsonElement> members = JsonSerializer.Deserialize<Dictionary<string, JsonElement>>(result.Span)
                 ?? throw new JsonException("null is no object");
             bool isDone = !members.Remove("ok", out JsonElement ok) || ok.ValueKind != JsonValueKind.False;
-            return new StateMachineResult(isDone, JsonSerializer.Serialize(members));
+            return new StateMachineResult(isDone, JsonSerializer.Serialize(members, ReadableJsonEncoder.Options));
         }
         catch (JsonException error)
         {

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Encodings.Web;
+using System.Text.Json;
 
 namespace RaftOrleans.Lab;
 
@@ -14,6 +15,9 @@ public sealed class ReadableJsonEncoder : JavaScriptEncoder
 
     /// <summary>The only one there needs to be.</summary>
     public static ReadableJsonEncoder Instance { get; } = new();
+
+    /// <summary>For JSON that people may read, such as a value in a log.</summary>
+    internal static JsonSerializerOptions Options { get; } = new() { Encoder = Instance };
 
     /// <inheritdoc/>
     public override int MaxOutputCharactersPerInputCharacter => Escapes.MaxOutputCharactersPerInputCharacter;

@@ -3,8 +3,9 @@ using System.Text;
 namespace RaftOrleans.Lab;
 
 /// <summary>
-/// Splits a command into words as a shell does: single and double quotes, backslash. A word that begins like a JSON object or array goes to its
-/// closing bracket with its quotes kept, so that <c>set x {"a": 1}</c> needs no quotes.
+/// Splits a command into words at spaces, except in single or double quotes. A backslash escapes only a space or a quote, so that
+/// <c>C:\temp\new</c> stays as it is. A word that begins like a JSON object or array goes to its closing bracket with its quotes kept, so
+/// that <c>set x {"a": 1}</c> needs no quotes.
 /// </summary>
 public static class CommandText
 {
@@ -41,7 +42,7 @@ public static class CommandText
                 case '\'' or '"':
                     Quoted(line, ref at, c, word);
                     break;
-                case '\\' when at < line.Length:
+                case '\\' when at < line.Length && (line[at] is '\'' or '"' || char.IsWhiteSpace(line[at])):
                     word.Append(line[at++]);
                     break;
                 default:

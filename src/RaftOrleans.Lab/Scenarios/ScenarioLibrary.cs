@@ -73,7 +73,7 @@ public sealed class ScenarioLibrary(string directory)
                     LabFailure.NotFound, $"there is no file '{nameOrFile}'{(File.Exists(nameOrFile + HiddenExtension) ? $", but '{nameOrFile}{HiddenExtension}'" : "")}");
         }
 
-        if (Files.FirstOrDefault(file => Path.GetFileNameWithoutExtension(file) == nameOrFile) is { } named)
+        if (Files.FirstOrDefault(file => Path.GetFileNameWithoutExtension(file).Equals(nameOrFile, StringComparison.OrdinalIgnoreCase)) is { } named)
         {
             return ScenarioFile.Load(named);
         }

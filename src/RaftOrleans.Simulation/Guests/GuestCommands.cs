@@ -73,7 +73,7 @@ internal sealed class GuestKeyValues : GuestCommands
         ? KeyValueResultWriter.Value(KeyValueStatus.Ok, JsonText(found))
         : KeyValueResultWriter.NotFound;
 
-    private static byte[] JsonText(JsonElement value) => Encoding.UTF8.GetBytes(JsonSerializer.Serialize(value));
+    private static byte[] JsonText(JsonElement value) => Encoding.UTF8.GetBytes(JsonSerializer.Serialize(value, ReadableJsonEncoder.Options));
 
     /// <summary>The command of a logged write, or null where it is something else.</summary>
     private static ReadOnlyMemory<byte>? Translate(JsonElement? logged)

@@ -117,7 +117,7 @@ public sealed class RunReport
                 new HtmlCell(entry.Place, HtmlTone.Muted),
                 entry.What,
                 entry.Verdict is { } verdict ? Verdict(verdict) : "",
-                new HtmlCell(entry.Say ?? "", HtmlTone.Muted),
+                new HtmlCell($"{entry.Question} {entry.Say}".Trim(), HtmlTone.Muted),
             ]));
         if (_evidence.Timeline.Count > MaxTimelineRows)
         {

@@ -91,6 +91,10 @@ public sealed record TimelineEntry(
 {
     public double TimeMs => Time.TotalMilliseconds;
 
+    /// <summary>The question that <see cref="Say"/> answers, or null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Question { get; init; }
+
     /// <summary>The point at which it began, after its condition had come to hold; null outside the simulated world.</summary>
     [JsonIgnore]
     public RunPoint? Begun { get; init; }

@@ -85,7 +85,8 @@ internal sealed class ScenarioLogComparer(ScenarioRun run)
             }
         }
 
-        return new Finding(true, $"{writes.Count} acknowledged writes are in the logs of {run.Roles.Describe([.. running.Select(node => node.Id)])}");
+        string kept = writes.Count == 1 ? "1 acknowledged write is" : $"{writes.Count} acknowledged writes are";
+        return new Finding(true, $"{kept} in the logs of {run.Roles.Describe([.. running.Select(node => node.Id)])}");
     }
 
     /// <summary>Two nodes that know different entries to be committed at the same index, in words; null where there are none.</summary>

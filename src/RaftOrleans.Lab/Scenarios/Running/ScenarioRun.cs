@@ -218,14 +218,15 @@ internal sealed class ScenarioRun
 
         string done = report.What.Length == 0 && report.Statement is not null ? report.Statement : report.What;
         string what = (condition + done).TrimEnd(' ', ':');
-        Tell(new TimelineEntry(place, step.Line, Elapsed, step.Say, what, verdict, verdict is null ? null : report.Finding.Words) { Begun = begun });
+        string? facts = verdict is null ? null : report.Finding.Words;
+        Tell(new TimelineEntry(place, step.Line, Elapsed, step.Say, what, verdict, facts) { Question = step.Question, Begun = begun });
         return null;
     }
 
     private string Stop(ScenarioStep step, string place, string statement, string words)
     {
         _expectations.Add(new ExpectationResult(place, step.Line, Elapsed, ScenarioVerdict.Broken, statement, words));
-        Tell(new TimelineEntry(place, step.Line, Elapsed, step.Say, statement, ScenarioVerdict.Broken, words));
+        Tell(new TimelineEntry(place, step.Line, Elapsed, step.Say, statement, ScenarioVerdict.Broken, words) { Question = step.Question });
         return $"{place}: {words}";
     }
 

@@ -123,12 +123,16 @@ internal static class EventHistory
         };
     }
 
-    private static string? Text(JsonNode? value) => value?.ToJsonString();
+    /// <summary>Keys and values are printed, and the default encoder escapes every apostrophe and accent.</summary>
+    internal static JsonSerializerOptions Readable { get; } =
+        new(JsonSerializerOptions.Default) { Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
+
+    private static string? Text(JsonNode? value) => value?.ToJsonString(Readable);
 
     /// <summary>The name of a key. Keys that would have the same name, such as 7 and "7", get different ones.</summary>
     private static string NameOf(JsonNode key, Dictionary<string, string> names)
     {
-        string json = key.ToJsonString();
+        string json = key.ToJsonString(Readable);
         string name = key.ToString();
         return names.TryAdd(name, json) || names[name] == json ? name : json;
     }
@@ -259,13 +263,13 @@ internal static class AppendedTexts
             {
                 if (next[at] == 0)
                 {
-                    return JsonSerializer.Serialize(new[] { text });
+                    return JsonSerializer.Serialize(new[] { text }, EventHistory.Readable);
                 }
 
                 pieces.Add(text.Substring(at, next[at]));
             }
 
-            return JsonSerializer.Serialize(pieces);
+            return JsonSerializer.Serialize(pieces, EventHistory.Readable);
         }
     }
 }
