@@ -47,6 +47,7 @@ public static class RaftApiExtensions
         app.UseMiddleware<HostGuard>();
         app.UseMiddleware<NodePortMiddleware>();
         app.UseMiddleware<TokenGuard>();
+        app.UseMiddleware<CrashedNodeGuard>();
         return app.UseRouting();
     }
 
@@ -61,8 +62,8 @@ public static class RaftApiExtensions
         StateMachineRoutes.MapList(new ApiRoutes(routes, "State machines"));
         WorldRoutes.Map(new ApiRoutes(routes, "World"));
         SteppingRoutes.Map(new ApiRoutes(routes, "World"));
-        MapGroup(routes.MapGroup("/api"), "");
-        RouteGroupBuilder group = routes.MapGroup(ApiPaths.Group);
+        MapGroup(routes.MapGroup("/api").WithMetadata(NumberedCalls.Mark), "");
+        RouteGroupBuilder group = routes.MapGroup(ApiPaths.Group).WithMetadata(NumberedCalls.Mark);
         HealthRoutes.Map(new ApiRoutes(group, "Health of a group"));
         MapGroup(group, " of a group");
         routes.MapApiDescription();

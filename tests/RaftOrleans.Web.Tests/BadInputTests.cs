@@ -43,7 +43,7 @@ public sealed class BadInputTests : ApiTest
     [InlineData("/api/append", """{"key": "x"}""", "value", "value is missing")]
     [InlineData("/api/cas", """{"key": "x", "value": 1}""", "expected", "expected is missing")]
     [InlineData("/api/cas", """{"key": "x", "expected": "\udc00", "value": 1}""", "expected", "expected is refused")]
-    [InlineData("/api/control/crash", "{}", "node", "node is missing, wanted is n1, n2, ..., leader, follower, random or all")]
+    [InlineData("/api/control/crash", "{}", "node", "node is missing, wanted is n1, n2, ..., leader, follower, random, crashed or all")]
     [InlineData("/api/control/crash", """{"node": "nobody"}""", "node", "'nobody' names no node")]
     [InlineData("/api/control/crash", """{"node": ["n1"]}""", "node", "node is an array")]
     [InlineData("/api/control/crash", """{"node": "n1", "nodes": "n2"}""", "nodes", "there is no field 'nodes' here, allowed is node")]

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace RaftOrleans.Lab;
 
 /// <summary>How a group is made.</summary>
@@ -26,6 +28,10 @@ public sealed record GroupSpecification
 
     /// <summary>The state machine it replicates: a name of <see cref="StateMachineRegistry"/>. Default the key-value store.</summary>
     public string StateMachine { get; init; } = StateMachineRegistry.KeyValue;
+
+    /// <summary>Whether the REST API, the console and the dashboard call its nodes 1, 2, 3 instead of n1, n2, n3. Default false.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool NumberedNodes { get; init; }
 
     /// <summary>A known bug of its nodes or hosts: number or name of a <see cref="Simulation.BrokenRule"/>. Simulated world only.</summary>
     public string? BrokenRule { get; init; }

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace RaftOrleans.Lab;
 
 /// <summary>The state of a group at one moment.</summary>
@@ -7,6 +9,10 @@ public sealed record GroupStatus(string Group, TimeSpan Time, IReadOnlyList<Node
 {
     /// <summary>The name of the state machine that the group replicates.</summary>
     public string StateMachine { get; init; } = StateMachineRegistry.KeyValue;
+
+    /// <summary>The group's <see cref="GroupSpecification.NumberedNodes"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool NumberedNodes { get; init; }
 
     /// <summary>The running leader of the highest term, or none. In a partition an older leader may believe that it still leads.</summary>
     public NodeId Leader => Nodes

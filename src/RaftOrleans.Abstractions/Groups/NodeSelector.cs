@@ -3,7 +3,7 @@ namespace RaftOrleans.Lab;
 /// <summary>A node by its name or its current role, which only the world knows: users think "the leader", not "n2".</summary>
 public sealed record NodeSelector
 {
-    private const string Allowed = "n1, n2, ..., leader, follower, random or all";
+    private const string Allowed = "n1, n2, ..., leader, follower, random, crashed or all";
 
     private readonly Part _part;
     private readonly NodeId _node;
@@ -21,6 +21,7 @@ public sealed record NodeSelector
         Follower,
         Random,
         All,
+        Crashed,
     }
 
     /// <summary>The current leader.</summary>
@@ -35,16 +36,19 @@ public sealed record NodeSelector
     /// <summary>Every node.</summary>
     public static NodeSelector All { get; } = new(Part.All);
 
+    /// <summary>Every node that has crashed.</summary>
+    public static NodeSelector Crashed { get; } = new(Part.Crashed);
+
     /// <summary>Whether it is the name of a node, not a role such as the leader.</summary>
     public bool IsNamed => _part == Part.Named;
 
     /// <summary>Whether it can mean more than one node.</summary>
-    public bool IsMany => _part == Part.All;
+    public bool IsMany => _part is Part.All or Part.Crashed;
 
     /// <summary>This node.</summary>
     public static NodeSelector Of(NodeId node) => new(Part.Named, node);
 
-    /// <summary>Reads <c>n3</c>, <c>3</c>, <c>leader</c>, <c>follower</c>, <c>random</c> or <c>all</c>, in any case of letters.</summary>
+    /// <summary>Reads <c>n3</c>, <c>3</c>, <c>leader</c>, <c>follower</c>, <c>random</c>, <c>crashed</c> or <c>all</c>, in any case.</summary>
     /// <exception cref="LabException">It is none of these (<see cref="LabFailure.Invalid"/>).</exception>
     public static NodeSelector Parse(string? text)
     {
@@ -55,6 +59,7 @@ public sealed record NodeSelector
             "follower" => Follower,
             "random" => Random,
             "all" => All,
+            "crashed" => Crashed,
             _ => NodeId.TryParse(word, out NodeId node)
                 ? Of(node)
                 : throw new LabException(LabFailure.Invalid, $"'{text}' names no node, allowed is {Allowed}"),
@@ -81,6 +86,7 @@ public sealed record NodeSelector
         {
             Part.Leader => leader.IsNone ? [] : [leader],
             Part.Follower => [.. fitting.Select(node => node.Id).Where(id => id != leader)],
+            Part.Crashed => [.. fitting.Where(static node => node.Health == NodeHealth.Crashed).Select(static node => node.Id)],
             _ => [.. fitting.Select(node => node.Id)],
         };
 
@@ -91,13 +97,13 @@ public sealed record NodeSelector
                 $"group '{status.Group}' has no node for '{this}' just now: {Describe(status)}");
         }
 
-        return _part is Part.All or Part.Leader ? candidates : [candidates[random.Next(candidates.Count)]];
+        return IsMany || _part == Part.Leader ? candidates : [candidates[random.Next(candidates.Count)]];
     }
 
     /// <summary>The one node meant.</summary>
     /// <param name="random">Draws where there is a choice.</param>
     /// <param name="fits">Which nodes the action makes sense for; null for every node.</param>
-    /// <exception cref="LabException">As <see cref="Resolve"/>, and for <c>all</c> (<see cref="LabFailure.Invalid"/>).</exception>
+    /// <exception cref="LabException">As <see cref="Resolve"/>, and for <c>all</c> and <c>crashed</c> (<see cref="LabFailure.Invalid"/>).</exception>
     public NodeId ResolveOne(GroupStatus status, Random random, Func<NodeStatus, bool>? fits = null) =>
         IsMany
             ? throw new LabException(LabFailure.Invalid, $"'{this}' is more than one node, and one is wanted here")
@@ -110,6 +116,7 @@ public sealed record NodeSelector
         Part.Leader => "leader",
         Part.Follower => "follower",
         Part.Random => "random",
+        Part.Crashed => "crashed",
         _ => "all",
     };
 

@@ -170,7 +170,7 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
     {
         CheckExists();
         NodeStatus[] nodes = await Task.WhenAll(_members.Select(StatusAsync));
-        return new GroupStatus(_name, _clock.Now, nodes) { StateMachine = State.Group!.StateMachine };
+        return new GroupStatus(_name, _clock.Now, nodes) { StateMachine = State.Group!.StateMachine, NumberedNodes = State.Group.NumberedNodes };
     }
 
     public Task Crash(NodeId node)

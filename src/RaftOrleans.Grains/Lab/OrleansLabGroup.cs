@@ -4,7 +4,7 @@ using System.Runtime.CompilerServices;
 namespace RaftOrleans.Grains;
 
 /// <summary>The controls of one group, over its grains.</summary>
-internal sealed partial class OrleansLabGroup : ILabGroup, IRepairableGroup
+internal sealed partial class OrleansLabGroup : ILabGroup, IRepairableGroup, INodeNaming
 {
     private static readonly TimeSpan DefaultWithin = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan RawWithin = TimeSpan.FromSeconds(1);
@@ -47,8 +47,17 @@ internal sealed partial class OrleansLabGroup : ILabGroup, IRepairableGroup
             _hint.Leads(status.Leader);
         }
 
+        if (_specification is { } known && known.NumberedNodes != status.NumberedNodes)
+        {
+            // Another client has deleted the group and created a new one.
+            Forget();
+        }
+
         return status;
     }
+
+    public async ValueTask<bool> HasNumberedNodesAsync(CancellationToken cancellationToken) =>
+        (await SpecificationAsync(cancellationToken)).NumberedNodes;
 
     public async Task<string> GetStateMachineAsync(CancellationToken cancellation = default) =>
         (await SpecificationAsync(cancellation)).StateMachine;

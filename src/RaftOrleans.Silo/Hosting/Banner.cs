@@ -11,15 +11,17 @@ internal static class Banner
     /// <summary>The address that the console uses without <c>--server</c>.</summary>
     private const string ConsoleDefault = "http://127.0.0.1:8080";
 
-    /// <summary>Prints it. Groups that existed before have the number of nodes in <paramref name="kept"/>.</summary>
+    /// <summary>Prints it. Groups that existed before have their status in <paramref name="kept"/>.</summary>
     public static void Write(
-        TextWriter output, SiloSettings settings, IReadOnlyDictionary<string, int> kept, string world, string storage, Listeners listeners)
+        TextWriter output, SiloSettings settings, IReadOnlyDictionary<string, GroupStatus> kept, string world, string storage, Listeners listeners)
     {
         bool hasToken = settings.Http.Token is not null;
         Line("World", world);
         foreach (GroupSpecification group in settings.Groups)
         {
-            Line("Group", $"{group.Name}: {Nodes(group.Name, kept.GetValueOrDefault(group.Name, group.Nodes), listeners)}");
+            GroupStatus? earlier = kept.GetValueOrDefault(group.Name);
+            string nodes = Nodes(group.Name, earlier?.Nodes.Count ?? group.Nodes, listeners);
+            Line("Group", $"{group.Name}: {(earlier?.NumberedNodes ?? group.NumberedNodes ? NumberedNodes.InSentence(nodes) : nodes)}");
         }
 
         Line("Storage", storage);
@@ -85,6 +87,11 @@ internal static class KeptSettings
         {
             lines.Add(
                 $"{wanted.Name} replicates '{status.StateMachine}', not '{wanted.StateMachine}'; only a new group can have another state machine");
+        }
+
+        if (status.NumberedNodes != wanted.NumberedNodes)
+        {
+            lines.Add($"{wanted.Name} names its nodes {(status.NumberedNodes ? "1, 2, 3" : "n1, n2, n3")}; only a new group can name them otherwise");
         }
 
         foreach ((GroupOption inForce, GroupOption asked) in GroupOptions.Describe(options).Zip(GroupOptions.Describe(wanted.Options)))

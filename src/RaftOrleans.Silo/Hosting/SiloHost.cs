@@ -31,7 +31,7 @@ internal sealed class SiloHost(SiloSettings settings, TextWriter output, TextWri
             try
             {
                 await WaitForSilosAsync(lab, stopping);
-                Dictionary<string, int> kept = await CreateGroupsAsync(lab, stopping);
+                Dictionary<string, GroupStatus> kept = await CreateGroupsAsync(lab, stopping);
                 Banner.Write(output, settings, kept, $"{world.Name} ({why})", lab.Capabilities.Storage, listeners);
                 foreach (GroupSpecification group in settings.Groups)
                 {
@@ -156,10 +156,10 @@ internal sealed class SiloHost(SiloSettings settings, TextWriter output, TextWri
     }
 
     /// <summary>Creates the groups of the settings.</summary>
-    /// <returns>The groups that existed before, with the number of their nodes, which may differ from the settings.</returns>
-    private async Task<Dictionary<string, int>> CreateGroupsAsync(ILab lab, CancellationToken stopping)
+    /// <returns>The groups that existed before, with their status, which may differ from the settings.</returns>
+    private async Task<Dictionary<string, GroupStatus>> CreateGroupsAsync(ILab lab, CancellationToken stopping)
     {
-        Dictionary<string, int> kept = [];
+        Dictionary<string, GroupStatus> kept = [];
         foreach (GroupSpecification group in settings.Groups)
         {
             await UntilAsync(lab, () => CreateAsync(group), () => $"group '{group.Name}' cannot be made yet; waiting for the silos", stopping);
@@ -176,7 +176,7 @@ internal sealed class SiloHost(SiloSettings settings, TextWriter output, TextWri
             catch (LabException failure) when (failure.Reason == LabFailure.Conflict)
             {
                 // An earlier start created the group, or another silo that starts at the same time.
-                kept[group.Name] = (await lab.Group(group.Name).GetStatusAsync(stopping)).Nodes.Count;
+                kept[group.Name] = await lab.Group(group.Name).GetStatusAsync(stopping);
             }
 
             return true;

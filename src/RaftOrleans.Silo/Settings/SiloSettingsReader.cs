@@ -71,6 +71,7 @@ internal static class SiloSettingsReader
                 Name = wanted.Name ?? (place == 0 ? RaftApiOptions.DefaultGroup : ""),
                 Nodes = wanted.Nodes,
                 StateMachine = machine ?? StateMachineRegistry.KeyValue,
+                NumberedNodes = wanted.NumberedNodes,
             };
             reader.Errors.AddRange(group.Validate().Select(error => $"{key}: {error}"));
             if (groups.Exists(other => other.Name == group.Name))

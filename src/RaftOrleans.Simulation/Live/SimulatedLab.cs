@@ -334,6 +334,9 @@ public sealed partial class SimulatedLab : ILab, ITracingLab
         return _runner.MachineOf(group);
     }
 
+    /// <summary>Only in a turn.</summary>
+    internal bool HasNumberedNodes(string group) => _runner.HasNumberedNodes(group);
+
     /// <summary>A group's events. Only in a turn.</summary>
     internal EventFeed FeedOf(string group)
     {

@@ -4,7 +4,7 @@ using System.Runtime.CompilerServices;
 namespace RaftOrleans.Lab;
 
 /// <summary>The controls of one group of a simulated lab.</summary>
-internal sealed partial class SimulatedLabGroup(SimulatedLab lab, string name) : ILabGroup
+internal sealed partial class SimulatedLabGroup(SimulatedLab lab, string name) : ILabGroup, INodeNaming
 {
     /// <summary>Most entries that are read from a log at once.</summary>
     private const int MaxLogLines = 10_000;
@@ -21,7 +21,10 @@ internal sealed partial class SimulatedLabGroup(SimulatedLab lab, string name) :
         new GroupStatus(name, lab.Now, [.. group.Nodes.Select(StatusOf)])
         {
             StateMachine = lab.MachineOf(name),
+            NumberedNodes = lab.HasNumberedNodes(name),
         });
+
+    public ValueTask<bool> HasNumberedNodesAsync(CancellationToken cancellationToken) => new(InTurnAsync(_ => lab.HasNumberedNodes(name)));
 
     private NodeStatus StatusOf(SimulatedNode node) =>
         SimulatedStatus.Of(node, lab.Now, lab.MessagesOf(name)) with { SyncTime = lab.SyncTimeOf(name, node) };

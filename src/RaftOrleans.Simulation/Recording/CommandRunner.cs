@@ -7,6 +7,7 @@ internal sealed class CommandRunner(World world, StateMachineRegistry machines)
 {
     private readonly Dictionary<string, SimulatedGroup> _groups = new(StringComparer.Ordinal);
     private readonly Dictionary<string, string> _machines = new(StringComparer.Ordinal);
+    private readonly SortedSet<string> _numbered = new(StringComparer.Ordinal);
 
     /// <summary>Called with a new group before its nodes start.</summary>
     public Action<SimulatedGroup>? Prepare { get; set; }
@@ -21,6 +22,8 @@ internal sealed class CommandRunner(World world, StateMachineRegistry machines)
 
     /// <summary>The name of what a group replicates.</summary>
     public string MachineOf(string group) => _machines[group];
+
+    public bool HasNumberedNodes(string group) => _numbered.Contains(group);
 
     /// <param name="command">The command; its group and nodes must exist.</param>
     /// <param name="proposed">Gets the answer to a proposal.</param>
@@ -44,6 +47,7 @@ internal sealed class CommandRunner(World world, StateMachineRegistry machines)
                 world.RemoveGroup(group);
                 _groups.Remove(command.Group);
                 _machines.Remove(command.Group);
+                _numbered.Remove(command.Group);
                 break;
             case WorldCommand.Propose propose:
                 group.Propose(new NodeId(propose.Node), propose.Command, proposed ?? (static _ => { }));
@@ -235,6 +239,11 @@ internal sealed class CommandRunner(World world, StateMachineRegistry machines)
         if (Guest is { } guest)
         {
             settings = settings with { Guest = node => guest(specification.Name, node), StateMachine = static () => new GuestStore() };
+        }
+
+        if (specification.NumberedNodes)
+        {
+            _numbered.Add(specification.Name);
         }
 
         _machines.Add(specification.Name, specification.StateMachine);

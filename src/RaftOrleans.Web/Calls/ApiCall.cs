@@ -71,7 +71,14 @@ internal sealed class ApiCall : IDisposable
                 StatusCodes.Status404NotFound, $"'{text}' is not a node: a node is written n1, n2, n3 and so on", "node");
     }
 
-    public Task<GroupStatus> StatusAsync() => Group.GetStatusAsync(Ended);
+    public async Task<GroupStatus> StatusAsync()
+    {
+        // The guard of a node's own port has just read it.
+        GroupStatus status = Http.Features.Get<GroupStatus>() ?? await Group.GetStatusAsync(Ended);
+        Http.Features.Set<GroupStatus>(null);
+        Http.HasNumberedNodes = status.NumberedNodes;
+        return status;
+    }
 
     /// <summary>Reads the body, a JSON object with the fields of a record.</summary>
     /// <param name="isOptional">True to take no body at all for an empty object.</param>

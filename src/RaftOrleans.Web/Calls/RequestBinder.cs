@@ -1,4 +1,3 @@
-using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
@@ -93,7 +92,8 @@ internal static class RequestBinder
     {
         JsonSerializerOptions options = new(ApiJson.Options)
         {
-            Converters = { new TextConverter() },
+            // Only names of nodes may be numbers, which was checked before.
+            Converters = { new NumberAsTextConverter() },
             TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { TakeNullAsAbsent } },
         };
         options.MakeReadOnly();
@@ -120,14 +120,5 @@ internal static class RequestBinder
             reader.TokenType == JsonTokenType.Null ? usual : JsonSerializer.Deserialize<T>(ref reader, options);
 
         public override void Write(Utf8JsonWriter writer, T value, JsonSerializerOptions options) => JsonSerializer.Serialize(writer, value, options);
-    }
-
-    /// <summary>Reads a number as text: only names of nodes may be numbers, which was checked before.</summary>
-    private sealed class TextConverter : JsonConverter<string>
-    {
-        public override string? Read(ref Utf8JsonReader reader, Type type, JsonSerializerOptions options) =>
-            reader.TokenType == JsonTokenType.Number ? Encoding.UTF8.GetString(reader.ValueSpan) : reader.GetString();
-
-        public override void Write(Utf8JsonWriter writer, string value, JsonSerializerOptions options) => writer.WriteStringValue(value);
     }
 }

@@ -64,7 +64,7 @@ internal static class Problem
             ["type"] = "about:blank",
             ["title"] = ReasonPhrases.GetReasonPhrase(failure.Status),
             ["status"] = failure.Status,
-            ["detail"] = failure.Message,
+            ["detail"] = InNames(failure.Message),
         };
 
         if (failure.Field is not null)
@@ -74,7 +74,12 @@ internal static class Problem
 
         foreach ((string name, object? value) in failure.Members)
         {
-            members[name] = value;
+            members[name] = (name, value) switch
+            {
+                ("leader", string leader) when context.HasNumberedNodes => NodeId.Parse(leader).Number,
+                ("error", string sentence) => InNames(sentence),
+                _ => value,
+            };
         }
 
         context.Response.StatusCode = failure.Status;
@@ -84,5 +89,7 @@ internal static class Problem
         }
 
         return context.Response.WriteAsJsonAsync(members, ApiJson.Options, ContentType, CancellationToken.None);
+
+        string InNames(string sentence) => context.HasNumberedNodes ? NumberedNodes.InSentence(sentence) : sentence;
     }
 }

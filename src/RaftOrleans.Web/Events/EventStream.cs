@@ -77,7 +77,7 @@ internal sealed class EventStream(ILabGroup group, long after, bool follow, Time
                 throw;
             }
 
-            await response.Body.WriteAsync(Encode(events.Current), ended.Token);
+            await response.Body.WriteAsync(Encode(events.Current, ApiJson.For(response.HttpContext)), ended.Token);
         }
     }
 
@@ -100,9 +100,9 @@ internal sealed class EventStream(ILabGroup group, long after, bool follow, Time
         }
     }
 
-    private static byte[] Encode(LabEvent item)
+    private static byte[] Encode(LabEvent item, JsonSerializerOptions options)
     {
-        string data = JsonSerializer.Serialize(EventRow.From(item), ApiJson.Options);
+        string data = JsonSerializer.Serialize(EventRow.From(item), options);
         return Encoding.UTF8.GetBytes(string.Create(CultureInfo.InvariantCulture, $"id: {item.Number}\ndata: {data}\n\n"));
     }
 }

@@ -1,5 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
+using Microsoft.AspNetCore.Http;
 
 namespace RaftOrleans.Web;
 
@@ -8,7 +10,12 @@ internal static class ApiJson
     /// <summary>Deepest nesting of a request body. Stored values are as deep as bodies allow, and answers wrap them a little.</summary>
     public const int MaxDepth = 64;
 
-    public static JsonSerializerOptions Options { get; } = Make();
+    public static JsonSerializerOptions Options { get; } = Make(isNumbered: false);
+
+    private static JsonSerializerOptions Numbered { get; } = Make(isNumbered: true);
+
+    /// <summary>The options for the answer to a request.</summary>
+    public static JsonSerializerOptions For(HttpContext context) => context.HasNumberedNodes ? Numbered : Options;
 
     /// <summary>
     /// Sets names in snake case, all values written, and as little escaping as JSON needs: no answer is ever read as HTML.
@@ -22,11 +29,12 @@ internal static class ApiJson
         options.NumberHandling = JsonNumberHandling.Strict;
     }
 
-    private static JsonSerializerOptions Make()
+    private static JsonSerializerOptions Make(bool isNumbered)
     {
         JsonSerializerOptions options = new(JsonSerializerDefaults.Web);
         Apply(options);
-        options.MakeReadOnly(populateMissingResolver: true);
+        options.TypeInfoResolver = new DefaultJsonTypeInfoResolver { Modifiers = { type => NodeJson.Modify(type, isNumbered) } };
+        options.MakeReadOnly();
         return options;
     }
 }

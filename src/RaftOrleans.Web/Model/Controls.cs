@@ -6,7 +6,8 @@ namespace RaftOrleans.Web;
 /// <param name="Success">Always true: a control that fails is answered with a problem.</param>
 /// <param name="Message">What was done, in words.</param>
 /// <param name="Nodes">The nodes it was done to; where the request named a role, those that had it.</param>
-internal sealed record ControlAnswer(bool Success, string Message, IReadOnlyList<string> Nodes);
+internal sealed record ControlAnswer(
+    bool Success, [property: Numbered(NamesIn.Sentence)] string Message, [property: Numbered(NamesIn.Member)] IReadOnlyList<string> Nodes);
 
 /// <summary>A request about one node or several.</summary>
 internal interface INodeRequest
@@ -18,7 +19,7 @@ internal interface INodeRequest
 internal sealed record NoRequest;
 
 /// <summary>One node or several.</summary>
-/// <param name="Node"><c>n1</c>, <c>n2</c>, ..., <c>leader</c>, <c>follower</c>, <c>random</c> or <c>all</c>.</param>
+/// <param name="Node"><c>n1</c>, <c>n2</c>, ..., <c>leader</c>, <c>follower</c>, <c>random</c>, <c>crashed</c> or <c>all</c>.</param>
 internal sealed record NodeRequest([Node] string Node) : INodeRequest;
 
 /// <summary>A node and its new role.</summary>
@@ -101,7 +102,7 @@ internal sealed record ReleaseRequest(
     : ClogRequest(From, To, OneWay, Random);
 
 /// <summary>A node and all faults of its disk; those that are not given are taken away.</summary>
-/// <param name="Node"><c>n1</c>, <c>n2</c>, ..., <c>leader</c>, <c>follower</c>, <c>random</c> or <c>all</c>.</param>
+/// <param name="Node"><c>n1</c>, <c>n2</c>, ..., <c>leader</c>, <c>follower</c>, <c>random</c>, <c>crashed</c> or <c>all</c>.</param>
 /// <param name="Stall">True to let no write end until the disk is set again.</param>
 /// <param name="StallMs">Milliseconds for which no write ends; not together with <c>stall</c>.</param>
 /// <param name="LatencyMs">Milliseconds added to the time of every write.</param>
@@ -134,7 +135,7 @@ internal sealed record DiskRequest(
 }
 
 /// <summary>A node and the faults of its clock.</summary>
-/// <param name="Node"><c>n1</c>, <c>n2</c>, ..., <c>leader</c>, <c>follower</c>, <c>random</c> or <c>all</c>.</param>
+/// <param name="Node"><c>n1</c>, <c>n2</c>, ..., <c>leader</c>, <c>follower</c>, <c>random</c>, <c>crashed</c> or <c>all</c>.</param>
 /// <param name="OffsetMs">Milliseconds by which it is set forward now; what it was set forward before stays.</param>
 /// <param name="Drift">How much too fast it runs, as a share: 0.1 for 10 % fast, -0.1 for 10 % slow; right where it is not given.</param>
 internal sealed record ClockRequest(
@@ -143,7 +144,7 @@ internal sealed record ClockRequest(
     [Allowed(ClockFaults.MinDrift, ClockFaults.MaxDrift)] double Drift = 0) : INodeRequest;
 
 /// <summary>The speed of a node's process.</summary>
-/// <param name="Node"><c>n1</c>, <c>n2</c>, ..., <c>leader</c>, <c>follower</c>, <c>random</c> or <c>all</c>.</param>
+/// <param name="Node"><c>n1</c>, <c>n2</c>, ..., <c>leader</c>, <c>follower</c>, <c>random</c>, <c>crashed</c> or <c>all</c>.</param>
 /// <param name="StepMs">Milliseconds that it takes for every input; 0 for as usual.</param>
 internal sealed record SlowRequest([Node] string Node, [Allowed(0, Milliseconds.Minute)] double StepMs) : INodeRequest;
 
@@ -163,8 +164,8 @@ internal sealed record NetworkAnswer([property: JsonRequired] IReadOnlyList<Link
 /// <param name="Distribution">How those are spread.</param>
 /// <param name="IsClogged">Whether messages wait until the link is released.</param>
 internal sealed record LinkRow(
-    string From,
-    string To,
+    [property: Numbered] string From,
+    [property: Numbered] string To,
     bool IsCut,
     double Drop,
     double Duplicate,

@@ -7,15 +7,15 @@ namespace RaftOrleans.Web;
 /// <param name="Alive">How many of them run.</param>
 /// <param name="StateMachine">What it replicates.</param>
 /// <param name="Trouble">Why it can have no leader, or null.</param>
-internal sealed record GroupRow(string Name, int Nodes, int Alive, string? Leader, string StateMachine, string? Trouble)
+internal sealed record GroupRow(string Name, int Nodes, int Alive, [property: Numbered] string? Leader, string StateMachine, string? Trouble)
 {
     public static GroupRow From(GroupStatus status) => new(
         status.Group,
         status.Nodes.Count,
         status.Nodes.Count(node => node.Health == NodeHealth.Running),
-        Names.NodeOrNull(status.Leader),
+        Names.NodeOrNull(status.Leader, status.NumberedNodes),
         status.StateMachine,
-        GroupMembers.WhyNoMajority(status));
+        GroupMembers.WhyNoMajority(status) is { } trouble ? Names.InSentence(trouble, status.NumberedNodes) : null);
 }
 
 /// <summary>All groups or a page of them.</summary>
@@ -35,7 +35,9 @@ internal sealed record GroupsAnswer(
 /// <param name="Name">Its name: 1 to 64 letters, digits, <c>-</c>, <c>_</c> or <c>.</c>, a letter or digit first.</param>
 /// <param name="Nodes">How many nodes, 1 to 99; default 3.</param>
 /// <param name="StateMachine">What it replicates; default <c>key-value</c>.</param>
-internal sealed record GroupRequest(string Name, [Allowed(1, GroupSpecification.MaxNodes)] int Nodes = 3, string? StateMachine = null);
+/// <param name="NumberedNodes">True to name the nodes 1, 2, 3 instead of n1, n2, n3; answers then give them as JSON numbers.</param>
+internal sealed record GroupRequest(
+    string Name, [Allowed(1, GroupSpecification.MaxNodes)] int Nodes = 3, string? StateMachine = null, bool? NumberedNodes = null);
 
 /// <summary>What a group looks like at a moment.</summary>
 /// <param name="Group">The group's name.</param>
@@ -49,9 +51,9 @@ internal sealed record GroupStatusAnswer(
     string World,
     int ClusterSize,
     [property: JsonRequired] IReadOnlyList<NodeRow> Nodes,
-    string? Leader,
+    [property: Numbered] string? Leader,
     double Timestamp,
-    string? Trouble)
+    [property: Numbered(NamesIn.Sentence)] string? Trouble)
 {
     [JsonIgnore]
     public NodeRow? LeaderNode => Leader is null ? null : Nodes.FirstOrDefault(node => node.NodeId == Leader);
@@ -92,15 +94,15 @@ internal sealed record GroupStatusAnswer(
 /// <param name="IsAsleep">Whether it has stopped its timers, because its group is idle or no quorum can be reached.</param>
 /// <param name="Warning">What it reports while it runs: that copies differ, or that it cannot write or read a snapshot; or null.</param>
 internal sealed record NodeRow(
-    string NodeId,
+    [property: Numbered] string NodeId,
     string State,
     string Role,
     string Health,
     bool IsAlive,
     double? LastSeenMs,
     long Term,
-    string? VotedFor,
-    string? Leader,
+    [property: Numbered] string? VotedFor,
+    [property: Numbered] string? Leader,
     long LogLength,
     long DurableIndex,
     long CommitIndex,
@@ -109,11 +111,11 @@ internal sealed record NodeRow(
     string? Disk,
     string? Clock,
     double StepMs,
-    string? Failure,
+    [property: Numbered(NamesIn.Sentence)] string? Failure,
     IReadOnlyList<PeerRow> Peers,
     string Member,
     bool IsAsleep = false,
-    string? Warning = null)
+    [property: Numbered(NamesIn.Sentence)] string? Warning = null)
 {
     /// <summary>The row of a node.</summary>
     /// <param name="members">Who belongs to the group.</param>
@@ -149,7 +151,7 @@ internal sealed record NodeRow(
 /// <param name="NextIndex">The next entry it will be sent.</param>
 /// <param name="State"><c>probe</c> or <c>replicate</c>.</param>
 /// <param name="Inflight">Messages with entries that it has not acknowledged.</param>
-internal sealed record PeerRow(string NodeId, long MatchIndex, long NextIndex, string State, int Inflight)
+internal sealed record PeerRow([property: Numbered] string NodeId, long MatchIndex, long NextIndex, string State, int Inflight)
 {
     public static PeerRow From(PeerStatus peer) => new(peer.Id.ToString(), peer.MatchIndex, peer.NextIndex, peer.State, peer.Inflight);
 }
@@ -165,11 +167,11 @@ internal sealed record PeerRow(string NodeId, long MatchIndex, long NextIndex, s
 internal sealed record MembersAnswer(
     long Index,
     bool IsCommitted,
-    [property: JsonRequired] IReadOnlyList<string> Voters,
-    IReadOnlyList<string> Outgoing,
-    IReadOnlyList<string> Learners,
-    IReadOnlyList<string> Joining,
-    IReadOnlyList<string> Strangers)
+    [property: JsonRequired, Numbered(NamesIn.Member)] IReadOnlyList<string> Voters,
+    [property: Numbered(NamesIn.Member)] IReadOnlyList<string> Outgoing,
+    [property: Numbered(NamesIn.Member)] IReadOnlyList<string> Learners,
+    [property: Numbered(NamesIn.Member)] IReadOnlyList<string> Joining,
+    [property: Numbered(NamesIn.Member)] IReadOnlyList<string> Strangers)
 {
     /// <summary>The membership of a group that has a leader.</summary>
     /// <exception cref="LabException">It has none (<see cref="LabFailure.Unavailable"/>).</exception>

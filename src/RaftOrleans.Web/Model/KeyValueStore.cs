@@ -50,7 +50,8 @@ internal sealed record CasRequest(string Key, JsonElement Expected, JsonElement 
 /// <param name="Status">The result: <c>ok</c>, <c>not_found</c>, <c>mismatch</c>, <c>not_an_array</c> or <c>invalid</c>.</param>
 /// <param name="Value">The value that the state machine answered, or null.</param>
 /// <param name="LeaderId">The leader that took it, or null.</param>
-internal sealed record WriteAnswer(bool Success, string Message, long Index, string Status, JsonElement? Value, string? LeaderId);
+internal sealed record WriteAnswer(
+    bool Success, string Message, long Index, string Status, JsonElement? Value, [property: Numbered] string? LeaderId);
 
 /// <summary>The answer to a read of a key.</summary>
 /// <param name="Value">Its value; null where it is absent.</param>
@@ -87,7 +88,8 @@ internal sealed record CommandBody(string Operation, string Key)
 /// <param name="LogIndex">The log index of the command; for a read, the index of the state that answered.</param>
 /// <param name="Result">The value that the state machine answered, or null.</param>
 /// <param name="Message">What happened, in words.</param>
-internal sealed record CommandAnswer(bool Success, string? LeaderId, long LogIndex, JsonElement? Result, string Message);
+internal sealed record CommandAnswer(
+    bool Success, [property: Numbered] string? LeaderId, long LogIndex, JsonElement? Result, string Message);
 
 /// <summary>A command of any state machine, in words.</summary>
 /// <param name="Words">The command's name and its arguments: strings as they are, any other JSON value as it is written.</param>
@@ -98,7 +100,7 @@ internal sealed record CallRequest([Allowed("an array of 1 to 1000 words")] IRea
 /// <param name="Index">The log index of the command.</param>
 /// <param name="LeaderId">The leader that took it, or null.</param>
 /// <param name="Result">What the state machine answered: an object.</param>
-internal sealed record CallAnswer(bool Success, long Index, string? LeaderId, JsonElement Result);
+internal sealed record CallAnswer(bool Success, long Index, [property: Numbered] string? LeaderId, JsonElement Result);
 
 /// <summary>The answer to a query of any state machine.</summary>
 /// <param name="Success">Whether the state machine had an answer.</param>

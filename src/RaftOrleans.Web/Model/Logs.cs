@@ -3,7 +3,7 @@ using System.Text.Json.Serialization;
 namespace RaftOrleans.Web;
 
 /// <summary>Parts of the logs of a group's nodes.</summary>
-/// <param name="Logs">Entries in order, under <c>node_n1</c>, <c>node_n2</c> and so on.</param>
+/// <param name="Logs">Entries in order, under <c>node_n1</c>, <c>node_n2</c> and so on; with numbered nodes under <c>node_1</c>.</param>
 /// <param name="From">First index that was asked for.</param>
 /// <param name="Count">Most entries of each log.</param>
 /// <param name="Unavailable">Why a log could not be read, under the same names.</param>
@@ -28,7 +28,15 @@ internal sealed record LogsAnswer(
 /// <param name="Node">The node, or null.</param>
 /// <param name="Term">The node's term, or 0.</param>
 /// <param name="Details">The rest in words; for a refusal with its reason.</param>
-internal sealed record EventRow(long Number, double TimeMs, string Group, string Kind, string Name, string? Node, long Term, string Details)
+internal sealed record EventRow(
+    long Number,
+    double TimeMs,
+    string Group,
+    string Kind,
+    string Name,
+    [property: Numbered] string? Node,
+    long Term,
+    [property: Numbered(NamesIn.Sentence)] string Details)
 {
     public static EventRow From(LabEvent item) => new(
         item.Number,
@@ -39,4 +47,14 @@ internal sealed record EventRow(long Number, double TimeMs, string Group, string
         Names.NodeOrNull(item.Node),
         item.Term,
         item.Details);
+
+    public LabEvent ToEvent() => new(
+        Number,
+        TimeSpan.FromMilliseconds(TimeMs),
+        Group,
+        Enum.TryParse(Kind, ignoreCase: true, out LabEventKind kind) ? kind : LabEventKind.Group,
+        Name,
+        NodeId.TryParse(Node, out NodeId node) ? node : NodeId.None,
+        Term,
+        Details);
 }

@@ -6,7 +6,11 @@ namespace RaftOrleans.Web;
 internal static class Names
 {
     /// <summary>A node's name, or null for no node.</summary>
-    public static string? NodeOrNull(NodeId node) => node.IsNone ? null : node.ToString();
+    /// <param name="isNumbered">For rows of answers about several groups; <see cref="NodeJson"/> renames the nodes of all other answers.</param>
+    public static string? NodeOrNull(NodeId node, bool isNumbered = false) =>
+        node.IsNone ? null : isNumbered ? NumberedNodes.Server(node.ToString()) : node.ToString();
+
+    public static string InSentence(string text, bool isNumbered) => isNumbered ? NumberedNodes.InSentence(text) : text;
 
     public static string Of<TEnum>(TEnum value)
         where TEnum : struct, Enum =>

@@ -12,19 +12,19 @@ namespace RaftOrleans.Web;
 /// <param name="StateMachine">Its keys and their values, as far as it has applied them; at most as many as one page of the state
 /// holds. Of another state machine what it says of its state.</param>
 internal sealed record NodeStatusAnswer(
-    string NodeId,
+    [property: Numbered] string NodeId,
     string State,
     long CurrentTerm,
-    string? VotedFor,
+    [property: Numbered] string? VotedFor,
     long CommitIndex,
     long LastApplied,
     long LogSize,
-    string? LeaderId,
+    [property: Numbered] string? LeaderId,
     IReadOnlyDictionary<string, JsonElement> StateMachine);
 
 /// <summary>Says that a node runs.</summary>
 /// <param name="Status"><c>healthy</c>.</param>
-internal sealed record NodeHealthAnswer(string Status, string NodeId);
+internal sealed record NodeHealthAnswer(string Status, [property: Numbered] string NodeId);
 
 /// <summary>A RequestVote in the paper's fields.</summary>
 /// <param name="Term">The term the election is for.</param>
@@ -44,7 +44,7 @@ internal sealed record VoteRequest(
 /// <summary>A node's reply to a RequestVote.</summary>
 /// <param name="Term">Its term; in a granted PreVote the term that was asked for.</param>
 /// <param name="VoteGranted">Whether it gave, or would give, its vote.</param>
-internal sealed record VoteAnswer(long Term, bool VoteGranted, string NodeId);
+internal sealed record VoteAnswer(long Term, bool VoteGranted, [property: Numbered] string NodeId);
 
 /// <summary>An AppendEntries in the paper's fields.</summary>
 /// <param name="Term">The leader's term.</param>
@@ -79,4 +79,4 @@ internal sealed record EntryRequest(
 /// <param name="ConflictIndex">On failure the first index it holds of the term that did not match, or the one after its log's end.</param>
 /// <param name="ConflictTerm">On failure the term that did not match; 0 where its log is too short.</param>
 internal sealed record AppendEntriesAnswer(
-    long Term, bool Success, string NodeId, long? MatchIndex, long? ConflictIndex, long? ConflictTerm);
+    long Term, bool Success, [property: Numbered] string NodeId, long? MatchIndex, long? ConflictIndex, long? ConflictTerm);

@@ -37,16 +37,17 @@ internal sealed record PendingAnswer(double NowMs, [property: JsonRequired] IRea
 /// <param name="From">The sender of a message, or null.</param>
 /// <param name="What">The message in words, or what else it is.</param>
 /// <param name="IsLost">Whether the message will not arrive: its link was cut, or its receiver does not run.</param>
-internal sealed record PendingRow(long Id, double AtMs, string Kind, string? Group, string? Node, string? From, string What, bool IsLost)
+internal sealed record PendingRow(
+    long Id, double AtMs, string Kind, string? Group, [property: Numbered] string? Node, [property: Numbered] string? From, string What, bool IsLost)
 {
-    public static PendingRow Of(PendingStep step) => new(
+    public static PendingRow Of(PendingStep step, bool isNumbered = false) => new(
         step.Id,
         step.At.TotalMilliseconds,
         step.Kind,
         step.Group.Length == 0 ? null : step.Group,
-        Names.NodeOrNull(step.Node),
-        Names.NodeOrNull(step.From),
-        step.What,
+        Names.NodeOrNull(step.Node, isNumbered),
+        Names.NodeOrNull(step.From, isNumbered),
+        Names.InSentence(step.What, isNumbered),
         step.IsLost);
 }
 

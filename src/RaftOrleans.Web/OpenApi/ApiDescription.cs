@@ -17,6 +17,7 @@ internal static partial class ApiDescription
         services.AddOpenApi("v1", options =>
         {
             options.AddOperationTransformer(DescribeAsync);
+            options.AddSchemaTransformer(AllowNumbersAsync);
             options.AddDocumentTransformer(static (document, _, _) =>
             {
                 document.Info = new OpenApiInfo
@@ -47,6 +48,16 @@ internal static partial class ApiDescription
         }
     }
 
+    private static Task AllowNumbersAsync(OpenApiSchema schema, OpenApiSchemaTransformerContext context, CancellationToken cancellation)
+    {
+        if (NumberedAttribute.Of(context.JsonPropertyInfo) is { Kind: not NamesIn.Sentence })
+        {
+            (schema.Items as OpenApiSchema ?? schema).Type |= JsonSchemaType.Number;
+        }
+
+        return Task.CompletedTask;
+    }
+
     // The generator takes parameters from a method's signature, which all routes share; here they come from the route's pattern and metadata.
     private static Task DescribeAsync(
         OpenApiOperation operation, OpenApiOperationTransformerContext context, CancellationToken cancellation)
@@ -64,7 +75,7 @@ internal static partial class ApiDescription
             Describe(operation, ParameterLocation.Path, name, name switch
             {
                 "group" => "The group's name.",
-                "node" => "The node: n1, n2 and so on.",
+                "node" => "The node: n1 or 1, n2 or 2, and so on.",
                 "session" => "The session: the number that opening it was answered with.",
                 _ => "The key; a slash may be written as it is.",
             });

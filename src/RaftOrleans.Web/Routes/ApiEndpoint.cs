@@ -30,6 +30,11 @@ internal sealed class ApiEndpoint(ApiHandler handler)
                 await call.BodyAsync<NoRequest>(isOptional: true);
             }
 
+            if (context.IsAboutOneGroup)
+            {
+                context.HasNumberedNodes = await NumberedNodes.AreInAsync(call.Group, call.Ended);
+            }
+
             answer = await handler(call);
         }
         catch (OperationCanceledException) when (call.IsTimedOut)

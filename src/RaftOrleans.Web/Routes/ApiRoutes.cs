@@ -99,7 +99,7 @@ internal static class Replies
     {
         public Task ExecuteAsync(HttpContext httpContext)
         {
-            byte[] json = JsonSerializer.SerializeToUtf8Bytes(answer, ApiJson.Options.GetTypeInfo(answer?.GetType() ?? typeof(object)));
+            byte[] json = JsonSerializer.SerializeToUtf8Bytes(answer, ApiJson.For(httpContext).GetTypeInfo(answer?.GetType() ?? typeof(object)));
             HttpResponse response = httpContext.Response;
             (response.StatusCode, response.ContentType, response.ContentLength) = (status, "application/json; charset=utf-8", json.Length);
             return response.Body.WriteAsync(json).AsTask();

@@ -22,8 +22,7 @@ internal static class ControlRoutes
     {
         AddProcess(routes, "crash", "Ends nodes: all that was not durable is lost", "crashed",
             static (group, node, _, ended) => group.CrashAsync(node, ended), static node => node.Health != NodeHealth.Crashed);
-        AddProcess(routes, "restart", "Starts nodes from their disks; one that runs is crashed first", "restarted",
-            static (group, node, _, ended) => group.RestartAsync(node, ended));
+        Add(routes, "restart", "Starts nodes from their disks; one that runs is crashed first", RestartAsync).Takes<NodeRequest>();
         AddProcess(routes, "pause", "Freezes nodes: they keep their memory and handle nothing", "paused",
             static (group, node, _, ended) => group.PauseAsync(node, ended), static node => node.Health == NodeHealth.Running);
         AddProcess(routes, "resume", "Lets paused nodes go on", "resumed",
@@ -86,6 +85,25 @@ internal static class ControlRoutes
 
             return Done(words(string.Join(", ", nodes), change), nodes);
         }).Takes<TRequest>();
+
+    private static async Task<IResult> RestartAsync(ApiCall call)
+    {
+        NodeSelector selector = Selection.Parse("node", (await call.BodyAsync<NodeRequest>()).Node);
+        GroupStatus before = await call.StatusAsync();
+        IReadOnlyList<NodeId> nodes = selector.Resolve(before, call.Random);
+        foreach (NodeId node in nodes)
+        {
+            await call.Group.RestartAsync(node, call.Ended);
+        }
+
+        // The user may have meant another node.
+        NodeId[] running = [.. nodes.Where(node => before.Node(node).Health == NodeHealth.Running)];
+        string verb = running.Length == 1 ? "was" : "were";
+        string note = running.Length == 0 ? ""
+            : running.Length == nodes.Count ? $", which {verb} running"
+            : $"; {string.Join(", ", running)} {verb} running";
+        return Done($"restarted {string.Join(", ", nodes)}{note}", nodes);
+    }
 
     private static DiskFaults Disk(DiskRequest request)
     {

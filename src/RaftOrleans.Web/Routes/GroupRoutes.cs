@@ -36,10 +36,11 @@ internal static class GroupRoutes
     {
         GroupRequest request = await call.BodyAsync<GroupRequest>();
         GroupRules rules = call.Options.GroupRules;
+        string? machine = request.StateMachine is { } typed ? await MachineAsync(call, typed) : null;
         GroupSpecification specification;
         try
         {
-            specification = rules.Specify(request.Name, request.Nodes, request.StateMachine);
+            specification = rules.Specify(request.Name, request.Nodes, machine) with { NumberedNodes = request.NumberedNodes == true };
         }
         catch (LabException error)
         {
@@ -53,8 +54,16 @@ internal static class GroupRoutes
 
         await call.Lab.CreateGroupAsync(specification, call.Ended);
         GroupStatus status = await call.Lab.Group(specification.Name).GetStatusAsync(call.Ended);
+        call.Http.HasNumberedNodes = status.NumberedNodes;
         call.Http.Response.Headers.Location = $"{call.Http.Request.PathBase}/api/groups/{specification.Name}";
         return Json(GroupStatusAnswer.From(status, call.Lab.Capabilities), StatusCodes.Status201Created);
+    }
+
+    /// <summary>The name of a state machine as the lab spells it, or as it was typed if the lab has none of that name.</summary>
+    private static async Task<string> MachineAsync(ApiCall call, string typed)
+    {
+        List<string> known = [.. (await call.Lab.StateMachines.ListAsync(call.Ended)).Select(static machine => machine.Name)];
+        return known.Contains(typed) ? typed : known.Find(name => name.Equals(typed, StringComparison.OrdinalIgnoreCase)) ?? typed;
     }
 
     private static async Task<IResult> StatusAsync(ApiCall call) =>

@@ -52,9 +52,17 @@ internal static class MemberRoutes
         ImmutableArray<NodeId> Find(string field, IReadOnlyList<string>? nodes) =>
         [
             .. (nodes ?? []).Select(
-                text => NodeId.TryParse(text, out NodeId node) ? node : Selection.Parse(field, text).ResolveOne(status, call.Random)),
+                text => NodeId.TryParse(text, out NodeId node)
+                    ? MemberOf(status, node)
+                    : Selection.Parse(field, text).ResolveOne(status, call.Random)),
         ];
     }
+
+    /// <summary>The status of numbered nodes shows 3 for member 3.1, so 3 means that member once the first one has left.</summary>
+    private static NodeId MemberOf(GroupStatus status, NodeId named) =>
+        status.NumberedNodes && named.Incarnation == 0 && !GroupMembers.Of(status.Nodes).Contains(named)
+            ? status.Nodes.FirstOrDefault(node => node.Id.Number == named.Number)?.Id ?? named
+            : named;
 
     private static async Task<IResult> AddNodeAsync(ApiCall call)
     {

@@ -42,20 +42,23 @@ internal static class StatusRoutes
         SortedDictionary<string, string> unavailable = new(StringComparer.Ordinal);
         foreach (NodeId node in nodes)
         {
-            string name = LogsAnswer.NameOf(node.ToString());
+            string name = LogsAnswer.NameOf(Names.NodeOrNull(node, status.NumberedNodes)!);
             try
             {
-                logs[name] = [.. (await call.Group.ReadLogAsync(node, from, count, call.Ended)).Select(LogFileEntry.From)];
+                logs[name] = [.. (await call.Group.ReadLogAsync(node, from, count, call.Ended)).Select(EntryOf)];
             }
             catch (LabException failure) when (only is null && failure.Reason is LabFailure.Unavailable or LabFailure.TimedOut)
             {
                 // One dead node must not hide the logs of the others.
                 logs[name] = [];
-                unavailable[name] = failure.Message;
+                unavailable[name] = Names.InSentence(failure.Message, status.NumberedNodes);
             }
         }
 
         return Json(new LogsAnswer(logs, from, count, unavailable));
+
+        LogFileEntry EntryOf(LogLine line) => LogFileEntry.From(
+            line.Kind == EntryKind.Membership ? line with { Command = Names.InSentence(line.Command, status.NumberedNodes) } : line);
     }
 
     private static async Task<IResult> NetworkAsync(ApiCall call)

@@ -52,7 +52,7 @@ internal static class SteppingRoutes
             PendingStep? stepped = await step(call.Lab.Stepping, request, call.Ended);
             ClockStatus clock = await call.Lab.Clock.GetStatusAsync(call.Ended);
             return Json(new StepAnswer(
-                clock.Now.TotalMilliseconds, clock.IsPaused, clock.Events, stepped is null ? null : PendingRow.Of(stepped)));
+                clock.Now.TotalMilliseconds, clock.IsPaused, clock.Events, stepped is null ? null : (await RowsAsync(call, [stepped]))[0]));
         })
             .Answers<StepAnswer>()
             .Fails(400, 404, 409, 501);
@@ -61,7 +61,18 @@ internal static class SteppingRoutes
     {
         Require(call);
         IReadOnlyList<PendingStep> pending = await call.Lab.Stepping.GetPendingAsync(call.Ended);
-        return Json(new PendingAnswer(call.Lab.Now.TotalMilliseconds, [.. pending.Select(PendingRow.Of)]));
+        return Json(new PendingAnswer(call.Lab.Now.TotalMilliseconds, await RowsAsync(call, pending)));
+    }
+
+    private static async Task<IReadOnlyList<PendingRow>> RowsAsync(ApiCall call, IReadOnlyList<PendingStep> steps)
+    {
+        Dictionary<string, bool> isNumbered = new(StringComparer.Ordinal);
+        foreach (string group in steps.Select(static step => step.Group).Distinct(StringComparer.Ordinal))
+        {
+            isNumbered[group] = group.Length > 0 && await NumberedNodes.AreInAsync(call.Lab.Group(group), call.Ended);
+        }
+
+        return [.. steps.Select(step => PendingRow.Of(step, isNumbered[step.Group]))];
     }
 
     private static async Task<IResult> RecordingAsync(ApiCall call)

@@ -94,8 +94,27 @@ public sealed class NodeRoutesTests : ApiTest
 
         foreach (string path in (string[])["/health", "/api/status", "/api/get/x", "/api/state_machine"])
         {
-            Assert.Equal(detail, (await AskNodeAsync(path, HttpStatusCode.ServiceUnavailable)).Detail());
+            Assert.Equal(detail, (await Host.GetAsync($"/api/nodes/n2{path}", HttpStatusCode.ServiceUnavailable)).Detail());
         }
+    }
+
+    [Theory]
+    [InlineData(NodeHealth.Crashed)]
+    [InlineData(NodeHealth.Unreachable)]
+    public async Task The_own_port_of_a_dead_node_drops_the_connection_until_the_node_runs_again(NodeHealth health)
+    {
+        await AskNodeAsync("/health");
+        Lab.Default.Change(2, node => node with { Health = health });
+
+        foreach (string path in (string[])["/health", "/api/status", "/api/get/x", "/no/such/route"])
+        {
+            await Assert.ThrowsAsync<HttpRequestException>(() => AskNodeAsync(path));
+        }
+
+        await Assert.ThrowsAsync<HttpRequestException>(
+            () => Host.Client.PostAsync(new Uri(Host.NodeAddress, "/api/set"), ApiHost.Json("""{"key": "x", "value": 1}""")));
+        Lab.Default.Change(2, node => node with { Health = NodeHealth.Running });
+        Assert.Equal("healthy", (await AskNodeAsync("/health")).GetProperty("status").GetString());
     }
 
     [Theory]
