@@ -57,8 +57,8 @@ internal sealed class CommandScope(ConsoleHost host, ConnectionSettings? default
 }
 
 /// <summary>
-/// Commands of one concern, in a file of their own in Commands/. A new group is listed in <see cref="CommandGroups"/> and appears in the
-/// help, in the completion and in the interactive mode.
+/// Commands of one concern, in a file of their own in Commands/. A new group is listed in <see cref="CommandGroups"/>, and each of its
+/// commands under a task in <see cref="HelpPrinter"/>.
 /// </summary>
 internal interface ICommandGroup
 {
@@ -67,7 +67,7 @@ internal interface ICommandGroup
     IEnumerable<Command> Create(CommandScope scope);
 }
 
-/// <summary>All groups of commands, in the order of the help.</summary>
+/// <summary>All groups of commands.</summary>
 internal static class CommandGroups
 {
     /// <summary>New instances, because arguments and options belong to one command line.</summary>
@@ -106,7 +106,7 @@ internal static class CommandGroups
     /// <summary>The groups that a command line needs. Scripts run some commands in loops, and those should not pay for all others.</summary>
     public static IReadOnlyList<ICommandGroup> For(IReadOnlyList<string> arguments) => arguments switch
     {
-        ["set" or "get" or "delete" or "cas" or "append", ..] => [new KeyValueCommands()],
+        ["set" or "write" or "get" or "read" or "delete" or "cas" or "append", ..] => [new KeyValueCommands()],
         ["status", ..] => [new StatusCommands()],
         _ => All,
     };

@@ -6,14 +6,18 @@ namespace RaftOrleans.Client;
 /// <summary>What happened: <c>events</c>.</summary>
 internal sealed class EventCommands : ICommandGroup
 {
+    /// <summary>How long <c>--follow</c> collects events before it prints them: longer than an election and the nodes' reports take.</summary>
+    private static readonly TimeSpan Collecting = TimeSpan.FromMilliseconds(300);
+
+    private readonly Option<bool> _all = new("--all") { Description = "List every event with its number, in the order in which nodes reported it" };
     private readonly Option<bool> _follow = new("--follow", "-f") { Description = "Wait for what comes, until Ctrl+C" };
     private readonly Option<long> _after = new("--after") { Description = "Only events with a higher number", HelpName = "number" };
-    private readonly Option<int?> _count = new("--count") { Description = "End after this many events", HelpName = "n" };
+    private readonly Option<int?> _count = new("--count") { Description = "End after this many lines", HelpName = "n" };
 
     public IEnumerable<Command> Create(CommandScope scope)
     {
         yield return scope.Handle(
-            new Command("events", "Show what happened: elections, votes, refusals, faults") { _follow, _after, _count }, EventsAsync);
+            new Command("events", "Tell what happened: elections, faults, dropped entries") { _all, _follow, _after, _count }, EventsAsync);
     }
 
     private async Task<int> EventsAsync(Invocation run, CancellationToken cancellation)
@@ -23,6 +27,12 @@ internal sealed class EventCommands : ICommandGroup
         int? count = run.InRange(_count, 1, int.MaxValue);
 
         RaftConnection connection = await run.ConnectAsync(cancellation);
+        if (!run.Json && !run.Get(_all))
+        {
+            await TellAsync(run, connection, after, follow, new StoryPrinter(run.Terminal, count), cancellation);
+            return ExitCode.Done;
+        }
+
         List<JsonElement> kept = [];
         int seen = 0;
         try
@@ -47,6 +57,48 @@ internal sealed class EventCommands : ICommandGroup
         }
 
         return ExitCode.Done;
+    }
+
+    private static async Task TellAsync(
+        Invocation run, RaftConnection connection, long after, bool follow, StoryPrinter story, CancellationToken cancellation)
+    {
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        await using IAsyncEnumerator<Answer<EventRow>> events = connection.EventsAsync(after, follow, end.Token).GetAsyncEnumerator(end.Token);
+        Task<bool> next = events.MoveNextAsync().AsTask();
+        Task? collected = null;
+        try
+        {
+            while (!story.IsFull)
+            {
+                if (collected is not null && await Task.WhenAny(collected, next) == collected)
+                {
+                    story.Flush();
+                    collected = null;
+                }
+                else if (await next)
+                {
+                    story.Add(events.Current.Value.ToEvent());
+                    collected ??= follow ? Task.Delay(Collecting, run.Time, end.Token) : null;
+                    next = events.MoveNextAsync().AsTask();
+                }
+                else
+                {
+                    return;
+                }
+            }
+        }
+        catch (OperationCanceledException) when (follow && cancellation.IsCancellationRequested)
+        {
+            // Ctrl+C is how following ends.
+        }
+        finally
+        {
+            story.Flush();
+
+            // The enumerator must not be disposed of while it moves.
+            await end.CancelAsync();
+            await ((Task)next).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
     }
 
     private static void Show(Invocation run, bool follow, Answer<EventRow> happened, List<JsonElement> kept)

@@ -30,11 +30,13 @@ internal sealed class GroupCommands : ICommandGroup
         HelpName = "name",
     };
 
+    private readonly Option<bool> _numbered = new("--numbered-nodes") { Description = "Name its nodes 1, 2, 3 instead of n1, n2, n3" };
+
     public IEnumerable<Command> Create(CommandScope scope)
     {
         var groups = new Command("groups", "List the groups") { _search, _after, _limit };
         groups.Add(scope.Handle(
-            new Command("create", "Create a group and start its nodes n1, n2, ...") { _name, _nodes, _machine }, CreateAsync));
+            new Command("create", "Create a group and start its nodes n1, n2, ...") { _name, _nodes, _machine, _numbered }, CreateAsync));
         groups.Add(scope.Handle(new Command("delete", "Delete a group and all it stored") { _name }, DeleteAsync));
         groups.Add(scope.Handle(new Command("machines", "List what groups can replicate, and the words for call and ask"), MachinesAsync));
         yield return scope.Handle(groups, ListAsync);
@@ -107,7 +109,7 @@ internal sealed class GroupCommands : ICommandGroup
 
         RaftConnection connection = await run.ConnectAsync(cancellation);
         string? machine = run.Get(_machine);
-        GroupRequest request = new(specification.Name, specification.Nodes, machine);
+        GroupRequest request = new(specification.Name, specification.Nodes, machine, run.Get(_numbered) ? true : null);
         await connection.PostAsync<JsonElement>("/api/groups", request, cancellation);
         string of = machine is null ? "" : $" of {machine}";
         return run.Done(

@@ -42,10 +42,12 @@ internal sealed class KeyValueCommands : ICommandGroup
     public IEnumerable<Command> Create(CommandScope scope)
     {
         _consistency.AcceptOnly([.. ReadArguments.Words]);
-        yield return Write("set", new Command("set", "Set a key to a value") { _key, _value }, run => new SetRequest(Key(run), Value(run)));
-        yield return scope.Handle(
-            _node.AddTo(new Command("get", "Read a key (exit code 1 when it is absent)") { _key, _consistency, _maxAge, _minIndex }, scope),
-            GetAsync);
+        Command set = new("set", "Set a key to a value") { _key, _value };
+        Command get = new("get", "Read a key (exit code 1 when it is absent)") { _key, _consistency, _maxAge, _minIndex };
+        set.Aliases.Add("write");
+        get.Aliases.Add("read");
+        yield return Write("set", set, run => new SetRequest(Key(run), Value(run)));
+        yield return scope.Handle(_node.AddTo(get, scope), GetAsync);
         yield return Write("delete", new Command("delete", "Delete a key") { _key }, run => new DeleteRequest(Key(run)));
         yield return Write(
             "cas",

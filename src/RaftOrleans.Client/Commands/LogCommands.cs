@@ -122,7 +122,8 @@ internal sealed class LogCommands : ICommandGroup
     private static async Task<long> NewestAsync(RaftConnection connection, string? node, int count, CancellationToken cancellation)
     {
         GroupStatusAnswer status = await connection.GetStatusAsync(cancellation);
-        long last = status.Nodes.Where(known => node is null || known.NodeId == node).Select(known => known.LogLength).DefaultIfEmpty().Max();
+        long last = status.Nodes.Where(known => node is null || NodeArgument.IsSameServer(known.NodeId, node))
+            .Select(known => known.LogLength).DefaultIfEmpty().Max();
         return Math.Max(1, last - count + 1);
     }
 

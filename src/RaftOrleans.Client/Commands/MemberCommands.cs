@@ -8,7 +8,7 @@ internal sealed class MemberCommands : ICommandGroup
 {
     private readonly Argument<string[]> _nodes = new("node") { Description = "n4, or several", Arity = ArgumentArity.ZeroOrMore };
     private readonly Argument<string[]> _named = new("node") { Description = "n4, or several", Arity = ArgumentArity.OneOrMore };
-    private readonly Argument<string> _target = new("node") { Description = "n2, or follower, random" };
+    private readonly Argument<string> _target = new("node") { Description = "n2, or leader, follower, random" };
     private readonly Option<bool> _atOnce = new("--at-once") { Description = "Let new nodes vote before they have caught up" };
     private readonly Option<bool> _joint = new("--joint") { Description = "Go through a joint membership even for one voter" };
 

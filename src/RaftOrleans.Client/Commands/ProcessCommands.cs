@@ -9,7 +9,7 @@ internal sealed class ProcessCommands : ICommandGroup
 {
     private readonly Argument<string[]> _nodes = new("node")
     {
-        Description = "n1, several (n1 n2), or leader, follower, random, all",
+        Description = "n1, several (n1 n2), or leader, follower, random, crashed, all",
         Arity = ArgumentArity.OneOrMore,
         HelpName = "node",
     };
@@ -24,7 +24,7 @@ internal sealed class ProcessCommands : ICommandGroup
 
     public IEnumerable<Command> Create(CommandScope scope)
     {
-        _nodes.CompletionSources.Add(_ => [.. scope.KnownNodes, .. NodeArgument.Words, NodeArgument.All]);
+        _nodes.CompletionSources.Add(_ => [.. scope.KnownNodes, .. NodeArgument.Words, NodeArgument.Crashed, NodeArgument.All]);
         _node.CompletionSources.Add(_ => [.. scope.KnownNodes, .. NodeArgument.Words]);
         _role.AcceptOnly("follower", "candidate", "leader");
         yield return scope.Handle(
@@ -45,20 +45,22 @@ internal sealed class ProcessCommands : ICommandGroup
             {
                 List<string> names = [.. run.Get(_nodes).SelectMany(text => NodeArgument.ParseList(text, allowAll: true))];
                 RaftConnection connection = await run.ConnectAsync(cancellation);
-                List<ControlAnswer> answers = [];
+                List<Answer<ControlAnswer>> answers = [];
                 foreach (string name in names)
                 {
-                    answers.Add((await connection.PostAsync<ControlAnswer>($"control/{action}", new NodeRequest(name), cancellation)).Value);
+                    answers.Add(await connection.PostAsync<ControlAnswer>($"control/{action}", new NodeRequest(name), cancellation));
                     if (!run.Json)
                     {
                         // At once: a later node may fail.
-                        run.Terminal.Line(Terminal.Clean(answers[^1].Message));
+                        run.Terminal.Line(Terminal.Clean(answers[^1].Value.Message));
                     }
                 }
 
                 if (run.Json)
                 {
-                    run.Terminal.Json(new { action, nodes = answers.SelectMany(answer => answer.Nodes), success = true });
+                    // From the documents, where numbered nodes are numbers.
+                    var nodes = answers.SelectMany(static answer => answer.Document.GetProperty("nodes").EnumerateArray());
+                    run.Terminal.Json(new { action, nodes, success = true });
                 }
 
                 return ExitCode.Done;

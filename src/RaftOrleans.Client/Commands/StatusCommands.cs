@@ -31,7 +31,7 @@ internal sealed class StatusCommands : ICommandGroup
         RaftConnection connection = await run.ConnectAsync(cancellation);
         return run.Show(await connection.GetAsync<GroupStatusAnswer>("status", cancellation), status =>
         {
-            run.Terminal.Line(StatusTable.Headline(connection.Group, status));
+            run.Terminal.Wrapped(StatusTable.Headline(connection.Group, status));
             run.Terminal.Write(StatusTable.Make(run.Terminal, status));
         });
     }
@@ -110,7 +110,7 @@ internal sealed class StatusCommands : ICommandGroup
         string now = run.Time.GetLocalNow().ToString("HH:mm:ss", System.Globalization.CultureInfo.InvariantCulture);
         return new Rows(
             new Text($"{StatusTable.Headline(connection.Group, status)}   {now}   Ctrl+C ends"),
-            StatusTable.Make(run.Terminal, status),
+            run.Terminal.Fit(StatusTable.Make(run.Terminal, status)),
             new Text(trouble is null ? "" : $"old picture: {Terminal.Clean(trouble.Message)}", new Style(Color.Red)));
     }
 
@@ -126,7 +126,7 @@ internal sealed class StatusCommands : ICommandGroup
         }
         else
         {
-            run.Terminal.Line(StatusTable.Headline(connection.Group, status.Value));
+            run.Terminal.Wrapped(StatusTable.Headline(connection.Group, status.Value));
             run.Terminal.Write(StatusTable.Make(run.Terminal, status.Value));
             run.Terminal.Line();
         }

@@ -42,7 +42,8 @@ internal sealed class SteppingCommands : ICommandGroup
             async (run, token) =>
             {
                 FireRequest request = await NodeAsync(run, run.Get(_node), token);
-                return await StepAsync(run, "fire", request, $"the clock of {request.Node} has jumped to its deadline", token);
+                string name = run.Get(_node) is [>= '1' and <= '9', ..] ? NumberedNodes.InSentence(request.Node) : request.Node;
+                return await StepAsync(run, "fire", request, $"the clock of {name} has jumped to its deadline", token);
             });
         yield return scope.Handle(
             new Command("seek", "Simulated world: go to a moment; to an earlier one the run is made again, and what was done later is forgotten")

@@ -71,7 +71,7 @@ internal sealed class CourseCommands : ICommandGroup
             options = ForGuests(run, options);
         }
 
-        if (run.Get(_break) == EveryRule)
+        if (run.Get(_break).IsWord(EveryRule))
         {
             IReadOnlyList<CourseMatrixRow> rows = CourseTeller.Running(
                 run.Terminal, BrokenRule.All.Count, "rules", progress => CourseMatrixRow.RunAll(options, progress, cancellation));
@@ -109,7 +109,7 @@ internal sealed class CourseCommands : ICommandGroup
         int cores = run.InRange(_cores, 1, 1_024);
 
         BrokenRule? broken = null;
-        if (run.Get(_break) is { } bug && bug != EveryRule)
+        if (run.Get(_break) is { } bug && !bug.IsWord(EveryRule))
         {
             broken = BrokenRule.Find(bug) ?? throw CommandException.Usage(
                 $"--break is '{bug}', which is no number or name of a known bug, nor 'all'", "list them with: raft fuzz --break list");

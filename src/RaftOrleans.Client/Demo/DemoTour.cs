@@ -280,9 +280,10 @@ internal sealed class DemoTour
                 string.Join("; ", check.Violations.Take(shown)) + more);
         }
 
-        _narrator.Say($"All {acknowledged} acknowledged writes are there with their values on a linearizable read, and on every node.");
+        string kept = acknowledged == 1 ? "The 1 acknowledged write is there with its value" : $"All {acknowledged} acknowledged writes are there with their values";
+        _narrator.Say($"{kept} on a linearizable read, and on every node.");
         _narrator.Say(
-            $"{refused} were refused, none of them is there. "
+            $"{refused} {(refused == 1 ? "was" : "were")} refused, none of them is there. "
             + $"{unknown} had an unknown outcome, {check.UnknownPresent} of them turned out to be there.");
     }
 
@@ -316,7 +317,7 @@ internal sealed class DemoNarrator(Terminal terminal, bool silent)
     {
         if (!silent)
         {
-            terminal.Line($"    {Terminal.Clean(text)}");
+            terminal.Wrapped(Terminal.Clean(text), "    ");
         }
     }
 

@@ -101,7 +101,7 @@ internal sealed class DirectoryLogs(Invocation run, LogInspection found, IReadOn
         List<LogFileEntry> wanted = from is null ? [.. log.TakeLast(count)] : [.. log.Where(entry => entry.Index >= from).Take(count)];
         if (run.Json)
         {
-            run.Terminal.Json(new { Logs = new Dictionary<string, List<LogFileEntry>> { [LogsAnswer.NameOf(node.ToString())] = wanted } });
+            run.Terminal.Json(new { Logs = new Dictionary<string, List<LogFileEntry>> { [LogsAnswer.NameOf(group.NameOf(node))] = wanted } });
         }
         else if (wanted.Count == 0)
         {
@@ -179,9 +179,9 @@ internal sealed class DirectoryLogs(Invocation run, LogInspection found, IReadOn
 
     private static NodeRow Row(StoredGroup group, NodeId id, StoredNode node) => new(
         group.Name,
-        id.ToString(),
+        group.NameOf(id),
         node.State?.HardState.Term,
-        node.State is { HardState.VotedFor: { IsNone: false } vote } ? vote.ToString() : null,
+        node.State is { HardState.VotedFor: { IsNone: false } vote } ? group.NameOf(vote) : null,
         node.State?.LogBase.Index + 1,
         node.State?.LastIndex,
         group.CommitIndexOf(id),

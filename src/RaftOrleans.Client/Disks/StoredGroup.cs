@@ -11,11 +11,13 @@ internal sealed class StoredGroup
     private readonly Dictionary<NodeId, PersistentState> _disks;
     private readonly IReadOnlyDictionary<NodeId, long>? _committed;
     private readonly string _machine;
+    private readonly bool _isNumbered;
 
     private StoredGroup(string name, IReadOnlyDictionary<NodeId, StoredNode> nodes, GroupSpecification? specification, string? machine)
     {
         Name = name;
         Nodes = nodes;
+        _isNumbered = specification?.NumberedNodes == true;
         _machine = machine ?? specification?.StateMachine ?? StateMachineRegistry.KeyValue;
         _disks = nodes.Where(node => node.Value.State is not null).ToDictionary(node => node.Key, node => node.Value.State!);
         Membership? first = specification is null ? null : Membership.Of(Enumerable.Range(1, specification.Nodes).Select(NodeId.Of));
@@ -35,9 +37,10 @@ internal sealed class StoredGroup
     /// <param name="machine">The state machine of the groups, or null for the one that the directory names.</param>
     public static IReadOnlyList<StoredGroup> AllOf(LogInspection found, string? machine)
     {
-        if (machine is not null && !Machines.Names.Contains(machine))
+        if (machine is not null)
         {
-            throw CommandException.Usage($"--machine is '{machine}', allowed is {string.Join(", ", Machines.Names)}");
+            machine = Machines.Names.FirstOrDefault(machine.IsWord)
+                ?? throw CommandException.Usage($"--machine is '{machine}', allowed is {string.Join(", ", Machines.Names)}");
         }
 
         List<GroupSpecification> specifications = [.. found.Documents.Values.Select(SpecificationIn).OfType<GroupSpecification>()];
@@ -50,6 +53,8 @@ internal sealed class StoredGroup
                 machine)),
         ];
     }
+
+    public string NameOf(NodeId node) => _isNumbered ? NumberedNodes.Member(node.ToString()) : node.ToString();
 
     /// <summary>The commit index of a node, or null where it is not known.</summary>
     public long? CommitIndexOf(NodeId node) => _committed is not null && _committed.TryGetValue(node, out long index) ? index : null;

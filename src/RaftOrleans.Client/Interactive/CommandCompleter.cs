@@ -64,7 +64,7 @@ internal sealed class CommandCompleter(Command root, IReadOnlyList<string> built
                 // Its value is no argument.
                 i += option.ValueType == typeof(bool) ? 0 : 1;
             }
-            else if (rest.Count == 0 && command.Subcommands.FirstOrDefault(known => known.Name == words[i]) is { } inner)
+            else if (rest.Count == 0 && command.Subcommands.FirstOrDefault(known => known.Aliases.Append(known.Name).Any(words[i].IsWord)) is { } inner)
             {
                 command = inner;
             }

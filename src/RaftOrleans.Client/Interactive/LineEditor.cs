@@ -24,6 +24,9 @@ internal sealed class LineEditor(ConsoleHost host, LineHistory history, Func<str
         End,
     }
 
+    /// <summary>Whether Ctrl+C has ended the last line.</summary>
+    public bool WasCancelled { get; private set; }
+
     /// <summary>Reads a line.</summary>
     /// <returns>The line, empty when it was cancelled, or null at the end of the input.</returns>
     public string? ReadLine(string prompt)
@@ -43,7 +46,8 @@ internal sealed class LineEditor(ConsoleHost host, LineHistory history, Func<str
 
             _cursor = _text.Length;
             Draw();
-            _out.WriteLine(step == Step.Cancelled ? "^C" : "");
+            WasCancelled = step == Step.Cancelled;
+            _out.WriteLine(WasCancelled ? "^C" : "");
             return step switch
             {
                 Step.Done => _text.ToString(),
@@ -252,13 +256,30 @@ internal sealed class LineEditor(ConsoleHost host, LineHistory history, Func<str
         return at;
     }
 
+    private int WidthOf(int from, int to) => TextWidth.Of(_text.ToString(from, to - from));
+
     private void Draw()
     {
-        int room = Math.Max(10, host.Width() - _prompt.Length - 1);
-        _shown = Math.Clamp(_shown, Math.Max(0, _cursor - room), _cursor);
-        string visible = _text.ToString(_shown, Math.Min(room, _text.Length - _shown));
-        int column = _prompt.Length + _cursor - _shown;
-        _out.Write($"\r{_prompt}{visible}\e[K\r\e[{column}C");
+        int prompt = TextWidth.Of(_prompt);
+        int room = Math.Max(10, host.Width() - prompt - 1);
+
+        // Counted in columns: a row that overflows would wrap, and the next redraw would repeat the prompt below it.
+        int start = _cursor;
+        int taken = 0;
+        while (start > Math.Min(_shown, _cursor) && taken + WidthOf(Before(start), start) <= room)
+        {
+            taken += WidthOf(Before(start), start);
+            start = Before(start);
+        }
+
+        (_shown, int column, int end) = (start, prompt + taken, _cursor);
+        while (end < _text.Length && taken + WidthOf(end, After(end)) <= room)
+        {
+            taken += WidthOf(end, After(end));
+            end = After(end);
+        }
+
+        _out.Write($"\r{_prompt}{_text.ToString(start, end - start)}\e[K\r\e[{column}C");
         _out.Flush();
     }
 }

@@ -54,6 +54,11 @@ internal sealed class Shell
 
             // A line copied from the manual begins with the program's name.
             words = words is ["raft", .. var others] ? others : words;
+            if (words.Length > 0 && BuiltIns.FirstOrDefault(words[0].IsWord) is { } builtIn)
+            {
+                words[0] = builtIn;
+            }
+
             if (words is ["exit" or "quit"])
             {
                 break;

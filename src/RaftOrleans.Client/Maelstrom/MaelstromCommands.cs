@@ -155,7 +155,7 @@ internal sealed class MaelstromCommands : ICommandGroup
         FaultKinds kinds = FaultKinds.None;
         foreach (string word in text.Split(',', StringSplitOptions.TrimEntries))
         {
-            kinds |= word switch
+            kinds |= word.ToLowerInvariant() switch
             {
                 "all" => MaelstromFaults.Kinds,
                 "none" => FaultKinds.None,

@@ -36,7 +36,7 @@ internal sealed class NodeCommands : ICommandGroup
     private int New(Invocation run)
     {
         string language = run.Get(_language)!;
-        NodeTemplate template = NodeTemplate.All.FirstOrDefault(template => template.Language == language)
+        NodeTemplate template = NodeTemplate.All.FirstOrDefault(template => language.IsWord(template.Language))
             ?? throw CommandException.Usage($"the language is '{language}', allowed are {Words.List(Languages)}");
         string directory = run.Get(_directory)!;
         string file = NodeTemplate.PathOf(directory, template.FileName);

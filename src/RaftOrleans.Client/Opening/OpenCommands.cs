@@ -106,7 +106,7 @@ internal sealed class OpenCommands : ICommandGroup
         while (!cancellation.IsCancellationRequested && editor.ReadLine("run> ") is { } line)
         {
             history.Add(line);
-            if (line.Trim() is "exit" or "quit")
+            if (line.Trim().ToLowerInvariant() is "exit" or "quit")
             {
                 return;
             }
@@ -127,7 +127,7 @@ internal sealed class OpenCommands : ICommandGroup
         string typed = line[..cursor].TrimStart();
         return typed.Contains(' ', StringComparison.Ordinal)
             ? new Completion(cursor, [])
-            : new Completion(cursor - typed.Length, [.. OpenedSession.Known.Where(word => word.StartsWith(typed, StringComparison.Ordinal))]);
+            : new Completion(cursor - typed.Length, [.. OpenedSession.Known.Where(word => word.StartsWith(typed, StringComparison.OrdinalIgnoreCase))]);
     }
 
     /// <summary>With --json there is one document, and nothing else.</summary>

@@ -28,6 +28,7 @@ internal sealed partial class OpenedSession(OpenedRun run, TraceTail events, Ter
     /// <exception cref="LabException">It cannot be done.</exception>
     public void Do(string[] words)
     {
+        words = words is [var command, .. var arguments] ? [KnownName(command), .. arguments] : words;
         switch (words)
         {
             case []:
@@ -94,6 +95,13 @@ internal sealed partial class OpenedSession(OpenedRun run, TraceTail events, Ter
         Pending = PendingTable.Rows(run),
     };
 
+    private static string KnownName(string command) => command.ToLowerInvariant() switch
+    {
+        "write" => "set",
+        "read" => "get",
+        var name => name,
+    };
+
     private void GoOn(string[] words)
     {
         switch (words)
@@ -101,7 +109,7 @@ internal sealed partial class OpenedSession(OpenedRun run, TraceTail events, Ter
             case ["step"]:
                 Step(1);
                 break;
-            case ["step", "message"]:
+            case ["step", var word] when word.IsWord("message"):
                 Require(run.World.StepMessage(), "no message arrives: is anything under way, and is anybody there?");
                 break;
             // A bare number counts events, although it could name a node.
@@ -260,7 +268,7 @@ internal sealed partial class OpenedSession(OpenedRun run, TraceTail events, Ter
         run.World.RunUntil(time);
     }
 
-    private NodeId Node(string text) => text == NodeArgument.Leader ? Leader()
+    private NodeId Node(string text) => text.IsWord(NodeArgument.Leader) ? Leader()
         : NodeId.TryParse(text, out NodeId node) ? run.Node(_group, node).Id
         : throw CommandException.Usage($"'{text}' is no node", "a node is n1, n2, ..., or leader");
 

@@ -35,9 +35,9 @@ internal static class LogExport
             IReadOnlyDictionary<string, JsonElement> state = await connection.ReadStateAsync(id, cancellation);
             LogFile file = new()
             {
-                NodeId = id,
+                NodeId = NameInFiles(id),
                 CurrentTerm = status.CurrentTerm,
-                VotedFor = status.VotedFor,
+                VotedFor = status.VotedFor is { } vote ? NameInFiles(vote) : null,
                 CommitIndex = status.CommitIndex,
                 Log = [.. log.Select(entry => entry with { Command = LogTable.CommandOf(entry), Committed = entry.Index <= status.CommitIndex })],
                 StateMachine = state,
@@ -48,6 +48,9 @@ internal static class LogExport
         return files;
     }
 
+    /// <summary>Files call a numbered node n1 too, as those that the host writes do.</summary>
+    private static string NameInFiles(string name) => NodeId.TryParse(name, out NodeId node) ? node.ToString() : name;
+
     private static async Task<List<LogFileEntry>> ReadWholeAsync(RaftConnection connection, string node, CancellationToken cancellation)
     {
         List<LogFileEntry> log = [];
@@ -55,7 +58,7 @@ internal static class LogExport
         {
             long from = log.Count == 0 ? 1 : log[^1].Index + 1;
             LogsAnswer page = (await ReadAsync(connection, node, from, Page, cancellation)).Value;
-            IReadOnlyList<LogFileEntry> entries = page.Logs.GetValueOrDefault(LogsAnswer.NameOf(node)) ?? [];
+            IReadOnlyList<LogFileEntry> entries = page.Logs.FirstOrDefault(one => NodeArgument.IsSameServer(LogsAnswer.NodeOf(one.Key), node)).Value ?? [];
             log.AddRange(entries);
             if (entries.Count < Page)
             {

@@ -19,7 +19,7 @@ internal static class StatusTable
 
     public static Table Make(Terminal terminal, GroupStatusAnswer status)
     {
-        bool silos = status.Nodes.Any(node => node.Silo is not null);
+        bool silos = status.Nodes.Select(static node => node.Silo).OfType<string>().Distinct().Count() > 1;
         Table table = terminal.NewTable().AddColumns("node", "role", "term", "status", "last seen", "log", "commit", "applied");
         foreach (int number in (int[])[2, 5, 6, 7])
         {

@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Text.Json;
 using Spectre.Console;
+using Spectre.Console.Rendering;
 
 namespace RaftOrleans.Client;
 
@@ -22,18 +23,21 @@ internal sealed class Terminal
     public bool HasColours { get; }
 
     /// <summary>A screen that can be redrawn, or null.</summary>
-    public IAnsiConsole? Screen => _canRedraw ? Make(ansi: true) : null;
+    public IAnsiConsole? Screen => _canRedraw ? Make(ansi: true, isRedrawn: true) : null;
 
     public Table NewTable() => new()
     {
         Border = _host.OutputIsTerminal ? TableBorder.Rounded : TableBorder.None,
     };
 
+    /// <summary>The table as it fits the terminal.</summary>
+    public IRenderable Fit(Table table) => TableLayout.Fit(table, Ansi);
+
     public void Write(Table table)
     {
         if (_host.OutputIsTerminal)
         {
-            Ansi.Write(table);
+            Ansi.Write(Fit(table));
             return;
         }
 
@@ -48,6 +52,17 @@ internal sealed class Terminal
 
     /// <summary>Writes a line of text as it is.</summary>
     public void Line(string text = "") => _host.Out.WriteLine(text);
+
+    /// <summary>Writes a text behind a label. On a terminal it wraps between words, and further lines begin below the first.</summary>
+    public void Wrapped(string text, string label = "")
+    {
+        string indent = new(' ', label.Length);
+        foreach (string line in _host.OutputIsTerminal ? TextWidth.Wrap(text, _host.Width() - label.Length) : [text])
+        {
+            Line(label + line);
+            label = indent;
+        }
+    }
 
     /// <summary>Writes text from outside, which may have several lines.</summary>
     public void Lines(string text, string indent = "")
@@ -90,11 +105,13 @@ internal sealed class Terminal
     public static string Clean(string? text) =>
         text is null ? "" : text.Any(char.IsControl) ? string.Concat(text.Select(c => char.IsControl(c) ? '\ufffd' : c)) : text;
 
-    private IAnsiConsole Make(bool ansi, TextWriter? writer = null) => AnsiConsole.Create(new AnsiConsoleSettings
+    private IAnsiConsole Make(bool ansi, TextWriter? writer = null, bool isRedrawn = false) => AnsiConsole.Create(new AnsiConsoleSettings
     {
         Ansi = ansi ? AnsiSupport.Yes : AnsiSupport.No,
         ColorSystem = HasColours ? ColorSystemSupport.Standard : ColorSystemSupport.NoColors,
-        Interactive = InteractionSupport.No,
+
+        // Without it, a progress bar is printed only when its percentage passes a mark.
+        Interactive = isRedrawn ? InteractionSupport.Yes : InteractionSupport.No,
         Out = new HostOutput(_host, writer ?? _host.Out),
         Enrichment = new ProfileEnrichment { UseDefaultEnrichers = false },
     });

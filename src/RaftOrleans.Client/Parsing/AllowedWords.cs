@@ -3,26 +3,33 @@ using System.CommandLine.Parsing;
 
 namespace RaftOrleans.Client;
 
-/// <summary>Arguments and options that take one of a few words: completed, and refused in our words where it is another.</summary>
+/// <summary>Arguments and options that take one of a few words, in any case. The command gets the word as it is spelled here.</summary>
 internal static class AllowedWords
 {
     public static void AcceptOnly(this Argument<string> argument, params string[] words)
     {
         argument.CompletionSources.Add(_ => words);
-        argument.Validators.Add(result => Check(result, argument.Name, words));
+        argument.CustomParser = result => Read(result, argument.Name, words);
     }
 
     public static void AcceptOnly(this Option<string?> option, params string[] words)
     {
         option.CompletionSources.Add(_ => words);
-        option.Validators.Add(result => Check(result, option.Name, words));
+        option.CustomParser = result => Read(result, option.Name, words);
     }
 
-    private static void Check(SymbolResult result, string name, string[] words)
+    /// <summary>Whether the user has typed this word, in any case.</summary>
+    public static bool IsWord(this string? typed, string word) => word.Equals(typed, StringComparison.OrdinalIgnoreCase);
+
+    private static string? Read(ArgumentResult result, string name, string[] words)
     {
-        foreach (Token token in result.Tokens.Where(token => !words.Contains(token.Value)))
+        string? typed = result.Tokens is [var token, ..] ? token.Value : null;
+        string? word = Array.Find(words, word => typed.IsWord(word));
+        if (word is null)
         {
-            result.AddError($"{name} is '{token.Value}', allowed is {string.Join(", ", words)}");
+            result.AddError($"{name} is '{typed}', allowed is {string.Join(", ", words)}");
         }
+
+        return word;
     }
 }

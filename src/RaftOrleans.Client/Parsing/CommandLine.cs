@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.CommandLine.Help;
 using System.CommandLine.Invocation;
 using System.CommandLine.Parsing;
 
@@ -18,8 +19,6 @@ internal sealed class CommandLine
     private static readonly Dictionary<string, string> OtherNames = new(StringComparer.OrdinalIgnoreCase)
     {
         ["put"] = "set",
-        ["write"] = "set",
-        ["read"] = "get",
         ["del"] = "delete",
         ["rm"] = "delete",
         ["kill"] = "crash",
@@ -41,6 +40,7 @@ internal sealed class CommandLine
             HelpName = "raft",
         };
         Root.Options.OfType<VersionOption>().Single().Action = new VersionAction(scope);
+        Root.Options.OfType<HelpOption>().Single().Action = new HelpPrinter(scope);
         foreach (Option option in scope.Options.All)
         {
             Root.Add(option);
@@ -55,7 +55,7 @@ internal sealed class CommandLine
     /// <summary>The command without a name, with all others in it.</summary>
     public RootCommand Root { get; }
 
-    public ParseResult Parse(IReadOnlyList<string> words) => Root.Parse(words, Parser);
+    public ParseResult Parse(IReadOnlyList<string> words) => Root.Parse(WithKnownNames(words), Parser);
 
     /// <summary>Runs a line that was parsed.</summary>
     /// <returns>The exit code.</returns>
@@ -75,6 +75,32 @@ internal sealed class CommandLine
             ProcessTerminationTimeout = null,
         };
         return await parsed.InvokeAsync(configuration, cancellation);
+    }
+
+    /// <summary>Spells the names of commands as the parser knows them, which minds the case. Keys and values stay as they were typed.</summary>
+    private string[] WithKnownNames(IReadOnlyList<string> typed)
+    {
+        string[] words = [.. typed];
+        Command command = Root;
+        for (int i = 0; i < words.Length; i++)
+        {
+            string word = words[i];
+            if (word.StartsWith('-') && word != "--")
+            {
+                // The value of an option is no command.
+                i += command.Options.Concat(Root.Options).Any(option => option.Name == word && option.Arity.MinimumNumberOfValues > 0) ? 1 : 0;
+            }
+            else if (command.Subcommands.FirstOrDefault(inner => inner.Aliases.Append(inner.Name).Any(word.IsWord)) is { } inner)
+            {
+                (command, words[i]) = (inner, inner.Name);
+            }
+            else
+            {
+                break;
+            }
+        }
+
+        return words;
     }
 
     // The library's own action ends without a line feed.
@@ -102,6 +128,12 @@ internal sealed class CommandLine
                 ExitCode.Usage,
                 $"there is no command '{scope}{unknown}'" + (meant is null ? "" : $"; did you mean '{scope}{meant}'?"),
                 help);
+        }
+
+        IEnumerable<Token> afterDashes = parsed.Tokens.SkipWhile(static token => token.Type != TokenType.DoubleDash);
+        if (unknown is not null && unknown.StartsWith('-') && afterDashes.Any(token => token.Value == unknown))
+        {
+            return _scope.Complain(ExitCode.Usage, $"'{unknown}' follows '--', so it is no option; put options before '--'", help);
         }
 
         if (unknown is not null && unknown.StartsWith('-'))

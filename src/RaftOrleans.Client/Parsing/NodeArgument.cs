@@ -2,7 +2,7 @@ namespace RaftOrleans.Client;
 
 /// <summary>
 /// Nodes as people write them: <c>n3</c> or <c>3</c>, or a word that is looked up when the command runs: <c>leader</c>, <c>follower</c>,
-/// <c>random</c>, and where several nodes are allowed <c>all</c>.
+/// <c>random</c>, and where several nodes are allowed <c>all</c> and <c>crashed</c>.
 /// </summary>
 internal static class NodeArgument
 {
@@ -14,6 +14,8 @@ internal static class NodeArgument
     public const string Random = "random";
 
     public const string All = "all";
+
+    public const string Crashed = "crashed";
 
     /// <summary>The words that stand for one node.</summary>
     public static readonly IReadOnlyList<string> Words = [Leader, Follower, Random];
@@ -60,6 +62,9 @@ internal static class NodeArgument
             ? candidates[System.Random.Shared.Next(candidates.Length)].NodeId
             : throw CommandException.Failed($"no node runs that {nameOrWord} could mean", "look with: raft status");
     }
+
+    /// <summary>Whether two names, such as <c>n3</c>, <c>3</c> and <c>n3.1</c>, are of the same server.</summary>
+    public static bool IsSameServer(string one, string other) => NumberedNodes.Server(one) == NumberedNodes.Server(other);
 
     public static IReadOnlyList<string> ParseList(string text, bool allowAll = false) =>
         [.. text.Split(',').Select(part => Parse(part, allowAll))];

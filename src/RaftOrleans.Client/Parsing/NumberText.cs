@@ -11,7 +11,7 @@ internal static class DurationArgument
     public static bool TryParse(string text, string unit, out TimeSpan duration)
     {
         bool isBare = text.Length > 0 && text.All(static c => char.IsAsciiDigit(c) || c == '.');
-        return Duration.TryParse(isBare ? text + unit : text, out duration) && duration <= TimeSpan.FromDays(1);
+        return Duration.TryParse(isBare ? text + unit : text.ToLowerInvariant(), out duration) && duration <= TimeSpan.FromDays(1);
     }
 
     /// <summary>A duration as a person reads it, such as <c>340 ms</c> or <c>1.25 s</c>; it can be written again.</summary>

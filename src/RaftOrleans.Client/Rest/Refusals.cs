@@ -136,7 +136,7 @@ internal static class Refusals
             : new Problem(line.Length <= MaxLength ? line : line[..MaxLength] + "...", Member("leader"), root.TryGetProperty("leader", out _));
 
         string? Member(string name) =>
-            root.TryGetProperty(name, out JsonElement value) && value.ValueKind == JsonValueKind.String ? value.GetString() : null;
+            root.TryGetProperty(name, out JsonElement value) && value.ValueKind is JsonValueKind.String or JsonValueKind.Number ? value.ToString() : null;
     }
 
     // ASP.NET Core's validation problems: {"errors": {"field": ["what is wrong", ...]}}.

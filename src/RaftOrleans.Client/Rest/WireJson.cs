@@ -29,7 +29,7 @@ internal static class WireJson
         Encoder = ReadableJsonEncoder.Instance,
         MaxDepth = MaxDepth,
         TypeInfoResolver = JsonTypeInfoResolver.Combine(UsualJson.Default, new DefaultJsonTypeInfoResolver()),
-        Converters = { new JsonStringEnumConverter(JsonNamingPolicy.SnakeCaseLower) },
+        Converters = { new JsonStringEnumConverter(JsonNamingPolicy.SnakeCaseLower), new NumberAsTextConverter() },
     };
 }
 

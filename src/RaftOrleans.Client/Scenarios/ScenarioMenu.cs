@@ -11,6 +11,7 @@ internal sealed class ScenarioMenu
     private readonly Invocation _run;
     private readonly IReadOnlyList<Scenario> _scenarios;
     private readonly IReadOnlyList<string> _labels;
+    private readonly LineEditor _editor;
     private int? _chosen;
     private long _seed;
 
@@ -21,6 +22,7 @@ internal sealed class ScenarioMenu
     {
         _run = run;
         _scenarios = scenarios;
+        _editor = new LineEditor(run.Host, new LineHistory(), static (_, cursor) => new Completion(cursor, []));
         _labels = ScenarioLibrary.Labels(scenarios);
     }
 
@@ -78,8 +80,16 @@ internal sealed class ScenarioMenu
         choices.Add("l the list");
         choices.Add("q quit");
         _run.Terminal.Line();
+        if (_run.Host is { Keyboard: not null, OutputIsTerminal: true })
+        {
+            // The editor gets Ctrl+C as a key. A read of standard input could not be interrupted, and would take the shell's next line.
+            _run.Terminal.Wrapped(string.Join(", ", choices));
+            string? line = _editor.ReadLine("menu> ");
+            return _editor.WasCancelled ? null : line?.Trim();
+        }
+
         _run.Terminal.Prompt($"{string.Join(", ", choices)}: ");
-        string? answer = await _run.Host.In.ReadLineAsync(cancellation);
+        string? answer = await Task.Run(_run.Host.In.ReadLine, cancellation).WaitAsync(cancellation);
         if (_run.Host.Keyboard is null || answer is null)
         {
             // The answer came without an echoed line feed.

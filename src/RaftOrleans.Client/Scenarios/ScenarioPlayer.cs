@@ -99,9 +99,9 @@ internal sealed class ScenarioTeller(Terminal terminal, bool silent)
         }
 
         string time = $"{entry.Time.TotalSeconds,9:0.000} s  ";
-        if (entry.Say is { } say)
+        foreach (string said in new[] { entry.Question, entry.Say }.OfType<string>())
         {
-            terminal.MarkupLine(Indent[..^1] + $" [italic]{Markup.Escape(Terminal.Clean(say))}[/]");
+            terminal.MarkupLine($"{Indent}[italic]{Markup.Escape(Terminal.Clean(said))}[/]");
         }
 
         switch (entry.Verdict)

@@ -81,7 +81,7 @@ internal sealed class ExploreCommands : ICommandGroup
         }
         else
         {
-            ExploreTeller.Tell(run.Terminal, report);
+            ExploreTeller.Tell(run.Terminal, report, cancellation.IsCancellationRequested);
         }
 
         if (report.Way is { } way)

@@ -12,13 +12,14 @@ internal static class ExploreTeller
             bar.Description = $"{Words.Count(progress.Steps, "step")}, {progress.States:N0} states, {progress.Waiting:N0} to continue";
         }));
 
-    public static void Tell(Terminal terminal, ExplorationReport report)
+    public static void Tell(Terminal terminal, ExplorationReport report, bool isInterrupted)
     {
         ExplorationProgress progress = report.Progress;
         string states = progress.States == 1 ? "1 state" : $"{progress.States:N0} states";
         terminal.Line($"{states} of {Describe(report.Bounds)} in {progress.Elapsed.TotalSeconds:N1} s");
         if (report.Way is { } way)
         {
+            ViolationPrinter.PrintRule(terminal, report.Bounds.Broken);
             Tell(terminal, way);
             return;
         }
@@ -31,7 +32,7 @@ internal static class ExploreTeller
                 + $"the longest takes {Words.Count(progress.Steps - 1, "step")}, and up to {reached.Committed} entries are committed",
             ExplorationEnding.Violation => "a property was violated, but the way to it could not be repeated: please report this",
             _ => $"{what} within {Words.Count(progress.Steps, "step")}, where the search ended because of "
-                + (report.Ending == ExplorationEnding.TooManyStates ? "--states" : "its time")
+                + (report.Ending == ExplorationEnding.TooManyStates ? "--states" : isInterrupted ? "Ctrl+C" : "--time")
                 + $"; it came to term {reached.Terms}, {Words.Count(reached.Writes, "write")} and {Crashes(reached.Crashes)}, "
                 + $"and {progress.Waiting:N0} states wait",
         });
@@ -82,8 +83,7 @@ internal static class ExploreTeller
         }
 
         terminal.Line($"this violates {way.Violation.Property}:");
-        terminal.Line($"  {way.Violation.Fact}");
-        terminal.Line($"  but {way.Violation.Conflict}");
+        ViolationPrinter.Print(terminal, way.Violation);
     }
 
     private static string Describe(ExplorationBounds bounds) =>

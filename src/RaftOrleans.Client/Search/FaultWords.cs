@@ -17,8 +17,8 @@ internal static class FaultWords
         bool isDrawnToo = false;
         foreach (string word in text.Split(',', StringSplitOptions.TrimEntries))
         {
-            isDrawnToo |= word == Drawn;
-            kinds |= word switch
+            isDrawnToo |= word.IsWord(Drawn);
+            kinds |= word.ToLowerInvariant() switch
             {
                 All => FaultKinds.All,
                 Drawn => FaultKinds.None,

@@ -61,10 +61,10 @@ internal sealed class SearchCommands : ICommandGroup
         HelpName = "n",
     };
 
-    private readonly Option<string?> _until = new("--until") { Description = "Show the run up to this virtual time only, such as 2.5s", HelpName = "time" };
+    private readonly Option<string?> _until = new("--until") { Description = "List the events up to this virtual time, such as 2.5s", HelpName = "time" };
     private readonly Option<int> _last = new("--last")
     {
-        Description = "How many events before the end are shown",
+        Description = "List this many events before the end, instead of telling the run in sentences",
         DefaultValueFactory = _ => 40,
         HelpName = "n",
     };
@@ -104,7 +104,7 @@ internal sealed class SearchCommands : ICommandGroup
 
     private Task<int> FuzzAsync(Invocation run, CancellationToken cancellation)
     {
-        if (run.Get(_break) == "list")
+        if (run.Get(_break).IsWord("list"))
         {
             return Task.FromResult(ListBugs(run));
         }
@@ -132,14 +132,14 @@ internal sealed class SearchCommands : ICommandGroup
         SwarmReport report = SearchTeller.Searching(run.Terminal, options, progress => guests is null
             ? SwarmSearch.Run(options, progress, cancellation)
             : guests.Run(options, progress, cancellation));
-        List<(SearchResult Result, string File)> saved = [];
+        List<(SearchResult Result, FailingRun Small, string File)> saved = [];
         foreach (SearchResult failure in report.Failures)
         {
             FailingRun small = guests is null
                 ? Shrunk(run, FailingRun.Of(failure, options.Broken), shrinkRuns)
                 : Explained(run, guests, failure.Plan, shrinkRuns);
             string file = Save(run, small, small.FileName);
-            saved.Add((failure, file));
+            saved.Add((failure, small, file));
             if (files.AreWanted)
             {
                 RecordedSearchRun recorded = small.Record();
@@ -184,7 +184,7 @@ internal sealed class SearchCommands : ICommandGroup
         var files = new RunFiles(run.Get(_report), run.Get(_trace), run.Get(_file));
         files.Prepare();
         cancellation.ThrowIfCancellationRequested();
-        SearchTeller.Tell(run.Terminal, run.Json, recorded, result, events);
+        SearchTeller.Tell(run.Terminal, run.Json, recorded, result, events, run.IsGiven(_last) || until is not null);
         if (files.AreWanted)
         {
             RecordedSearchRun all = recorded.Record();

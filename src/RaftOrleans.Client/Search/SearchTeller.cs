@@ -28,7 +28,7 @@ internal static class SearchTeller
         Terminal terminal,
         SwarmReport report,
         SwarmSearchOptions options,
-        IReadOnlyList<(SearchResult Result, string File)> saved,
+        IReadOnlyList<(SearchResult Result, FailingRun Small, string File)> saved,
         string? node = null)
     {
         SwarmProgress totals = report.Totals;
@@ -42,9 +42,11 @@ internal static class SearchTeller
             terminal.Line($"{report.Unjudged} histories were too hard to judge: nothing is claimed of their linearizability");
         }
 
-        foreach ((SearchResult result, string file) in saved)
+        ViolationPrinter.PrintRule(terminal, options.Broken);
+        foreach ((SearchResult result, FailingRun small, string file) in saved)
         {
-            Tell(terminal, result.Plan.Seed, result.Violations[0]);
+            // The shrunk run is the one that the user can replay; its nodes and terms differ from those of the run that was found.
+            Tell(terminal, result.Plan.Seed, small.Violation ?? result.Violations[0]);
             TellBeyond(terminal, result);
             terminal.Line($"  {Terminal.Clean(file)}; show it with: raft replay {Terminal.Clean(file)}");
         }
@@ -58,7 +60,7 @@ internal static class SearchTeller
     }
 
     public static object Document(
-        SwarmReport report, SwarmSearchOptions options, IReadOnlyList<(SearchResult Result, string File)> saved) => new
+        SwarmReport report, SwarmSearchOptions options, IReadOnlyList<(SearchResult Result, FailingRun Small, string File)> saved) => new
         {
             report.FirstSeed,
             report.NextSeed,
@@ -71,10 +73,18 @@ internal static class SearchTeller
             report.Committed,
             report.Unjudged,
             EventHash = FailingRun.HashText(report.EventHash),
-            Failures = saved.Select(one => new { one.Result.Plan.Seed, one.File, one.Result.BeyondModel, Violation = Document(one.Result.Violations[0]) }),
+            Failures = saved.Select(one => new
+            {
+                one.Result.Plan.Seed,
+                one.File,
+                one.Result.BeyondModel,
+                Violation = Document(one.Result.Violations[0]),
+                FileViolation = Document(one.Small.Violation ?? one.Result.Violations[0]),
+            }),
         };
 
-    public static void Tell(Terminal terminal, bool json, FailingRun recorded, SearchResult result, TraceTail events)
+    /// <param name="listsEvents">True to list the last events; false to tell the run in sentences.</param>
+    public static void Tell(Terminal terminal, bool json, FailingRun recorded, SearchResult result, TraceTail events, bool listsEvents)
     {
         string hash = FailingRun.HashText(result.EventHash);
         if (json)
@@ -93,17 +103,20 @@ internal static class SearchTeller
         }
 
         SearchPlan plan = recorded.Plan;
-        string broken = recorded.Rule is { } rule ? $"; broken is: {rule.Broken}" : "";
-        terminal.Line($"seed {plan.Seed}: {plan.Nodes} nodes, {plan.Clients} clients, faults for {plan.FaultTime.TotalSeconds:0.###} s{broken}");
-        foreach (PlannedFault fault in plan.Schedule!)
-        {
-            terminal.Line($"  {fault.At.TotalSeconds,10:F6} s  {fault.Kind} {fault.Number}");
-        }
+        terminal.Line($"seed {plan.Seed}: {Words.Count(plan.Nodes, "node")}, {Words.Count(plan.Clients, "client")}, "
+            + $"faults for {plan.FaultTime.TotalSeconds:0.###} s");
+        ViolationPrinter.PrintRule(terminal, recorded.Rule);
 
-        terminal.Line();
-        foreach (string line in events.Lines)
+        // The run of a test is about the messages of its class, which only the events show.
+        if (listsEvents || recorded.State is not null)
         {
-            terminal.Line(Terminal.Clean(line));
+            ListEvents(terminal, plan, events);
+        }
+        else
+        {
+            terminal.Line();
+            ReplayStory.Print(terminal, recorded.Record().Trace, result.Violations is [var first, ..] ? first.Time : null);
+            terminal.Line("  (--last 40 lists the last messages and timers instead)");
         }
 
         terminal.Line();
@@ -113,7 +126,7 @@ internal static class SearchTeller
         }
         else
         {
-            Tell(terminal, plan.Seed, result.Violations[0]);
+            Tell(terminal, plan.Seed, result.Violations[0], isOfTest: recorded.State is not null);
             TellBeyond(terminal, result);
         }
 
@@ -130,15 +143,24 @@ internal static class SearchTeller
         violation.Conflict,
     };
 
-    private static void Tell(Terminal terminal, long seed, Violation violation)
+    private static void Tell(Terminal terminal, long seed, Violation violation, bool isOfTest = false)
     {
         terminal.Line($"seed {seed} violates {violation.Property} at {violation.Time.TotalSeconds:F6} s:");
-        terminal.Line($"  {Terminal.Clean(violation.Fact)}");
-        string[] lines = violation.Conflict.Split('\n');
-        terminal.Line($"  but {Terminal.Clean(lines[0])}");
-        foreach (string line in lines.Skip(1))
+        ViolationPrinter.Print(terminal, violation, isOfTest);
+    }
+
+    private static void ListEvents(Terminal terminal, SearchPlan plan, TraceTail events)
+    {
+        foreach (PlannedFault fault in plan.Schedule!)
         {
-            terminal.Line($"  {Terminal.Clean(line)}");
+            terminal.Line($"  {fault.At.TotalSeconds,10:F6} s  {fault.Kind} {fault.Number}");
+        }
+
+        terminal.Line();
+        terminal.Line("time, node, event | the node's state after it; 5@3 is entry 5 of term 3");
+        foreach (string line in events.Lines)
+        {
+            terminal.Line(Terminal.Clean(line));
         }
     }
 
@@ -153,7 +175,7 @@ internal static class SearchTeller
 
     /// <summary>Works with a progress bar on a terminal, and without one elsewhere.</summary>
     public static T WithBar<T>(Terminal terminal, string what, Func<ProgressTask?, T> work) => terminal.Screen is { } screen
-        ? screen.Progress().AutoClear(true).Columns(new TaskDescriptionColumn(), new ProgressBarColumn(), new ElapsedTimeColumn())
+        ? screen.Progress().AutoClear(true).Columns(new TaskDescriptionColumn(), new ProgressBarColumn { Width = 15 }, new ElapsedTimeColumn())
             .Start(context => work(context.AddTask(what)))
         : work(null);
 

@@ -38,7 +38,7 @@ internal sealed class ExhaustiveSearch
     }
 
     /// <summary>Searches.</summary>
-    /// <param name="progress">Told after each step, by one thread.</param>
+    /// <param name="progress">Told during and after each step, by one thread at a time.</param>
     /// <param name="cancellation">Ends the search early.</param>
     public static ExplorationReport Run(
         ExplorationBounds bounds, Action<ExplorationProgress>? progress = null, CancellationToken cancellation = default)
@@ -91,7 +91,7 @@ internal sealed class ExhaustiveSearch
         while (level.Length > 0 && _lastBefore is null && !IsCutShort)
         {
             _visited.BeginLevel();
-            level = Next(level);
+            level = Next(level, steps);
             steps++;
             _progress?.Invoke(Progress());
         }
@@ -108,7 +108,7 @@ internal sealed class ExhaustiveSearch
     private bool IsCutShort => _cancellation.IsCancellationRequested || _visited.Count >= _bounds.MaxStates;
 
     /// <summary>All new states that are one step further away.</summary>
-    private GroupState[] Next(GroupState[] level)
+    private GroupState[] Next(GroupState[] level, int steps)
     {
         int taken = 0;
         List<GroupState> all = [];
@@ -123,6 +123,12 @@ internal sealed class ExhaustiveSearch
                 {
                     Expand(state, found);
                     reached = reached.And(_group.ReachedBy(state));
+                }
+
+                // One step of a large search takes minutes.
+                lock (_lock)
+                {
+                    _progress?.Invoke(new ExplorationProgress(steps, _visited.Count, Math.Max(0, level.Length - taken), _watch.Elapsed));
                 }
             }
 

@@ -42,6 +42,14 @@ public sealed class ExploreCommandTests : IDisposable
         Assert.Equal(JsonValueKind.Null, run.Json.GetProperty("violation").ValueKind);
     }
 
+    [Fact]
+    public async Task An_interrupted_search_says_so()
+    {
+        Raft run = await Raft.RunAsync(Nobody with { Cancellation = new CancellationToken(canceled: true) }, Small);
+
+        Assert.Contains("the search ended because of Ctrl+C", run.EndsWith(1).Out, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("--nodes is 6, allowed is 1 to 5", "--nodes", "6")]
     [InlineData("--break is 'nope'", "--break", "nope")]

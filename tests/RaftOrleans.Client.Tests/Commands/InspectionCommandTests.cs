@@ -92,7 +92,7 @@ public sealed class InspectionCommandTests
         await using StubServer server = await StubServer.StartAsync();
         server.OnRaw("GET /api/events", context => WriteEventsAsync(context, 1, 2));
 
-        Raft run = (await Raft.RunAsync(server, "events", "--after", "0")).Succeeds();
+        Raft run = (await Raft.RunAsync(server, "events", "--all", "--after", "0")).Succeeds();
 
         Assert.Equal(2, run.Lines.Count);
         Assert.Equal(["1", "0.001", "s", "n1", "t3", "RoleChanged", "to", "leader", "1"], Cells(run.Lines[0]));

@@ -21,7 +21,7 @@ public sealed class KillCommandTests
             Assert.Equal("12-quorum-too-small.json", Path.GetFileName(file));
             Raft replay = await RunAsync("replay", file);
             replay.EndsWith(1);
-            Assert.Contains("broken is: a quorum is n/2", replay.Out, StringComparison.Ordinal);
+            Assert.Contains("is broken on purpose: a quorum is n/2", replay.Out, StringComparison.Ordinal);
         }
         finally
         {

@@ -19,6 +19,17 @@ public sealed class MenuCommandTests
     }
 
     [Fact]
+    public async Task Ctrl_C_leaves_the_menu_and_the_shell_continues()
+    {
+        await using StubServer server = await Canned.ServerAsync();
+        ScriptedKeyboard keys = new ScriptedKeyboard().Type("menu\n").Control(ConsoleKey.C).Type("HISTORY\n");
+
+        Raft run = (await Raft.RunAsync(new RunOptions(server.Url) { IsTerminal = true, Keyboard = keys })).Succeeds();
+
+        Assert.Contains("   1  menu", run.Lines);
+    }
+
+    [Fact]
     public async Task A_number_runs_a_scenario_with_its_lesson_its_steps_and_its_verdicts()
     {
         Raft run = (await AnswerAsync("4", "q", "1")).Succeeds();

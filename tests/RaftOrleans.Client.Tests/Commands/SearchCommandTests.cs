@@ -32,7 +32,11 @@ public sealed class SearchCommandTests : IDisposable
 
         Raft shown = await RunAsync("replay", file, "--last", "5");
         shown.EndsWith(1);
-        Assert.Contains("broken is: a voter compares logs by last index only and ignores the last term", shown.Out, StringComparison.Ordinal);
+        string[] verdict = [.. found.Lines.SkipWhile(static line => !line.StartsWith("rule 11 ", StringComparison.Ordinal)).Take(5)];
+        Assert.Contains("a voter compares logs by last index only", verdict[0], StringComparison.Ordinal);
+        Assert.Matches(@"happened: entry \d+ of term \d+ was committed", verdict[3]);
+        Assert.All(verdict, line => Assert.Contains(line, shown.Lines));
+        Assert.Matches(@"(?s) commits entr.* votes for .* is elected leader of term ", (await RunAsync("replay", file)).Out);
         Assert.Contains(shown.Lines, line => line.StartsWith("seed 39 violates LeaderCompleteness at ", StringComparison.Ordinal));
         Assert.Contains(shown.Lines, line => line.EndsWith(", as recorded", StringComparison.Ordinal));
 

@@ -38,8 +38,8 @@ public sealed class StateRunCommandTests : IDisposable
         Raft shown = await RunAsync("replay", _file);
 
         shown.EndsWith(1);
-        Assert.Contains(shown.Lines, line => line.StartsWith("  Deposit {\"amount\":7} was applied at index ", StringComparison.Ordinal));
-        Assert.Contains("  but the invariant does not hold since then", shown.Lines);
+        Assert.Contains(shown.Lines, line => line.StartsWith("  happened: Deposit {\"amount\":7} was applied at index ", StringComparison.Ordinal));
+        Assert.Contains("       but: the invariant does not hold since then", shown.Lines);
         Assert.Contains(shown.Lines, line => line.EndsWith(" sends Deposit {\"amount\":7}", StringComparison.Ordinal));
         Assert.Contains(" gets {\"ok\":true,\"result\":", shown.Out, StringComparison.Ordinal);
         Assert.Contains(shown.Lines, line => line.EndsWith(", as recorded", StringComparison.Ordinal));

@@ -29,7 +29,7 @@ public sealed class StatusCommandTests
         Raft run = (await Raft.RunAsync(server, "status")).Succeeds();
 
         Assert.Equal("group default: 1 node, 1 running, no leader", run.Lines[0]);
-        Assert.Equal(["n1", "candidate", "7", "running", "now", "0", "0", "0", "silo-1"], Cells(run.Lines[2]));
+        Assert.Equal(["n1", "candidate", "7", "running", "now", "0", "0", "0"], Cells(run.Lines[2]));
     }
 
     [Fact]

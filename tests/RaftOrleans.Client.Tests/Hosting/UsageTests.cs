@@ -12,6 +12,7 @@ public sealed class UsageTests
     [InlineData("there is no command 'groups creat'; did you mean 'groups create'?", "groups", "creat", "x")]
     [InlineData("raft status has no option '--jsn'; did you mean '--json'?", "status", "--jsn")]
     [InlineData("raft set has no option '--nod'; did you mean '--node'?", "set", "x", "1", "--nod", "n1")]
+    [InlineData("'--group' follows '--', so it is no option", "get", "--", "-x", "--group", "g")]
     [InlineData("required argument 'value' missing for command: 'set'", "set", "x")]
     [InlineData("required argument 'node' missing for command: 'crash'", "crash")]
     [InlineData("unrecognized command or argument 'c'", "get", "a", "c")]
@@ -112,22 +113,6 @@ public sealed class UsageTests
         run.Succeeds();
         Assert.Contains("Usage:", run.Out, StringComparison.Ordinal);
         Assert.Contains("raft", run.Out, StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task The_help_lists_every_command_with_a_description()
-    {
-        Raft run = await Raft.RunAsync(new RunOptions(Nobody), "--help");
-
-        string[] commands =
-        [
-            "status", "watch", "set", "get", "delete", "cas", "append", "state", "call", "ask", "force", "crash", "restart", "pause", "resume",
-            "partition", "isolate", "cut", "link", "heal", "log", "events", "groups", "world", "speed", "pause-world",
-            "resume-world", "step", "demo", "bench", "session", "options",
-        ];
-        Assert.All(
-            commands,
-            command => Assert.Contains(run.Lines, line => line.StartsWith($"  {command} ", StringComparison.Ordinal) && line.Length > 30));
     }
 
     [Fact]

@@ -85,6 +85,19 @@ public sealed class LineEditorTests : IDisposable
         Assert.All(_screen.ToString().Split('\r'), drawn => Assert.True(drawn.TrimEnd('\n').Length <= 60 + "\e[K".Length, drawn));
     }
 
+    [Theory]
+    [InlineData("日")]
+    [InlineData("\U0001F600")]
+    public void Wide_characters_keep_to_one_row_too(string character)
+    {
+        string line = string.Concat(Enumerable.Repeat(character, 50));
+
+        Assert.Equal(line, Read(_keys.Type(line).Press(ConsoleKey.Home, ConsoleKey.RightArrow).Type("\n")));
+        string[] rows = [.. _screen.ToString().Split('\r').Where(static drawn => drawn.StartsWith("raft> ", StringComparison.Ordinal))];
+        Assert.InRange(rows.Max(static row => TextWidth.Of(row[..^"\e[K".Length])), 58, 59);
+        Assert.Contains("\e[8C", _screen.ToString(), StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Lines_with_a_token_are_not_kept()
     {

@@ -14,6 +14,7 @@ public sealed class LineTokenizerTests
     [InlineData("set x a\\ b", new[] { "set", "x", "a b" })]
     [InlineData("set x \"a\\\"b\\c\"", new[] { "set", "x", "a\"b\\c" })]
     [InlineData("set x {\"a\": [1, \"}\"]} --json", new[] { "set", "x", "{\"a\": [1, \"}\"]}", "--json" })]
+    [InlineData(@"set p C:\temp\new \\server\share", new[] { "set", "p", @"C:\temp\new", @"\\server\share" })]
     [InlineData("set x [1, 2]", new[] { "set", "x", "[1, 2]" })]
     [InlineData("set x {\"a\":\"\\\"}\"}", new[] { "set", "x", "{\"a\":\"\\\"}\"}" })]
     public void Words_are_split_as_a_shell_does_and_JSON_stays_whole(string line, string[] words) =>

@@ -1,0 +1,90 @@
+namespace RaftOrleans.Client;
+
+/// <summary>The steps of a run that explain a violation: faults, elections, commits and removed entries.</summary>
+internal static class ReplayStory
+{
+    /// <summary>A run that was not shrunk has thousands of lines, and the last ones lead to the violation.</summary>
+    private const int MaxLines = 50;
+
+    /// <param name="end">The time of the violation; null for a run without one.</param>
+    public static void Print(Terminal terminal, IEnumerable<TraceStep> trace, TimeSpan? end)
+    {
+        List<(TimeSpan Time, string Text)> lines = Lines([.. trace.TakeWhile(step => end is null || step.Time <= end)]);
+        if (lines.Count > MaxLines)
+        {
+            terminal.Line($"  ({Words.Count(lines.Count - MaxLines, "earlier line")} left out)");
+        }
+
+        foreach ((TimeSpan time, string text) in lines.TakeLast(MaxLines))
+        {
+            terminal.Wrapped(Terminal.Clean(text), $"{time.TotalSeconds,10:F6} s  ");
+        }
+    }
+
+    private static List<(TimeSpan Time, string Text)> Lines(List<TraceStep> trace)
+    {
+        List<(TimeSpan Time, string Text)> lines = [];
+        HashSet<(NodeId Node, long Term)> leaders = [];
+        (long First, long Last, int Line) commits = (0, 0, -1);
+        (TimeSpan Time, int Lines)? network = null;
+
+        // Votes are many, and only those of the last leader can have caused the violation just now.
+        long lastTerm = trace.Max(static step => step.State is { Role: Role.Leader } state ? state.Term : (long?)null) ?? 0;
+        foreach (TraceStep step in trace)
+        {
+            if (step.Event == TraceEvents.Network && network == (step.Time, lines.Count))
+            {
+                // One fault changes several links, each in a step of its own.
+                lines[^1] = (step.Time, $"{lines[^1].Text}; {step.Why}");
+            }
+            else if (Describe(step, lastTerm) is { } text)
+            {
+                lines.Add((step.Time, text));
+                network = step.Event == TraceEvents.Network ? (step.Time, lines.Count) : null;
+            }
+
+            if (step.State is not { Role: Role.Leader } state)
+            {
+                continue;
+            }
+
+            if (leaders.Add((step.Node, state.Term)))
+            {
+                lines.Add((step.Time, $"{step.Node} is elected leader of term {state.Term}"));
+            }
+
+            if (state.Commit > commits.Last)
+            {
+                // Commits that follow each other share a line.
+                bool continues = commits.Line == lines.Count - 1;
+                if (continues)
+                {
+                    lines.RemoveAt(commits.Line);
+                }
+
+                commits = (continues ? commits.First : commits.Last + 1, state.Commit, lines.Count);
+                string entries = commits.First == commits.Last ? $"entry {commits.Last}" : $"entries {commits.First} to {commits.Last}";
+                lines.Add((step.Time, $"{step.Node} commits {entries} in term {state.Term}"));
+            }
+        }
+
+        return lines;
+    }
+
+    private static string? Describe(TraceStep step, long lastTerm) => step.Event switch
+    {
+        TraceEvents.Crash => $"{step.Node} crashes",
+        TraceEvents.Restart => $"{step.Node} restarts from its disk",
+        TraceEvents.Pause => $"{step.Node} is paused",
+        TraceEvents.Resume => $"{step.Node} continues",
+        TraceEvents.Wipe => $"{step.Node} loses its disk",
+        TraceEvents.Network => step.Why == "heal" ? "the network is healed" : $"the network changes: {step.Why}",
+        TraceEvents.Disk => $"the disk of {step.Node} changes: {step.Why}",
+        TraceEvents.Clock => $"the clock of {step.Node} changes: {step.Why}",
+        nameof(TraceKind.LogTruncated) => $"{step.Node} removes its entries from {step.Index} on",
+        nameof(TraceKind.VoteGranted) when step is { Why: null or "", State: { } voter } && voter.Term == lastTerm =>
+            $"{step.Node} votes for {step.Peer} in term {voter.Term}; its own log "
+            + (voter.Length == 0 ? "is empty" : $"ends at entry {voter.Length} of term {voter.LastTerm}"),
+        _ => null,
+    };
+}
