@@ -105,7 +105,7 @@ internal sealed class EventCommands : ICommandGroup
     {
         if (!run.Json)
         {
-            run.Terminal.Line(Format(happened.Value));
+            Print(run.Terminal, happened.Value);
         }
         else if (follow)
         {
@@ -117,13 +117,12 @@ internal sealed class EventCommands : ICommandGroup
         }
     }
 
-    private static string Format(EventRow happened)
+    private static void Print(Terminal terminal, EventRow happened)
     {
         string node = string.IsNullOrEmpty(happened.Node) ? "-" : Terminal.Clean(happened.Node);
         string term = happened.Term > 0 ? $"t{happened.Term}" : "";
         string name = Terminal.Clean(happened.Name);
         string time = EventTimeColumn.InWords(happened.TimeMs);
-        string line = $"{happened.Number,6} {time,12}  {node,-4} {term,-5} {name,-16} {Terminal.Clean(happened.Details)}";
-        return line.TrimEnd();
+        terminal.Wrapped(Terminal.Clean(happened.Details), $"{happened.Number,6} {time,12}  {node,-4} {term,-5} {name,-16} ");
     }
 }

@@ -1,3 +1,5 @@
+using Spectre.Console;
+
 namespace RaftOrleans.Client;
 
 /// <summary>Says in words, and as a document, what an exhaustive search has found.</summary>
@@ -74,14 +76,16 @@ internal static class ExploreTeller
 
     private static void Tell(Terminal terminal, ExploredWay way)
     {
-        int width = way.Steps.Max(step => step.What.Length);
+        Table table = terminal.NewTable().AddColumns("step", "what happens", "the node afterwards");
+        table.Columns[0].RightAligned();
         for (int i = 0; i < way.Steps.Count; i++)
         {
             (NodeId node, string what, TraceState after) = way.Steps[i];
             string log = after.Length == 0 ? "an empty log" : $"log to {new LogPosition(after.Length, after.LastTerm)}";
-            terminal.Line($"{i + 1,4}  {node} {what.PadRight(width)}  {after.Role}, term {after.Term}, {log}, commit {after.Commit}");
+            table.AddRow(new Text($"{i + 1}"), new Text($"{node} {what}"), new Text($"{after.Role}, term {after.Term}, {log}, commit {after.Commit}"));
         }
 
+        terminal.Write(table);
         terminal.Line($"this violates {way.Violation.Property}:");
         ViolationPrinter.Print(terminal, way.Violation);
     }

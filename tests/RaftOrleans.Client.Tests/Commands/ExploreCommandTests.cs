@@ -27,7 +27,7 @@ public sealed class ExploreCommandTests : IDisposable
         Raft run = await RunAsync([.. Small, "--break", "quorum-too-small", "--trace", trace]);
 
         run.EndsWith(1);
-        Assert.Contains(run.Lines, line => line.Contains("1  n1 hears no leader and stands for election", StringComparison.Ordinal));
+        Assert.Contains(run.Lines, line => line.Contains("1 n1 hears no leader and stands for election", StringComparison.Ordinal));
         Assert.Contains("this violates CommittedOnQuorum:", run.Lines);
         Assert.Contains("<svg", (await RunAsync("diagram", trace)).Succeeds().Out, StringComparison.Ordinal);
     }

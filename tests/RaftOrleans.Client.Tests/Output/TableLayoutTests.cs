@@ -17,6 +17,17 @@ public sealed class TableLayoutTests
     public Task Lists_fit(string command) => AssertFitsAsync(new RunOptions(null), command);
 
     [Fact]
+    public async Task The_way_to_a_violation_fits()
+    {
+        string[] words = ["explore", "--terms", "1", "--writes", "0", "--crashes", "0", "--break", "quorum-too-small"];
+        Raft piped = await Raft.RunAsync(new RunOptions(null), words);
+        Raft shown = await Raft.RunAsync(new RunOptions(null) { IsTerminal = true, Variables = Plain }, words);
+
+        // The first line has the time that the search took.
+        AssertFits(string.Join('\n', piped.EndsWith(1).Lines.Skip(1)), string.Join('\n', shown.Lines.Skip(1)), 80);
+    }
+
+    [Fact]
     public async Task The_tables_of_a_host_fit()
     {
         await using SimulatedHost host = await SimulatedHost.StartAsync(nodes: 9);
@@ -31,7 +42,8 @@ public sealed class TableLayoutTests
 
         string[] commands =
         [
-            "status", "watch --count 1", "log", "log n1", "options", "groups", "groups machines", "pending", "events", "state --node leader",
+            "status", "watch --count 1", "log", "log n1", "options", "groups", "groups machines", "pending", "members", "events",
+            "events --all", "state --node leader",
         ];
         foreach (string command in commands)
         {
