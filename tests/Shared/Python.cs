@@ -3,7 +3,8 @@ namespace RaftOrleans.Tests;
 /// <summary>Nodes in Python, which is not on every machine.</summary>
 internal static class Python
 {
-    private const string Program = "python3";
+    /// <summary>The name of the interpreter. On Windows, python3 is often a stub that opens the store.</summary>
+    public static string Program { get; } = OperatingSystem.IsWindows() ? "python" : "python3";
 
     /// <summary>Why tests with it are skipped; null where they run.</summary>
     public static string? Reason { get; } = Tools.WhyNot(Program);
@@ -22,13 +23,6 @@ internal static class Python
 internal sealed class PythonFactAttribute : FactAttribute
 {
     public PythonFactAttribute() => Skip = Python.Reason;
-}
-
-/// <summary>A test that needs Python and takes long.</summary>
-[AttributeUsage(AttributeTargets.Method)]
-internal sealed class PythonLongFactAttribute : FactAttribute
-{
-    public PythonLongFactAttribute() => Skip = Python.Reason ?? LongTests.Reason;
 }
 
 /// <summary>A theory that needs Python and takes long.</summary>

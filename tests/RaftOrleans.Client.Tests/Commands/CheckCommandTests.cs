@@ -105,9 +105,15 @@ public sealed class CheckCommandTests : IDisposable
     {
         string file = Path.Combine(_directory.Path, "history.ndjson");
         string link = Path.Combine(_directory.Path, "link.ndjson");
-        File.CreateSymbolicLink(link, file);
+        List<string> names = [file, Path.Combine(_directory.Path, ".", "history.ndjson")];
 
-        foreach (string same in (string[])[file, link, Path.Combine(_directory.Path, ".", "history.ndjson")])
+        // On Windows only administrators may create links.
+        if (!OperatingSystem.IsWindows())
+        {
+            names.Add(File.CreateSymbolicLink(link, file).FullName);
+        }
+
+        foreach (string same in names)
         {
             (await CheckAsync(Good, "--html", same)).EndsWith(2).Says("is the file that is read", "choose another name");
             Assert.Equal(Good, await File.ReadAllTextAsync(file));

@@ -82,7 +82,7 @@ public sealed class InspectionCommandTests
             .On("GET /api/nodes/n1/status", StubAnswer.Json("""{"node_id":"n1","commit_index":0}"""))
             .On("GET /api/nodes/n1/state_machine", StubAnswer.Json("""{"state_machine":{}}"""));
 
-        (await Raft.RunAsync(server, "log", "n1", "--export", "/dev/null/here")).EndsWith(1).Says("/dev/null/here");
+        (await Raft.RunAsync(server, "log", "n1", "--export", Platform.UnwritablePath)).EndsWith(1).Says(Platform.UnwritablePath);
         (await Raft.RunAsync(server, "log", "n1", "--export", "")).EndsWith(1).Says("cannot write");
     }
 

@@ -42,7 +42,7 @@ public sealed class KillCommandTests
 
     [Fact]
     public async Task An_unwritable_directory_is_found_before_the_table_is_made() =>
-        (await RunAsync("kills", "--out", "/dev/null/here")).EndsWith(1).Says("cannot write /dev/null/here");
+        (await RunAsync("kills", "--out", Platform.UnwritablePath)).EndsWith(1).Says($"cannot write {Platform.UnwritablePath}");
 
     [Theory]
     [InlineData("--masters is 0, allowed is 1 to 100", "--masters", "0")]

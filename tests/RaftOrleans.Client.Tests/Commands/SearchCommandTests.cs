@@ -107,7 +107,7 @@ public sealed class SearchCommandTests : IDisposable
 
     [Fact]
     public async Task An_unwritable_directory_is_found_before_the_search() =>
-        (await RunAsync("fuzz", "--runs", "1000000000", "--out", "/dev/null/here")).EndsWith(1).Says("cannot write /dev/null/here");
+        (await RunAsync("fuzz", "--runs", "1000000000", "--out", Platform.UnwritablePath)).EndsWith(1).Says($"cannot write {Platform.UnwritablePath}");
 
     [Fact]
     public async Task The_known_bugs_are_listed()

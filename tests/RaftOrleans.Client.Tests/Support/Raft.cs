@@ -17,8 +17,8 @@ internal sealed record Raft(int ExitCode, string Out, string Error)
     /// <summary>Runs a command.</summary>
     public static async Task<Raft> RunAsync(RunOptions options, params string[] arguments)
     {
-        using var output = new StringWriter();
-        using var error = new StringWriter();
+        using var output = new StringWriter { NewLine = "\n" };
+        using var error = new StringWriter { NewLine = "\n" };
         Dictionary<string, string> variables = new(options.Variables ?? new Dictionary<string, string>());
         if (options.Url is not null)
         {
