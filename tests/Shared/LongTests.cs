@@ -1,16 +1,28 @@
 namespace RaftOrleans.Tests;
 
-/// <summary>
-/// Tests that take long. The usual run has a sample that reaches the same code; <c>RAFT_LONG_TESTS=1</c> runs all, as continuous integration does.
-/// A class as a whole is left out by the trait <c>Long</c>.
-/// </summary>
+/// <summary>How much a run tests. The variable <c>RAFT_LONG_TESTS</c> selects one of three sizes.</summary>
+/// <remarks>
+/// The usual run takes a sample that reaches the same code. <c>1</c> adds the long tests, as continuous integration does. <c>all</c> adds
+/// every seed and set-up. The trait <c>Long</c>, with the value <c>true</c> or <c>all</c>, keeps a test or a class out of the smaller runs.
+/// </remarks>
 internal static class LongTests
 {
-    /// <summary>Whether they are to run.</summary>
-    public static bool AreWanted { get; } = Environment.GetEnvironmentVariable("RAFT_LONG_TESTS") == "1";
+    private static readonly string? Size = Environment.GetEnvironmentVariable("RAFT_LONG_TESTS");
+
+    /// <summary>Whether this is the largest run.</summary>
+    public static bool AreAllWanted { get; } = Size == "all";
+
+    /// <summary>Whether the long tests run.</summary>
+    public static bool AreWanted { get; } = Size == "1" || AreAllWanted;
 
     /// <summary>Why they are skipped; null where they run.</summary>
     public static string? Reason => AreWanted ? null : "takes long; RAFT_LONG_TESTS=1 runs it";
+
+    /// <summary>The number of seeds or rounds for this run.</summary>
+    public static int Count(int usual, int whenLong, int? whenAll = null) => AreAllWanted ? whenAll ?? whenLong : AreWanted ? whenLong : usual;
+
+    /// <summary>All cases in a long run, and every <paramref name="oneIn"/>th otherwise, starting with the first.</summary>
+    public static IEnumerable<T> Sample<T>(IEnumerable<T> cases, int oneIn) => cases.Where((_, place) => AreWanted || place % oneIn == 0);
 }
 
 /// <summary>A test that takes long.</summary>

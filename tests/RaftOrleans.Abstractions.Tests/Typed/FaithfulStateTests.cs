@@ -29,9 +29,10 @@ public sealed class FaithfulStateTests
     public void A_chain_of_any_length_is_kept_in_JSON_that_any_parser_reads()
     {
         Node<Chained> node = new();
-        node.Send(new Do("100000"));
+        int length = LongTests.Count(20_000, 100_000);
+        node.Send(new Do($"{length}"));
 
-        Assert.Equal("100001", node.Restart().Send(new Do("1")));
+        Assert.Equal($"{length + 1}", node.Restart().Send(new Do("1")));
         Assert.Equal(JsonValueKind.Object, JsonElement.Parse(TypedSnapshot.StateOf(node.Snapshot()).Span).ValueKind);
     }
 

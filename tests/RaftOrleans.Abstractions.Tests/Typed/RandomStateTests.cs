@@ -41,7 +41,7 @@ public sealed class RandomStateTests(ITestOutputHelper output)
     public void A_state_is_refused_or_behaves_the_same_with_and_without_a_snapshot_at_any_point()
     {
         Assert.InRange(MemberPool.Count, 40, int.MaxValue);
-        int seeds = int.TryParse(Environment.GetEnvironmentVariable("RAFT_STATE_SEEDS"), out int asked) ? asked : LongTests.AreWanted ? 200 : 80;
+        int seeds = int.TryParse(Environment.GetEnvironmentVariable("RAFT_STATE_SEEDS"), out int asked) ? asked : LongTests.Count(25, 200, 2_000);
         Dictionary<Fate, int> fates = Enumerable.Range(1, seeds).CountBy(Run).ToDictionary();
 
         output.WriteLine($"{MemberPool.Count} types of members: {string.Join(", ", fates)}");

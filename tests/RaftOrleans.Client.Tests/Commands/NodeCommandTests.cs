@@ -18,15 +18,18 @@ public sealed class NodeCommandTests : IDisposable
     public Task A_node_in_Python_takes_part_without_electing_a_leader() => TakesPartAsync("python");
 
     [ToolFact("go")]
+    [Trait("Long", "true")]
     public Task A_node_in_Go_takes_part_without_electing_a_leader() => TakesPartAsync("go");
 
     [ToolFact("rustc")]
+    [Trait("Long", "true")]
     public Task A_node_in_Rust_takes_part_without_electing_a_leader() => TakesPartAsync("rust");
 
     [ToolFact("node")]
     public Task A_node_in_JavaScript_takes_part_without_electing_a_leader() => TakesPartAsync("javascript");
 
     [ToolFact("dotnet")]
+    [Trait("Long", "true")]
     public Task A_node_in_CSharp_takes_part_without_electing_a_leader() => TakesPartAsync("csharp");
 
     [Fact]

@@ -12,6 +12,7 @@ public sealed class OwnNodeCommandTests : IDisposable
     public void Dispose() => _directory.Dispose();
 
     [PythonFact]
+    [Trait("Long", "true")]
     public async Task A_broken_node_leaves_a_run_that_repeats_without_it()
     {
         // Two leaders in a term need half of the votes only.

@@ -32,16 +32,16 @@ public sealed class OrleansScenarioTests(ScenarioSiloFixture silo)
 
     private static readonly string[] AtAnySpeed = ["no safety property is violated", "the history is linearizable", "every acknowledged write"];
 
-    /// <summary>Each shows another ability of the world. <c>RAFT_ALL_SCENARIOS=1</c> runs all there are, which takes some minutes.</summary>
+    /// <summary>Each shows another ability of the world. The largest run takes all there are, which takes some minutes.</summary>
     private static readonly string[] Sample =
     [
         "leader-crash", "clogged-links", "joint-change-under-partition", "slow-follower-needs-snapshot", "corrupted-record",
         "leader-with-stuck-disk", "retried-write-once", "second-activation", "silo-loses-records",
     ];
 
-    public static TheoryData<string> Names => Environment.GetEnvironmentVariable("RAFT_ALL_SCENARIOS") == "1"
+    public static TheoryData<string> Names => LongTests.AreAllWanted
         ? [.. ScenarioLibrary.Shipped.LoadAll().Where(scenario => scenario.Worlds.Contains("orleans")).Select(scenario => scenario.Name)]
-        : [.. Sample.Take(LongTests.AreWanted ? Sample.Length : 3)];
+        : [.. Sample.Take(LongTests.Count(1, Sample.Length))];
 
     [Theory]
     [MemberData(nameof(Names))]
@@ -98,7 +98,7 @@ public sealed class OrleansScenarioTests(ScenarioSiloFixture silo)
         Assert.Empty(await lab.GetGroupsAsync());
     }
 
-    [Fact]
+    [LongFact]
     public async Task The_console_runs_one_on_a_silo_of_its_own()
     {
         Raft raft = await Raft.RunAsync(new RunOptions("http://127.0.0.1:1"), "scenario", "run", "no-quorum", "--on", "orleans", "--json");

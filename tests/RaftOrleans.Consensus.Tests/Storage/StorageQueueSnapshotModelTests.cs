@@ -29,7 +29,7 @@ public class StorageQueueSnapshotModelTests
             model.Do(kind, number);
             Assert.True(model.Queue.DurableIndex <= model.SurvivesACrash(), $"{model.Queue.DurableIndex}, not {model.SurvivesACrash()}");
         }
-    }, tests: 500);
+    }, tests: LongTests.Count(100, 500));
 
     [Fact]
     public void When_all_writes_are_complete_everything_is_durable_and_the_disk_equals_the_node() => ForAll.Of(Steps, static steps =>

@@ -133,7 +133,7 @@ public sealed class CopiesInSilosTests(ThreeApplications silos) : IClassFixture<
         Assert.Equal(7, Tally.SumIn((await group.ReadAsync(ReadOnlyMemory<byte>.Empty, within: TestGroup.Patience)).Result));
     }
 
-    [Fact]
+    [LongFact]
     public async Task A_founder_whose_copy_differs_comes_back_as_a_new_member()
     {
         await using TestFounders founders = new(3);

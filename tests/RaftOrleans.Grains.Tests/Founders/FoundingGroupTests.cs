@@ -71,7 +71,7 @@ public class FoundingGroupTests
         Assert.Equal("one", Text(await founders[3].Documents.ReadAsync("list")));
     }
 
-    [Fact]
+    [LongFact]
     public async Task A_founder_with_the_files_of_another_cluster_takes_no_part()
     {
         await using TestFounders others = new(3);

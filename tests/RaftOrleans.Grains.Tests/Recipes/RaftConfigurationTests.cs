@@ -64,7 +64,7 @@ public sealed class RaftConfigurationTests : IDisposable
         await host.StopAsync();
     }
 
-    [Fact]
+    [LongFact]
     public async Task Without_a_majority_the_host_starts_after_the_timeout_and_gets_the_values_later()
     {
         using (IHost first = await StartAsync())

@@ -52,7 +52,7 @@ public class SiloLossTests
         Assert.Equal("20", await group.GetAsync("k20", leader));
     }
 
-    [Fact]
+    [LongFact]
     public async Task After_a_restart_of_all_silos_the_groups_continue_without_a_client()
     {
         FaultyStorage storage = new();
@@ -145,6 +145,7 @@ public class SiloLossTests
     }
 
     [Theory]
+    [Trait("Long", "true")]
     [InlineData(1)]
     [InlineData(2)]
     public async Task A_wiped_node_is_another_member_even_where_its_disk_could_not_be_cleared(int succeeding)

@@ -14,7 +14,7 @@ public sealed class SilosOnFilesTests : IDisposable
 
     public void Dispose() => _directory.Dispose();
 
-    [Fact]
+    [LongFact]
     public async Task A_group_that_was_made_before_its_silos_were_there_spreads_over_them_and_forgets_nothing()
     {
         FaultyStorage storage = new();

@@ -21,6 +21,7 @@ public class GrainNodeStorageClearTests
     }
 
     [Theory]
+    [Trait("Long", "true")]
     [InlineData(false)]
     [InlineData(true)]
     public async Task Wherever_a_deletion_is_cut_short_the_disk_is_as_good_as_new(bool takesEffect)

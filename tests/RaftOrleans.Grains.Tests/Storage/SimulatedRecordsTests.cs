@@ -10,7 +10,7 @@ public class SimulatedRecordsTests
     public void Groups_on_grain_storage_keep_what_they_promised_whatever_crashes()
     {
         const FaultKinds faults = FaultKinds.Crashes | FaultKinds.Pauses | FaultKinds.DiskErrors | FaultKinds.Loss;
-        for (long seed = 1; seed <= 25; seed++)
+        for (long seed = 1; seed <= LongTests.Count(4, 25); seed++)
         {
             SearchPlan plan = SearchPlan.Draw(seed).WithFaults(faults) with { HasLogs = true };
             Assert.Empty(SearchRun.Execute(plan, null, new SearchObserver(), new KeyValueWorkload(static () => new Records())).Violations);

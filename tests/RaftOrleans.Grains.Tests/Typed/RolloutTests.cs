@@ -7,6 +7,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Typed;
 
 /// <summary>Three silos of an application, with files and default options, are updated and rolled back one by one.</summary>
+[Trait("Long", "true")]
 public sealed class RolloutTests : IAsyncLifetime, IDisposable
 {
     private const string Group = "ledger";

@@ -19,10 +19,10 @@ public class MaelstromRunTests
         RecoveryTime = TimeSpan.FromSeconds(60),
     };
 
+    public static TheoryData<long> Seeds => [.. LongTests.Sample([1L, 2, 3], oneIn: 3)];
+
     [PythonTheory]
-    [InlineData(1)]
-    [InlineData(2)]
-    [InlineData(3)]
+    [MemberData(nameof(Seeds))]
     public void A_correct_node_passes_with_every_kind_of_fault(long seed)
     {
         MaelstromResult result = Run(Short with { Seed = seed });
@@ -32,7 +32,7 @@ public class MaelstromRunTests
         Assert.Equal(MaelstromFaults.Plan(Short with { Seed = seed }).Select(fault => fault.Kind), result.Faults.Select(fault => fault.Kind));
     }
 
-    [PythonTheory]
+    [PythonLongTheory]
     [InlineData("stale-reads", FaultKinds.Partitions)]
     [InlineData("early-acks", FaultKinds.Partitions)]
     [InlineData("no-disk", FaultKinds.Crashes)]

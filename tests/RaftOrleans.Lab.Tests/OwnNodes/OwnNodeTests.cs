@@ -6,12 +6,10 @@ namespace RaftOrleans.Lab.Tests;
 public class OwnNodeTests
 {
     [PythonFact]
-    public void The_node_in_Python_survives_the_faults() => Search(Python.Own("raft.py"), runs: 15);
-
-    [PythonLongFact]
-    public void The_node_in_Python_survives_the_faults_of_many_runs() => Search(Python.Own("raft.py"), runs: 100);
+    public void The_node_in_Python_survives_the_faults() => Search(Python.Own("raft.py"), runs: LongTests.Count(3, 20, 100));
 
     [ToolFact("go")]
+    [Trait("Long", "true")]
     public void The_node_in_Go_survives_the_faults()
     {
         DirectoryInfo directory = Directory.CreateTempSubdirectory("go-node-");

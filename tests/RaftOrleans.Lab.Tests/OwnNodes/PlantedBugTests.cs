@@ -7,7 +7,7 @@ public sealed class PlantedBugTests : IDisposable
 {
     private readonly string _directory = Directory.CreateTempSubdirectory("planted-").FullName;
 
-    public static TheoryData<int> Quick => Numbers(isQuick: true);
+    public static TheoryData<int> Quick => [.. LongTests.Sample<int>(Numbers(isQuick: true), oneIn: 6)];
 
     public static TheoryData<int> Others => Numbers(isQuick: false);
 
@@ -24,7 +24,8 @@ public sealed class PlantedBugTests : IDisposable
     [MemberData(nameof(Quick))]
     public void A_known_bug_is_found(int rule) => Find(rule);
 
-    [PythonLongTheory]
+    [PythonTheory]
+    [Trait("Long", "all")]
     [MemberData(nameof(Others))]
     public void A_known_bug_that_takes_longer_is_found(int rule) => Find(rule);
 

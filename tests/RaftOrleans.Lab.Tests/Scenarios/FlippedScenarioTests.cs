@@ -9,15 +9,15 @@ namespace RaftOrleans.Lab.Tests.Scenarios;
 /// </summary>
 public sealed class FlippedScenarioTests
 {
-    private static readonly long[] Seeds = [.. TestedSeeds.UpTo(few: 1, all: 3)];
+    private static readonly long[] Seeds = [.. Enumerable.Range(1, LongTests.Count(1, 1, 3)).Select(static seed => (long)seed)];
 
     /// <summary>These take seconds, and are flipped by their option below.</summary>
     private static readonly string[] Long = ["returning-follower-plain", "returning-follower-prevote", "cloudflare-plain", "cloudflare-prevote"];
 
     public static TheoryData<string> WithOff =>
     [
-        .. ScenarioLibrary.Shipped.LoadAll().Where(scenario => scenario.Off is not null).Select(scenario => scenario.Name)
-            .Where(name => TestedSeeds.AreAll || !Long.Contains(name)),
+        .. LongTests.Sample(ScenarioLibrary.Shipped.LoadAll().Where(scenario => scenario.Off is not null), oneIn: 5)
+            .Select(scenario => scenario.Name).Where(name => LongTests.AreAllWanted || !Long.Contains(name)),
     ];
 
     public static TheoryData<string> WithBrokenRule =>
@@ -67,6 +67,7 @@ public sealed class FlippedScenarioTests
     }
 
     [Theory]
+    [Trait("Long", "true")]
     [InlineData("leader-crash", "electionTimeoutMax", "1h", "a node other than L leads")]
     [InlineData("split-leader-in-minority", "electionTimeoutMax", "1h", "a node other than L leads")]
     [InlineData("isolated-leader-read", "checkQuorum", "true", "L is leader")]
@@ -113,6 +114,7 @@ public sealed class FlippedScenarioTests
     }
 
     [Theory]
+    [Trait("Long", "true")]
     [InlineData("split-leader-in-minority", "quorum-too-small", "is of unknown outcome", "the commit index of L, F does not grow", "no safety property is violated")]
     [InlineData("no-quorum", "quorum-too-small", "the commit index does not grow")]
     [InlineData("isolated-leader-read", "read-unconfirmed", "'get colour via n2 (L)' is not answered", "the history is linearizable")]

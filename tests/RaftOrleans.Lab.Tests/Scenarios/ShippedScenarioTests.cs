@@ -10,13 +10,15 @@ public sealed class ShippedScenarioTests
     public static TheoryData<string> SimulatedNames =>
         [.. ScenarioLibrary.Shipped.LoadAll().Where(scenario => scenario.Worlds.Contains("simulated")).Select(scenario => scenario.Name)];
 
+    public static TheoryData<string> SampledNames => [.. LongTests.Sample<string>(SimulatedNames, oneIn: 10)];
+
     [Theory]
     [MemberData(nameof(SimulatedNames))]
     public void It_holds_with_its_own_seed_and_with_others(string name)
     {
         Scenario scenario = ScenarioLibrary.Shipped.Load(name);
 
-        foreach (long? seed in new long?[] { null }.Concat(TestedSeeds.UpTo(few: 2, all: 10).Select(number => (long?)(9_000 + number))))
+        foreach (long? seed in new long?[] { null }.Concat(Enumerable.Range(1, LongTests.Count(0, 2, 10)).Select(number => (long?)(9_000 + number))))
         {
             ScenarioResult result = ScenarioRunner.RunSimulated(scenario, new ScenarioRunOptions { Seed = seed });
 
@@ -26,7 +28,7 @@ public sealed class ShippedScenarioTests
     }
 
     [Theory]
-    [MemberData(nameof(SimulatedNames))]
+    [MemberData(nameof(SampledNames))]
     public void The_same_seed_gives_the_same_run(string name)
     {
         Scenario scenario = ScenarioLibrary.Shipped.Load(name);

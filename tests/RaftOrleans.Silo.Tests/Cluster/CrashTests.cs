@@ -22,6 +22,7 @@ public sealed partial class CrashTests(ITestOutputHelper output)
     }
 
     [ClusterFact(IsLong = true)]
+    [Trait("Long", "all")]
     public async Task Nor_is_it_with_files_alone()
     {
         string directory = Directory.CreateTempSubdirectory("silo-cluster-").FullName;
@@ -47,6 +48,7 @@ public sealed partial class CrashTests(ITestOutputHelper output)
     }
 
     [ClusterFact(IsLong = true)]
+    [Trait("Long", "all")]
     public async Task Nor_is_it_where_silos_share_nothing()
     {
         string directory = Directory.CreateTempSubdirectory("silo-founders-").FullName;

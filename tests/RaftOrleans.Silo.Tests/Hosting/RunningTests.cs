@@ -34,6 +34,7 @@ public sealed class RunningTests
     }
 
     [UnixFact]
+    [Trait("Long", "true")]
     public async Task Providers_on_Raft_can_be_named_in_its_settings()
     {
         string data = Directory.CreateTempSubdirectory("silo-providers-").FullName;
@@ -156,6 +157,7 @@ public sealed class RunningTests
     }
 
     [PythonFact]
+    [Trait("Long", "true")]
     public async Task A_program_of_the_user_can_be_the_node()
     {
         await using SiloProcess silo = SiloProcess.StartSimulated(file: JsonSerializer.Serialize(new { Node = string.Join(' ', Python.Own("raft.py")) }));

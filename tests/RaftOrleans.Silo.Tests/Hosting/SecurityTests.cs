@@ -20,6 +20,7 @@ public sealed class SecurityTests : IDisposable
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     [Theory]
+    [Trait("Long", "true")]
     [InlineData(true)]
     [InlineData(false)]
     public async Task With_a_certificate_everything_is_served_by_HTTPS_and_no_secret_is_told(bool isPfx)

@@ -5,7 +5,7 @@ namespace RaftOrleans.Silo.Tests.Samples;
 /// <summary>The sample with a leader service and shared configuration.</summary>
 public sealed class SchedulerTests
 {
-    [Fact]
+    [LongFact]
     public async Task The_leader_reports_and_the_interval_changes_while_it_runs()
     {
         string directory = Directory.CreateTempSubdirectory("scheduler-").FullName;

@@ -42,7 +42,7 @@ public sealed class DamageTests : IDisposable
         Assert.Equal(42, state.GetProperty("k").GetInt32());
     }
 
-    [Fact]
+    [LongFact]
     public async Task A_damaged_log_is_refused_with_file_and_byte()
     {
         await using (SiloProcess silo = Start())

@@ -9,6 +9,7 @@ namespace RaftOrleans.Silo.Tests;
 public sealed class OtlpExportTests
 {
     [UnixFact]
+    [Trait("Long", "true")]
     public async Task A_collector_gets_all_instruments_and_the_way_of_a_write()
     {
         await using Collector collector = await Collector.StartAsync();
@@ -33,6 +34,7 @@ public sealed class OtlpExportTests
     }
 
     [UnixFact]
+    [Trait("Long", "true")]
     public async Task Without_a_collector_the_host_runs_and_stops_all_the_same()
     {
         // The test holds the port and does not listen on it, so every connection is refused.

@@ -31,13 +31,18 @@ public class ExhaustiveSearchTests
     }
 
     [Theory]
-    [InlineData(2, 4, 0, 0, false, SafetyProperty.LeaderCompleteness, 19)]
+    [Trait("Long", "true")]
+    [InlineData(2, 4, 19)]
+    [InlineData(11, 3, 13)]
+    public void A_known_bug_that_needs_several_terms_is_found(int bug, int terms, int steps) =>
+        A_known_bug_is_found_by_a_short_way(bug, terms, writes: 0, crashes: 0, slowDisks: false, SafetyProperty.LeaderCompleteness, steps);
+
+    [Theory]
     [InlineData(3, 1, 0, 1, true, SafetyProperty.Monotonicity, 4)]
     [InlineData(4, 1, 0, 0, true, SafetyProperty.CommittedOnQuorum, 8)]
     [InlineData(5, 1, 0, 0, true, SafetyProperty.CommittedOnQuorum, 8)]
     [InlineData(6, 2, 0, 1, true, SafetyProperty.Monotonicity, 8)]
     [InlineData(10, 1, 0, 0, false, SafetyProperty.CommittedOnQuorum, 7)]
-    [InlineData(11, 3, 0, 0, false, SafetyProperty.LeaderCompleteness, 13)]
     [InlineData(12, 1, 0, 0, false, SafetyProperty.CommittedOnQuorum, 1)]
     [InlineData(23, 1, 0, 1, false, SafetyProperty.Monotonicity, 2)]
     [InlineData(29, 2, 1, 0, false, SafetyProperty.LogMatching, 8)]

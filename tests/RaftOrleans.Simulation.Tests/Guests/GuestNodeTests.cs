@@ -12,7 +12,7 @@ public sealed class GuestNodeTests
     [Fact]
     public void The_node_of_this_project_keeps_all_promises_behind_the_interface_too()
     {
-        for (long seed = 1; seed <= 60; seed++)
+        for (long seed = 1; seed <= LongTests.Count(10, 60); seed++)
         {
             SearchResult result = Search(seed, static () => new BuiltInNode());
 

@@ -19,7 +19,7 @@ public sealed class TimedWorldTests
         Assert.True(await lab.WaitUntilAsync(async () => (await group.GetStatusAsync()).Leader is { IsNone: false } next && next != first, Patience));
     });
 
-    [Fact]
+    [LongFact]
     public void A_world_that_runs_again_for_long_leaves_the_thread_to_the_page() => OnlyThread.Run(async () =>
     {
         await using SimulatedLab lab = StartLab();
@@ -56,9 +56,9 @@ public sealed class TimedWorldTests
     {
         SimulatedLab lab = StartLab(hasOneThread);
         ILabGroup group = await StartGroupAsync(lab);
-        await lab.Stepping.SeekAsync(TimeSpan.FromMinutes(20));
+        await lab.Stepping.SeekAsync(TimeSpan.FromMinutes(8));
 
-        Task[] waiting = [lab.Stepping.RewindAsync(TimeSpan.FromMinutes(19)), group.GetStatusAsync(), lab.Clock.PauseAsync()];
+        Task[] waiting = [lab.Stepping.RewindAsync(TimeSpan.FromMinutes(7)), group.GetStatusAsync(), lab.Clock.PauseAsync()];
         await lab.DisposeAsync();
 
         foreach (Task one in waiting)

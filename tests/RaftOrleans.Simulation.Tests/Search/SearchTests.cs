@@ -12,7 +12,7 @@ public sealed class SearchTests
     [Fact]
     public void The_real_node_breaks_no_property()
     {
-        long seeds = long.TryParse(Environment.GetEnvironmentVariable(SeedsVariable), out long asked) ? asked : 1_000;
+        long seeds = long.TryParse(Environment.GetEnvironmentVariable(SeedsVariable), out long asked) ? asked : LongTests.Count(300, 1_000);
         long committed = 0;
         long answered = 0;
         long unjudged = 0;
@@ -32,6 +32,7 @@ public sealed class SearchTests
     }
 
     [Theory]
+    [Trait("Long", "true")]
     [InlineData(1_510_816)] // A slow leader adds a node whose disk is gone by then.
     [InlineData(1_804_071)] // Clients write more than the link to a new member carries.
     [InlineData(1_931_922)]
@@ -94,7 +95,8 @@ public sealed class SearchTests
 
     [Fact]
     public void Every_plan_is_one_that_nodes_accept() =>
-        Assert.DoesNotContain(Enumerable.Range(1, 1_000_000), seed => SearchPlan.Draw(seed).Options.Validate().Count > 0);
+        Assert.DoesNotContain(
+            Enumerable.Range(1, LongTests.Count(100_000, 1_000_000)), seed => SearchPlan.Draw(seed).Options.Validate().Count > 0);
 
     /// <summary>
     /// The seeds were found by the search; the test keeps them, so that a change which makes the search blind is noticed.

@@ -32,8 +32,9 @@ public class SleepingGroupTests
     public void The_search_finds_nothing_in_groups_that_sleep_while_faults_happen()
     {
         SwarmSearchOptions search = new() { Faults = FaultKinds.Sleep, DrawsFaultsToo = true };
+        int seeds = LongTests.Count(80, 300);
         HashSet<long> slept = [];
-        foreach (SearchPlan plan in Enumerable.Range(1, 300).Select(seed => search.PlanOf(seed)))
+        foreach (SearchPlan plan in Enumerable.Range(1, seeds).Select(seed => search.PlanOf(seed)))
         {
             SearchObserver observer = new()
             {
@@ -48,6 +49,6 @@ public class SleepingGroupTests
             Assert.Empty(SearchRun.Execute(plan, broken: null, observer).Violations);
         }
 
-        Assert.InRange(slept.Count, 150, 300);
+        Assert.InRange(slept.Count, seeds / 2, seeds);
     }
 }

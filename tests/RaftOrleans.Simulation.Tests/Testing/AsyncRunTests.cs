@@ -67,7 +67,7 @@ public sealed class AsyncRunTests : IDisposable
     [Fact]
     public void Every_run_repeats_exactly_without_the_classes_and_the_code()
     {
-        Assert.DoesNotContain(Enumerable.Range(1, 15), static seed => !IsRepeated(seed));
+        Assert.DoesNotContain(Enumerable.Range(1, LongTests.Count(4, 15)), static seed => !IsRepeated(seed));
 
         static bool IsRepeated(int seed)
         {

@@ -27,8 +27,9 @@ public sealed class FailureFileTests : IDisposable
     [Fact]
     public void Every_run_repeats_exactly_without_the_class()
     {
-        Assert.DoesNotContain(Enumerable.Range(1, 25), static seed => !IsRepeated<Hall>(seed, Any));
-        Assert.DoesNotContain(Enumerable.Range(1, 25), static seed => !IsRepeated<ForgetfulHall>(seed, Reservation));
+        int seeds = LongTests.Count(6, 25);
+        Assert.DoesNotContain(Enumerable.Range(1, seeds), static seed => !IsRepeated<Hall>(seed, Any));
+        Assert.DoesNotContain(Enumerable.Range(1, seeds), static seed => !IsRepeated<ForgetfulHall>(seed, Reservation));
     }
 
     [Theory]

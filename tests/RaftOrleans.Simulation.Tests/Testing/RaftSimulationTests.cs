@@ -10,17 +10,16 @@ public sealed class RaftSimulationTests : IDisposable
 
     [Fact]
     public void A_state_that_keeps_its_promises_passes() => RaftSimulation.Check<Hall>(
-        seeds: 100,
+        seeds: LongTests.Count(20, 100),
         faults: FaultKinds.All,
         clients: 4,
         next: random => random.Next(3) == 0 ? new WhatIsSold() : new Reserve($"s{random.Next(40)}", $"c{random.Next()}"),
         invariant: hall => hall.Sold.Count <= 40);
 
+    public static TheoryData<string> KnownBugs => [.. LongTests.Sample(["12", "4", "11", "16"], oneIn: 4)];
+
     [Theory]
-    [InlineData("4")]
-    [InlineData("11")]
-    [InlineData("12")]
-    [InlineData("16")]
+    [MemberData(nameof(KnownBugs))]
     public void Known_bugs_of_nodes_are_found_by_the_clients_of_any_state(string bug)
     {
         RaftSimulationException found = Assert.Throws<RaftSimulationException>(

@@ -11,8 +11,7 @@ public sealed class CrashTests
 {
     private const int Lives = 6;
 
-    /// <summary><c>RAFT_ALL_CRASHES=1</c> runs ten times as many cases.</summary>
-    private static readonly int Runs = Environment.GetEnvironmentVariable("RAFT_ALL_CRASHES") == "1" ? 600 : 60;
+    private static readonly int Runs = LongTests.Count(15, 60, 600);
 
     private static readonly WriteAheadLogOptions Small = new() { SegmentBytes = WriteAheadLogOptions.MinSegmentBytes };
 

@@ -196,7 +196,8 @@ public sealed class GuaranteeCheckerTests
     {
         // There are few values, so that writes, cas and appends produce the same ones, before and after deletions.
         int judged = 0;
-        for (int seed = 0; seed < 30_000; seed++)
+        int seeds = LongTests.Count(6_000, 30_000);
+        for (int seed = 0; seed < seeds; seed++)
         {
             Random random = new(seed);
             byte[] script = new byte[HistoryScript.BytesPerOperation * random.Next(3, 12)];
@@ -215,7 +216,7 @@ public sealed class GuaranteeCheckerTests
             }
         }
 
-        Assert.True(judged > 5_000, $"only {judged} guarantees were judged");
+        Assert.True(judged > seeds / 6, $"only {judged} guarantees were judged");
     }
 
     [Fact]
