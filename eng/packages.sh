@@ -1,12 +1,16 @@
 #!/usr/bin/env bash
-# Packs a clone of the last commit, installs the tools into an empty directory, does the main things with them, and builds an application and a test.
-# 'eng/packages.sh <dir>' also leaves the packages in that directory.
+# Packs the working tree, installs the tools into an empty directory, does the main things with them, and builds an application and a test.
+#   eng/packages.sh [<dir>]     does all of it; the packages stay in that directory, or in artifacts/feed
+#   eng/packages.sh pack | try  does only the first step, or only the others
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 top=$PWD
 work=$(mktemp -d)
-feed=$(realpath -m "${1:-$work/feed}")
+case ${1:-} in
+  pack | try) steps=$1 feed=$top/artifacts/feed ;;
+  *) steps="pack try" feed=$(realpath -m "${1:-artifacts/feed}") ;;
+esac
 server=""
 trap 'if [ -n "$server" ]; then kill "$server" 2>/dev/null || true; wait "$server" 2>/dev/null || true; fi; rm -rf "$work"' EXIT
 
@@ -46,11 +50,16 @@ stop() {
   server=""
 }
 
-# A version of its own, because NuGet takes packages that it knows from its cache.
-version=0.1.0-check.$(date +%s)
-quietly git clone --depth 1 "file://$top" "$work/source"
-cd "$work/source"
-quietly dotnet pack -p:Version="$version" --output "$feed"
+if [[ $steps == pack* ]]; then
+  # A version of its own, because NuGet takes packages that it knows from its cache.
+  version=0.1.0-check.$(date +%s)
+  rm -rf artifacts/feed
+  quietly dotnet pack -p:Version="$version" --output "$feed"
+  echo "$version" >"$feed/version"
+fi
+[[ $steps == *try ]] || exit 0
+
+version=$(<"$feed/version")
 for package in RaftOrleans RaftOrleans.{Abstractions,Consensus,Simulation,Storage,Verification,Host,Tool}; do
   [ -f "$feed/$package.$version.nupkg" ] || fail "there is no package $package"
 done
