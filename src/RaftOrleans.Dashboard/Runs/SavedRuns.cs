@@ -65,7 +65,7 @@ public static class RunText
     /// <summary>Largest recording that is accepted from an address, in bytes.</summary>
     private const int MaxBytes = 20_000_000;
 
-    /// <summary>Marks a text in Deflate format. Version 0.1 wrote Brotli, which browsers lack, without a mark.</summary>
+    /// <summary>Marks a text in Deflate format. The first stored format used Brotli, which browsers lack, without a mark.</summary>
     private const char Deflate = '.';
 
     public static string Write(RunRecording recording)

@@ -11,7 +11,7 @@ namespace RaftOrleans.Grains;
 /// <summary>The shared knowledge of silos with disks in files: the groups with their members, and which log holds which disk.</summary>
 /// <param name="IsShared">Whether other silos find the same there; otherwise this one has to be alone.</param>
 /// <param name="HasAllDisks">
-/// Whether there is a note of every disk. Version 0.1 made notes in shared directories only, and its disks stay usable.
+/// Whether there is a note of every disk. The first stored format has notes only in shared directories, and its disks stay usable.
 /// </param>
 internal sealed record ClusterDocuments(IDocuments Documents, bool IsShared, bool HasAllDisks = false)
 {

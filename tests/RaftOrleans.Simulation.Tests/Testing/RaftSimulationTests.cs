@@ -8,9 +8,9 @@ public sealed class RaftSimulationTests : IDisposable
 
     public void Dispose() => Directory.Delete(_traces, recursive: true);
 
-    [Fact]
+    [LongFact]
     public void A_state_that_keeps_its_promises_passes() => RaftSimulation.Check<Hall>(
-        seeds: LongTests.Count(20, 100),
+        seeds: 100,
         faults: FaultKinds.All,
         clients: 4,
         next: random => random.Next(3) == 0 ? new WhatIsSold() : new Reserve($"s{random.Next(40)}", $"c{random.Next()}"),
