@@ -3,6 +3,13 @@ namespace RaftOrleans.Tests;
 /// <summary>Where the files of the repository are that are not copied beside the tests.</summary>
 internal static class RepositoryTop
 {
+    /// <summary>The build output of another project, which has that project's own dependencies and settings.</summary>
+    public static string OutputOf(string project)
+    {
+        DirectoryInfo tests = new(Path.TrimEndingDirectorySeparator(AppContext.BaseDirectory));
+        return Path.Combine(tests.Parent!.Parent!.FullName, project, tests.Name);
+    }
+
     /// <summary>The directory that holds RaftOrleans.sln, above the built tests.</summary>
     /// <exception cref="DirectoryNotFoundException">They were copied to somewhere else.</exception>
     public static string Find()

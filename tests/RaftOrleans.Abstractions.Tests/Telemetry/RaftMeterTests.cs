@@ -8,10 +8,15 @@ public sealed class RaftMeterTests
     [Fact]
     public void The_documentation_lists_every_instrument_as_it_is()
     {
-        string[] documented = [.. File.ReadLines(Document()).Where(line => line.StartsWith("| `raft.", StringComparison.Ordinal))];
+        string[] documented =
+        [
+            .. File.ReadLines(Document()).SkipWhile(IsNoRow).TakeWhile(static line => !IsNoRow(line)),
+        ];
 
         Assert.Equal(RaftMeter.Instruments.Select(Row), documented);
     }
+
+    private static bool IsNoRow(string line) => !line.StartsWith("| `raft.", StringComparison.Ordinal);
 
     private static string Row(Instrument instrument)
     {

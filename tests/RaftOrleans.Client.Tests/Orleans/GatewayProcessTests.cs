@@ -42,7 +42,8 @@ public sealed class GatewayProcessTests(SiloFixture silo) : IClassFixture<SiloFi
     private static Process Start(string temporary, params string[] arguments)
     {
         // A script in the background ignores Ctrl+C, and its children inherit that.
-        ProcessStartInfo start = new("env", ["--default-signal=INT", "dotnet", Path.Combine(AppContext.BaseDirectory, "raft.dll"), .. arguments])
+        string console = Path.Combine(RepositoryTop.OutputOf("RaftOrleans.Client"), "raft.dll");
+        ProcessStartInfo start = new("env", ["--default-signal=INT", "dotnet", console, .. arguments])
         {
             RedirectStandardOutput = true,
             UseShellExecute = false,

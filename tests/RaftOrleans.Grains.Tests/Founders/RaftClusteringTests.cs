@@ -6,7 +6,7 @@ namespace RaftOrleans.Grains.Tests.Founders;
 
 public class RaftClusteringTests
 {
-    [Fact]
+    [LongFact]
     public async Task Three_founders_a_further_silo_and_a_client_find_each_other_by_settings_alone()
     {
         using TemporaryDirectory directory = new();

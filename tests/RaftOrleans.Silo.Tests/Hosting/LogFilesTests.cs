@@ -15,6 +15,7 @@ public sealed class LogFilesTests : IDisposable
     public Task They_follow_the_logs() => FollowAsync("auto");
 
     [UnixFact]
+    [Trait("Long", "true")]
     public Task And_in_the_simulated_world() => FollowAsync("simulated");
 
     [UnixFact]

@@ -35,6 +35,6 @@ public sealed class CartsTests
         Directory.Delete(directory, recursive: true);
 
         Task<SampleProcess> StartAsync(string keptFor) => SampleProcess.StartAsync(
-            "Carts", directory, $"--contentRoot={SampleProcess.FolderOf("Carts")}", port, "--Raft:GatewayPort=0", $"--KeptFor={keptFor}");
+            "Carts", directory, $"--contentRoot={RepositoryTop.OutputOf("Carts")}", port, "--Raft:GatewayPort=0", $"--KeptFor={keptFor}");
     }
 }

@@ -26,13 +26,6 @@ internal sealed class SampleProcess : IAsyncDisposable
     /// <summary>What it has written so far.</summary>
     public string Output => string.Join('\n', _output);
 
-    /// <summary>The program of a sample, with its settings. All projects have their output side by side.</summary>
-    public static string FolderOf(string name)
-    {
-        DirectoryInfo tests = new(Path.TrimEndingDirectorySeparator(AppContext.BaseDirectory));
-        return Path.Combine(tests.Parent!.Parent!.FullName, name, tests.Name);
-    }
-
     /// <summary>Starts a sample, and waits until it serves HTTP on a free port.</summary>
     /// <param name="name">The name of its project.</param>
     /// <param name="directory">Where it starts.</param>
@@ -46,7 +39,7 @@ internal sealed class SampleProcess : IAsyncDisposable
             RedirectStandardError = true,
             UseShellExecute = false,
         };
-        start.ArgumentList.Add(Path.Combine(FolderOf(name), $"{name}.dll"));
+        start.ArgumentList.Add(Path.Combine(RepositoryTop.OutputOf(name), $"{name}.dll"));
         start.ArgumentList.Add("--urls=http://127.0.0.1:0");
         foreach (string setting in settings)
         {

@@ -11,7 +11,7 @@ public sealed class CrashTests(ITestOutputHelper output) : IDisposable
 
     /// <summary>How often the host is killed: few times, which keep the usual run short, or <c>RAFT_KILLS=200</c>.</summary>
     private static readonly int Kills =
-        int.TryParse(Environment.GetEnvironmentVariable("RAFT_KILLS"), CultureInfo.InvariantCulture, out int kills) ? kills : 2;
+        int.TryParse(Environment.GetEnvironmentVariable("RAFT_KILLS"), CultureInfo.InvariantCulture, out int kills) ? kills : LongTests.Count(1, 2, 20);
 
     private readonly string _directory = Directory.CreateTempSubdirectory("silo-data-").FullName;
 

@@ -8,7 +8,7 @@ public sealed class NumberedNodesTests : IDisposable
 
     public void Dispose() => Directory.Delete(_data, recursive: true);
 
-    [Fact]
+    [LongFact]
     public async Task A_group_on_files_keeps_its_numbered_nodes_after_a_restart_without_the_setting()
     {
         await using (SiloProcess first = Start(isNumbered: true))
