@@ -87,7 +87,7 @@ expect "isolated" raft isolate leader
 expect "committed" raft set x 43
 expect "healed" raft heal
 expect "43" raft get x
-silo_port=$(raft status | grep -o 'silo-[0-9]*' | head -1 | cut -d - -f 2)
+silo_port=$(raft silos | grep -o 'silo-[0-9]*' | head -1 | cut -d - -f 2)
 stop
 unset RAFT_SERVER
 
