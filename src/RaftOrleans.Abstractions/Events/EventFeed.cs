@@ -153,7 +153,7 @@ public sealed class EventHistory
             KeepOlder(slot);
         }
 
-        string details = happened.Details.Length > MaxDetails ? $"{happened.Details.AsSpan(0, MaxDetails)}..." : happened.Details;
+        string details = Excerpt.Of(happened.Details, MaxDetails);
         slot = happened with { Number = LastNumber, Group = _group, Details = details };
     }
 

@@ -76,11 +76,17 @@ public sealed record GroupSpecification
         return errors;
     }
 
-    private void CheckLog(int node, IReadOnlyList<long> terms, List<string> errors)
+    private void CheckLog(int node, IReadOnlyList<long>? terms, List<string> errors)
     {
         if (node < 1 || node > Nodes)
         {
             errors.Add($"there is a log for node {node}, allowed is 1 to {Nodes}");
+        }
+
+        if (terms is null)
+        {
+            errors.Add($"the log of node {node} is missing");
+            return;
         }
 
         if (terms.Count > MaxLogEntries)

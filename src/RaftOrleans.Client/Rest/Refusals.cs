@@ -133,7 +133,7 @@ internal static class Refusals
         string line = string.Join(' ', words.Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries));
         return line.Length == 0
             ? null
-            : new Problem(line.Length <= MaxLength ? line : line[..MaxLength] + "...", Member("leader"), root.TryGetProperty("leader", out _));
+            : new Problem(Excerpt.Of(line, MaxLength), Member("leader"), root.TryGetProperty("leader", out _));
 
         string? Member(string name) =>
             root.TryGetProperty(name, out JsonElement value) && value.ValueKind is JsonValueKind.String or JsonValueKind.Number ? value.ToString() : null;

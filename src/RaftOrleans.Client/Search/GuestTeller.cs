@@ -39,5 +39,5 @@ internal static class GuestTeller
         terminal.Line($"  usual causes: {causes}, or something that it keeps from before 'start'");
     }
 
-    private static string Short(string text) => Terminal.Clean(text.Length <= MostCharacters ? text : $"{text.AsSpan(0, MostCharacters)}...");
+    private static string Short(string text) => Terminal.Clean(Excerpt.Of(text, MostCharacters));
 }

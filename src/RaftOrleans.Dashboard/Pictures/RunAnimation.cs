@@ -1,4 +1,3 @@
-using System.Net;
 using System.Text;
 
 namespace RaftOrleans.Web.Dashboard;
@@ -163,7 +162,7 @@ public sealed class RunAnimation
     {
         if (end > begin)
         {
-            _svg.Append($"<text x=\"{N(x)}\" y=\"{N(y)}\" font-size=\"{size}\" opacity=\"{(begin <= 0 ? 1 : 0)}\">{WebUtility.HtmlEncode(text)}{Visible(begin, end)}</text>\n");
+            _svg.Append($"<text x=\"{N(x)}\" y=\"{N(y)}\" font-size=\"{size}\" opacity=\"{(begin <= 0 ? 1 : 0)}\">{XmlText.Escape(text)}{Visible(begin, end)}</text>\n");
         }
     }
 

@@ -7,13 +7,16 @@ const geometry = [
   "x", "y", "x1", "x2", "y1", "y2", "cx", "cy", "r", "rx", "ry", "width", "height", "d", "points", "viewBox", "preserveAspectRatio", "pathLength",
 ];
 
+// A key may hold characters that XML forbids, and XMLSerializer writes them as they are.
+const notInXml = /[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;
+
 export function save(selector, name) {
   saveText(new XMLSerializer().serializeToString(inLight(() => draw(document.querySelector(selector)))), name);
 }
 
 export function saveText(text, name) {
   const link = document.createElement("a");
-  link.href = URL.createObjectURL(new Blob([text], { type: "image/svg+xml" }));
+  link.href = URL.createObjectURL(new Blob([text.replace(notInXml, "\uFFFD")], { type: "image/svg+xml" }));
   link.download = name;
   link.click();
   setTimeout(() => URL.revokeObjectURL(link.href), 10_000);

@@ -55,7 +55,7 @@ public static partial class Words
     /// <summary>Replaces entries such as <c>3@2</c> by <c>3 of term 2</c>.</summary>
     public static string Entries(string text) => Positions().Replace(text, "${index} of term ${term}");
 
-    public static string Short(string text) => text.Length <= ShortChars ? text : $"{text[..ShortChars]}…";
+    public static string Short(string text) => Excerpt.Of(text, ShortChars, "…");
 
     /// <summary>Names, as <c>n1, n3 and n5</c>.</summary>
     public static string List(IEnumerable<NodeId> nodes)

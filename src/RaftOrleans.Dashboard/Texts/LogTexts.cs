@@ -43,7 +43,7 @@ public static class LogTexts
 
     /// <summary>A command for a cell with room for some ten characters, as <c>x = 1</c>: the value matters more than the whole key.</summary>
     public static string Brief(LogLine line) => line.Command.Split(' ', 3) is ["SET", var key, var value]
-        ? $"{(key.Length > LongestKey ? $"{key[..(LongestKey - 1)]}…" : key)} = {value.Trim('"')}"
+        ? $"{(key.Length > LongestKey ? Excerpt.Of(key, LongestKey - 1, "…") : key)} = {value.Trim('"')}"
         : line.Command;
 
     /// <summary>The same for users who are new to Raft. After its term, the first entry of a leader reads <c>2 begins</c>.</summary>

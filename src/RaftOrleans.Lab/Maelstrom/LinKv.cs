@@ -41,7 +41,7 @@ internal static class LinKv
             return operation with { Outcome = OperationOutcome.Ok, Return = time, Output = output };
         }
 
-        if (answer.Type != "error" || !answer.Body.TryGetProperty("code", out JsonElement number) || !number.TryGetInt32(out int code))
+        if (answer.Type != "error" || CodeOf(answer) is not { } code)
         {
             return null;
         }
@@ -59,6 +59,16 @@ internal static class LinKv
 
     /// <summary>Whether an error says that the operation never happens. Codes that Maelstrom does not define may mean anything.</summary>
     public static bool IsDefinite(int code) => code is 1 or 10 or 11 or 12 or 14 or NoSuchKey or 21 or PreconditionFailed or 30;
+
+    /// <summary>Says why <see cref="Complete"/> has rejected an answer.</summary>
+    public static string WhyInvalid(MaelstromMessage answer) => answer.Type == "error"
+        ? "the 'code' of an error must be a whole number, without quotes"
+        : "its 'type' must be 'error', or the type of the request followed by '_ok'";
+
+    private static int? CodeOf(MaelstromMessage error) =>
+        error.Body.TryGetProperty("code", out JsonElement value) && value.ValueKind == JsonValueKind.Number && value.TryGetInt32(out int code)
+            ? code
+            : null;
 
     private static string NameOf(OperationFunction function) => function switch
     {

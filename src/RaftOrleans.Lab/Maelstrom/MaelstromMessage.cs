@@ -11,6 +11,9 @@ internal sealed record MaelstromMessage(string From, string To, JsonElement Body
     /// <summary>Most characters of a message that people are shown.</summary>
     private const int MostShown = 200;
 
+    /// <summary>The default of <see cref="JsonElement"/>.</summary>
+    private const int MaxDepth = 64;
+
     public string? Type => Body.TryGetProperty("type", out JsonElement type) && type.ValueKind == JsonValueKind.String ? type.GetString() : null;
 
     public long? Id => Number("msg_id");
@@ -30,6 +33,11 @@ internal sealed record MaelstromMessage(string From, string To, JsonElement Body
         catch (JsonException)
         {
             throw Wrong(line, "is not JSON");
+        }
+
+        if (JsonText.FindError(line, MaxDepth) is { } error)
+        {
+            throw Wrong(line, $"has an invalid value ({error})");
         }
 
         if (message.ValueKind != JsonValueKind.Object)
@@ -61,7 +69,7 @@ internal sealed record MaelstromMessage(string From, string To, JsonElement Body
     public override string ToString() => $"{From} to {To}: {Shorten(Body.GetRawText())}";
 
     /// <summary>Cuts text from outside to a readable length.</summary>
-    public static string Shorten(string text) => text.Length <= MostShown ? text : $"{text[..MostShown]}...";
+    public static string Shorten(string text) => Excerpt.Of(text, MostShown);
 
     private static JsonElement Field(JsonElement message, string name, JsonValueKind kind, ReadOnlySpan<byte> line) =>
         message.TryGetProperty(name, out JsonElement value) && value.ValueKind == kind

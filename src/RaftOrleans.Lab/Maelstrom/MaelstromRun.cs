@@ -223,7 +223,7 @@ public sealed class MaelstromRun
     }
 
     private void OnWrongAnswer(MaelstromMessage answer) =>
-        Fail($"an answer is none that lin-kv knows: {answer}", [.. _nodes.Where(node => node.Name == answer.From)]);
+        Fail($"a client got an invalid answer ({LinKv.WhyInvalid(answer)}): {answer}", [.. _nodes.Where(node => node.Name == answer.From)]);
 
     private void OnNodeFailure(MaelstromNode node, string reason) => Fail($"{node.Name} {reason}", [node]);
 

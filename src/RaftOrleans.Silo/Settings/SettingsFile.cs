@@ -42,7 +42,7 @@ internal static class SettingsFile
         if (root.ValueKind != JsonValueKind.Object)
         {
             string text = root.GetRawText();
-            throw new SettingsException($"{path} is not a JSON object: it begins with {(text.Length <= 20 ? text : text[..20] + "...")}");
+            throw new SettingsException($"{path} is not a JSON object: it begins with {Excerpt.Of(text, 20)}");
         }
 
         SettingsProvider settings = new();
@@ -56,6 +56,7 @@ internal static class SettingsFile
         try
         {
             text = TextFile.Read(path);
+            JsonUnicode.Check(text);
             return JsonDocument.Parse(text, Lenient);
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)

@@ -37,7 +37,9 @@ internal static class GuestJson
     {
         try
         {
-            return JsonSerializer.Deserialize<GuestOutput>(line, Options) ?? throw new JsonException("null is no answer");
+            GuestOutput output = JsonSerializer.Deserialize<GuestOutput>(line, Options) ?? throw new JsonException("null is no answer");
+            JsonUnicode.Check(line);
+            return ListWithNull(output) is { } list ? throw new JsonException($"an element of {list} is null") : output;
         }
         catch (JsonException wrong)
         {
@@ -45,12 +47,19 @@ internal static class GuestJson
         }
     }
 
+    /// <summary>The serializer rejects null for a field, but not for an element of a list.</summary>
+    private static string? ListWithNull(GuestOutput output) =>
+        output.Send.Any(static sent => sent is null) ? "send"
+        : output.Reply.Any(static reply => reply is null) ? "reply"
+        : output.Log?.Entries.Any(static entry => entry is null) == true ? "log.entries"
+        : null;
+
     /// <summary>JSON that was checked before.</summary>
     public static JsonElement? Parse(string? json) => json is null ? null : JsonElement.Parse(json);
 
     public static string Shorten(GuestOutput output) => Shorten(ToText(output));
 
-    public static string Shorten(string text) => text.Length <= MostCharactersShown ? text : $"{text.AsSpan(0, MostCharactersShown)}...";
+    public static string Shorten(string text) => Excerpt.Of(text, MostCharactersShown);
 
     /// <summary>A time of a node. One far away is never.</summary>
     public static TimeSpan TimeOf(double milliseconds) =>

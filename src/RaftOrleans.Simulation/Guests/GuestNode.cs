@@ -144,7 +144,7 @@ internal sealed class GuestNode : RaftNode.Guest
         Show(GuestJson.RoleOf(output.Role) ?? Role, state, output.Term is null ? Leader : Member("leader", output.Leader));
         if (output.Commit is { } commit)
         {
-            ShowCommitted(commit);
+            ShowCommitted(commit >= 0 ? commit : throw new FormatException($"commit is {commit}; it must be 0 or more"));
         }
 
         if (output.Persist is { } document)

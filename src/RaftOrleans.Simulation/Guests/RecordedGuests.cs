@@ -12,6 +12,11 @@ internal sealed record RecordedGuests(string Name, IReadOnlyList<string> Answers
     /// <summary>Why it is invalid, or null; users can edit files.</summary>
     public string? WhyNot()
     {
+        if (Name is null || Answers is null || Answers.Any(static answer => answer is null))
+        {
+            return "the name or an answer of its nodes is missing";
+        }
+
         try
         {
             foreach (string answer in Answers.Where(static answer => !answer.StartsWith(Failed, StringComparison.Ordinal)))

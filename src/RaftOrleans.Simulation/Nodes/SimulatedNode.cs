@@ -109,6 +109,11 @@ public sealed partial class SimulatedNode
             Tell(newer.Message, NodeStop.NewerVersion);
             return;
         }
+        catch (GuestFailedException failure)
+        {
+            _group.OnFailed(this, "start", failure.Message);
+            return;
+        }
         catch (Exception error) when (IsOfCode(error) || IsOfApplication(machine))
         {
             _group.OnFailed(this, "start", $"{error.GetType().Name}: {error.Message}");

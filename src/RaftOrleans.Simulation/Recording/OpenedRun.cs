@@ -111,6 +111,7 @@ public sealed class OpenedRun
     {
         try
         {
+            JsonUnicode.Check(json);
             using JsonDocument document = JsonDocument.Parse(
                 json, new JsonDocumentOptions { AllowTrailingCommas = true, CommentHandling = JsonCommentHandling.Skip });
             return document.RootElement.ValueKind == JsonValueKind.Object

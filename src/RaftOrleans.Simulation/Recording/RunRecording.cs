@@ -196,13 +196,10 @@ public sealed record RunRecording
     private string? WhyNot() => World is null || Commands is null || Commands.Any(static command => command?.Command is null)
         ? "its world or its commands are missing"
         : Events < 0 || Time < TimeSpan.Zero ? "events or time are negative"
-        : World.LatencyMin < TimeSpan.Zero || World.LatencyMax < World.LatencyMin ? "the latencies of its world are negative or out of order"
-        : World.SyncMin < TimeSpan.Zero || World.SyncMax < World.SyncMin ? "the syncs of its world are negative or out of order"
-        : Commands.Select(static command => command.Command).OfType<WorldCommand.CreateGroup>()
-            .SelectMany(static command => command.Specification.Validate()).FirstOrDefault() is { } error ? $"a group cannot be made: {error}"
-        : Commands.Select(static command => command.Command).OfType<WorldCommand.PlannedFaults>()
-            .Select(static command => FailingRun.WhyNot(command.Plan)).FirstOrDefault(static problem => problem is not null) is { } problem ? problem
-        : States?.Select(static state => state is null ? "a state is missing" : state.WhyNot()).FirstOrDefault(static problem => problem is not null)
+        : RunChecks.WhyNot(World)
+            ?? RunChecks.WhyNotMoment("Time", Time)
+            ?? RunChecks.First(Commands, RunChecks.WhyNot)
+            ?? RunChecks.First(States ?? [], static state => state is null ? "a state is missing" : state.WhyNot())
             ?? Search?.WhyNot() ?? Guests?.WhyNot();
 }
 

@@ -128,34 +128,8 @@ public sealed record FailingRun
             return $"there is no broken rule '{Broken}'";
         }
 
-        return WhyNot(Plan) ?? State?.WhyNot() ?? Guest?.WhyNot();
+        return RunChecks.WhyNot(Plan) ?? RunChecks.WhyNot(Violation) ?? State?.WhyNot() ?? Guest?.WhyNot();
     }
-
-    /// <summary>Why a plan is invalid, or null.</summary>
-    internal static string? WhyNot(SearchPlan? plan)
-    {
-        if (plan is null || plan.Options is null || plan.World is null)
-        {
-            return "the plan, its options or its world are missing";
-        }
-
-        bool isTimed = plan.FaultInterval > TimeSpan.Zero && plan.FaultTime >= TimeSpan.Zero && plan.ThinkTime > TimeSpan.Zero
-            && plan.Patience > TimeSpan.Zero && plan.SessionTimeout > TimeSpan.Zero
-            && plan.World.LatencyMin >= TimeSpan.Zero && plan.World.LatencyMax >= plan.World.LatencyMin
-            && plan.World.SyncMin >= TimeSpan.Zero && plan.World.SyncMax >= plan.World.SyncMin
-            && plan.World.TimerLatenessMax >= TimeSpan.Zero;
-        return plan.Nodes is < 1 or > GroupSpecification.MaxNodes ? $"Nodes is {plan.Nodes}, allowed is 1 to {GroupSpecification.MaxNodes}"
-            : plan.Clients is < 0 or > 1_000 ? $"Clients is {plan.Clients}, allowed is 0 to 1000"
-            : plan.Keys is < 1 or > 1_000_000 ? $"Keys is {plan.Keys}, allowed is 1 to 1000000"
-            : !isTimed ? "a time is negative, zero, or out of order"
-            : plan.Options.Validate() is [var error, ..] ? error
-            : plan.Schedule?.All(CanHappen) == false ? "a fault of its schedule is missing or of no kind that can be planned"
-            : null;
-    }
-
-    /// <summary>Whether a file may contain this fault; users can edit such files.</summary>
-    private static bool CanHappen(PlannedFault? fault) => fault is not null && fault.Kind != FaultKinds.YoungLeaders
-        && FaultCatalog.All.Any(known => known.Kind == fault.Kind);
 }
 
 /// <summary>Reads the files of runs.</summary>
@@ -168,6 +142,7 @@ internal static class RunFiles
     {
         try
         {
+            JsonUnicode.Check(json);
             T run = JsonSerializer.Deserialize<T>(json, options) ?? throw new JsonException("it is empty");
             return whyNot(run) is { } problem ? throw new LabException(LabFailure.Invalid, $"not a {what}: {problem}") : run;
         }

@@ -74,9 +74,7 @@ public static partial class JsonProblem
     internal static string Field(string? found, string allowed)
     {
         const int longest = 60;
-        return found is null ? $"is missing; allowed: {allowed}"
-            : found.Length <= longest ? $"is {found}; allowed: {allowed}"
-            : $"is {found.AsSpan(0, longest)}...; allowed: {allowed}";
+        return $"is {(found is null ? "missing" : Excerpt.Of(found, longest))}; allowed: {allowed}";
     }
 
     private static string NameOf(string type) => type switch

@@ -41,6 +41,7 @@ public static class TraceReader
     {
         try
         {
+            CheckUnicode(line, number);
             using var json = JsonDocument.Parse(line);
             return json.RootElement.ValueKind == JsonValueKind.Object
                 ? new TraceLine(json.RootElement, number).Step()
@@ -51,6 +52,18 @@ public static class TraceReader
         {
             string where = e.BytePositionInLine is { } position ? $" at character {position + 1}" : "";
             throw new TraceFormatException(number, null, $"is not JSON{where}", e);
+        }
+    }
+
+    private static void CheckUnicode(string line, long number)
+    {
+        try
+        {
+            JsonUnicode.Check(line);
+        }
+        catch (JsonException e)
+        {
+            throw new TraceFormatException(number, null, e.Message, e);
         }
     }
 

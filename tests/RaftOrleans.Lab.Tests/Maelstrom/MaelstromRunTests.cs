@@ -63,7 +63,7 @@ public class MaelstromRunTests
     [InlineData("writes-no-line", "n1 wrote too much: a line has more than 16 MiB")]
     [InlineData("floods", "n1 wrote more than 20000 messages in a second")]
     [InlineData("loses-its-way", "n1 wrote a message to 'n9', which does not exist")]
-    [InlineData("misunderstands", "an answer is none that lin-kv knows: n1 to c")]
+    [InlineData("misunderstands", "a client got an invalid answer (its 'type' must be 'error', or")]
     [InlineData("hangs", "4 of 4 clients were not served within 0.5 s after the last fault")]
     public void A_node_that_cannot_take_part_ends_the_run_with_the_reason(string fault, string reason)
     {

@@ -93,7 +93,7 @@ internal sealed class SvgCanvas
     public static string Fit(string text, double room, double size)
     {
         int most = (int)(room / (size * WidthOfCharacter));
-        return text.Length <= most ? text : most < 3 ? "" : text[..(most - 1)] + "…";
+        return text.Length <= most ? text : most < 3 ? "" : Excerpt.Of(text, most - 1, "…");
     }
 
     private static string V(ReportColor color) => ReportColors.Variable(color);

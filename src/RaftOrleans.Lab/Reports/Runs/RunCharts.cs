@@ -149,6 +149,6 @@ internal sealed class RunCharts(RunEvidence evidence, TraceStory story)
     private static string Short(string words)
     {
         const int longest = 24;
-        return words.Length <= longest ? words : words[..(longest - 1)] + "…";
+        return words.Length <= longest ? words : Excerpt.Of(words, longest - 1, "…");
     }
 }

@@ -195,7 +195,7 @@ internal sealed record YamlText(string Text, bool IsQuoted, int Line, int Column
 {
     public override string Kind => Text.Length == 0 && !IsQuoted ? "empty" : $"'{Short}'";
 
-    private string Short => Text.Length <= 60 ? Text : Text[..57] + "...";
+    private string Short => Text.Length <= 60 ? Text : Excerpt.Of(Text, 57);
 }
 
 internal sealed record YamlList(IReadOnlyList<YamlItem> Items, int Line, int Column) : YamlItem(Line, Column)

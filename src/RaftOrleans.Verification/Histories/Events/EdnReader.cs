@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Globalization;
 using System.Text;
 using System.Text.Json.Nodes;
@@ -8,17 +9,24 @@ namespace RaftOrleans.Verification;
 /// Reads EDN, the notation of Clojure programs, as JSON. Keywords (with their colon) and symbols become strings, nil becomes null, lists,
 /// vectors and sets become arrays, maps become objects. Tags are skipped, so a record reads like its map.
 /// </summary>
-internal sealed class EdnReader(string text)
+/// <param name="firstLine">The line of the file at which the text begins.</param>
+internal sealed class EdnReader(string text, int firstLine = 1)
 {
     private const int MaxDepth = 100;
+
+    /// <summary>A key that is a collection becomes its JSON text. Keys inside such keys are escaped again, which doubles their length.</summary>
+    private const int MaxCollectionKeyLength = 64 * 1024;
 
     private const string Separators = " \t\r\n,";
     private const string Delimiters = Separators + "()[]{}\";";
 
     private int _at;
 
+    /// <summary>The depth of the value that is being read.</summary>
+    private int _depth;
+
     /// <summary>The line of the next character, from 1.</summary>
-    public int Line { get; private set; } = 1;
+    public int Line { get; private set; } = firstLine;
 
     private int Column => _at == 0 ? 1 : _at - text.LastIndexOf('\n', _at - 1);
 
@@ -35,7 +43,7 @@ internal sealed class EdnReader(string text)
             else if (text.AsSpan(_at).StartsWith("#_"))
             {
                 _at += 2;
-                _ = ReadNext(1);
+                _ = Read();
             }
             else if (Separators.Contains(text[_at], StringComparison.Ordinal))
             {
@@ -76,18 +84,24 @@ internal sealed class EdnReader(string text)
 
     /// <summary>Reads a value.</summary>
     /// <exception cref="HistoryFormatException">There is no value, or it is not EDN.</exception>
-    public JsonNode? Read() => ReadNext(0);
-
-    public HistoryFormatException Wrong(string problem) =>
-        new(HistoryFormat.Ndjson, Line, null, string.Create(CultureInfo.InvariantCulture, $"{problem} (column {Column})"));
-
-    private JsonNode? ReadNext(int depth)
+    public JsonNode? Read()
     {
-        if (depth > MaxDepth)
+        if (_depth > MaxDepth)
         {
             throw Wrong($"has more than {MaxDepth} collections inside each other");
         }
 
+        _depth++;
+        JsonNode? value = ReadValue();
+        _depth--;
+        return value;
+    }
+
+    public HistoryFormatException Wrong(string problem) =>
+        new(HistoryFormat.Ndjson, Line, null, string.Create(CultureInfo.InvariantCulture, $"{problem} (column {Column})"));
+
+    private JsonNode? ReadValue()
+    {
         if (!MoveToValue())
         {
             throw Wrong("ends too early: a bracket is open, or a value is missing");
@@ -96,16 +110,16 @@ internal sealed class EdnReader(string text)
         switch (text[_at])
         {
             case '(' or '[':
-                return ReadList(text[_at++] == '(' ? ')' : ']', depth);
+                return ReadList(text[_at++] == '(' ? ')' : ']');
             case '{':
                 _at++;
-                return ReadMap(depth);
+                return ReadMap();
             case '"':
                 return JsonValue.Create(ReadString());
             case '\\':
                 return JsonValue.Create(ReadCharacter());
             case '#':
-                return ReadTagged(depth);
+                return ReadTagged();
             case ')' or ']' or '}':
                 throw Wrong($"has a '{text[_at]}' that closes nothing");
             default:
@@ -113,45 +127,49 @@ internal sealed class EdnReader(string text)
         }
     }
 
-    private JsonArray ReadList(char end, int depth)
+    private JsonArray ReadList(char end)
     {
         JsonArray list = [];
         while (!TryLeave(end))
         {
-            list.Add(ReadNext(depth + 1));
+            list.Add(Read());
         }
 
         return list;
     }
 
-    private JsonObject ReadMap(int depth)
+    private JsonObject ReadMap()
     {
         JsonObject map = [];
         while (!TryLeave('}'))
         {
-            JsonNode? key = ReadNext(depth + 1);
-            string name = key is JsonValue value && value.TryGetValue(out string? word) ? word : key?.ToJsonString() ?? "null";
-            map[name] = ReadNext(depth + 1);
+            JsonNode? key = Read();
+            string name = key is JsonValue value && value.TryGetValue(out string? word) ? word : NameOf(key);
+            map[name] = Read();
         }
 
         return map;
     }
 
-    private JsonNode? ReadTagged(int depth)
+    private string NameOf(JsonNode? key) => (key?.ToJsonString() ?? "null") is { Length: <= MaxCollectionKeyLength } name
+        ? name
+        : throw Wrong($"has a collection of more than {MaxCollectionKeyLength} characters as a key");
+
+    private JsonNode? ReadTagged()
     {
         _at++;
         if (_at < text.Length && text[_at] == '{')
         {
             // A set has no order, so its members are sorted by their texts.
             _at++;
-            JsonArray set = ReadList('}', depth);
+            JsonArray set = ReadList('}');
             JsonNode?[] members = [.. set.OrderBy(member => member?.ToJsonString(), StringComparer.Ordinal)];
             set.Clear();
             return new JsonArray(members);
         }
 
         ReadOnlySpan<char> tag = TakeWord();
-        return tag.StartsWith("#") ? JsonValue.Create(tag.ToString()) : ReadNext(depth + 1);
+        return tag.StartsWith("#") ? JsonValue.Create(tag.ToString()) : Read();
     }
 
     private string ReadString()
@@ -185,7 +203,18 @@ internal sealed class EdnReader(string text)
         }
 
         _at++;
-        return result.ToString();
+        string read = result.ToString();
+        return HasHalfCharacter(read) ? throw Wrong("has a string with half a character (an unpaired surrogate)") : read;
+    }
+
+    private static bool HasHalfCharacter(ReadOnlySpan<char> rest)
+    {
+        while (Rune.DecodeFromUtf16(rest, out _, out int length) == OperationStatus.Done)
+        {
+            rest = rest[length..];
+        }
+
+        return !rest.IsEmpty;
     }
 
     private char ReadHexadecimal()

@@ -107,16 +107,16 @@ internal static class EventHistory
         };
         return call.Function switch
         {
-            "read" or "get" or "r" => isAnswered ? operation with { Output = Text(call.Answer) } : operation,
-            "write" or "put" or "set" or "w" => operation with { Function = OperationFunction.Write, Value = Text(call.Value) ?? "null" },
-            "append" => operation with { Function = OperationFunction.Append, Value = Text(call.Value) ?? "null" },
+            "read" or "get" or "r" => isAnswered ? operation with { Output = call.Text(call.Answer) } : operation,
+            "write" or "put" or "set" or "w" => operation with { Function = OperationFunction.Write, Value = call.Text(call.Value) ?? "null" },
+            "append" => operation with { Function = OperationFunction.Append, Value = call.Text(call.Value) ?? "null" },
             "delete" or "remove" => operation with { Function = OperationFunction.Delete },
 
             // A lock is a register that only its holder resets.
             "acquire" or "lock" => operation with { Function = OperationFunction.Cas, Value = Held },
             "release" or "unlock" => operation with { Function = OperationFunction.Cas, From = Held, Value = "null" },
             _ when IsCas(call.Function) && call.Value is JsonArray { Count: 2 } values =>
-                operation with { Function = OperationFunction.Cas, From = Text(values[0]), Value = Text(values[1]) ?? "null" },
+                operation with { Function = OperationFunction.Cas, From = call.Text(values[0]), Value = call.Text(values[1]) ?? "null" },
             _ when IsCas(call.Function) =>
                 throw Wrong(call.Place, "value", "is no pair; allowed for a cas: what it expects and what it sets, as in [1 2]"),
             _ => throw Wrong(call.Place, "f", $"is {call.Function}; allowed: {Allowed}"),
@@ -126,8 +126,6 @@ internal static class EventHistory
     /// <summary>Keys and values are printed, and the default encoder escapes every apostrophe and accent.</summary>
     internal static JsonSerializerOptions Readable { get; } =
         new(JsonSerializerOptions.Default) { Encoder = System.Text.Encodings.Web.JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
-
-    private static string? Text(JsonNode? value) => value?.ToJsonString(Readable);
 
     /// <summary>The name of a key. Keys that would have the same name, such as 7 and "7", get different ones.</summary>
     private static string NameOf(JsonNode key, Dictionary<string, string> names)
@@ -141,7 +139,21 @@ internal static class EventHistory
 
     private sealed record EventCall(
         long Place, long Process, string Function, JsonNode? Key, JsonNode? Value, int Call,
-        int Return = 0, string? Type = null, JsonNode? Answer = null);
+        int Return = 0, string? Type = null, JsonNode? Answer = null)
+    {
+        /// <summary>A value of this call as JSON. It is checked here, where its place in the file is known.</summary>
+        public string? Text(JsonNode? value)
+        {
+            try
+            {
+                return value is null ? null : CanonicalJson.Canonicalize(value.ToJsonString());
+            }
+            catch (FormatException e)
+            {
+                throw Wrong(Place, "value", $"is not valid JSON: {e.Message}");
+            }
+        }
+    }
 }
 
 /// <summary>

@@ -8,7 +8,12 @@ namespace RaftOrleans.Verification;
 /// <summary>Reads the events of clients from EDN, JSON, and the log lines of Jepsen.</summary>
 internal static partial class EventReader
 {
-    private static readonly JsonDocumentOptions Lenient = new() { AllowTrailingCommas = true, CommentHandling = JsonCommentHandling.Skip };
+    private static readonly JsonDocumentOptions Lenient = new()
+    {
+        AllowTrailingCommas = true,
+        CommentHandling = JsonCommentHandling.Skip,
+        AllowDuplicateProperties = false,
+    };
 
     public static bool Fits(ReadOnlySpan<char> beginning)
     {
@@ -103,6 +108,7 @@ internal static partial class EventReader
     {
         try
         {
+            JsonUnicode.Check(json);
             return JsonNode.Parse(json, documentOptions: Lenient);
         }
         catch (JsonException e)
@@ -117,7 +123,7 @@ internal static partial class EventReader
     /// <summary>Reads the events in a log and skips all other lines.</summary>
     private static IEnumerable<(long Place, JsonObject Fields)> ReadLog(string text)
     {
-        long line = 0;
+        int line = 0;
         foreach (string entry in text.Split('\n'))
         {
             line++;
@@ -125,10 +131,12 @@ internal static partial class EventReader
             {
                 yield return (line, new JsonObject
                 {
-                    ["process"] = long.Parse(match.Groups["process"].ValueSpan, CultureInfo.InvariantCulture),
+                    ["process"] = long.TryParse(match.Groups["process"].ValueSpan, CultureInfo.InvariantCulture, out long process)
+                        ? process
+                        : throw EventHistory.Wrong(line, "process", JsonProblem.Field(match.Groups["process"].Value, "an integer of 64 bits")),
                     ["type"] = match.Groups["type"].Value,
                     ["f"] = match.Groups["f"].Value,
-                    ["value"] = new EdnReader(match.Groups["value"].Value) is var value && value.MoveToValue() ? value.Read() : null,
+                    ["value"] = new EdnReader(match.Groups["value"].Value, line) is var value && value.MoveToValue() ? value.Read() : null,
                 });
             }
         }
