@@ -37,6 +37,8 @@ internal sealed class CourseCommands : ICommandGroup
 
     private readonly Option<string?> _node = NodeProgramOption.Create();
 
+    private readonly Option<string> _out = NodeProgramOption.CreateOut();
+
     private readonly Option<int> _cores = CoresOption.Create("How many runs at once");
 
     public IEnumerable<Command> Create(CommandScope scope)
@@ -49,7 +51,7 @@ internal sealed class CourseCommands : ICommandGroup
         foreach (Course course in Course.All)
         {
             command.Add(scope.Handle(
-                new Command(course.Name, $"{course.Title}; exit code 1 where one fails") { _only, _seed, _seeds, _break, _cores, _node },
+                new Command(course.Name, $"{course.Title}; exit code 1 where one fails") { _only, _seed, _seeds, _break, _cores, _node, _out },
                 (run, cancellation) => RunAsync(run, course, cancellation)));
         }
 
@@ -82,7 +84,11 @@ internal sealed class CourseCommands : ICommandGroup
         long begin = Stopwatch.GetTimestamp();
         IReadOnlyList<CourseTestResult> results = CourseTeller.Running(
             run.Terminal, options.Tests.Count * options.Seeds, "runs", progress => CourseRunner.Run(options, progress, cancellation));
-        CourseTeller.Tell(run.Terminal, run.Json, course, options, results, Stopwatch.GetElapsedTime(begin));
+        TimeSpan elapsed = Stopwatch.GetElapsedTime(begin);
+        Dictionary<CourseTest, StandardErrorReport> errors = nodes is null ? [] : CourseTeller.FirstFailures(results).ToDictionary(
+            failed => failed.Test,
+            failed => StandardErrorReport.Save(run.Terminal, failed.StandardError, Path.Combine(run.Get(_out)!, $"{failed.Test.Name}-{failed.Seed}")));
+        CourseTeller.Tell(run.Terminal, run.Json, course, options, results, elapsed, errors);
         return Task.FromResult(results.All(result => result.HasPassed) ? ExitCode.Done : ExitCode.Failed);
     }
 

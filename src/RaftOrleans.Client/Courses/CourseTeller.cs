@@ -42,8 +42,19 @@ internal static class CourseTeller
         }
     }
 
+    /// <summary>The first failed run of each test.</summary>
+    public static IEnumerable<CourseTestResult> FirstFailures(IEnumerable<CourseTestResult> results) =>
+        results.Where(result => !result.HasPassed).DistinctBy(result => result.Test);
+
+    /// <param name="errors">The standard error of the user's nodes for each failed test.</param>
     public static void Tell(
-        Terminal terminal, bool json, Course course, CourseRunOptions options, IReadOnlyList<CourseTestResult> results, TimeSpan elapsed)
+        Terminal terminal,
+        bool json,
+        Course course,
+        CourseRunOptions options,
+        IReadOnlyList<CourseTestResult> results,
+        TimeSpan elapsed,
+        IReadOnlyDictionary<CourseTest, StandardErrorReport> errors)
     {
         IGrouping<CourseTest, CourseTestResult>[] tests = [.. results.GroupBy(result => result.Test)];
         if (json)
@@ -55,7 +66,7 @@ internal static class CourseTeller
                 options.Seeds,
                 Broken = options.Broken?.Name,
                 HasPassed = results.All(result => result.HasPassed),
-                Rows = tests.Select(Row),
+                Rows = tests.Select(runs => Row(runs, errors.GetValueOrDefault(runs.Key))),
             });
             return;
         }
@@ -80,7 +91,7 @@ internal static class CourseTeller
         }
 
         terminal.Write(table);
-        TellFailures(terminal, results);
+        TellFailures(terminal, results, errors);
         double simulated = results.Sum(result => result.Time.TotalSeconds);
         string broken = options.Broken is { } rule ? $"; broken is: {rule.Broken}" : "";
         terminal.Line($"{results.Count(result => result.HasPassed)} of {results.Count} runs passed, from seed {options.FirstSeed}: "
@@ -128,7 +139,7 @@ internal static class CourseTeller
             : $"failed by no broken rule: {string.Join(", ", silent.Select(test => test.Name))}");
     }
 
-    private static object Row(IGrouping<CourseTest, CourseTestResult> runs)
+    private static object Row(IGrouping<CourseTest, CourseTestResult> runs, StandardErrorReport? errors)
     {
         CourseTestResult? failed = runs.FirstOrDefault(run => !run.HasPassed);
         return new
@@ -146,14 +157,16 @@ internal static class CourseTeller
             FailedSeed = failed?.Seed,
             failed?.Failure,
             Violation = failed?.Violation?.ToString(),
+            StandardError = errors?.File,
             Warnings = runs.Sum(run => run.Warnings.Count),
             EventHash = FailingRun.HashText(runs.Aggregate(0UL, (hash, run) => hash + run.EventHash)),
         };
     }
 
-    private static void TellFailures(Terminal terminal, IReadOnlyList<CourseTestResult> results)
+    private static void TellFailures(
+        Terminal terminal, IReadOnlyList<CourseTestResult> results, IReadOnlyDictionary<CourseTest, StandardErrorReport> errors)
     {
-        foreach (CourseTestResult result in results.Where(result => !result.HasPassed).DistinctBy(result => result.Test))
+        foreach ((int place, CourseTestResult result) in FirstFailures(results).Index())
         {
             terminal.Line($"{result.Test.Name}, seed {result.Seed}, after {result.Time.TotalSeconds:F1} s:");
             if (result.Failure is not null)
@@ -164,6 +177,17 @@ internal static class CourseTeller
             if (result.Violation is { } violation)
             {
                 terminal.Line($"  the world has seen a violation of {Terminal.Clean(violation.ToString())}");
+            }
+
+            // One bug often fails many tests, so only the first gets its lines printed.
+            StandardErrorReport? report = errors.GetValueOrDefault(result.Test);
+            if (place == 0)
+            {
+                report?.Print(terminal, result.Violation?.Time);
+            }
+            else
+            {
+                report?.PrintFile(terminal);
             }
         }
 

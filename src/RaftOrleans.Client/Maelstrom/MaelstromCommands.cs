@@ -58,7 +58,7 @@ internal sealed class MaelstromCommands : ICommandGroup
 
     private readonly Option<string> _out = new("--out")
     {
-        Description = "Directory for the history of the clients",
+        Description = "Directory for the history of the clients and the standard error of the nodes",
         DefaultValueFactory = _ => ".",
         HelpName = "dir",
     };
@@ -67,6 +67,11 @@ internal sealed class MaelstromCommands : ICommandGroup
     {
         Description = "Write every message that is sent or received to this file, as NDJSON",
         HelpName = "file",
+    };
+
+    private readonly Option<bool> _legacy = new("--legacy-protocol")
+    {
+        Description = "Name the nodes n1, n2, ... and send no \"id\" beside src and dest [default: n0, n1, ... and an id, as in Maelstrom]",
     };
 
     private static IEnumerable<string> Kinds => FaultCatalog.In(MaelstromFaults.Kinds).Select(fault => fault.Name);
@@ -79,7 +84,7 @@ internal sealed class MaelstromCommands : ICommandGroup
                 "maelstrom",
                 "Run your own nodes, which speak Maelstrom's protocol, with faults in real time; exit code 1 where they fail. No server is needed")
             {
-                _node, _nodes, _clients, _time, _faults, _faultTime, _seed, _out, _messages,
+                _node, _nodes, _clients, _time, _faults, _faultTime, _seed, _out, _messages, _legacy,
             },
             (run, cancellation) => Task.FromResult(Run(run, cancellation)));
     }
@@ -102,13 +107,15 @@ internal sealed class MaelstromCommands : ICommandGroup
             using FileStream history = File.Create(file);
             HistoryWriter.Write(result.History, history);
         });
+        StandardErrorReport errors = StandardErrorReport.Save(
+            run.Terminal, result.StandardError, Path.Combine(run.Get(_out)!, $"maelstrom-{options.Seed}"));
         if (run.Json)
         {
-            run.Terminal.Json(MaelstromTeller.Document(result, options, file));
+            run.Terminal.Json(MaelstromTeller.Document(result, options, file, errors));
         }
         else
         {
-            MaelstromTeller.Tell(run.Terminal, result, options, file);
+            MaelstromTeller.Tell(run.Terminal, result, options, file, errors);
         }
 
         // The results so far are printed, but the run is not complete.
@@ -133,13 +140,14 @@ internal sealed class MaelstromCommands : ICommandGroup
 
     private MaelstromOptions Options(Invocation run) => new()
     {
-        Command = LineTokenizer.Split(run.Get(_node)!),
+        Command = LineTokenizer.SplitProgram(run.Get(_node)!),
         Nodes = run.InRange(_nodes, 1, MaelstromOptions.MaxNodes),
         Clients = run.InRange(_clients, 1, MaelstromOptions.MaxClients),
         Time = Duration(run, _time, MaelstromOptions.MaxTime),
         Faults = Faults(run.Get(_faults)!),
         FaultTime = Duration(run, _faultTime, MaelstromOptions.MaxFaultTime),
         Seed = run.Get(_seed),
+        IsLegacyProtocol = run.Get(_legacy),
     };
 
     private static TimeSpan Duration(Invocation run, Option<string> option, TimeSpan most)
@@ -157,6 +165,7 @@ internal sealed class MaelstromCommands : ICommandGroup
         {
             kinds |= word.ToLowerInvariant() switch
             {
+                "all" when OperatingSystem.IsWindows() => MaelstromFaults.Kinds & ~FaultKinds.Pauses,
                 "all" => MaelstromFaults.Kinds,
                 "none" => FaultKinds.None,
                 _ => Find(word),

@@ -6,7 +6,7 @@ internal static class MaelstromTeller
     /// <summary>Most faults that are shown with a failure.</summary>
     private const int MostFaults = 6;
 
-    /// <summary>Most messages, and most lines on standard error, that are shown of a node that has failed.</summary>
+    /// <summary>Most messages that are shown of a node that has failed.</summary>
     private const int MostLines = 8;
 
     /// <summary>The same where several nodes can explain the failure.</summary>
@@ -20,12 +20,13 @@ internal static class MaelstromTeller
             bar.Description = time < options.Time ? "clients work, faults happen" : "all faults are over";
         }));
 
-    public static void Tell(Terminal terminal, MaelstromResult result, MaelstromOptions options, string file)
+    public static void Tell(Terminal terminal, MaelstromResult result, MaelstromOptions options, string file, StandardErrorReport errors)
     {
         terminal.Line(Verdict(result));
         terminal.Line($"{Words.Count(options.Nodes, "node")}, {Words.Count(options.Clients, "client")}, {result.Time.TotalSeconds:0.0} s: "
             + $"{result.History.Operations.Count:N0} operations, {result.Served:N0} of them served, {result.Messages:N0} messages, "
-            + $"{Words.Count(result.Faults.Count, "fault")}");
+            + $"{Words.Count(result.Faults.Count, "fault")}"
+            + (result.SkippedFaults > 0 ? $" ({result.SkippedFaults} more could not be applied)" : ""));
         if (result.Check.Violation is { } violation)
         {
             Tell(
@@ -41,12 +42,18 @@ internal static class MaelstromTeller
         foreach (MaelstromNodeEvidence node in nodes)
         {
             Tell(terminal, $"last messages of {node.Name}, in milliseconds:", node.Messages.TakeLast(most));
-            Tell(terminal, $"last lines of {node.Name} on standard error:", node.Errors.TakeLast(most));
         }
 
         if (result.Failure is not null || result.Check.Violation is not null)
         {
             Tell(terminal, "last faults before it, in milliseconds:", result.LastFaults(MostFaults).Select(fault => $"{fault}"));
+            terminal.Line();
+            TimeSpan? until = result.Failure is null ? result.ViolationTime : null;
+            errors.Print(terminal, until, nodes is [var only] ? only.Name : null);
+        }
+        else
+        {
+            errors.PrintFile(terminal);
         }
 
         if (result.History.Operations.Count > 0)
@@ -57,7 +64,7 @@ internal static class MaelstromTeller
         }
     }
 
-    public static object Document(MaelstromResult result, MaelstromOptions options, string file) => new
+    public static object Document(MaelstromResult result, MaelstromOptions options, string file, StandardErrorReport errors) => new
     {
         HasPassed = result.HasPassed,
         Verdict = Verdict(result),
@@ -73,6 +80,7 @@ internal static class MaelstromTeller
         result.Served,
         result.Messages,
         History = file,
+        StandardError = errors.File,
         Failure = result.Failure is { } failure ? new { failure.Words, AtSeconds = failure.Time?.TotalSeconds, failure.Nodes } : null,
         Violation = result.Check.Violation is null ? null : new
         {
@@ -80,6 +88,7 @@ internal static class MaelstromTeller
             Operations = result.Check.Violation.Operations.Select(result.Describe),
         },
         Faults = result.Faults.Select(fault => fault.ToString()),
+        result.SkippedFaults,
     };
 
     private static string Verdict(MaelstromResult result)

@@ -39,7 +39,7 @@ internal sealed class NodeCommands : ICommandGroup
         NodeTemplate template = NodeTemplate.All.FirstOrDefault(template => language.IsWord(template.Language))
             ?? throw CommandException.Usage($"the language is '{language}', allowed are {Words.List(Languages)}");
         string directory = run.Get(_directory)!;
-        string file = NodeTemplate.PathOf(directory, template.FileName);
+        string file = template.PathOf(directory, template.FileName);
         if (Path.Exists(file))
         {
             throw CommandException.Usage($"{file} exists already", "choose another directory: raft node new <language> <directory>");
@@ -53,7 +53,7 @@ internal sealed class NodeCommands : ICommandGroup
             text.Write(template.Read());
         });
         string? build = template.BuildIn(directory) is { } words ? CommandOf(words) : null;
-        string start = CommandOf(template.StartIn(directory));
+        string start = CommandText.JoinProgram(template.StartIn(directory));
         if (run.Json)
         {
             run.Terminal.Json(new { File = file, Build = build, Start = start });
@@ -75,9 +75,9 @@ internal sealed class NodeCommands : ICommandGroup
             terminal.Line($"compile it: {build}");
         }
 
-        terminal.Line($"the command that starts it: {start}");
         terminal.Line($"the first test to pass: {FirstTest} --node {node}");
         terminal.Line($"then search for violations: raft fuzz --node {node}");
+        terminal.Line("to debug it, print to standard error: every failure shows those lines");
     }
 
     private static string CommandOf(IEnumerable<string> words) => string.Join(' ', words.Select(FileOutput.Quoted));

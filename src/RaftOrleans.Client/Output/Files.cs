@@ -56,11 +56,23 @@ internal static class FileOutput
     /// <summary>The file itself where a path leads there by links.</summary>
     private static string Target(string path) => File.ResolveLinkTarget(path, returnFinalTarget: true)?.FullName ?? Path.GetFullPath(path);
 
-    /// <summary>A word as a person has to write it in a command.</summary>
-    public static string Quoted(string word) =>
-        word.Length > 0 && word.All(c => char.IsLetterOrDigit(c) || c is '-' or '_' or '.' or '/' or '=' or ':' or '\\')
-            ? word
-            : $"'{word.Replace("'", "'\\''", StringComparison.Ordinal)}'";
+    /// <summary>Quotes a word for a command that the user pastes into a shell.</summary>
+    public static string Quoted(string word) => Quoted(word, OperatingSystem.IsWindows());
+
+    /// <summary>
+    /// Uses double quotes, which bash, PowerShell and cmd all read alike. A word with a character that one of them expands there gets the
+    /// single quotes of the system's usual shell.
+    /// </summary>
+    internal static string Quoted(string word, bool isWindows)
+    {
+        if (word.Length > 0 && word.All(c => char.IsLetterOrDigit(c) || c is '-' or '_' or '.' or '/' or '=' or ':'))
+        {
+            return word;
+        }
+
+        bool isExpanded = word.AsSpan().ContainsAny("\"$`%!") || word.EndsWith('\\') || word.Contains(@"\\", StringComparison.Ordinal);
+        return isExpanded ? $"'{word.Replace("'", isWindows ? "''" : @"'\''", StringComparison.Ordinal)}'" : $"\"{word}\"";
+    }
 }
 
 /// <summary>Files that commands read: where one cannot be read, the command says so in one line.</summary>

@@ -5,11 +5,17 @@ internal static class LineTokenizer
 {
     /// <summary>The words of a line.</summary>
     /// <exception cref="CommandException">A quote or bracket is not closed.</exception>
-    public static IReadOnlyList<string> Split(string line)
+    public static IReadOnlyList<string> Split(string line) => Split(line, CommandText.Split);
+
+    /// <summary>The program and the arguments that <c>--node</c> names.</summary>
+    /// <exception cref="CommandException">A quote or bracket is not closed.</exception>
+    public static IReadOnlyList<string> SplitProgram(string line) => Split(line, CommandText.SplitProgram);
+
+    private static IReadOnlyList<string> Split(string line, Func<string, IReadOnlyList<string>> split)
     {
         try
         {
-            return CommandText.Split(line);
+            return split(line);
         }
         catch (FormatException wrong)
         {

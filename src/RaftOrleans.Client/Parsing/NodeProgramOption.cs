@@ -11,6 +11,14 @@ internal static class NodeProgramOption
         HelpName = "command",
     };
 
+    /// <summary>The option <c>--out</c> of a command that writes no other files.</summary>
+    public static Option<string> CreateOut() => new("--out")
+    {
+        Description = "With --node: directory for what the nodes wrote to standard error in a failed run",
+        DefaultValueFactory = _ => ".",
+        HelpName = "dir",
+    };
+
     /// <summary>The programs that the option names, or null where it is absent.</summary>
     /// <exception cref="CommandException">The program cannot be started.</exception>
     public static NodePool? Open(Invocation run, Option<string?> option)
@@ -20,7 +28,7 @@ internal static class NodeProgramOption
             return null;
         }
 
-        NodePool pool = new(LineTokenizer.Split(text));
+        NodePool pool = new(LineTokenizer.SplitProgram(text));
         try
         {
             pool.Check();

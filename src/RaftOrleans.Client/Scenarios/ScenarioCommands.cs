@@ -43,6 +43,8 @@ internal sealed class ScenarioCommands(ScenarioLibrary library) : ICommandGroup
 
     private readonly Option<string?> _node = NodeProgramOption.Create();
 
+    private readonly Option<string> _out = NodeProgramOption.CreateOut();
+
     public ScenarioCommands()
         : this(ScenarioLibrary.Shipped)
     {
@@ -58,7 +60,7 @@ internal sealed class ScenarioCommands(ScenarioLibrary library) : ICommandGroup
         scenario.Add(scope.Handle(
             new Command("run", "Run a scenario; exit code 1 where something it expects does not hold")
             {
-                _name, _on, _seed, _set, _break, _off, _report, _trace, _node,
+                _name, _on, _seed, _set, _break, _off, _report, _trace, _node, _out,
             },
             Telling(RunAsync)));
         yield return scope.Handle(scenario, Telling(ListAsync));
@@ -160,10 +162,17 @@ internal sealed class ScenarioCommands(ScenarioLibrary library) : ICommandGroup
             throw CommandException.Usage("--node needs the simulated world and no broken rule");
         }
 
-        ScenarioResult result = nodes is null
-            ? await ScenarioPlayer.RunAsync(scenario, world, seed, teller, cancellation, files.AreWanted)
-            : await nodes.Use(programs => ScenarioPlayer.RunAsync(
-                scenario, world, seed, teller, cancellation, files.AreWanted, new GuestNodes(nodes.Name, programs.Of)));
+        (ScenarioResult result, StandardErrorLog? errors) = nodes is null
+            ? (await ScenarioPlayer.RunAsync(scenario, world, seed, teller, cancellation, files.AreWanted), null)
+            : await nodes.Use(async programs => (
+                await ScenarioPlayer.RunAsync(scenario, world, seed, teller, cancellation, files.AreWanted, new GuestNodes(nodes.Name, programs.Of)),
+                programs.ReadStandardError()));
+        if (errors is not null && !result.Held)
+        {
+            TimeSpan broken = result.Violation?.Time ?? result.Expectations.First(static one => one.Verdict == ScenarioVerdict.Broken).Time;
+            StandardErrorReport.Show(run, errors, Path.Combine(run.Get(_out)!, $"{scenario.Name}-{seed}"), result.Began + broken);
+        }
+
         files.Write(
             run,
             () => RunEvidence.Of(result, scenario, Commands(run, scenario, world, seed)),

@@ -135,6 +135,10 @@ internal sealed class ScenarioTeller(Terminal terminal, bool silent)
         string hash = result.EventHash is null ? "" : $", event hash {result.EventHash}";
         terminal.Line($"{result.Duration.TotalSeconds:0.000} s of {time}time, {Words.Count(result.Elections, "election")}, "
             + $"{Words.Count(result.Operations.AcknowledgedWrites, "acknowledged write")}, seed {result.Seed}{hash}");
+        if (result is { Held: false, Violation: { } violation })
+        {
+            terminal.Lines($"first violation: {violation.Words}");
+        }
     }
 
     /// <summary>Facts may have several lines: those after the first are set below it.</summary>

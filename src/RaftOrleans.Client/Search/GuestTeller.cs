@@ -1,6 +1,6 @@
 namespace RaftOrleans.Client;
 
-/// <summary>Says that the user's node does not repeat a run, and why that may be.</summary>
+/// <summary>Prints what a search has learned about the user's node: whether it repeats a run, and its standard error.</summary>
 internal static class GuestTeller
 {
     private const int MostCharacters = 200;
@@ -30,13 +30,24 @@ internal static class GuestTeller
             return;
         }
 
-        IReadOnlyList<string> words = CommandText.Split(node);
+        IReadOnlyList<string> words = CommandText.SplitProgram(node);
         string causes = Array.Find(Causes, cause => words.Any(word => word.EndsWith(cause.End, StringComparison.OrdinalIgnoreCase))).Causes;
         terminal.Line(what);
         terminal.Line($"  input   {Short(difference.Input)}");
         terminal.Line($"  first   {Short(difference.First)}");
         terminal.Line($"  second  {Short(difference.Second)}");
         terminal.Line($"  usual causes: {causes}, or something that it keeps from before 'start'");
+    }
+
+    /// <summary>Saves the standard error of a run beside its file, and prints the lines before its violation.</summary>
+    /// <param name="guest">The run; null if the nodes are not those of the user.</param>
+    /// <param name="until">Another moment to print up to, or null.</param>
+    public static void ShowStandardError(Invocation run, GuestExplanation? guest, string file, TimeSpan? until = null)
+    {
+        if (guest is not null)
+        {
+            StandardErrorReport.Show(run, guest.StandardError, Path.ChangeExtension(file, null), until ?? guest.Run.Violation?.Time);
+        }
     }
 
     private static string Short(string text) => Terminal.Clean(Excerpt.Of(text, MostCharacters));

@@ -133,13 +133,14 @@ internal sealed class SearchCommands : ICommandGroup
             ? SwarmSearch.Run(options, progress, cancellation)
             : guests.Run(options, progress, cancellation));
         List<(SearchResult Result, FailingRun Small, string File)> saved = [];
+        List<(GuestExplanation? Guest, string File)> explained = [];
         foreach (SearchResult failure in report.Failures)
         {
-            FailingRun small = guests is null
-                ? Shrunk(run, FailingRun.Of(failure, options.Broken), shrinkRuns)
-                : Explained(run, guests, failure.Plan, shrinkRuns);
+            GuestExplanation? guest = guests is null ? null : Explained(run, guests, failure.Plan, shrinkRuns);
+            FailingRun small = guest?.Run ?? Shrunk(run, FailingRun.Of(failure, options.Broken), shrinkRuns);
             string file = Save(run, small, small.FileName);
             saved.Add((failure, small, file));
+            explained.Add((guest, file));
             if (files.AreWanted)
             {
                 RecordedSearchRun recorded = small.Record();
@@ -156,6 +157,8 @@ internal sealed class SearchCommands : ICommandGroup
             SearchTeller.Tell(run.Terminal, report, options, saved, run.Get(_node));
         }
 
+        explained.ForEach(one => GuestTeller.ShowStandardError(run, one.Guest, one.File));
+
         // The results so far are printed, but the search is not complete.
         cancellation.ThrowIfCancellationRequested();
         return Task.FromResult(report.Failures.Count == 0 ? ExitCode.Done : ExitCode.Failed);
@@ -165,11 +168,10 @@ internal sealed class SearchCommands : ICommandGroup
     {
         FailingRun recorded = Load(run);
         using NodePool? nodes = NodeProgramOption.Open(run, _node);
-        if (nodes is not null)
-        {
-            // Without the program, the answers that the file holds are repeated.
-            recorded = Explained(run, new GuestSearch(nodes), recorded.Plan, 0);
-        }
+
+        // Without the program, the answers that the file holds are repeated.
+        GuestExplanation? guest = nodes is null ? null : Explained(run, new GuestSearch(nodes), recorded.Plan, 0);
+        recorded = guest?.Run ?? recorded;
 
         TimeSpan? until = run.Get(_until) is { } text ? Duration("--until", text) : null;
         int last = run.InRange(_last, 0, int.MaxValue);
@@ -185,6 +187,7 @@ internal sealed class SearchCommands : ICommandGroup
         files.Prepare();
         cancellation.ThrowIfCancellationRequested();
         SearchTeller.Tell(run.Terminal, run.Json, recorded, result, events, run.IsGiven(_last) || until is not null);
+        GuestTeller.ShowStandardError(run, guest, run.Get(_file), until);
         if (files.AreWanted)
         {
             RecordedSearchRun all = recorded.Record();
@@ -200,9 +203,11 @@ internal sealed class SearchCommands : ICommandGroup
         FailingRun recorded = Load(run);
         int runs = Math.Max(1, ShrinkRuns(run));
         using NodePool? nodes = NodeProgramOption.Open(run, _node);
-        FailingRun small = nodes is null ? Shrunk(run, recorded, runs) : Explained(run, new GuestSearch(nodes), recorded.Plan, runs);
+        GuestExplanation? guest = nodes is null ? null : Explained(run, new GuestSearch(nodes), recorded.Plan, runs);
+        FailingRun small = guest?.Run ?? Shrunk(run, recorded, runs);
         string name = $"{Path.GetFileNameWithoutExtension(run.Get(_file))}.small.json";
         string file = Save(run, small, name);
+        GuestTeller.ShowStandardError(run, guest, file);
         return Task.FromResult(run.Done(
             $"{Words.Count(recorded.Plan.Schedule!.Count, "fault")} became {small.Plan.Schedule!.Count}, "
             + $"{Words.Count(recorded.Plan.Nodes, "node")} {small.Plan.Nodes}: {Terminal.Clean(file)}",
@@ -277,15 +282,10 @@ internal sealed class SearchCommands : ICommandGroup
     }
 
     /// <summary>A smaller run of the user's node, or the same where that does not repeat.</summary>
-    private FailingRun Explained(Invocation run, GuestSearch guests, SearchPlan plan, int runs)
+    private GuestExplanation Explained(Invocation run, GuestSearch guests, SearchPlan plan, int runs)
     {
-        GuestDifference? difference = null;
-        FailingRun explained = SearchTeller.Shrinking(run.Terminal, progress =>
-        {
-            (FailingRun small, difference) = guests.Explain(plan, runs, progress);
-            return small;
-        });
-        GuestTeller.Tell(run.Terminal, run.Json, run.Get(_node)!, difference);
+        GuestExplanation explained = SearchTeller.Shrinking(run.Terminal, progress => guests.Examine(plan, runs, progress));
+        GuestTeller.Tell(run.Terminal, run.Json, run.Get(_node)!, explained.Difference);
         return explained;
     }
 

@@ -17,7 +17,7 @@ internal static class SearchTeller
         }));
 
     /// <summary>Shrinks, with a progress bar on a terminal.</summary>
-    public static FailingRun Shrinking(Terminal terminal, Func<Action<int, SearchPlan>?, FailingRun> shrink) =>
+    public static T Shrinking<T>(Terminal terminal, Func<Action<int, SearchPlan>?, T> shrink) =>
         WithBar(terminal, "shrinking", bar => shrink(bar is null ? null : (runs, plan) =>
         {
             bar.IsIndeterminate = true;

@@ -66,6 +66,9 @@ public sealed record CourseTestResult
 
     public required IReadOnlyList<string> Warnings { get; init; }
 
+    /// <summary>What the user's nodes wrote to standard error. Only the first failed run of each test keeps it.</summary>
+    public StandardErrorLog StandardError { get; init; } = StandardErrorLog.Empty;
+
     /// <summary>Whether the course's assertions held and the world saw no violation.</summary>
     public bool HasPassed => Failure is null && Violation is null;
 }

@@ -1,3 +1,5 @@
+using System.Runtime.Versioning;
+
 namespace RaftOrleans.Lab;
 
 /// <summary>Runs the tests of a course. Each run is a world with a seed made of the run's and the test's name.</summary>
@@ -40,6 +42,7 @@ public static class CourseRunner
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Seeds, 1, nameof(options));
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Cores, 1, nameof(options));
         CourseTestResult[] results = new CourseTestResult[options.Tests.Count * options.Seeds];
+        Dictionary<CourseTest, int> firstFailed = [];
         Lock turn = new();
         int ended = 0;
         Parallel.For(
@@ -47,15 +50,40 @@ public static class CourseRunner
             {
                 CourseTest test = options.Tests[run / options.Seeds];
                 long seed = options.FirstSeed + (run % options.Seeds);
-                results[run] = options.Nodes is { } nodes && !OperatingSystem.IsBrowser()
-                    ? nodes.Use(programs => Run(test, seed, null, null, new CourseTampering(), node => programs.Of("", node)))
+                CourseTestResult result = options.Nodes is { } nodes && !OperatingSystem.IsBrowser()
+                    ? Run(test, seed, nodes)
                     : Run(test, seed, options.Broken);
                 lock (turn)
                 {
+                    results[run] = result;
+                    if (!result.HasPassed)
+                    {
+                        KeepFirstStandardError(results, firstFailed, run);
+                    }
+
                     progress?.Invoke(++ended);
                 }
             });
         return results;
+    }
+
+    [UnsupportedOSPlatform("browser")]
+    private static CourseTestResult Run(CourseTest test, long seed, NodePool nodes) => nodes.Use(programs =>
+    {
+        CourseTestResult result = Run(test, seed, null, null, new CourseTampering(), node => programs.Of("", node));
+        return result.HasPassed ? result : result with { StandardError = programs.ReadStandardError() };
+    });
+
+    /// <summary>Drops the standard error of the later of two failed runs of a test. That of thousands of seeds would fill the memory.</summary>
+    private static void KeepFirstStandardError(CourseTestResult[] results, Dictionary<CourseTest, int> firstFailed, int run)
+    {
+        CourseTest test = results[run].Test;
+        if (!firstFailed.TryAdd(test, run))
+        {
+            int later = Math.Max(firstFailed[test], run);
+            firstFailed[test] = Math.Min(firstFailed[test], run);
+            results[later] = results[later] with { StandardError = StandardErrorLog.Empty };
+        }
     }
 }
 

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.ComponentModel;
 using System.Diagnostics;
 using System.Runtime.Versioning;
+using System.Text;
 
 namespace RaftOrleans.Lab;
 
@@ -16,18 +17,13 @@ internal sealed class ChildProgram : IDisposable
     /// <summary>Longest line that a program may write, in bytes.</summary>
     public const int MostBytes = 16 << 20;
 
-    /// <summary>Most of its last lines on standard error that are kept.</summary>
-    private const int MostErrors = 20;
-
-    private const int MostCharactersOfError = 500;
     private static readonly TimeSpan EndTime = TimeSpan.FromSeconds(5);
     private static readonly ConcurrentDictionary<ChildProgram, bool> Running = new();
 
     private readonly Process _process;
     private readonly Stream _input;
     private readonly Stream _output;
-    private readonly Queue<string> _errors = new();
-    private readonly ManualResetEventSlim _haveErrorsEnded = new();
+    private readonly StandardErrorPipe _errors;
     private byte[] _buffer = new byte[1 << 16];
     private int _start;
     private int _end;
@@ -40,35 +36,24 @@ internal sealed class ChildProgram : IDisposable
         }
     };
 
-    private ChildProgram(Process process)
+    private ChildProgram(Process process, Action<string> onError)
     {
         _process = process;
         _input = process.StandardInput.BaseStream;
         _output = process.StandardOutput.BaseStream;
-        process.ErrorDataReceived += (_, line) => OnError(line.Data);
-        process.BeginErrorReadLine();
+        _errors = new StandardErrorPipe(process.StandardError.BaseStream, onError);
         Running[this] = true;
     }
 
     /// <summary>The number that the system gives the process.</summary>
     public int Id => _process.Id;
 
-    /// <summary>What it last wrote to standard error, oldest first.</summary>
-    public IReadOnlyList<string> Errors
-    {
-        get
-        {
-            lock (_errors)
-            {
-                return [.. _errors];
-            }
-        }
-    }
-
     /// <param name="command">The program and its arguments.</param>
+    /// <param name="onError">Gets each line of its standard error, on any thread; null to ignore them.</param>
     /// <param name="variables">Environment variables that it gets besides those of this process.</param>
     /// <exception cref="LabException">The program cannot be started.</exception>
-    public static ChildProgram Start(IReadOnlyList<string> command, params IReadOnlyList<(string Name, string Value)> variables)
+    public static ChildProgram Start(
+        IReadOnlyList<string> command, Action<string>? onError = null, params IReadOnlyList<(string Name, string Value)> variables)
     {
         if (command.Count == 0 || command[0].Length == 0)
         {
@@ -89,7 +74,7 @@ internal sealed class ChildProgram : IDisposable
                 start.Environment[name] = value;
             }
 
-            return new ChildProgram(Process.Start(start)!);
+            return new ChildProgram(Process.Start(start)!, onError ?? (static _ => { }));
         }
         catch (Win32Exception failure)
         {
@@ -106,7 +91,7 @@ internal sealed class ChildProgram : IDisposable
     }
 
     /// <summary>Waits for the next line.</summary>
-    /// <returns>The line without its end, valid until the next call; null when the program has closed its output or ended.</returns>
+    /// <returns>The line without its end and without a byte order mark, valid until the next call; null when the program has closed its output or ended.</returns>
     /// <exception cref="InvalidDataException">The line is longer than <see cref="MostBytes"/>.</exception>
     public ReadOnlyMemory<byte>? ReadLine()
     {
@@ -118,6 +103,7 @@ internal sealed class ChildProgram : IDisposable
             {
                 ReadOnlyMemory<byte> line = _buffer.AsMemory(_start, looked + length - _start);
                 _start = looked + length + 1;
+                line = line.Span.StartsWith(Encoding.UTF8.Preamble) ? line[Encoding.UTF8.Preamble.Length..] : line;
                 return line.Length > 0 && line.Span[^1] == '\r' ? line[..^1] : line;
             }
 
@@ -132,6 +118,9 @@ internal sealed class ChildProgram : IDisposable
             _end += read;
         }
     }
+
+    /// <summary>Delivers all that the program has written to standard error so far.</summary>
+    public void FlushErrors() => _errors.Flush();
 
     /// <summary>Ends the program and all that it has started. Whoever waits for a line gets none.</summary>
     public void Kill()
@@ -154,8 +143,6 @@ internal sealed class ChildProgram : IDisposable
             return "closed its output";
         }
 
-        // Its last lines on standard error say why, and arrive on another thread.
-        _haveErrorsEnded.Wait(EndTime);
         return FormattableString.Invariant($"ended with exit code {_process.ExitCode}");
     }
 
@@ -165,6 +152,7 @@ internal sealed class ChildProgram : IDisposable
         {
             Kill();
             _process.WaitForExit(EndTime);
+            _errors.Close();
             _process.Dispose();
         }
     }
@@ -193,25 +181,6 @@ internal sealed class ChildProgram : IDisposable
         catch (Exception closed) when (closed is IOException or ObjectDisposedException)
         {
             return 0;
-        }
-    }
-
-    private void OnError(string? line)
-    {
-        if (line is null)
-        {
-            _haveErrorsEnded.Set();
-            return;
-        }
-
-        lock (_errors)
-        {
-            if (_errors.Count == MostErrors)
-            {
-                _errors.Dequeue();
-            }
-
-            _errors.Enqueue(line.Length > MostCharactersOfError ? line[..MostCharactersOfError] : line);
         }
     }
 }

@@ -11,7 +11,29 @@ public static class CommandText
 {
     /// <summary>The words of a line.</summary>
     /// <exception cref="FormatException">A quote or bracket is not closed.</exception>
-    public static IReadOnlyList<string> Split(string line)
+    public static IReadOnlyList<string> Split(string line) =>
+        Split(line, static (next, isQuoted) => isQuoted ? next is '"' or '\\' : next is '\'' or '"' || char.IsWhiteSpace(next));
+
+    /// <summary>Splits the command that starts a program. It keeps the backslashes of Windows paths.</summary>
+    /// <remarks>
+    /// On Windows a backslash escapes only a double quote. Elsewhere it escapes all but letters and digits. A line that is the path of a
+    /// file is one word, even if it has spaces.
+    /// </remarks>
+    /// <exception cref="FormatException">A quote or bracket is not closed.</exception>
+    public static IReadOnlyList<string> SplitProgram(string line) => File.Exists(line) ? [line] : SplitProgram(line, OperatingSystem.IsWindows());
+
+    /// <summary>Joins words to a line for <see cref="SplitProgram(string)"/>.</summary>
+    /// <remarks>It prefers single quotes, because bash, PowerShell and cmd all pass them on inside double quotes.</remarks>
+    public static string JoinProgram(IEnumerable<string> words) => string.Join(' ', words.Select(static word =>
+        word.Length > 0 && !word.Any(static c => char.IsWhiteSpace(c) || c is '\'' or '"' or '\\' or '{' or '[')
+            ? word
+            : $"'{word.Replace("'", "'\"'\"'", StringComparison.Ordinal)}'"));
+
+    internal static IReadOnlyList<string> SplitProgram(string line, bool isWindows) =>
+        Split(line, (next, isQuoted) => isWindows ? next == '"' : isQuoted ? next is '"' or '\\' : !char.IsLetterOrDigit(next));
+
+    /// <param name="isEscaped">Whether a backslash escapes the character after it, inside or outside double quotes.</param>
+    private static List<string> Split(string line, Func<char, bool, bool> isEscaped)
     {
         var words = new List<string>();
         int at = 0;
@@ -27,11 +49,11 @@ public static class CommandText
                 return words;
             }
 
-            words.Add(line[at] is '{' or '[' ? Bracketed(line, ref at) : Word(line, ref at));
+            words.Add(line[at] is '{' or '[' ? Bracketed(line, ref at) : Word(line, ref at, isEscaped));
         }
     }
 
-    private static string Word(string line, ref int at)
+    private static string Word(string line, ref int at, Func<char, bool, bool> isEscaped)
     {
         var word = new StringBuilder();
         while (at < line.Length && !char.IsWhiteSpace(line[at]))
@@ -40,9 +62,9 @@ public static class CommandText
             switch (c)
             {
                 case '\'' or '"':
-                    Quoted(line, ref at, c, word);
+                    Quoted(line, ref at, c, word, isEscaped);
                     break;
-                case '\\' when at < line.Length && (line[at] is '\'' or '"' || char.IsWhiteSpace(line[at])):
+                case '\\' when at < line.Length && isEscaped(line[at], false):
                     word.Append(line[at++]);
                     break;
                 default:
@@ -54,7 +76,7 @@ public static class CommandText
         return word.ToString();
     }
 
-    private static void Quoted(string line, ref int at, char quote, StringBuilder word)
+    private static void Quoted(string line, ref int at, char quote, StringBuilder word, Func<char, bool, bool> isEscaped)
     {
         while (at < line.Length)
         {
@@ -65,7 +87,7 @@ public static class CommandText
             }
 
             // In double quotes a backslash protects only what would otherwise mean something.
-            bool escapes = c == '\\' && quote == '"' && at < line.Length && line[at] is '"' or '\\';
+            bool escapes = c == '\\' && quote == '"' && at < line.Length && isEscaped(line[at], true);
             word.Append(escapes ? line[at++] : c);
         }
 

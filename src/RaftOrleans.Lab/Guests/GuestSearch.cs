@@ -28,15 +28,22 @@ public sealed class GuestSearch(NodePool pool)
     /// <returns>The run, and the first answer that differs where the program does not repeat it.</returns>
     public (FailingRun Run, GuestDifference? Difference) Explain(SearchPlan plan, int maxRuns, Action<int, SearchPlan>? progress = null)
     {
+        GuestExplanation found = Examine(plan, maxRuns, progress);
+        return (found.Run, found.Difference);
+    }
+
+    /// <summary>Does the same as <see cref="Explain"/>, and also returns the standard error of the nodes.</summary>
+    public GuestExplanation Examine(SearchPlan plan, int maxRuns, Action<int, SearchPlan>? progress = null)
+    {
         ArgumentNullException.ThrowIfNull(plan);
-        (FailingRun run, GuestDifference? difference) = Repeat(plan);
-        if (difference is not null || maxRuns == 0 || run.Violation is null)
+        GuestExplanation first = Repeat(plan);
+        if (first.Difference is not null || maxRuns == 0 || first.Run.Violation is null)
         {
-            return (run, difference);
+            return first;
         }
 
         long begin = Stopwatch.GetTimestamp();
-        return Repeat(Shrinker.Shrink(run.Plan, null, maxRuns, progress, (smaller, _) =>
+        return Repeat(Shrinker.Shrink(first.Run.Plan, null, maxRuns, progress, (smaller, _) =>
         {
             // Groups that are too small for such nodes count as sound, and so does all that comes too late.
             bool isTried = smaller.Nodes >= SearchPlan.FewestGuests && Stopwatch.GetElapsedTime(begin) < ShrinkTime;
@@ -44,12 +51,14 @@ public sealed class GuestSearch(NodePool pool)
         }));
     }
 
-    private (FailingRun Run, GuestDifference? Difference) Repeat(SearchPlan plan)
+    /// <summary>Both runs get new processes, which remember nothing of other runs.</summary>
+    private GuestExplanation Repeat(SearchPlan plan)
     {
         (GuestRecorder answers, GuestRecorder again) = (new GuestRecorder(keepsInputs: true), new GuestRecorder(keepsInputs: true));
-        SearchResult result = Execute(plan, answers);
-        Execute(plan, again);
-        return (FailingRun.Of(result, null) with { Guest = answers.End(pool.Name) }, answers.CompareWith(again));
+        (SearchResult result, StandardErrorLog errors) =
+            pool.Use(programs => (Execute(plan, programs, answers), programs.ReadStandardError()), isNew: true);
+        pool.Use(programs => Execute(plan, programs, again), isNew: true);
+        return new GuestExplanation(FailingRun.Of(result, null) with { Guest = answers.End(pool.Name) }, answers.CompareWith(again), errors);
     }
 
     /// <summary>Makes a run of the search, or gives null where an interrupt has spoilt it: a terminal sends that to the programs, too, and ends them.</summary>
@@ -60,12 +69,17 @@ public sealed class GuestSearch(NodePool pool)
         return hasFailed && cancellation.WaitHandle.WaitOne(InterruptTime) ? null : result;
     }
 
-    /// <param name="recorder">Keeps what the nodes answer, which can be much. The run then gets new processes, which remember nothing of other runs.</param>
-    private SearchResult Execute(SearchPlan plan, GuestRecorder? recorder = null) => pool.Use(
-        programs => SearchRun.Execute(
-            plan,
-            null,
-            new SearchObserver(),
-            new KeyValueWorkload(guest: node => recorder?.Watch(node, programs.Of("", node)) ?? programs.Of("", node))),
-        isNew: recorder is not null);
+    private SearchResult Execute(SearchPlan plan) => pool.Use(programs => Execute(plan, programs, recorder: null));
+
+    /// <param name="recorder">Keeps what the nodes answer, which can be much; or null.</param>
+    private static SearchResult Execute(SearchPlan plan, NodePrograms programs, GuestRecorder? recorder) => SearchRun.Execute(
+        plan,
+        null,
+        new SearchObserver(),
+        new KeyValueWorkload(guest: node => recorder?.Watch(node, programs.Of("", node)) ?? programs.Of("", node)));
 }
+
+/// <summary>A run of a user's program, with the evidence for debugging it.</summary>
+/// <param name="Difference">The first answer that differed when the run was repeated, or null.</param>
+/// <param name="StandardError">What the nodes wrote during <paramref name="Run"/>.</param>
+public sealed record GuestExplanation(FailingRun Run, GuestDifference? Difference, StandardErrorLog StandardError);

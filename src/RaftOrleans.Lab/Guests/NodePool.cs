@@ -37,6 +37,7 @@ public sealed class NodePool(IReadOnlyList<string> command) : IDisposable
             programs.Restart();
         }
 
+        programs.BeginRun();
         try
         {
             return run(programs);

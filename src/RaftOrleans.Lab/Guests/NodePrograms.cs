@@ -25,12 +25,15 @@ public sealed class NodePrograms(IReadOnlyList<string> command) : IDisposable
 
     private readonly Dictionary<(string Group, int Node), NodeProgram> _programs = [];
 
+    /// <summary>What the nodes have written to standard error in this run.</summary>
+    public StandardErrorLog ReadStandardError() => StandardErrorLog.Merge([.. _programs.Values.Select(static program => program.Errors)]);
+
     /// <summary>The program of a node.</summary>
     public IGuestNode Of(string group, NodeId node)
     {
         if (!_programs.TryGetValue((group, node.Number), out NodeProgram? program))
         {
-            program = new NodeProgram(command);
+            program = new NodeProgram(command, $"{node}");
             _programs.Add((group, node.Number), program);
         }
 
@@ -43,6 +46,15 @@ public sealed class NodePrograms(IReadOnlyList<string> command) : IDisposable
         foreach (NodeProgram program in _programs.Values)
         {
             program.End();
+        }
+    }
+
+    /// <summary>Forgets the standard error of the run before.</summary>
+    internal void BeginRun()
+    {
+        foreach (NodeProgram program in _programs.Values)
+        {
+            program.Errors.Clear();
         }
     }
 
@@ -77,18 +89,30 @@ internal sealed class NodeProgram : IGuestNode, IDisposable
     /// <summary>How long it may take for that.</summary>
     private TimeSpan _patience;
 
-    public NodeProgram(IReadOnlyList<string> command)
+    /// <summary>The time of the run at the latest input.</summary>
+    private TimeSpan _now;
+
+    public NodeProgram(IReadOnlyList<string> command, string name)
     {
+        Errors = new StandardErrorBuffer(name);
         _command = command;
         _json = new Utf8JsonWriter(_line);
         _watch = new Timer(static program => ((NodeProgram)program!).Watch(), this, Glance, Glance);
     }
 
+    public StandardErrorBuffer Errors { get; }
+
     /// <exception cref="GuestFailedException">There is no answer, or one that cannot be read.</exception>
     public GuestOutput Handle(GuestInput input)
     {
         _patience = _child is null ? NodePrograms.StartPatience : NodePrograms.Patience;
-        _child ??= ChildProgram.Start(_command);
+        _now = input.RunTime;
+        if (input is GuestStart)
+        {
+            Errors.MarkRestart(_now);
+        }
+
+        _child ??= ChildProgram.Start(_command, line => Errors.Add(_now, line));
         _line.ResetWrittenCount();
         _json.Reset();
         GuestJson.Write(input, _json);
@@ -99,6 +123,7 @@ internal sealed class NodeProgram : IGuestNode, IDisposable
             _child.Write(_line.WrittenSpan);
             if (_child.ReadLine() is { } answer)
             {
+                _child.FlushErrors();
                 return GuestJson.ReadOutput(answer.Span);
             }
         }
@@ -142,12 +167,11 @@ internal sealed class NodeProgram : IGuestNode, IDisposable
 
     private GuestFailedException Ended(string how)
     {
-        ChildProgram child = _child!;
         string what = _isLate ? FormattableString.Invariant($"has not answered for {_patience.TotalSeconds} s") : how;
         _isLate = false;
         End();
         string input = GuestJson.Shorten(Encoding.UTF8.GetString(_line.WrittenSpan).TrimEnd());
-        string errors = child.Errors is { Count: > 0 } lines ? $"; its last words: {string.Join(" | ", lines)}" : "";
+        string errors = Errors.LastWords is { Count: > 0 } lines ? $"; its last words: {string.Join(" | ", lines)}" : "";
         return new GuestFailedException($"'{string.Join(' ', _command)}' {what}; its last input was {input}{errors}");
     }
 }

@@ -119,7 +119,7 @@ internal sealed class MaelstromClient(
                 Complete(unanswered);
             }
         });
-        network.Send(MaelstromMessage.Create(Name, $"{NodeId.Of(_node + 1)}", body));
+        network.Send(MaelstromMessage.Create(Name, options.NameOf(NodeId.Of(_node + 1)), body));
     }
 
     private void OnMessage(MaelstromMessage message)

@@ -66,40 +66,42 @@ public static class MaelstromFaults
 
     /// <summary>Decides what exactly happens.</summary>
     /// <param name="server">The node that last served a client; most faults are about it.</param>
-    internal static MaelstromFault Draw(PlannedMaelstromFault planned, int count, NodeId? server)
+    internal static MaelstromFault Draw(PlannedMaelstromFault planned, MaelstromOptions options, NodeId? server)
     {
+        int count = options.Nodes;
         DeterministicRandom random = new(planned.Seed);
         NodeId[] nodes = [.. Enumerable.Range(1, count).Select(NodeId.Of)];
         NodeId drawn = nodes[random.NextInt32(count)];
         NodeId node = random.Chance(ShareAtServer) ? server ?? drawn : drawn;
-        return Draw(planned.Kind, random, nodes, node) with { From = planned.From, Until = planned.Until };
+        return Draw(planned.Kind, random, nodes, node, options.NameOf) with { From = planned.From, Until = planned.Until };
     }
 
-    private static MaelstromFault Draw(FaultKinds kind, DeterministicRandom random, NodeId[] nodes, NodeId node)
+    private static MaelstromFault Draw(FaultKinds kind, DeterministicRandom random, NodeId[] nodes, NodeId node, Func<NodeId, string> nameOf)
     {
+        string name = nameOf(node);
         switch (kind)
         {
             case Crashes:
                 return random.Chance(ShareOfBlackouts)
                     ? New(kind, "all nodes crash") with { Nodes = nodes }
-                    : New(kind, $"{node} crashes") with { Nodes = [node] };
+                    : New(kind, $"{name} crashes") with { Nodes = [node] };
             case Pauses:
-                return New(kind, $"{node} is frozen") with { Nodes = [node] };
+                return New(kind, $"{name} is frozen") with { Nodes = [node] };
             case Partitions:
                 PartitionShape[] shapes = [.. Enum.GetValues<PartitionShape>().Where(shape => shape.FewestNodes() <= nodes.Length)];
                 PartitionShape shape = shapes[random.NextInt32(shapes.Length)];
-                return New(kind, $"partition {shape.ToString().ToLowerInvariant()} around {node}") with
+                return New(kind, $"partition {shape.ToString().ToLowerInvariant()} around {name}") with
                 {
                     Links = [.. shape.CutPairs(nodes, node).SelectMany(pair => new[] { pair, (pair.Other, pair.One) })],
                 };
             case Cuts:
                 NodeId other = nodes[(Array.IndexOf(nodes, node) + 1 + random.NextInt32(nodes.Length - 1)) % nodes.Length];
-                return New(kind, $"no message from {node} to {other}") with { Links = [(node, other)] };
+                return New(kind, $"no message from {name} to {nameOf(other)}") with { Links = [(node, other)] };
             default:
                 LinkFaults link = DrawLink(kind, random);
                 bool isEverywhere = random.Chance(0.5);
                 IEnumerable<(NodeId From, NodeId To)> links = from one in nodes from two in nodes where one != two select (one, two);
-                return New(kind, $"{(isEverywhere ? "all links" : $"links of {node}")}: {link.Describe()}") with
+                return New(kind, $"{(isEverywhere ? "all links" : $"links of {name}")}: {link.Describe()}") with
                 {
                     Links = [.. links.Where(direction => isEverywhere || direction.From == node || direction.To == node)],
                     Link = link,

@@ -14,6 +14,9 @@ internal sealed class MaelstromHistory(RealTimeEvents events, TimeSpan start)
     /// <summary>The nodes that have answered, by client and time of the call.</summary>
     public IReadOnlyDictionary<(long Client, long Call), string> Servers => _servers;
 
+    /// <summary>When the clients began.</summary>
+    public TimeSpan Start => start;
+
     /// <summary>The time since the clients began.</summary>
     public TimeSpan Now => events.Now - start;
 

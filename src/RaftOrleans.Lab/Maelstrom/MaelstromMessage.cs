@@ -1,3 +1,5 @@
+using System.Buffers;
+using System.Runtime.InteropServices;
 using System.Text;
 using System.Text.Json;
 using System.Text.Json.Nodes;
@@ -5,7 +7,7 @@ using System.Text.Json.Nodes;
 namespace RaftOrleans.Lab;
 
 /// <summary>A message of Maelstrom's protocol: <c>{"src": "n1", "dest": "n2", "body": {...}}</c> on one line.</summary>
-/// <param name="Line">The message as it was written, with its line feed. Receivers get exactly that.</param>
+/// <param name="Line">The whole message with its line feed, as its receiver gets it.</param>
 internal sealed record MaelstromMessage(string From, string To, JsonElement Body, ReadOnlyMemory<byte> Line)
 {
     /// <summary>Most characters of a message that people are shown.</summary>
@@ -54,6 +56,28 @@ internal sealed record MaelstromMessage(string From, string To, JsonElement Body
 
     public static MaelstromMessage Create(string from, string to, JsonObject body) =>
         Parse(Encoding.UTF8.GetBytes(new JsonObject { ["src"] = from, ["dest"] = to, ["body"] = body }.ToJsonString()));
+
+    /// <summary>The message with a field <c>id</c> beside <c>src</c>. A node that forwards a message may have left the old one there.</summary>
+    public MaelstromMessage WithEnvelopeId(long id)
+    {
+        ArrayBufferWriter<byte> line = new(Line.Length + 32);
+        using (JsonDocument envelope = JsonDocument.Parse(Line))
+        using (Utf8JsonWriter json = new(line))
+        {
+            json.WriteStartObject();
+            json.WriteNumber("id", id);
+            foreach (JsonProperty field in envelope.RootElement.EnumerateObject().Where(static field => !field.NameEquals("id")))
+            {
+                json.WritePropertyName(field.Name);
+                json.WriteRawValue(JsonMarshal.GetRawUtf8Value(field.Value), skipInputValidation: true);
+            }
+
+            json.WriteEndObject();
+        }
+
+        line.Write("\n"u8);
+        return this with { Line = line.WrittenMemory };
+    }
 
     /// <summary>The answer to this message.</summary>
     public MaelstromMessage Reply(JsonObject body)

@@ -3,7 +3,7 @@ using System.Text;
 namespace RaftOrleans.Lab;
 
 /// <summary>Takes messages from nodes, clients and services to each other. Only links between nodes have faults.</summary>
-internal sealed class MaelstromNetwork(RealTimeEvents events, ulong seed)
+internal sealed class MaelstromNetwork(RealTimeEvents events, MaelstromOptions options)
 {
     private const ulong LinkPurpose = 1UL << 32;
 
@@ -16,6 +16,7 @@ internal sealed class MaelstromNetwork(RealTimeEvents events, ulong seed)
 
     private TextWriter? _record;
     private MaelstromHistory? _history;
+    private long _nextId;
 
     /// <summary>Messages that were sent, whether they arrived or not.</summary>
     public long Messages { get; private set; }
@@ -31,9 +32,12 @@ internal sealed class MaelstromNetwork(RealTimeEvents events, ulong seed)
             AddLink(NodeId.Of(other), node);
         }
 
-        _last.Add($"{node}", []);
-        Add($"{node}", receive);
+        _last.Add(options.NameOf(node), []);
+        Add(options.NameOf(node), receive);
     }
+
+    /// <summary>Numbers a message as Maelstrom's network does. The copies of a duplicated message share the number.</summary>
+    public MaelstromMessage AddId(MaelstromMessage message) => options.IsLegacyProtocol ? message : message.WithEnvelopeId(_nextId++);
 
     /// <summary>Sends a message on its way.</summary>
     /// <param name="writer">
@@ -49,6 +53,7 @@ internal sealed class MaelstromNetwork(RealTimeEvents events, ulong seed)
         }
 
         Messages++;
+        message = AddId(message);
         Note(message, "sent", writer);
         if (_links.TryGetValue((writer, message.To), out NetworkLink? link))
         {
@@ -78,7 +83,7 @@ internal sealed class MaelstromNetwork(RealTimeEvents events, ulong seed)
     {
         foreach ((NodeId from, NodeId to) in fault.Links)
         {
-            _links[($"{from}", $"{to}")].Set(fault, isOn);
+            _links[(options.NameOf(from), options.NameOf(to))].Set(fault, isOn);
         }
     }
 
@@ -88,8 +93,8 @@ internal sealed class MaelstromNetwork(RealTimeEvents events, ulong seed)
 
     private void AddLink(NodeId from, NodeId to)
     {
-        ulong own = DeterministicRandom.Derive(seed, LinkPurpose, (ulong)from.Number, (ulong)to.Number);
-        _links.Add(($"{from}", $"{to}"), new NetworkLink(events, new DeterministicRandom(own)));
+        ulong own = DeterministicRandom.Derive((ulong)options.Seed, LinkPurpose, (ulong)from.Number, (ulong)to.Number);
+        _links.Add((options.NameOf(from), options.NameOf(to)), new NetworkLink(events, new DeterministicRandom(own)));
     }
 
     private void Note(MaelstromMessage message, string what, string node)

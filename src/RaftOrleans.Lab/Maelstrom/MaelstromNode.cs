@@ -29,30 +29,31 @@ internal sealed class MaelstromNode(
 
     public NodeId Id => id;
 
-    public string Name { get; } = $"{id}";
+    public string Name => Errors.Node;
 
     public bool IsReady { get; private set; }
 
-    /// <summary>The last lines that the process has written to standard error.</summary>
-    public IReadOnlyList<string> Errors => _process?.Errors ?? [];
+    /// <summary>What its processes have written to standard error.</summary>
+    public StandardErrorBuffer Errors { get; } = new(options.NameOf(id));
 
     /// <summary>Starts a process.</summary>
     /// <exception cref="LabException">The program cannot be started.</exception>
     public void Start()
     {
-        ChildProgram program = ChildProgram.Start(options.Command, (DirectoryVariable, directory));
+        Errors.MarkRestart(events.Now);
+        ChildProgram program = ChildProgram.Start(options.Command, line => Errors.Add(events.Now, line), (DirectoryVariable, directory));
         NodeProcess process = _process = new NodeProcess(
             program,
             (sender, message) => events.Do(() => OnMessage(sender, message)),
             (ended, reason) => events.Do(() => OnEnd(ended, reason)));
         (_isDown, IsReady) = (false, false);
-        process.Send(MaelstromMessage.Create(Initiator, Name, new JsonObject
+        process.Send(network.AddId(MaelstromMessage.Create(Initiator, Name, new JsonObject
         {
             ["type"] = "init",
             ["msg_id"] = 1,
             ["node_id"] = Name,
-            ["node_ids"] = new JsonArray([.. Enumerable.Range(1, options.Nodes).Select(number => (JsonNode)$"{NodeId.Of(number)}")]),
-        }));
+            ["node_ids"] = new JsonArray([.. Enumerable.Range(1, options.Nodes).Select(number => (JsonNode)options.NameOf(NodeId.Of(number)))]),
+        })));
         events.After(options.InitTime, () =>
         {
             if (!IsReady)
@@ -72,12 +73,11 @@ internal sealed class MaelstromNode(
     }
 
     /// <summary>Freezes the process. One that has just started is left alone, so that it can answer <c>init</c> in time.</summary>
-    public void Freeze()
+    /// <returns>Whether it is frozen.</returns>
+    public bool TryFreeze()
     {
-        if (!_isDown && IsReady)
-        {
-            _frozen = _process!.Freeze();
-        }
+        _frozen ??= !_isDown && IsReady ? _process!.TryFreeze() : null;
+        return _frozen is not null;
     }
 
     /// <summary>Lets a frozen process continue.</summary>

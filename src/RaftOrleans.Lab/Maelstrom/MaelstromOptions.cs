@@ -36,6 +36,9 @@ public sealed record MaelstromOptions
     /// <summary>Faults and the choices of clients derive from it.</summary>
     public long Seed { get; init; } = 1;
 
+    /// <summary>Whether names begin with n1 and messages have no <c>id</c>. By default both are as in Maelstrom: n0, and an <c>id</c>.</summary>
+    public bool IsLegacyProtocol { get; init; }
+
     /// <summary>How long a node may take to answer <c>init</c>.</summary>
     public TimeSpan InitTime { get; init; } = TimeSpan.FromSeconds(10);
 
@@ -44,4 +47,7 @@ public sealed record MaelstromOptions
 
     /// <summary>How long the linearizability check may take.</summary>
     public TimeSpan CheckTime { get; init; } = TimeSpan.FromSeconds(60);
+
+    /// <summary>The name of a node in the protocol and in all output.</summary>
+    internal string NameOf(NodeId node) => $"n{(IsLegacyProtocol ? node.Number : node.Number - 1)}";
 }

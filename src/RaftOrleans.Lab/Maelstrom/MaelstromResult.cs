@@ -18,8 +18,14 @@ public sealed record MaelstromResult
     /// <summary>Whether the history is linearizable.</summary>
     public required LinearizabilityResult Check { get; init; }
 
-    /// <summary>The faults that began.</summary>
+    /// <summary>The faults that were applied.</summary>
     public required IReadOnlyList<MaelstromFault> Faults { get; init; }
+
+    /// <summary>The number of planned faults that could not be applied, such as the pause of a crashed node.</summary>
+    public int SkippedFaults { get; init; }
+
+    /// <summary>What the nodes wrote to standard error. Times count from the start of the clients, so the first ones are negative.</summary>
+    public StandardErrorLog StandardError { get; init; } = StandardErrorLog.Empty;
 
     /// <summary>How long the clients worked.</summary>
     public required TimeSpan Time { get; init; }
@@ -32,6 +38,11 @@ public sealed record MaelstromResult
 
     public bool HasPassed => Failure is null && !IsInterrupted && Check.Verdict == LinearizabilityVerdict.Linearizable;
 
+    /// <summary>The end of the operations that no order explains; null if there are none.</summary>
+    public TimeSpan? ViolationTime => Check.Violation is { } violation
+        ? TimeSpan.FromMicroseconds(violation.Operations.Max(static operation => operation.Return ?? operation.Call))
+        : null;
+
     /// <summary>An operation in a line with its milliseconds and the node that has answered.</summary>
     public string Describe(Operation operation)
     {
@@ -42,11 +53,8 @@ public sealed record MaelstromResult
 
     /// <summary>The last faults that could matter to the violation, oldest first; all if there is none.</summary>
     /// <param name="most">How many.</param>
-    public IReadOnlyList<MaelstromFault> LastFaults(int most)
-    {
-        long end = Check.Violation?.Operations.Max(static operation => operation.Return ?? operation.Call) ?? long.MaxValue;
-        return [.. Faults.Where(fault => fault.From.TotalMicroseconds <= end).TakeLast(most)];
-    }
+    public IReadOnlyList<MaelstromFault> LastFaults(int most) =>
+        [.. Faults.Where(fault => fault.From <= (ViolationTime ?? TimeSpan.MaxValue)).TakeLast(most)];
 }
 
 /// <summary>Why a run has failed, apart from what the clients were answered.</summary>

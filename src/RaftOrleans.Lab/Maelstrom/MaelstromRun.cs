@@ -33,6 +33,7 @@ public sealed class MaelstromRun
     private readonly TextWriter? _messages;
     private MaelstromHistory? _history;
     private int _unserved;
+    private int _skippedFaults;
     private (string Words, TimeSpan? Time, IReadOnlyList<MaelstromNode> Nodes)? _failure;
 
     private MaelstromRun(MaelstromOptions options, Action<TimeSpan>? progress, TextWriter? messages)
@@ -40,7 +41,7 @@ public sealed class MaelstromRun
         _options = options;
         _progress = progress;
         _messages = messages;
-        _network = new MaelstromNetwork(_events, (ulong)options.Seed);
+        _network = new MaelstromNetwork(_events, options);
     }
 
     /// <summary>Runs them. No process is left when this returns or throws.</summary>
@@ -92,6 +93,8 @@ public sealed class MaelstromRun
                     Stopwatch.GetElapsedTime(began) >= (cancellation.IsCancellationRequested ? InterruptedCheckTime : _options.CheckTime),
             }),
             Faults = _faults,
+            SkippedFaults = _skippedFaults,
+            StandardError = StandardErrorLog.Merge([.. _nodes.Select(static node => node.Errors)], _history?.Start ?? TimeSpan.Zero),
             Time = time,
             Messages = _network.Messages,
         };
@@ -103,7 +106,8 @@ public sealed class MaelstromRun
         for (int number = 1; number <= _options.Nodes; number++)
         {
             NodeId id = NodeId.Of(number);
-            MaelstromNode node = new(id, directory.CreateSubdirectory($"{id}").FullName, _options, _events, _network, OnReady, OnNodeFailure);
+            string own = directory.CreateSubdirectory(_options.NameOf(id)).FullName;
+            MaelstromNode node = new(id, own, _options, _events, _network, OnReady, OnNodeFailure);
             _nodes.Add(node);
             _network.AddNode(id, node.Receive);
         }
@@ -151,7 +155,7 @@ public sealed class MaelstromRun
 
         foreach (PlannedMaelstromFault fault in MaelstromFaults.Plan(_options))
         {
-            _events.After(fault.From, () => Begin(MaelstromFaults.Draw(fault, _options.Nodes, LastServer())));
+            _events.After(fault.From, () => Begin(MaelstromFaults.Draw(fault, _options, LastServer())));
         }
 
         _events.After(_options.Time, Finish);
@@ -162,6 +166,12 @@ public sealed class MaelstromRun
 
     private void Begin(MaelstromFault fault)
     {
+        if (!TryApply(fault))
+        {
+            _skippedFaults++;
+            return;
+        }
+
         // On a busy machine it may begin and end late, and the result tells when it did.
         int place = _faults.Count;
         _faults.Add(fault with { From = _history!.Now });
@@ -170,18 +180,22 @@ public sealed class MaelstromRun
             End(fault);
             _faults[place] = _faults[place] with { Until = _history.Now };
         });
+    }
+
+    private bool TryApply(MaelstromFault fault)
+    {
+        if (fault.Kind == FaultKinds.Pauses)
+        {
+            return NodesOf(fault).Single().TryFreeze();
+        }
+
         _network.Set(fault, isOn: true);
         foreach (MaelstromNode node in NodesOf(fault))
         {
-            if (fault.Kind == FaultKinds.Crashes)
-            {
-                node.Crash();
-            }
-            else
-            {
-                node.Freeze();
-            }
+            node.Crash();
         }
+
+        return true;
     }
 
     private void End(MaelstromFault fault)
@@ -237,7 +251,7 @@ public sealed class MaelstromRun
     private MaelstromFailure? Failure() => _failure is not { } failure ? null : new MaelstromFailure(
         failure.Words,
         failure.Time,
-        [.. failure.Nodes.Select(node => new MaelstromNodeEvidence(node.Name, _network.LastOf(node.Name), node.Errors))]);
+        [.. failure.Nodes.Select(node => new MaelstromNodeEvidence(node.Name, _network.LastOf(node.Name), node.Errors.LastWords))]);
 
     private void Tell()
     {

@@ -42,8 +42,6 @@ internal sealed class NodeProcess
         new Thread(Write) { IsBackground = true, Name = "node input" }.Start();
     }
 
-    public IReadOnlyList<string> Errors => _program.Errors;
-
     /// <summary>Sends it a message, unless too many wait for it.</summary>
     public void Send(MaelstromMessage message)
     {
@@ -57,8 +55,8 @@ internal sealed class NodeProcess
         }
     }
 
-    /// <summary>Freezes it until the result is told otherwise.</summary>
-    public FrozenProcess Freeze() => new(_program.Id);
+    /// <summary>Freezes it and its descendants; returns null if that fails.</summary>
+    public FrozenProcess? TryFreeze() => FrozenProcess.TryFreeze(_program.Id);
 
     /// <summary>Ends it without a warning, and waits for nothing.</summary>
     public void Kill()
@@ -72,7 +70,11 @@ internal sealed class NodeProcess
     }
 
     /// <summary>Waits until nothing of a killed process is left.</summary>
-    public void WaitForEnd() => _reader.Join(EndTime);
+    public void WaitForEnd()
+    {
+        _reader.Join(EndTime);
+        _program.FlushErrors();
+    }
 
     private void Read()
     {
@@ -97,9 +99,7 @@ internal sealed class NodeProcess
             _onEnd(this, end);
         }
 
-        // Its last lines on standard error are evidence, and complete only at its end.
-        _program.Kill();
-        _program.DescribeEnd();
+        // This also delivers its last lines on standard error.
         _program.Dispose();
     }
 

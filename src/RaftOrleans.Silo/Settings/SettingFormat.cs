@@ -14,7 +14,7 @@ internal sealed record SettingFormat(string Allowed, Func<string, object?> Read)
 
     public static readonly SettingFormat Command = new(
         "a program and its arguments, such as python3 node.py",
-        static text => CommandText.Split(text) is { Count: > 0 } words ? words : throw new FormatException());
+        static text => CommandText.SplitProgram(text) is { Count: > 0 } words ? words : throw new FormatException());
 
     public static readonly SettingFormat Address = new(
         "an IP address of this machine, localhost, or 0.0.0.0 for all",

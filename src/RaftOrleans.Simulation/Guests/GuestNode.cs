@@ -6,6 +6,7 @@ namespace RaftOrleans.Simulation;
 internal sealed class GuestNode : RaftNode.Guest
 {
     private readonly IGuestNode _node;
+    private readonly World _world;
     private readonly GuestCommands _commands;
     private readonly NodeId[] _group;
     private readonly GuestDisk _disk;
@@ -27,6 +28,7 @@ internal sealed class GuestNode : RaftNode.Guest
     /// <exception cref="GuestFailedException">The node has failed, or its answer makes no sense.</exception>
     public GuestNode(
         IGuestNode node,
+        World world,
         GuestCommands commands,
         NodeId id,
         Membership founders,
@@ -37,7 +39,7 @@ internal sealed class GuestNode : RaftNode.Guest
         TimeSpan now)
         : base(id, founders, options, state, machine, seed, now)
     {
-        (_node, _commands, _group) = (node, commands, [.. founders.All]);
+        (_node, _world, _commands, _group) = (node, world, commands, [.. founders.All]);
 
         JsonElement? stored = GuestJson.Parse(state.Document);
         _disk = new GuestDisk(stored);
@@ -100,7 +102,7 @@ internal sealed class GuestNode : RaftNode.Guest
         GuestOutput output;
         try
         {
-            output = _node.Handle(input);
+            output = _node.Handle(input with { RunTime = _world.Now });
         }
         catch (Exception failure) when (failure is not (GuestFailedException or OutOfMemoryException))
         {

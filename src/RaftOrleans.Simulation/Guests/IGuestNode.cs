@@ -25,7 +25,11 @@ public interface IGuestNode
 [JsonDerivedType(typeof(GuestTimer), "timer")]
 [JsonDerivedType(typeof(GuestReceived), "message")]
 [JsonDerivedType(typeof(GuestRequest), "request")]
-public abstract record GuestInput([property: JsonPropertyOrder(-1)] double Now);
+public abstract record GuestInput([property: JsonPropertyOrder(-1)] double Now)
+{
+    /// <summary>The time of the world. The node does not get it, because it may know only its own clock.</summary>
+    internal TimeSpan RunTime { get; init; }
+}
 
 /// <summary>The node starts, for the first time or after a crash.</summary>
 /// <param name="Id">Its own name, such as <c>n1</c>.</param>

@@ -96,7 +96,7 @@ public sealed partial class SimulatedNode
         try
         {
             core = settings.Guest is { } guest
-                ? new GuestNode(guest(Id), settings.GuestCommands, Id, _founders, settings.Options, _disk.Durable, machine, seed, _clock.Now)
+                ? new GuestNode(guest(Id), _world, settings.GuestCommands, Id, _founders, settings.Options, _disk.Durable, machine, seed, _clock.Now)
                 : new RaftNode(Id, _founders, settings.Options, _disk.Durable, machine, seed, _clock.Now, settings.Rules);
             core.IsTracing = _group.IsTracing;
             if (_disk.IsLog)

@@ -9,6 +9,8 @@ public sealed class MaelstromCommandTests : IDisposable
 
     private string History => Path.Combine(_directory.Path, "maelstrom-3.history.ndjson");
 
+    private string Errors => Path.Combine(_directory.Path, "maelstrom-3.stderr.log");
+
     public void Dispose() => _directory.Dispose();
 
     [PythonFact]
@@ -30,20 +32,22 @@ public sealed class MaelstromCommandTests : IDisposable
     {
         Raft run = (await RunAsync(Node("faulty.py", "dies"), "--nodes", "1")).EndsWith(1);
 
-        Assert.Matches("^FAILED after [0-9.]+ s: n1 ended with exit code 1$", run.Lines[0]);
-        Assert.Contains("last messages of n1, in milliseconds:", run.Lines);
-        Assert.Contains("last lines of n1 on standard error:", run.Lines);
-        Assert.Contains("  the index is out of range", run.Lines);
+        Assert.Matches("^FAILED after [0-9.]+ s: n0 ended with exit code 1$", run.Lines[0]);
+        Assert.Contains("last messages of n0, in milliseconds:", run.Lines);
+        Assert.Contains("last lines of n0 on standard error:", run.Lines);
+        Assert.Contains(run.Lines, line => line.EndsWith(" s  n0  the index is out of range", StringComparison.Ordinal));
+        Assert.Contains("the index is out of range", await File.ReadAllTextAsync(Errors), StringComparison.Ordinal);
     }
 
     [PythonFact]
     public async Task The_result_is_a_JSON_document_too()
     {
-        JsonElement result = (await RunAsync(Node("faulty.py", "dies"), "--nodes", "1", "--json")).EndsWith(1).Json;
+        JsonElement result = (await RunAsync(Node("faulty.py", "dies"), "--nodes", "1", "--json", "--legacy-protocol")).EndsWith(1).Json;
 
         Assert.False(result.GetProperty("has_passed").GetBoolean());
         Assert.Equal("n1 ended with exit code 1", result.GetProperty("failure").GetProperty("words").GetString());
         Assert.Equal(History, result.GetProperty("history").GetString());
+        Assert.Equal(Errors, result.GetProperty("standard_error").GetString());
     }
 
     [Theory]
@@ -55,7 +59,7 @@ public sealed class MaelstromCommandTests : IDisposable
         (await RunAsync("no-such-program", arguments)).EndsWith(2).Says(error);
 
     private static string Node(string file, params string[] arguments) =>
-        string.Join(' ', Python.Node(file, arguments).Select(FileOutput.Quoted));
+        Lab.CommandText.JoinProgram(Python.Node(file, arguments));
 
     private Task<Raft> RunAsync(string node, params string[] arguments) =>
         Raft.RunAsync(Nobody, ["maelstrom", "--node", node, "--seed", "3", "--out", _directory.Path, .. arguments]);

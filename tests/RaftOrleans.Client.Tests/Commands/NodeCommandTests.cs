@@ -37,14 +37,16 @@ public sealed class NodeCommandTests : IDisposable
     {
         Raft run = (await NewAsync("go")).Succeeds();
 
-        string program = Path.Combine(Target, "node");
+        string stem = Path.Combine(Target, "node").Replace('\\', '/');
+        string program = OperatingSystem.IsWindows() ? $"{stem}.exe" : stem;
+        string node = FileOutput.Quoted(CommandText.JoinProgram([program]));
         Assert.Equal(
             [
-                $"wrote {program}.go: it answers everything and elects nobody; its comments say what to write where",
-                $"compile it: go build -o {program} {program}.go",
-                $"the command that starts it: {program}",
-                $"the first test to pass: raft course mit-6.5840 --only TestInitialElection3A --node {program}",
-                $"then search for violations: raft fuzz --node {program}",
+                $"wrote {stem}.go: it answers everything and elects nobody; its comments say what to write where",
+                $"compile it: go build -o {FileOutput.Quoted(program)} {FileOutput.Quoted($"{stem}.go")}",
+                $"the first test to pass: raft course mit-6.5840 --only TestInitialElection3A --node {node}",
+                $"then search for violations: raft fuzz --node {node}",
+                "to debug it, print to standard error: every failure shows those lines",
             ],
             run.Lines);
         Assert.Contains(Course.All.SelectMany(course => course.Tests), test => test.Name == "TestInitialElection3A");
@@ -57,7 +59,7 @@ public sealed class NodeCommandTests : IDisposable
         string file = Path.Combine(Target, "node.py");
         await File.WriteAllTextAsync(file, "my work");
 
-        (await NewAsync("python")).EndsWith(2).Says($"{file} exists already");
+        (await NewAsync("python")).EndsWith(2).Says("node.py exists already");
 
         Assert.Equal("my work", await File.ReadAllTextAsync(file));
     }

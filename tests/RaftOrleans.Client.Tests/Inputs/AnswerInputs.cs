@@ -18,12 +18,12 @@ internal sealed class AnswerInputs : InputReader
         """;
 
     private const string Messages = """
-        {"src":"n1","dest":"c1","body":{"type":"read_ok","in_reply_to":1,"value":{"a":[1]}}}
-        {"src":"n1","dest":"c1","body":{"type":"error","in_reply_to":1,"code":20,"text":"no such key"}}
-        {"src":"n1","dest":"lin-kv","body":{"type":"write","msg_id":1,"key":[1],"value":"a"}}
-        {"src":"n1","dest":"lin-kv","body":{"type":"cas","msg_id":2,"key":[1],"from":"a","to":{"b":2},"create_if_not_exists":true}}
-        {"id":7,"src":"n1","dest":"lin-kv","body":{"type":"read","msg_id":3,"key":[1]}}
-        {"src":"n1","dest":"lin-tso","body":{"type":"ts","msg_id":4}}
+        {"src":"n0","dest":"c1","body":{"type":"read_ok","in_reply_to":1,"value":{"a":[1]}}}
+        {"src":"n0","dest":"c1","body":{"type":"error","in_reply_to":1,"code":20,"text":"no such key"}}
+        {"src":"n0","dest":"lin-kv","body":{"type":"write","msg_id":1,"key":[1],"value":"a"}}
+        {"src":"n0","dest":"lin-kv","body":{"type":"cas","msg_id":2,"key":[1],"from":"a","to":{"b":2},"create_if_not_exists":true}}
+        {"id":7,"src":"n0","dest":"lin-kv","body":{"type":"read","msg_id":3,"key":[1]}}
+        {"src":"n0","dest":"lin-tso","body":{"type":"ts","msg_id":4}}
         """;
 
     public override Task<IReadOnlyList<byte[]>> SamplesAsync() => Task.FromResult<IReadOnlyList<byte[]>>(Utf8(Answers, Messages));
@@ -76,7 +76,7 @@ internal sealed class AnswerInputs : InputReader
     {
         string? error = null;
         List<Operation> reads = [];
-        MaelstromNetwork network = new(new RealTimeEvents(), seed: 1);
+        MaelstromNetwork network = new(new RealTimeEvents(), new MaelstromOptions { Command = [] });
         new MaelstromServices(network).Start();
         network.AddNode(NodeId.Of(1), static message => Assert.NotNull(JsonNode.Parse(message.Line.Span)));
         network.Add("c1", answer =>
@@ -93,14 +93,14 @@ internal sealed class AnswerInputs : InputReader
         });
         try
         {
-            lines.ForEach(line => network.Send(MaelstromMessage.Parse(line), "n1"));
+            lines.ForEach(line => network.Send(MaelstromMessage.Parse(line), "n0"));
         }
         catch (InvalidDataException failure)
         {
             error ??= Explained(failure.Message);
         }
 
-        network.LastOf("n1");
+        network.LastOf("n0");
         LinearizabilityChecker.Check(new OperationHistory(reads, nullIsAbsent: true));
         return error;
     }

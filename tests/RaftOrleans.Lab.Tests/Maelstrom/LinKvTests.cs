@@ -63,7 +63,7 @@ public class LinKvTests
     [Fact]
     public void The_services_answer_like_those_of_Maelstrom()
     {
-        MaelstromNetwork network = new(new RealTimeEvents(), seed: 1);
+        MaelstromNetwork network = new(new RealTimeEvents(), new MaelstromOptions { Command = [] });
         List<string> answers = [];
         network.Add("n1", message => answers.Add(message.Body.GetRawText()));
         new MaelstromServices(network).Start();

@@ -14,7 +14,7 @@ public class MaelstromClientTests
 
     public MaelstromClientTests()
     {
-        _network = new MaelstromNetwork(_events, seed: 1);
+        _network = new MaelstromNetwork(_events, Options);
         _network.AddNode(NodeId.Of(1), _requests.Add);
     }
 
@@ -30,7 +30,7 @@ public class MaelstromClientTests
         Assert.Equal(
             ["write 5", .. Enumerable.Range(0, 10).Select(key => $"read {key}")],
             history.Operations.Select(operation => $"{(operation.Function == OperationFunction.Read ? "read" : "write")} {operation.Key}"));
-        Assert.Equal("n1", history.LastServer);
+        Assert.Equal("n0", history.LastServer);
     }
 
     [Fact]

@@ -33,7 +33,7 @@ public class MaelstromFaultTests
     public void Most_faults_are_about_the_node_that_served_last()
     {
         MaelstromFault[] pauses = [.. MaelstromFaults.Plan(Options with { Faults = FaultKinds.Pauses, Time = MaelstromOptions.MaxTime })
-            .Select(fault => MaelstromFaults.Draw(fault, Options.Nodes, NodeId.Of(4)))];
+            .Select(fault => MaelstromFaults.Draw(fault, Options, NodeId.Of(4)))];
 
         Assert.InRange(pauses.Count(fault => fault.Nodes.Single() == NodeId.Of(4)) / (double)pauses.Length, 0.65, 0.85);
     }
@@ -41,7 +41,7 @@ public class MaelstromFaultTests
     [Fact]
     public void A_fault_says_what_it_does()
     {
-        string[] words = [.. MaelstromFaults.Plan(Options).Select(fault => MaelstromFaults.Draw(fault, Options.Nodes, null).Words)];
+        string[] words = [.. MaelstromFaults.Plan(Options).Select(fault => MaelstromFaults.Draw(fault, Options, null).Words)];
 
         Assert.Contains("all nodes crash", words);
         Assert.Contains("n2 is frozen", words);

@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json.Nodes;
 using RaftOrleans.Consensus;
 using RaftOrleans.Simulation;
@@ -12,7 +13,7 @@ public class MaelstromNetworkTests
 
     public MaelstromNetworkTests()
     {
-        _network = new MaelstromNetwork(_events, seed: 1);
+        _network = new MaelstromNetwork(_events, new MaelstromOptions { Command = [] });
         _network.AddNode(NodeId.Of(1), message => _received.Add(-message.Id!.Value));
         _network.AddNode(NodeId.Of(2), message => _received.Add(message.Id!.Value));
     }
@@ -23,7 +24,21 @@ public class MaelstromNetworkTests
         Send(1, 2, 7);
 
         Assert.Equal([7], _received);
-        Assert.False(_network.Send(MaelstromMessage.Create("n1", "n3", [])));
+        Assert.False(_network.Send(MaelstromMessage.Create("n0", "n2", [])));
+    }
+
+    [Theory]
+    [InlineData(false, "n0", """{"id":0,"src":"c1","dest":"n0","body":{"id": "é"},"more":1}""")]
+    [InlineData(true, "n1", """{"src":"c1","id":9,"dest":"n1","body":{"id": "é"},"more":1}""")]
+    public void Names_and_envelopes_are_those_of_Maelstrom_unless_the_protocol_is_legacy(bool isLegacy, string first, string delivered)
+    {
+        List<string> lines = [];
+        MaelstromNetwork network = new(_events, new MaelstromOptions { Command = [], IsLegacyProtocol = isLegacy });
+        network.AddNode(NodeId.Of(1), message => lines.Add(Encoding.UTF8.GetString(message.Line.Span)));
+
+        network.Send(MaelstromMessage.Parse(Encoding.UTF8.GetBytes($$"""{"src":"c1","id":9,"dest":"{{first}}","body":{"id": "é"},"more":1}""")));
+
+        Assert.Equal([delivered + "\n"], lines);
     }
 
     [Fact]
@@ -42,9 +57,9 @@ public class MaelstromNetworkTests
     [Fact]
     public void A_forwarded_request_takes_the_link_of_the_node_that_forwards_it()
     {
-        MaelstromMessage request = MaelstromMessage.Create("c1", "n2", new JsonObject { ["msg_id"] = 1 });
+        MaelstromMessage request = MaelstromMessage.Create("c1", "n1", new JsonObject { ["msg_id"] = 1 });
         _network.Set(Fault(LinkFaults.None), isOn: true);
-        Assert.True(_network.Send(request, "n1"));
+        Assert.True(_network.Send(request, "n0"));
         Assert.Empty(_received);
         Assert.True(_network.Send(request));
 
@@ -98,7 +113,7 @@ public class MaelstromNetworkTests
         new(FaultKinds.None, default, default, "") { Links = [(NodeId.Of(1), NodeId.Of(2))], Link = link };
 
     private void Send(int from, int to, int id) =>
-        Assert.True(_network.Send(MaelstromMessage.Create($"n{from}", $"n{to}", new JsonObject { ["msg_id"] = id })));
+        Assert.True(_network.Send(MaelstromMessage.Create($"n{from - 1}", $"n{to - 1}", new JsonObject { ["msg_id"] = id })));
 
     private void RunUntil(int messages)
     {

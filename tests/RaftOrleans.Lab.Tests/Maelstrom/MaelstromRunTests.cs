@@ -29,7 +29,11 @@ public class MaelstromRunTests
 
         Assert.True(result.HasPassed, $"{result.Failure} {result.Check.Violation}");
         Assert.True(result.Served > Short.Clients, $"only {result.Served} operations were served");
-        Assert.Equal(MaelstromFaults.Plan(Short with { Seed = seed }).Select(fault => fault.Kind), result.Faults.Select(fault => fault.Kind));
+        IReadOnlyList<PlannedMaelstromFault> plan = MaelstromFaults.Plan(Short with { Seed = seed });
+        Assert.Equal(plan.Count, result.Faults.Count + result.SkippedFaults);
+        Assert.Equal(
+            plan.Select(fault => fault.Kind).Where(kind => kind != FaultKinds.Pauses),
+            result.Faults.Select(fault => fault.Kind).Where(kind => kind != FaultKinds.Pauses));
     }
 
     [PythonLongTheory]
@@ -57,13 +61,14 @@ public class MaelstromRunTests
     }
 
     [PythonTheory]
-    [InlineData("never-ready", "n1 has not answered init within 3 s")]
-    [InlineData("dies", "n1 ended with exit code 1")]
-    [InlineData("prints", "n1 wrote a line that is not JSON: got a request !!!")]
-    [InlineData("writes-no-line", "n1 wrote too much: a line has more than 16 MiB")]
-    [InlineData("floods", "n1 wrote more than 20000 messages in a second")]
-    [InlineData("loses-its-way", "n1 wrote a message to 'n9', which does not exist")]
+    [InlineData("never-ready", "n0 has not answered init within 3 s")]
+    [InlineData("dies", "n0 ended with exit code 1")]
+    [InlineData("prints", "n0 wrote a line that is not JSON: got a request !!!")]
+    [InlineData("writes-no-line", "n0 wrote too much: a line has more than 16 MiB")]
+    [InlineData("floods", "n0 wrote more than 20000 messages in a second")]
+    [InlineData("loses-its-way", "n0 wrote a message to 'n9', which does not exist")]
     [InlineData("misunderstands", "a client got an invalid answer (its 'type' must be 'error', or")]
+    [InlineData("quotes-its-code", "a client got an invalid answer (the 'code' of an error must be a whole number, without quotes)")]
     [InlineData("hangs", "4 of 4 clients were not served within 0.5 s after the last fault")]
     public void A_node_that_cannot_take_part_ends_the_run_with_the_reason(string fault, string reason)
     {

@@ -33,5 +33,7 @@ for line in sys.stdin:
         send(me, "n9")
     elif FAULT == "misunderstands":
         send(me, sender, type="done", in_reply_to=request["msg_id"])
+    elif FAULT == "quotes-its-code":
+        send(me, sender, type="error", code="11", in_reply_to=request["msg_id"])
     elif FAULT == "hangs":
         time.sleep(600)

@@ -2,7 +2,8 @@
 //
 // Begin with the elections, until this test passes:
 //
-//	go build node.go && raft course mit-6.5840 --only TestInitialElection3A --node ./node
+//	go build node.go
+//	raft course mit-6.5840 --only TestInitialElection3A --node ./node
 //
 // Then search for violations:
 //

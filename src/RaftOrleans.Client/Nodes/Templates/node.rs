@@ -1,7 +1,8 @@
 // A starting point for a Raft node. It answers every input correctly, but it elects nobody.
 //
 // Begin with the elections, until this test passes:
-//     rustc -O node.rs && raft course mit-6.5840 --only TestInitialElection3A --node ./node
+//     rustc -O node.rs
+//     raft course mit-6.5840 --only TestInitialElection3A --node ./node
 // Then search for violations:
 //     raft fuzz --node ./node
 //

@@ -21,6 +21,9 @@ public sealed record ScenarioResult
     /// <summary>Why the run ended before its last step, or null.</summary>
     public string? Stopped { get; init; }
 
+    /// <summary>The first violation that the world saw, or null. It often explains why an expectation was broken.</summary>
+    public ScenarioViolation? Violation { get; init; }
+
     /// <summary>How long it took, in the world's time.</summary>
     [JsonIgnore]
     public TimeSpan Duration { get; init; }
@@ -65,6 +68,13 @@ public sealed record ScenarioResult
 
     /// <summary>The result as JSON, with names in snake_case and times in milliseconds.</summary>
     public string ToJson() => JsonSerializer.Serialize(this, ReportJson.Options);
+}
+
+/// <param name="Time">When it happened, since the beginning.</param>
+/// <param name="Words">The property and the facts that conflict.</param>
+public sealed record ScenarioViolation(string Property, [property: JsonIgnore] TimeSpan Time, string Words)
+{
+    public double TimeMs => Time.TotalMilliseconds;
 }
 
 /// <param name="Place">Its place: <c>step 3</c> or <c>expectation 2</c>.</param>

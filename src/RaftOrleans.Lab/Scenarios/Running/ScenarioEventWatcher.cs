@@ -31,6 +31,9 @@ internal sealed class ScenarioEventWatcher(ILab lab, ILabGroup group)
         }
     }
 
+    /// <summary>The first violation that the world has reported, or null.</summary>
+    public LabEvent? FirstViolation { get; private set; }
+
     /// <summary>The properties that the world has reported as violated, in order, and how.</summary>
     public IReadOnlyList<(string Property, string Words)> Violations
     {
@@ -143,6 +146,7 @@ internal sealed class ScenarioEventWatcher(ILab lab, ILabGroup group)
             switch (labEvent.Kind)
             {
                 case LabEventKind.Violation:
+                    FirstViolation ??= labEvent;
                     _violations.Add((labEvent.Name, labEvent.Details));
                     break;
                 case LabEventKind.Lost:

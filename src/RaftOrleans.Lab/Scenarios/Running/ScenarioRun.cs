@@ -249,6 +249,7 @@ internal sealed class ScenarioRun
             Seed = _seed,
             Held = stopped is null && _expectations.TrueForAll(expectation => expectation.Verdict == ScenarioVerdict.Held),
             Stopped = stopped,
+            Violation = Events.FirstViolation is { } first ? new ScenarioViolation(first.Name, first.Time - Begin, first.Details) : null,
             Duration = duration,
             EventHash = await EventHashAsync(),
             Expectations = _expectations,
