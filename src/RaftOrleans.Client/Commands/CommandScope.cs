@@ -41,7 +41,7 @@ internal sealed class CommandScope(ConsoleHost host, ConnectionSettings? default
         {
             return Complain(ExitCode.Failed, "interrupted", null);
         }
-        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or LabException)
         {
             return Complain(ExitCode.Failed, failure.Message, null);
         }

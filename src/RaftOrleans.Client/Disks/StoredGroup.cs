@@ -43,6 +43,11 @@ internal sealed class StoredGroup
                 ?? throw CommandException.Usage($"--machine is '{machine}', allowed is {string.Join(", ", Machines.Names)}");
         }
 
+        if (found.Nodes.FirstOrDefault(static node => !IsOfNode(node.Name)) is { } other)
+        {
+            throw CommandException.Usage($"{found.Path} holds a log named '{other.Name}'; this command reads only those of nodes, such as default/n1");
+        }
+
         List<GroupSpecification> specifications = [.. found.Documents.Values.Select(SpecificationIn).OfType<GroupSpecification>()];
         return
         [
@@ -96,6 +101,9 @@ internal sealed class StoredGroup
         };
     }
 
+    private static bool IsOfNode(string name) => name.LastIndexOf('/') is >= 0 and var slash
+        && NodeId.TryParse(name[(slash + 1)..], out NodeId id) && $"{id}" == name[(slash + 1)..] && id.Incarnation == 0;
+
     private static NodeId IdOf(StoredNode node) =>
         NodeId.Parse(node.Name[(node.Name.LastIndexOf('/') + 1)..]) with { Incarnation = node.Owner };
 
@@ -104,8 +112,10 @@ internal sealed class StoredGroup
     {
         try
         {
+            JsonUnicode.Check(document.Span);
             return JsonDocument.Parse(document).RootElement is { ValueKind: JsonValueKind.Object } root && root.TryGetProperty("Group", out JsonElement group)
-                ? group.Deserialize<GroupSpecification>()
+                && group.Deserialize<GroupSpecification>() is { Nodes: >= 1 and <= GroupSpecification.MaxNodes } specification
+                ? specification
                 : null;
         }
         catch (JsonException)

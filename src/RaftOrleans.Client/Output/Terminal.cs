@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text;
 using System.Text.Json;
 using Spectre.Console;
 using Spectre.Console.Rendering;
@@ -101,9 +102,14 @@ internal sealed class Terminal
         }
     }
 
-    /// <summary>Text from outside, without control characters: they could drive the terminal.</summary>
-    public static string Clean(string? text) =>
-        text is null ? "" : text.Any(char.IsControl) ? string.Concat(text.Select(c => char.IsControl(c) ? '\ufffd' : c)) : text;
+    /// <summary>
+    /// Text from outside, without control characters, which could drive the terminal, and without what is no character at all: half a
+    /// surrogate pair, U+FFFE and U+FFFF.
+    /// </summary>
+    public static string Clean(string? text) => text is null ? ""
+        : !text.AsSpan().ContainsAnyExceptInRange(' ', '~') ? text
+        : string.Concat(text.EnumerateRunes().Select(static rune =>
+            Rune.IsControl(rune) || rune.Value is 0xFFFE or 0xFFFF ? Rune.ReplacementChar : rune));
 
     private IAnsiConsole Make(bool ansi, TextWriter? writer = null, bool isRedrawn = false) => AnsiConsole.Create(new AnsiConsoleSettings
     {

@@ -39,7 +39,7 @@ internal static class ValueArgument
         if (value.ValueKind == JsonValueKind.String)
         {
             string text = value.GetString()!;
-            if (text.Length > 0 && !text.Any(char.IsControl) && !TryParseJson(text, out _))
+            if (text.Length > 0 && Terminal.Clean(text) == text && !TryParseJson(text, out _))
             {
                 return text;
             }

@@ -69,7 +69,9 @@ public sealed class LogDocuments(WriteAheadLog log) : IDocuments
     /// <summary>The name of the document in a stream; null for the disk of a node.</summary>
     internal static string? NameOf(string stream) => stream[0] == Mark ? stream[1..] : null;
 
-    internal static DocumentVersion ContentOf(StreamState state) => new(state.Head.Incarnation, state.Log[state.Log.LastIndex].Command);
+    internal static DocumentVersion ContentOf(StreamState state) => state.Log.LastIndex > state.Log.Base.Index
+        ? new(state.Head.Incarnation, state.Log[state.Log.LastIndex].Command)
+        : throw new StorageDamagedException($"the document {NameOf(state.Name)} has no content");
 
     private static string StreamOf(string name)
     {

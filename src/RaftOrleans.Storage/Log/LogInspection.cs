@@ -17,7 +17,7 @@ public sealed class LogInspection
         Nodes = nodes;
         Documents = recovery.Streams.Values
             .Select(stream => (Name: LogDocuments.NameOf(stream.Name), Stream: stream))
-            .Where(found => found.Name is not null && found.Stream.IsComplete)
+            .Where(found => found.Name is not null && found.Stream.IsComplete && found.Stream.Log.LastIndex > found.Stream.Log.Base.Index)
             .ToDictionary(found => found.Name!, found => LogDocuments.ContentOf(found.Stream).Bytes, StringComparer.Ordinal);
     }
 

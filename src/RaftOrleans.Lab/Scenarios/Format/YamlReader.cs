@@ -37,9 +37,17 @@ internal sealed class YamlReader
             return null;
         }
 
+        YamlReader reader = new(text, problems);
         try
         {
-            return new YamlReader(text, problems).ReadDocument();
+            return reader.ReadDocument();
+        }
+        catch (Exception e) when (e is InvalidOperationException or ArgumentException or OverflowException or IndexOutOfRangeException)
+        {
+            // The library's scanner fails in this way for some malformed text, such as an open bracket before a key on the next line.
+            (int line, int column) = reader._parser.Current is { } last ? PlaceOf(last) : (1, 1);
+            problems.Add(line, column, "", "not YAML: the text after this place is malformed; look for an open bracket or quote");
+            return null;
         }
         catch (YamlException e)
         {

@@ -197,7 +197,7 @@ internal static class AppendedTexts
     {
         { Function: OperationFunction.Read } => operation with { Output = ListOf(operation.Output, pieces) },
         { Function: OperationFunction.Write, Value: EmptyText } => operation with { Function = OperationFunction.Delete, Value = null },
-        { Function: OperationFunction.Write } => operation with { Value = ListOf(operation.Value, pieces) },
+        { Function: OperationFunction.Write } => operation with { Value = ListOf(operation.Value, pieces) ?? "null" },
         { Function: OperationFunction.Cas } =>
             operation with { From = ListOf(operation.From, pieces), Value = ListOf(operation.Value, pieces) ?? "null" },
 
