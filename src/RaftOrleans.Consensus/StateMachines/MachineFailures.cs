@@ -12,6 +12,9 @@ internal static class MachineFailures
 {
     private const int MaxLength = 1000;
 
+    /// <summary>The message without the name of a parameter, which means nothing to the user whose input caused it.</summary>
+    public static string ReasonOf(Exception error) => error.Message.Split(" (Parameter '")[0];
+
     /// <summary>Type and message. The message of an exception is code of the application, too.</summary>
     public static string Describe(Exception error)
     {

@@ -115,7 +115,7 @@ internal sealed class GuestNode : RaftNode.Guest
         }
         catch (Exception wrong) when (wrong is FormatException or ArgumentException)
         {
-            throw new GuestFailedException($"it says what cannot be: {wrong.Message.Split(" (Parameter")[0]}; its answer was {GuestJson.Shorten(output)}", wrong);
+            throw new GuestFailedException($"it says what cannot be: {MachineFailures.ReasonOf(wrong)}; its answer was {GuestJson.Shorten(output)}", wrong);
         }
     }
 

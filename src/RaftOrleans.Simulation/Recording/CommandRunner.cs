@@ -40,7 +40,7 @@ internal sealed class CommandRunner(World world, StateMachineRegistry machines)
             return;
         }
 
-        SimulatedGroup group = _groups[command.Group];
+        SimulatedGroup group = _groups.GetValueOrDefault(command.Group) ?? throw new KeyNotFoundException($"there is no group '{command.Group}'");
         switch (command)
         {
             case WorldCommand.DeleteGroup:
@@ -222,6 +222,11 @@ internal sealed class CommandRunner(World world, StateMachineRegistry machines)
 
     private void Create(GroupSpecification specification)
     {
+        if (_groups.ContainsKey(specification.Name))
+        {
+            throw new ArgumentException($"the group '{specification.Name}' exists already", nameof(specification));
+        }
+
         SimulatedGroupSettings settings = new()
         {
             Name = specification.Name,

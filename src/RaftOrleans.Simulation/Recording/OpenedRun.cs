@@ -101,7 +101,7 @@ public sealed class OpenedRun
         }
         catch (Exception e) when (e is ArgumentException or KeyNotFoundException)
         {
-            throw new LabException(LabFailure.Invalid, e.Message, e);
+            throw new LabException(LabFailure.Invalid, MachineFailures.ReasonOf(e), e);
         }
 
         _commands.Add(recorded);

@@ -157,7 +157,7 @@ public sealed record RunRecording
             {
                 throw new LabException(
                     LabFailure.Invalid,
-                    $"the recording does not fit: {recorded.Command.GetType().Name} after {recorded.AfterEvents} events: {e.Message}",
+                    $"the recording does not fit: {recorded.Command.GetType().Name} after {recorded.AfterEvents} events: {MachineFailures.ReasonOf(e)}",
                     e);
             }
 

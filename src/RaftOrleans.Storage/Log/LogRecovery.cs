@@ -244,7 +244,7 @@ internal sealed class LogRecovery
         }
         catch (Exception error) when (error is CodecException or ArgumentException)
         {
-            throw Damaged(number, offset, $"the frame cannot be read: {error.Message}");
+            throw Damaged(number, offset, $"the frame cannot be read: {MachineFailures.ReasonOf(error)}");
         }
     }
 

@@ -83,7 +83,7 @@ internal abstract partial class InputReader : IDisposable
     }
 
     [GeneratedRegex(
-        @"Object reference not|\(Parameter '|outside the bounds|was out of range|was not present in the|overflow\.|overflowed|Sequence contains",
+        @"Object reference not|\(Parameter '|outside the bounds|was out of range|was not present in the|overflow\.|overflowed|same key has|Sequence contains",
         RegexOptions.None,
         matchTimeoutMilliseconds: 60_000)]
     private static partial Regex RuntimeWords();

@@ -34,4 +34,23 @@ public sealed class MutatedInputTests
         // Otherwise the mutations test only the parser, or nothing.
         Assert.InRange(accepted, 1, seeds - 1);
     }
+
+    /// <summary>Inputs that the seeds above, or a coverage-guided fuzzer, rarely reach.</summary>
+    [Theory]
+    [InlineData("edn", """#T#_{"process":"invoke","f":,"k-1\""", "line 1: ends within a string")]
+    [InlineData("edn", """{:process 0 :type :invoke :f :read :key "\ud800"}""", "line 1: has a string with half a character")]
+    [InlineData("edn", "start\n99999999999999999999 :invoke :read nil", "line 2: field 'process' is 99999999999999999999")]
+    [InlineData("histories", """{"process":0,"type":"invoke","f":"read","f":"write"}""", "the field 'f' is there twice")]
+    [InlineData("traces", """{"t":0,"n":"n1","e":"Start","why":"\udc00"}""", @"line 1: \udc00 is half a character")]
+    [InlineData("scenarios", "steps:\n  - cut: { from: n4, to: [n1] majority.\n    say: n4 sees n2.\n", "not YAML")]
+    [InlineData("recordings", """{"\ud800":1}""", @"line 1, column 3: \ud800 is half a character")]
+    [InlineData("answers", """{"send":[null]}""", "an element of send is null")]
+    [InlineData("answers", """{"commit":-1}""", "commit is -1; it must be 0 or more")]
+    [InlineData("answers", """{"src":"n0","dest":"\ud800","body":{}}""", "wrote a line that has an invalid value")]
+    public async Task The_error_names_the_cause(string kind, string input, string error)
+    {
+        using InputReader reader = InputReader.All[kind]();
+
+        Assert.Contains(error, await reader.FeedAsync(Encoding.UTF8.GetBytes(input)), StringComparison.Ordinal);
+    }
 }

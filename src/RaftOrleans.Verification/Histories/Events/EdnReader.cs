@@ -199,6 +199,8 @@ internal sealed class EdnReader(string text, int firstLine = 1)
 
         if (_at >= text.Length)
         {
+            // A backslash at the very end has skipped a character that does not exist.
+            _at = text.Length;
             throw Wrong("ends within a string");
         }
 

@@ -146,7 +146,7 @@ internal static class EventHistory
         {
             try
             {
-                return value is null ? null : CanonicalJson.Canonicalize(value.ToJsonString());
+                return value is null ? null : CanonicalJson.Canonicalize(value.ToJsonString(Readable));
             }
             catch (FormatException e)
             {
