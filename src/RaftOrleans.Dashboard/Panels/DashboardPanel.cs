@@ -1,5 +1,4 @@
 using Microsoft.AspNetCore.Components;
-using Radzen;
 
 namespace RaftOrleans.Web.Dashboard;
 
@@ -19,7 +18,7 @@ public abstract class DashboardPanel : ComponentBase, IDisposable
     public Shortcuts Shortcuts { get; set; } = null!;
 
     [Inject]
-    public NotificationService Notifications { get; set; } = null!;
+    public PageMessages Messages { get; set; } = null!;
 
     /// <summary>Cancelled when the panel is disposed.</summary>
     protected CancellationToken Gone => _gone.Token;
@@ -35,7 +34,7 @@ public abstract class DashboardPanel : ComponentBase, IDisposable
     /// <summary>Called before the panel renders after a change of the group, the selection or the address.</summary>
     protected virtual Task OnStateChangedAsync() => Task.CompletedTask;
 
-    /// <summary>Runs an action and shows its error, if any, as a notification.</summary>
+    /// <summary>Runs an action and shows its error, if any, as a message.</summary>
     /// <param name="within">Time limit by the wall clock, because a stopped world does not answer; null for ten seconds.</param>
     /// <returns>Whether the action succeeded.</returns>
     protected async Task<bool> DoAsync(Func<Task> action, TimeSpan? within = null)
@@ -56,7 +55,7 @@ public abstract class DashboardPanel : ComponentBase, IDisposable
 
         return false;
 
-        void Notify(string reason) => Notifications.Notify(NotificationSeverity.Warning, CommonTexts.Refused, reason, duration: 8000);
+        void Notify(string reason) => Messages.Warn(CommonTexts.Refused, reason);
     }
 
     protected Task DoAsync(Action action) => DoAsync(() =>

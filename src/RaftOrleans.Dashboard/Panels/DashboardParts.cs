@@ -1,6 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
-using Radzen;
 
 namespace RaftOrleans.Web.Dashboard;
 
@@ -11,7 +10,7 @@ public static class DashboardParts
     /// </summary>
     public static IServiceCollection AddDashboardParts(this IServiceCollection services)
     {
-        services.AddScoped<NotificationService>();
+        services.AddScoped<PageMessages>();
         services.AddScoped<PageDialogs>();
         services.AddSingleton<GroupWatches>();
         services.AddSingleton<GroupActivities>();

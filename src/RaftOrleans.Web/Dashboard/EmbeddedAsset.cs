@@ -20,6 +20,7 @@ internal sealed class EmbeddedAsset
             ".js" => "text/javascript; charset=utf-8",
             ".css" => "text/css; charset=utf-8",
             ".svg" => "image/svg+xml",
+            ".txt" => "text/plain; charset=utf-8",
             ".woff2" => "font/woff2",
             _ => throw new InvalidOperationException($"the type of '{resource}' is not known"),
         };
