@@ -23,7 +23,7 @@ steps:
     say: The first leader is made by hand, before timers run out.
   - when: { leader: agreed }
     say: n1 leads. All followers hear from it at nearly the same moment, and all of them wait for 300 ms from then on.
-  - set: { key: colour, value: green }
+  - set: { key: choice, value: juice }
     say: The group works.
   - mark: before
   - crash: leader
@@ -62,7 +62,7 @@ steps:
 expect:
   - leader: agreed
   - logs: equal
-  - value: { key: colour, is: green, of: all }
+  - value: { key: choice, is: juice, of: all }
   - writes: kept
   - safety: holds
   - history: linearizable

@@ -21,15 +21,15 @@ steps:
     say: Three nodes have a leader, which sends a heartbeat every 100 ms.
   - pick: { L: leader, F: follower }
     say: L leads, F follows.
-  - set: { key: colour, value: green }
+  - set: { key: choice, value: juice }
     say: The group works.
   - when: { logs: equal }
-    say: Everybody knows that green is committed.
+    say: Everybody knows that juice is committed.
   - link: { from: all, to: all, delay: 10ms }
     say: Every message takes 10 ms, so that there is time to look.
   - mark: start
-  - set: { key: colour, value: blue, background: true }
-    say: A client writes blue.
+  - set: { key: choice, value: milk, background: true }
+    say: A client writes milk.
   - when: { copies: { entry: start+1, exactly: 3 } }
     say: Everybody has the entry, and nobody knows that it is committed.
   - cut: { from: L, to: F, oneWay: true }
@@ -40,18 +40,18 @@ steps:
   - expect: { commit: { of: F, since: start, exactly: 0 } }
     within: 0s
     say: F has the entry and does not know.
-  - expect: { value: { key: colour, is: green, of: F } }
+  - expect: { value: { key: choice, is: juice, of: F } }
     within: 0s
-    say: In its own state the key still holds green.
+    say: In its own state the key still holds juice.
   - mark: blip
   - heal: network
     say: F hears L again. Nobody writes anything.
   - expect: { commit: { of: F, since: blip, atLeast: 1 } }
     within: 110ms
     say: The next heartbeat has told it.
-  - expect: { value: { key: colour, is: blue, of: F } }
+  - expect: { value: { key: choice, is: milk, of: F } }
     within: 0s
-    say: F has applied blue.
+    say: F has applied milk.
 
 expect:
   - leader: L

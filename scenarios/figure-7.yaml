@@ -55,8 +55,8 @@ steps:
     notes: |
       Watch the refusals: each one makes n1 try with earlier entries.
       A leader never changes its own log.
-  - set: { key: colour, value: green }
-    say: A client writes green. From now on all logs grow together.
+  - set: { key: choice, value: juice }
+    say: A client writes juice. From now on all logs grow together.
 
 expect:
   - leader: agreed
@@ -67,7 +67,7 @@ expect:
     say: What n4 and n5 had beyond it is gone. It was on no majority.
   - value: { key: entry5, is: term 4, of: all }
     say: The entries of term 2 that only n7 had are replaced.
-  - value: { key: colour, is: green, of: all }
+  - value: { key: choice, is: juice, of: all }
   - writes: kept
   - safety: holds
   - history: linearizable

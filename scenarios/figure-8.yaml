@@ -4,11 +4,11 @@ number: 7
 title: An entry of an earlier term is on a majority and is not committed (figure 8 of the paper)
 lesson: |
   A leader may not take an entry of an earlier term for committed because a majority holds it: figure 8 of the paper shows how such
-  an entry can still be overwritten. S1 appends red and reaches S2 only. S5 is elected without them, appends an entry at the
-  same index, and crashes. S1 comes back, is elected again, and brings red to a third node. Now red is on a majority, but S5, if it
+  an entry can still be overwritten. n1 appends tea and reaches n2 only. n5 is elected without them, appends an entry at the
+  same index, and crashes. n1 comes back, is elected again, and brings tea to a third node. Now tea is on a majority, but n5, if it
   is elected, will replace it, and it can be elected, because its last entry is of a later term. So a leader commits by counting only
-  entries of its own term, and with one of those all before it (paper, section 5.4.2). Here S1 waits, and no client was told that red
-  is written. figure-8-broken is the same without this rule.
+  entries of its own term, and with one of those all before it (paper, section 5.4.2). Here n1 waits, and no client was told that tea
+  is written. figure-8-broken is the same without this rule. The paper calls the nodes S1 to S5.
 model:
   partition: covered
   crash: covered
@@ -23,102 +23,103 @@ steps:
   # Timeouts are so long that no node stands for election by itself.
   - campaign: { node: n1, forced: true }
   - when: { leader: agreed }
-    say: Five nodes have elected S1. Watch the logs.
-  - pick: { S1: n1, S2: n2, S3: n3, S4: n4, S5: n5 }
-  - set: { key: colour, value: green }
+    say: Five nodes have elected n1. Watch the logs.
+  - set: { key: choice, value: juice }
   - when: { logs: equal }
-    say: A client has written green. All five logs are equal, and all entries are committed.
+    say: A client has written juice. All five logs are equal, and all entries are committed.
   - mark: a
-  - partition: [[S1, S2], [S3, S4, S5]]
-    say: S1 and S2 are cut off from S3, S4 and S5.
-  - set: { key: colour, value: red, via: S1, background: true, timeout: 1s }
+  - partition: [[n1, n2], [n3, n4, n5]]
+    say: n1 and n2 are cut off from n3, n4 and n5.
+  - set: { key: choice, value: tea, via: n1, background: true, timeout: 1s }
     stop: a
-    ask: S1 leads, and reaches S2 only. A client asks it to write red. Can red be committed?
-    say: (a) S1 appends red to its log and sends it to S2.
+    ask: n1 leads, and reaches n2 only. A client asks it to write tea. Can tea be committed?
+    say: (a) n1 appends tea to its log and sends it to n2.
     notes: |
       Let people count. Two of five nodes can have the entry, and three are a majority. So the client gets no answer.
       The whole figure is about the fate of this one entry.
   - when: { copies: { entry: a+1, term: 1, exactly: 2 } }
-    say: Red is on S1 and S2. Two of five are no majority, so red is not committed.
+    say: Tea is on n1 and n2. Two of five are no majority, so tea is not committed.
   - wait: 10ms
-  - crash: S1
-  - campaign: { node: S5, forced: true }
+  - crash: n1
+  - campaign: { node: n5, forced: true }
     stop: b
-    ask: S1 is down. S3, S4 and S5 have never heard of red. Can S5 be elected?
-    say: (b) S5 stands for election in term 2.
+    ask: n1 is down. n3, n4 and n5 have never heard of tea. Can n5 be elected?
+    say: (b) n5 stands for election in term 2.
     notes: |
-      Yes. The logs of S3, S4 and S5 are equal, and three votes of five are enough.
-      Raft promises nothing for red, because red was on no majority.
-  - when: { leader: S5 }
-    say: S5 leads term 2. It has appended an entry of its own, at the same index at which S1 has red.
-  - isolate: S5
+      Yes. The logs of n3, n4 and n5 are equal, and three votes of five are enough.
+      Raft promises nothing for tea, because tea was on no majority.
+  - when: { leader: n5 }
+    say: n5 leads term 2. It has appended an entry of its own, at the same index at which n1 has tea.
+  - isolate: n5
   - wait: 10ms
-  - crash: S5
-    say: S5 is cut off and crashes, before any other node gets that entry.
+  - crash: n5
+    say: n5 is cut off and crashes, before any other node gets that entry.
   - heal: network
-  - restart: S1
-    say: S1 starts again, with red on its disk.
-  # In term 2 S3 and S4 have voted already, so the second election is the one that counts.
-  - campaign: { node: S1, forced: true }
-  - campaign: { node: S1, forced: true }
-  - when: { leader: S1 }
-    say: S1 is elected in term 3, and goes on to copy red to the others.
-  - cut: { from: S1, to: S4 }
+  - restart: n1
+    say: n1 restarts with tea on its disk. The commit index is not stored, so n1 no longer knows that juice is committed.
+  # In term 2 n3 and n4 have voted already, so the second election is the one that counts.
+  - campaign: { node: n1, forced: true }
+  - campaign: { node: n1, forced: true }
+  - when: { leader: n1 }
+    say: n1 is elected in term 3, and goes on to copy tea to the others.
+  - cut: { from: n1, to: n4 }
   - when: { copies: { entry: a+1, term: 1, exactly: 3 } }
-    say: Red is on S1, S2 and S3. Three of five are a majority.
-  # S3 does not get the next entry, which is of term 3. What S3 says about red still reaches S1.
-  - cut: { from: S1, to: S3, oneWay: true }
+    say: Tea is on n1, n2 and n3. Three of five are a majority.
+  # n3 does not get the next entry, which is of term 3. What n3 says about tea still reaches n1.
+  - cut: { from: n1, to: n3, oneWay: true }
   - wait: 20ms
-  - expect: { commit: { of: S1, atMost: 2 } }
+  - expect: { commit: { of: n1, atMost: 2 } }
     within: 0s
     stop: c
-    ask: Red is on S1, S2 and S3, and S1 knows it. Is red committed?
-    say: (c) No. Red is of term 1, and S1 leads term 3. A leader counts copies only of entries of its own term.
+    ask: Tea is on n1, n2 and n3, and n1 knows it. Is tea committed?
+    say: (c) No. Tea is of term 1, and n1 leads term 3. A leader counts copies only of entries of its own term.
     notes: |
-      This is the point of the figure. Most people say yes, because three of five nodes hold red.
-      Ask what would happen if S1 told the client that red is written, and crashed. The next stop shows it.
+      This is the point of the figure. Most people say yes, because three of five nodes hold tea.
+      Ask what would happen if n1 told the client that tea is written, and crashed. The next stop shows it.
+      Juice is dashed on n1, too. n1 lost its commit index in the crash, and has committed nothing in term 3 yet.
       The rule is in section 5.4.2 of the paper.
-  - isolate: S1
-  - crash: S1
-  - crash: S2
-  - restart: S5
-    say: S1 and S2 crash, and S5 starts again. Its last entry is of term 2.
+  - isolate: n1
+  - crash: n1
+  - crash: n2
+  - restart: n5
+    say: n1 and n2 crash, and n5 starts again. Its last entry is of term 2.
   - heal: network
-  # In term 3 S3 and S4 have voted for S1.
-  - campaign: { node: S5, forced: true }
-  - campaign: { node: S5, forced: true }
+  # In term 3 n3 and n4 have voted for n1.
+  - campaign: { node: n5, forced: true }
+  - campaign: { node: n5, forced: true }
     stop: d
-    ask: S3 has red, S4 and S5 do not. Can S5 still win an election, and replace red?
-    say: (d) Yes. The last entry of S5 is of term 2, and those of S3 and S4 are of term 1. So they vote for S5 in term 4.
+    ask: n3 has tea, n4 and n5 do not. Can n5 still win an election, and replace tea?
+    say: (d) Yes. The last entry of n5 is of term 2, and those of n3 and n4 are of term 1. So they vote for n5 in term 4.
     notes: |
       Compare the last entries in the logs. A voter refuses a candidate only if its own log is more up to date.
       The last term decides, and the length counts only if the last terms are equal.
-  - when: { leader: S5 }
+  - when: { leader: n5 }
   - expect: { copies: { entry: a+1, term: 1, exactly: 2 } }
-    say: S5 makes the log of S3 like its own. Red was on a majority, and is replaced.
-  - when: { commit: { of: S5, since: a, atLeast: 2 } }
-    say: S5 has an entry of its own term on a majority. That entry is committed, and with it all entries before it.
-  - restart: [S1, S2]
-  # In term 4 S3 and S4 have voted for S5.
-  - campaign: { node: S1, forced: true }
-  - campaign: { node: S1, forced: true }
+  - when: { copies: { entry: a+1, term: 1, exactly: 2 } }
+    say: n5 has replaced tea on n3, although tea was on a majority.
+  - when: { commit: { of: n5, since: a, atLeast: 2 } }
+    say: n5 has an entry of its own term on a majority. That entry is committed, and with it all entries before it.
+  - restart: [n1, n2]
+  # In term 4 n3 and n4 have voted for n5.
+  - campaign: { node: n1, forced: true }
+  - campaign: { node: n1, forced: true }
     stop: e
-    ask: S1 and S2 run again, and still have red. Can S1 win once more, and bring red back?
-    say: (e) No. The last entry of S1 is of term 3, and those of S3, S4 and S5 are of term 4. Only S2 will vote for S1.
+    ask: n1 and n2 run again, and still have tea. Can n1 win once more, and bring tea back?
+    say: (e) No. The last entry of n1 is of term 3, and those of n3, n4 and n5 are of term 4. Only n2 will vote for n1.
     notes: |
-      In the paper, part (e) shows S1 with an entry of its own term on a majority. Here S5 has one, and the rule is the same.
+      In the paper, part (e) shows n1 with an entry of its own term on a majority. Here n5 has one, and the rule is the same.
       Whoever lacks that entry cannot be elected any more, because a majority has a log that is more up to date.
   - wait: 10ms
   - expect: { leader: none }
     within: 0s
-    say: S1 is not elected. The committed entries are safe.
-  - campaign: { node: S5, forced: true }
+    say: n1 is not elected. The committed entries are safe.
+  - campaign: { node: n5, forced: true }
   - expect: { logs: equal }
-    say: S5 is elected once more, and makes all logs equal. Red is gone everywhere.
+    say: n5 is elected once more, and makes all logs equal. Tea is gone everywhere.
 
 expect:
-  - value: { key: colour, is: green, of: all }
-    say: No client was ever told that red was written, so no client is deceived.
+  - value: { key: choice, is: juice, of: all }
+    say: No client was ever told that tea was written, so no client is deceived.
   - leader: agreed
   - logs: equal
   - writes: kept

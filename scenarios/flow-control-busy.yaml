@@ -20,7 +20,7 @@ steps:
     say: Three nodes have a leader that may hold 100 bytes uncommitted.
   - pick: { L: leader, F: follower, G: follower }
     say: L leads, F and G follow.
-  - set: { key: colour, value: green }
+  - set: { key: choice, value: juice }
     say: The group works.
   - disk: { node: F, stall: true }
     say: The disk of F stands still,
@@ -40,7 +40,7 @@ steps:
       timeout: 500ms
       outcome: busy
     say: The second one is refused at once. It certainly went nowhere.
-  - get: { key: colour, via: L, value: green }
+  - get: { key: choice, via: L, value: juice }
     say: A read is answered. It needs no log entry, only a majority that hears the leader.
   - disk: { node: F }
     say: The disk of F moves again.

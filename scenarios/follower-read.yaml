@@ -20,30 +20,30 @@ steps:
     say: Three nodes have a leader.
   - pick: { L: leader, F: follower }
     say: L leads, F follows.
-  - set: { key: colour, value: green }
-    say: The key 'colour' holds green.
-  - get: { key: colour, via: F, value: green }
+  - set: { key: choice, value: juice }
+    say: The key 'choice' holds juice.
+  - get: { key: choice, via: F, value: juice }
     say: F asks the leader how far a read has to see, waits until it is as far, and answers.
   - link: { from: L, to: F, delay: 40ms }
     say: F hears everything 40 ms late, so it is always behind.
-  - set: { key: colour, value: blue }
-    say: Blue is acknowledged, with the other follower.
-  - get: { key: colour, via: F, value: blue }
-    say: F answers blue at once after that. It is later than the leader would be, not older.
+  - set: { key: choice, value: milk }
+    say: Milk is acknowledged, with the other follower.
+  - get: { key: choice, via: F, value: milk }
+    say: F answers milk at once after that. It is later than the leader would be, not older.
   - isolate: F
     say: F is cut off.
-  - set: { key: colour, value: red }
-    say: The others acknowledge red.
-  - get: { key: colour, via: F, consistency: stale, stale: true }
+  - set: { key: choice, value: tea }
+    say: The others acknowledge tea.
+  - get: { key: choice, via: F, consistency: stale, stale: true }
     say: Asked for a stale read F answers at once, with a value that was overwritten.
-  - get: { key: colour, via: F, timeout: 1s, unanswered: true }
+  - get: { key: choice, via: F, timeout: 1s, unanswered: true }
     say: Asked for a linearizable one it has nobody to ask, and does not answer.
   - heal: network
     say: The network is whole again.
   - when: { leader: agreed }
     say: F hears the leader.
-  - get: { key: colour, via: F, value: red }
-    say: F answers red.
+  - get: { key: choice, via: F, value: tea }
+    say: F answers tea.
 
 expect:
   - logs: equal

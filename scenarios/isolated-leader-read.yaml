@@ -18,8 +18,8 @@ seed: 1
 steps:
   - when: { leader: agreed }
     say: Five nodes have a leader.
-  - set: { key: colour, value: green }
-    say: The key 'colour' holds green, on every node soon.
+  - set: { key: choice, value: juice }
+    say: The key 'choice' holds juice, on every node soon.
   - isolate: leader
     as: L
     stop: cut
@@ -29,31 +29,31 @@ steps:
       CheckQuorum is off here. With it the leader would step down after an election timeout.
   - expect: { leader: { not: L } }
     say: The others hear nothing from L, and elect a leader of their own.
-  - set: { key: colour, value: blue }
-    say: The new leader writes blue. From its answer on, no client may read green.
+  - set: { key: choice, value: milk }
+    say: The new leader writes milk. From its answer on, no client may read juice.
   - wait: 1s
   - expect: { role: { of: L, is: leader } }
     say: L still believes that it leads. Its term and its data are old.
-  - get: { key: colour, via: L, consistency: stale, stale: true }
+  - get: { key: choice, via: L, consistency: stale, stale: true }
     stop: stale
     ask: A client reads from L, and L asks no other node. What will the client get?
-    say: L answers green, which is not true any more. That is a stale read.
-  - get: { key: colour, via: L, timeout: 2s, unanswered: true }
+    say: L answers juice, which is not true any more. That is a stale read.
+  - get: { key: choice, via: L, timeout: 2s, unanswered: true }
     stop: safe
     ask: Now the client asks for a linearizable read. What can L do?
     say: L asks the others whether it still leads. No majority answers, so the client gets no value.
     notes: |
       No answer is better than a wrong one. The rule is in section 6.4 of the dissertation.
-  - get: { key: colour, value: blue }
-    say: The new leader answers blue.
+  - get: { key: choice, value: milk }
+    say: The new leader answers milk.
   - heal: network
     stop: heal
     ask: The network is about to heal. How will L learn that it leads no more?
     say: The network is whole again. L will hear of the higher term in the first answers to its heartbeats.
   - when: { leader: agreed }
     say: L follows the new leader.
-  - get: { key: colour, via: L, value: blue }
-    say: Now L asks the leader before it answers, and the client reads blue.
+  - get: { key: choice, via: L, value: milk }
+    say: Now L asks the leader before it answers, and the client reads milk.
 
 expect:
   - logs: equal

@@ -27,7 +27,7 @@ steps:
     say: And another one.
   - members: { learn: [N, M] }
     say: Both learn first, so that they hold the log.
-  - expect: { value: { key: colour, absent: true, of: [N, M] } }
+  - expect: { value: { key: choice, absent: true, of: [N, M] } }
     say: They are members and can answer. Nobody has written this key yet.
   - when: { leader: agreed }
     say: All seven follow L.
@@ -46,7 +46,7 @@ steps:
     say: The joint membership is in L's log, and counts there already.
   - expect: { leader: { not: L } }
     say: Four of the five old voters elect a leader among themselves.
-  - set: { key: colour, value: blue }
+  - set: { key: choice, value: milk }
     say: They go on committing.
   - expect: { commit: { of: [L, N, M], since: split, atMost: 3 } }
     say: L's side has committed nothing but perhaps what was under way, for it has one old voter of five.
@@ -69,7 +69,7 @@ steps:
 expect:
   - leader: agreed
   - logs: equal
-  - value: { key: colour, is: blue, of: [L, B, C, N, M] }
+  - value: { key: choice, is: milk, of: [L, B, C, N, M] }
   - writes: kept
   - safety: holds
   - history: linearizable

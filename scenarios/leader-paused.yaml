@@ -20,14 +20,14 @@ seed: 1
 steps:
   - when: { leader: agreed }
     say: Three nodes have a leader.
-  - set: { key: colour, value: green }
-    say: The key 'colour' holds green.
+  - set: { key: choice, value: juice }
+    say: The key 'choice' holds juice.
   - pick: { L: leader, rest: others }
     say: L leads.
   - link: { from: rest, to: L, delay: 100ms, oneWay: true }
     say: What the others say takes 100 ms to come to L, so some answers are always on their way.
   - wait: 500ms
-  - get: { key: colour, via: L, consistency: lease, value: green }
+  - get: { key: choice, via: L, consistency: lease, value: juice }
     say: L has a lease and answers at once.
   - pause: L
     say: L is frozen.
@@ -37,18 +37,18 @@ steps:
     say: The network of L fails as well, so it cannot hear what comes next.
   - expect: { leader: { not: L } }
     say: The others have elected a leader.
-  - set: { key: colour, value: blue }
-    say: It acknowledges blue. From here on nobody may read green.
+  - set: { key: choice, value: milk }
+    say: It acknowledges milk. From here on nobody may read juice.
   - resume: L
     say: L goes on. It reads the answers to what it sent long ago, and believes that it leads.
-  - get: { key: colour, via: L, consistency: lease, timeout: 1s, unanswered: true }
+  - get: { key: choice, via: L, consistency: lease, timeout: 1s, unanswered: true }
     say: Its lease is over by its own clock, which went on. It asks the others first, and cannot reach them.
   - heal: network
     say: The network is whole. The first answer to L carries the higher term.
   - when: { leader: agreed }
     say: L follows.
-  - get: { key: colour, via: L, value: blue }
-    say: It answers blue.
+  - get: { key: choice, via: L, value: milk }
+    say: It answers milk.
 
 expect:
   - logs: equal

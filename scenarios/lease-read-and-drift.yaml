@@ -20,9 +20,9 @@ seed: 1
 steps:
   - when: { leader: agreed }
     say: Three nodes have a leader.
-  - set: { key: colour, value: green }
-    say: The key 'colour' holds green.
-  - get: { key: colour, consistency: lease, value: green }
+  - set: { key: choice, value: juice }
+    say: The key 'choice' holds juice.
+  - get: { key: choice, consistency: lease, value: juice }
     say: The leader has a lease and answers at once. That is right.
   - clock: { node: leader, drift: -0.9 }
     as: L
@@ -37,13 +37,13 @@ steps:
     say: L is cut off.
   - expect: { leader: { not: L } }
     say: The promises of the others end, and they elect a leader.
-  - set: { key: colour, value: blue }
-    say: The new leader writes blue. From its answer on, no client may read green.
-  - get: { key: colour, via: L, consistency: lease, stale: true }
+  - set: { key: choice, value: milk }
+    say: The new leader writes milk. From its answer on, no client may read juice.
+  - get: { key: choice, via: L, consistency: lease, stale: true }
     stop: stale
     ask: A client reads from L by its lease. What will it get?
-    say: By the clock of L its lease is still good. It answers green, which is not true any more.
-  - get: { key: colour, via: L, timeout: 1s, unanswered: true }
+    say: By the clock of L its lease is still good. It answers juice, which is not true any more.
+  - get: { key: choice, via: L, timeout: 1s, unanswered: true }
     stop: safe
     ask: The client asks again, for a linearizable read without a lease. What will it get?
     say: Now L has to ask a majority first. It gets no answer and gives none, however slow its clock is.
@@ -53,8 +53,8 @@ steps:
     say: The network is whole again.
   - when: { leader: agreed }
     say: L follows.
-  - get: { key: colour, via: L, value: blue }
-    say: L answers blue.
+  - get: { key: choice, via: L, value: milk }
+    say: L answers milk.
 
 expect:
   - logs: equal

@@ -21,9 +21,9 @@ seed: 1
 steps:
   - when: { leader: agreed }
     say: Three nodes have a leader.
-  - set: { key: colour, value: red }
+  - set: { key: choice, value: tea }
     say: A write is acknowledged, and honest disks hold it.
-  - expect: { value: { key: colour, is: red, of: all } }
+  - expect: { value: { key: choice, is: tea, of: all } }
     say: All three nodes have it.
   - pick: { L: leader, F: follower, T: follower }
     say: The leader is called L, the others F and T.
@@ -33,23 +33,23 @@ steps:
     say: And so does that of F. Two of three are a majority.
   - isolate: T
     say: T, whose disk is honest, is cut off.
-  - set: { key: colour, value: green }
+  - set: { key: choice, value: juice }
     say: A write is acknowledged. L and F have said that they hold it.
-  - get: { key: colour, value: green }
+  - get: { key: choice, value: juice }
     say: A linearizable read sees it.
   - crash: [L, F]
     say: The power of the two fails.
   - restart: [L, F]
-    say: It is back. Their disks hold what was synced, and green is not among it.
+    say: It is back. Their disks hold what was synced, and juice is not among it.
   - heal: network
-    say: T is reached again. It has never heard of green.
+    say: T is reached again. It has never heard of juice.
   - expect: { leader: agreed }
     say: They elect a leader, as always.
   - set: { key: size, value: 1 }
     say: The group commits, as always.
-  - get: { key: colour, stale: true }
-    say: A linearizable read answers with red. The acknowledged write is lost, and no node knows that there was one.
-  - expect: { value: { key: colour, is: red } }
+  - get: { key: choice, stale: true }
+    say: A linearizable read answers with tea. The acknowledged write is lost, and no node knows that there was one.
+  - expect: { value: { key: choice, is: tea } }
     say: It stays so.
 
 expect:

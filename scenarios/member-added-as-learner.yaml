@@ -17,7 +17,7 @@ workload: { clients: 2, keys: 3, think: 10ms, reads: 0.3, timeout: 500ms }
 steps:
   - when: { leader: agreed }
     say: Three nodes have a leader.
-  - set: { key: colour, value: green }
+  - set: { key: choice, value: juice }
     say: A write of the three.
   - pick: { G: follower }
     say: G is one of the three.
@@ -32,7 +32,7 @@ steps:
     say: Not yet. The leader makes N a learner, which gets the log and does not vote.
     notes: |
       With four voters a majority is three. A voter without the log could not help to commit anything.
-  - expect: { value: { key: colour, is: green, of: N } }
+  - expect: { value: { key: choice, is: juice, of: N } }
     say: N gets the log from the first entry on, and applies it.
   - expect: { voters: [n1, n2, n3] }
     say: The voters are still the same three.
@@ -64,7 +64,7 @@ steps:
 expect:
   - leader: agreed
   - logs: equal
-  - value: { key: colour, is: green, of: all }
+  - value: { key: choice, is: juice, of: all }
   - writes: kept
   - safety: holds
   - history: linearizable

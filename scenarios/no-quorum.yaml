@@ -28,9 +28,9 @@ steps:
       None. Three of five are a majority, and no part has three.
   - wait: 100ms
   - mark: split
-  - set: { key: colour, value: red, via: L, timeout: 1s, outcome: [unknown, dropped, notLeader] }
+  - set: { key: choice, value: tea, via: L, timeout: 1s, outcome: [unknown, dropped, notLeader] }
     stop: write
-    ask: L still leads. A client asks it to write red. What will happen?
+    ask: L still leads. A client asks it to write tea. What will happen?
     say: L appends the write, and cannot commit it.
   - expect: { leader: none }
     say: No majority has answered L for an election timeout, so L does not lead any more.
@@ -47,7 +47,7 @@ steps:
   - expect: { leader: none }
     within: 0s
     say: There is no leader, and there should be none.
-  - get: { key: colour, timeout: 500ms, unanswered: true }
+  - get: { key: choice, timeout: 500ms, unanswered: true }
     say: A linearizable read gets no answer either. No node can know what the others have done meanwhile.
   - mark: healing
   - heal: network

@@ -18,7 +18,7 @@ seed: 1
 steps:
   - when: { leader: agreed }
     say: Four nodes have a leader.
-  - set: { key: colour, value: green }
+  - set: { key: choice, value: juice }
     say: The group works.
   - pick: { L: leader, R: follower, rest: others }
     say: R is to leave.
@@ -63,7 +63,7 @@ steps:
 expect:
   - leader: agreed
   - logs: equal
-  - value: { key: colour, is: green, of: all }
+  - value: { key: choice, is: juice, of: all }
   - writes: kept
   - safety: holds
   - history: linearizable

@@ -17,7 +17,7 @@ seed: 1
 steps:
   - when: { leader: agreed }
     say: Four nodes have a leader.
-  - set: { key: colour, value: green }
+  - set: { key: choice, value: juice }
     say: The group works.
   - pick: { L: leader, R: follower, rest: others }
     say: R is to leave.
@@ -50,12 +50,12 @@ steps:
     say: Three voters are left.
   - heal: network
     say: The network is quick again.
-  - set: { key: colour, value: blue }
+  - set: { key: choice, value: milk }
     say: The three go on.
 
 expect:
   - leader: L
-  - value: { key: colour, is: blue, of: [L, rest] }
+  - value: { key: choice, is: milk, of: [L, rest] }
   - safety: holds
   - history: linearizable
 off: { options: { leaderStickiness: false } }

@@ -22,7 +22,7 @@ workload: { clients: 2, keys: 3, think: 20ms, reads: 0.3 }
 steps:
   - when: { leader: agreed }
     say: Three nodes, which are grains, have a leader.
-  - set: { key: colour, value: green }
+  - set: { key: choice, value: juice }
     say: The group works.
   - mark: before
   - duplicate: leader
@@ -30,7 +30,7 @@ steps:
     say: A second activation of the leader's grain opens its disk. The first goes on, and to stand for election it has to write its vote.
   - expect: { leader: agreed }
     say: One leader, whom all three follow. The second activation is the node L from now on.
-  - set: { key: colour, value: blue }
+  - set: { key: choice, value: milk }
     say: The group works as before.
   - crash: L
     say: L crashes,
@@ -40,7 +40,7 @@ steps:
 expect:
   - leader: agreed
   - logs: equal
-  - value: { key: colour, is: blue, of: all }
+  - value: { key: choice, is: milk, of: all }
   - writes: kept
   - safety: holds
   - history: linearizable

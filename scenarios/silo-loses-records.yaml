@@ -27,7 +27,7 @@ steps:
     say: The group works.
   - isolate: C
     say: C is cut off.
-  - set: { key: colour, value: green }
+  - set: { key: choice, value: juice }
     say: A and B hold the write, and the client is told that it is safe.
   - isolate: all
     say: Everybody is cut off from everybody.
@@ -40,12 +40,12 @@ steps:
     say: B and C see each other.
   - expect: { leader: C }
     say: B has voted for C, which does not hold the write. Before, it would have refused.
-  - expect: { value: { key: colour, absent: true } }
+  - expect: { value: { key: choice, absent: true } }
     say: A linearizable read says that there is no such key. The write that was acknowledged is lost.
   - expect: { value: { key: early, is: 1 } }
     say: What C held is there.
 
 expect:
   - leader: C
-  - value: { key: colour, absent: true, of: [B, C] }
+  - value: { key: choice, absent: true, of: [B, C] }
     say: No node failed for longer than a restart, and an acknowledged write is gone.

@@ -20,59 +20,59 @@ seed: 1
 
 steps:
   - campaign: { node: n1, forced: true }
-    say: Timeouts are so long here that nobody stands for election without being told to. S1 is told.
+    say: Timeouts are so long here that nobody stands for election without being told to. n1 is told.
   - when: { leader: agreed }
-    say: S1 leads term 1.
-  - pick: { S1: n1, S2: n2, S3: n3, S4: n4 }
+    say: n1 leads term 1.
+  - when: { leader: n1 }
     say: Four nodes, of which three decide.
-  - set: { key: colour, value: green }
+  - set: { key: choice, value: juice }
     say: The group works.
   - when: { logs: equal }
     say: Everybody has the same log.
-  - addNode: S5
+  - addNode: N
     say: A fifth node starts.
-  - partition: [[S1, S5], [S2, S3, S4]]
-    say: S1 is cut off with the new node.
+  - partition: [[n1, N], [n2, n3, n4]]
+    say: n1 is cut off with the new node.
   - mark: before
-  - members: { add: S5, atOnce: true, via: S1, timeout: 100ms, outcome: unknown }
-    say: S1 lets S5 in. Its membership of five nodes counts for S1 and S5, whose logs hold it, and is committed by nobody.
-  - expect: { log: { of: S5, since: before, atLeast: 3 } }
+  - members: { add: N, atOnce: true, via: n1, timeout: 100ms, outcome: unknown }
+    say: n1 lets n5 in. Its membership of five nodes counts for n1 and n5, whose logs hold it, and is committed by nobody.
+  - expect: { log: { of: N, since: before, atLeast: 3 } }
     within: 0s
-    say: S5 has the whole log, and the entry with the new membership.
-  - campaign: { node: S2, forced: true }
+    say: n5 has the whole log, and the entry with the new membership.
+  - campaign: { node: n2, forced: true }
     say: The other three of four elect a leader in term 2.
-  - when: { leader: S2 }
-    say: S2 leads term 2. S3 and S4 have voted for it.
-  - cut: { from: S2, to: S4 }
-    say: At this very moment S4 ceases to hear S2, so it holds no entry of term 2.
-  - members: { remove: S1, via: S2, timeout: 500ms, outcome: refused }
-    say: S2 is asked to remove S1. It has committed nothing in term 2, for two of four hold its first entry, and refuses.
-  - expect: { voters: [S1, S2, S3, S4] }
+  - when: { leader: n2 }
+    say: n2 leads term 2. n3 and n4 have voted for it.
+  - cut: { from: n2, to: n4 }
+    say: At this very moment n4 ceases to hear n2, so it holds no entry of term 2.
+  - members: { remove: n1, via: n2, timeout: 500ms, outcome: refused }
+    say: n2 is asked to remove n1. It has committed nothing in term 2, for two of four hold its first entry, and refuses.
+  - expect: { voters: [n1, n2, n3, n4] }
     within: 0s
     say: So its membership is the old one.
-  - partition: [[S1, S4, S5], [S2, S3]]
-    say: Now S4 is with S1 and S5.
-  - stepDown: S1
-    say: S1, which still leads term 1, becomes a follower.
-  - campaign: { node: S1, forced: true }
-    say: In term 2 S4 has voted for S2.
-  - campaign: { node: S1, forced: true }
-    say: In term 3 it votes for S1, whose log is longer than its own.
-  - when: { leader: S1 }
-    say: S1, S4 and S5 are three of five.
-  - set: { key: colour, value: red, via: S1 }
+  - partition: [[n1, n4, N], [n2, n3]]
+    say: Now n4 is with n1 and n5.
+  - stepDown: n1
+    say: n1, which still leads term 1, becomes a follower.
+  - campaign: { node: n1, forced: true }
+    say: In term 2 n4 has voted for n2.
+  - campaign: { node: n1, forced: true }
+    say: In term 3 it votes for n1, whose log is longer than its own.
+  - when: { leader: n1 }
+    say: n1, n4 and n5 are three of five.
+  - set: { key: choice, value: tea, via: n1 }
     say: They commit.
-  - set: { key: colour, value: blue, via: S2, timeout: 200ms, outcome: unknown }
-    say: S2 and S3 are two of four and commit nothing.
+  - set: { key: choice, value: milk, via: n2, timeout: 200ms, outcome: unknown }
+    say: n2 and n3 are two of four and commit nothing.
   - heal: network
-    say: The network is whole. S2 and S3 follow.
+    say: The network is whole. n2 and n3 follow.
 
 expect:
   - leader: agreed
   - logs: equal
-  - voters: [S1, S2, S3, S4, S5]
+  - voters: [n1, n2, n3, n4, N]
     say: The membership of the first leader has come back, as it may.
-  - value: { key: colour, is: red, of: all }
+  - value: { key: choice, is: tea, of: all }
   - writes: kept
   - safety: holds
   - history: linearizable

@@ -25,7 +25,7 @@ steps:
   - mark: away
   - expect: { acknowledged: { since: away, atLeast: 100 } }
     say: The other two are a majority, and go on.
-  - set: { key: colour, value: green }
+  - set: { key: choice, value: juice }
     say: One more write that F does not get.
   - snapshot: all
     stop: snapshot
@@ -40,7 +40,7 @@ steps:
     say: F starts again. The entry that it needs next is in no log any more.
   - expect: { snapshot: { of: F, atLeast: 100 } }
     say: The leader sends its snapshot, in pieces of 64 bytes.
-  - expect: { value: { key: colour, is: green, of: F } }
+  - expect: { value: { key: choice, is: juice, of: F } }
     say: F has what was written while it was away.
   - mark: back
   - expect: { commit: { of: F, since: back, atLeast: 20 } }
@@ -49,7 +49,7 @@ steps:
 expect:
   - leader: agreed
   - logs: equal
-  - value: { key: colour, is: green, of: all }
+  - value: { key: choice, is: juice, of: all }
     say: Also where no entry says so any more.
   - writes: kept
   - safety: holds

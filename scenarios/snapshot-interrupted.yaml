@@ -24,7 +24,7 @@ steps:
   - mark: away
   - expect: { acknowledged: { since: away, atLeast: 200 } }
     say: The other two go on.
-  - set: { key: colour, value: green }
+  - set: { key: choice, value: juice }
     say: One more write that F does not get.
   - snapshot: all
     say: Both write their state down, and remove the entries.
@@ -50,7 +50,7 @@ steps:
   - expect: { snapshot: { of: F, atLeast: 200 } }
     within: 30s
     say: F has the whole snapshot.
-  - expect: { value: { key: colour, is: green, of: F } }
+  - expect: { value: { key: choice, is: juice, of: F } }
     say: And with it what was written while it was away.
   - restart: L
     say: The old leader follows.
@@ -58,7 +58,7 @@ steps:
 expect:
   - leader: agreed
   - logs: equal
-  - value: { key: colour, is: green, of: all }
+  - value: { key: choice, is: juice, of: all }
   - writes: kept
   - safety: holds
   - history: linearizable

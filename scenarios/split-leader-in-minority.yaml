@@ -17,7 +17,7 @@ workload: { clients: 3, keys: 4, think: 10ms, reads: 0.3, via: any, timeout: 500
 steps:
   - when: { leader: agreed }
     say: Five nodes have a leader, and three clients read and write.
-  - set: { key: colour, value: green }
+  - set: { key: choice, value: juice }
     say: With the network whole, a write is acknowledged at once.
   - pick: { L: leader, F: follower, majority: others }
     say: L leads. F will be on its side of the network, and the other three on the other side.
@@ -30,30 +30,30 @@ steps:
   - wait: 100ms
   - mark: split
     say: What was under way when the network split has arrived by now, or never will.
-  - set: { key: colour, value: red, via: L, timeout: 50ms, outcome: [unknown, dropped, notLeader] }
-    stop: red
-    ask: A client asks L to write red. What answer will it get?
-    say: L appends red to its log. It cannot reach a majority, so the client gets no answer.
+  - set: { key: choice, value: tea, via: L, timeout: 50ms, outcome: [unknown, dropped, notLeader] }
+    stop: tea
+    ask: A client asks L to write tea. What answer will it get?
+    say: L appends tea to its log. It cannot reach a majority, so the client gets no answer.
   - expect: { log: { of: L, since: split, atLeast: 1 } }
-    say: Red is in the log of L all the same. To be in a log is not to be committed.
+    say: Tea is in the log of L all the same. To be in a log is not to be committed.
   - expect: { leader: { not: L } }
     stop: election
     ask: Three nodes hear no leader any more. Can they elect one without L?
     say: Yes. Three of five are a majority, and elect a leader in a higher term.
     notes: |
       For a while two nodes believe that they lead, in different terms. Only one of them can commit anything.
-  - set: { key: colour, value: blue }
-    say: A client of the larger side writes blue, and gets its answer.
+  - set: { key: choice, value: milk }
+    say: A client of the larger side writes milk, and gets its answer.
   - expect: { acknowledged: { since: split, atLeast: 30 } }
     say: Clients that reach the majority go on writing.
   - expect: { commit: { of: [L, F], since: split, exactly: 0 } }
     say: The smaller side has committed nothing since the split.
   - heal: network
     stop: heal
-    ask: The network is about to heal. L has red in its log, the others have blue. Which one stays?
+    ask: The network is about to heal. L has tea in its log, the others have milk. Which one stays?
     say: The network is whole again. L and F hear of the higher term, and take the log of the new leader.
     notes: |
-      No client was told that red is written, so Raft may replace it.
+      No client was told that tea is written, so Raft may replace it.
   - when: { leader: agreed }
     say: All five follow one leader again.
   - wait: 300ms
@@ -62,8 +62,8 @@ expect:
   - leader: agreed
   - logs: equal
     say: All logs are equal. The entries that only L and F had are replaced.
-  - value: { key: colour, is: blue, of: all }
-    say: Blue was acknowledged and is everywhere. Red was not, and is nowhere.
+  - value: { key: choice, is: milk, of: all }
+    say: Milk was acknowledged and is everywhere. Tea was not, and is nowhere.
   - writes: kept
   - safety: holds
   - history: linearizable

@@ -26,7 +26,7 @@ steps:
     say: E leads term 1.
   - pick: { E: n1, F: n2, B: n3, C: n4, D: n5 }
     say: Five nodes. The disk of F is the one that matters.
-  - set: { key: colour, value: green }
+  - set: { key: choice, value: juice }
     say: The group works.
   - when: { logs: equal }
     say: Everybody has the same log.
@@ -35,12 +35,12 @@ steps:
     say: E and F are cut off from the others.
   - disk: { node: F, latency: 500ms }
     say: From here on every write of F takes half a second.
-  - set: { key: colour, value: orange, via: E, background: true, timeout: 1s }
-    say: A client asks E to write orange.
+  - set: { key: choice, value: coffee, via: E, background: true, timeout: 1s }
+    say: A client asks E to write coffee.
   - when: { copies: { entry: start+1, term: 1, exactly: 2 } }
     say: F has got it and has begun to write it down.
-  - set: { key: colour, value: red, via: E, background: true, timeout: 1s }
-    say: Another client asks E to write red.
+  - set: { key: choice, value: tea, via: E, background: true, timeout: 1s }
+    say: Another client asks E to write tea.
   - when: { copies: { entry: start+2, term: 1, exactly: 2 } }
     say: F has got this, too. It waits for the disk.
   - partition: [[E], [F, B, C, D]]
@@ -48,7 +48,7 @@ steps:
   - campaign: { node: B, forced: true }
     say: B stands for election in term 2.
   - when: { term: { of: F, atLeast: 2 } }
-    say: F has heard of the term, and will write it down together with red.
+    say: F has heard of the term, and will write it down together with tea.
   - cut: { from: F, to: B }
     say: F and B do not see each other for a while.
   - when: { leader: B }
@@ -56,14 +56,14 @@ steps:
   - cut: { from: B, to: D }
     say: D is cut off before it gets anything from B. So B and C are two of five, and F would be the third.
   - wait: 550ms
-    say: The disk of F is done with orange, and writes red and the new term, at one go.
+    say: The disk of F is done with coffee, and writes tea and the new term, at one go.
   - partition: [[E], [F, B, C], [D]]
     say: F hears B.
   - when: { copies: { entry: start+1, term: 2, exactly: 3 } }
-    say: F has put the first entry of term 2 in the place of orange and red. It waits for the disk.
+    say: F has put the first entry of term 2 in the place of coffee and tea. It waits for the disk.
   - mark: race
   - wait: 470ms
-    say: The disk of F is done with red and the term, and has begun to write the entry that stands there now.
+    say: The disk of F is done with tea and the term, and has begun to write the entry that stands there now.
   - expect: { commit: { of: B, since: race, atLeast: 1 } }
     within: 0s
     say: F has taken the completion for that of the entry which stands there now, and has acknowledged it.

@@ -50,7 +50,7 @@ steps:
     say: Z leads term 3.
   - heal: network
     say: The network is whole, and X learns of it.
-  - set: { key: colour, value: green }
+  - set: { key: choice, value: juice }
     say: The group works.
 
 expect:

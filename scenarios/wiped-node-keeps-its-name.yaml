@@ -26,7 +26,7 @@ steps:
     say: Three nodes.
   - isolate: Z
     say: Z is cut off.
-  - set: { key: colour, value: green }
+  - set: { key: choice, value: juice }
     say: X and Y hold the write, and the client is told that it is safe.
   - wipe: Y
     say: Y crashes, and its disk is lost.
@@ -38,7 +38,7 @@ steps:
     say: Z stands for election. Its log does not hold the write.
   - when: { role: { of: Z, is: leader } }
     say: Y, which would have refused, has forgotten why, and votes for it.
-  - expect: { value: { key: colour, absent: true } }
+  - expect: { value: { key: choice, absent: true } }
     say: A linearizable read says that there is no such key.
   - heal: network
     say: X comes back, in a lower term than Z.
@@ -46,6 +46,6 @@ steps:
     say: It follows Z. It knows that its entry is committed and does not remove it, so the two can never agree again.
 
 expect:
-  - value: { key: colour, absent: true, of: [Y, Z] }
+  - value: { key: choice, absent: true, of: [Y, Z] }
     say: The acknowledged write is gone from a majority.
   - safety: { violated: leaderCompleteness }

@@ -18,7 +18,7 @@ workload: { clients: 2, keys: 3, think: 10ms, reads: 0.3, timeout: 500ms }
 steps:
   - when: { leader: agreed }
     say: Three nodes have a leader.
-  - set: { key: colour, value: green }
+  - set: { key: choice, value: juice }
     say: A write that F, too, may have promised to keep.
   - pick: { L: leader, F: follower, G: follower }
     say: F is the one that will lose its disk.
@@ -36,7 +36,7 @@ steps:
     say: The group forgets F and lets R learn. When R has caught up, it votes.
   - expect: { voters: [L, G, R] }
     say: There are three voters again.
-  - expect: { value: { key: colour, is: green, of: R } }
+  - expect: { value: { key: choice, is: juice, of: R } }
     say: R has the whole log.
   - crash: G
     say: Another node ends, this time with its disk.
@@ -49,7 +49,7 @@ steps:
 expect:
   - leader: agreed
   - logs: equal
-  - value: { key: colour, is: green, of: all }
+  - value: { key: choice, is: juice, of: all }
   - writes: kept
   - safety: holds
   - history: linearizable

@@ -113,7 +113,7 @@ public sealed class ScenarioCommandTests
     {
         Raft run = await Raft.RunAsync(Nobody, ["scenario", "run", "figure-8", .. options]);
 
-        run.EndsWith(1).Says("raft: figure-8 does not hold with seed 1: expected that the commit index of S1 is at most 2");
+        run.EndsWith(1).Says("raft: figure-8 does not hold with seed 1: expected that the commit index of n1 is at most 2");
         Assert.Equal("simulated world, 5 nodes, seed 1, rule broken: commit-earlier-term", run.Lines[1]);
     }
 
