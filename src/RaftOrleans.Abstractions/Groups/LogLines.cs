@@ -16,7 +16,7 @@ public static class LogLines
             return entry.Kind switch
             {
                 EntryKind.Command => machine.Describe(entry.Command),
-                EntryKind.NoOp => "NO-OP",
+                EntryKind.NoOp => "no-op",
                 EntryKind.Membership => $"MEMBERS {MembershipCodec.Decode(entry.Command)}",
                 EntryKind.OpenSession => "OPEN SESSION",
                 EntryKind.KeepSessionAlive => $"KEEP SESSION {SessionCommand.Decode(entry.Command).Session}",

@@ -8,8 +8,8 @@ namespace RaftOrleans.Web.Dashboard;
 /// functions, one of them <c>detach</c>.
 /// </summary>
 /// <remarks>
-/// The component may be gone before its script is loaded, and the browser at any time. Neither is an error: an exception would end the
-/// page.
+/// The component may be gone before its script is loaded, and the browser at any time. Neither is an error. A script that fails leaves
+/// its component without motion, and is reported in the browser's console: an exception would end the whole page.
 /// </remarks>
 internal sealed class ElementScript<T>(IJSRuntime runtime, string file, T component) : IAsyncDisposable
     where T : class
@@ -55,15 +55,22 @@ internal sealed class ElementScript<T>(IJSRuntime runtime, string file, T compon
         }
     }
 
-    private static async Task TryAsync(Func<Task> call)
+    private async Task TryAsync(Func<Task> call)
     {
         try
         {
-            await call();
+            try
+            {
+                await call();
+            }
+            catch (JSException failure) when (!_isOver)
+            {
+                await runtime.InvokeVoidAsync("console.error", $"{file} failed: {failure.Message}");
+            }
         }
-        catch (JSDisconnectedException)
+        catch (Exception gone) when (gone is JSDisconnectedException or JSException or OperationCanceledException)
         {
-            // The browser has gone.
+            // The component or the browser has gone, or the browser did not answer in time.
         }
     }
 }

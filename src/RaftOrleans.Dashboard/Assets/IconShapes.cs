@@ -35,6 +35,7 @@ internal static class IconShapes
         ["hub"] = $"{Circle(12, 12, 3)}{Circle(12, 4, 1.5)}{Circle(5, 18.5, 1.5)}{Circle(19, 18.5, 1.5)}M12 9V5.5M10 14.5L6 17.5M14 14.5L18 17.5",
         ["keyboard"] = "M3 6H21V18H3ZM7 10V10.01M12 10V10.01M17 10V10.01M8 14H16",
         ["link"] = "M9.5 14.5L14.5 9.5M11 7.5L13 5.5A3.9 3.9 0 0 1 18.5 11L16.5 13M13 16.5L11 18.5A3.9 3.9 0 0 1 5.5 13L7.5 11",
+        ["menu"] = "M4 7H20M4 12H20M4 17H20",
         ["monitoring"] = "M4 20V12M9.3 20V7M14.7 20V14M20 20V4",
         ["pause"] = "M8.5 5V19M15.5 5V19",
         ["play_arrow"] = "M8 5L19 12L8 19Z",

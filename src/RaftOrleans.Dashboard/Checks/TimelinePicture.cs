@@ -71,7 +71,7 @@ public sealed partial record TimelinePicture(string Svg, int Answered, int Faile
     private static IEnumerable<ChartBand> Bands(GroupPast past) =>
     [
         .. past.Reigns.Select(reign => new ChartBand(
-            reign.From.Ticks, reign.To.Ticks, $"{reign.Node} leads term {reign.Term}", ReportColor.Leader)),
-        .. past.Faults.Select(fault => new ChartBand(fault.From.Ticks, fault.To.Ticks, GroupPast.Describe(fault))),
+            reign.From.Ticks, reign.To.Ticks, past.Names.In($"{reign.Node} leads term {reign.Term}"), ReportColor.Leader)),
+        .. past.Faults.Select(fault => new ChartBand(fault.From.Ticks, fault.To.Ticks, past.Names.In(GroupPast.Describe(fault)))),
     ];
 }

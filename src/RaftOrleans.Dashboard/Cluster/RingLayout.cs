@@ -13,14 +13,22 @@ public sealed partial class RingLayout
     private const double MaxNodeRadius = 46;
 
     private readonly Dictionary<NodeId, (double X, double Y)> _places = [];
+    private readonly List<NodeId> _order;
 
     /// <param name="dropped">A node that the user has dragged to another side, and its place: the ring turns to keep it there.</param>
     public RingLayout(IReadOnlyList<IReadOnlyList<NodeId>> sides, (NodeId Node, double X, double Y)? dropped = null)
+        : this(sides, dropped, isTight: false)
     {
-        int nodes = sides.Sum(static side => side.Count);
+    }
+
+    /// <param name="isTight">Whether a small group stands closer together, which makes its nodes larger in a picture that it fills.</param>
+    internal RingLayout(IReadOnlyList<IReadOnlyList<NodeId>> sides, (NodeId Node, double X, double Y)? dropped, bool isTight)
+    {
+        _order = [.. sides.SelectMany(static side => side)];
+        int nodes = _order.Count;
         double gap = sides.Count > 1 ? Gap : 0;
         double slots = nodes + (gap * sides.Count);
-        double radius = nodes == 1 ? 0 : nodes <= 4 ? 190 : 225;
+        double radius = nodes == 1 ? 0 : isTight && nodes <= 5 ? (nodes == 5 ? 185 : 160) : nodes <= 4 ? 190 : 225;
         NodeRadius = nodes <= 1 ? MaxNodeRadius : Math.Min(MaxNodeRadius, radius * Math.Sin(Math.PI / slots) * 0.62);
         Dictionary<NodeId, double> angles = [];
         double slot = 0;
@@ -45,7 +53,38 @@ public sealed partial class RingLayout
 
     public double NodeRadius { get; }
 
+    /// <summary>The place of a client: the middle, from where it reaches every node without crossing another. A single node stands there itself.</summary>
+    public (double X, double Y) Client => (_places.Count == 1 ? Centre - 220 : Centre, Centre);
+
     public (double X, double Y) Of(NodeId node) => _places[node];
+
+    /// <summary>The smallest rectangle around the nodes with their crowns and labels, and around the client.</summary>
+    internal (double X, double Y, double Width, double Height) Bounds()
+    {
+        (double X, double Y)[] places = [.. _places.Values, Client];
+        (double beside, double above) = (NodeRadius + 28, NodeRadius + 40);
+        (double left, double top) = (places.Min(static place => place.X) - beside, places.Min(static place => place.Y) - above);
+        return (left, top, places.Max(static place => place.X) + beside - left, places.Max(static place => place.Y) + above - top);
+    }
+
+    /// <summary>Divides a side into rows of neighbours on the ring, so that its colour covers no node of another side.</summary>
+    internal IEnumerable<IReadOnlyList<NodeId>> Neighbourhoods(IReadOnlyList<NodeId> side)
+    {
+        int other = Math.Max(0, _order.FindIndex(node => !side.Contains(node)));
+        List<NodeId> row = [];
+        foreach (NodeId node in _order.Skip(other).Concat(_order.Take(other)).Append(NodeId.None))
+        {
+            if (side.Contains(node))
+            {
+                row.Add(node);
+            }
+            else if (row.Count > 0)
+            {
+                yield return row;
+                row = [];
+            }
+        }
+    }
 }
 
 /// <summary>The sides of a network: nodes that reach each other, directly or over others.</summary>

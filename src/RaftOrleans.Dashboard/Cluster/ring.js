@@ -6,6 +6,9 @@ const svgNamespace = "http://www.w3.org/2000/svg";
 // Duration of a flight on the screen. At the speed of a real network users would see nothing.
 const flightSeconds = 0.55;
 
+// A node glides two thirds of the way to its new place in this time.
+const glideMs = 110;
+
 // Every link has twenty heartbeats a second; the ring shows one now and then.
 const routineSeconds = 0.9;
 const routine = new Set(["heartbeat", "append", "reply"]);
@@ -38,6 +41,7 @@ export function attach(svg, page) {
   const lastShown = new Map();
   let frame = null;
   let receivedAt = 0;
+  let drawnAt = 0;
   let timeoutId = 0;
   let isFirst = true;
   let drag = null;
@@ -110,14 +114,22 @@ export function attach(svg, page) {
     flights.set(key, { message, started, dot, first, seenAt: frame.time, progress: 0 });
   }
 
+  // Each write makes the browser paint again, also if the value is the same.
+  function set(element, name, value) {
+    if (element && element.getAttribute(name) !== value) {
+      element.setAttribute(name, value);
+    }
+  }
+
   function draw(now) {
     if (frame) {
       drawNodes(now);
       drawLinks();
       drawSides();
       drawFlights(now);
-      svg.classList.add("placed");
+      svg.classList.toggle("placed", true);
     }
+    drawnAt = now;
     timeoutId = requestAnimationFrame(draw);
   }
 
@@ -129,13 +141,13 @@ export function attach(svg, page) {
     const time = timeAt(now);
     for (const [id, place] of places) {
       const target = drag?.id === id && drag.isFar ? drag : place.target;
-      const pace = calm.matches ? 1 : 0.14;
+      const pace = calm.matches ? 1 : 1 - Math.exp((drawnAt - now) / glideMs);
       place.x += (target.x - place.x) * pace;
       place.y += (target.y - place.y) * pace;
-      place.node.setAttribute("transform", `translate(${place.x.toFixed(1)} ${place.y.toFixed(1)})`);
+      set(place.node, "transform", `translate(${place.x.toFixed(1)} ${place.y.toFixed(1)})`);
       const stands = frame.timers[id];
       const left = stands === undefined ? 0 : Math.min(1, Math.max(0, (stands - time) / frame.timeout));
-      place.timer?.setAttribute("stroke-dasharray", `${left.toFixed(3)} 1`);
+      set(place.timer, "stroke-dasharray", `${left.toFixed(3)} 1`);
     }
   }
 
@@ -166,7 +178,7 @@ export function attach(svg, page) {
   function drawSides() {
     for (const side of svg.querySelectorAll("path.side")) {
       const members = side.dataset.members.split(" ").map(id => places.get(id)).filter(Boolean);
-      side.setAttribute("d", `M${members.map(place => `${place.x.toFixed(1)} ${place.y.toFixed(1)}`).join("L")}Z`);
+      set(side, "d", `M${members.map(place => `${place.x.toFixed(1)} ${place.y.toFixed(1)}`).join("L")}Z`);
     }
   }
 
@@ -193,7 +205,7 @@ export function attach(svg, page) {
       // Each direction has its side of the link, so that request and answer do not cover each other.
       const x = from.x + (to.x - from.x) * flight.progress - (to.y - from.y) / length * 8;
       const y = from.y + (to.y - from.y) * flight.progress + (to.x - from.x) / length * 8;
-      flight.dot.setAttribute("transform", `translate(${x.toFixed(1)} ${y.toFixed(1)})`);
+      set(flight.dot, "transform", `translate(${x.toFixed(1)} ${y.toFixed(1)})`);
     }
   }
 

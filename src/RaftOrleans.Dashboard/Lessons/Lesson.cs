@@ -199,6 +199,9 @@ public sealed record LessonLine(string Words, string? Section = null, bool? Hold
 
     /// <summary>The event of the node that it tells, as in a trace; null for other lines.</summary>
     internal string? Event { get; init; }
+
+    /// <summary>The message that it tells, or null. Without a receiver it goes to the other nodes of the line, or to all if it names none.</summary>
+    internal NamedMessage? Message { get; init; }
 }
 
 /// <summary>The speed at which a lesson plays: users need time to see messages and to read.</summary>

@@ -42,7 +42,7 @@ public sealed partial class LessonNarrator(bool isBusy, bool isAlone = false, bo
 
             if (Tell(step, atOnce) is { } line)
             {
-                lines.Add(line with { Event = step.Event });
+                lines.Add(line with { Event = step.Event, Message = LessonSpotlight.MessageOf(step) });
             }
         }
 

@@ -21,14 +21,11 @@ public sealed record LogWindow(long First, int Columns, IReadOnlyList<LogRow> Ro
         .ThenByDescending(static node => node.LastIndex)
         .FirstOrDefault();
 
-    /// <summary>The same part at an earlier moment, when its latest entries were not there.</summary>
+    /// <summary>The same part at an earlier moment. Of the entries that came after the status, only a leader has its own.</summary>
     public LogWindow At(GroupStatus status) => new(
         First,
         Columns,
-        [
-            .. Rows.Where(row => status.Nodes.Any(node => node.Id == row.Node.Id)).Select(row =>
-                row with { Node = status.Node(row.Node.Id), Lines = [.. row.Lines.Where(line => line.Timestamp <= status.Time)] }),
-        ]);
+        [.. Rows.Where(row => status.Nodes.Any(node => node.Id == row.Node.Id)).Select(row => row.Before(status.Node(row.Node.Id), status.Time))]);
 
     public LogCell Cell(LogRow row, long index)
     {
@@ -54,6 +51,16 @@ public sealed record LogRow(NodeStatus Node, IReadOnlyList<LogLine> Lines, strin
     {
         long place = Lines.Count == 0 ? -1 : index - Lines[0].Index;
         return place >= 0 && place < Lines.Count ? Lines[(int)place] : null;
+    }
+
+    internal LogRow Before(NodeStatus node, TimeSpan time)
+    {
+        LogLine[] lines =
+        [
+            .. Lines.TakeWhile(line => line.Timestamp <= time && (line.Index <= node.LastIndex || (node.Role == Role.Leader && line.Term == node.Term)))
+                .Select(line => line with { Committed = line.Committed && line.Index <= node.CommitIndex }),
+        ];
+        return this with { Node = lines is [.., var last] ? node with { LastIndex = last.Index } : node, Lines = lines };
     }
 }
 

@@ -17,9 +17,9 @@ public static class PanelList
         new("checks", ChecksTexts.Title, "fact_check", typeof(ChecksPanel), PanelPlace.Page),
         new("charts", ChartsTexts.Title, "monitoring", typeof(ChartsPanel), PanelPlace.Page),
         new("groups", GroupTexts.Title, "tune", typeof(GroupsPanel), PanelPlace.Page) { IsApart = true },
-        new("scenarios", ScenarioTexts.Title, "school", typeof(ScenariosPanel), PanelPlace.Page) { IsApart = true, HasLessons = true },
-        new("search", SearchTexts.Title, "bug_report", typeof(SearchPanel), PanelPlace.Page) { IsApart = true, HasLessons = true },
-        new("compare", ComparisonTexts.Title, "compare_arrows", typeof(ComparisonPanel), PanelPlace.Page) { IsApart = true },
+        new("scenarios", ScenarioTexts.Title, "school", typeof(ScenariosPanel), PanelPlace.Page) { IsApart = true, IsCalm = true, HasLessons = true },
+        new("search", SearchTexts.Title, "bug_report", typeof(SearchPanel), PanelPlace.Page) { IsApart = true, IsCalm = true, HasLessons = true },
+        new("compare", ComparisonTexts.Title, "compare_arrows", typeof(ComparisonPanel), PanelPlace.Page) { IsApart = true, IsCalm = true },
         new("lights", ChecksTexts.Strip, "traffic", typeof(ChecksStrip), PanelPlace.Strip),
         new("time", TimeTexts.Title, "schedule", typeof(TimeStrip), PanelPlace.Strip)
         {
@@ -45,7 +45,7 @@ public sealed record PanelDescription(string Name, string Title, string Icon, Ty
     /// <summary>Whether it works without a group.</summary>
     public bool IsApart { get; init; }
 
-    /// <summary>Whether it is shown without the strips. Their keys work all the same.</summary>
+    /// <summary>Whether it is shown without the strips, as pages about other runs than the live one are. Their keys work all the same.</summary>
     public bool IsCalm { get; init; }
 
     /// <summary>Whether a lesson takes its place, if the address names one.</summary>

@@ -42,7 +42,12 @@ public sealed class RunAnimation
     }
 
     /// <returns>The text of the file.</returns>
-    public static string Draw(SpaceTimeWindow window, IReadOnlyList<NodeId> nodes) => new RunAnimation(window, nodes).Draw();
+    public static string Draw(SpaceTimeWindow window, IReadOnlyList<NodeId> nodes) => Draw(window, nodes, default);
+
+    internal static string Draw(SpaceTimeWindow window, IReadOnlyList<NodeId> nodes, NodeNames names) =>
+        new RunAnimation(window, nodes) { Names = names }.Draw();
+
+    private NodeNames Names { get; init; }
 
     private string Draw()
     {
@@ -135,7 +140,7 @@ public sealed class RunAnimation
         };
         string body = $"<path class=\"{span.Class}\" d=\"{NodeLook.OutlineOf(corners, _layout.NodeRadius)}\"/>";
         _svg.Append($"<g transform=\"translate({N(x)} {N(y)})\" opacity=\"{(begin <= 0 ? 1 : 0)}\">{body}")
-            .Append($"<text class=\"name\" y=\"-1\">{span.Node}</text><text class=\"term\" y=\"17\">{(span.Class is "crashed" or "paused" ? span.Class : ClusterTexts.Term(span.Term))}</text>")
+            .Append($"<text class=\"name\" y=\"-1\">{Names.Name(span.Node)}</text><text class=\"term\" y=\"17\">{(span.Class is "crashed" or "paused" ? span.Class : ClusterTexts.Term(span.Term))}</text>")
             .Append($"{Visible(begin, end)}</g>\n");
     }
 
@@ -146,7 +151,7 @@ public sealed class RunAnimation
         foreach ((Happening happening, int place) in told.Select(static (happening, place) => (happening, place)))
         {
             double end = place + 1 < told.Length ? At(told[place + 1].Step.Time) : 1;
-            Text(Size / 2, Size + 14, "18", SpaceTimeTexts.Describe(happening), At(happening.Step.Time), end);
+            Text(Size / 2, Size + 14, "18", Names.In(SpaceTimeTexts.Describe(happening)), At(happening.Step.Time), end);
         }
 
         for (int i = 0; i < Clocks; i++)

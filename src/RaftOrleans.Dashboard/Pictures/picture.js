@@ -11,7 +11,7 @@ const geometry = [
 const notInXml = /[^\t\n\r\u0020-\uD7FF\uE000-\uFFFD\u{10000}-\u{10FFFF}]/gu;
 
 export function save(selector, name) {
-  saveText(new XMLSerializer().serializeToString(inLight(() => draw(document.querySelector(selector)))), name);
+  saveText(new XMLSerializer().serializeToString(inLight(() => draw([...document.querySelectorAll(selector)]))), name);
 }
 
 export function saveText(text, name) {
@@ -63,11 +63,19 @@ function make(name, attributes = {}) {
   return element;
 }
 
-function draw(source) {
-  const box = source.getBoundingClientRect();
-  const svg = make("svg", { viewBox: `0 0 ${Math.ceil(box.width)} ${Math.ceil(box.height)}`, width: Math.ceil(box.width), height: Math.ceil(box.height) });
+// Draws the parts of a picture, such as its title and its legend, one below the other.
+function draw(parts) {
+  const gap = 8;
+  const boxes = parts.map(part => part.getBoundingClientRect());
+  const width = Math.ceil(Math.max(...boxes.map(box => box.width)));
+  const height = Math.ceil(boxes.reduce((sum, box) => sum + box.height + gap, -gap));
+  const svg = make("svg", { viewBox: `0 0 ${width} ${height}`, width, height });
   svg.append(make("rect", { width: "100%", height: "100%", fill: "#ffffff" }));
-  drawElement(source, box, svg);
+  let top = 0;
+  parts.forEach((part, place) => {
+    drawElement(part, { left: boxes[place].left, top: boxes[place].top - top }, svg);
+    top += boxes[place].height + gap;
+  });
   return svg;
 }
 

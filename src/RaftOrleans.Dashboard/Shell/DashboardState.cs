@@ -53,6 +53,9 @@ public sealed class DashboardState : IDisposable
     /// <summary>The group now; null before the first look.</summary>
     public GroupSample? Sample => _watch?.Latest;
 
+    /// <summary>How the group names its nodes.</summary>
+    public NodeNames Names => NodeNames.Of(Sample?.Status);
+
     /// <summary>The last two minutes of the group, oldest first.</summary>
     public IReadOnlyList<GroupSample> History => _watch?.History ?? [];
 

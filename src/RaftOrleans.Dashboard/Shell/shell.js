@@ -66,6 +66,45 @@ const dashboard = window.dashboard = {
     }
   },
 
+  setTitle(title) {
+    document.title = title;
+  },
+
+  // The button that continues a story or a lesson, if the page has one.
+  mainButton(within = document) {
+    return within.querySelector("[data-main]:enabled");
+  },
+
+  skipToContent() {
+    (dashboard.mainButton() ?? document.getElementById("main")).focus();
+  },
+
+  // The button that opens the navigation disappears, so the focus must move.
+  focusNavigation() {
+    document.querySelector(".shell").classList.add("opened");
+    document.querySelector(".pages a").focus();
+  },
+
+  // The first Tab leads to the main button. When that is replaced or disabled, the focus waits beside it and goes to the next one.
+  guideFocus() {
+    let place = null;
+    document.addEventListener("pointerdown", () => place = null, true);
+    document.addEventListener("keydown", event => {
+      const main = dashboard.mainButton();
+      if (event.key === "Tab" && !event.shiftKey && main && document.activeElement === document.body && !dashboard.isDialogOpen()) {
+        event.preventDefault();
+        main.focus();
+      }
+      place = document.activeElement.closest("[data-keeps-focus]");
+    }, true);
+    new MutationObserver(() => {
+      const focused = document.activeElement;
+      if (place?.isConnected && (focused === document.body || focused === place || focused.disabled)) {
+        (dashboard.mainButton(place) ?? place).focus({ preventScroll: true });
+      }
+    }).observe(document.body, { subtree: true, childList: true, attributeFilter: ["disabled"] });
+  },
+
   // The browser keeps the focus in it, and closes it with Escape.
   openDialog(dialog) {
     if (!dialog.open) {
@@ -87,6 +126,7 @@ const dashboard = window.dashboard = {
   // Reports keys. A focused button keeps its own.
   listen(page) {
     document.getElementById("connecting")?.remove();
+    dashboard.guideFocus();
 
     // A control loses the focus after a click by mouse or finger: Space must stop time, not crash the next leader.
     let isByHand = false;

@@ -12,13 +12,16 @@ public sealed record SpaceTimeScale(IReadOnlyList<NodeId> Nodes, TimeSpan Origin
     /// <summary>Usual width of the picture in pixels; browsers show more or less.</summary>
     public const double Width = 1000;
 
+    /// <summary>A <see cref="Lane"/> for pictures that share the window with others.</summary>
+    internal const double NarrowLane = 52;
+
     private const double Top = 40;
     private const double MostHeight = 430;
 
     private static readonly double[] Steps = [10, 5, 2, 1, 0.5, 0.2, 0.1, 0.05, 0.02, 0.01, 0.005, 0.002, 0.001];
 
     /// <summary>Pixels from a lane to the next.</summary>
-    public double Lane { get; } = Math.Clamp(MostHeight / Math.Max(1, Nodes.Count), 30, 78);
+    public double Lane { get; init; } = Math.Clamp(MostHeight / Math.Max(1, Nodes.Count), 30, 78);
 
     public double Height => Top + (Nodes.Count * Lane);
 
@@ -99,7 +102,9 @@ public sealed class SpaceTimeLabels
             labels.Add(("term", (span.From.Ticks * 100) + span.Node.Number), scale.X(span.From) + 4, scale.Y(span.Node) - 8, ClusterTexts.Term(span.Term), "term");
         }
 
-        foreach (Flight flight in window.Flights.Where(flight => isClose && !flight.IsRoutine))
+        // A message to several nodes at once needs only one label.
+        foreach (Flight flight in window.Flights.Where(flight => isClose && !flight.IsRoutine)
+            .DistinctBy(static flight => (flight.Message.From, flight.Sent, SpaceTimeTexts.Label(flight.Message))))
         {
             labels.Add(flight, window.To);
         }

@@ -25,7 +25,7 @@ internal sealed class StartActions(DashboardState state, GroupActions actions, R
             case StartStep.Crash when group.Leader is { } leader:
                 return state.Group.CrashAsync(leader.Id);
             case StartStep.Cut when group.Split() is { } sides:
-                return state.Group.PartitionAsync([sides.Small, sides.Large]);
+                return CutAsync(group, [sides.Small, sides.Large]);
             case StartStep.Restart:
                 return actions.BringBackAsync();
             case StartStep.Heal:
@@ -35,6 +35,12 @@ internal sealed class StartActions(DashboardState state, GroupActions actions, R
                 Write(group.LeaderOfMost);
                 return Task.CompletedTask;
         }
+    }
+
+    private async Task CutAsync(StartGroup group, IReadOnlyList<IReadOnlyList<NodeId>> sides)
+    {
+        await state.Group.PartitionAsync(sides);
+        Write(group.WritesAtSplit ? group.Leader : null);
     }
 
     /// <summary>Lets time run. The copy of a run belongs to this page alone, so its time may be slow from the beginning.</summary>

@@ -69,6 +69,12 @@ public sealed class StartGroup
     /// <summary>The votes that a leader needs, and the nodes that a committed entry needs.</summary>
     public int Needed => SafetyRules.Standard.Quorum(Voters);
 
+    /// <summary>
+    /// Whether the client writes to the leader together with the split. With CheckQuorum a leader that is cut off steps down before a user
+    /// could click, and no entry would ever be replaced.
+    /// </summary>
+    public bool WritesAtSplit => Sample is { Options.CheckQuorum: true, Status.StateMachine: StateMachineRegistry.KeyValue };
+
     /// <summary>How many of some nodes vote.</summary>
     public int Count(IEnumerable<NodeId> nodes) => nodes.Count(_members.Voters.Contains);
 
@@ -86,7 +92,8 @@ public sealed class StartGroup
             return null;
         }
 
-        NodeId[] others = [.. Running.Select(static node => node.Id).Where(node => node != leader.Id)];
+        // Those that follow the leader on the ring come first, so that the nodes of each side are neighbours.
+        NodeId[] others = [.. Running.Select(static node => node.Id).Where(node => node != leader.Id).OrderBy(node => (node.Number < leader.Id.Number, node))];
         NodeId[] small = [leader.Id, .. others.Take(others.Length - Needed)];
         return ([.. small.Order()], [.. Sample.Status.Nodes.Select(static node => node.Id).Except(small)]);
     }

@@ -19,6 +19,9 @@ public sealed class StartStory
 
     private StartWrites _writes = new();
 
+    /// <summary>The node that led when the network split. It survives a rewind, because a replay may begin after the split.</summary>
+    private NodeId _beforeSplit;
+
     private enum Topic
     {
         Leader,
@@ -47,7 +50,40 @@ public sealed class StartStory
         NoteWrites(group, logs);
         _before = group;
         StartPlan plan = new(new HashSet<StartChapter>(_done), _topic == Topic.Write && !_writes.Latest!.IsCommitted, _writes.IsInSplit);
-        return new StartScene(Tell(group), plan.Next(group), CanGuess(group) ? [.. group.Running.Select(static node => node.Id)] : [], plan.Done);
+        return new StartScene(Tell(group), plan.Next(group), CanGuess(group) ? [.. group.Running.Select(static node => node.Id)] : [], plan.Done)
+        {
+            Messages = MessagesOf(group),
+            Calls = [.. CallsOf(group)],
+            Replaced = _topic == Topic.Healed && group is { IsSplit: false, LeaderOfMost: not null } && _writes.Rival is { Holders: [] } rival
+                ? (_beforeSplit.WithoutIncarnation(), rival.Index)
+                : null,
+            HasSteppedDown = HasSteppedDown(group),
+        };
+    }
+
+    private IReadOnlyList<NamedMessage> MessagesOf(StartGroup group) => group.LeaderOfMost is not { } leader ? StartMessages.OfElection(group) : _topic switch
+    {
+        Topic.Leader when !group.IsSplit => StartMessages.Heartbeats(group, leader),
+        Topic.Write when _writes.Latest is { IsCommitted: false } entry => StartMessages.Entries(group, leader, entry.Words),
+        Topic.Return or Topic.Healed => StartMessages.Entries(group, leader, ClusterTexts.LegendAppend),
+        _ => [],
+    };
+
+    private IEnumerable<ClientCall> CallsOf(StartGroup group)
+    {
+        ClientCall? stuck = group.IsSplit && _writes.Rival is { } rival && rival.Holders.Contains(_beforeSplit)
+            ? new ClientCall(_beforeSplit, rival.Words, IsAnswered: false)
+            : null;
+        if (stuck is not null)
+        {
+            yield return stuck;
+        }
+
+        if (group.LeaderOfMost is { } leader && (_topic == Topic.Write || stuck is null))
+        {
+            StartEntry? entry = _topic == Topic.Write ? _writes.Latest : null;
+            yield return new ClientCall(leader.Id, entry?.Words, entry?.IsCommitted == true);
+        }
     }
 
     /// <summary>Whether several nodes wait for their timers, and the user has not guessed yet.</summary>
@@ -57,6 +93,7 @@ public sealed class StartStory
     private void NoteLeader(StartGroup group)
     {
         NodeStatus? leader = group.LeaderOfMost;
+        _beforeSplit = group.LeaderOfFew?.Id ?? (group.IsSplit && _before is { IsSplit: false } ? _before.LeaderOfMost?.Id : null) ?? _beforeSplit;
         bool isNew = leader is not null && _leader != (leader.Id, leader.Term);
         if (_before is { } before && before.LeaderOfMost is { } last && (leader is null || isNew))
         {
@@ -155,10 +192,10 @@ public sealed class StartStory
     {
         ({ } kept, { } rival) => StartTexts.Rivals(group, kept, rival),
         ({ } kept, null) => StartTexts.Write(group, kept, leader.Id),
-        (null, { } rival) => StartTexts.Rival(group, rival),
+        _ when HasSteppedDown(group) => StartTexts.SteppedDown(group, leader, _beforeSplit, _writes.Rival),
+        (null, { } rival) when _topic != Topic.Elected || !group.Sample.Options.CheckQuorum => StartTexts.Rival(group, rival),
         _ when group.LeaderOfFew is { } old => StartTexts.TwoLeaders(group, leader, old),
         _ when _topic != Topic.Elected => StartTexts.LeadsOn(leader.Id),
-        _ when HasSteppedDown(group, _election.Lost) => StartTexts.SteppedDown(group, leader, _election.Lost),
         _ => StartTexts.Elected(group, leader, _election),
     };
 
@@ -175,8 +212,9 @@ public sealed class StartStory
     };
 
     /// <summary>Whether a former leader that is cut off has noticed it.</summary>
-    private static bool HasSteppedDown(StartGroup group, NodeId old) =>
-        group.Sample.Options.CheckQuorum && !group.LargeSide!.Contains(old) && group.Running.Any(node => node.Id == old);
+    private bool HasSteppedDown(StartGroup group) => _topic == Topic.Elected
+        && group is { IsSplit: true, Sample.Options.CheckQuorum: true, LeaderOfFew: null, LeaderOfMost: not null, LargeSide: { } side }
+        && !side.Contains(_beforeSplit) && group.Running.Any(node => node.Id == _beforeSplit);
 
     private static bool HasAll(NodeStatus leader, NodeId node) =>
         leader.Peers.FirstOrDefault(peer => peer.Id == node) is { } known && known.MatchIndex == leader.LastIndex;

@@ -49,6 +49,11 @@ public static class ChartsTexts
             : $"{fault} from {begin} to {end} s";
     }
 
+    /// <summary>A fault that the first sample shows already, so that its beginning is unknown.</summary>
+    /// <param name="to">End, in seconds from now; null if it lasts.</param>
+    public static string ShadeFromBefore(string fault, double? to) =>
+        to is { } end ? $"{fault} until {Second(end)} s" : $"{fault} for all the time shown";
+
     /// <summary>Less than half a second ago is 0, not "-0".</summary>
     private static string Second(double fromNow) => $"{Math.Round(fromNow) + 0.0:0}";
 }

@@ -36,6 +36,11 @@ public static class ClusterTexts
     public const string LegendRefusal = "refusal";
     public const string LegendTimer = "time left until it stands for election";
 
+    public const string AsksForVote = "vote for me";
+    public const string AsksForPreVote = "would you vote?";
+    public const string GivesPreVote = "I would";
+    public const string Snapshot = "snapshot";
+
     public static string StateOf(NodeStatus node, Membership members) => node switch
     {
         { Health: not NodeHealth.Running } => HealthOf(node),
@@ -58,6 +63,23 @@ public static class ClusterTexts
     public static string Term(long term) => $"term {term}";
 
     public static string NotWritten(ProposalOutcome outcome) => $"the write was answered {outcome}";
+
+    /// <summary>In a split network it describes both sides, because a leader on the smaller one decides nothing.</summary>
+    public static string Hint(GroupSample sample, bool isSlow)
+    {
+        StartGroup group = new(sample);
+        if (!group.IsSplit)
+        {
+            return Hint(sample.Status, isSlow);
+        }
+
+        string few = group.LeaderOfFew is { } old ? $" {old.Id} still leads term {old.Term}, without a majority." : "";
+        string most = group.LargeSide is not { } side ? "No side has a majority."
+            : group.LeaderOfMost is { } leader ? $"{leader.Id} leads the majority in term {leader.Term}."
+            : group.Candidates.FirstOrDefault(node => side.Contains(node.Id)) is { } candidate ? $"{candidate.Id} asks the majority for votes."
+            : "The majority has no leader yet.";
+        return $"The network is split. {most}{few}";
+    }
 
     public static string Hint(GroupStatus status, bool isSlow)
     {

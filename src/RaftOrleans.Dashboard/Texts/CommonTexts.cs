@@ -12,6 +12,7 @@ public static class CommonTexts
     public const string NeedsScript = "This page shows a running group live and needs JavaScript.";
     public const string Connecting = "Connecting...";
     public const string Pages = "Pages";
+    public const string AllPages = "All pages";
     public const string Group = "Group";
     public const string Theme = "Switch between light and dark";
     public const string Help = "Keys and help";
@@ -35,6 +36,9 @@ public static class CommonTexts
     public const string Reload = "Load again";
     public const string Close = "Close";
     public const string KeysIntro = "Click a node, a link or a message to see what can be done with it. Keyboard shortcuts:";
+
+    /// <summary>The title of the browser's tab.</summary>
+    public static string TitleOf(string page) => $"{page} - {Title}";
 
     public static string ComesAt(string refusal, TimeSpan time) => $"{refusal} yet, it is made at {Words.Seconds(time)}";
 

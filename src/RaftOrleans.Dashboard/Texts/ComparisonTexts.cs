@@ -34,16 +34,28 @@ public static class ComparisonTexts
         .. variant.Options.Select(static option => $"{option.Key} {option.Value}"),
     ]);
 
+    /// <summary>The figures of a run, each with its name.</summary>
+    public static IReadOnlyList<(string Name, string Value)> Figures(RunFigures figures) =>
+    [
+        ("elections", $"{figures.Elections:#,0}"),
+        ("leaders", $"{figures.Leaders:#,0}"),
+        ("longest pause between commits", figures.LongestPause is { } pause ? $"{pause.TotalMilliseconds:#,0} ms" : "none"),
+        ("entries committed", $"{figures.Committed:#,0}"),
+        ("messages", $"{figures.Messages:#,0}"),
+    ];
+
+    /// <summary>Says when the runs begin to differ.</summary>
+    public static string Parting(RunComparison comparison) =>
+        comparison.DiffersAt is not { } time ? $"Both runs are the same: {comparison.SameSteps:#,0} steps."
+        : comparison.SameSteps == 0 ? "The runs differ from the beginning."
+        : $"Up to {Words.Seconds(time)} both runs are the same.";
+
     /// <summary>Explains the first difference.</summary>
     public static string Explain(RunComparison comparison)
     {
-        if (comparison.DiffersAt is not { } time)
-        {
-            return $"Both runs are the same: {comparison.SameSteps:#,0} steps.";
-        }
-
-        string same = comparison.SameSteps == 0 ? "The runs differ from the beginning." : $"Up to {Words.Seconds(time)} both runs are the same.";
-        return $"{same} Then {Next(comparison.Left, "in the left run")} {Words.Sentence(Next(comparison.Right, "in the right one"))}";
+        return comparison.DiffersAt is null
+            ? Parting(comparison)
+            : $"{Parting(comparison)} Then {Next(comparison.Left, "in the left run")} {Words.Sentence(Next(comparison.Right, "in the right one"))}";
 
         string Next(ComparedRun run, string where) => run.Lines.Skip(comparison.SameLines).FirstOrDefault() is { } line
             ? $"{where}, at {Words.Seconds(line.Time)}: {line.Words}"

@@ -1,7 +1,9 @@
+using System.Text.RegularExpressions;
+
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>Words of the page where users create and delete groups, and change their options.</summary>
-public static class GroupTexts
+public static partial class GroupTexts
 {
     public const string Title = "Groups";
     public const string Group = "Group";
@@ -9,6 +11,7 @@ public static class GroupTexts
     public const string Leader = "Leader";
     public const string Replicates = "Replicates";
     public const string Search = "Find a group";
+    public const string TroubleOnly = "Only those in trouble: no leader, or a node that does not run";
     public const string NotFound = "No group matches.";
     public const string Previous = "Previous page";
     public const string Next = "Next page";
@@ -30,6 +33,22 @@ public static class GroupTexts
         "Changes apply to all nodes while they run. With CheckQuorum, a leader that is cut off from the majority steps down: turn it off to write on "
         + "both sides of a split.";
 
+    /// <summary>The number of nodes, and how many of them run if not all do.</summary>
+    public static string Running(GroupStatus group) =>
+        group.Nodes.Count(static node => node.Health == NodeHealth.Running) is var running && running < group.Nodes.Count
+            ? $"{running} of {group.Nodes.Count} run"
+            : $"{running}";
+
+    /// <summary>Makes the large numbers in the value or range of an option readable: <c>64 MiB</c>, <c>10,000</c>.</summary>
+    public static string Amount(string option, string text) => LargeNumber().Replace(text, match =>
+    {
+        long number = long.Parse(match.Value);
+        return !option.Contains("Bytes", StringComparison.Ordinal) ? $"{number:#,0}"
+            : number >= 1 << 30 ? $"{number / (double)(1 << 30):#,0.#} GiB"
+            : number >= 1 << 20 ? $"{number / (double)(1 << 20):0.#} MiB"
+            : $"{number / 1024.0:0.#} KiB";
+    });
+
     public static string OptionsOf(string group) => $"Options of {group}";
 
     public static string DeleteQuestion(string group) => $"The nodes of {group} stop, and everything they stored is lost. Delete it?";
@@ -46,4 +65,7 @@ public static class GroupTexts
         OptionChange.Rising => $"Can only rise while nodes run: {option.Reason}.",
         _ => $"Fixed while nodes run: {option.Reason}.",
     };
+
+    [GeneratedRegex(@"(?<![\w.,])[0-9]{4,18}(?![\w.]|,[0-9])", RegexOptions.ExplicitCapture, 1_000)]
+    private static partial Regex LargeNumber();
 }

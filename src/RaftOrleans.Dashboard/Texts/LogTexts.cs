@@ -4,9 +4,12 @@ namespace RaftOrleans.Web.Dashboard;
 public static class LogTexts
 {
     private const int LongestKey = 4;
+    private const int LongestWord = 6;
 
     public const string Title = "Logs";
     public const string Grid = "The logs of all nodes, an entry per column";
+    public const string Caption = "one row per node; the bold number is the term";
+    public const string LegendTitle = "Legend of the logs";
     public const string Node = "Node";
     public const string Overview = "Where you are in the logs";
     public const string Empty = "No entries yet.";
@@ -22,7 +25,7 @@ public static class LogTexts
     public const string MoveKeys = "Go from entry to entry in the logs";
     public static IReadOnlyList<(string Class, string Sign, string Words)> Legend { get; } =
     [
-        ("same committed", "1", "term, committed"),
+        ("same committed", "1", "committed"),
         ("same open", "1", "not known to be committed"),
         ("different open", "2", "differs from the leader's log"),
         ("missing", "", Missing),
@@ -46,12 +49,21 @@ public static class LogTexts
         ? $"{(key.Length > LongestKey ? Excerpt.Of(key, LongestKey - 1, "…") : key)} = {value.Trim('"')}"
         : line.Command;
 
-    /// <summary>The same for users who are new to Raft. After its term, the first entry of a leader reads <c>2 begins</c>.</summary>
-    public static string Plain(LogLine line) => line.Kind == EntryKind.NoOp ? "begins" : Brief(line);
+    /// <summary>The same as <see cref="Brief"/>.</summary>
+    public static string Plain(LogLine line) => Brief(line);
 
-    /// <summary>The value of a write, such as <c>red</c> for <c>SET colour "red"</c>; other commands as they are.</summary>
+    /// <summary>The value of a write, such as <c>tea</c> for <c>SET choice "tea"</c>; other commands as they are.</summary>
     public static string Value(LogLine line) =>
-        line.Command.Split(' ', 3) is ["SET", _, var value] ? value.Trim('"') : line.Kind == EntryKind.NoOp ? "no-op" : line.Command;
+        line.Command.Split(' ', 3) is ["SET", _, var value] ? value.Trim('"') : line.Command;
+
+    /// <summary>One short word for a narrow cell: the value of a write if it fits, otherwise the kind of the command.</summary>
+    public static string Word(LogLine line) => Value(line) is { Length: <= LongestWord } value ? value : line.Command.Split(' ')[0] switch
+    {
+        "DELETE" => "del",
+        "APPEND" => "add",
+        "MEMBERS" => "config",
+        var kind => kind.ToLowerInvariant(),
+    };
 
     /// <summary>For screen readers.</summary>
     public static string Describe(NodeId node, long index, LogCell cell) => cell switch
@@ -79,7 +91,7 @@ public static class LogTexts
 
     public static string Explain(EntryKind kind) => kind switch
     {
-        EntryKind.NoOp => "A leader's first entry of its term. With it, entries of earlier terms become committed.",
+        EntryKind.NoOp => "A no-op is a leader's first entry of its term. With it, entries of earlier terms become committed.",
         EntryKind.Membership => "Who belongs to the group. A node goes by it as soon as it holds it, committed or not.",
         EntryKind.OpenSession or EntryKind.KeepSessionAlive or EntryKind.CloseSession => "A client's session, in which a command is applied once however often it is sent.",
         _ => "A command of a client. It is applied when it is committed.",

@@ -5,6 +5,10 @@ public static class StartTexts
 {
     public const string Title = "Start";
     public const string Heading = "Raft, live";
+    public const string Purpose = "Raft keeps the same log on several servers, so that a service survives when some of them fail.";
+    public const string Client = "client";
+    public const string WhySteppedDown = "The option CheckQuorum makes a leader without a majority step down.";
+    public const string TwoLeadersWorld = "See two leaders at once, with five nodes of your own";
     public const string Onward = "More";
     public const string Chapters = "What you have seen";
     public const string Seen = "seen";
@@ -97,6 +101,18 @@ public static class StartTexts
     public static string SteppedDown(StartGroup group, NodeStatus leader, NodeId old) =>
         $"{leader.Id} leads term {leader.Term}. {old} reached fewer than {group.Needed} nodes, so it stepped down.";
 
+    /// <param name="rival">The write that the old leader took after the split, or null.</param>
+    public static string SteppedDown(StartGroup group, NodeStatus leader, NodeId old, StartEntry? rival) =>
+        SteppedDown(group, leader, old) + (rival is null ? "" : $" {rival.Words} is stuck in its log.");
+
+    /// <summary>The text on the arrow of a request.</summary>
+    public static string Label(ClientCall call) => call.Write is null ? "" : $"{call.Write} {(call.IsAnswered ? "ok" : "?")}";
+
+    /// <summary>The client, for screen readers.</summary>
+    public static string Describe(IReadOnlyList<ClientCall> calls) => calls.Count == 0 ? "The client knows no leader." : string.Join(' ', calls.Select(
+        static call => call.Write is null ? $"The client talks to {call.Node}."
+            : $"The client sent {call.Write} to {call.Node} and {(call.IsAnswered ? "got its" : "has no")} answer."));
+
     public static string Rival(StartGroup group, StartEntry rival) =>
         $"{rival.Words} is on {group.Count(rival.Holders)} of {group.Voters} nodes. It cannot reach {group.Needed}, so it has to wait.";
 
@@ -122,6 +138,7 @@ public static class StartTexts
         StartStep.Crash => $"Crash {group.Leader?.Id}",
         StartStep.Write => $"Write {write}",
         StartStep.Restart => $"Restart {Words.List(group.Crashed)}",
+        StartStep.Cut when group.WritesAtSplit => $"Cut the network, and write {write}",
         StartStep.Cut => "Cut the network",
         StartStep.WriteOnBothSides => "Write on both sides",
         _ => "Heal the network",

@@ -3,6 +3,8 @@ namespace RaftOrleans.Web.Dashboard;
 /// <summary>Leaders and faults in the past of a group, as its samples show them.</summary>
 public sealed record GroupPast(IReadOnlyList<Reign> Reigns, IReadOnlyList<FaultBand> Faults)
 {
+    public NodeNames Names { get; init; }
+
     public static GroupPast Of(IReadOnlyList<GroupSample> samples)
     {
         List<Reign> reigns = [];
@@ -31,7 +33,7 @@ public sealed record GroupPast(IReadOnlyList<Reign> Reigns, IReadOnlyList<FaultB
             before = sample.Time;
         }
 
-        return new GroupPast(reigns, faults);
+        return new GroupPast(reigns, faults) { Names = NodeNames.Of(samples is [.., var latest] ? latest.Status : null) };
     }
 
     public static string Describe(FaultBand fault) => fault.Node.IsNone ? fault.What : $"{fault.Node} {fault.What}";

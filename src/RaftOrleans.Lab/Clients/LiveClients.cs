@@ -6,7 +6,8 @@ public sealed class LiveClients(ILab lab, ILabGroup group)
     /// <summary>The client number of manual operations; those of the load are 1, 2, 3, ...</summary>
     public const long ByHand = 0;
 
-    internal const string NothingDone = "no client has done anything yet: write a key, or switch the load on";
+    internal const string NothingDone =
+        "no operation is recorded yet: only the Data page and the load record theirs, not the Write button or the key C";
 
     private readonly Lock _lock = new();
     private ManualHistory _hand = new(lab, group);
