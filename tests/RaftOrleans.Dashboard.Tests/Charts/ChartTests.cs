@@ -6,14 +6,14 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>The charts measure what the group does, and say when something was broken.</summary>
-public sealed class ChartTests(BrowserFixture browser) : DashboardTest(browser)
+public sealed class ChartTests : DashboardTest
 {
     private ILocator Faults => Page.Locator(".charts .fault");
 
     /// <summary>Faults that are shaded in the first chart.</summary>
     private ILocator Bands => Card("Committed entries").Locator("svg [style*='--fault']");
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task Throughput_and_latency_are_those_of_the_clients()
     {
         await OpenChartsAsync();
@@ -28,7 +28,15 @@ public sealed class ChartTests(BrowserFixture browser) : DashboardTest(browser)
         await Assertions.Expect(Bands).ToHaveCountAsync(0);
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
+    public async Task A_fault_that_is_older_than_the_charts_gets_no_beginning()
+    {
+        await Group.CrashAsync(NodeId.Of(1));
+        await OpenChartsAsync();
+        await Assertions.Expect(Faults).ToHaveTextAsync("n1 crashed for all the time shown");
+    }
+
+    [BrowserFact]
     public async Task A_disk_that_stands_still_is_slower_and_slower_and_messages_to_it_pile_up()
     {
         NodeId follower = await OpenChartsAsync();
@@ -47,7 +55,7 @@ public sealed class ChartTests(BrowserFixture browser) : DashboardTest(browser)
         await Assertions.Expect(Faults).ToContainTextAsync($"{follower} has a bad disk from -");
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task Who_is_cut_off_lags_behind_and_a_crash_brings_an_election_and_a_term()
     {
         NodeId follower = await OpenChartsAsync();

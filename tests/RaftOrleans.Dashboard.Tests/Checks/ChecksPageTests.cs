@@ -6,7 +6,7 @@ using RaftOrleans.Web.Dashboard;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>The lights are those of the group: green while all holds, red with the evidence once something does not.</summary>
-public sealed class ChecksPageTests(BrowserFixture browser) : DashboardTest(browser)
+public sealed class ChecksPageTests : DashboardTest
 {
     /// <summary>Nine of the nodes, and linearizability for the clients.</summary>
     private const int Properties = 10;
@@ -15,8 +15,8 @@ public sealed class ChecksPageTests(BrowserFixture browser) : DashboardTest(brow
 
     private ILocator Violated => Page.Locator(".check.violated");
 
-    [BrowserFact(IsLong = true)]
-    public async Task Under_load_every_light_is_green_above_every_page()
+    [BrowserFact]
+    public async Task Under_load_every_light_is_green_above_every_page_of_the_live_world()
     {
         await Host.GroupAsync("a leader", status => !status.Leader.IsNone);
         await VisitAsync("?view=checks");
@@ -27,12 +27,13 @@ public sealed class ChecksPageTests(BrowserFixture browser) : DashboardTest(brow
         {
             await Page.GetByRole(AriaRole.Navigation).GetByText(page.Title, new() { Exact = true }).ClickAsync();
             await Assertions.Expect(Page).ToHaveURLAsync(new System.Text.RegularExpressions.Regex($"view={page.Name}", default, TimeSpan.FromSeconds(1)));
+            await Assertions.Expect(Lights).ToBeVisibleAsync(new() { Visible = page.Name is not ("start" or "scenarios" or "search" or "compare") });
             await Assertions.Expect(Lights.Locator(".light.holds")).ToHaveCountAsync(Properties);
             await Assertions.Expect(Lights).ToContainTextAsync("All properties hold");
         }
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task Of_a_load_that_is_refused_the_switch_stays_off()
     {
         await Host.Lab.CreateGroupAsync(new GroupSpecification { Name = "count", StateMachine = "counter" });
@@ -70,7 +71,7 @@ public sealed class ChecksPageTests(BrowserFixture browser) : DashboardTest(brow
         await Assertions.Expect(Lights).Not.ToHaveClassAsync("lights alarm");
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task Of_an_opened_run_that_run_is_saved_and_not_the_hosts()
     {
         await Host.LoseWriteAsync();

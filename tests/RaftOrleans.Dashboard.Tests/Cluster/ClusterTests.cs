@@ -5,7 +5,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>What a person does on the ring happens to the real group, and what happens to the group is seen on the ring.</summary>
-public sealed class ClusterTests(BrowserFixture browser) : DashboardTest(browser)
+public sealed class ClusterTests : DashboardTest
 {
     [BrowserFact]
     public async Task One_click_crashes_the_leader_and_a_new_one_is_seen_to_win()
@@ -33,7 +33,7 @@ public sealed class ClusterTests(BrowserFixture browser) : DashboardTest(browser
         await Assertions.Expect(Page.Locator(".hint")).ToContainTextAsync("Crash it and watch");
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task A_selected_node_tells_what_it_is_and_is_paused_and_resumed()
     {
         GroupStatus status = await OpenAsync();
@@ -53,7 +53,7 @@ public sealed class ClusterTests(BrowserFixture browser) : DashboardTest(browser
         await Host.GroupAsync("its disk to be full", status => status.Node(follower).Disk.Full);
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task A_link_is_cut_one_way_given_faults_and_mended()
     {
         await OpenAsync("?node=n1&peer=n2");
@@ -75,7 +75,7 @@ public sealed class ClusterTests(BrowserFixture browser) : DashboardTest(browser
         await DashboardHost.UntilAsync("both ways to be cut", async () => (await LinksAsync()).Count(link => link.IsCut) == 2);
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task A_node_that_is_dragged_away_is_cut_off_and_comes_back_with_the_keyboard()
     {
         await OpenAsync();

@@ -5,13 +5,13 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>A message on the ring is taken hold of, and the network does to it what a person wants.</summary>
-public sealed class MessageByHandTests(BrowserFixture browser) : DashboardTest(browser)
+public sealed class MessageByHandTests : DashboardTest
 {
     private IWorldStepping Stepping => Host.Lab.Stepping;
 
     private ILocator What => Page.Locator(".selection .what");
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task A_message_is_delivered_at_once()
     {
         PendingStep message = await ChooseAsync();
@@ -22,7 +22,7 @@ public sealed class MessageByHandTests(BrowserFixture browser) : DashboardTest(b
         Assert.IsType<WorldCommand.Deliver>((await Stepping.GetRecordingAsync()).Commands[^1].Command);
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task A_message_is_lost()
     {
         PendingStep message = await ChooseAsync();
@@ -32,7 +32,7 @@ public sealed class MessageByHandTests(BrowserFixture browser) : DashboardTest(b
         Assert.IsType<WorldCommand.Drop>((await Stepping.GetRecordingAsync()).Commands[^1].Command);
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task A_message_is_delayed_then_held_back_and_stays_on_the_ring_while_time_runs()
     {
         PendingStep message = await ChooseAsync();
@@ -51,7 +51,7 @@ public sealed class MessageByHandTests(BrowserFixture browser) : DashboardTest(b
         await DashboardHost.UntilAsync("it to arrive", async () => await FindAsync(held.Id) is null);
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task A_message_comes_twice()
     {
         PendingStep message = await ChooseAsync();
@@ -62,7 +62,7 @@ public sealed class MessageByHandTests(BrowserFixture browser) : DashboardTest(b
             (await Stepping.GetPendingAsync()).Count(step => step.Message is not null));
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task A_message_that_has_arrived_can_still_be_read()
     {
         await OpenAsync();

@@ -5,9 +5,9 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>Every button of a selected node does to the real node what it says.</summary>
-public sealed class NodeActionTests(BrowserFixture browser) : DashboardTest(browser)
+public sealed class NodeActionTests : DashboardTest
 {
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task A_node_is_crashed_and_restarted()
     {
         NodeId follower = await SelectFollowerAsync();
@@ -17,7 +17,7 @@ public sealed class NodeActionTests(BrowserFixture browser) : DashboardTest(brow
         await Host.GroupAsync("it to be back", status => status.Node(follower).Health == NodeHealth.Running);
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task A_node_is_made_to_stand_for_election_to_step_down_and_to_lead()
     {
         NodeId follower = await SelectFollowerAsync();
@@ -38,7 +38,7 @@ public sealed class NodeActionTests(BrowserFixture browser) : DashboardTest(brow
         await Host.GroupAsync("it to lead", status => status.Leader == follower);
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task Disk_clock_and_process_are_broken_and_mended_and_a_snapshot_is_taken()
     {
         NodeId follower = await SelectFollowerAsync();
@@ -55,7 +55,7 @@ public sealed class NodeActionTests(BrowserFixture browser) : DashboardTest(brow
         await Host.GroupAsync("a snapshot", status => status.Node(follower).SnapshotIndex > 0);
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task A_node_is_added_votes_is_removed_and_becomes_a_member_again()
     {
         await OpenAsync();
@@ -72,7 +72,7 @@ public sealed class NodeActionTests(BrowserFixture browser) : DashboardTest(brow
         await Host.GroupAsync("it to vote again", status => Membership(status) is { } members && members.IsVoter(added));
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task A_node_loses_its_disk_and_is_replaced()
     {
         NodeId follower = await SelectFollowerAsync();

@@ -7,13 +7,13 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>What the ring shows and what it is touched for: links, sides, timers, writes.</summary>
-public sealed class RingTests(BrowserFixture browser) : DashboardTest(browser)
+public sealed class RingTests : DashboardTest
 {
     private protected override int Nodes => 5;
 
     private ILocator Sides => Page.Locator("path.side");
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task Nodes_are_dragged_into_sides_and_back_into_one()
     {
         await OpenAsync();
@@ -31,7 +31,21 @@ public sealed class RingTests(BrowserFixture browser) : DashboardTest(browser)
         await Assertions.Expect(Sides).ToHaveCountAsync(0);
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
+    public async Task Nodes_keep_their_places_at_a_split_and_the_hint_tells_of_it()
+    {
+        const string places = "nodes => nodes.map(node => `${node.dataset.x} ${node.dataset.y}`)";
+        await OpenAsync();
+        string[] before = await Page.Locator("g.node").EvaluateAllAsync<string[]>(places);
+        await Group.PartitionAsync([[NodeId.Of(1), NodeId.Of(3)], [NodeId.Of(2), NodeId.Of(4), NodeId.Of(5)]]);
+        await Assertions.Expect(Page.Locator(".hint")).ToContainTextAsync("The network is split.");
+
+        // Only n4 and n5 are neighbours on the same side.
+        await Assertions.Expect(Sides).ToHaveCountAsync(4);
+        Assert.Equal(before, await Page.Locator("g.node").EvaluateAllAsync<string[]>(places));
+    }
+
+    [BrowserFact]
     public async Task A_link_is_clicked_and_shows_what_is_wrong_with_it()
     {
         await OpenAsync();
@@ -51,7 +65,7 @@ public sealed class RingTests(BrowserFixture browser) : DashboardTest(browser)
         Assert.Empty((await Group.GetNetworkAsync()).Links);
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task A_write_is_seen_on_its_way_and_what_happens_is_told()
     {
         GroupStatus before = await OpenAsync();
@@ -69,7 +83,7 @@ public sealed class RingTests(BrowserFixture browser) : DashboardTest(browser)
         await Assertions.Expect(story).ToContainTextAsync($"{follower} paused");
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task Election_timers_run_down_as_slowly_as_time_runs()
     {
         GroupStatus status = await OpenAsync();

@@ -3,17 +3,23 @@ using Microsoft.Playwright;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>The page that compares two runs.</summary>
-public sealed class ComparisonPageTests(BrowserFixture browser) : DashboardTest(browser)
+public sealed class ComparisonPageTests : DashboardTest
 {
     [BrowserFact]
     public async Task The_first_difference_is_marked_and_leads_into_its_run()
     {
+        await Page.SetViewportSizeAsync(1366, 900);
         await OpenAsync();
         await Page.GetByRole(AriaRole.Link, new() { Name = "Compare" }).ClickAsync();
         await Page.GetByLabel("Other option").SelectOptionAsync("PreVote");
         await Page.GetByLabel("Value").FillAsync("false");
         await ClickAsync("Compare");
-        await Assertions.Expect(Page.Locator(".difference")).ToContainTextAsync("both runs are the same. Then in the left run");
+        await Assertions.Expect(Page.Locator(".difference")).ToContainTextAsync("both runs are the same.");
+        await Assertions.Expect(Page.Locator(".time-strip")).ToBeHiddenAsync();
+        await Assertions.Expect(Page.Locator(".figures dt", new() { HasText = "elections" })).ToHaveCountAsync(2);
+        Assert.Empty(await Page.Locator(".result").EvaluateAsync<string[]>(PageScripts.Hidden, ".figures, .steered"));
+        (ILocator left, ILocator right) = (Page.Locator(".steered").First, Page.Locator(".steered").Last);
+        Assert.Equal((await left.BoundingBoxAsync())!.Y, (await right.BoundingBoxAsync())!.Y);
         await Assertions.Expect(Page.Locator("line.moment")).ToHaveCountAsync(2);
         await Assertions.Expect(Page.Locator("li.first")).ToHaveCountAsync(2);
 

@@ -9,23 +9,9 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>Parts of the dashboard in frames of other sites, where nothing can be changed.</summary>
-public sealed class EmbedTests(BrowserFixture browser) : DashboardTest(browser)
+public sealed class EmbedTests : DashboardTest
 {
     private const string Controls = "button, input, select, textarea, summary, a[href], [tabindex], [role=button]";
-
-    [BrowserTheory]
-    [InlineData("?embed=ring+logs", "*")]
-    [InlineData("?view=logs&embed=", "*")]
-    [InlineData("", "'none'")]
-    [InlineData("?view=embed&embedded=ring", "'none'")]
-    [InlineData("sign-in?embed=ring", "'none'")]
-    public async Task Only_addresses_for_frames_may_be_framed(string address, string ancestors)
-    {
-        using HttpClient client = new();
-        using HttpResponseMessage answer = await client.GetAsync(Host.Address + address);
-        Assert.EndsWith($"frame-ancestors {ancestors}", Assert.Single(answer.Headers.GetValues("Content-Security-Policy")), StringComparison.Ordinal);
-        Assert.False(answer.Headers.Contains("X-Frame-Options"), "an older header contradicts it");
-    }
 
     [BrowserFact]
     public async Task A_frame_shows_the_group_and_has_nothing_to_click()
@@ -67,16 +53,34 @@ public sealed class EmbedTests(BrowserFixture browser) : DashboardTest(browser)
     [BrowserFact]
     public async Task A_frame_shows_a_stop_of_a_lesson_as_the_lesson_does()
     {
-        await using WebApplication slides = await FrameAsync("?embed=words+ring+logs&scenario=figure-8&stop=c");
+        await using WebApplication slides = await FrameAsync("?embed=words+ring+logs&scenario=figure-8&stop=c", 640, 480);
         IFrameLocator frame = Page.FrameLocator("iframe");
-        await Assertions.Expect(frame.Locator(".telling")).ToContainTextAsync("Is red committed?");
+        await Assertions.Expect(frame.Locator(".telling")).ToContainTextAsync("Is tea committed?");
         await Assertions.Expect(frame.Locator("g.node.leader")).ToHaveAttributeAsync("data-id", "n1");
         await Assertions.Expect(frame.Locator("g.node.crashed")).ToHaveAttributeAsync("data-id", "n5");
-        await Assertions.Expect(frame.Locator(".entry").Filter(new() { HasText = "red" })).ToHaveCountAsync(3);
+        await Assertions.Expect(frame.Locator(".entry").Filter(new() { HasText = "tea" })).ToHaveCountAsync(3);
+        await Assertions.Expect(frame.Locator(".entry.named span")).ToHaveTextAsync(["tea", "tea", "tea"]);
+        await Assertions.Expect(frame.Locator(".logs-beside h2")).ToContainTextAsync("Logs");
+        await Assertions.Expect(frame.Locator(".log-legend")).ToContainTextAsync("not known to be committed");
+        Assert.Empty(await frame.Locator("body").EvaluateAsync<string[]>(PageScripts.Hidden, ".entry span, .log-legend, g.node .body, .chapter"));
+    }
+
+    [BrowserFact]
+    public async Task Small_frames_show_every_node()
+    {
+        foreach ((string parts, int width, string nodes) in new[] { ("ring+logs", 480, "g.node .body"), ("messages", 700, ".space-time .name") })
+        {
+            await using WebApplication slides = await FrameAsync($"?embed={parts}&scenario=figure-8&stop=c", width, 320);
+            IFrameLocator frame = Page.FrameLocator("iframe");
+            await Assertions.Expect(frame.Locator(nodes)).ToHaveCountAsync(5);
+            await Assertions.Expect(frame.Locator("svg.ring:not(.placed)")).ToHaveCountAsync(0);
+            Assert.Empty(await frame.Locator("body").EvaluateAsync<string[]>(PageScripts.Hidden, nodes));
+            Assert.InRange((await frame.Locator(nodes).First.BoundingBoxAsync())!.Width, 20, 100);
+        }
     }
 
     /// <summary>Opens a page of another site, with the address in a frame. Another port is another site.</summary>
-    private async Task<WebApplication> FrameAsync(string address)
+    private async Task<WebApplication> FrameAsync(string address, int width = 900, int height = 640)
     {
         WebApplicationBuilder builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         ListenOptions? listener = null;
@@ -86,7 +90,7 @@ public sealed class EmbedTests(BrowserFixture browser) : DashboardTest(browser)
         slides.Run(context =>
         {
             context.Response.ContentType = "text/html";
-            return context.Response.WriteAsync($"""<link rel="icon" href="data:,"><iframe src="{Host.Address}{address}" width="900" height="640"></iframe>""");
+            return context.Response.WriteAsync($"""<link rel="icon" href="data:,"><iframe src="{Host.Address}{address}" width="{width}" height="{height}"></iframe>""");
         });
         await slides.StartAsync();
         await Page.GotoAsync($"http://127.0.0.1:{listener!.IPEndPoint!.Port}/");

@@ -4,7 +4,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>The page where users create and delete groups, and change their options.</summary>
-public sealed class GroupsPageTests(BrowserFixture browser) : DashboardTest(browser)
+public sealed class GroupsPageTests : DashboardTest
 {
     [BrowserFact]
     public async Task A_group_is_created_shown_and_deleted_after_a_question()

@@ -1,19 +1,14 @@
 namespace RaftOrleans.Dashboard.Tests;
 
-/// <summary>A test that needs a browser.</summary>
+/// <summary>A test that needs a browser. It belongs to the long tests, unless it is one of the few of the usual run.</summary>
 [AttributeUsage(AttributeTargets.Method)]
 public sealed class BrowserFactAttribute : FactAttribute
 {
-    public BrowserFactAttribute() => Skip = Chromium.Missing;
+    public bool IsUsual { get; init; }
 
-    /// <summary>Whether it is left out unless <c>RAFT_ALL_PAGES=1</c>: the usual run has a test of each page.</summary>
-    public bool IsLong
+    public override string? Skip
     {
-        get;
-        init
-        {
-            field = value;
-            Skip ??= value && Environment.GetEnvironmentVariable("RAFT_ALL_PAGES") != "1" ? "takes long; RAFT_ALL_PAGES=1 runs it" : null;
-        }
+        get => base.Skip ?? Chromium.Missing ?? (IsUsual ? null : LongTests.Reason);
+        set => base.Skip = value;
     }
 }

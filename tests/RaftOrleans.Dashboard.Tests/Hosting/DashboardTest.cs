@@ -4,8 +4,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>A test with a host of its own and a page that shows it. Nothing that a page complains of is let pass.</summary>
-[Collection(BrowserCollection.Name)]
-public abstract class DashboardTest(BrowserFixture browser) : IAsyncLifetime
+public abstract class DashboardTest : IAsyncLifetime
 {
     private readonly List<string> _complaints = [];
     private IBrowserContext? _context;
@@ -26,14 +25,8 @@ public abstract class DashboardTest(BrowserFixture browser) : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        if (browser.Browser is null)
-        {
-            return;
-        }
-
         Host = await DashboardHost.StartAsync(Nodes, Token, BasePath, IsRealTime);
-        _context = await browser.Browser.NewContextAsync();
-        _context.SetDefaultTimeout(BrowserFixture.Patience);
+        _context = await SharedBrowser.NewContextAsync();
         Page = await _context.NewPageAsync();
         Page.PageError += (_, error) => _complaints.Add(error);
         Page.Console += (_, message) => AddIf(message.Type == "error", message.Text);
@@ -69,6 +62,9 @@ public abstract class DashboardTest(BrowserFixture browser) : IAsyncLifetime
         await Assertions.Expect(Page.Locator("g.node.leader")).ToHaveCountAsync(1);
         return await Host.GroupAsync("a leader", status => !status.Leader.IsNone);
     }
+
+    /// <summary>The element that has the focus.</summary>
+    private protected ILocator Focused => Page.Locator(":focus");
 
     private protected ILocator Node(object id) => Page.Locator($"g.node[data-id='{id}']");
 

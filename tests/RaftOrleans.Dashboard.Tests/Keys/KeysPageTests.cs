@@ -5,7 +5,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>What people do on the page Data happens to the group, and what its nodes hold is seen there.</summary>
-public sealed class KeysPageTests(BrowserFixture browser) : DashboardTest(browser)
+public sealed class KeysPageTests : DashboardTest
 {
     private int _asked;
 
@@ -33,7 +33,7 @@ public sealed class KeysPageTests(BrowserFixture browser) : DashboardTest(browse
         Assert.Null(await HeldAsync());
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task Who_is_cut_off_has_old_data_which_only_a_stale_read_answers()
     {
         GroupStatus status = await OpenDataAsync();
@@ -58,7 +58,7 @@ public sealed class KeysPageTests(BrowserFixture browser) : DashboardTest(browse
         await Assertions.Expect(Page.Locator(".states td")).ToHaveTextAsync(["\"new\"", "\"new\"", "\"new\""]);
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task In_a_session_a_write_that_is_sent_twice_is_applied_once()
     {
         await OpenDataAsync();
@@ -81,7 +81,7 @@ public sealed class KeysPageTests(BrowserFixture browser) : DashboardTest(browse
         Assert.Equal("[1,1,2]", await HeldAsync());
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task A_long_value_is_written_whole()
     {
         await OpenDataAsync();
@@ -91,7 +91,7 @@ public sealed class KeysPageTests(BrowserFixture browser) : DashboardTest(browse
         Assert.Equal(value, System.Text.Json.JsonSerializer.Deserialize<string>((await HeldAsync())!));
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task What_nobody_can_tell_is_not_called_empty()
     {
         GroupStatus status = await OpenDataAsync();
@@ -104,7 +104,7 @@ public sealed class KeysPageTests(BrowserFixture browser) : DashboardTest(browse
         await Assertions.Expect(Page.Locator(".states")).ToContainTextAsync("No node runs, so none can be asked");
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task What_is_asked_while_time_stands_still_waits_and_says_so()
     {
         await OpenDataAsync();

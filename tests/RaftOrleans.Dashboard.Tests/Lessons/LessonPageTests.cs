@@ -4,14 +4,14 @@ using Microsoft.Playwright;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>A scenario that leads through itself: words, ring, logs and messages of the same moment.</summary>
-public sealed class LessonPageTests(BrowserFixture browser) : DashboardTest(browser)
+public sealed class LessonPageTests : DashboardTest
 {
     private const string Figure8 = "?view=scenarios&scenario=figure-8&lesson=1&stop=";
 
     /// <summary>What does not fit: cards of the lesson that hide a part of their content, and a page wider than the window.</summary>
     private const string Overflow =
         """
-        () => [...document.querySelectorAll(".lesson, .lesson .card, .lesson li, .lesson .chapter")]
+        () => [...document.querySelectorAll(".lesson, .lesson .stage, .lesson .words, .lesson .logs-beside, .lesson li, .lesson .chapter")]
           .filter(box => box.scrollWidth > box.clientWidth + 1 || box.scrollHeight > box.clientHeight + 2).map(box => box.className || box.tagName)
           .concat(document.documentElement.scrollWidth > innerWidth ? ["page"] : [])
         """;
@@ -26,14 +26,14 @@ public sealed class LessonPageTests(BrowserFixture browser) : DashboardTest(brow
         await Page.SetViewportSizeAsync(1024, 768);
         await VisitAsync(Figure8 + "c");
         await Assertions.Expect(Page.Locator(".lesson.ready")).ToBeVisibleAsync();
-        await Assertions.Expect(Told).ToContainTextAsync("Is red committed?");
-        await Assertions.Expect(Page.Locator(".lesson .entry").Filter(new() { HasText = "red" })).ToHaveCountAsync(3);
-        await Assertions.Expect(Page.Locator(".lesson .entry.different")).ToHaveCountAsync(1);
+        await Assertions.Expect(Told).ToContainTextAsync("Is tea committed?");
+        await Assertions.Expect(Page.Locator(".lesson .entry").Filter(new() { HasText = "tea" })).ToHaveCountAsync(3);
+        await Assertions.Expect(Page.Locator(".lesson .log-grid .entry.different")).ToHaveCountAsync(1);
 
         await Page.Keyboard.PressAsync("z");
         await Assertions.Expect(Page.Locator(".lesson.alone")).ToBeVisibleAsync();
         IPage notes = await Page.Context.RunAndWaitForPageAsync(() => Page.Keyboard.PressAsync("s"));
-        await Assertions.Expect(notes.GetByRole(AriaRole.Heading)).ToContainTextAsync("Is red committed?");
+        await Assertions.Expect(notes.GetByRole(AriaRole.Heading)).ToContainTextAsync("Is tea committed?");
         await Assertions.Expect(notes.Locator(".note").First).ToContainTextAsync("the point of the figure");
 
         // The remote works in both windows.
@@ -49,12 +49,39 @@ public sealed class LessonPageTests(BrowserFixture browser) : DashboardTest(brow
         await Assertions.Expect(Page.Locator(".lesson.alone")).ToHaveCountAsync(0);
     }
 
+    [BrowserFact(IsUsual = true)]
+    public async Task The_picture_marks_the_nodes_and_the_entry_that_the_question_names()
+    {
+        await VisitAsync(Figure8 + "c");
+        await Assertions.Expect(Told.Locator("mark")).ToHaveTextAsync(["Tea", "n1", "n2", "n3", "n1", "tea"]);
+        await Assertions.Expect(Page.Locator("g.node.named .name")).ToHaveTextAsync(["n1", "n2", "n3"]);
+        await Assertions.Expect(Page.Locator(".entry.named span")).ToHaveTextAsync(["tea", "tea", "tea"]);
+        await Assertions.Expect(Page.Locator(".logs-beside h2")).ToContainTextAsync("Logs");
+        await Assertions.Expect(Page.Locator(".log-legend li")).ToHaveCountAsync(4);
+        await Assertions.Expect(Page).ToHaveTitleAsync(new Regex("figure 8", default, TimeSpan.FromSeconds(1)));
+
+        await Page.Keyboard.PressAsync("Tab");
+        await Page.Keyboard.PressAsync("Enter");
+        await Assertions.Expect(Told).ToContainTextAsync("(c) No.");
+        await Assertions.Expect(Focused).ToHaveTextAsync("Next");
+    }
+
+    [BrowserFact]
+    public async Task A_phone_shows_words_ring_logs_and_controls_at_once()
+    {
+        await Page.SetViewportSizeAsync(390, 844);
+        await VisitAsync(Figure8 + "c");
+        await Assertions.Expect(Page.Locator(".entry.named")).ToHaveCountAsync(3);
+        await Assertions.Expect(Page.Locator("svg.ring.placed")).ToBeVisibleAsync();
+        Assert.Empty(await Page.Locator(".lesson").EvaluateAsync<string[]>(PageScripts.Hidden, ".chapter, g.node .body, .entry span, .steer .action"));
+    }
+
     [BrowserFact]
     public async Task A_frame_with_a_step_is_copied_for_slides()
     {
         await Page.Context.GrantPermissionsAsync(["clipboard-read", "clipboard-write"]);
         await VisitAsync(Figure8 + "c");
-        await Assertions.Expect(Told).ToContainTextAsync("Is red committed?");
+        await Assertions.Expect(Told).ToContainTextAsync("Is tea committed?");
         await ClickAsync("Copy a frame");
         await Assertions.Expect(Page.Locator(".toast")).ToBeVisibleAsync();
         string html = await Page.EvaluateAsync<string>("() => navigator.clipboard.readText()");
@@ -63,7 +90,7 @@ public sealed class LessonPageTests(BrowserFixture browser) : DashboardTest(brow
         Assert.Contains("embed=words%2Bring%2Blogs", html, StringComparison.Ordinal);
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task A_lesson_goes_on_and_back_by_buttons_and_keys_and_the_ring_shows_what_is_said()
     {
         await VisitAsync("?view=scenarios&show=leader-crash");
@@ -87,7 +114,7 @@ public sealed class LessonPageTests(BrowserFixture browser) : DashboardTest(brow
         await Assertions.Expect(Page.GetByLabel("All scenarios")).ToBeVisibleAsync();
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task A_lesson_plays_by_itself_and_stands_still_at_each_moment()
     {
         await VisitAsync("?view=scenarios&scenario=leader-crash&lesson=1&time=0.185");
@@ -100,7 +127,7 @@ public sealed class LessonPageTests(BrowserFixture browser) : DashboardTest(brow
         await Assertions.Expect(Page.GetByRole(AriaRole.Button, new() { Name = "Play", Exact = true })).ToBeVisibleAsync();
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task A_user_who_does_something_else_is_told_so_and_finds_back()
     {
         await VisitAsync("?view=scenarios&scenario=leader-crash&lesson=1&stop=9");
@@ -108,14 +135,11 @@ public sealed class LessonPageTests(BrowserFixture browser) : DashboardTest(brow
         await ClickAsync("What comes next");
         await Page.Locator(".pending li.timer").Filter(new() { HasText = "n1 has heard" }).GetByText("Fire").ClickAsync();
         await Assertions.Expect(Page.Locator(".lesson .chapter")).ToContainTextAsync("You have left the lesson");
-
-        // The list lies above the lesson.
-        await ClickAsync("What comes next");
         await Page.GetByText("Back to the lesson").ClickAsync();
         await Assertions.Expect(Place).ToHaveTextAsync(place);
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task Every_scenario_opens_as_a_lesson_from_the_strip()
     {
         await OpenAsync();
@@ -124,7 +148,7 @@ public sealed class LessonPageTests(BrowserFixture browser) : DashboardTest(brow
         await Assertions.Expect(Page.Locator(".lesson .stops button").First).ToBeVisibleAsync();
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task No_text_of_a_lesson_is_cut_off_on_a_projector_a_laptop_or_a_phone()
     {
         foreach ((int width, int height, bool isAlone) in new[] { (1024, 768, true), (1280, 720, false), (390, 844, false) })
@@ -132,7 +156,7 @@ public sealed class LessonPageTests(BrowserFixture browser) : DashboardTest(brow
             await Page.SetViewportSizeAsync(width, height);
             await VisitAsync(Figure8 + "a");
             await Assertions.Expect(Page.Locator(".lesson.ready")).ToBeVisibleAsync();
-            await Assertions.Expect(Told).ToContainTextAsync("Can red be committed?");
+            await Assertions.Expect(Told).ToContainTextAsync("Can tea be committed?");
             if (isAlone)
             {
                 await Page.Keyboard.PressAsync("z");

@@ -13,29 +13,42 @@ public sealed class LessonTruthTests
 {
     private const long OtherSeed = 9_001;
 
-    public static TheoryData<string> Names =>
-        [.. ScenarioLibrary.Shipped.LoadAll().Where(static scenario => scenario.Worlds.Contains("simulated")).Select(static scenario => scenario.Name)];
+    /// <summary>The usual run has a sample with elections, conflicts, members, snapshots and reads.</summary>
+    public static TheoryData<string> Names => LongTests.AreWanted
+        ? [.. ScenarioLibrary.Shipped.LoadAll().Where(static scenario => scenario.Worlds.Contains("simulated")).Select(static scenario => scenario.Name)]
+        : ["figure-7", "figure-8", "follower-read", "single-change", "slow-follower-needs-snapshot", "split-leader-in-minority"];
 
     [Theory]
     [MemberData(nameof(Names))]
-    public void Every_sentence_about_nodes_is_true(string name)
+    public void Every_sentence_about_nodes_is_true_and_every_stop_asks_before_it_answers(string name)
     {
         Scenario scenario = ScenarioLibrary.Shipped.Load(name);
-        foreach (long seed in new[] { scenario.Seed, OtherSeed })
+        foreach (long seed in LongTests.AreWanted ? [scenario.Seed, OtherSeed] : new[] { scenario.Seed })
         {
             ScenarioResult result = ScenarioRunner.RunSimulated(scenario, new ScenarioRunOptions { Seed = seed, RecordsAll = true });
             Lesson lesson = Lesson.Of(scenario, result);
             Assert.All(Told(lesson, result), line => Assert.True(line.IsTrue(), $"seed {seed}, step {line.Place}: {line.Words}"));
+            if (seed == scenario.Seed)
+            {
+                CheckStops(scenario, result, lesson);
+            }
         }
     }
 
+    /// <summary>Heartbeats, repeated answers and elections that the author orders are no steps of their own.</summary>
     [Theory]
-    [MemberData(nameof(Names))]
-    public void Every_lesson_has_stops_with_a_question_before_the_answer_and_begins_after_the_first_election(string name)
+    [InlineData("figure-8", 30)]
+    [InlineData("leader-crash", 22)]
+    [InlineData("flapping-link", 36)]
+    public void A_lecture_can_walk_through_a_lesson(string name, int most)
     {
         Scenario scenario = ScenarioLibrary.Shipped.Load(name);
-        ScenarioResult result = ScenarioRunner.RunSimulated(scenario, new ScenarioRunOptions { RecordsAll = true });
-        Lesson lesson = Lesson.Of(scenario, result);
+        Lesson lesson = Lesson.Of(scenario, ScenarioRunner.RunSimulated(scenario, new ScenarioRunOptions { RecordsAll = true }));
+        Assert.InRange(lesson.Moments.Count - lesson.Start, 15, most);
+    }
+
+    private static void CheckStops(Scenario scenario, ScenarioResult result, Lesson lesson)
+    {
         Assert.InRange(lesson.Stops.Count, 3, 6);
         Assert.Equal(lesson.Stops.Count, lesson.Stops.DistinctBy(static stop => stop.Name).Count());
         Assert.All(lesson.Stops, stop =>
@@ -63,18 +76,6 @@ public sealed class LessonTruthTests
             Assert.Single(moment.Sayings);
             Assert.True(entry.Begun!.Value.Events == moment.Point!.Value.Events || entry.Place.StartsWith("expectation", StringComparison.Ordinal), entry.Say);
         }
-    }
-
-    /// <summary>Heartbeats, repeated answers and elections that the author orders are no steps of their own.</summary>
-    [Theory]
-    [InlineData("figure-8", 30)]
-    [InlineData("leader-crash", 22)]
-    [InlineData("flapping-link", 36)]
-    public void A_lecture_can_walk_through_a_lesson(string name, int most)
-    {
-        Scenario scenario = ScenarioLibrary.Shipped.Load(name);
-        Lesson lesson = Lesson.Of(scenario, ScenarioRunner.RunSimulated(scenario, new ScenarioRunOptions { RecordsAll = true }));
-        Assert.InRange(lesson.Moments.Count - lesson.Start, 15, most);
     }
 
     private static IEnumerable<ToldLine> Told(Lesson lesson, ScenarioResult result)

@@ -6,7 +6,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>The logs side by side.</summary>
-public sealed class LogTests(BrowserFixture browser) : DashboardTest(browser)
+public sealed class LogTests : DashboardTest
 {
     private ILocator Story => Page.Locator(".entry-card");
 
@@ -29,7 +29,7 @@ public sealed class LogTests(BrowserFixture browser) : DashboardTest(browser)
         await Assertions.Expect(Page.Locator($".entry.selected[data-index='{index - 1}']")).ToHaveCountAsync(1);
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task A_difference_in_long_logs_is_told_and_found()
     {
         // n3 was cut off with entries of its own, as in figure 7 of the paper.
@@ -44,7 +44,7 @@ public sealed class LogTests(BrowserFixture browser) : DashboardTest(browser)
         await Assertions.Expect(Page.Locator(".differences")).ToContainTextAsync("n3 differs from n1 from entry 601 on");
         await Assertions.Expect(Entry("n1", 900)).ToBeVisibleAsync();
         await ClickAsync("First difference");
-        await Assertions.Expect(Entry("n3", 601)).ToHaveAccessibleNameAsync("n3, entry 601, term 2, SET entry601 \"term 2\", not known to be committed, differs from the leader's log");
+        await Assertions.Expect(Entry("n3", 601)).ToHaveAccessibleDescriptionAsync("n3, entry 601, term 2, SET entry601 \"term 2\", not known to be committed, differs from the leader's log");
         await Assertions.Expect(Entry("n3", 600)).ToBeVisibleAsync();
 
         // By hand to the beginning: only what is seen is there.
@@ -57,7 +57,7 @@ public sealed class LogTests(BrowserFixture browser) : DashboardTest(browser)
         await Assertions.Expect(Entry("n2", 250)).ToBeVisibleAsync();
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task Logs_that_are_wider_than_a_browser_can_draw_are_scrolled_entry_by_entry()
     {
         // Drawn as wide as it is, each of these logs would take 23 million pixels.

@@ -9,13 +9,12 @@ internal static class PictureFolder
     /// <summary>What has fewer is empty.</summary>
     private const int MinBytes = 10_000;
 
-    /// <summary>Checks a picture, and keeps it where that is wanted.</summary>
+    public static string? Name { get; } = Environment.GetEnvironmentVariable("RAFT_PICTURES") is { Length: > 0 } folder ? folder : null;
+
+    /// <summary>Checks the size of a picture, and writes it.</summary>
     public static async Task KeepAsync(string name, byte[] picture)
     {
         Assert.InRange(picture.Length, MinBytes, MaxBytes);
-        if (Environment.GetEnvironmentVariable("RAFT_PICTURES") is { Length: > 0 } folder)
-        {
-            await File.WriteAllBytesAsync(Path.Combine(Directory.CreateDirectory(Path.Combine(RepositoryTop.Find(), folder)).FullName, name), picture);
-        }
+        await File.WriteAllBytesAsync(Path.Combine(Directory.CreateDirectory(Path.Combine(RepositoryTop.Find(), Name!)).FullName, name), picture);
     }
 }

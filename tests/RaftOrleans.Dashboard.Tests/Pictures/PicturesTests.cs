@@ -4,7 +4,7 @@ using RaftOrleans.Web.Dashboard;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>The pictures of the README, taken from pages that stand still at a moment of a run, so that they are the same each time.</summary>
-public sealed class PicturesTests(BrowserFixture browser) : DashboardTest(browser)
+public sealed class PicturesTests : DashboardTest
 {
     private const string Split = "?scenario=split-leader-in-minority&time=";
 
@@ -15,7 +15,7 @@ public sealed class PicturesTests(BrowserFixture browser) : DashboardTest(browse
           node.getAttribute("transform") === `translate(${(+node.dataset.x).toFixed(1)} ${(+node.dataset.y).toFixed(1)})`)
         """;
 
-    [BrowserFact(IsLong = true)]
+    [PictureMaker]
     public async Task The_ring_with_two_leaders_to_be()
     {
         await Page.SetViewportSizeAsync(1060, 1000);
@@ -33,23 +33,23 @@ public sealed class PicturesTests(BrowserFixture browser) : DashboardTest(browse
         await PictureFolder.KeepAsync("ring.png", await Page.Locator(".cluster").ScreenshotAsync());
     }
 
-    [BrowserFact(IsLong = true)]
+    [PictureMaker]
     public async Task The_first_screen_with_a_write_on_each_side_of_a_split()
     {
-        await Page.SetViewportSizeAsync(1180, 800);
+        await Page.SetViewportSizeAsync(1180, 720);
         await VisitAsync($"?view=start&run={SplitRun.Make()}");
         await Assertions.Expect(Page.Locator(".sentence")).ToContainTextAsync("It cannot reach 3");
-        await Assertions.Expect(Page.Locator(".entry.different")).ToHaveCountAsync(2);
+        await Assertions.Expect(Page.Locator(".log-grid .entry.different")).ToHaveCountAsync(2);
         await Page.WaitForFunctionAsync(StandsStill);
         await PictureFolder.KeepAsync("start.png", await Page.Locator(".first-screen").ScreenshotAsync());
     }
 
-    [BrowserFact(IsLong = true)]
+    [PictureMaker]
     public async Task Figure_8_of_the_paper_as_a_lesson_on_a_projector()
     {
         await Page.SetViewportSizeAsync(1024, 768);
         await VisitAsync("?view=scenarios&scenario=figure-8&lesson=1&stop=c");
-        await Assertions.Expect(Page.Locator(".lesson .entry").Filter(new() { HasText = "red" })).ToHaveCountAsync(3);
+        await Assertions.Expect(Page.Locator(".lesson .entry").Filter(new() { HasText = "tea" })).ToHaveCountAsync(3);
         await Assertions.Expect(Page.Locator(".lesson.ready")).ToBeVisibleAsync();
         await Page.Keyboard.PressAsync("z");
         await Assertions.Expect(Page.Locator(".lesson.alone")).ToBeVisibleAsync();
@@ -57,7 +57,7 @@ public sealed class PicturesTests(BrowserFixture browser) : DashboardTest(browse
         await PictureFolder.KeepAsync("lesson.png", await Page.ScreenshotAsync());
     }
 
-    [BrowserFact(IsLong = true)]
+    [PictureMaker]
     public async Task The_timeline_of_clients_whose_leader_crashes()
     {
         await Page.SetViewportSizeAsync(1240, 900);
@@ -82,7 +82,7 @@ public sealed class PicturesTests(BrowserFixture browser) : DashboardTest(browse
         await PictureFolder.KeepAsync("timeline.png", await Page.Locator("#still").ScreenshotAsync());
     }
 
-    [BrowserFact(IsLong = true)]
+    [PictureMaker]
     public async Task The_report_of_a_scenario()
     {
         await VisitAsync("?view=scenarios&show=leader-crash");

@@ -4,7 +4,7 @@ using Microsoft.Playwright;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>Pictures that users save are whole: they need no style sheet, font or script of the page.</summary>
-public sealed class SavedPictureTests(BrowserFixture browser) : DashboardTest(browser)
+public sealed class SavedPictureTests : DashboardTest
 {
     private static readonly XNamespace Svg = "http://www.w3.org/2000/svg";
 
@@ -34,7 +34,9 @@ public sealed class SavedPictureTests(BrowserFixture browser) : DashboardTest(br
         XElement messages = await SaveAsync("Save as SVG", 0);
         Assert.Contains(messages.Descendants(Svg + "title"), static title => title.Value.Contains("leads term 1", StringComparison.Ordinal));
         XElement logs = await SaveAsync("Save as SVG", 1);
-        Assert.Equal(3, logs.Descendants(Svg + "text").Count(static text => text.Value == "NO-OP"));
+        Assert.Equal(3, logs.Descendants(Svg + "text").Count(static text => text.Value == "no-op"));
+        Assert.Contains(logs.Descendants(Svg + "text"), static text => text.Value.Trim() == "Logs");
+        Assert.Contains(logs.Descendants(Svg + "text"), static text => text.Value.Trim() == "not known to be committed");
 
         XElement run = await SaveAsync("Save as animation", 0);
         Assert.True(run.Descendants(Svg + "animateMotion").Count() > 10, "hardly any message moves");

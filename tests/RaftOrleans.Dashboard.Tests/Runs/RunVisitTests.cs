@@ -6,9 +6,9 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>Runs that are opened from an address are worlds of their own.</summary>
-public sealed class RunVisitTests(BrowserFixture browser) : DashboardTest(browser)
+public sealed class RunVisitTests : DashboardTest
 {
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task Clients_that_are_started_in_an_opened_run_write_there_and_not_in_the_hosts_world()
     {
         GroupStatus before = await OpenAsync();
@@ -22,7 +22,7 @@ public sealed class RunVisitTests(BrowserFixture browser) : DashboardTest(browse
         await Assertions.Expect(Page.GetByRole(AriaRole.Switch).First).Not.ToBeCheckedAsync();
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task What_a_scenario_says_ends_when_somebody_does_something_else()
     {
         await VisitAsync("?scenario=leader-crash&time=0.3");
@@ -34,7 +34,7 @@ public sealed class RunVisitTests(BrowserFixture browser) : DashboardTest(browse
         await Assertions.Expect(said).ToContainTextAsync("a world of your own");
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task Moments_of_one_run_are_gone_to_one_after_the_other()
     {
         await VisitAsync("?view=scenarios&show=leader-crash");

@@ -4,13 +4,13 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>The page with the scenarios: found, run, judged, and opened at a moment.</summary>
-public sealed class ScenarioPageTests(BrowserFixture browser) : DashboardTest(browser)
+public sealed class ScenarioPageTests : DashboardTest
 {
     private ILocator Book => Page.GetByLabel("All scenarios").GetByRole(AriaRole.Listitem);
 
     private ILocator Steps => Page.GetByRole(AriaRole.List, new() { Name = "What happened", Exact = true }).GetByRole(AriaRole.Listitem);
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task All_shipped_scenarios_are_listed_with_their_numbers_and_found_by_words()
     {
         await VisitAsync("?view=scenarios");
@@ -46,7 +46,7 @@ public sealed class ScenarioPageTests(BrowserFixture browser) : DashboardTest(br
         await Assertions.Expect(Page.Locator("g.node")).ToHaveCountAsync(5);
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task Without_what_makes_it_hold_a_scenario_does_not_hold()
     {
         await VisitAsync("?view=scenarios&show=figure-8");

@@ -22,7 +22,7 @@ public sealed class Stalls : IApply<Sell, int>
 }
 
 /// <summary>Users open failing runs of their own classes, which the host does not have.</summary>
-public sealed class RunFileTests(BrowserFixture browser) : DashboardTest(browser)
+public sealed class RunFileTests : DashboardTest
 {
     [BrowserFact]
     public async Task A_failing_run_of_a_class_is_opened_from_its_file_with_the_state_of_each_node()
@@ -50,7 +50,7 @@ public sealed class RunFileTests(BrowserFixture browser) : DashboardTest(browser
         await Assertions.Expect(Page.Locator(".states")).ToContainTextAsync("sold");
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task A_recording_is_opened_on_the_ring_and_a_file_that_is_no_run_is_refused()
     {
         RunRecording? recording = null;

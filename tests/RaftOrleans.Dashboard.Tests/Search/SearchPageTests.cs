@@ -6,7 +6,7 @@ using RaftOrleans.Web.Dashboard;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>The page that searches: a bug is found and its run entered, a clean search says so, and one that goes on is stopped.</summary>
-public sealed class SearchPageTests(BrowserFixture browser) : DashboardTest(browser)
+public sealed class SearchPageTests : DashboardTest
 {
     private ILocator Switches => Page.GetByLabel("Known bugs of Raft implementations").GetByRole(AriaRole.Switch);
 
@@ -38,7 +38,7 @@ public sealed class SearchPageTests(BrowserFixture browser) : DashboardTest(brow
         await Assertions.Expect(Page.GetByRole(AriaRole.Heading, new() { Name = "Search for a run" })).ToBeVisibleAsync();
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task The_search_finds_a_bug_makes_its_run_smaller_and_gives_it_as_a_file_and_as_a_report()
     {
         await VisitAsync("?view=search&break=deposed-leader-appends");
@@ -57,7 +57,7 @@ public sealed class SearchPageTests(BrowserFixture browser) : DashboardTest(brow
         await Assertions.Expect(report.GetByText($"Run {seed} of the search").First).ToBeVisibleAsync();
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task A_clean_search_ends_green_with_the_numbers_of_the_command()
     {
         await VisitAsync("?view=search");
@@ -75,7 +75,7 @@ public sealed class SearchPageTests(BrowserFixture browser) : DashboardTest(brow
         await Assertions.Expect(Page.GetByRole(AriaRole.Button, new() { Name = "Go on from seed 17" })).ToBeVisibleAsync(new() { Timeout = 60_000 });
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task A_search_tells_how_far_it_is_and_ends_when_it_is_stopped_or_left()
     {
         SearchPlays plays = Host.Service<SearchPlays>();

@@ -5,9 +5,9 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>The keys of RaftScope do here what they do there, on every page.</summary>
-public sealed class KeyTests(BrowserFixture browser) : DashboardTest(browser)
+public sealed class KeyTests : DashboardTest
 {
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task The_help_names_every_key()
     {
         await OpenAsync();
@@ -19,7 +19,7 @@ public sealed class KeyTests(BrowserFixture browser) : DashboardTest(browser)
         }
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task Behind_a_dialog_keys_do_nothing()
     {
         GroupStatus before = await OpenAsync();
@@ -38,7 +38,7 @@ public sealed class KeyTests(BrowserFixture browser) : DashboardTest(browser)
         Assert.All(after.Nodes, static node => Assert.Equal(NodeHealth.Running, node.Health));
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task What_was_clicked_does_not_keep_the_keys()
     {
         GroupStatus before = await OpenAsync();
@@ -56,7 +56,7 @@ public sealed class KeyTests(BrowserFixture browser) : DashboardTest(browser)
         await ClockAsync("time to run", clock => !clock.IsPaused);
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task Space_and_the_full_stop_let_time_stand_still_and_run()
     {
         await OpenAsync();
@@ -69,7 +69,7 @@ public sealed class KeyTests(BrowserFixture browser) : DashboardTest(browser)
         }
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task Plus_minus_and_one_set_the_speed()
     {
         await OpenAsync();
@@ -81,7 +81,7 @@ public sealed class KeyTests(BrowserFixture browser) : DashboardTest(browser)
         await ClockAsync("twice the speed", clock => clock.Speed == 2);
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task C_writes_R_restarts_X_crashes_and_B_brings_back()
     {
         GroupStatus before = await OpenAsync();
@@ -99,7 +99,7 @@ public sealed class KeyTests(BrowserFixture browser) : DashboardTest(browser)
         await Host.GroupAsync("it to be back", status => status.Node(leader).Health == NodeHealth.Running);
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task T_lets_one_node_stand_for_election_and_A_all_followers()
     {
         NodeId leader = (await OpenAsync()).Leader;
@@ -116,7 +116,7 @@ public sealed class KeyTests(BrowserFixture browser) : DashboardTest(browser)
         static bool IsStanding(NodeStatus node) => node.Role is Role.Candidate or Role.PreCandidate;
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task L_stops_time_while_three_entries_are_only_at_the_leader()
     {
         GroupStatus before = await OpenAsync();
@@ -131,7 +131,7 @@ public sealed class KeyTests(BrowserFixture browser) : DashboardTest(browser)
         await Host.GroupAsync("them to be replicated", status => status.Nodes.All(node => node.CommitIndex >= after.Node(before.Leader).LastIndex));
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task F_forgets_what_was_done_later()
     {
         NodeId leader = (await OpenAsync()).Leader;

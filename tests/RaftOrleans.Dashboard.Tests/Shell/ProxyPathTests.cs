@@ -5,13 +5,13 @@ using RaftOrleans.Web.Dashboard;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>A proxy serves the dashboard below a path. The page loads nothing from elsewhere: the address of the host ends with that path here.</summary>
-public sealed class ProxyPathTests(BrowserFixture browser) : DashboardTest(browser)
+public sealed class ProxyPathTests : DashboardTest
 {
     private protected override string BasePath => "/lab/raft";
 
     private protected override string Token => "correct horse battery staple";
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task All_pages_work_below_a_path()
     {
         await VisitAsync("?node=n2");

@@ -4,14 +4,14 @@ using RaftOrleans.Web.Dashboard;
 
 namespace RaftOrleans.Dashboard.Tests;
 
-public sealed class ShellTests(BrowserFixture browser) : DashboardTest(browser)
+public sealed class ShellTests : DashboardTest
 {
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task The_address_shows_another_person_the_same()
     {
         await Host.Lab.CreateGroupAsync(new GroupSpecification { Name = "other", Nodes = 5 });
         await OpenAsync("?group=other&node=n4");
-        Assert.Equal("Raft Cluster Dashboard", await Page.TitleAsync());
+        await Assertions.Expect(Page).ToHaveTitleAsync("Cluster - Raft Cluster Dashboard");
         await Assertions.Expect(Page.Locator("g.node")).ToHaveCountAsync(5);
         await Assertions.Expect(Node("n4")).ToHaveAttributeAsync("aria-pressed", "true");
 
@@ -23,12 +23,13 @@ public sealed class ShellTests(BrowserFixture browser) : DashboardTest(browser)
         await Assertions.Expect(Page.Locator("g.node")).ToHaveCountAsync(5);
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task Every_page_fits_a_phone()
     {
         await Page.SetViewportSizeAsync(360, 740);
         await OpenAsync("?node=n1");
         await FitsAsync("a selected node");
+        Assert.Empty(await Page.Locator("nav.pages").EvaluateAsync<string[]>(PageScripts.Hidden, "a"));
         foreach (PanelDescription page in PanelList.At(PanelPlace.Page))
         {
             await Page.GetByRole(AriaRole.Navigation).GetByText(page.Title, new() { Exact = true }).ClickAsync();
@@ -47,7 +48,7 @@ public sealed class ShellTests(BrowserFixture browser) : DashboardTest(browser)
             $"{what}: " + await Page.EvaluateAsync<string>("`${document.documentElement.scrollWidth} ${document.querySelector('main').clientWidth}`"));
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task What_makes_no_sense_in_an_address_is_left_out()
     {
         foreach (string query in (string[])["?at=-Infinity", "?at=400000000000&view=cluster", "?node=n1&peer=n1", "?node=zzz&entry=-1&message=x"])
@@ -58,7 +59,31 @@ public sealed class ShellTests(BrowserFixture browser) : DashboardTest(browser)
         }
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
+    public async Task Skip_to_content_moves_the_focus_and_stays_on_the_page()
+    {
+        await VisitAsync("?view=logs");
+        await Assertions.Expect(Page.Locator(".log-grid")).ToBeVisibleAsync();
+        await Page.Keyboard.PressAsync("Tab");
+        await Assertions.Expect(Focused).ToHaveTextAsync(CommonTexts.SkipToContent);
+        await Page.Keyboard.PressAsync("Enter");
+        await Assertions.Expect(Page.Locator("main")).ToBeFocusedAsync();
+        Assert.Equal(Host.Address + "?view=logs", Page.Url);
+    }
+
+    [BrowserFact]
+    public async Task A_script_that_fails_does_not_end_the_page()
+    {
+        await Page.RouteAsync("**/space-time.js*", static route => route.FulfillAsync(
+            new() { ContentType = "text/javascript", Body = "export function attach() { throw new Error('broken'); }" }));
+        await Page.RunAndWaitForConsoleMessageAsync(
+            () => VisitAsync("?view=messages"), new() { Predicate = static message => message.Text.StartsWith("space-time.js failed", StringComparison.Ordinal) });
+        await Page.GetByRole(AriaRole.Navigation).GetByText("Cluster").ClickAsync();
+        await Assertions.Expect(Page.Locator("svg.ring.placed")).ToBeVisibleAsync();
+        Forgive();
+    }
+
+    [BrowserFact]
     public async Task It_keeps_its_theme()
     {
         await OpenAsync();
@@ -80,7 +105,7 @@ public sealed class ShellTests(BrowserFixture browser) : DashboardTest(browser)
         await Page.WaitForFunctionAsync("() => document.documentElement.dataset.theme === 'dark'");
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task A_group_is_looked_at_once_for_all_and_only_while_somebody_watches()
     {
         await OpenAsync();
@@ -94,7 +119,7 @@ public sealed class ShellTests(BrowserFixture browser) : DashboardTest(browser)
         await DashboardHost.UntilAsync("the watch to end", () => Task.FromResult(!Host.Watches.Of("default").IsRunning));
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task A_group_that_is_not_there_is_said_and_shown_when_it_comes()
     {
         await VisitAsync("?group=late");
@@ -108,7 +133,7 @@ public sealed class ShellTests(BrowserFixture browser) : DashboardTest(browser)
         await Assertions.Expect(Page.Locator("g.node.leader")).ToHaveCountAsync(1);
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task A_page_whose_group_goes_before_its_script_has_come_goes_on()
     {
         foreach ((string view, string script, string content) in new[] { ("cluster", "ring.js", "g.node"), ("logs", "logs.js", ".entry[data-node]") })

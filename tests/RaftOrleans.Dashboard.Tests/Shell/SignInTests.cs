@@ -2,7 +2,7 @@ using Microsoft.Playwright;
 
 namespace RaftOrleans.Dashboard.Tests;
 
-public sealed class SignInTests(BrowserFixture browser) : DashboardTest(browser)
+public sealed class SignInTests : DashboardTest
 {
     private protected override string Token => "correct horse battery staple";
 

@@ -4,8 +4,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>The laboratory as a static site, from a plain file server below a path.</summary>
-[Collection(BrowserCollection.Name)]
-public sealed class PublishedSiteTests(BrowserFixture browser) : IAsyncLifetime
+public sealed class PublishedSiteTests : IAsyncLifetime
 {
     private const string Leader = "g.node.leader";
 
@@ -28,7 +27,7 @@ public sealed class PublishedSiteTests(BrowserFixture browser) : IAsyncLifetime
     [PublishedSiteFact]
     public async Task A_student_crashes_the_leader_and_another_one_finds_the_same_moment_by_its_link()
     {
-        await using IBrowserContext student = await browser.Browser.NewContextAsync();
+        await using IBrowserContext student = await SharedBrowser.NewContextAsync();
         IPage page = await OpenAsync(student, "?view=cluster");
         string first = await LeaderOfAsync(page);
         await page.GetByRole(AriaRole.Button, new() { Name = "Crash the leader" }).ClickAsync();
@@ -41,7 +40,7 @@ public sealed class PublishedSiteTests(BrowserFixture browser) : IAsyncLifetime
         await page.WaitForURLAsync(address => address.Contains("time=", StringComparison.Ordinal));
         string time = await page.Locator(".time-strip time").First.InnerTextAsync();
 
-        await using IBrowserContext other = await browser.Browser.NewContextAsync();
+        await using IBrowserContext other = await SharedBrowser.NewContextAsync();
         IPage copy = await OpenAsync(other, new Uri(page.Url).Query);
         Assert.Equal(second, await LeaderOfAsync(copy));
         await Assertions.Expect(copy.Locator($"g.node.crashed[data-id='{first}']")).ToHaveCountAsync(1);
@@ -51,7 +50,7 @@ public sealed class PublishedSiteTests(BrowserFixture browser) : IAsyncLifetime
     [PublishedSiteFact]
     public async Task A_scenario_runs_as_in_the_console_and_the_site_works_offline()
     {
-        await using IBrowserContext student = await browser.Browser.NewContextAsync();
+        await using IBrowserContext student = await SharedBrowser.NewContextAsync();
         IPage page = await OpenAsync(student, "?view=scenarios&show=leader-crash");
         await page.GetByRole(AriaRole.Spinbutton, new() { Name = "Seed" }).FillAsync("1");
         await page.GetByRole(AriaRole.Button, new() { Name = "Run", Exact = true }).ClickAsync();
@@ -67,7 +66,7 @@ public sealed class PublishedSiteTests(BrowserFixture browser) : IAsyncLifetime
     [PublishedSiteFact]
     public async Task A_search_in_a_worker_finds_a_known_bug_and_the_run_can_be_saved()
     {
-        await using IBrowserContext student = await browser.Browser.NewContextAsync();
+        await using IBrowserContext student = await SharedBrowser.NewContextAsync();
         IPage page = await OpenAsync(student, "?view=search&break=quorum-too-small");
         await Assertions.Expect(page.Locator(".finding h2")).ToContainTextAsync("The smallest run known");
 
@@ -82,7 +81,7 @@ public sealed class PublishedSiteTests(BrowserFixture browser) : IAsyncLifetime
     [PublishedSiteFact]
     public async Task The_run_of_a_violation_is_saved_on_the_page_of_checks()
     {
-        await using IBrowserContext student = await browser.Browser.NewContextAsync();
+        await using IBrowserContext student = await SharedBrowser.NewContextAsync();
         IPage page = await OpenAsync(student, "?view=search&break=quorum-too-small");
         string ring = (await page.Locator(".finding .go a").First.GetAttributeAsync("href"))!;
         await page.GotoAsync(_server.Address + ring.Replace("view=cluster", "view=checks", StringComparison.Ordinal));
@@ -98,7 +97,7 @@ public sealed class PublishedSiteTests(BrowserFixture browser) : IAsyncLifetime
     [PublishedSiteFact]
     public async Task Searches_that_are_stopped_end_their_workers_and_the_next_one_finds_its_bug()
     {
-        await using IBrowserContext student = await browser.Browser.NewContextAsync();
+        await using IBrowserContext student = await SharedBrowser.NewContextAsync();
         IPage page = await OpenAsync(student, "?view=search&break=nothing");
         for (int i = 0; i < 2; i++)
         {
@@ -115,7 +114,7 @@ public sealed class PublishedSiteTests(BrowserFixture browser) : IAsyncLifetime
     [PublishedSiteFact]
     public async Task A_user_who_opens_the_file_itself_is_told_what_it_needs()
     {
-        await using IBrowserContext student = await browser.Browser.NewContextAsync();
+        await using IBrowserContext student = await SharedBrowser.NewContextAsync();
         IPage page = await student.NewPageAsync();
         await page.GotoAsync(new Uri(Path.Combine(PublishedSiteFactAttribute.Folder, "index.html")).AbsoluteUri);
         await Assertions.Expect(page.GetByRole(AriaRole.Status)).ToContainTextAsync("needs a web server");
@@ -123,7 +122,7 @@ public sealed class PublishedSiteTests(BrowserFixture browser) : IAsyncLifetime
 
     private async Task<IPage> OpenAsync(IBrowserContext context, string query)
     {
-        context.SetDefaultTimeout(BrowserFixture.Patience * 2);
+        context.SetDefaultTimeout(SharedBrowser.TimeoutMs * 2);
         IPage page = await context.NewPageAsync();
         page.PageError += (_, error) => _complaints.Add(error);
         await page.GotoAsync(_server.Address + query);

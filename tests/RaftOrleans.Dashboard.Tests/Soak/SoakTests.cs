@@ -10,7 +10,7 @@ namespace RaftOrleans.Dashboard.Tests;
 /// A page that is left open, as on a screen in a lecture hall, while clients work and leaders crash. Neither the page nor its host may take
 /// more and more memory.
 /// </summary>
-public sealed class SoakTests(BrowserFixture browser, ITestOutputHelper output) : DashboardTest(browser)
+public sealed class SoakTests(ITestOutputHelper output) : DashboardTest
 {
     /// <summary>The file that gets a line a minute.</summary>
     private static readonly string? Report = Environment.GetEnvironmentVariable("RAFT_SOAK_REPORT");
@@ -64,7 +64,7 @@ public sealed class SoakTests(BrowserFixture browser, ITestOutputHelper output) 
         }
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task What_is_held_by_mistake_would_be_measured()
     {
         await OpenAsync();
@@ -81,7 +81,7 @@ public sealed class SoakTests(BrowserFixture browser, ITestOutputHelper output) 
         Assert.True(after is { PageProcess: > 10, HostProcess: > 10, FramesPerSecond: > 1 }, $"{after}");
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task Nine_nodes_under_load_leave_time_for_sixty_frames_a_second()
     {
         await OpenAsync();

@@ -5,9 +5,9 @@ using RaftOrleans.Consensus;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>Messages over time.</summary>
-public sealed class MessageTests(BrowserFixture browser) : DashboardTest(browser)
+public sealed class MessageTests : DashboardTest
 {
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task Whoever_comes_late_sees_the_election_and_an_arrow_leads_to_link_entry_and_moment()
     {
         TimeSpan late = TimeSpan.FromSeconds(2);
@@ -30,7 +30,7 @@ public sealed class MessageTests(BrowserFixture browser) : DashboardTest(browser
         await DashboardHost.UntilAsync("the moment of the message", async () => (await Host.Lab.Clock.GetStatusAsync()).Now < late);
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task A_line_of_what_happened_leads_to_its_messages_and_looking_closer_keeps_them_in_sight()
     {
         await OpenAsync();
@@ -46,7 +46,7 @@ public sealed class MessageTests(BrowserFixture browser) : DashboardTest(browser
         await Assertions.Expect(Page.Locator(".happening.leads").First).ToBeVisibleAsync();
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task The_wheel_looks_closer_at_the_pointer_and_a_drag_goes_back_in_time()
     {
         await Host.Lab.Stepping.SeekAsync(TimeSpan.FromSeconds(2));

@@ -5,7 +5,7 @@ using RaftOrleans.Web.Dashboard;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>Where time cannot be slowed, users see an election after it is over.</summary>
-public sealed class ReplayPageTests(BrowserFixture browser) : DashboardTest(browser)
+public sealed class ReplayPageTests : DashboardTest
 {
     private protected override bool IsRealTime => true;
 
@@ -30,7 +30,33 @@ public sealed class ReplayPageTests(BrowserFixture browser) : DashboardTest(brow
         await Assertions.Expect(Page.Locator(".telling")).Not.ToContainTextAsync("played back slowly");
     }
 
-    [BrowserFact(IsLong = true)]
+    /// <summary>The default host has three nodes in real time, with CheckQuorum.</summary>
+    [BrowserFact]
+    public async Task On_the_default_host_the_old_leader_steps_down_and_its_entry_is_replaced()
+    {
+        ILocator button = Page.Locator(".telling .buttons button");
+        await OpenAsync("");
+        await button.Filter(new() { HasText = "Crash" }).ClickAsync();
+        await ClickAsync(StartTexts.Skip);
+        await ClickAsync("Write x = 1");
+        await button.Filter(new() { HasText = "Restart" }).ClickAsync();
+        await Assertions.Expect(Sentence).ToContainTextAsync("has sent it what it missed");
+        GroupStatus before = await Group.GetStatusAsync();
+        await ClickAsync("Cut the network, and write x = 2");
+        await Assertions.Expect(Page.Locator(".aside")).ToContainTextAsync("played back slowly");
+        await Assertions.Expect(button).ToHaveCountAsync(0);
+        await ClickAsync(StartTexts.Skip);
+
+        await Assertions.Expect(Sentence).ToContainTextAsync($"{before.Leader} reached fewer than 2 nodes, so it stepped down. x = 2 is stuck in its log.");
+        await Assertions.Expect(Page.GetByText(StartTexts.TwoLeadersWorld)).ToBeVisibleAsync();
+        await ClickAsync("Write x = 3");
+        await Assertions.Expect(Page.Locator("nav.pages")).ToBeHiddenAsync();
+        await ClickAsync("Heal the network");
+        await Assertions.Expect(Sentence).ToContainTextAsync("x = 2 was never committed.");
+        await Assertions.Expect(Page.Locator("nav.pages")).ToBeVisibleAsync();
+    }
+
+    [BrowserFact]
     public async Task The_page_of_the_cluster_offers_it_after_a_crash()
     {
         await OpenAsync();

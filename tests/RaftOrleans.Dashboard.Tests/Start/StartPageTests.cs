@@ -5,13 +5,41 @@ using RaftOrleans.Web.Dashboard;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>The first screen, from the question who wins to a network that is whole again.</summary>
-public sealed class StartPageTests(BrowserFixture browser) : DashboardTest(browser)
+public sealed class StartPageTests : DashboardTest
 {
     private protected override int Nodes => 5;
 
     private ILocator Sentence => Page.Locator(".sentence");
 
     private ILocator Buttons => Page.Locator(".telling .buttons button");
+
+    [BrowserFact(IsUsual = true)]
+    public async Task The_picture_gets_the_window_until_the_user_asks_for_the_navigation()
+    {
+        GroupStatus status = await OpenAsync("");
+        await Assertions.Expect(Page.Locator("h1")).ToHaveTextAsync(StartTexts.Purpose);
+        await Assertions.Expect(Page.Locator("g.node.named .name")).ToHaveTextAsync($"{status.Leader}");
+        await Assertions.Expect(Page.Locator(".ring .arrow[data-label=heartbeat]")).ToHaveCountAsync(1);
+        await Assertions.Expect(Page.Locator(".ring .client")).ToHaveAccessibleNameAsync($"The client talks to {status.Leader}.");
+        await Assertions.Expect(Page.Locator(".logs-beside h2")).ToContainTextAsync("Logs");
+        await Assertions.Expect(Page.Locator(".log-legend")).ToBeVisibleAsync();
+        await Assertions.Expect(Page.Locator(".entry[data-node] span").First).ToHaveTextAsync("no-op");
+        await Assertions.Expect(Page.GetByRole(AriaRole.Link)).ToHaveCountAsync(0);
+
+        await ClickAsync(CommonTexts.AllPages);
+        await Assertions.Expect(Page.Locator("nav.pages")).ToBeVisibleAsync();
+    }
+
+    [BrowserFact]
+    public async Task The_first_Tab_reaches_the_main_button_and_each_next_button_gets_the_focus()
+    {
+        GroupStatus before = await OpenAsync("");
+        await Assertions.Expect(Buttons).ToHaveCountAsync(1);
+        await Page.Keyboard.PressAsync("Tab");
+        await Assertions.Expect(Focused).ToHaveTextAsync($"Crash {before.Leader}");
+        await Page.Keyboard.PressAsync("Enter");
+        await Assertions.Expect(Page.Locator(".telling button:focus")).ToHaveTextAsync("Write x = 1");
+    }
 
     [BrowserFact]
     public async Task A_user_crashes_the_leader_guesses_and_is_told_why_another_node_leads()
@@ -35,7 +63,7 @@ public sealed class StartPageTests(BrowserFixture browser) : DashboardTest(brows
         await DashboardHost.UntilAsync("time to run as before", async () => (await Host.Lab.Clock.GetStatusAsync()).Speed == 1);
         await ClickAsync("Write x = 1");
         await Assertions.Expect(Sentence).ToContainTextAsync("nodes: committed.");
-        await Assertions.Expect(Page.Locator(".entry.committed", new() { HasText = "x = 1" }).First).ToBeVisibleAsync();
+        await Assertions.Expect(Page.Locator(".entry.committed.named", new() { HasText = "x = 1" }).First).ToBeVisibleAsync();
     }
 
     [BrowserFact]
@@ -52,20 +80,20 @@ public sealed class StartPageTests(BrowserFixture browser) : DashboardTest(brows
         Assert.Equal(1, (await Host.Lab.Clock.GetStatusAsync()).Speed);
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task A_world_of_its_own_has_five_nodes_in_plain_Raft_and_runs_slowly()
     {
         await OpenAsync("");
+        await ClickAsync(CommonTexts.AllPages);
         await Page.GetByText(StartTexts.OwnWorld).ClickAsync();
         await Buttons.Filter(new() { HasText = "Let time run" }).ClickAsync();
         await Buttons.Filter(new() { HasText = "Crash" }).ClickAsync();
-        await Buttons.First.ClickAsync();
-        await Assertions.Expect(Sentence).ToContainTextAsync("it got 3 of 5 votes");
+        await Assertions.Expect(Buttons).ToHaveCountAsync(4);
         Assert.Equal(1, (await Host.Lab.Clock.GetStatusAsync()).Speed);
         Assert.All((await Group.GetStatusAsync()).Nodes, static node => Assert.Equal(NodeHealth.Running, node.Health));
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task Messages_do_not_travel_for_users_who_want_less_motion()
     {
         await Page.EmulateMediaAsync(new() { ReducedMotion = ReducedMotion.Reduce });

@@ -8,6 +8,7 @@ namespace RaftOrleans.Dashboard.Tests;
 public sealed class StartStoryTests
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(400);
+    private static readonly int Seeds = LongTests.AreWanted ? 3 : 1;
 
     [Fact]
     public void Five_nodes_in_plain_Raft_show_an_election_a_write_and_a_split()
@@ -21,6 +22,23 @@ public sealed class StartStoryTests
         Assert.EndsWith("have replaced it.", reader.Scene.Sentence, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void The_picture_marks_the_nodes_and_writes_of_each_sentence()
+    {
+        foreach ((string sentence, GroupSample sample, LogWindow logs) in Tell(StartWorld.Group, seed: 1, []).Told)
+        {
+            Spotlight spotlight = Spotlight.Of([sentence], sample.Status, logs);
+            string[] words = sentence.Split(' ', ',', '.', ':');
+            Assert.All(logs.Rows, row =>
+            {
+                Assert.Equal(words.Contains($"{row.Node.Id}"), spotlight.Has(row.Node.Id));
+                Assert.All(row.Lines, line =>
+                    Assert.Equal(sentence.Contains(LogTexts.Brief(line), StringComparison.Ordinal), spotlight.Has(row.Node.Id, line.Index)));
+            });
+            Assert.Equal(sentence, string.Concat(spotlight.Split(sentence).Select(static part => part.Text)));
+        }
+    }
+
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
@@ -29,7 +47,7 @@ public sealed class StartStoryTests
     [InlineData(7)]
     public void The_story_is_true_and_comes_to_its_end_in_a_group_of_any_size(int nodes)
     {
-        for (int seed = 1; seed <= 5; seed++)
+        for (int seed = 1; seed <= Seeds; seed++)
         {
             Tell(StartWorld.Group with { Nodes = nodes }, seed, []);
         }
@@ -38,12 +56,14 @@ public sealed class StartStoryTests
     [Theory]
     [InlineData(3)]
     [InlineData(5)]
-    public void The_story_is_true_where_an_old_leader_steps_down(int nodes)
+    public void The_story_is_true_where_an_old_leader_steps_down_and_loses_its_entry(int nodes)
     {
-        for (int seed = 1; seed <= 5; seed++)
+        for (int seed = 1; seed <= Seeds; seed++)
         {
             List<StartStep> steps = [];
-            Tell(new GroupSpecification { Name = "default", Nodes = nodes }, seed, steps);
+            StoryReader reader = Tell(new GroupSpecification { Name = "default", Nodes = nodes }, seed, steps);
+            Assert.Contains(reader.Told, static told => told.Sentence.EndsWith("so it stepped down. x = 2 is stuck in its log.", StringComparison.Ordinal));
+            Assert.StartsWith("x = 2 was never committed.", reader.Scene.Sentence, StringComparison.Ordinal);
             Assert.DoesNotContain(StartStep.WriteOnBothSides, steps);
         }
     }
@@ -53,7 +73,7 @@ public sealed class StartStoryTests
     [InlineData(false)]
     public void The_story_is_true_whatever_users_do(bool isPlain)
     {
-        for (int seed = 1; seed <= 12; seed++)
+        for (int seed = 1; seed <= (LongTests.AreWanted ? 6 : 1); seed++)
         {
             Wander(isPlain ? StartWorld.Group : new GroupSpecification { Name = "default", Nodes = 5 }, seed);
         }

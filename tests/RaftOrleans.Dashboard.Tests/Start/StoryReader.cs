@@ -7,7 +7,7 @@ namespace RaftOrleans.Dashboard.Tests;
 /// <summary>Reads the story of a group in virtual time, as a page does: a look every few milliseconds.</summary>
 internal sealed class StoryReader(SimulatedLab lab, ILabGroup group)
 {
-    private static readonly TimeSpan Period = TimeSpan.FromMilliseconds(2);
+    private static readonly TimeSpan Period = TimeSpan.FromMilliseconds(4);
 
     private readonly StartStory _story = new();
     private readonly LogReader _logs = new(group);
@@ -74,10 +74,16 @@ internal sealed class StoryReader(SimulatedLab lab, ILabGroup group)
     {
         StartStep.Crash => group.CrashAsync(Group.Leader!.Id),
         StartStep.Restart => Task.WhenAll(Group.Crashed.Select(node => group.RestartAsync(node))),
-        StartStep.Cut => group.PartitionAsync([Group.Split()!.Value.Small, Group.Split()!.Value.Large]),
+        StartStep.Cut => CutAsync(),
         StartStep.Heal => group.HealAsync(),
         _ => WriteAsync(),
     };
+
+    private async Task CutAsync()
+    {
+        await group.PartitionAsync([Group.Split()!.Value.Small, Group.Split()!.Value.Large]);
+        await (Group.WritesAtSplit ? WriteAsync() : Task.CompletedTask);
+    }
 
     /// <summary>Writes to each leader, and waits for no answer: the smaller side of a split has none.</summary>
     private Task WriteAsync()

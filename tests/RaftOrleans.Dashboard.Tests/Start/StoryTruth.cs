@@ -25,6 +25,7 @@ internal static partial class StoryTruth
         (StillLeads(), static (match, now) => now.Node(match, "b") is { Role: Role.Leader } old && old.Term == Number(match, "t")),
         (NoLeader(), static (match, now) => match.Groups["a"].Captures.All(one => now.Node(one.Value).Role != Role.Leader)),
         (SteppedDown(), static (match, now) => now.Node(match, "b") is { Role: not Role.Leader, Health: NodeHealth.Running }),
+        (Stuck(), static (match, now) => now.Holders(match, "w") >= 1 && !now.IsCommitted(match, "w")),
         (Replaced(), static (match, now) => now.Holders(match, "w") == 0),
         (Cannot(), static (match, now) => !now.IsCommitted(match, "w")),
         (Same(), static (_, now) => now.Status.Nodes.Where(static node => node.Health == NodeHealth.Running).DistinctBy(static node => node.LastIndex).Count() == 1),
@@ -93,6 +94,9 @@ internal static partial class StoryTruth
 
     [GeneratedRegex(@"\. (?<b>n\d+) reached fewer than \d+ nodes, so it stepped down")]
     private static partial Regex SteppedDown();
+
+    [GeneratedRegex(@"\. (?<w>x = \d+) is stuck in its log")]
+    private static partial Regex Stuck();
 
     [GeneratedRegex(@"^(?<w>x = \d+) was never committed\. .* replaced it")]
     private static partial Regex Replaced();

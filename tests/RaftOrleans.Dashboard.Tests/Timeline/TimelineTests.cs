@@ -5,13 +5,13 @@ using RaftOrleans.Consensus;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>What clients did, who led, what was broken and what was violated, on one axis.</summary>
-public sealed class TimelineTests(BrowserFixture browser) : DashboardTest(browser)
+public sealed class TimelineTests : DashboardTest
 {
     private ILocator Plot => Page.Locator(".timeline .plot");
 
     private ILocator Count => Page.Locator(".timeline .count");
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task Operations_with_their_outcomes_leaders_and_faults_stand_on_one_axis()
     {
         await Host.GroupAsync("a leader", status => !status.Leader.IsNone);
@@ -39,7 +39,7 @@ public sealed class TimelineTests(BrowserFixture browser) : DashboardTest(browse
         await Assertions.Expect(Plot).Not.ToContainTextAsync("leads term 1");
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task One_click_leads_to_the_first_violation_and_one_back_to_now()
     {
         await VisitAsync("?view=checks");
@@ -48,7 +48,7 @@ public sealed class TimelineTests(BrowserFixture browser) : DashboardTest(browse
         await ClickAsync("Jump to the first violation");
         await Assertions.Expect(Page).ToHaveURLAsync(Matches("[?&]at=[0-9.]+"));
         await Assertions.Expect(Page.Locator(".check.violated").First).ToBeVisibleAsync();
-        string violated = await Page.Locator(".check.violated h3").First.InnerTextAsync();
+        string violated = await Page.Locator(".check.violated h2").First.InnerTextAsync();
         await Assertions.Expect(Plot.Locator("line[style*='--bad']").First).ToBeAttachedAsync();
         Assert.Contains(violated.Replace(" violated", "", StringComparison.Ordinal).Trim(), await Plot.InnerTextAsync(), StringComparison.Ordinal);
         await ClickAsync("Back to now");

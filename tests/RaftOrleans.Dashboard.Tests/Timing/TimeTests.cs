@@ -6,13 +6,13 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>The strip that controls time: what is clicked happens to the world.</summary>
-public sealed class TimeTests(BrowserFixture browser) : DashboardTest(browser)
+public sealed class TimeTests : DashboardTest
 {
     private IWorldClock Clock => Host.Lab.Clock;
 
     private ILocator Moment => Page.GetByRole(AriaRole.Slider, new() { Name = "Moment", Exact = true });
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task Time_stops_goes_on_by_events_and_messages_and_runs_at_another_speed()
     {
         await OpenAsync();
@@ -31,7 +31,7 @@ public sealed class TimeTests(BrowserFixture browser) : DashboardTest(browser)
         await UntilAsync("time to run", clock => !clock.IsPaused);
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task What_comes_next_is_chosen_by_hand()
     {
         GroupStatus status = await OpenAsync();
@@ -80,7 +80,7 @@ public sealed class TimeTests(BrowserFixture browser) : DashboardTest(browser)
         await UntilAsync("the crash", clock => clock.Now == crash);
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task What_happened_ends_with_the_moment_and_a_group_that_is_not_there_yet_leads_to_the_others()
     {
         (_, TimeSpan crash) = await MakeRunAsync();
@@ -102,7 +102,7 @@ public sealed class TimeTests(BrowserFixture browser) : DashboardTest(browser)
         await Assertions.Expect(Page.Locator("svg.ring.placed")).ToBeVisibleAsync();
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task A_link_shows_another_person_the_same_moment_and_leaves_the_world_of_the_host_alone()
     {
         (NodeId leader, TimeSpan crash) = await MakeRunAsync();
@@ -131,7 +131,7 @@ public sealed class TimeTests(BrowserFixture browser) : DashboardTest(browser)
         await Assertions.Expect(other.Locator(".visit")).ToHaveCountAsync(0);
     }
 
-    [BrowserFact(IsLong = true)]
+    [BrowserFact]
     public async Task A_scenario_is_shown_with_what_it_has_to_say()
     {
         await VisitAsync("?scenario=leader-crash&time=0.75&view=logs");
