@@ -178,7 +178,7 @@ internal sealed record GroupSettings
     [Setting("What the group replicates.", Allowed = "a name that `raft groups machines` lists")]
     public string StateMachine { get; init; } = StateMachineRegistry.KeyValue;
 
-    [Setting("Names the nodes 1, 2, 3 instead of n1, n2, n3. The REST API then gives them as JSON numbers.")]
+    [Setting("Names the nodes 1, 2, 3 instead of n1, n2, n3. The REST API then gives them as JSON numbers.", Default = "`false`")]
     public bool NumberedNodes { get; init; }
 }
 
