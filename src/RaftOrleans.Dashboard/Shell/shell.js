@@ -67,7 +67,15 @@ const dashboard = window.dashboard = {
   },
 
   setTitle(title) {
-    document.title = title;
+    // The browser collapses white space in a title, which would then never be equal.
+    dashboard.title = title.replace(/\s+/g, " ").trim();
+    dashboard.applyTitle();
+  },
+
+  applyTitle() {
+    if (dashboard.title && document.title !== dashboard.title) {
+      document.title = dashboard.title;
+    }
   },
 
   // The button that continues a story or a lesson, if the page has one.
@@ -156,7 +164,8 @@ const dashboard = window.dashboard = {
 
 dashboard.applyTheme();
 
-// Blazor may replace the page by the one of the server, which does not know the theme.
+// Blazor may replace the page by the one of the server, which knows neither the theme nor the title.
+new MutationObserver(dashboard.applyTitle).observe(document.head, { subtree: true, childList: true, characterData: true });
 const themeWatch = new MutationObserver(dashboard.applyTheme);
 themeWatch.observe(document.documentElement, { attributeFilter: ["data-theme"] });
 matchMedia("(prefers-color-scheme: dark)").addEventListener("change", dashboard.applyTheme);

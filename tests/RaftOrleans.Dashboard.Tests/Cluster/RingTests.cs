@@ -90,8 +90,8 @@ public sealed class RingTests : DashboardTest
         NodeId follower = status.Nodes.First(node => node.Id != status.Leader).Id;
         await Host.Lab.Clock.PauseAsync();
         await Host.GroupAsync("it to wait", status => status.Node(follower).ElectionAt is not null);
-        double standing = await TimerAsync(follower);
-        Assert.InRange(standing, 0.1, 1);
+        double standing = 0;
+        await DashboardHost.UntilAsync("the page to show the timer", async () => (standing = await TimerAsync(follower)) is >= 0.1 and <= 1);
         Assert.Equal(0, await TimerAsync(status.Leader));
 
         // A heartbeat would set it back before a thousandth of it has run.

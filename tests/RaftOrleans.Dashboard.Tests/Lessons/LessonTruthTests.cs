@@ -23,7 +23,7 @@ public sealed class LessonTruthTests
     public void Every_sentence_about_nodes_is_true_and_every_stop_asks_before_it_answers(string name)
     {
         Scenario scenario = ScenarioLibrary.Shipped.Load(name);
-        foreach (long seed in LongTests.AreWanted ? [scenario.Seed, OtherSeed] : new[] { scenario.Seed })
+        foreach (long seed in LongTests.AreAllWanted ? [scenario.Seed, OtherSeed] : new[] { scenario.Seed })
         {
             ScenarioResult result = ScenarioRunner.RunSimulated(scenario, new ScenarioRunOptions { Seed = seed, RecordsAll = true });
             Lesson lesson = Lesson.Of(scenario, result);

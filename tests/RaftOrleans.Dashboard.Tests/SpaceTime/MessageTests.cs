@@ -73,7 +73,13 @@ public sealed class MessageTests : DashboardTest
     {
         NodeId leader = (await OpenAsync()).Leader;
         await Page.GetByRole(AriaRole.Navigation).GetByText("Messages").ClickAsync();
+
+        // With a chosen zoom and paused time, the election stays in the picture however late the browser draws it.
+        await ClickAsync("More time");
+        await Assertions.Expect(Page.GetByRole(AriaRole.Button, new() { Name = "Now", Exact = true })).ToBeEnabledAsync();
         await Group.CrashAsync(leader);
+        await Host.GroupAsync("another leader", status => !status.Leader.IsNone);
+        await Host.Lab.Clock.PauseAsync();
         await Assertions.Expect(Page.Locator(".happening.bad title").First).ToContainTextAsync($"{leader} crashed");
         await Assertions.Expect(Page.Locator(".span.crashed")).ToHaveCountAsync(1);
         await Assertions.Expect(Page.Locator(".happening.leads title").Last).ToContainTextAsync("leads term 2");

@@ -18,7 +18,7 @@ public sealed class ElectionReplayTests
     [InlineData(5, false)]
     public void A_replay_shows_the_nodes_as_they_were(int nodes, bool isPreVote)
     {
-        for (int seed = 1; seed <= (LongTests.AreWanted ? 8 : 1); seed++)
+        for (int seed = 1; seed <= LongTests.Count(usual: 1, whenLong: 3, whenAll: 8); seed++)
         {
             Compare(nodes, isPreVote, seed);
         }

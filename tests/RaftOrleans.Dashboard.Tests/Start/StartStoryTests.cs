@@ -8,7 +8,7 @@ namespace RaftOrleans.Dashboard.Tests;
 public sealed class StartStoryTests
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(400);
-    private static readonly int Seeds = LongTests.AreWanted ? 3 : 1;
+    private static readonly int Seeds = LongTests.Count(usual: 1, whenLong: 2, whenAll: 5);
 
     [Fact]
     public void Five_nodes_in_plain_Raft_show_an_election_a_write_and_a_split()
@@ -73,7 +73,7 @@ public sealed class StartStoryTests
     [InlineData(false)]
     public void The_story_is_true_whatever_users_do(bool isPlain)
     {
-        for (int seed = 1; seed <= (LongTests.AreWanted ? 6 : 1); seed++)
+        for (int seed = 1; seed <= LongTests.Count(usual: 1, whenLong: 4, whenAll: 12); seed++)
         {
             Wander(isPlain ? StartWorld.Group : new GroupSpecification { Name = "default", Nodes = 5 }, seed);
         }
