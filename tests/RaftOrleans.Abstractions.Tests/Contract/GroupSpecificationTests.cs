@@ -8,6 +8,7 @@ public sealed class GroupSpecificationTests
     [Theory]
     [InlineData("2")]
     [InlineData("commit-earlier-term")]
+    [InlineData("Commit-Earlier-Term")]
     public void A_rule_is_broken_by_its_number_or_name(string rule) =>
         Assert.Empty(new GroupSpecification { Name = "g", BrokenRule = rule }.Validate());
 
@@ -15,7 +16,7 @@ public sealed class GroupSpecificationTests
     [InlineData("0")]
     [InlineData("44")]
     [InlineData("-1")]
-    [InlineData("Commit-Earlier-Term")]
+    [InlineData("commit-earlier")]
     [InlineData("")]
     public void Another_rule_is_refused_with_those_that_there_are(string rule)
     {

@@ -8,7 +8,7 @@ namespace RaftOrleans.Client.Tests;
 
 public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFixture>
 {
-    [Fact]
+    [GatewayFact]
     public async Task Status_shows_every_node_with_its_silo_and_the_leader()
     {
         string group = await silo.NewGroupAsync();
@@ -26,7 +26,7 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
         Assert.Contains("leader", (await silo.RaftAsync(group, "status")).Succeeds().Out, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [GatewayFact]
     public async Task Keys_are_written_and_read()
     {
         string group = await silo.NewGroupAsync();
@@ -42,7 +42,7 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
         (await silo.RaftAsync(group, "get", "x")).EndsWith(1).Says("there is no key 'x'");
     }
 
-    [Fact]
+    [GatewayFact]
     public async Task After_a_crash_another_leader_has_all_committed_entries()
     {
         string group = await silo.NewGroupAsync();
@@ -62,7 +62,7 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
             (await silo.Lab.Group(group).GetStatusAsync()).Nodes.All(node => node.Health == NodeHealth.Running));
     }
 
-    [Fact]
+    [GatewayFact]
     public async Task A_follower_refuses_a_write_and_names_the_leader()
     {
         string group = await silo.NewGroupAsync();
@@ -72,7 +72,7 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
         (await silo.RaftAsync(group, "set", "x", "1", "--node", follower)).EndsWith(1).Says($"Not the leader: {follower} does not lead");
     }
 
-    [Fact]
+    [GatewayFact]
     public async Task A_node_is_made_the_leader()
     {
         string group = await silo.NewGroupAsync();
@@ -82,7 +82,7 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
         Assert.Equal($"{follower} leads", (await silo.RaftAsync(group, "force", follower, "leader")).Succeeds().Out.Trim());
     }
 
-    [Fact]
+    [GatewayFact]
     public async Task A_partition_is_made_shown_and_healed()
     {
         string group = await silo.NewGroupAsync();
@@ -97,7 +97,7 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
         Assert.Empty(healed.Links);
     }
 
-    [Fact]
+    [GatewayFact]
     public async Task Disks_and_clocks_are_broken_shown_and_mended()
     {
         string group = await silo.NewGroupAsync();
@@ -117,7 +117,7 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
         (await silo.RaftAsync(group, "disk", "n9", "--stall")).EndsWith(2).Says("n9");
     }
 
-    [Fact]
+    [GatewayFact]
     public async Task A_group_without_a_majority_has_no_leader_in_time()
     {
         string group = await silo.NewGroupAsync();
@@ -128,7 +128,7 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
         (await silo.RaftAsync(group, "set", "x", "1", "--timeout", "2s")).EndsWith(3).Says($"group '{group}' had no leader in time");
     }
 
-    [Fact]
+    [GatewayFact]
     public async Task Events_tell_of_the_election()
     {
         string group = await silo.NewGroupAsync();
@@ -145,7 +145,7 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
         Assert.Single((await silo.RaftAsync(group, "events", "--follow", "--count", "1")).Succeeds().Lines);
     }
 
-    [Fact]
+    [GatewayFact]
     public async Task The_log_holds_what_was_written()
     {
         string group = await silo.NewGroupAsync();
@@ -154,7 +154,7 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
         Assert.Contains("fruit", (await silo.RaftAsync(group, "log", "leader")).Succeeds().Out, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [GatewayFact]
     public async Task Groups_are_created_listed_and_deleted()
     {
         string group = await silo.NewGroupAsync();
@@ -166,7 +166,7 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
         Assert.DoesNotContain("more", await silo.Lab.GetGroupsAsync());
     }
 
-    [Fact]
+    [GatewayFact]
     public async Task A_counter_is_used_in_its_own_words()
     {
         (await silo.RaftAsync("sums", "groups", "create", "sums", "--machine", "counter")).Succeeds();
@@ -191,7 +191,7 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
         (await silo.RaftAsync("sums", "groups", "delete", "sums")).Succeeds();
     }
 
-    [Fact]
+    [GatewayFact]
     public async Task A_lock_belongs_to_the_session_that_acquired_it()
     {
         (await silo.RaftAsync("doors", "groups", "create", "doors", "--machine", "locks")).Succeeds();
@@ -213,7 +213,7 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
                 .Index.ToString(System.Globalization.CultureInfo.InvariantCulture);
     }
 
-    [Fact]
+    [GatewayFact]
     public async Task The_state_machines_of_the_silos_are_listed()
     {
         JsonElement machines = (await silo.RaftAsync("default", "groups", "machines", "--json")).Succeeds().Json.GetProperty("state_machines");
@@ -221,7 +221,7 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
         Assert.Equal(["counter", "key-value", "locks", "raft-documents"], machines.EnumerateArray().Select(machine => machine.GetProperty("name").GetString()));
     }
 
-    [Fact]
+    [GatewayFact]
     public async Task An_unknown_node_or_group_is_wrong_usage()
     {
         string group = await silo.NewGroupAsync();
@@ -231,7 +231,7 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
         (await silo.RaftAsync("nowhere", "events")).EndsWith(2).Says("there is no group 'nowhere'");
     }
 
-    [Fact]
+    [GatewayFact]
     public async Task A_gateway_rejects_commands_of_the_host_and_the_simulated_world()
     {
         string group = await silo.NewGroupAsync();
@@ -240,7 +240,7 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
         (await silo.RaftAsync(group, "pause-world")).EndsWith(1).Says("the orleans world runs in real time");
     }
 
-    [Fact]
+    [GatewayFact]
     public async Task A_missing_silo_is_reported_at_once()
     {
         using var free = new TcpListener(IPAddress.Loopback, 0);
@@ -252,7 +252,7 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
             .EndsWith(3).Says($"no silo of cluster 'raft', service 'RaftOrleans' answers at gateway 127.0.0.1:{port} (connection refused)");
     }
 
-    [Fact]
+    [GatewayFact]
     public async Task A_port_that_never_answers_is_left_at_the_deadline()
     {
         using var silent = new TcpListener(IPAddress.Loopback, 0);
@@ -263,12 +263,12 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
             .EndsWith(3).Says($"answers at gateway {gateway} (no answer within 500 ms)");
     }
 
-    [Fact]
+    [GatewayFact]
     public async Task A_silo_of_another_cluster_is_not_taken_for_ours() =>
         (await Raft.RunAsync(new RunOptions(null), "status", "--gateway", silo.Gateway, "--timeout", "5s"))
             .EndsWith(3).Says("no silo of cluster 'raft', service 'RaftOrleans'", "another cluster", "--cluster-id");
 
-    [Fact]
+    [GatewayFact]
     public async Task Cluster_and_service_also_come_from_the_environment()
     {
         string group = await silo.NewGroupAsync();

@@ -4,7 +4,7 @@ namespace RaftOrleans.Client.Tests;
 
 public sealed class GatewaySessionTests(SiloFixture silo) : IClassFixture<SiloFixture>
 {
-    [Fact]
+    [GatewayFact]
     public async Task A_write_that_is_sent_again_is_applied_once()
     {
         string group = await silo.NewGroupAsync();
@@ -24,7 +24,7 @@ public sealed class GatewaySessionTests(SiloFixture silo) : IClassFixture<SiloFi
         Assert.Equal("[1]", (await silo.RaftAsync(group, "get", "list")).Succeeds().Out.Trim());
     }
 
-    [Fact]
+    [GatewayFact]
     public async Task A_compare_and_set_that_expects_null_finds_null_and_absent_keys_alike()
     {
         string group = await silo.NewGroupAsync();
@@ -37,7 +37,7 @@ public sealed class GatewaySessionTests(SiloFixture silo) : IClassFixture<SiloFi
         (await silo.RaftAsync(group, "cas", "x", "null", "3", "--no-session")).Succeeds();
     }
 
-    [Fact]
+    [GatewayFact]
     public async Task Options_are_shown_and_changed()
     {
         string group = await silo.NewGroupAsync();

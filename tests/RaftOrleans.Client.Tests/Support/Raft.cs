@@ -17,8 +17,8 @@ internal sealed record Raft(int ExitCode, string Out, string Error)
     /// <summary>Runs a command.</summary>
     public static async Task<Raft> RunAsync(RunOptions options, params string[] arguments)
     {
-        using var output = new StringWriter { NewLine = "\n" };
-        using var error = new StringWriter { NewLine = "\n" };
+        using var output = new StringWriter();
+        using var error = new StringWriter();
         Dictionary<string, string> variables = new(options.Variables ?? new Dictionary<string, string>());
         if (options.Url is not null)
         {
@@ -38,7 +38,7 @@ internal sealed record Raft(int ExitCode, string Out, string Error)
             Time = options.Time,
         };
         int exitCode = await RaftProgram.RunAsync(arguments, host, options.Groups ?? CommandGroups.All, options.Cancellation);
-        return new Raft(exitCode, output.ToString(), error.ToString());
+        return new Raft(exitCode, TextOf(output), TextOf(error));
     }
 
     /// <summary>Asserts the exit code; the failure shows the output.</summary>
@@ -68,4 +68,6 @@ internal sealed record Raft(int ExitCode, string Out, string Error)
 
         return this;
     }
+
+    private static string TextOf(StringWriter writer) => writer.ToString().Replace(Environment.NewLine, "\n", StringComparison.Ordinal);
 }

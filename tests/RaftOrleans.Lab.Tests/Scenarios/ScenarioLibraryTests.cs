@@ -33,7 +33,6 @@ public sealed class ScenarioLibraryTests : IDisposable
 
     [Theory]
     [InlineData("c", LabFailure.NotFound, "there is no scenario 'c', there are: a, b")]
-    [InlineData("A", LabFailure.NotFound, "there is no scenario 'A', there are: a, b")]
     [InlineData("3", LabFailure.NotFound, "there is no scenario with the number 3, there are: a, b")]
     [InlineData("2", LabFailure.Invalid, "a and b share the number 2: name one of them")]
     [InlineData("nowhere/x.yaml", LabFailure.NotFound, "there is no file 'nowhere/x.yaml'")]

@@ -79,7 +79,7 @@ public sealed class ScenarioSchemaTests
     [Theory]
     [InlineData("[True, FALSE, NULL, ~]", "[true,false,null,null]")]
     [InlineData("[0x1F, 0o17, +5, 007, .5, 5., -0.50e3]", "[31,15,5,7,0.5,5,-0.50e3]")]
-    [InlineData("['True', '0x1F', 1.2.3, 0x, +, 1_000, yes]", """["True","0x1F","1.2.3","0x","\u002B","1_000","yes"]""")]
+    [InlineData("['True', '0x1F', 1.2.3, 0x, +, 1_000, yes]", """["True","0x1F","1.2.3","0x","+","1_000","yes"]""")]
     public void Values_are_what_YAML_says(string yaml, string json)
     {
         ScenarioProblems problems = new("test.yaml");

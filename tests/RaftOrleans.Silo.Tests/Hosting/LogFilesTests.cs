@@ -11,7 +11,8 @@ public sealed class LogFilesTests : IDisposable
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
-    [LongFact]
+    [UnixFact]
+    [Trait("Long", "true")]
     public Task They_follow_the_logs() => FollowAsync("auto");
 
     [UnixFact]

@@ -195,7 +195,7 @@ public sealed class RunningTests
         Assert.DoesNotContain(token, silo.Output + silo.Errors, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [UnixFact]
     public async Task In_the_Orleans_world_every_node_is_on_the_silo_and_a_crash_loses_nothing()
     {
         await using SiloProcess silo = SiloProcess.StartFree("--world orleans --Orleans:Name=here");

@@ -22,14 +22,16 @@ internal sealed record SiloRun(int ExitCode, string Output, string Errors)
                 line.AddRange(["--config", path]);
             }
 
-            using StringWriter output = new() { NewLine = "\n" };
-            using StringWriter errors = new() { NewLine = "\n" };
+            using StringWriter output = new();
+            using StringWriter errors = new();
             int code = await SiloProgram.RunAsync([.. line], output, errors).WaitAsync(SiloProcess.Deadline);
-            return new SiloRun(code, output.ToString().TrimEnd('\n'), errors.ToString().TrimEnd('\n'));
+            return new SiloRun(code, TextOf(output), TextOf(errors));
         }
         finally
         {
             Directory.Delete(directory, recursive: true);
         }
     }
+
+    private static string TextOf(StringWriter writer) => writer.ToString().ReplaceLineEndings("\n").TrimEnd('\n');
 }

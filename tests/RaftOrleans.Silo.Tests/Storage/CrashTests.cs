@@ -43,9 +43,10 @@ public sealed class CrashTests(ITestOutputHelper output) : IDisposable
 
             using CancellationTokenSource stop = new();
             Task load = Task.WhenAll(all.TakeLast(Clients).Select(client => client.RunAsync(silo.Client, stop.Token)));
+            await silo.UntilAsync(() => all.TakeLast(Clients).Sum(client => client.Acknowledged) > Clients, "the clients write");
 
             // When it is killed is what the test is about, not something that it waits for.
-            await Task.Delay(random.Next(50, 800));
+            await Task.Delay(random.Next(800));
             killed = Stopwatch.GetTimestamp();
             await silo.KillAsync();
             await stop.CancelAsync();
