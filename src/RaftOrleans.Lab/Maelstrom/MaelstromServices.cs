@@ -8,6 +8,7 @@ internal sealed class MaelstromServices(MaelstromNetwork network)
 {
     private const int NotSupported = 10;
 
+    private readonly HashSet<string> _names = new(StringComparer.Ordinal);
     private long _timestamp;
 
     /// <summary>Adds the services to the network.</summary>
@@ -16,14 +17,27 @@ internal sealed class MaelstromServices(MaelstromNetwork network)
         // A linearizable store is sequentially consistent, too.
         AddStore("lin-kv");
         AddStore("seq-kv");
-        network.Add("lin-tso", request => network.Send(request.Reply(
-            request.Type == "ts" ? new JsonObject { ["type"] = "ts_ok", ["ts"] = _timestamp++ } : Error(NotSupported, "allowed: ts"))));
+        Add("lin-tso", request =>
+            request.Type == "ts" ? new JsonObject { ["type"] = "ts_ok", ["ts"] = _timestamp++ } : Error(NotSupported, "allowed: ts"));
+    }
+
+    private void Add(string name, Func<MaelstromMessage, JsonObject> answer)
+    {
+        _names.Add(name);
+        network.Add(name, request =>
+        {
+            // A node may give a service as the src of its request. Services would then answer each other for ever.
+            if (!_names.Contains(request.From))
+            {
+                network.Send(request.Reply(answer(request)));
+            }
+        });
     }
 
     private void AddStore(string name)
     {
         Dictionary<string, JsonElement> values = new(StringComparer.Ordinal);
-        network.Add(name, request => network.Send(request.Reply(Answer(values, request))));
+        Add(name, request => Answer(values, request));
     }
 
     private static JsonObject Answer(Dictionary<string, JsonElement> values, MaelstromMessage request)

@@ -10,6 +10,9 @@ public sealed record FailingRun
     /// <summary>Runs that are usually tried in order to make one smaller: enough for most.</summary>
     public const int UsualShrinkRuns = 500;
 
+    /// <summary>More than any command of the search's own clients has.</summary>
+    private const int MaxKeyValueCommandBytes = 128;
+
     private static readonly JsonSerializerOptions Json = new()
     {
         WriteIndented = true,
@@ -128,7 +131,17 @@ public sealed record FailingRun
             return $"there is no broken rule '{Broken}'";
         }
 
-        return RunChecks.WhyNot(Plan) ?? RunChecks.WhyNot(Violation) ?? State?.WhyNot() ?? Guest?.WhyNot();
+        return RunChecks.WhyNot(Plan) ?? RunChecks.WhyNot(Violation) ?? State?.WhyNot() ?? Guest?.WhyNot() ?? WhyCommandsDoNotFit();
+    }
+
+    /// <summary>A node rejects a command above its limit with an exception, which the clients of a run do not expect.</summary>
+    private string? WhyCommandsDoNotFit()
+    {
+        int needed = State is null
+            ? MaxKeyValueCommandBytes
+            : State.Sent.Where(static sent => !sent.IsQuery).Select(static sent => MessageText.ToBytes(sent.Message).Length).DefaultIfEmpty().Max();
+        int limit = Plan.Options.MaxCommandBytes;
+        return limit < needed ? $"MaxCommandBytes is {limit}; it must be at least {needed} for the commands of its clients" : null;
     }
 }
 

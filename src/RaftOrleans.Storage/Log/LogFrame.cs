@@ -58,7 +58,9 @@ internal readonly record struct FrameHeader(FrameKind Kind, int Length, long Seq
             BinaryPrimitives.ReadInt64LittleEndian(bytes[16..]),
             BinaryPrimitives.ReadInt32LittleEndian(bytes[28..]),
             BinaryPrimitives.ReadUInt32LittleEndian(bytes[24..]));
-        return header.Length >= 0;
+
+        // The size of a longer frame would overflow.
+        return header.Length is >= 0 and <= int.MaxValue - Size - Alignment;
     }
 
     /// <summary>Whether the bytes, which start with the header, contain the complete and undamaged frame.</summary>

@@ -1,3 +1,4 @@
+using System.Buffers.Binary;
 using System.Text;
 
 namespace RaftOrleans.Client.Tests;
@@ -18,7 +19,7 @@ public sealed class MutatedInputTests
     {
         using InputReader reader = InputReader.All[kind]();
         IReadOnlyList<byte[]> samples = await reader.SamplesAsync();
-        int seeds = LongTests.AreWanted ? 10 * usualSeeds : usualSeeds;
+        int seeds = LongTests.Count(usualSeeds, 4 * usualSeeds, 30 * usualSeeds);
         int accepted = 0;
         for (int seed = 1; seed <= seeds; seed++)
         {
@@ -43,6 +44,7 @@ public sealed class MutatedInputTests
     [InlineData("histories", """{"process":0,"type":"invoke","f":"read","f":"write"}""", "the field 'f' is there twice")]
     [InlineData("traces", """{"t":0,"n":"n1","e":"Start","why":"\udc00"}""", @"line 1: \udc00 is half a character")]
     [InlineData("scenarios", "steps:\n  - cut: { from: n4, to: [n1] majority.\n    say: n4 sees n2.\n", "not YAML")]
+    [InlineData("scenarios", "steps:\n  - when: { leader: agreed }\n    :\n say: Three node", "not YAML: a key or a value is missing")]
     [InlineData("recordings", """{"\ud800":1}""", @"line 1, column 3: \ud800 is half a character")]
     [InlineData("answers", """{"send":[null]}""", "an element of send is null")]
     [InlineData("answers", """{"commit":-1}""", "commit is -1; it must be 0 or more")]
@@ -52,5 +54,33 @@ public sealed class MutatedInputTests
         using InputReader reader = InputReader.All[kind]();
 
         Assert.Contains(error, await reader.FeedAsync(Encoding.UTF8.GetBytes(input)), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_run_whose_nodes_reject_the_commands_of_its_clients_is_invalid()
+    {
+        using RecordingInputs reader = new();
+        string run = Encoding.UTF8.GetString((await reader.SamplesAsync())[0])
+            .Replace("\"MaxCommandBytes\": 1048576", "\"MaxCommandBytes\": 1", StringComparison.Ordinal);
+
+        Assert.Contains("MaxCommandBytes is 1; it must be", await reader.FeedAsync(Encoding.UTF8.GetBytes(run)), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_frame_whose_size_overflows_is_damage()
+    {
+        using LogInputs reader = new();
+        byte[] log = (await reader.SamplesAsync())[0];
+        BinaryPrimitives.WriteInt32LittleEndian(log.AsSpan(4), int.MaxValue);
+
+        Assert.Contains("00000001.log", await reader.FeedAsync(log), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Services_of_Maelstrom_do_not_answer_each_other()
+    {
+        using AnswerInputs reader = new();
+
+        Assert.Null(await reader.FeedAsync("""{"src":"lin-tso","dest":"lin-kv","body":{"type":"read"}}"""u8.ToArray()));
     }
 }

@@ -24,7 +24,7 @@ public sealed class OddTextTests : IDisposable
         string.Concat(Pieces),
         string.Concat(Enumerable.Repeat("😀", 120)),
         "x" + string.Concat(Enumerable.Repeat("😀", 120)),
-        .. Enumerable.Range(1, LongTests.AreWanted ? 30 : 3).Select(seed => new Mutator(seed))
+        .. Enumerable.Range(1, LongTests.Count(2, 8, 30)).Select(seed => new Mutator(seed))
             .Select(random => string.Concat(Enumerable.Range(0, 12).Select(_ => random.Pick(Pieces)))),
     ];
 

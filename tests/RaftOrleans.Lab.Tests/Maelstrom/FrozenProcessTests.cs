@@ -5,7 +5,7 @@ namespace RaftOrleans.Lab.Tests;
 
 public class FrozenProcessTests
 {
-    [UnixFact]
+    [FreezeFact]
     public void A_pause_freezes_the_program_behind_a_start_script()
     {
         // The command after the inner shell keeps the outer one from replacing itself.
@@ -21,7 +21,7 @@ public class FrozenProcessTests
         Assert.Equal("awake", ReadLine(script));
     }
 
-    [UnixFact]
+    [FreezeFact]
     public void Ps_knows_the_parent_of_a_process()
     {
         using ChildProgram child = ChildProgram.Start(["sh", "-c", "read line"]);
@@ -29,7 +29,7 @@ public class FrozenProcessTests
         Assert.Contains((child.Id, Environment.ProcessId), ProcessTree.AskPs());
     }
 
-    [UnixFact]
+    [FreezeFact]
     public void A_process_that_has_ended_cannot_be_frozen()
     {
         using ChildProgram child = ChildProgram.Start(["sh", "-c", "true"]);
@@ -38,7 +38,7 @@ public class FrozenProcessTests
         Assert.Null(FrozenProcess.TryFreeze(child.Id));
     }
 
-    [UnixFact]
+    [FreezeFact]
     public void The_pause_of_a_crashed_node_is_not_counted()
     {
         MaelstromOptions options = new()
@@ -70,8 +70,8 @@ public class FrozenProcessTests
     private static string ReadLine(ChildProgram program) => Encoding.ASCII.GetString(program.ReadLine()!.Value.Span);
 
     [AttributeUsage(AttributeTargets.Method)]
-    private sealed class UnixFactAttribute : FactAttribute
+    private sealed class FreezeFactAttribute : FactAttribute
     {
-        public UnixFactAttribute() => Skip = FrozenProcess.IsSupported ? Tools.WhyNot("ps") : "Windows cannot freeze processes";
+        public FreezeFactAttribute() => Skip = FrozenProcess.IsSupported ? Tools.WhyNot("ps") : "Windows cannot freeze processes";
     }
 }

@@ -51,5 +51,5 @@ public class NodeProgramTests
 
     /// <summary>A node that runs a statement for each input, and then answers.</summary>
     private static NodePrograms Program(string statement) =>
-        new([Python.Own("")[0], "-c", $"import json, sys\nfor line in sys.stdin: {statement}; print('{{}}', flush=True)"]);
+        new([Python.Program, "-c", $"import json, sys\nfor line in sys.stdin: {statement}; print('{{}}', flush=True)"]);
 }

@@ -115,7 +115,8 @@ internal sealed class YamlReader
             return new YamlText("", true, (int)alias.Start.Line, (int)alias.Start.Column);
         }
 
-        NodeEvent node = (NodeEvent)next;
+        // After a colon without a key, the library ends the mapping where a value belongs.
+        NodeEvent node = next as NodeEvent ?? throw new YamlException(next.Start, next.End, "a key or a value is missing");
         Check(node);
         return node switch
         {
