@@ -87,15 +87,15 @@ public static partial class JsonProblem
         _ => "of the kind that belongs there",
     };
 
-    [GeneratedRegex(@"could not be converted to (?<type>[^\s]+?)\. ", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"could not be converted to (?<type>[^\s]+?)\. ", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex OfKind();
 
-    [GeneratedRegex(@"missing required properties including: (?<names>.+?)\.( |\z)", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"missing required properties including: (?<names>.+?)\.( |\z)", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Missing();
 
-    [GeneratedRegex(@"^Duplicate property (?<name>'.*') encountered", RegexOptions.ExplicitCapture | RegexOptions.Singleline, 1000)]
+    [GeneratedRegex(@"^Duplicate property (?<name>'.*') encountered", RegexOptions.ExplicitCapture | RegexOptions.Singleline, Timeout.Infinite)]
     private static partial Regex Twice();
 
-    [GeneratedRegex(@"The JSON property (?<name>'[^']*') could not be mapped", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"The JSON property (?<name>'[^']*') could not be mapped", RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Unknown();
 }

@@ -295,12 +295,12 @@ internal static partial class YamlJson
 
     private static string Quote(string text) => JsonSerializer.Serialize(text, ReadableJsonEncoder.Options);
 
-    [GeneratedRegex(@"^-?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]+)?\z", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"^-?(0|[1-9][0-9]*)(\.[0-9]+)?([eE][+-]?[0-9]+)?\z", RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture, Timeout.Infinite)]
     private static partial Regex Number();
 
     [GeneratedRegex(
         @"^(0x(?<hex>[0-9a-fA-F]+)|0o(?<octal>[0-7]+)|((?<minus>-)|\+)?((?<whole>[0-9]+)(\.(?<fraction>[0-9]*))?|\.(?<fraction>[0-9]+))(?<exponent>[eE][+-]?[0-9]+)?)\z",
         RegexOptions.CultureInvariant | RegexOptions.ExplicitCapture,
-        1000)]
+        Timeout.Infinite)]
     private static partial Regex OtherNumber();
 }

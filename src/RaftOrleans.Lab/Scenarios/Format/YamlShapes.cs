@@ -45,7 +45,7 @@ internal sealed class YamlTextShape(string allowed, Func<string, bool> isValid, 
     public static YamlTextShape Matching(string pattern, string allowed) => new(
         allowed,
         // In .NET '$' also matches before a last line feed, in JSON schema it does not.
-        text => Regex.IsMatch(text, pattern.Replace("$", "\\z", StringComparison.Ordinal), RegexOptions.CultureInvariant, TimeSpan.FromSeconds(1)),
+        text => Regex.IsMatch(text, pattern.Replace("$", "\\z", StringComparison.Ordinal), RegexOptions.CultureInvariant, Regex.InfiniteMatchTimeout),
         () => new JsonObject { ["type"] = "string", ["pattern"] = pattern });
 
     public static YamlTextShape Word(params string[] words) => new(

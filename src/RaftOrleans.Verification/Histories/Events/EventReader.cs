@@ -155,9 +155,10 @@ internal static partial class EventReader
             ? text.TrimStart(':')
             : throw new HistoryFormatException(HistoryFormat.Ndjson, place, name, "is missing; allowed: a word");
 
+    // The pattern takes linear time. A timeout would fail a valid file whenever the machine stalls.
     [GeneratedRegex(
         @"^(?:[^\n]*[ \t])?(?<process>\d+)[ \t]+:(?<type>invoke|ok|fail|info)[ \t]+:(?<f>[\w-]+)(?:[ \t]+(?<value>[^\r\n]*))?",
         RegexOptions.Multiline | RegexOptions.ExplicitCapture | RegexOptions.CultureInvariant,
-        1000)]
+        Timeout.Infinite)]
     private static partial Regex LogLine();
 }
