@@ -42,7 +42,7 @@ public static partial class GroupTexts
     /// <summary>Makes the large numbers in the value or range of an option readable: <c>64 MiB</c>, <c>10,000</c>.</summary>
     public static string Amount(string option, string text) => LargeNumber().Replace(text, match =>
     {
-        long number = long.Parse(match.Value);
+        long number = long.Parse(match.Groups["number"].Value);
         return !option.Contains("Bytes", StringComparison.Ordinal) ? $"{number:#,0}"
             : number >= 1 << 30 ? $"{number / (double)(1 << 30):#,0.#} GiB"
             : number >= 1 << 20 ? $"{number / (double)(1 << 20):0.#} MiB"
@@ -66,6 +66,6 @@ public static partial class GroupTexts
         _ => $"Fixed while nodes run: {option.Reason}.",
     };
 
-    [GeneratedRegex(@"(?<![\w.,])[0-9]{4,18}(?![\w.]|,[0-9])", RegexOptions.ExplicitCapture, 1_000)]
+    [GeneratedRegex(@"(?<![\w.,])(?<number>[0-9]{4,18})(?![\w.]|,[0-9])( bytes)?", RegexOptions.ExplicitCapture, 1_000)]
     private static partial Regex LargeNumber();
 }

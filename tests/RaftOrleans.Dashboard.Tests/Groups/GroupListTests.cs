@@ -31,7 +31,7 @@ public sealed class GroupListTests
 
     [Theory]
     [InlineData("SnapshotBytes", "67108864", "64 MiB")]
-    [InlineData("MaxCommandBytes", "1 to 262144", "1 to 256 KiB")]
+    [InlineData("MaxCommandBytes", "1 to 262144 bytes", "1 to 256 KiB")]
     [InlineData("SnapshotEntries", "10000", "10,000")]
     [InlineData("ElectionTimeoutMax", "1500ms", "1500ms")]
     public void Large_numbers_of_options_are_readable(string option, string text, string expected) =>
