@@ -19,6 +19,8 @@ public abstract class DashboardTest : IAsyncLifetime
 
     private protected virtual bool IsRealTime => false;
 
+    private protected virtual bool HasAllFrames => false;
+
     private protected virtual string? Token => null;
 
     private protected virtual string BasePath => "";
@@ -26,7 +28,7 @@ public abstract class DashboardTest : IAsyncLifetime
     public async Task InitializeAsync()
     {
         Host = await DashboardHost.StartAsync(Nodes, Token, BasePath, IsRealTime);
-        _context = await SharedBrowser.NewContextAsync();
+        _context = await SharedBrowser.NewContextAsync(HasAllFrames);
         Page = await _context.NewPageAsync();
         Page.PageError += (_, error) => _complaints.Add(error);
         Page.Console += (_, message) => AddIf(message.Type == "error", message.Text);

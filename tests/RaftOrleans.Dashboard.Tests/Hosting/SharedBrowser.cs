@@ -21,11 +21,16 @@ internal static class SharedBrowser
     private static readonly Lazy<Task<IBrowser>> Browser = new(LaunchAsync);
 
     /// <summary>A context with its own cookies and storage.</summary>
-    public static async Task<IBrowserContext> NewContextAsync()
+    /// <param name="hasAllFrames">Whether pages animate at their full rate.</param>
+    public static async Task<IBrowserContext> NewContextAsync(bool hasAllFrames = false)
     {
         IBrowserContext context = await (await Browser.Value).NewContextAsync();
         context.SetDefaultTimeout(TimeoutMs);
-        await context.AddInitScriptAsync(FewerFrames);
+        if (!hasAllFrames)
+        {
+            await context.AddInitScriptAsync(FewerFrames);
+        }
+
         return context;
     }
 

@@ -10,6 +10,7 @@ namespace RaftOrleans.Dashboard.Tests;
 /// A page that is left open, as on a screen in a lecture hall, while clients work and leaders crash. Neither the page nor its host may take
 /// more and more memory.
 /// </summary>
+[Collection(nameof(MeasuredAlone))]
 public sealed class SoakTests(ITestOutputHelper output) : DashboardTest
 {
     /// <summary>The file that gets a line a minute.</summary>
@@ -24,11 +25,14 @@ public sealed class SoakTests(ITestOutputHelper output) : DashboardTest
 
     private protected override int Nodes => 9;
 
+    private protected override bool HasAllFrames => true;
+
     [SoakFact]
     public async Task A_page_that_is_left_open_and_its_host_do_not_grow()
     {
         Page.SetDefaultTimeout((float)Patience.TotalMilliseconds);
         await VisitAsync();
+        await ClickAsync(CommonTexts.AllPages);
         await Page.Locator("svg.ring.placed").WaitForAsync();
         SoakMeter meter = await SoakMeter.AttachAsync(Page);
         GroupActivity activity = Host.Service<GroupActivities>().Of("default");
