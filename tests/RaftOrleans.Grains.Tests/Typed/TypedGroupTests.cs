@@ -108,13 +108,18 @@ public sealed class TypedGroupTests(SiloOfApplication silo)
     public async Task A_node_stops_at_an_unknown_command_in_its_log_and_its_status_says_what_to_do()
     {
         await using TestGroup group = await TestGroup.CreateAsync(silo.Cluster.Lab, machine: nameof(Hall));
-        Task<ProposalAnswer> newer = group.Lab.ProposeAsync(MessageBytes.Write("Upgrade", "{}"u8), within: TimeSpan.FromSeconds(1));
+        // An election can drop the entry or outlast the call.
+        for (int attempt = 0; attempt < 30 && (await group.Lab.GetStatusAsync()).Nodes.All(static node => node.Failure is null); attempt++)
+        {
+            ProposalAnswer answer = await group.Lab.ProposeAsync(MessageBytes.Write("Upgrade", "{}"u8), within: TimeSpan.FromSeconds(1));
+            Assert.NotEqual(ProposalOutcome.Applied, answer.Outcome);
+        }
+
 
         GroupStatus status = await group.UntilAsync(static now => now.Nodes.Any(static node => node.Failure is not null), "a node stops");
         Assert.All(status.Nodes.Select(static node => node.Failure).OfType<string>(), static failure => Assert.Equal(
             "the message 'Upgrade' of the state machine 'Hall' is not known here, so a newer version of the application has sent it; update this silo",
             failure));
-        Assert.NotEqual(ProposalOutcome.Applied, (await newer).Outcome);
     }
 
     [Fact]
