@@ -49,7 +49,7 @@ public static class GroupCommands
         {
             { Id: { } id } => $"send it again with id {id}, it is applied once",
             { } session => FormattableString.Invariant($"send it again in session {session.Session} as command {session.Sequence}, it is applied once"),
-            null => "look what is there to find out",
+            null => "read the state to find out",
         },
     };
 

@@ -134,7 +134,7 @@ internal sealed class SteppingCommands : ICommandGroup
                 {
                     recorded.AfterEvents,
                     AtMs = recorded.At.TotalMilliseconds,
-                    What = $"{recorded.Command}",
+                    What = RecordedCommandText.Of(recorded.Command, recording),
                 }),
             });
             return Task.FromResult(ExitCode.Done);
@@ -149,14 +149,14 @@ internal sealed class SteppingCommands : ICommandGroup
             table.AddRow(
                 new Text($"{recorded.AfterEvents}"),
                 new Text($"{recorded.At.TotalSeconds:F6} s"),
-                new Text(Terminal.Clean($"{recorded.Command}")));
+                new Text(Terminal.Clean(RecordedCommandText.Of(recorded.Command, recording))));
         }
 
         run.Terminal.Write(table);
         return Task.FromResult(ExitCode.Done);
     }
 
-    private static string Describe(RunRecording recording) => (recording.Search is null ? "" : "a run of the search, gone on with; ")
+    private static string Describe(RunRecording recording) => (recording.Search is null ? "" : "a continued run of the search; ")
         + $"seed {recording.Seed}, {recording.Time.TotalSeconds:0.######} s, "
         + $"{Words.Count(recording.Events, "event")}, {Words.Count(recording.Commands.Count, "command")}, event log hash {recording.EventHash}";
 

@@ -171,7 +171,7 @@ internal sealed partial class OpenedSession(OpenedRun run, TraceTail events, Ter
         ["cut", var from, var to] => new WorldCommand.Cut(_group, Node(from).Number, Node(to).Number, false),
         ["mend", var from, var to] => new WorldCommand.Mend(_group, Node(from).Number, Node(to).Number, false),
         ["heal"] => new WorldCommand.Heal(_group),
-        _ => throw CommandException.Usage($"'{string.Join(' ', words)}' is not understood here", "help lists what is"),
+        _ => throw CommandException.Usage($"'{string.Join(' ', words)}' is not understood here", "'help' lists the commands"),
     };
 
     private WorldCommand.Process Process(NodeId node, Lab.ProcessAction action) => new(_group, node.Number, action);

@@ -171,7 +171,7 @@ internal sealed class SearchCommands : ICommandGroup
 
         // Without the program, the answers that the file holds are repeated.
         GuestExplanation? guest = nodes is null ? null : Explained(run, new GuestSearch(nodes), recorded.Plan, 0);
-        recorded = guest?.Run ?? recorded;
+        recorded = guest is null ? recorded : guest.Run with { EventHash = recorded.EventHash };
 
         TimeSpan? until = run.Get(_until) is { } text ? Duration("--until", text) : null;
         int last = run.InRange(_last, 0, int.MaxValue);

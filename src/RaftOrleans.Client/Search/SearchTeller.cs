@@ -48,7 +48,7 @@ internal static class SearchTeller
             // The shrunk run is the one that the user can replay; its nodes and terms differ from those of the run that was found.
             Tell(terminal, result.Plan.Seed, small.Violation ?? result.Violations[0]);
             TellBeyond(terminal, result);
-            terminal.Line($"  {Terminal.Clean(file)}; show it with: raft replay {Terminal.Clean(file)}");
+            terminal.Line($"  {Terminal.Clean(file)}; show it with: raft replay {Terminal.Clean(FileOutput.Quoted(file))}");
         }
 
         if (saved.Count == 0)

@@ -43,7 +43,9 @@ internal static class GuestJson
         }
         catch (JsonException wrong)
         {
-            throw new GuestFailedException($"its answer cannot be read: {JsonProblem.Reason(wrong)}; it was {Shorten(System.Text.Encoding.UTF8.GetString(line))}", wrong);
+            string text = System.Text.Encoding.UTF8.GetString(line);
+            string hint = text.TrimStart('\uFEFF', ' ').StartsWith('{') ? "" : "; print debug output to standard error";
+            throw new GuestFailedException($"its answer cannot be read: {JsonProblem.Reason(wrong)}; it was {Shorten(text)}{hint}", wrong);
         }
     }
 

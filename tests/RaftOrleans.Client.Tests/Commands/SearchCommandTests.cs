@@ -22,6 +22,16 @@ public sealed class SearchCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task The_printed_replay_command_quotes_a_path_with_a_space()
+    {
+        string folder = Path.Combine(_directory, "my out");
+
+        Raft found = await RunAsync("fuzz", "--break", "11", "--seed", "39", "--runs", "1", "--shrink-runs", "0", "--out", folder);
+
+        Assert.Contains($"raft replay \"{Assert.Single(Directory.GetFiles(folder))}\"", found.Out, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_broken_rule_is_found_shrunk_and_shown_again()
     {
         Raft found = await RunAsync("fuzz", "--break", "11", "--seed", "38", "--runs", "5", "--shrink-runs", "60", "--out", _directory);

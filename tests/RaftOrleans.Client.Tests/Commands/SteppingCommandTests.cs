@@ -54,6 +54,16 @@ public sealed class SteppingCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task A_recorded_write_and_a_partition_are_shown_with_their_content()
+    {
+        RunRecording recording = RunRecording.Parse(await File.ReadAllTextAsync((await SavedAsync()).Recording));
+        byte[] write = new StateMachineRegistry().Find(StateMachineRegistry.KeyValue).EncodeCommand(["set", "x", "1"]).ToArray();
+
+        Assert.Contains("Command = SET x 1 }", RecordedCommandText.Of(new WorldCommand.Propose("g", 1, write), recording), StringComparison.Ordinal);
+        Assert.Contains("Sides = 1 2 | 3 }", RecordedCommandText.Of(new WorldCommand.Partition("g", [[1, 2], [3]]), recording), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_recording_is_saved_shown_and_opened()
     {
         (string file, _) = await SavedAsync();

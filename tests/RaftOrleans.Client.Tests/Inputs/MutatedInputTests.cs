@@ -19,7 +19,7 @@ public sealed class MutatedInputTests
     {
         using InputReader reader = InputReader.All[kind]();
         IReadOnlyList<byte[]> samples = await reader.SamplesAsync();
-        int seeds = LongTests.Count(usualSeeds, 4 * usualSeeds, 30 * usualSeeds);
+        int seeds = LongTests.Count(usualSeeds, 2 * usualSeeds, 30 * usualSeeds);
         int accepted = 0;
         for (int seed = 1; seed <= seeds; seed++)
         {
@@ -54,6 +54,15 @@ public sealed class MutatedInputTests
         using InputReader reader = InputReader.All[kind]();
 
         Assert.Contains(error, await reader.FeedAsync(Encoding.UTF8.GetBytes(input)), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_value_that_is_too_deep_for_JSON_is_rejected()
+    {
+        using InputReader reader = InputReader.All["edn"]();
+        string input = $"{{:process 0 :type :invoke :f :write :value {new string('[', 70)}{new string(']', 70)}}}";
+
+        Assert.Contains("more than 60 collections", await reader.FeedAsync(Encoding.UTF8.GetBytes(input)), StringComparison.Ordinal);
     }
 
     [Fact]

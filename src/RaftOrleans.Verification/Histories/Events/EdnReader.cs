@@ -12,7 +12,8 @@ namespace RaftOrleans.Verification;
 /// <param name="firstLine">The line of the file at which the text begins.</param>
 internal sealed class EdnReader(string text, int firstLine = 1)
 {
-    private const int MaxDepth = 100;
+    /// <summary>Values are written as JSON later, whose writer stops at 64 levels.</summary>
+    private const int MaxDepth = 60;
 
     /// <summary>A key that is a collection becomes its JSON text. Keys inside such keys are escaped again, which doubles their length.</summary>
     private const int MaxCollectionKeyLength = 64 * 1024;
