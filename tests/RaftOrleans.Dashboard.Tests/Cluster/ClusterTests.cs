@@ -11,10 +11,16 @@ public sealed class ClusterTests : DashboardTest
     public async Task One_click_crashes_the_leader_and_a_new_one_is_seen_to_win()
     {
         NodeId old = (await OpenAsync()).Leader;
+
+        // The candidate is on the page too briefly for an assertion that polls.
+        await Page.EvaluateAsync("""
+            () => new MutationObserver(() => window.sawVote ||= document.querySelector("g.node.candidate .vote.given") !== null)
+                .observe(document.body, { subtree: true, childList: true, attributes: true })
+            """);
         await ClickAsync("Crash the leader");
 
         await Assertions.Expect(Node(old)).ToHaveClassAsync(Has("crashed"));
-        await Assertions.Expect(Page.Locator("g.node.candidate .vote.given").First).ToBeVisibleAsync(new() { Timeout = 30_000 });
+        await Page.WaitForFunctionAsync("() => window.sawVote", null, new() { Timeout = 30_000, PollingInterval = 100 });
         await Assertions.Expect(Page.Locator("g.node.leader")).ToHaveCountAsync(1, new() { Timeout = 30_000 });
         GroupStatus status = await Group.GetStatusAsync();
         Assert.Equal(NodeHealth.Crashed, status.Node(old).Health);

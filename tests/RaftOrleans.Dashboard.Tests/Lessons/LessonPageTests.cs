@@ -131,6 +131,7 @@ public sealed class LessonPageTests : DashboardTest
     public async Task A_user_who_does_something_else_is_told_so_and_finds_back()
     {
         await VisitAsync("?view=scenarios&scenario=leader-crash&lesson=1&stop=9");
+        await Assertions.Expect(Place).ToContainTextAsync("9 of");
         string place = await Place.InnerTextAsync();
         await ClickAsync("What comes next");
         await Page.Locator(".pending li.timer").Filter(new() { HasText = "n1 has heard" }).GetByText("Fire").ClickAsync();

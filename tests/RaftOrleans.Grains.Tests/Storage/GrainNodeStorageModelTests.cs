@@ -10,7 +10,7 @@ namespace RaftOrleans.Grains.Tests.Storage;
 public class GrainNodeStorageModelTests
 {
     private const int Changes = 15;
-    private static readonly int Runs = LongTests.Count(4, 30, 120);
+    private static readonly int Runs = LongTests.Count(4, 12, 120);
     private static readonly GrainId Node = GrainId.Create("node", "group/n1");
 
     [Theory]

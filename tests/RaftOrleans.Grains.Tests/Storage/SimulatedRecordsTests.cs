@@ -7,7 +7,7 @@ namespace RaftOrleans.Grains.Tests.Storage;
 public class SimulatedRecordsTests
 {
     [Fact]
-    public void Groups_on_grain_storage_keep_what_they_promised_whatever_crashes()
+    public Task Groups_on_grain_storage_keep_what_they_promised_whatever_crashes() => Task.Run(static () =>
     {
         const FaultKinds faults = FaultKinds.Crashes | FaultKinds.Pauses | FaultKinds.DiskErrors | FaultKinds.Loss;
         for (long seed = 1; seed <= LongTests.Count(4, 25); seed++)
@@ -15,7 +15,7 @@ public class SimulatedRecordsTests
             SearchPlan plan = SearchPlan.Draw(seed).WithFaults(faults) with { HasLogs = true };
             Assert.Empty(SearchRun.Execute(plan, null, new SearchObserver(), new KeyValueWorkload(static () => new Records())).Violations);
         }
-    }
+    });
 
     /// <summary>A write of a record happens completely or not at all, and a process can end before and after each.</summary>
     private sealed class Records : ISiloDisk
@@ -60,7 +60,8 @@ public class SimulatedRecordsTests
 
         public PersistentState Read() => _state;
 
-        private static void Do(Func<Task> work) => Task.Run(work).GetAwaiter().GetResult();
+        /// <summary>The test runs outside the context of xunit, so waiting here blocks no continuation.</summary>
+        private static void Do(Func<Task> work) => work().GetAwaiter().GetResult();
 
         private void Open() => Do(async () =>
         {

@@ -21,7 +21,7 @@ public sealed partial class CrashTests(ITestOutputHelper output)
         await RunAsync(cluster, "PostgreSQL");
     }
 
-    [ClusterFact(IsLong = true)]
+    [ClusterFact]
     [Trait("Long", "all")]
     public async Task Nor_is_it_with_files_alone()
     {
@@ -47,7 +47,7 @@ public sealed partial class CrashTests(ITestOutputHelper output)
         Directory.Delete(directory, recursive: true);
     }
 
-    [ClusterFact(IsLong = true)]
+    [ClusterFact]
     [Trait("Long", "all")]
     public async Task Nor_is_it_where_silos_share_nothing()
     {

@@ -30,7 +30,8 @@ public sealed class FilesTests : IDisposable
         Assert.Equal(42, found.GetProperty("value").GetInt32());
     }
 
-    [ClusterFact(IsLong = true)]
+    [ClusterFact]
+    [Trait("Long", "all")]
     public async Task A_silo_with_damaged_files_costs_its_nodes_only_and_they_come_back_from_the_others()
     {
         await using SiloCluster cluster = await SiloCluster.StartAsync(ClusterSettingsText.OnFiles(Shared), _directory);

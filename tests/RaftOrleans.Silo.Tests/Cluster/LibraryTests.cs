@@ -7,7 +7,8 @@ namespace RaftOrleans.Silo.Tests;
 /// <summary>An application that uses the library with its defaults, files, and Orleans' clustering for development.</summary>
 public sealed class LibraryTests
 {
-    [ClusterFact(IsLong = true)]
+    [ClusterFact]
+    [Trait("Long", "all")]
     public async Task A_silo_that_comes_back_alone_has_not_forgotten_what_the_others_know()
     {
         string directory = Directory.CreateTempSubdirectory("silo-library-").FullName;

@@ -12,7 +12,7 @@ public sealed class LogFilesTests : IDisposable
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     [UnixFact]
-    [Trait("Long", "true")]
+    [Trait("Long", "all")]
     public Task They_follow_the_logs() => FollowAsync("auto");
 
     [UnixFact]

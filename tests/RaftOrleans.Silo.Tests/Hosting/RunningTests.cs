@@ -30,11 +30,11 @@ public sealed class RunningTests
         Assert.Equal(5, get.GetProperty("value").GetInt32());
         Assert.Equal(1, silo.Output.Split('\n').Count(line => line.StartsWith("ready ", StringComparison.Ordinal)));
         Assert.EndsWith($"ready {address}", silo.Output, StringComparison.Ordinal);
-        Assert.True(silo.Errors.Length == 0, silo.Errors);
+        silo.AssertNoErrors();
     }
 
     [UnixFact]
-    [Trait("Long", "true")]
+    [Trait("Long", "all")]
     public async Task Providers_on_Raft_can_be_named_in_its_settings()
     {
         string data = Directory.CreateTempSubdirectory("silo-providers-").FullName;
@@ -47,7 +47,7 @@ public sealed class RunningTests
             JsonElement groups = await silo.GetAsync("/api/groups");
 
             Assert.Contains("orleans-reminders", groups.GetRawText(), StringComparison.Ordinal);
-            Assert.True(silo.Errors.Length == 0, silo.Errors);
+            silo.AssertNoErrors();
         }
 
         Directory.Delete(data, recursive: true);
@@ -101,7 +101,7 @@ public sealed class RunningTests
         client.Close();
         silo.Signal(PosixSignal.SIGTERM);
         Assert.Equal(0, await silo.ExitAsync());
-        Assert.True(silo.Errors.Length == 0, silo.Errors);
+        silo.AssertNoErrors();
     }
 
     [UnixFact]
@@ -212,10 +212,11 @@ public sealed class RunningTests
         Assert.Equal(5, get.GetProperty("value").GetInt32());
         Assert.All(status.GetProperty("nodes").EnumerateArray(), node => Assert.Equal("here", node.GetProperty("silo").GetString()));
         Assert.Contains("World:    Orleans, one silo, cluster 'raft'", silo.Output, StringComparison.Ordinal);
-        Assert.True(silo.Errors.Length == 0, silo.Errors);
+        silo.AssertNoErrors();
     }
 
-    [LongFact]
+    [Fact]
+    [Trait("Long", "all")]
     public async Task In_the_Orleans_world_a_measurement_has_the_cost_of_a_bare_call_beside_it()
     {
         await using SiloProcess silo = SiloProcess.StartFree("--world orleans");

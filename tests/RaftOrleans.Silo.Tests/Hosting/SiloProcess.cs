@@ -39,6 +39,11 @@ internal sealed partial class SiloProcess : IAsyncDisposable
 
     public string Errors => string.Join('\n', _errors);
 
+    /// <summary>Asserts that it has reported no problem. Orleans' warnings about a busy machine say nothing about the host.</summary>
+    public void AssertNoErrors() => Assert.True(
+        _errors.All(static line => line.Contains("LocalSiloHealthMonitor", StringComparison.Ordinal) || line.Contains("Watchdog", StringComparison.Ordinal)),
+        Errors);
+
     /// <summary>Starts the host.</summary>
     /// <param name="arguments">The command line. Ports are free ones unless it says otherwise.</param>
     /// <param name="file">The text of silo.json, or null for the defaults.</param>

@@ -26,7 +26,8 @@ public sealed class TicketsTests
         Directory.Delete(directory, recursive: true);
     }
 
-    [ClusterFact(IsLong = true)]
+    [ClusterFact]
+    [Trait("Long", "all")]
     public async Task The_loss_of_one_of_three_processes_costs_the_others_less_than_three_seconds_and_the_loss_of_all_nothing()
     {
         string directory = Directory.CreateTempSubdirectory("tickets-").FullName;

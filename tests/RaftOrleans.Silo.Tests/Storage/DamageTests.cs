@@ -12,7 +12,8 @@ public sealed class DamageTests : IDisposable
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
-    [LongFact]
+    [Fact]
+    [Trait("Long", "all")]
     public async Task A_damaged_snapshot_costs_one_node_which_comes_back_from_the_others()
     {
         await using (SiloProcess silo = Start())

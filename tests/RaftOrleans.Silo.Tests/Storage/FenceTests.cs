@@ -13,6 +13,7 @@ public sealed class FenceTests(ITestOutputHelper output)
     private const int Wanted = 20;
 
     [PostgreSqlFact]
+    [Trait("Long", "all")]
     public async Task Nodes_that_live_twice_lose_nothing_that_either_has_acknowledged()
     {
         string settings = Settings();

@@ -49,6 +49,6 @@ public sealed class OtlpExportTests
         silo.Signal(PosixSignal.SIGTERM);
 
         Assert.Equal(0, await silo.ExitAsync());
-        Assert.True(silo.Errors.Length == 0, silo.Errors);
+        silo.AssertNoErrors();
     }
 }
