@@ -20,7 +20,7 @@ public sealed class ClusterTests : DashboardTest
         await ClickAsync("Crash the leader");
 
         await Assertions.Expect(Node(old)).ToHaveClassAsync(Has("crashed"));
-        await Page.WaitForFunctionAsync("() => window.sawVote", null, new() { Timeout = 30_000, PollingInterval = 100 });
+        await DashboardHost.UntilAsync("a candidate with a vote", () => Page.EvaluateAsync<bool>("() => window.sawVote === true"));
         await Assertions.Expect(Page.Locator("g.node.leader")).ToHaveCountAsync(1, new() { Timeout = 30_000 });
         GroupStatus status = await Group.GetStatusAsync();
         Assert.Equal(NodeHealth.Crashed, status.Node(old).Health);

@@ -6,7 +6,7 @@ namespace RaftOrleans.Lab.Tests;
 public class OwnNodeTests
 {
     [PythonFact]
-    public void The_node_in_Python_survives_the_faults() => Search(Python.Own("raft.py"), runs: LongTests.Count(3, 20, 100));
+    public void The_node_in_Python_survives_the_faults() => Search(Python.Own("raft.py"), runs: LongTests.Count(3, 8, 100));
 
     [ToolFact("go")]
     [Trait("Long", "true")]

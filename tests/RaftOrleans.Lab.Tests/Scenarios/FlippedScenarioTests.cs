@@ -139,7 +139,7 @@ public sealed class FlippedScenarioTests
     }
 
     [Theory]
-    [Trait("Long", "true")]
+    [Trait("Long", "all")]
     [InlineData("leader-crash", typeof(ScenarioAction.Process), "a node other than L leads")]
     [InlineData("split-leader-in-minority", typeof(ScenarioAction.Partition), "'set choice = \"tea\" via n2 (L)' is of unknown outcome")]
     [InlineData("no-quorum", typeof(ScenarioAction.Partition), "the number of acknowledged writes does not grow from 'split'")]

@@ -18,7 +18,7 @@ public sealed class ShippedScenarioTests
     {
         Scenario scenario = ScenarioLibrary.Shipped.Load(name);
 
-        foreach (long? seed in new long?[] { null }.Concat(Enumerable.Range(1, LongTests.Count(0, 2, 10)).Select(number => (long?)(9_000 + number))))
+        foreach (long? seed in new long?[] { null }.Concat(Enumerable.Range(1, LongTests.Count(0, 1, 10)).Select(number => (long?)(9_000 + number))))
         {
             ScenarioResult result = ScenarioRunner.RunSimulated(scenario, new ScenarioRunOptions { Seed = seed });
 

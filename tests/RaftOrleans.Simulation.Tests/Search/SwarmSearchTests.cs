@@ -84,7 +84,7 @@ public sealed class SwarmSearchTests
     [InlineData("\"Clients\": ", "\"Clients\": -", "Clients is -")]
     [InlineData("\"HeartbeatInterval\": \"00:00:0", "\"HeartbeatInterval\": \"01:00:0", "HeartbeatInterval is 36")]
     [InlineData("\"Keys\": ", "\"Locks\": 1, \"Keys\": ", "Locks")]
-    [InlineData("\"ThinkTime\": \"00", "\"ThinkTime\": \"-00", "a time is negative")]
+    [InlineData("\"ThinkTime\": \"00", "\"ThinkTime\": \"-00", "ThinkTime is -00")]
     [InlineData("\"Schedule\": [", "\"Schedule\": [ null,", "a fault of its schedule is missing")]
     [InlineData("\"Schedule\": [", "\"Schedule\": [ { \"At\": \"00:00:01\", \"Kind\": \"None\", \"Number\": 1 },", "of no kind that can be planned")]
     public void A_file_that_is_none_is_refused_with_the_reason(string what, string with, string? reason = null)
