@@ -26,6 +26,7 @@ public sealed class NodeCommandTests : IDisposable
     public Task A_node_in_Rust_takes_part_without_electing_a_leader() => TakesPartAsync("rust");
 
     [ToolFact("node")]
+    [Trait("Long", "true")]
     public Task A_node_in_JavaScript_takes_part_without_electing_a_leader() => TakesPartAsync("javascript");
 
     [ToolFact("dotnet")]

@@ -56,6 +56,7 @@ public sealed class OwnNodeCommandTests : IDisposable
     }
 
     [PythonFact]
+    [Trait("Long", "true")]
     public async Task Scenarios_and_course_tests_take_the_node()
     {
         (await RunAsync("scenario", "run", "leader-crash", "--node", Sample)).Succeeds();

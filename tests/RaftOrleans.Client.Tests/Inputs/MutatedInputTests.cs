@@ -15,11 +15,11 @@ public sealed class MutatedInputTests
     [InlineData("answers", 500)]
     [InlineData("codec", 500)]
     [InlineData("logs", 30)]
-    public async Task A_mutated_input_gives_a_result_or_the_error_of_its_reader(string kind, int usualSeeds)
+    public async Task A_mutated_input_gives_a_result_or_the_error_of_its_reader(string kind, int baseSeeds)
     {
         using InputReader reader = InputReader.All[kind]();
         IReadOnlyList<byte[]> samples = await reader.SamplesAsync();
-        int seeds = LongTests.Count(usualSeeds, 2 * usualSeeds, 30 * usualSeeds);
+        int seeds = LongTests.Count(baseSeeds / 2, 2 * baseSeeds, 30 * baseSeeds);
         int accepted = 0;
         for (int seed = 1; seed <= seeds; seed++)
         {

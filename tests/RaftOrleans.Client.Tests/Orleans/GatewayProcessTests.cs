@@ -12,6 +12,7 @@ public sealed class GatewayProcessTests(SiloFixture silo) : IClassFixture<SiloFi
     private const UnixFileMode OnlyOwner = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute;
 
     [LinuxFact]
+    [Trait("Long", "true")]
     public async Task The_console_opens_no_port_and_leaves_no_directory()
     {
         string group = await silo.NewGroupAsync();

@@ -37,6 +37,7 @@ public sealed class LessonTruthTests
 
     /// <summary>Heartbeats, repeated answers and elections that the author orders are no steps of their own.</summary>
     [Theory]
+    [Trait("Long", "true")]
     [InlineData("figure-8", 30)]
     [InlineData("leader-crash", 22)]
     [InlineData("flapping-link", 36)]

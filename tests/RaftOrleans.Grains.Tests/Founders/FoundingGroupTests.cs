@@ -30,7 +30,7 @@ public class FoundingGroupTests
         Assert.Equal(0, (await founders[3].Documents.ReadAsync("list")).Version);
     }
 
-    [Fact]
+    [LongFact]
     public async Task A_founder_without_its_disk_comes_back_as_a_new_member()
     {
         await using TestFounders founders = new(3);
@@ -55,7 +55,7 @@ public class FoundingGroupTests
         await founders.UntilMembersAreAsync("n1 n2 n3.2");
     }
 
-    [Fact]
+    [LongFact]
     public async Task A_single_founder_can_become_three()
     {
         await using TestFounders founders = new(3) { Count = 1 };
@@ -91,7 +91,7 @@ public class FoundingGroupTests
         }
     }
 
-    [Fact]
+    [LongFact]
     public async Task What_a_silo_has_known_alone_is_known_to_all()
     {
         await using TestFounders founders = new(1);
@@ -112,7 +112,7 @@ public class FoundingGroupTests
         }
     }
 
-    [Fact]
+    [LongFact]
     public async Task Founders_wait_for_all_before_the_first_start_and_say_for_which()
     {
         await using TestFounders founders = new(3);

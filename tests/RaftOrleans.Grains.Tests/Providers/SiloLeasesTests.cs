@@ -55,7 +55,7 @@ public class SiloLeasesTests
         await Assert.ThrowsAsync<SiloUnavailableException>(() => answer);
     }
 
-    [Fact]
+    [LongFact]
     public async Task A_silo_whose_lease_is_revoked_ends_its_activations_and_gives_the_lease_back()
     {
         await using ApplicationCluster cluster = await ApplicationCluster.StartAsync(

@@ -47,6 +47,7 @@ public sealed class RaftConfigurationTests : IDisposable
     }
 
     [Theory]
+    [Trait("Long", "true")]
     [InlineData("10", 10, HealthStatus.Healthy)]
     [InlineData("1O", 5, HealthStatus.Degraded)]
     public async Task A_hosted_service_finds_the_values_when_it_starts(string stored, int seats, HealthStatus health)

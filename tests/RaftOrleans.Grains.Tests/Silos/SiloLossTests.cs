@@ -14,7 +14,7 @@ public class SiloLossTests
 {
     private const string Shared = "shared";
 
-    [Fact]
+    [LongFact]
     public async Task Nodes_are_spread_over_the_silos()
     {
         await using RaftCluster cluster = await StartAsync(3, new FaultyStorage());

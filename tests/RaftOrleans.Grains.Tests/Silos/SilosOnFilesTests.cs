@@ -37,7 +37,7 @@ public sealed class SilosOnFilesTests : IDisposable
         Assert.Equal("1", await group.GetAsync("k"));
     }
 
-    [Fact]
+    [LongFact]
     public async Task A_second_silo_does_not_join_where_each_would_know_groups_of_its_own()
     {
         await using RaftCluster cluster = await StartAsync(silo => silo.AddRaftFiles(NewLog()));

@@ -128,6 +128,7 @@ public class GrainNodeStorageClearTests
     }
 
     [Theory]
+    [Trait("Long", "true")]
     [InlineData(ClearedRecord.IsGone)]
     [InlineData(ClearedRecord.HasTag)]
     [InlineData(ClearedRecord.Exists)]

@@ -19,10 +19,11 @@ public class MaelstromRunTests
         RecoveryTime = TimeSpan.FromSeconds(60),
     };
 
-    public static TheoryData<long> Seeds => [.. LongTests.Sample([1L, 2, 3], oneIn: 3)];
-
     [PythonTheory]
-    [MemberData(nameof(Seeds))]
+    [Trait("Long", "true")]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
     public void A_correct_node_passes_with_every_kind_of_fault(long seed)
     {
         MaelstromResult result = Run(Short with { Seed = seed });

@@ -16,14 +16,15 @@ public sealed class FlippedScenarioTests
 
     public static TheoryData<string> WithOff =>
     [
-        .. LongTests.Sample(ScenarioLibrary.Shipped.LoadAll().Where(scenario => scenario.Off is not null), oneIn: 5)
-            .Select(scenario => scenario.Name).Where(name => LongTests.AreAllWanted || !Long.Contains(name)),
+        .. ScenarioLibrary.Shipped.LoadAll().Where(scenario => scenario.Off is not null).Select(scenario => scenario.Name)
+            .Where(name => LongTests.AreAllWanted || !Long.Contains(name)),
     ];
 
     public static TheoryData<string> WithBrokenRule =>
         [.. ScenarioLibrary.Shipped.LoadAll().Where(scenario => scenario.Group.BrokenRule is not null).Select(scenario => scenario.Name)];
 
     [Theory]
+    [Trait("Long", "true")]
     [MemberData(nameof(WithOff))]
     public void Without_what_the_file_says_makes_it_hold_it_does_not(string name)
     {

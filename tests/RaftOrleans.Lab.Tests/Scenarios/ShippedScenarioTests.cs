@@ -10,7 +10,7 @@ public sealed class ShippedScenarioTests
     public static TheoryData<string> SimulatedNames =>
         [.. ScenarioLibrary.Shipped.LoadAll().Where(scenario => scenario.Worlds.Contains("simulated")).Select(scenario => scenario.Name)];
 
-    public static TheoryData<string> SampledNames => [.. LongTests.Sample<string>(SimulatedNames, oneIn: 10)];
+    public static TheoryData<string> SampledNames => [.. LongTests.Sample<string>(SimulatedNames, oneIn: 30)];
 
     [Theory]
     [MemberData(nameof(SimulatedNames))]

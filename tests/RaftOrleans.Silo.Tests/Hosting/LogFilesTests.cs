@@ -20,6 +20,7 @@ public sealed class LogFilesTests : IDisposable
     public Task And_in_the_simulated_world() => FollowAsync("simulated");
 
     [UnixFact]
+    [Trait("Long", "true")]
     public async Task Where_they_cannot_be_written_the_host_says_so_and_runs()
     {
         string file = Path.Combine(_directory, "file");

@@ -68,6 +68,7 @@ public sealed class RunningTests
     }
 
     [UnixFact]
+    [Trait("Long", "true")]
     public async Task Ctrl_C_stops_it_although_an_event_stream_hangs_on_it()
     {
         await using SiloProcess silo = SiloProcess.StartSimulated();
@@ -84,6 +85,7 @@ public sealed class RunningTests
     }
 
     [UnixFact]
+    [Trait("Long", "true")]
     public async Task A_body_that_does_not_come_to_its_end_is_answered_and_leaves_nothing_in_the_log()
     {
         await using SiloProcess silo = SiloProcess.StartSimulated("--Http:RequestTimeout=1s");
@@ -196,6 +198,7 @@ public sealed class RunningTests
     }
 
     [UnixFact]
+    [Trait("Long", "true")]
     public async Task In_the_Orleans_world_every_node_is_on_the_silo_and_a_crash_loses_nothing()
     {
         await using SiloProcess silo = SiloProcess.StartFree("--world orleans --Orleans:Name=here");

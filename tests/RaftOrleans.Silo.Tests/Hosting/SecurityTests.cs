@@ -69,7 +69,7 @@ public sealed class SecurityTests : IDisposable
         Assert.DoesNotContain("tooshort", silo.Errors, StringComparison.Ordinal);
     }
 
-    [Fact]
+    [LongFact]
     public async Task One_connection_too_many_is_told_so_until_another_ends()
     {
         await using SiloProcess silo = SiloProcess.StartSimulated("--Http:MaxConnections=1");

@@ -17,7 +17,7 @@ public sealed class CrashTests(ITestOutputHelper output) : IDisposable
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
-    [Fact]
+    [LongFact]
     public async Task However_often_it_is_killed_every_acknowledged_write_is_there()
     {
         Random random = new();
