@@ -20,13 +20,17 @@ public sealed class TourTests
     }
 
     [Theory]
+    [Trait("Long", "true")]
+    [InlineData(1)]
+    [InlineData(2)]
+    [InlineData(3)]
+    public Task The_tour_works_with_pauses_between_its_lines(int leader) => The_tour_works_whichever_node_leads(leader, pauseSeconds: 20);
+
+    [Theory]
     [InlineData(1, 0)]
     [InlineData(2, 0)]
     [InlineData(3, 0)]
-    [InlineData(1, 20)]
-    [InlineData(2, 20)]
-    [InlineData(3, 20)]
-    public async Task The_tour_works_whichever_node_leads_and_however_fast_it_is_typed(int leader, int pauseSeconds)
+    public async Task The_tour_works_whichever_node_leads(int leader, int pauseSeconds)
     {
         await using SimulatedHost host = await SimulatedHost.StartAsync(seed: leader);
         await host.RaftAsync($"force n{leader} leader");

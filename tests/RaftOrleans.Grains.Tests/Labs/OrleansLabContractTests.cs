@@ -5,6 +5,7 @@ namespace RaftOrleans.Grains.Tests.Labs;
 [Collection(nameof(GroupContractSilo))]
 public sealed class OneSiloGroupContractTests(OneSilo silo) : GroupContract(silo.World);
 
+[Trait("Long", "true")]
 [Collection(nameof(FaultContractSilo))]
 public sealed class OneSiloFaultContractTests(OneSilo silo) : FaultContract(silo.World);
 
