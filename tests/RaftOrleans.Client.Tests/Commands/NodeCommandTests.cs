@@ -30,7 +30,7 @@ public sealed class NodeCommandTests : IDisposable
     public Task A_node_in_JavaScript_takes_part_without_electing_a_leader() => TakesPartAsync("javascript");
 
     [ToolFact("dotnet")]
-    [Trait("Long", "true")]
+    [Trait("Long", "all")]
     public Task A_node_in_CSharp_takes_part_without_electing_a_leader() => TakesPartAsync("csharp");
 
     [Fact]

@@ -73,7 +73,10 @@ public sealed class ChartTests : DashboardTest
         await NumberAsync("Elections", elections => elections == 0);
         await Group.CrashAsync((await Group.GetStatusAsync()).Leader);
         await NumberAsync("Elections", elections => elections == 1);
-        await NumberAsync("Terms", term => term == 2);
+
+        // A split vote costs another term.
+        GroupStatus elected = await Group.GetStatusAsync();
+        await NumberAsync("Terms", term => term > 1 && term == elected.Node(elected.Leader).Term);
 
         // One node of three elects nobody.
         await Group.CrashAsync((await Group.GetStatusAsync()).Leader);

@@ -14,11 +14,22 @@ public class NodeProcessTests(OneSilo silo)
     public async Task A_crash_answers_waiting_clients_with_an_unknown_outcome()
     {
         await using TestGroup group = await TestGroup.CreateAsync(_lab);
-        NodeId leader = await group.LeaderAsync();
-        await group.Lab.PartitionAsync([[leader]]);
-        long before = (await group.Lab.GetStatusAsync()).Node(leader).LastIndex;
-        Task<ProposalAnswer> proposal = group.Lab.ProposeAsync(KeyValueCommand.Set("k", "1"), leader, TestGroup.Patience);
-        await group.UntilAsync(status => status.Node(leader).LastIndex > before, $"{leader} has taken the command");
+        NodeId leader;
+        Task<ProposalAnswer> proposal;
+        bool isTaken;
+        do
+        {
+            // On a busy machine the leader can be deposed before the command reaches it.
+            await group.Lab.HealAsync();
+            NodeId isolated = leader = await group.LeaderAsync();
+            await group.Lab.PartitionAsync([[leader]]);
+            long before = (await group.Lab.GetStatusAsync()).Node(leader).LastIndex;
+            proposal = group.Lab.ProposeAsync(KeyValueCommand.Set("k", "1"), leader, TestGroup.Patience);
+            GroupStatus now = await group.UntilAsync(
+                status => status.Node(isolated).LastIndex > before || status.Node(isolated).Role != Role.Leader, $"{leader} has taken the command");
+            isTaken = now.Node(leader).LastIndex > before;
+        }
+        while (!isTaken);
 
         await group.Lab.CrashAsync(leader);
 

@@ -15,6 +15,7 @@ public sealed partial class CrashTests(ITestOutputHelper output)
     private const int Clients = 6;
 
     [PostgreSqlFact]
+    [Trait("Long", "all")]
     public async Task Whatever_is_killed_or_frozen_nothing_acknowledged_is_lost()
     {
         await using SiloCluster cluster = await SiloCluster.StartAsync(ClusterSettingsText.OnPostgreSql("Spread"));

@@ -5,7 +5,8 @@ namespace RaftOrleans.Silo.Tests.Samples;
 /// <summary>The sample whose code does not speak of Raft.</summary>
 public sealed class CartsTests
 {
-    [LongFact]
+    [Fact]
+    [Trait("Long", "all")]
     public async Task A_cart_survives_the_process_until_its_reminder_empties_it()
     {
         string directory = Directory.CreateTempSubdirectory("carts-").FullName;

@@ -66,7 +66,8 @@ public sealed class CrashTests(ITestOutputHelper output) : IDisposable
             $"{Kills} rounds, {acknowledged} writes acknowledged, all found; longest time from a kill to the next acknowledged write {longest.TotalSeconds:0.0} s");
     }
 
-    [LongFact]
+    [Fact]
+    [Trait("Long", "all")]
     public async Task After_it_was_frozen_it_goes_on()
     {
         if (!OperatingSystem.IsLinux())
