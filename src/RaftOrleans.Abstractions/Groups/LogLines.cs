@@ -41,7 +41,7 @@ public static class LogLines
 }
 
 /// <summary>One entry of a log as a person reads it.</summary>
-/// <param name="Timestamp">The leader's clock when it appended the entry, in the world's time.</param>
+/// <param name="Timestamp">When the leader appended the entry; see <see cref="LogEntry.Timestamp"/>.</param>
 /// <param name="Command">The command in words, as the state machine's description gives it.</param>
 /// <param name="Committed">Whether the node knows that it is committed.</param>
 public sealed record LogLine(long Index, long Term, TimeSpan Timestamp, EntryKind Kind, string Command, bool Committed);

@@ -23,7 +23,10 @@ public sealed class LogEntry
     /// <summary>The term of the leader that appended the entry.</summary>
     public long Term { get; }
 
-    /// <summary>The leader's clock when it appended the entry. Client sessions expire by it; no rule of the log depends on it.</summary>
+    /// <summary>
+    /// When the leader appended the entry, in the time of the log: that time pauses between two leaders while client sessions are open.
+    /// Sessions expire by it; no rule of the log depends on it.
+    /// </summary>
     public TimeSpan Timestamp { get; }
 
     /// <summary>What the entry carries.</summary>

@@ -16,6 +16,7 @@ internal sealed class Progress(NodeId id)
     private readonly Queue<(long LastIndex, long Bytes)> _inflight = new();
     public int Inflight => _inflight.Count;
     public long InflightBytes { get; private set; }
+    public Retries Retries; // starts anew whenever MatchIndex rises
 
     // ---- Rounds and commit index, in this leadership ----------------------------------------------------------------
     public TimeSpan LastContact { get; private set; } // when the follower last answered
@@ -35,6 +36,7 @@ internal sealed class Progress(NodeId id)
         SentCommit = 0;
         WantedCommit = 0;
         CatchUp = null;
+        Retries = default;
         Probe();
     }
 
@@ -44,6 +46,7 @@ internal sealed class Progress(NodeId id)
     {
         SentRound = round;
         SentCommit = commit;
+        Retries.Sent(bytes);
         if (State == ProgressState.Probe)
         {
             IsProbing = true;
@@ -85,6 +88,7 @@ internal sealed class Progress(NodeId id)
         if (isNews)
         {
             MatchIndex = index;
+            Retries = default;
             NextIndex = Math.Max(NextIndex, index + 1);
         }
 
@@ -124,9 +128,10 @@ internal sealed class Progress(NodeId id)
         Probe();
     }
 
-    /// <summary>Sends again without waiting for an answer, because messages may be lost.</summary>
+    /// <summary>At each heartbeat: asks again without waiting for an answer, because messages may be lost.</summary>
     public void ProbeAgain()
     {
+        Retries.Heartbeat();
         IsProbing = false;
         Transfer?.SendAgain();
     }

@@ -61,6 +61,7 @@ public partial class RaftNode
         SetRole(Role.Leader, $"{voters.Count(voter => _ballot.VotesOf(voter) > 0)} of {voters.Length} voted for it");
         SetLeader(Id);
         _ledTerm = Term;
+        ContinueLogTime();
         foreach (Progress peer in _peers)
         {
             peer.Reset(_log.LastIndex + 1, _now);
@@ -82,7 +83,7 @@ public partial class RaftNode
 
     private LogEntry AppendOwn(EntryKind kind, ReadOnlyMemory<byte> command)
     {
-        LogEntry entry = new(_log.LastIndex + 1, Term, _now, kind, command);
+        LogEntry entry = new(_log.LastIndex + 1, Term, LogTime, kind, command);
 
         // In memory. StorageQueue sees the new end of the log, and Collect hands out the write.
         _log.Append(entry);
@@ -127,7 +128,7 @@ public partial class RaftNode
             TimeSpan first = _heartbeatDeadline;
             foreach (Progress peer in _peers)
             {
-                if (peer.Transfer is { IsUnderWay: false, IsWaiting: false } transfer)
+                if (peer.Transfer is { IsUnderWay: false, IsWaiting: false } transfer && !peer.Retries.IsPausing)
                 {
                     first = Earlier(first, transfer.NextAt);
                 }
@@ -188,6 +189,7 @@ public partial class RaftNode
     private bool HasEntriesFor(Progress peer) => peer.NextIndex <= _log.LastIndex
         && _rules.MaySend(peer.NextIndex, _storage.DurableIndex) && (peer.State == ProgressState.Probe
         ? !peer.IsProbing
+        : peer.Retries.IsOnTrial ? peer.Inflight == 0 && !peer.Retries.IsPausing
         : peer.Inflight == 0 || (peer.Inflight < _options.MaxInflightMessages && _log[peer.NextIndex].Command.Length <= FreeBytes(peer)));
 
     /// <summary>How many more bytes of commands may be sent. Without unacknowledged messages, one is always allowed.</summary>
@@ -196,8 +198,14 @@ public partial class RaftNode
     private void SendAppend(Progress peer)
     {
         long previous = peer.NextIndex - 1;
-        long maxBytes = Math.Min(_options.MaxBytesPerMessage, FreeBytes(peer));
+        long maxBytes = peer.Retries.IsOnTrial ? 0 : Math.Min(_options.MaxBytesPerMessage, FreeBytes(peer));
         ReadOnlyMemory<LogEntry> entries = EntriesFrom(peer.NextIndex, maxBytes, out long bytes);
+        if (peer.State == ProgressState.Probe && !LaterRules.MaySendAgain(peer.Retries.Bytes + bytes))
+        {
+            // Every heartbeat repeats a probe. The answer to an empty one tells as much.
+            (entries, bytes) = (default, 0);
+        }
+
         Send(new AppendEntries(
             Id, peer.Id, Term, Id, PositionOf(previous), entries, CommitIndex, _round));
         peer.Sent(previous + entries.Length, entries.Length, bytes, CommitIndex, _round);
@@ -251,11 +259,24 @@ public partial class RaftNode
         OnContact(peer, reply.Round);
         if (!reply.IsSuccess)
         {
+            bool wasReplicating = peer.State == ProgressState.Replicate;
             peer.Rejected(reply.Index, NextToTry(reply.Conflict));
+            if (wasReplicating && peer.State == ProgressState.Probe)
+            {
+                NoteLoss(peer);
+            }
         }
         else
         {
             OnProgress(peer, reply.Index);
+        }
+    }
+
+    private void NoteLoss(Progress peer)
+    {
+        if (!LaterRules.MaySendAgain(peer.Retries.Bytes))
+        {
+            peer.Retries.Lost();
         }
     }
 

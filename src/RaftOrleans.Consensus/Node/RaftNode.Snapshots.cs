@@ -230,11 +230,11 @@ public partial class RaftNode
     private void AnswerPiece(InstallSnapshot piece, long received, bool isInstalled, long ticket) =>
         SendAfter(ticket, new InstallSnapshotReply(Id, piece.From, Term, piece.Last, received, isInstalled, piece.Round));
 
-    /// <summary>Sends the next piece if the rate and the last acknowledgement allow it.</summary>
+    /// <summary>Sends the next piece if the rate and the last acknowledgement allow it. Returns whether it has sent data.</summary>
     private bool TrySendPiece(Progress peer)
     {
         SnapshotTransfer transfer = peer.Transfer!;
-        if (transfer.IsUnderWay || _now < transfer.NextAt)
+        if (transfer.IsUnderWay || _now < transfer.NextAt || peer.Retries.IsPausing)
         {
             return false;
         }
@@ -246,11 +246,30 @@ public partial class RaftNode
         }
 
         int length = (int)Math.Min(_options.SnapshotChunkBytes, bytes.Length - transfer.Received);
+        bool isProbe = transfer.IsStalled && !LaterRules.MaySendAgain(peer.Retries.Bytes + length);
+        if (isProbe)
+        {
+            // The piece may still be on its way. The answer to an empty one tells whether it is lost.
+            length = 0;
+            if (_round == transfer.DataRound)
+            {
+                OpenRound();
+            }
+        }
+
         Send(new InstallSnapshot(
             Id, peer.Id, Term, snapshot.Last, snapshot.Membership, snapshot.MembershipIndex,
             bytes.Length, bytes.Checksum, transfer.Received, bytes.Slice(transfer.Received, length), _round));
         double seconds = _options.SnapshotBytesPerSecond == 0 ? 0 : (double)length / _options.SnapshotBytesPerSecond;
         transfer.Sent(_now + TimeSpan.FromSeconds(seconds));
+        peer.Retries.Sent(length);
+        if (isProbe)
+        {
+            // An empty piece waits behind the data in a narrow link, so it does not replace a heartbeat.
+            return false;
+        }
+
+        transfer.DataRound = _round;
         peer.SentBesideLog(peer.SentCommit, _round);
         return true;
     }
@@ -294,6 +313,17 @@ public partial class RaftNode
         }
         else if (peer.Transfer is { } transfer && transfer.Snapshot.Last == reply.Last)
         {
+            if (reply.ReceivedBytes <= transfer.Received && reply.Round <= transfer.DataRound && !LaterRules.MaySendAgain(peer.Retries.Bytes))
+            {
+                // It answers an earlier probe. To take it for a loss would send every further piece twice.
+                return;
+            }
+
+            if (transfer.HasFailed(reply.ReceivedBytes, _options.SnapshotChunkBytes))
+            {
+                NoteLoss(peer);
+            }
+
             transfer.Acknowledged(reply.ReceivedBytes);
         }
     }

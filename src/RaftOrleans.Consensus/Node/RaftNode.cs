@@ -69,6 +69,7 @@ public partial class RaftNode
     private TimeSpan _heartbeatDeadline;
     private bool _isHeartbeatDue;
     private long _ledTerm; // the last term that it has led since it started; 0 for none
+    private (TimeSpan Log, TimeSpan Own) _ledSince; // when that term began, in the time of the log and on its own clock
     private long _uncommittedBytes;
     private long _round; // the latest confirmation round; followers acknowledge rounds, which confirms reads and leases
     private readonly Queue<(long Round, TimeSpan OpenedAt)> _roundTimes = new(); // rounds that no quorum has acknowledged yet
@@ -143,7 +144,7 @@ public partial class RaftNode
     /// <param name="state">The content of the disk.</param>
     /// <param name="machine">An empty state machine. The node applies the snapshot and all committed entries to it.</param>
     /// <param name="seed">The seed for election timeouts and request numbers. It must differ between nodes and between starts.</param>
-    /// <param name="now">The time since any origin that the members share.</param>
+    /// <param name="now">The time on a monotonic clock, since any origin.</param>
     /// <param name="rules">The safety rules. Pass others only to show what a rule is for.</param>
     /// <exception cref="ArgumentException">Founders or options are invalid, or the log has gaps.</exception>
     /// <exception cref="InvalidDataException">The snapshot belongs to another state machine.</exception>
@@ -174,6 +175,7 @@ public partial class RaftNode
         Id = id;
         _options = options;
         _rules = rules ?? SafetyRules.Standard;
+        LaterRules = _rules;
         _random = new DeterministicRandom(seed);
         _state = new ReplicatedState(machine, _rules);
         _ballot = new Ballot(_rules);
@@ -214,6 +216,9 @@ public partial class RaftNode
 
     /// <summary>Whether <see cref="NodeOutput.Trace"/> is filled.</summary>
     public bool IsTracing { get; set; }
+
+    /// <summary>Where the node asks for the rules that the first releases lacked. The simulator replaces them to repeat a run of those.</summary>
+    internal SafetyRules LaterRules { get; set; }
 
     /// <summary>The current term; never goes back.</summary>
     public long Term => _hardState.Term;

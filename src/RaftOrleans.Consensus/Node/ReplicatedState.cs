@@ -19,6 +19,9 @@ internal sealed class ReplicatedState(IStateMachine machine, SafetyRules rules)
 
     public int Sessions => _sessions.Opened;
 
+    /// <summary>The highest timestamp of an applied entry.</summary>
+    public TimeSpan Clock => _sessions.Clock;
+
     public AppliedResult Apply(LogEntry entry)
     {
         _sessions.Advance(entry.Timestamp);

@@ -267,6 +267,13 @@ public class SafetyRules
     /// <summary>Whether a snapshot contains the sessions, which keep commands from being repeated (dissertation, section 6.3).</summary>
     public virtual bool SnapshotHoldsSessions() => true;
 
+    /// <summary>
+    /// The timestamp of a leader's first entry: the latest one in its log. Its own clock may be ahead, which would end sessions early, or
+    /// behind, which would keep them. Without sessions it may catch up with that clock, so that timestamps still tell the time.
+    /// </summary>
+    internal virtual TimeSpan FirstTimestamp(TimeSpan latest, TimeSpan ownClock, bool hasSessions) =>
+        hasSessions || latest > ownClock ? latest : ownClock;
+
     // ---- Not safety, but the liveness that elections need ------------------------------------------------------------
 
     /// <summary>
@@ -284,6 +291,13 @@ public class SafetyRules
     /// <summary>Whether a leader with a stalled disk steps down. Its heartbeats would keep better nodes from standing.</summary>
     /// <param name="isDiskStalled">Whether the disk has not finished a write for <see cref="RaftOptions.DiskStallTimeout"/>.</param>
     public virtual bool MustMakeRoom(bool isDiskStalled) => isDiskStalled;
+
+    /// <summary>
+    /// Whether a leader may send data again that may be lost: only while that costs little. The follower's disk may be full, or the data
+    /// may still be on its way through a narrow link.
+    /// </summary>
+    /// <param name="bytes">What it has sent since the follower last made progress, with that data.</param>
+    internal virtual bool MaySendAgain(long bytes) => bytes <= Retries.FreeBytes;
 
     /// <summary>
     /// Whether answering a candidate restarts the voter's own election timer: only if the vote is given (paper, section 5.2, figure 2,

@@ -18,9 +18,13 @@ internal sealed class SnapshotTransfer(Snapshot snapshot)
     /// <summary>When the next piece may be sent without exceeding the rate.</summary>
     public TimeSpan NextAt { get; private set; }
 
-    private bool _isStalled;
+    /// <summary>Whether a heartbeat has passed since the current piece was sent, without an answer.</summary>
+    public bool IsStalled { get; private set; }
 
     public bool IsUnderWay { get; private set; }
+
+    /// <summary>The round in which data was last sent. Only an answer of a later round can show that this data is lost.</summary>
+    public long DataRound { get; set; }
 
     /// <summary>Notes that a piece was sent, and when the next one may follow.</summary>
     public void Sent(TimeSpan next)
@@ -35,18 +39,22 @@ internal sealed class SnapshotTransfer(Snapshot snapshot)
     /// </summary>
     public void Acknowledged(long received)
     {
-        if (received > Received || _isStalled)
+        if (received > Received || IsStalled)
         {
             Received = Math.Min(received, Bytes?.Length ?? 0);
             IsUnderWay = false;
-            _isStalled = false;
+            IsStalled = false;
         }
     }
+
+    /// <summary>Whether an answer shows that the follower has started again, or has not kept the snapshot after its last piece.</summary>
+    public bool HasFailed(long received, int pieceBytes) =>
+        IsStalled && (received < Received || (received == Received && Received + pieceBytes >= Bytes?.Length));
 
     /// <summary>Sends the current piece again, because it may be lost.</summary>
     public void SendAgain()
     {
-        _isStalled = IsUnderWay;
+        IsStalled = IsUnderWay;
         IsUnderWay = false;
     }
 }

@@ -5,7 +5,7 @@ namespace RaftOrleans.Grains;
 /// <summary>A client session that is kept alive in the background, and that tells by the local clock when it may have ended.</summary>
 /// <remarks>
 /// The group ends a session when the leader's clock has passed its timeout since the last sign of life. This side gives it up after half of
-/// that time. The other half is for holders that have to finish, and for differences between the clocks of silos.
+/// that time. The other half is for holders that have to finish, and for clocks that run at different speeds.
 /// </remarks>
 internal sealed class KeptSession : IAsyncDisposable
 {

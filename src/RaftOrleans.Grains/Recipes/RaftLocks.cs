@@ -45,8 +45,8 @@ public interface IRaftLockHandle : IAsyncDisposable
 public sealed class RaftLockOptions
 {
     /// <summary>
-    /// After this time without a sign of life from its holder, a lock is free; 1 s to 10 min, default 10 s. The clocks of silos must not differ
-    /// by more than half of it.
+    /// After this time without a sign of life from its holder, a lock is free; 1 s to 10 min, default 10 s. Time without a leader does
+    /// not count.
     /// </summary>
     public TimeSpan SessionTimeout { get; set; } = TimeSpan.FromSeconds(10);
 

@@ -78,7 +78,7 @@ public sealed record LogFile
 }
 
 /// <summary>An entry as it stands in a <see cref="LogFile"/>.</summary>
-/// <param name="Timestamp">The leader's clock when it appended the entry, in seconds of the world's time, where that is known.</param>
+/// <param name="Timestamp">When the leader appended the entry, in seconds of the log's time, where that is known.</param>
 /// <param name="Kind">Its kind as the REST API names it, if known.</param>
 /// <param name="Committed">Whether it is known to be committed; null if unknown.</param>
 public sealed record LogFileEntry(long Index, long Term, string Command, double? Timestamp, string? Kind, bool? Committed)

@@ -99,6 +99,7 @@ public sealed partial class SimulatedNode
                 ? new GuestNode(guest(Id), _world, settings.GuestCommands, Id, _founders, settings.Options, _disk.Durable, machine, seed, _clock.Now)
                 : new RaftNode(Id, _founders, settings.Options, _disk.Durable, machine, seed, _clock.Now, settings.Rules);
             core.IsTracing = _group.IsTracing;
+            core.LaterRules = _world.Options.Revision == 0 ? EarlierRules.Instance : core.LaterRules;
             if (_disk.IsLog)
             {
                 core.LeaveSnapshotWorkToHost(_clock.Now);

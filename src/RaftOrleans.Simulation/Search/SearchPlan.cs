@@ -70,6 +70,8 @@ public sealed record SearchPlan
     /// <summary>Fewest nodes where they are those of the user: many are not made for smaller groups.</summary>
     internal const int FewestGuests = 3;
 
+    private const int LastEarlierBug = 43;
+
     /// <summary>Draws the plan of a seed. Each part has random numbers of its own, so that a new part changes no other.</summary>
     public static SearchPlan Draw(long seed)
     {
@@ -116,6 +118,10 @@ public sealed record SearchPlan
 
     /// <summary>One run in eight has the disks of a silo. Broken rules need models, whose writes can be half done.</summary>
     internal SearchPlan WithDrawnDisks() => this with { HasLogs = RandomFor(Seed, Part.Disks).Chance(1 / 8.0) };
+
+    /// <summary>The bugs of the first releases are planted in the node of that time, so that the seeds which find them stay the same.</summary>
+    internal SearchPlan For(BrokenRule? broken) =>
+        broken is { Number: >= 1 and <= LastEarlierBug } ? this with { World = World with { Revision = 0 } } : this;
 
     /// <summary>The same run with other kinds of faults.</summary>
     /// <param name="faults">The kinds, within Raft's model or beyond it.</param>

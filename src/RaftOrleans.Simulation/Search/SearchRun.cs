@@ -36,7 +36,7 @@ public static class SearchRun
 
     /// <summary>Carries a plan out with another state and load.</summary>
     internal static SearchResult Execute(SearchPlan plan, BrokenRule? broken, SearchObserver observer, Workload workload) =>
-        Execute(plan, broken?.Rules, broken?.Host, observer, workload);
+        Execute(plan.For(broken), broken?.Rules, broken?.Host, observer, workload);
 
     private static SearchResult Execute(SearchPlan plan, SafetyRules? rules, HostDuties? host, SearchObserver observer, Workload workload)
     {

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace RaftOrleans.Simulation;
 
 /// <summary>
@@ -174,7 +176,7 @@ public sealed partial class World
 }
 
 /// <summary>The speed of network and disks without faults.</summary>
-public sealed record WorldOptions
+public sealed record WorldOptions : IJsonOnDeserializing
 {
     /// <summary>The options with nothing changed.</summary>
     public static WorldOptions Default { get; } = new();
@@ -201,6 +203,15 @@ public sealed record WorldOptions
     /// Most inputs that wait for a paused or slow process, or messages in a clogged link. Further messages are lost, and calls refused. Default 10,000.
     /// </summary>
     public int PausedInboxLimit { get; init; } = 10_000;
+
+    /// <summary>
+    /// The behaviour of the nodes: 0 for <see cref="EarlierRules"/>, 1 for today's. A saved run names it, so that it repeats in later versions.
+    /// </summary>
+    [JsonInclude]
+    internal int Revision { get; set; } = 1;
+
+    /// <summary>The files of the first releases name no revision.</summary>
+    void IJsonOnDeserializing.OnDeserializing() => Revision = 0;
 }
 
 /// <summary>The purposes of random numbers. Each has its own stream.</summary>

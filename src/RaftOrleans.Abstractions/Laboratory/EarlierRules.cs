@@ -1,0 +1,21 @@
+namespace RaftOrleans.Simulation;
+
+/// <summary>A leader stamps entries with its own clock, so sessions depend on how far the clocks of the nodes differ.</summary>
+internal class StampsOwnClock : SafetyRules
+{
+    internal override TimeSpan FirstTimestamp(TimeSpan latest, TimeSpan ownClock, bool hasSessions) => ownClock;
+}
+
+/// <summary>A leader repeats entries and pieces of a snapshot at every heartbeat, however often they were sent in vain.</summary>
+internal sealed class FloodsFollowers : SafetyRules
+{
+    internal override bool MaySendAgain(long bytes) => true;
+}
+
+/// <summary>Both, as in the first releases. A run that one of them saved repeats only with these rules.</summary>
+internal sealed class EarlierRules : StampsOwnClock
+{
+    public static EarlierRules Instance { get; } = new();
+
+    internal override bool MaySendAgain(long bytes) => true;
+}
