@@ -50,7 +50,7 @@ internal sealed partial class GroupMaker(
                     return false;
                 }
 
-                await groups.CreateGroupAsync(group, stop);
+                await groups.CreateGroupAsync(options.Value.GroupKeys.ApplyTo(group), stop);
             }
 
             MadeOf(group.Name).TrySetResult();

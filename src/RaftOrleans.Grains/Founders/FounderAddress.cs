@@ -1,7 +1,5 @@
 using System.Globalization;
 using System.Net;
-using System.Net.NetworkInformation;
-using System.Net.Sockets;
 
 namespace RaftOrleans.Grains;
 
@@ -24,31 +22,6 @@ internal sealed record FounderAddress(string Host, int Port)
             : null;
     }
 
-    /// <returns>The first of its addresses that this machine has, or null.</returns>
-    public IPAddress? FindLocal()
-    {
-        HashSet<IPAddress> local =
-        [
-            .. NetworkInterface.GetAllNetworkInterfaces()
-                .SelectMany(static network => network.GetIPProperties().UnicastAddresses)
-                .Select(static unicast => unicast.Address),
-        ];
-        return Array.Find(Resolve(), address => IPAddress.IsLoopback(address) || local.Contains(address));
-    }
-
     public override string ToString() =>
         string.Create(CultureInfo.InvariantCulture, $"{(Host.Contains(':', StringComparison.Ordinal) ? $"[{Host}]" : Host)}:{Port}");
-
-    private IPAddress[] Resolve()
-    {
-        try
-        {
-            return IPAddress.TryParse(Host, out IPAddress? address) ? [address] : Dns.GetHostAddresses(Host);
-        }
-        catch (SocketException)
-        {
-            // The name of a machine that is not there may be unknown.
-            return [];
-        }
-    }
 }

@@ -7,29 +7,51 @@ using Microsoft.Extensions.Logging;
 namespace RaftOrleans.Grains;
 
 /// <summary>Where a founder hears other founders, silos and clients.</summary>
-internal sealed partial class FounderListener(
-    FounderAddress address, SharedSecret secret, Action<FounderConnection, Frame> received, ILogger logger)
+internal sealed partial class FounderListener(FoundingMembers members, Action<FounderConnection, Frame> received, ILogger logger)
 {
     private const int MaxConnections = 10_000;
 
     /// <summary>Most connections at a time that have not proved yet to know the secret.</summary>
     private const int MaxStrangers = 100;
 
+    private readonly FounderAddress _address = members.Addresses[members.Self - 1];
     private readonly ILogger _logger = logger;
     private readonly SslStreamCertificateContext _certificate = SharedSecret.NewCertificate();
     private int _connections;
     private int _strangers;
 
-    /// <summary>Listens until <paramref name="stop"/> is cancelled.</summary>
-    /// <exception cref="OrleansConfigurationException">This machine lacks the address, or the port is taken.</exception>
-    public Task Start(CancellationToken stop)
+    /// <summary>Finds the address to listen on. A name may come to lead here later, or by ways that this machine does not know.</summary>
+    /// <exception cref="OrleansConfigurationException">This machine lacks the IP address of the founder.</exception>
+    public async Task<IPAddress> ChooseAddressAsync(CancellationToken cancellation)
     {
-        // A name may lead here by ways that this machine does not know, through a container's host for instance.
-        IPAddress local = address.FindLocal() ?? (address.IsName
-            ? IPAddress.Any
-            : throw new OrleansConfigurationException($"this machine does not have the address of the founding silo {address}"));
+        IPAddress? local = Array.Find(await members.Network.ResolveAsync(_address, cancellation), members.Network.IsLocal);
+        if (!_address.IsName || _address.IsLoopback)
+        {
+            return local ?? throw new OrleansConfigurationException($"this machine does not have the address of the founding silo {_address}");
+        }
 
-        TcpListener listener = new(new IPEndPoint(local, address.Port));
+        if (local is null)
+        {
+            LogNameElsewhere(_address);
+        }
+
+        IPAddress silo = members.SiloAddress ?? IPAddress.Any;
+        if (IPAddress.IsLoopback(silo))
+        {
+            return local ?? silo;
+        }
+
+        // Many systems resolve their own name to loopback.
+        return local is not null && !IPAddress.IsLoopback(local) ? local
+            : silo.AddressFamily == AddressFamily.InterNetworkV6 ? IPAddress.IPv6Any
+            : IPAddress.Any;
+    }
+
+    /// <summary>Listens until <paramref name="stop"/> is cancelled.</summary>
+    /// <exception cref="OrleansConfigurationException">The port is taken.</exception>
+    public Task Start(IPAddress local, CancellationToken stop)
+    {
+        TcpListener listener = new(new IPEndPoint(local, _address.Port));
         try
         {
             listener.Start();
@@ -37,7 +59,10 @@ internal sealed partial class FounderListener(
         catch (SocketException failure)
         {
             listener.Dispose();
-            throw new OrleansConfigurationException($"cannot listen on {address} for the other founding silos: {failure.Message}", failure);
+            throw new OrleansConfigurationException(
+                $"cannot listen on {_address} for the other founding silos: {failure.Message}."
+                + $" If another silo of this machine is that member, set {members.Section}:Self={FoundingMembers.NoFounder}",
+                failure);
         }
 
         return AcceptAsync(listener, stop);
@@ -99,7 +124,7 @@ internal sealed partial class FounderListener(
             QuickRetransmission.ApplyTo(socket);
             using CancellationTokenSource limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
             limit.CancelAfter(SharedSecret.Patience);
-            return await secret.AcceptAsync(new NetworkStream(socket, ownsSocket: true), _certificate, limit.Token);
+            return await members.Secret.AcceptAsync(new NetworkStream(socket, ownsSocket: true), _certificate, limit.Token);
         }
         catch (Exception failure) when (failure is AuthenticationException or IOException or OperationCanceledException)
         {
@@ -115,6 +140,11 @@ internal sealed partial class FounderListener(
             Interlocked.Decrement(ref _strangers);
         }
     }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "This silo is the founding silo {Address}, but that name does not resolve to this machine. It listens, and the others connect once it does")]
+    private partial void LogNameElsewhere(FounderAddress address);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "A connection from {Caller} was closed, because it did not prove to know the secret: {Reason}")]
     private partial void LogRejected(string caller, string reason);

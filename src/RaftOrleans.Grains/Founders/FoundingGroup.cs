@@ -1,4 +1,3 @@
-using System.Threading.Channels;
 using Microsoft.Extensions.Logging;
 
 namespace RaftOrleans.Grains;
@@ -6,85 +5,74 @@ namespace RaftOrleans.Grains;
 /// <summary>The founding group as this process knows it: a founder takes part in it, other silos and clients only ask.</summary>
 internal sealed partial class FoundingGroup : IAsyncDisposable
 {
-    private static readonly TimeSpan AskAgainAfter = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan HandOverWithin = TimeSpan.FromSeconds(1);
 
     private readonly FoundingMembers _members;
+    private readonly WriteAheadLog? _log;
     private readonly ILogger _logger;
     private readonly CancellationTokenSource _stop = new();
-    private readonly FounderNode? _node;
-    private readonly Founding? _founding;
-    private readonly LogDocuments? _own;
-
-    /// <summary>The incarnations of this founder that have stopped because their copies differ.</summary>
-    private readonly Channel<NodeId> _differing = Channel.CreateUnbounded<NodeId>();
-    private Task _work = Task.CompletedTask;
-    private long _group;
-    private bool _hasMetStranger;
+    private readonly FounderLink[] _links;
+    private readonly IFounder[] _founders;
+    private readonly StartingDocuments _starting;
+    private volatile LocalFounder? _founder;
+    private Task _watching = Task.CompletedTask;
 
     /// <param name="log">Holds the disk of a founder. A single founder needs none.</param>
     /// <exception cref="OrleansConfigurationException">A founder has no files.</exception>
     public FoundingGroup(FoundingMembers members, WriteAheadLog? log, ILogger<FoundingGroup> logger)
     {
-        _members = members;
-        _logger = new GuardedLogger(logger);
-        FounderLink[] links = [.. members.Addresses.Select(address => new FounderLink(address, members.Secret, _stop.Token))];
-        IFounder[] founders = [.. links];
-        Group = new FounderGroup(founders, members);
+        (_members, _log, _logger) = (members, log, new GuardedLogger(logger));
+        Progress = new StartProgress(_logger, TimeProvider.System);
+        _links = [.. Enumerable.Range(1, members.Addresses.Count).Select(number => new FounderLink(members, number, _stop.Token))];
+        _founders = [.. _links];
+        Group = new FounderGroup(_founders, members);
         Documents = new GroupDocuments(Group, members.Patience);
-        if (members.Self == 0)
+        _starting = new StartingDocuments(Documents, new GroupDocuments(Group), members.Patience, ReportNoAnswer);
+        if (members.Self > 0)
         {
-            return;
-        }
-
-        if (log is null && founders.Length > 1)
-        {
-            throw new OrleansConfigurationException(
-                $"{members.Addresses[members.Self - 1]} is one of {founders.Length} founding silos and has no files: set Raft:Data, or call"
-                + " AddRaftFiles. Without them it would forget at each start what it has promised to the others");
-        }
-
-        // A founder may have been added that the settings of this one do not have yet.
-        _node = new FounderNode(members, log, peer => envelope => links.ElementAtOrDefault(peer.Number - 1)?.Send(envelope, _group), _logger);
-        _node.Differs = node => _differing.Writer.TryWrite(node);
-        founders[members.Self - 1] = _node;
-        if (log is not null)
-        {
-            _own = new LogDocuments(log);
-            _founding = new Founding(members, founders, log.Id, _own, Documents, _logger);
+            BecomeFounder(members.Self);
         }
     }
 
     public IRaftGroup Group { get; }
 
+    /// <summary>The documents of the group. A call fails with an <see cref="IOException"/> if no majority answers in time.</summary>
     public GroupDocuments Documents { get; }
 
+    /// <summary>The same for the list of silos. From <see cref="StartAsync"/> to <see cref="OnStarted"/>, a call waits as long as it takes.</summary>
+    public IDocuments SiloDocuments => _starting;
+
+    public StartProgress Progress { get; }
+
     /// <summary>Takes part in the group, where this process is a founder. Completes when the group answers.</summary>
+    /// <param name="cancellation">Cancels the whole start of the silo.</param>
     /// <exception cref="OrleansConfigurationException">Its port is taken, or the settings do not fit its disk.</exception>
     public async Task StartAsync(CancellationToken cancellation)
     {
-        using CancellationTokenSource end = CancellationTokenSource.CreateLinkedTokenSource(cancellation, _stop.Token);
-        if (_node is not null)
+        CancellationToken end = _starting.Begin(cancellation, _stop.Token);
+        if (_founder is { } founder)
         {
-            await (_founding?.OpenAsync() ?? Task.CompletedTask);
-            FounderListener listener = new(_members.Addresses[_members.Self - 1], _members.Secret, OnReceived, _logger);
-            Task listening = _work = listener.Start(_stop.Token);
-            FoundingRecord record = _founding is null ? new FoundingRecord(_members.Self, 0, [default]) : await _founding.JoinAsync(end.Token);
-            _group = record.Group;
-            await _node.StartAsync(new NodeId(record.Number, record.Incarnation), record.Logs.Count);
-            _work = Task.WhenAll(listening, TryKeepPlaceAsync(record));
+            await founder.StartAsync(_stop.Token, end);
         }
 
-        bool isReported = false;
-        while (!await AnswersAsync(end.Token))
+        Task answering = _starting.ReadAsync("founder");
+        if (_members.MayBeFounder)
         {
-            if (!isReported)
-            {
-                isReported = true;
-                LogWaits(_members.Addresses.Count - _members.Spare, _members.Addresses);
-            }
+            // Before the first start the group cannot answer without this silo, so its failure as a founder must end the start.
+            _watching = WatchNamesAsync();
+            await await Task.WhenAny(_watching, answering);
         }
+
+        await answering;
+        await (_founder?.HandOverEarlierGroupsAsync(_starting) ?? Task.CompletedTask);
     }
+
+    /// <summary>From now on calls have their time limit: Orleans must not hang where a running silo is cut off.</summary>
+    public void OnStarted() => _starting.End();
+
+    public void ReportNoAnswer() => Progress.Waits(
+        $"until {_members.Addresses.Count - _members.Spare} of the founding silos run and answer: "
+        + string.Join("; ", _links.Select(static link => link.Problem ?? link.Address.ToString())));
 
     /// <summary>Leaves the group until the next start.</summary>
     public async Task StopAsync()
@@ -96,152 +84,62 @@ internal sealed partial class FoundingGroup : IAsyncDisposable
 
         await HandOverAsync();
         await _stop.CancelAsync();
-        await _work.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        await (_node?.StopAsync() ?? Task.CompletedTask);
+        await _watching.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await (_founder?.StopAsync() ?? Task.CompletedTask);
     }
 
     public async ValueTask DisposeAsync()
     {
         await StopAsync();
+        _starting.Dispose();
         _stop.Dispose();
     }
 
-    /// <returns>Whether the group answers, and knows what this founder has known alone.</returns>
-    private async Task<bool> AnswersAsync(CancellationToken cancellation)
+    private LocalFounder BecomeFounder(int number)
+    {
+        LocalFounder founder = new(_members with { Self = number }, _log, this, _links, _logger);
+        _founders[number - 1] = founder.Node;
+        return _founder = founder;
+    }
+
+    /// <summary>Starts the founder whose name comes to resolve to this machine. Ends when each founder has answered from elsewhere.</summary>
+    private async Task WatchNamesAsync()
     {
         try
         {
-            await Documents.AskAsync(DocumentCommand.Read("founder"), cancellation);
-            if (_own is not null)
+            HashSet<int> unheard = [.. Enumerable.Range(1, _links.Length)];
+            while (unheard.Count > 0)
             {
-                await EarlierGroups.HandOverAsync(_own, Documents);
-            }
+                int[] here = [.. (await _members.FindNamesHereAsync(_stop.Token)).Where(unheard.Contains)];
+                if (here is [int self])
+                {
+                    LogFoundByName(_members.Addresses[self - 1]);
+                    await BecomeFounder(self).StartAsync(_stop.Token, _stop.Token);
+                    return;
+                }
 
-            return true;
-        }
-        catch (IOException)
-        {
-            return false;
-        }
-    }
+                if (here.Length > 1)
+                {
+                    string names = string.Join(" and ", here.Select(number => _members.Addresses[number - 1]));
+                    Progress.Waits($"until only one of {names} resolves to this machine; {_members.Section}:Self can name the one that it is");
+                }
 
-    private void OnReceived(FounderConnection connection, Frame frame)
-    {
-        if (frame.Kind == FrameKind.Messages)
-        {
-            Message[] messages = MessageBatch.Decode(frame.Bytes);
-            if (frame.Number == _group)
-            {
-                _node!.Receive(messages);
-            }
-            else if (_group != 0 && !_hasMetStranger)
-            {
-                _hasMetStranger = true;
-                LogStranger(messages[0].From);
-            }
-        }
-        else
-        {
-            AnswerAsync(connection, frame.Number, FounderQuestion.Read<FounderQuestion>(frame.Bytes)).Ignore();
-        }
-    }
-
-    private async Task AnswerAsync(FounderConnection connection, long number, FounderQuestion question)
-    {
-        FounderAnswer answer = question is WhoQuestion who
-            ? new FounderAnswer { Who = _founding?.Answer(who.Asker) }
-            : await _node!.AskAsync(question, _stop.Token);
-        connection.Send(FrameKind.Answer, FounderQuestion.ToBytes(answer), number);
-    }
-
-    private async Task TryKeepPlaceAsync(FoundingRecord record)
-    {
-        try
-        {
-            await KeepPlaceAsync(record);
-            await foreach (NodeId stopped in _differing.Reader.ReadAllAsync(_stop.Token))
-            {
-                await ReplaceAsync(record with { Incarnation = stopped.Incarnation }, stopped);
+                GroupStatus status = await Group.GetStatusAsync(_stop.Token);
+                unheard.ExceptWith(status.Nodes.Where(static node => node.Health != NodeHealth.Unreachable).Select(static node => node.Id.Number));
+                await Task.Delay(FoundingMembers.ResolveAgainAfter, _stop.Token);
             }
         }
         catch (Exception failure) when (!_stop.IsCancellationRequested)
         {
-            LogNoMember(_members.Addresses[_members.Self - 1], failure);
+            LogNoFounder(failure);
+            throw;
         }
-    }
-
-    /// <summary>Comes back as a new member, or as the old one if the others have no majority without it.</summary>
-    private async Task ReplaceAsync(FoundingRecord record, NodeId stopped)
-    {
-        try
-        {
-            if (CopyRepair.Next(await Group.GetStatusAsync(_stop.Token), stopped) == RepairStep.Replace)
-            {
-                await _founding!.GiveUpAsync(stopped.Incarnation);
-                await KeepPlaceAsync(record);
-                return;
-            }
-        }
-        catch (IOException failure)
-        {
-            _logger.LogNotReplaced(FounderGroup.GroupName, stopped, failure.Message);
-        }
-
-        await _node!.StartAsync(stopped, record.Logs.Count);
-        await KeepPlaceAsync(record);
-    }
-
-    /// <summary>Makes sure that the group counts on this founder as the member that it is; see <see cref="Founding"/>.</summary>
-    private async Task KeepPlaceAsync(FoundingRecord record)
-    {
-        if (_founding is null)
-        {
-            return;
-        }
-
-        int incarnation = await _founding.ClaimAsync(record.Logs, _stop.Token);
-        if (incarnation != record.Incarnation)
-        {
-            LogReplaced(_members.Addresses[_members.Self - 1]);
-            await _founding.RecordAsync(record.Logs, incarnation);
-            await _node!.StartAsync(new NodeId(_members.Self, incarnation), record.Logs.Count);
-        }
-
-        NodeId self = new(_members.Self, incarnation);
-        while (!await IsMemberAsync(self))
-        {
-            await Task.Delay(AskAgainAfter, _stop.Token);
-        }
-    }
-
-    /// <returns>Whether this founder belongs to the group; if not, it has asked the leader to take it in place of its earlier incarnation.</returns>
-    private async Task<bool> IsMemberAsync(NodeId self)
-    {
-        GroupStatus status = await Group.GetStatusAsync(_stop.Token);
-        if (status.Leader.IsNone || status.Node(status.Leader) is not { Membership: { } membership } leader)
-        {
-            return false;
-        }
-
-        if (membership.Contains(self))
-        {
-            return true;
-        }
-
-        MembershipChange change = new()
-        {
-            Removed = [.. membership.All.Where(member => member.Number == self.Number)],
-            Voters = [self],
-            ExpectedIndex = leader.MembershipIndex,
-        };
-        await Group.RequestAsync(new MembershipRequest(change), cancellation: _stop.Token);
-        return false;
     }
 
     /// <summary>Hands the leadership over before this founder stops, which saves the others an election.</summary>
     private async Task HandOverAsync()
     {
-        if (_node is null || _members.Addresses.Count == 1)
+        if (_founder is not { } founder || _members.Addresses.Count == 1)
         {
             return;
         }
@@ -250,7 +148,7 @@ internal sealed partial class FoundingGroup : IAsyncDisposable
         using CancellationTokenSource limit = new(HandOverWithin * 2);
         try
         {
-            await Handover.RunAsync(Group, _members.Addresses[_members.Self - 1].ToString(), HandOverWithin, limit.Token);
+            await Handover.RunAsync(Group, founder.Address.ToString(), HandOverWithin, limit.Token);
         }
         catch (Exception failure) when (failure is LabException or OperationCanceledException)
         {
@@ -258,19 +156,9 @@ internal sealed partial class FoundingGroup : IAsyncDisposable
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "This silo waits until {Majority} of the founding silos run: {Founders}")]
-    private partial void LogWaits(int majority, IEnumerable<FounderAddress> founders);
+    [LoggerMessage(Level = LogLevel.Information, Message = "{Address} now resolves to this machine, so this silo is that founding silo")]
+    private partial void LogFoundByName(FounderAddress address);
 
-    [LoggerMessage(
-        Level = LogLevel.Error,
-        Message = "The founding silo {Node} has the files of another cluster than this one, so they ignore each other. Start it with an empty directory")]
-    private partial void LogStranger(NodeId node);
-
-    [LoggerMessage(
-        Level = LogLevel.Error, Message = "The founding silo {Address} could not make sure that it belongs to the group. Start it again")]
-    private partial void LogNoMember(FounderAddress address, Exception failure);
-
-    [LoggerMessage(
-        Level = LogLevel.Warning, Message = "The founding silo {Address} has an old disk, whose place in the group was taken. It comes back as a new member")]
-    private partial void LogReplaced(FounderAddress address);
+    [LoggerMessage(Level = LogLevel.Error, Message = "The name of a founding silo resolves to this machine, but this silo cannot take its place")]
+    private partial void LogNoFounder(Exception failure);
 }

@@ -1,3 +1,5 @@
+using System.Net;
+
 namespace RaftOrleans.Grains;
 
 /// <summary>The founders of a cluster as this process knows them from its settings.</summary>
@@ -5,11 +7,10 @@ namespace RaftOrleans.Grains;
 /// <param name="Self">Number of the founder in this process, 1 or more; 0 where it is none.</param>
 internal sealed record FoundingMembers(IReadOnlyList<FounderAddress> Addresses, int Self, SharedSecret Secret)
 {
-    /// <summary>Where the settings are in a configuration.</summary>
-    private const string Section = "Orleans:Clustering";
-
     /// <summary>The value of <see cref="RaftClusteringOptions.Self"/> for silos that are no founders.</summary>
     public const string NoFounder = "none";
+
+    public static readonly TimeSpan ResolveAgainAfter = TimeSpan.FromMilliseconds(500);
 
     private const int MaxMembers = 9;
     private const int MinSecret = 16;
@@ -20,69 +21,119 @@ internal sealed record FoundingMembers(IReadOnlyList<FounderAddress> Addresses, 
     /// <summary>How long a question may take. Orleans tries again, and must not hang where a silo is cut off.</summary>
     public TimeSpan Patience { get; init; } = TimeSpan.FromSeconds(5);
 
+    public MachineNetwork Network { get; private init; } = MachineNetwork.Real;
+
+    /// <summary>Where the user has written the settings.</summary>
+    public string Section { get; private init; } = RaftSiloSettings.OrleansClustering;
+
+    /// <summary>The address of this silo for other silos; null in a client.</summary>
+    public IPAddress? SiloAddress { get; init; }
+
+    /// <summary>Whether this silo is no founder so far, but a name may still come to resolve to its machine.</summary>
+    public bool MayBeFounder { get; private init; }
+
     /// <summary>Most founders that may be away.</summary>
     public int Spare => (Addresses.Count - 1) / 2;
 
     /// <summary>Reads and checks the settings.</summary>
     /// <param name="isSilo">Whether this process can be a founder.</param>
+    /// <param name="recorded">The number of the founder whose files this silo has; 0 for none.</param>
     /// <exception cref="OrleansConfigurationException">One is wrong.</exception>
-    public static FoundingMembers Of(RaftClusteringOptions options, bool isSilo)
+    public static FoundingMembers Of(RaftClusteringOptions options, bool isSilo, MachineNetwork? network = null, int recorded = 0)
     {
+        string section = options.Section;
         if (options.Members.Count is 0 or > MaxMembers)
         {
-            throw Wrong(nameof(options.Members), $"has {options.Members.Count} founding silos, allowed are 1 to {MaxMembers}, usually 3 or 5");
+            throw Wrong(section, nameof(options.Members), $"has {options.Members.Count} founding silos, allowed are 1 to {MaxMembers}, usually 3 or 5");
         }
 
-        List<FounderAddress> addresses = [.. options.Members.Select(static text => Parse(text, nameof(options.Members)))];
+        List<FounderAddress> addresses = [.. options.Members.Select(text => Parse(text, section, nameof(options.Members)))];
         if (addresses.GroupBy(static address => address).FirstOrDefault(static same => same.Count() > 1) is { } twice)
         {
-            throw Wrong(nameof(options.Members), $"names {twice.Key} twice");
+            throw Wrong(section, nameof(options.Members), $"names {twice.Key} twice");
         }
 
-        return new FoundingMembers(addresses, isSilo ? FindSelf(addresses, options.Self) : 0, SecretOf(addresses, options.Secret));
-    }
-
-    private static int FindSelf(List<FounderAddress> addresses, string? self)
-    {
-        if (self is NoFounder)
+        FoundingMembers members = new(addresses, 0, SecretOf(addresses, options)) { Network = network ?? MachineNetwork.Real, Section = section };
+        if (!isSilo || options.Self is NoFounder)
         {
-            return 0;
+            return members;
         }
 
-        if (!string.IsNullOrEmpty(self))
+        if (options.Self is { Length: > 0 } named)
         {
-            int place = addresses.IndexOf(Parse(self, nameof(RaftClusteringOptions.Self)));
+            int place = addresses.IndexOf(Parse(named, section, nameof(options.Self)));
             return place >= 0
-                ? place + 1
-                : throw Wrong(nameof(RaftClusteringOptions.Self), $"is '{self}', allowed is '{NoFounder}' or one of {string.Join(", ", addresses)}");
+                ? members with { Self = place + 1 }
+                : throw Wrong(section, nameof(options.Self), $"is '{named}', allowed is '{NoFounder}' or one of {string.Join(", ", addresses)}");
         }
 
-        List<FounderAddress> here = [.. addresses.Where(static address => address.FindLocal() is not null)];
-        return here.Count <= 1
-            ? addresses.IndexOf(here.FirstOrDefault()!) + 1
-            : throw Wrong(
-                nameof(RaftClusteringOptions.Self),
-                $"is missing, and this machine has the addresses of {string.Join(" and ", here)}: name the one that this silo is, or '{NoFounder}'");
+        int self = members.FindSelf(recorded);
+        return members with { Self = self, MayBeFounder = self == 0 && addresses.Exists(static address => address.IsName) };
     }
 
-    private static SharedSecret SecretOf(List<FounderAddress> addresses, string? secret)
+    /// <returns>The numbers of the founders whose hosts resolve to this machine now.</returns>
+    public async Task<int[]> FindNamesHereAsync(CancellationToken cancellation) =>
+        NumbersOf(await Network.ResolveAsync(Addresses, cancellation).ConfigureAwait(false), Network.IsLocal);
+
+    /// <exception cref="OrleansConfigurationException">The members are not those with which the cluster was founded.</exception>
+    public void RequireFit(FoundingRecord? record)
     {
-        if (string.IsNullOrEmpty(secret))
+        if (record is not null && (record.Number != Self || record.Logs.Count > Addresses.Count))
+        {
+            throw Wrong(
+                Section,
+                nameof(RaftClusteringOptions.Members),
+                $"has this silo as number {Self} of {Addresses.Count}, and it has the disk of number {record.Number} of {record.Logs.Count}:"
+                + " addresses can change and new ones can be added at the end, but the others keep their places");
+        }
+    }
+
+    private static int[] NumbersOf(IPAddress[][] hosts, Func<IPAddress, bool> matches) =>
+        [.. Enumerable.Range(1, hosts.Length).Where(number => hosts[number - 1].Any(matches))];
+
+    /// <summary>Trusts the files of a founder more than a name, which may be unknown yet or have an old address.</summary>
+    private int FindSelf(int recorded)
+    {
+        if (Addresses.ElementAtOrDefault(recorded - 1) is { IsName: true })
+        {
+            return recorded;
+        }
+
+        IPAddress[][] hosts = Network.ResolveAsync(Addresses, CancellationToken.None).GetAwaiter().GetResult();
+        int[] here = NumbersOf(hosts, Network.IsLocal);
+        if (here.Length <= 1 || here.Contains(recorded))
+        {
+            return here.Length > 1 ? recorded : here.FirstOrDefault();
+        }
+
+        // An old address of a name goes away. Loopback and IP addresses stay, so waiting would not help.
+        int[] loopback = NumbersOf(hosts, IPAddress.IsLoopback);
+        return here.Count(number => !Addresses[number - 1].IsName || loopback.Contains(number)) <= 1 ? 0 : throw Wrong(
+            Section,
+            nameof(RaftClusteringOptions.Self),
+            $"is missing, and this machine has the addresses of {string.Join(" and ", here.Select(number => Addresses[number - 1]))}:"
+            + $" name the one that this silo is, or '{NoFounder}'");
+    }
+
+    private static SharedSecret SecretOf(List<FounderAddress> addresses, RaftClusteringOptions options)
+    {
+        if (options.Secret is not { Length: > 0 } secret)
         {
             return addresses.Find(static address => !address.IsLoopback) is { } open
                 ? throw Wrong(
-                    nameof(RaftClusteringOptions.Secret),
+                    options.Section,
+                    nameof(options.Secret),
                     $"is missing, and other machines can reach {open}: set at least {MinSecret} characters, the same for all silos and clients")
                 : new SharedSecret("");
         }
 
         return secret.Length >= MinSecret
             ? new SharedSecret(secret)
-            : throw Wrong(nameof(RaftClusteringOptions.Secret), $"has {secret.Length} characters, allowed are {MinSecret} or more");
+            : throw Wrong(options.Section, nameof(options.Secret), $"has {secret.Length} characters, allowed are {MinSecret} or more");
     }
 
-    private static FounderAddress Parse(string text, string setting) =>
-        FounderAddress.TryParse(text) ?? throw Wrong(setting, $"has '{text}', allowed is address:port, as 10.0.0.1:11110");
+    private static FounderAddress Parse(string text, string section, string setting) =>
+        FounderAddress.TryParse(text) ?? throw Wrong(section, setting, $"has '{text}', allowed is address:port, as 10.0.0.1:11110");
 
-    private static OrleansConfigurationException Wrong(string setting, string what) => new($"{Section}:{setting} {what}");
+    private static OrleansConfigurationException Wrong(string section, string setting, string what) => new($"{section}:{setting} {what}");
 }

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
 using Orleans.Configuration;
 
 namespace RaftOrleans.Grains;
@@ -14,8 +15,9 @@ internal static class MessageSize
 
     /// <summary>Makes room for the registered groups. Orleans' default is enough for the default options.</summary>
     public static void FitRegisteredGroups(IServiceCollection services) =>
-        services.AddOptions<SiloMessagingOptions>().PostConfigure<IEnumerable<GroupSpecification>>(static (messaging, groups) =>
-            Raise(messaging, groups.Select(static group => NeedOf(group.Options)).DefaultIfEmpty(Envelope).Max()));
+        services.AddOptions<SiloMessagingOptions>().PostConfigure<IEnumerable<GroupSpecification>, IOptions<RaftGrainsOptions>>(
+            static (messaging, groups, grains) =>
+                Raise(messaging, groups.Select(group => NeedOf(grains.Value.GroupKeys.ApplyTo(group).Options)).DefaultIfEmpty(Envelope).Max()));
 
     /// <summary>Makes room for groups that users create or change later, with any options.</summary>
     public static void FitAnyGroup(IServiceCollection services) =>

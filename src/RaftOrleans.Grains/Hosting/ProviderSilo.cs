@@ -40,7 +40,7 @@ internal static class ProviderSilo
         });
         if (own[$"{RaftSiloSettings.Section}:{nameof(options.LostAfter)}"] is { Length: > 0 })
         {
-            silo.DeclareLostAfter(options.LostAfter);
+            silo.DeclareLostAfter(options);
         }
 
         silo.PassToFounders(options);

@@ -45,6 +45,8 @@ public sealed class RaftGrainsOptions
     /// <summary>Seed of election timeouts and network faults, or null for a new one with each start. Default null.</summary>
     public long? Seed { get; set; }
 
+    internal GroupKeys GroupKeys { get; set; } = GroupKeys.None;
+
     internal ulong SeedOrRandom => Seed is { } seed ? (ulong)seed : _randomSeed;
 
     internal SegmentLimits SegmentLimits =>

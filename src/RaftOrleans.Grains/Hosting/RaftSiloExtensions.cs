@@ -1,3 +1,4 @@
+using System.Net;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -13,20 +14,26 @@ public static class RaftSiloExtensions
 {
     internal const string ClusterName = "raft";
 
-    /// <summary>A silo is lost when it has missed so many answers in a row.</summary>
-    private const int MissedProbes = 3;
-
     /// <summary>Makes the application a silo, as the section <c>Raft</c> of its configuration says.</summary>
     /// <remarks>
     /// The application gets <see cref="IRaftGroups"/> and the groups that it registers. Options that Orleans reads from the section
-    /// <c>Orleans</c> count, too, and <c>builder.UseOrleans(...)</c> may add to the silo.
+    /// <c>Orleans</c> count, too, as do the keys of <c>raft-silo</c>, and <c>builder.UseOrleans(...)</c> may add to the silo.
     /// </remarks>
     /// <param name="configure">Changes what the configuration says.</param>
     /// <exception cref="OrleansConfigurationException">Settings are not allowed; the message names all of them.</exception>
     public static IHostApplicationBuilder AddRaftSilo(this IHostApplicationBuilder builder, Action<RaftSiloOptions>? configure = null)
     {
         ArgumentNullException.ThrowIfNull(builder);
+        if (builder.Services.Any(static service => service.ServiceType == typeof(TestClusterPart)))
+        {
+            return builder.AddGroupKeysOnly();
+        }
+
         (RaftSiloOptions options, RaftSiloSettings settings, WriteAheadLog? log) = Read(builder.Configuration, configure);
+        string section = builder.Configuration.GetSection($"{RaftSiloSettings.OrleansClustering}:{nameof(options.Members)}").Exists()
+            ? RaftSiloSettings.OrleansClustering
+            : RaftSiloSettings.Section;
+        builder.Services.Configure<RaftClusteringOptions>(founders => founders.Section = section);
         bool namesClustering = builder.Configuration.GetSection(RaftSiloSettings.OrleansClustering).Exists();
         bool hasSilo = builder.Services.Any(static service => service.ServiceType == typeof(ILocalSiloDetails));
         builder.Configuration.AddInMemoryCollection(ClusteringKeys(options));
@@ -84,18 +91,23 @@ public static class RaftSiloExtensions
     internal static void PassToFounders(this ISiloBuilder silo, RaftSiloOptions options) => silo.Services.PostConfigure<RaftClusteringOptions>(
         founders => (founders.Self, founders.Secret) = (options.Self ?? founders.Self, options.Secret ?? founders.Secret));
 
-    internal static void DeclareLostAfter(this ISiloBuilder silo, TimeSpan silence) => silo.Configure<ClusterMembershipOptions>(membership =>
+    internal static void DeclareLostAfter(this ISiloBuilder silo, RaftSiloOptions options) => silo.Configure<ClusterMembershipOptions>(membership =>
     {
-        membership.NumMissedProbesLimit = MissedProbes;
-        membership.ProbeTimeout = silence / MissedProbes;
+        membership.NumMissedProbesLimit = options.MissedProbes;
+        membership.ProbeTimeout = options.ProbeTimeout;
         membership.MaxProbeTimeout = membership.ProbeTimeout;
     });
 
     internal static void AddNodesAndDisks(this ISiloBuilder silo, RaftSiloOptions options, bool isClustered, WriteAheadLog? log)
     {
         silo.AddRaftNodes();
-        silo.Services.AddOptions<RaftGrainsOptions>().Configure<IEnumerable<GroupSpecification>>(
-            (grains, groups) => grains.Silos = options.Silos ?? SilosFor(options, isClustered, groups));
+        silo.Services.AddOptions<RaftGrainsOptions>().Configure<IEnumerable<GroupSpecification>>((grains, groups) =>
+        {
+            grains.Silos = options.Silos ?? SilosFor(options, isClustered, groups);
+            grains.GroupKeys = options.Groups;
+            grains.Placement = options.HasHomes ? NodePlacement.Home : grains.Placement;
+            grains.StorageProvider = options.GrainStorage ?? grains.StorageProvider;
+        });
         if (log is not null)
         {
             silo.AddRaftFiles(log);
@@ -111,20 +123,37 @@ public static class RaftSiloExtensions
         IConfiguration configuration, Action<RaftSiloOptions>? configure, OwnClustering? own = null)
     {
         List<string> errors = [];
-        RaftSiloOptions options = RaftSiloSettings.ReadOptions(configuration, errors);
+        RaftSiloOptions options = new RaftSiloKeys(configuration, errors).Read();
         configure?.Invoke(options);
         RaftSiloSettings settings = RaftSiloSettings.Make(options, configuration, errors, own);
-        WriteAheadLog? log = errors.Count == 0 && options.Data is { } data ? Open(data, errors) : null;
-        return errors.Count == 0
-            ? (options, settings, log)
-            : throw new OrleansConfigurationException($"the silo cannot start: {string.Join("; ", errors)}");
+        WriteAheadLog? log = errors.Count == 0 && options.Data is { } data ? options.OpenData?.Invoke() ?? Open(data, options.Files, errors) : null;
+        RequireNone(errors);
+        return (options, settings, log);
     }
 
-    private static WriteAheadLog? Open(string path, List<string> errors)
+    private static void RequireNone(List<string> errors)
+    {
+        if (errors.Count > 0)
+        {
+            throw new OrleansConfigurationException($"the silo cannot start: {string.Join("; ", errors)}");
+        }
+    }
+
+    /// <summary>A test cluster sets up its silos itself, so only the options of groups count there.</summary>
+    private static IHostApplicationBuilder AddGroupKeysOnly(this IHostApplicationBuilder builder)
+    {
+        List<string> errors = [];
+        GroupKeys keys = new RaftSiloKeys(builder.Configuration, errors).Read().Groups;
+        RequireNone([.. errors, .. keys.Validate()]);
+        builder.Services.Configure<RaftGrainsOptions>(grains => grains.GroupKeys = keys);
+        return builder;
+    }
+
+    private static WriteAheadLog? Open(string path, WriteAheadLogOptions? files, List<string> errors)
     {
         try
         {
-            return WriteAheadLog.Open(path);
+            return WriteAheadLog.Open(path, files);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or StorageDamagedException)
         {
@@ -148,10 +177,7 @@ public static class RaftSiloExtensions
             keys[$"{section}:ProviderType"] = RaftClustering.Type;
             keys[$"{section}:{nameof(options.Self)}"] = options.Self;
             keys[$"{section}:{nameof(options.Secret)}"] = options.Secret;
-            for (int i = 0; i < options.Members.Count; i++)
-            {
-                keys[FormattableString.Invariant($"{section}:{nameof(options.Members)}:{i}")] = options.Members[i];
-            }
+            keys[$"{section}:{nameof(options.Members)}"] = string.Join(',', options.Members);
         }
 
         return keys;
@@ -177,12 +203,31 @@ public static class RaftSiloExtensions
             endpoints.SiloPort = settings.Port;
             endpoints.GatewayPort = settings.GatewayPort;
         });
-        silo.DeclareLostAfter(options.LostAfter);
+        if (settings.Address is null)
+        {
+            FindAddressLater(silo, options, settings);
+        }
+
+        silo.DeclareLostAfter(options);
         silo.Services.AddTransient<IConfigurationValidator, SiloPorts>();
         silo.UseQuickMembership();
         silo.TuneConnections();
-        silo.UseRaftNodeDirectory();
+        if (settings.IsClustered || !options.IsLaboratory)
+        {
+            silo.UseRaftNodeDirectory();
+        }
+
         silo.AddNodesAndDisks(options, settings.IsClustered, log);
+    }
+
+    private static void FindAddressLater(ISiloBuilder silo, RaftSiloOptions options, RaftSiloSettings settings)
+    {
+        SiloAddressFinder.AddTo(silo.Services, options);
+        if (options.Name is null)
+        {
+            silo.Services.AddOptions<SiloOptions>().Configure<IOptions<EndpointOptions>>((named, endpoints) =>
+                named.SiloName = IPAddress.IsLoopback(endpoints.Value.AdvertisedIPAddress) ? RaftSiloSettings.NameWithPort(settings.Port) : settings.Name);
+        }
     }
 
     private static int SilosFor(RaftSiloOptions options, bool isClustered, IEnumerable<GroupSpecification> groups) =>

@@ -1,12 +1,10 @@
-using System.Globalization;
 using System.Net;
-using System.Net.Sockets;
 using Microsoft.Extensions.Configuration;
 
 namespace RaftOrleans.Grains;
 
 /// <summary>The settings of a silo, checked and with all defaults.</summary>
-/// <param name="Address">The address for other silos; null where Orleans finds it.</param>
+/// <param name="Address">The address for other silos; null where <see cref="SiloAddressFinder"/> finds it.</param>
 /// <param name="IsClustered">Whether there are other silos.</param>
 internal sealed record RaftSiloSettings(string Name, IPAddress? Address, int Port, int GatewayPort, bool IsClustered)
 {
@@ -16,66 +14,8 @@ internal sealed record RaftSiloSettings(string Name, IPAddress? Address, int Por
     private const int DefaultGatewayPort = 30_000;
     private const int LastPort = 65_535;
 
-    /// <summary>Reads the options, with those of the section <c>Orleans</c> where this one is silent.</summary>
-    /// <param name="errors">Gets a line for each value that is no number and each unknown key.</param>
-    public static RaftSiloOptions ReadOptions(IConfiguration configuration, List<string> errors)
-    {
-        IConfigurationSection section = configuration.GetSection(Section);
-        string[] known = [.. typeof(RaftSiloOptions).GetProperties().Select(static property => property.Name)];
-        errors.AddRange(section.GetChildren()
-            .Where(child => !known.Contains(child.Key, StringComparer.OrdinalIgnoreCase))
-            .Select(child => $"{child.Path} is no setting, allowed are {string.Join(", ", known)}"));
-        RaftSiloOptions options = new()
-        {
-            Name = section[nameof(Name)] ?? configuration["Orleans:Name"],
-            Data = section[nameof(RaftSiloOptions.Data)],
-            Address = section[nameof(Address)] ?? configuration["Orleans:Endpoints:AdvertisedIPAddress"],
-            Port = Number(nameof(Port)) ?? Number("Orleans:Endpoints:SiloPort"),
-            GatewayPort = Number(nameof(GatewayPort)) ?? Number("Orleans:Endpoints:GatewayPort"),
-            Silos = Number(nameof(RaftSiloOptions.Silos)),
-            Cluster = section[nameof(RaftSiloOptions.Cluster)],
-            Members = [.. section.GetSection(nameof(RaftSiloOptions.Members)).GetChildren().Select(static member => member.Value ?? "")],
-            Self = section[nameof(RaftSiloOptions.Self)],
-            Secret = section[nameof(RaftSiloOptions.Secret)],
-            AllowFaults = Read<bool>(FaultGate.Setting, static text => bool.TryParse(text, out bool allows) ? allows : null, "true or false"),
-        };
-
-        IConfigurationSection clustering = configuration.GetSection(OrleansClustering);
-        if (options.Members.Count == 0 && RaftClustering.Type.Equals(clustering["ProviderType"], StringComparison.OrdinalIgnoreCase))
-        {
-            RaftClusteringOptions founders = new();
-            RaftClustering.Read(clustering, founders);
-            (options.Members, options.Self, options.Secret) = (founders.Members, options.Self ?? founders.Self, options.Secret ?? founders.Secret);
-        }
-
-        options.LostAfter = Read<TimeSpan>(
-            $"{Section}:{nameof(options.LostAfter)}",
-            static text => TimeSpan.TryParse(text, CultureInfo.InvariantCulture, out TimeSpan time) ? time : null,
-            "a time as hours:minutes:seconds, such as 00:00:05") ?? options.LostAfter;
-        return options;
-
-        int? Number(string key) => Read<int>(
-            key.Contains(':', StringComparison.Ordinal) ? key : $"{Section}:{key}",
-            static text => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out int number) ? number : null,
-            "a whole number");
-
-        T? Read<T>(string path, Func<string, T?> parse, string allowed)
-            where T : struct
-        {
-            if (configuration[path] is not { Length: > 0 } text)
-            {
-                return null;
-            }
-
-            T? value = parse(text);
-            if (value is null)
-            {
-                errors.Add($"{path} is '{text}', allowed is {allowed}");
-            }
-
-            return value;
-        }
-    }
+    /// <summary>The default name of a silo that may share its machine with others.</summary>
+    public static string NameWithPort(int port) => FormattableString.Invariant($"{Environment.MachineName}-{port}");
 
     /// <summary>Checks the options together and chooses what they leave open.</summary>
     /// <param name="errors">Gets a line for each error: the key, its value, what is allowed.</param>
@@ -98,19 +38,20 @@ internal sealed record RaftSiloSettings(string Name, IPAddress? Address, int Por
         Require(options.Silos is null or (>= 1 and <= 1_000), nameof(options.Silos), options.Silos, "1 to 1000");
         Require(
             options.LostAfter >= TimeSpan.FromSeconds(1) && options.LostAfter <= TimeSpan.FromMinutes(5), nameof(options.LostAfter), options.LostAfter,
-            "00:00:01 to 00:05:00");
+            "1s to 5m");
         Require(members.Length == 0 || options.Cluster is null, nameof(options.Cluster), options.Cluster, "either a directory or Members, not both");
         Require(
             self is null || members.Contains(self), nameof(options.Self), options.Self, $"one of the members {string.Join(", ", options.Members)}");
         Require(
-            options.Self is not null || members.DistinctBy(static member => member.Host).Count() == members.Length,
-            nameof(options.Self), options.Self, "the own member where several of them have the same host");
+            options.Self is not null || !members.GroupBy(static member => member.Host).Any(static same => same.Count() > 1 && IsHere(same.First())),
+            nameof(options.Self), options.Self, $"the own member, or {FoundingMembers.NoFounder}, where several of them are on this machine");
         Require(
-            options.Data is { Length: > 0 } || (options.Data is null && !isClustered), nameof(options.Data), options.Data,
-            "the directory for the disks of the silo's nodes; only a lone silo can keep them in memory");
+            options.Data is { Length: > 0 } || (options.Data is null && (!isClustered || options.GrainStorage is not null || options.IsLaboratory)),
+            nameof(options.Data), options.Data, "the directory for the disks of the silo's nodes; only a lone silo can keep them in memory");
+        errors.AddRange(options.Groups.Validate());
         bool isShared = hasNeighbours || (isClustered && address is not null && IPAddress.IsLoopback(address));
         return new RaftSiloSettings(
-            options.Name ?? (isShared ? FormattableString.Invariant($"{Environment.MachineName}-{port}") : Environment.MachineName),
+            options.Name ?? (isShared ? NameWithPort(port) : Environment.MachineName),
             address, port, gatewayPort, isClustered);
 
         // Members may stand in Orleans' section, too.
@@ -160,23 +101,9 @@ internal sealed record RaftSiloSettings(string Name, IPAddress? Address, int Por
             return IPAddress.Loopback;
         }
 
-        return self is not null
-            ? Resolve(self.Host, errors)
-            : members.Where(static member => !member.IsName).Select(static member => member.FindLocal())
-                .FirstOrDefault(static address => address is not null);
+        return (self ?? Array.Find(members, IsHere)) is { IsName: false } member ? IPAddress.Parse(member.Host) : null;
     }
 
-    private static IPAddress? Resolve(string host, List<string> errors)
-    {
-        try
-        {
-            IPAddress[] found = Dns.GetHostAddresses(host);
-            return Array.Find(found, static address => address.AddressFamily == AddressFamily.InterNetwork) ?? found[0];
-        }
-        catch (SocketException unknown)
-        {
-            errors.Add($"{Section}:{nameof(RaftSiloOptions.Self)} has the host '{host}', which has no address: {unknown.Message}");
-            return null;
-        }
-    }
+    /// <summary>Whether a member is on this machine, as far as that is known without a name server.</summary>
+    private static bool IsHere(FounderAddress member) => member.IsLoopback || (!member.IsName && MachineNetwork.Real.IsLocal(IPAddress.Parse(member.Host)));
 }

@@ -26,12 +26,16 @@ internal sealed partial class EndedSilos(
 
     private static readonly TimeSpan LookAgainAfter = TimeSpan.FromMilliseconds(200);
 
+    /// <summary>A call to the list that takes this long shows that the founders were away.</summary>
+    private static readonly TimeSpan Outage = TimeSpan.FromSeconds(5);
+
     private readonly ILogger _logger = new GuardedLogger(logger);
     private readonly HashSet<SiloAddress> _living = [];
 
     /// <summary>The last keep-alive of each silo that accepts no connection, and when this silo first saw it.</summary>
     private readonly Dictionary<SiloAddress, (DateTime KeepAlive, long Since)> _unreached = [];
     private bool _wasBelievedIn;
+    private long _joiningSince;
 
     internal TimeProvider Time { get; init; } = TimeProvider.System;
 
@@ -56,10 +60,9 @@ internal sealed partial class EndedSilos(
     /// <exception cref="OrleansConfigurationException">A silo lives, and this one has not reached it in Orleans' time to join.</exception>
     public async Task<bool> DeclareDeadAsync(CancellationToken cancellation)
     {
-        long start = Time.GetTimestamp();
+        _joiningSince = Time.GetTimestamp();
         while (true)
         {
-            bool isLate = Time.GetElapsedTime(start) >= options.Value.MaxJoinAttemptTime;
             try
             {
                 if (await LookAsync(cancellation) is not { } unreached)
@@ -67,20 +70,35 @@ internal sealed partial class EndedSilos(
                     return _wasBelievedIn && _living.Count > 0;
                 }
 
-                if (isLate)
+                if (IsLate())
                 {
                     throw new OrleansConfigurationException(
                         $"the silo cannot join: it cannot connect to the active silo {unreached.Endpoint}; let the firewalls pass that port between all silos");
                 }
             }
-            catch (IOException) when (!isLate)
+            catch (IOException) when (!IsLate())
             {
-                // Without a majority of the founders no silo can write a keep-alive, so their silence counts anew.
+                // Other silos cannot write their keep-alives either, so their silence counts anew.
                 _unreached.Clear();
             }
 
             await Task.Delay(LookAgainAfter, cancellation);
         }
+
+        bool IsLate() => Time.GetElapsedTime(_joiningSince) >= options.Value.MaxJoinAttemptTime;
+    }
+
+    /// <summary>Waits for the list. While the founders are away no silo can write a keep-alive or join, so both times count anew.</summary>
+    private async Task<T> CallAsync<T>(Task<T> call, long began)
+    {
+        T result = await call;
+        if (Time.GetElapsedTime(began) >= Outage)
+        {
+            _unreached.Clear();
+            _joiningSince = Time.GetTimestamp();
+        }
+
+        return result;
     }
 
     /// <returns>An active silo that this one cannot reach, or null.</returns>
@@ -90,7 +108,7 @@ internal sealed partial class EndedSilos(
         {
             // The list shows each keep-alive that was written before this moment, however long the read and the probes take.
             long asked = Time.GetTimestamp();
-            MembershipTableData found = await table.ReadAllAsync(cancellation);
+            MembershipTableData found = await CallAsync(table.ReadAllAsync(cancellation), asked);
             Tuple<MembershipEntry, string>[] open =
                 [.. found.Members.Where(member => member.Item1.Status != SiloStatus.Dead && !_living.Contains(member.Item1.SiloAddress))];
 
@@ -110,7 +128,8 @@ internal sealed partial class EndedSilos(
 
             // Where another silo has changed the table meanwhile, the next round sees it.
             entry.Status = SiloStatus.Dead;
-            await table.UpdateRowAsync(entry, version, found.Version.Next(), cancellation);
+            long began = Time.GetTimestamp();
+            await CallAsync(table.UpdateRowAsync(entry, version, found.Version.Next(), cancellation), began);
         }
     }
 

@@ -41,9 +41,8 @@ internal static class PortProbe
     {
         try
         {
-            bool isHere = IPAddress.IsLoopback(endpoint.Address) || NetworkInterface.GetAllNetworkInterfaces()
-                .SelectMany(static adapter => adapter.GetIPProperties().UnicastAddresses).Any(own => own.Address.Equals(endpoint.Address));
-            return isHere && !IPGlobalProperties.GetIPGlobalProperties().GetActiveTcpListeners().Any(listener => listener.Port == endpoint.Port);
+            return MachineNetwork.Real.IsLocal(endpoint.Address)
+                && !IPGlobalProperties.GetIPGlobalProperties().GetActiveTcpListeners().Any(listener => listener.Port == endpoint.Port);
         }
         catch (Exception failure) when (failure is NetworkInformationException or IOException or UnauthorizedAccessException or PlatformNotSupportedException)
         {

@@ -36,14 +36,15 @@ internal sealed class RaftClustering : IProviderBuilder<ISiloBuilder>, IProvider
 
     public static void Read(IConfigurationSection section, RaftClusteringOptions options)
     {
-        // A list, or a text with commas, which is easier to set in an environment variable.
-        IConfigurationSection members = section.GetSection(nameof(options.Members));
-        options.Members = members.Value is { } text
-            ? text.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)
-            : [.. members.GetChildren().Select(static member => member.Value ?? "")];
+        options.Members = ListOf(section.GetSection(nameof(options.Members)));
         options.Self = section[nameof(options.Self)];
         options.Secret = section[nameof(options.Secret)];
     }
+
+    /// <summary>Reads a list, or a text with commas, which is easier to set in an environment variable.</summary>
+    public static List<string> ListOf(IConfigurationSection members) => members.Value is { Length: > 0 } text
+        ? [.. text.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)]
+        : [.. members.GetChildren().Select(static member => member.Value ?? "")];
 }
 
 /// <summary>Stops a silo that cannot host nodes. The others would place nodes and parts of their grain directory on it all the same.</summary>
@@ -63,8 +64,15 @@ internal sealed class NodesRequired(IServiceProviderIsService services) : IConfi
 /// <summary>Runs the founding group from before Orleans asks for the list of silos until it has left.</summary>
 internal sealed class FoundingLifecycle(FoundingGroup founders) : ILifecycleParticipant<ISiloLifecycle>
 {
-    public void Participate(ISiloLifecycle lifecycle) => lifecycle.Subscribe(
-        nameof(FoundingLifecycle), ServiceLifecycleStage.First, founders.StartAsync, _ => founders.StopAsync());
+    public void Participate(ISiloLifecycle lifecycle)
+    {
+        lifecycle.Subscribe(nameof(FoundingLifecycle), ServiceLifecycleStage.First, founders.StartAsync, _ => founders.StopAsync());
+        lifecycle.Subscribe(nameof(FoundingLifecycle), ServiceLifecycleStage.Active + 1, _ =>
+        {
+            founders.OnStarted();
+            return Task.CompletedTask;
+        });
+    }
 }
 
 /// <summary>Lets clients of Orleans find gateways by the list of silos.</summary>

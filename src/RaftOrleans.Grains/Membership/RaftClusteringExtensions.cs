@@ -1,3 +1,4 @@
+using System.Net;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
@@ -44,13 +45,21 @@ public static class RaftClusteringExtensions
         // In development, Orleans checks that it can serialize the calls of all grains that it has loaded, and it loads those of this assembly.
         services.AddSerializer(RaftGrainsExtensions.AddLabTypes);
         services.AddSingleton(provider => new FoundingGroup(
-            FoundingMembers.Of(provider.GetRequiredService<IOptions<RaftClusteringOptions>>().Value, isSilo),
-            provider.GetService<WriteAheadLog>(),
-            provider.GetRequiredService<ILogger<FoundingGroup>>()));
+            MembersOf(provider, isSilo), provider.GetService<WriteAheadLog>(), provider.GetRequiredService<ILogger<FoundingGroup>>()));
         services.AddSingleton<IMembershipTable>(static provider => new DocumentMembershipTable(
             new LeavingDocuments(
-                provider.GetRequiredService<FoundingGroup>().Documents,
+                provider.GetRequiredService<FoundingGroup>().SiloDocuments,
                 provider.GetService<IHostApplicationLifetime>()?.ApplicationStopping ?? CancellationToken.None),
             provider.GetRequiredService<IOptions<ClusterOptions>>()));
+    }
+
+    private static FoundingMembers MembersOf(IServiceProvider services, bool isSilo)
+    {
+        RaftClusteringOptions options = services.GetRequiredService<IOptions<RaftClusteringOptions>>().Value;
+        IPAddress? address = isSilo ? services.GetRequiredService<IOptions<EndpointOptions>>().Value.AdvertisedIPAddress : null;
+        FoundingRecord? record = services.GetService<WriteAheadLog>() is { } log
+            ? Task.Run(() => LocalFounder.ReadRecordAsync(new LogDocuments(log))).GetAwaiter().GetResult()
+            : null;
+        return FoundingMembers.Of(options, isSilo, services.GetService<MachineNetwork>(), record?.Number ?? 0) with { SiloAddress = address };
     }
 }

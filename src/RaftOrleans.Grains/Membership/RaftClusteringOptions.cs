@@ -11,7 +11,7 @@ public sealed class RaftClusteringOptions
     public IList<string> Members { get; set; } = [];
 
     /// <summary>
-    /// Which of them this silo is, or <c>none</c>. It can be left out where exactly one of them has an address of this machine, or none has.
+    /// Which of them this silo is, or <c>none</c>. By default its files tell, or else the one member that has an address of this machine.
     /// </summary>
     public string? Self { get; set; }
 
@@ -20,4 +20,7 @@ public sealed class RaftClusteringOptions
     /// be left out where all founding silos have loopback addresses.
     /// </summary>
     public string? Secret { get; set; }
+
+    /// <summary>The section that messages name.</summary>
+    internal string Section { get; set; } = Grains.RaftSiloSettings.OrleansClustering;
 }

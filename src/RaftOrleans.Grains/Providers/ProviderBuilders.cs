@@ -1,3 +1,4 @@
+using System.Globalization;
 using Microsoft.Extensions.Configuration;
 using Orleans.GrainDirectory;
 using Orleans.Providers;
@@ -14,6 +15,13 @@ internal static class ProviderBuilders
 {
     /// <summary>The value of <c>ProviderType</c>.</summary>
     public const string Type = "Raft";
+
+    /// <summary>Rewrites times such as <c>5s</c> to the only form that .NET binds.</summary>
+    public static IConfiguration WithTimes(this IConfigurationSection section) => new ConfigurationBuilder()
+        .AddInMemoryCollection(section.AsEnumerable(makePathsRelative: true).Select(static setting => DurationText.TryParse(setting.Value, out TimeSpan time)
+            ? new(setting.Key, time.ToString("c", CultureInfo.InvariantCulture))
+            : setting))
+        .Build();
 }
 
 internal sealed class GrainStorageBuilder : IProviderBuilder<ISiloBuilder>
@@ -21,7 +29,7 @@ internal sealed class GrainStorageBuilder : IProviderBuilder<ISiloBuilder>
     public void Configure(ISiloBuilder builder, string? name, IConfigurationSection configurationSection)
     {
         builder.PrepareForProvider();
-        builder.AddRaftGrainStorage(name!, configurationSection.Bind);
+        builder.AddRaftGrainStorage(name!, configurationSection.WithTimes().Bind);
     }
 }
 
@@ -30,7 +38,7 @@ internal sealed class RemindersBuilder : IProviderBuilder<ISiloBuilder>
     public void Configure(ISiloBuilder builder, string? name, IConfigurationSection configurationSection)
     {
         builder.PrepareForProvider();
-        builder.UseRaftReminders(configurationSection.Bind);
+        builder.UseRaftReminders(configurationSection.WithTimes().Bind);
     }
 }
 
@@ -41,6 +49,6 @@ internal sealed class GrainDirectoryBuilder : IProviderBuilder<ISiloBuilder>
     {
         const string all = GrainDirectoryAttribute.DEFAULT_GRAIN_DIRECTORY;
         builder.PrepareForProvider();
-        builder.AddRaftGrainDirectory(all.Equals(name, StringComparison.OrdinalIgnoreCase) ? all : name!, configurationSection.Bind);
+        builder.AddRaftGrainDirectory(all.Equals(name, StringComparison.OrdinalIgnoreCase) ? all : name!, configurationSection.WithTimes().Bind);
     }
 }

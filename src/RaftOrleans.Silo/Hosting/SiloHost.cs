@@ -25,9 +25,13 @@ internal sealed class SiloHost(SiloSettings settings, TextWriter output, TextWri
         WebApplication app = Build(world, listeners);
         try
         {
-            await StartAsync(app, ports);
-            ILab lab = app.Services.GetRequiredService<ILab>();
             CancellationToken stopping = app.Lifetime.ApplicationStopping;
+            if (!await StartAsync(app, ports))
+            {
+                return;
+            }
+
+            ILab lab = app.Services.GetRequiredService<ILab>();
             try
             {
                 await WaitForSilosAsync(lab, stopping);
@@ -100,7 +104,6 @@ internal sealed class SiloHost(SiloSettings settings, TextWriter output, TextWri
         }
 
         WebApplication app = builder.Build();
-        app.Lifetime.ApplicationStopping.Register(world.OnStopping);
         app.Services.GetService<OtlpExport>();
         app.UseRaftApi();
 
@@ -113,11 +116,17 @@ internal sealed class SiloHost(SiloSettings settings, TextWriter output, TextWri
         return app;
     }
 
-    private static async Task StartAsync(WebApplication app, List<HostPort> ports)
+    /// <returns>False if the user has stopped the host while it waited for the founding silos.</returns>
+    private static async Task<bool> StartAsync(WebApplication app, List<HostPort> ports)
     {
         try
         {
             await app.StartAsync();
+            return true;
+        }
+        catch (OperationCanceledException) when (app.Lifetime.ApplicationStopping.IsCancellationRequested)
+        {
+            return false;
         }
         catch (Exception exception) when (AddressInUseError.IsBehind(exception))
         {
@@ -125,10 +134,6 @@ internal sealed class SiloHost(SiloSettings settings, TextWriter output, TextWri
             List<HostPort> named =
                 [.. ports.Where(port => exception.Message.Contains($":{port.EndPoint.Port}:", StringComparison.Ordinal))];
             throw new AddressInUseError(named.Count > 0 ? named : ports);
-        }
-        catch (OrleansConfigurationException exception)
-        {
-            throw new SettingsException(exception.Message);
         }
     }
 

@@ -19,6 +19,11 @@ internal static class SiloProgram
             await error.WriteLineAsync(exception.Message);
             return exception.ExitCode;
         }
+        catch (OrleansConfigurationException exception)
+        {
+            await error.WriteLineAsync(exception.Message);
+            return ExitCode.WrongUsage;
+        }
         catch (Exception exception)
         {
             await error.WriteLineAsync($"this failed: {exception.Message}");

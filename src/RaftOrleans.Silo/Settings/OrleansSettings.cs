@@ -1,6 +1,7 @@
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
+using RaftOrleans.Grains;
 
 namespace RaftOrleans.Silo;
 
@@ -22,29 +23,37 @@ internal sealed record OrleansSettings
     /// <summary>Whether the settings say how silos find each other. Otherwise this one is alone.</summary>
     public bool IsClustered { get; private init; }
 
+    /// <summary>The address of the silo; null until the names of the founding silos resolve.</summary>
+    public IPAddress? Address { get; private init; }
+
     /// <summary>Checks the section together with the other settings, and chooses port and name where users leave them open.</summary>
     public static OrleansSettings Read(SiloSettings settings)
     {
         int port = settings.Orleans.Endpoints.SiloPort == 0 ? FreePort() : settings.Orleans.Endpoints.SiloPort;
+        RaftSiloOptions library = new RaftSiloKeys(settings.Raw, []).Read();
+        bool namesSilos = library.Members.Count > 0 || library.Cluster is not null;
         OrleansSettings orleans = settings.Orleans with
         {
             Name = settings.Orleans.Name ?? string.Create(CultureInfo.InvariantCulture, $"silo-{port}"),
             Endpoints = settings.Orleans.Endpoints with { SiloPort = port },
-            IsClustered = Has(SettingKeys.Clustering),
+            IsClustered = namesSilos || Has(SettingKeys.Clustering),
+            Address = RaftSiloSettings.Make(library, settings.Raw, []).Address,
         };
         List<string> errors = [];
         bool hasFiles = orleans.IsClustered && settings.Storage.IsFile;
         string? clustering = settings.Raw[$"{SettingKeys.Clustering}:ProviderType"];
-        bool hasShared = clustering?.ToUpperInvariant() is "DIRECTORY" or "RAFT";
+        bool hasShared = namesSilos || clustering?.ToUpperInvariant() is "DIRECTORY" or "RAFT";
         Check(
             orleans.IsClustered || IPAddress.IsLoopback(orleans.Endpoints.AdvertisedIPAddress),
-            $"{SettingKeys.SiloAddress} is '{orleans.Endpoints.AdvertisedIPAddress}'; without {SettingKeys.Clustering} the silo is alone,"
+            $"{settings.WrittenKey(SettingKeys.SiloAddress)} is '{orleans.Endpoints.AdvertisedIPAddress}'; without {SettingKeys.Clustering} the silo is alone,"
             + " and stays on a loopback address: whoever reaches its ports can do everything");
         Check(
-            !orleans.IsClustered || settings.Cluster is not { Placement: SiloPlacement.Home, Silos: 1 },
+            !orleans.IsClustered || LibrarySettings.AreUsed(settings) || settings.Cluster is not { Placement: SiloPlacement.Home, Silos: 1 },
             $"{SettingKeys.Placement} is Home, and {SettingKeys.Silos} is 1;"
             + " say how many silos there will be, because nodes get their homes when the group is made and keep them");
-        Check(port != orleans.Endpoints.GatewayPort, $"{SettingKeys.SiloPort} and {SettingKeys.GatewayPort} are both {port}; they must differ");
+        Check(
+            port != orleans.Endpoints.GatewayPort,
+            $"{settings.WrittenKey(SettingKeys.SiloPort)} and {settings.WrittenKey(SettingKeys.GatewayPort)} are both {port}; they must differ");
         Check(
             !hasFiles || hasShared,
             $"Storage:Provider is 'File' (--data makes it so), and {SettingKeys.Clustering}:ProviderType is neither Raft nor Directory; with files,"
@@ -83,7 +92,7 @@ internal sealed record EndpointSettings
 {
     [Setting(
         "The address under which other silos find this one. Any other than loopback needs `Orleans:Clustering`.",
-        nameof(SettingFormat.SiloAddress))]
+        nameof(SettingFormat.SiloAddress), Default = "`127.0.0.1`, or the address that leads to the founding silos")]
     public IPAddress AdvertisedIPAddress { get; init; } = IPAddress.Loopback;
 
     [Setting("The port for other silos.", Range = "0 to 65535", Allowed = "0 to 65535, 0 for a free one")]

@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Net;
+using RaftOrleans.Grains;
 
 namespace RaftOrleans.Silo;
 
@@ -57,7 +58,7 @@ internal sealed record SettingFormat(string Allowed, Func<string, object?> Read)
     public static readonly SettingFormat Directory = Text(
         "a directory", static text => text.Trim().Length > 0 && !text.Contains('\0', StringComparison.Ordinal));
 
-    public static readonly SettingFormat Fsync = new("Batch (before every answer), an interval from 1ms to 1h, or Never", ReadFsync);
+    public static readonly SettingFormat Fsync = new(FsyncText.Allowed, static text => FsyncText.TryParse(text) ?? throw new FormatException());
 
     private static readonly Dictionary<Type, SettingFormat> Plain = new()
     {
@@ -108,13 +109,5 @@ internal sealed record SettingFormat(string Allowed, Func<string, object?> Read)
         }
 
         return headers;
-    }
-
-    private static WriteAheadLogOptions ReadFsync(string text)
-    {
-        WriteAheadLogOptions options = Duration.TryParse(text, out TimeSpan interval)
-            ? new() { Fsync = FsyncPolicy.Interval, FsyncInterval = interval }
-            : new() { Fsync = Enum.Parse<FsyncPolicy>(Word(text, [nameof(FsyncPolicy.Batch), nameof(FsyncPolicy.Never)])) };
-        return options.Validate().Count == 0 ? options : throw new FormatException();
     }
 }

@@ -20,9 +20,16 @@ internal static class SettingKeys
     public const string Orleans = "Orleans";
 
     public const string Clustering = "Orleans:Clustering";
+    public const string SiloName = "Orleans:Name";
+    public const string ServiceId = "Orleans:ServiceId";
     public const string SiloAddress = "Orleans:Endpoints:AdvertisedIPAddress";
     public const string SiloPort = "Orleans:Endpoints:SiloPort";
     public const string GatewayPort = "Orleans:Endpoints:GatewayPort";
+
+    public const string Data = "Raft:Data";
+    public const string Members = "Raft:Members";
+    public const string SharedDirectory = "Raft:Cluster";
+    public const string LostAfter = "Raft:LostAfter";
 
     /// <summary>The section of connection strings that the section Orleans may name.</summary>
     public const string ConnectionStrings = "ConnectionStrings";
@@ -31,4 +38,15 @@ internal static class SettingKeys
     public const string Logging = "Logging";
 
     public static IReadOnlyList<string> TopLevel { get; } = [World, NodePorts, Seed, Node];
+
+    /// <summary>The keys of the library that mean the same as a key of the host.</summary>
+    public static IReadOnlyDictionary<string, string> Synonyms { get; } = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase)
+    {
+        ["Raft:Name"] = SiloName,
+        [Data] = StoragePath,
+        ["Raft:Address"] = SiloAddress,
+        ["Raft:Port"] = SiloPort,
+        ["Raft:GatewayPort"] = GatewayPort,
+        ["Raft:Silos"] = Silos,
+    };
 }

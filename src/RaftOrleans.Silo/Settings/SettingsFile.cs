@@ -93,7 +93,7 @@ internal static class SettingsFile
             return;
         }
 
-        if (settings.Find(key) is { } other)
+        if (settings.FindWritten(key) is { } other)
         {
             throw new SettingsException($"{source}: {key} is there twice, also as {other.Key}");
         }

@@ -12,6 +12,9 @@ internal sealed class SettingsProvider : ConfigurationProvider, IConfigurationSo
 
     private readonly Dictionary<string, RawSetting> _settings = new(StringComparer.OrdinalIgnoreCase);
 
+    /// <summary>The settings that were written with a key of the library, by the key of the host. Within one place they come first.</summary>
+    private readonly Dictionary<string, RawSetting> _synonyms = new(StringComparer.OrdinalIgnoreCase);
+
     public SettingsProvider(params IEnumerable<RawSetting> settings)
     {
         foreach (RawSetting setting in settings)
@@ -20,12 +23,26 @@ internal sealed class SettingsProvider : ConfigurationProvider, IConfigurationSo
         }
     }
 
-    public RawSetting? Find(string key) => _settings.GetValueOrDefault(key);
+    /// <summary>The setting that counts for a key of the host.</summary>
+    public RawSetting? Find(string key) => _synonyms.GetValueOrDefault(key) ?? FindWritten(key);
+
+    public RawSetting? FindWritten(string key) => _settings.GetValueOrDefault(key);
 
     public void Set(RawSetting setting)
     {
         _settings[setting.Key] = setting;
-        Set(setting.Key, setting.Value);
+        string key = setting.Key;
+        if (SettingKeys.Synonyms.TryGetValue(key, out string? own))
+        {
+            _synonyms[key = own] = setting;
+        }
+
+        Set(key, Find(key)!.Value);
+        if (setting.Key.Equals(SettingKeys.Data, StringComparison.OrdinalIgnoreCase))
+        {
+            _synonyms[SettingKeys.StorageProvider] = setting with { Key = SettingKeys.StorageProvider, Value = StorageSettings.File };
+            Set(SettingKeys.StorageProvider, StorageSettings.File);
+        }
     }
 
     public IConfigurationProvider Build(IConfigurationBuilder builder) => this;

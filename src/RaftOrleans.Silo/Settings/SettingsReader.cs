@@ -53,6 +53,9 @@ internal sealed class SettingsReader(IConfigurationRoot raw)
         return isEmpty;
     }
 
+    /// <summary>Accepts these keys, because the library reads them.</summary>
+    public void Accept(IEnumerable<string> keys) => _known.UnionWith(keys);
+
     /// <summary>Accepts everything below these keys, because Orleans or .NET reads it.</summary>
     public void Pass(params string[] sections) => _passed.AddRange(sections);
 

@@ -17,6 +17,7 @@ internal static class SiloSettingsReader
         SiloSettings settings = reader.Read(new SiloSettings { File = file, Raw = raw });
         settings.Raft = ReadRaft(reader);
         settings.Groups = ReadGroups(reader, settings.Raft);
+        settings = LibrarySettings.Read(reader, raw, settings);
         settings.Http.Certificate.Loaded = ReadCertificate(reader, settings.Http.Certificate);
         reader.Pass(SettingKeys.Orleans, SettingKeys.Logging, SettingKeys.ConnectionStrings);
         CheckHttp(reader, settings.Http);

@@ -10,10 +10,6 @@ internal interface IWorld
 
     /// <summary>Adds the world to the host, and its <see cref="ILab"/> as a service. The world starts and stops with the host.</summary>
     void Configure(WebApplicationBuilder builder);
-
-    void OnStopping()
-    {
-    }
 }
 
 internal static class WorldChooser

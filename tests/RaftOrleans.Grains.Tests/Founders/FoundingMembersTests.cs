@@ -34,6 +34,17 @@ public class FoundingMembersTests
         Assert.StartsWith("Orleans:Clustering:", error.Message, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_disk_in_the_place_of_another_founder_is_rejected()
+    {
+        FoundingMembers members = Of(["127.0.0.1:1", "127.0.0.1:2"], "127.0.0.1:2");
+
+        OrleansConfigurationException error = Assert.Throws<OrleansConfigurationException>(
+            () => members.RequireFit(new FoundingRecord(1, 0, [Guid.NewGuid(), Guid.NewGuid()])));
+
+        Assert.Contains("number 2 of 2, and it has the disk of number 1 of 2", error.Message, StringComparison.Ordinal);
+    }
+
     private static FoundingMembers Of(string[] members, string? self, string? secret = null) =>
         FoundingMembers.Of(new RaftClusteringOptions { Members = members, Self = self, Secret = secret }, isSilo: true);
 }

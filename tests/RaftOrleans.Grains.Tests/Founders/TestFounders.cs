@@ -130,7 +130,7 @@ internal sealed class TestFounders : IAsyncDisposable, ILogger<FoundingGroup>
 
     private string PathOf(int number) => _directory.At($"founder-{number}");
 
-    private FoundingMembers MembersOf(int number, string secret)
+    public FoundingMembers MembersOf(int number, string secret = Secret)
     {
         RaftClusteringOptions options = new() { Members = _members[..Count], Secret = secret, Self = number == 0 ? "none" : _members[number - 1] };
         FoundingMembers members = FoundingMembers.Of(options, isSilo: true);

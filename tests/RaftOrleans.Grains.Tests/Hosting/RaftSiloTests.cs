@@ -122,7 +122,7 @@ public sealed class RaftSiloTests
     {
         List<string> errors = [];
         IConfiguration configuration = new ConfigurationBuilder().AddInMemoryCollection(Pairs(settings)).Build();
-        RaftSiloSettings made = RaftSiloSettings.Make(RaftSiloSettings.ReadOptions(configuration, errors), configuration, errors);
+        RaftSiloSettings made = RaftSiloSettings.Make(new RaftSiloKeys(configuration, errors).Read(), configuration, errors);
         Assert.Empty(errors);
         return made;
     }

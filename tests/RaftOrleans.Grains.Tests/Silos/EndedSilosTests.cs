@@ -72,12 +72,29 @@ public sealed class EndedSilosTests : IDisposable
         Assert.InRange(periods, silentPeriods + 1, silentPeriods + 2);
     }
 
-    private EndedSilos Newcomer(Func<IPEndPoint, CancellationToken, Task<PortState>> probe)
+    [Fact]
+    public async Task Silence_and_the_time_to_join_do_not_count_while_the_founders_are_away()
+    {
+        await AddAsync(_silos[1]);
+        int reads = 0;
+        IMembershipTable slow = Substitute.For<IMembershipTable>();
+        slow.ReadAllAsync(Arg.Any<CancellationToken>()).Returns(_ =>
+        {
+            _time.Advance(++reads == 2 ? TimeSpan.FromHours(1) : TimeSpan.Zero);
+            return _table.ReadAll();
+        });
+
+        await Newcomer((_, _) => Task.FromResult(reads < 4 ? PortState.Unreached : PortState.Open), slow).DeclareDeadAsync(default);
+
+        Assert.Equal(["ReadAllAsync"], slow.ReceivedCalls().Select(static call => call.GetMethodInfo().Name).Distinct());
+    }
+
+    private EndedSilos Newcomer(Func<IPEndPoint, CancellationToken, Task<PortState>> probe, IMembershipTable? table = null)
     {
         ILocalSiloDetails self = Substitute.For<ILocalSiloDetails>();
         self.SiloAddress.Returns(SiloAddress.New(_silos[0].Endpoint, 2));
         self.DnsHostName.Returns("host");
-        return new(_table, self, Options.Create(_options), NullLogger<EndedSilos>.Instance) { Time = _time, ProbeAsync = probe };
+        return new(table ?? _table, self, Options.Create(_options), NullLogger<EndedSilos>.Instance) { Time = _time, ProbeAsync = probe };
     }
 
     private async Task AddAsync(params SiloAddress[] silos)

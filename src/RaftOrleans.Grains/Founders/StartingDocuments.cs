@@ -1,0 +1,46 @@
+namespace RaftOrleans.Grains;
+
+/// <summary>The documents of the founding group for a silo that starts. Orleans ends the silo at the first failed call, so these calls wait.</summary>
+/// <param name="limited">Serves the calls before and after the start.</param>
+/// <param name="unlimited">The same documents without a time limit. Repeating a limited call would never succeed on a slow enough machine.</param>
+/// <param name="reportAfter">The time between two calls of <paramref name="report"/> while a call waits.</param>
+internal sealed class StartingDocuments(IDocuments limited, GroupDocuments unlimited, TimeSpan reportAfter, Action report) : IDocuments, IDisposable
+{
+    private CancellationTokenSource? _source;
+    private CancellationToken _abandoned;
+    private volatile bool _isStarting;
+
+    private bool Waits => _isStarting && !_abandoned.IsCancellationRequested;
+
+    /// <returns>The token that ends the waiting calls: either of the given ones.</returns>
+    public CancellationToken Begin(CancellationToken start, CancellationToken stop)
+    {
+        _source = CancellationTokenSource.CreateLinkedTokenSource(start, stop);
+        _abandoned = _source.Token;
+        _isStarting = true;
+        return _abandoned;
+    }
+
+    public void End() => _isStarting = false;
+
+    public Task<DocumentVersion> ReadAsync(string name) => Waits ? WaitAsync(unlimited.ReadAsync(name, _abandoned)) : limited.ReadAsync(name);
+
+    public async Task<long?> WriteAsync(string name, long version, ReadOnlyMemory<byte> bytes) => !Waits
+        ? await limited.WriteAsync(name, version, bytes)
+        : await SendAsync(DocumentCommand.Write(name, version, bytes)) is { IsDone: true } written ? written.Version : null;
+
+    public async Task<bool> RemoveAsync(string name, long version) =>
+        Waits ? (await SendAsync(DocumentCommand.Remove(name, version))).IsDone : await limited.RemoveAsync(name, version);
+
+    public void Dispose() => _source?.Dispose();
+
+    private Task<DocumentOutcome> SendAsync(ReadOnlyMemory<byte> command) => WaitAsync(unlimited.SendAsync(command, _abandoned));
+
+    private async Task<T> WaitAsync<T>(Task<T> call)
+    {
+        await using (TimeProvider.System.CreateTimer(_ => report(), null, reportAfter, reportAfter))
+        {
+            return await call;
+        }
+    }
+}

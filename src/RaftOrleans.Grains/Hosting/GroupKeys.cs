@@ -1,0 +1,78 @@
+using System.Globalization;
+using System.Reflection;
+using Microsoft.Extensions.Configuration;
+
+namespace RaftOrleans.Grains;
+
+/// <summary>The options of nodes in the section <c>Raft</c>, such as <c>Raft:ElectionTimeoutMin</c>. They replace the library's defaults.</summary>
+internal sealed class GroupKeys(IReadOnlyList<(PropertyInfo Option, object Value)> values)
+{
+    public static readonly GroupKeys None = new([]);
+
+    /// <param name="errors">Gets a line for each malformed value.</param>
+    public static GroupKeys Read(IConfigurationSection section, List<string> errors)
+    {
+        List<(PropertyInfo, object)> values = [];
+        foreach (PropertyInfo option in GroupOptions.Names.Select(static name => typeof(RaftOptions).GetProperty(name)!))
+        {
+            if (section[option.Name] is not { Length: > 0 } text)
+            {
+                continue;
+            }
+
+            (object? value, string allowed) = Parse(option.PropertyType, text);
+            if (value is null)
+            {
+                errors.Add($"{section.Path}:{option.Name} is '{text}', allowed is {allowed}");
+            }
+            else
+            {
+                values.Add((option, value));
+            }
+        }
+
+        return new GroupKeys(values);
+    }
+
+    /// <returns>A line for each option that is out of its range.</returns>
+    public IEnumerable<string> Validate() =>
+        ApplyTo(RaftGroupExtensions.PatientOptions).Validate().Select(static error => $"{RaftSiloSettings.Section}:{error}");
+
+    /// <summary>
+    /// Changes a group that has the default options of typed groups, recipes, grain storage or reminders. Options that the application has
+    /// chosen stay, and so do those of a grain directory, which must fit its lease.
+    /// </summary>
+    public GroupSpecification ApplyTo(GroupSpecification group) =>
+        group.Options == RaftGroupExtensions.PatientOptions || group.Options == new RaftProviderOptions().Raft
+            ? group with { Options = ApplyTo(group.Options) }
+            : group;
+
+    private RaftOptions ApplyTo(RaftOptions defaults)
+    {
+        RaftOptions options = defaults with { };
+        foreach ((PropertyInfo option, object value) in values)
+        {
+            option.SetValue(options, value);
+        }
+
+        return options;
+    }
+
+    private static (object? Value, string Allowed) Parse(Type type, string text)
+    {
+        if (type == typeof(TimeSpan))
+        {
+            return (DurationText.TryParse(text, out TimeSpan time) ? time : null, DurationText.Allowed);
+        }
+
+        string allowed = type == typeof(bool) ? "true or false" : type == typeof(double) ? "a number" : "a whole number";
+        try
+        {
+            return (Convert.ChangeType(text, type, CultureInfo.InvariantCulture), allowed);
+        }
+        catch (Exception failure) when (failure is FormatException or OverflowException)
+        {
+            return (null, allowed);
+        }
+    }
+}

@@ -1,0 +1,142 @@
+using System.Globalization;
+using Microsoft.Extensions.Configuration;
+
+namespace RaftOrleans.Grains;
+
+/// <summary>Reads the options of a silo from the section <c>Raft</c>. Where that is silent, the keys of Orleans and of <c>raft-silo</c> count.</summary>
+/// <param name="errors">Gets a line for each malformed value and each unknown key. A line begins with the key.</param>
+internal sealed class RaftSiloKeys(IConfiguration configuration, List<string> errors)
+{
+    private const string Section = RaftSiloSettings.Section;
+    private const string GrainStoragePrefix = "Grain:";
+
+    /// <summary>The keys of the silo. The section also has those of <see cref="GroupKeys"/>.</summary>
+    public static IReadOnlyList<string> Names { get; } = [.. typeof(RaftSiloOptions).GetProperties().Select(static property => property.Name)];
+
+    public RaftSiloOptions Read()
+    {
+        IConfigurationSection section = configuration.GetSection(Section);
+        RejectUnknown(section);
+        RaftSiloOptions options = new()
+        {
+            Name = section[nameof(options.Name)] ?? configuration["Orleans:Name"],
+            Data = section[nameof(options.Data)],
+            Address = section[nameof(options.Address)] ?? configuration["Orleans:Endpoints:AdvertisedIPAddress"],
+            Port = Number($"{Section}:{nameof(options.Port)}") ?? Number("Orleans:Endpoints:SiloPort"),
+            GatewayPort = Number($"{Section}:{nameof(options.GatewayPort)}") ?? Number("Orleans:Endpoints:GatewayPort"),
+            Silos = Number($"{Section}:{nameof(options.Silos)}") ?? Number("Cluster:Silos"),
+            Cluster = section[nameof(options.Cluster)],
+            Members = RaftClustering.ListOf(section.GetSection(nameof(options.Members))),
+            Self = section[nameof(options.Self)],
+            Secret = section[nameof(options.Secret)],
+            AllowFaults = Value<bool>(FaultGate.Setting, static text => bool.TryParse(text, out bool allows) ? allows : null, "true or false"),
+            HasHomes = nameof(NodePlacement.Home).Equals(configuration["Cluster:Placement"], StringComparison.OrdinalIgnoreCase),
+            Groups = GroupKeys.Read(section, errors),
+        };
+        ReadFounders(options);
+        ReadProbes(options);
+        ReadStorage(options);
+        return options;
+    }
+
+    private void RejectUnknown(IConfigurationSection section)
+    {
+        string[] known = [.. Names, .. GroupOptions.Names];
+        foreach (IConfigurationSection child in section.GetChildren().Where(child => !known.Contains(child.Key, StringComparer.OrdinalIgnoreCase)))
+        {
+            string meant = Spelling.Nearest(child.Key, known) is { } nearest ? $" (did you mean {Section}:{nearest}?)" : "";
+            errors.Add($"{child.Path} is no setting, allowed are {string.Join(", ", Names)} and the options of groups, such as {GroupOptions.Names[0]}{meant}");
+        }
+    }
+
+    private void ReadFounders(RaftSiloOptions options)
+    {
+        IConfigurationSection clustering = configuration.GetSection(RaftSiloSettings.OrleansClustering);
+        if (options.Members.Count == 0 && RaftClustering.Type.Equals(clustering["ProviderType"], StringComparison.OrdinalIgnoreCase))
+        {
+            RaftClusteringOptions founders = new();
+            RaftClustering.Read(clustering, founders);
+            (options.Members, options.Self, options.Secret) = (founders.Members, options.Self ?? founders.Self, options.Secret ?? founders.Secret);
+        }
+    }
+
+    private void ReadProbes(RaftSiloOptions options)
+    {
+        int? missed = Value<int>("Cluster:MissedProbes", static text => Whole(text) is { } count and >= 1 and <= 100 ? count : null, "a number, 1 to 100");
+        TimeSpan? timeout = Value<TimeSpan>(
+            "Cluster:ProbeTimeout", static text => Time(text) is { TotalMilliseconds: >= 100 and <= 60_000 } time ? time : null, "100ms to 1m");
+        if (missed is not null || timeout is not null)
+        {
+            (options.ProbeTimeout, options.MissedProbes) = (timeout ?? options.ProbeTimeout, missed ?? options.MissedProbes);
+        }
+
+        if (Value($"{Section}:{nameof(options.LostAfter)}", Time, "a time such as 5s or 00:00:05") is { } silence)
+        {
+            options.LostAfter = silence;
+        }
+    }
+
+    /// <summary>An application may have a section <c>Storage</c> of its own, so only the providers of <c>raft-silo</c> make it count.</summary>
+    private void ReadStorage(RaftSiloOptions options)
+    {
+        string provider = configuration["Storage:Provider"] ?? "";
+        if (provider.Equals("File", StringComparison.OrdinalIgnoreCase))
+        {
+            options.Data ??= configuration["Storage:Path"];
+        }
+        else if (options.Data is null && provider.StartsWith(GrainStoragePrefix, StringComparison.OrdinalIgnoreCase))
+        {
+            options.GrainStorage = provider[GrainStoragePrefix.Length..];
+        }
+
+        if (configuration["Storage:Fsync"] is { Length: > 0 } text)
+        {
+            options.Files = FsyncText.TryParse(text);
+            if (options.Files is null)
+            {
+                errors.Add($"Storage:Fsync is '{text}', allowed is {FsyncText.Allowed}");
+            }
+        }
+    }
+
+    private static int? Whole(string text) => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out int number) ? number : null;
+
+    private static TimeSpan? Time(string text) => DurationText.TryParse(text, out TimeSpan time) ? time : null;
+
+    private int? Number(string key) => Value(key, Whole, "a whole number");
+
+    private T? Value<T>(string key, Func<string, T?> parse, string allowed)
+        where T : struct
+    {
+        if (configuration[key] is not { Length: > 0 } text)
+        {
+            return null;
+        }
+
+        T? value = parse(text);
+        if (value is null)
+        {
+            errors.Add($"{key} is '{text}', allowed is {allowed}");
+        }
+
+        return value;
+    }
+}
+
+/// <summary>How users write when files are synchronised.</summary>
+internal static class FsyncText
+{
+    public const string Allowed = "Batch (before every answer), an interval from 1ms to 1h, or Never";
+
+    /// <returns>Null if the text is not allowed.</returns>
+    public static WriteAheadLogOptions? TryParse(string text)
+    {
+        WriteAheadLogOptions? options = text.ToUpperInvariant() switch
+        {
+            "BATCH" => new() { Fsync = FsyncPolicy.Batch },
+            "NEVER" => new() { Fsync = FsyncPolicy.Never },
+            _ => DurationText.TryParse(text, out TimeSpan interval) ? new() { Fsync = FsyncPolicy.Interval, FsyncInterval = interval } : null,
+        };
+        return options?.Validate().Count == 0 ? options : null;
+    }
+}

@@ -1,0 +1,58 @@
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Orleans.Providers;
+using Orleans.Serialization.Serializers;
+using Orleans.Storage;
+using RaftOrleans.Grains;
+
+[assembly: RegisterProvider(TestHostSetup.Type, "Clustering", "Silo", typeof(TestHostSetup))]
+[assembly: RegisterProvider(TestHostSetup.Type, "Clustering", "Client", typeof(TestHostSetup))]
+
+namespace RaftOrleans.Grains;
+
+/// <summary>Marks a host of a test cluster, and holds what all its hosts share.</summary>
+internal sealed record TestClusterPart(int Silos, IDocuments Disks);
+
+/// <summary>Adds Raft to a silo or client of a test cluster, and leaves clustering, names and ports to the test cluster.</summary>
+/// <remarks>
+/// The test cluster configures a host before it makes it a silo or a client. Orleans then calls the provider that the configuration names with
+/// the right builder, so one call of the test serves both.
+/// </remarks>
+internal sealed class TestHostSetup : IProviderBuilder<ISiloBuilder>, IProviderBuilder<IClientBuilder>
+{
+    public const string Type = "RaftTestHost";
+    private const string Disks = "raft-test-disks";
+
+    public static void AddTo(IHostApplicationBuilder host, TestClusterPart part)
+    {
+        host.Services.AddSingleton(part);
+        host.Configuration.AddInMemoryCollection([new($"{RaftSiloSettings.OrleansClustering}:ProviderType", Type)]);
+
+        // Orleans reads its section only once, and an earlier call of the test may have caused that.
+        if (host.Services.Any(static service => service.ServiceType == typeof(ILocalSiloDetails)))
+        {
+            host.UseOrleans(AddTo);
+        }
+        else if (host.Services.Any(static service => service.ServiceType == typeof(IClusterClient)))
+        {
+            host.UseOrleansClient(static client => client.AddRaftGrains());
+        }
+    }
+
+    public void Configure(ISiloBuilder builder, string? name, IConfigurationSection configurationSection) => AddTo(builder);
+
+    public void Configure(IClientBuilder builder, string? name, IConfigurationSection configurationSection) => builder.AddRaftGrains();
+
+    private static void AddTo(ISiloBuilder silo)
+    {
+        silo.AddRaftGrains();
+        silo.Services.AddOptions<RaftGrainsOptions>().Configure<TestClusterPart>(
+            static (options, part) => (options.Silos, options.StorageProvider) = (part.Silos, Disks));
+        silo.Services.AddKeyedSingleton<IGrainStorage>(Disks, static (services, name) => new DocumentGrainStorage(
+            services.GetRequiredService<TestClusterPart>().Disks,
+            services.GetRequiredKeyedService<IGrainStorageSerializer>(name),
+            services.GetRequiredService<IActivatorProvider>(),
+            StorageGroups.NameOf));
+    }
+}

@@ -1,0 +1,194 @@
+using System.Net;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+using Orleans.Configuration;
+using RaftOrleans.Lab;
+
+namespace RaftOrleans.Grains.Tests.Founders;
+
+/// <summary>Founding silos that are given by name. All listen on loopback, and none connects to another address.</summary>
+public sealed class MemberNamesTests : IDisposable
+{
+    private const string Members = "a:5001, b:5001,c:5001";
+    private static readonly IPAddress Own = IPAddress.Parse("192.0.2.9");
+
+    private readonly TemporaryDirectory _directory = new();
+    private readonly WatchedLog _log = new();
+
+    public void Dispose()
+    {
+        _log.Dispose();
+        _directory.Dispose();
+    }
+
+    [Theory]
+    [InlineData("a=192.0.2.1 b=192.0.2.9", 0, 2, false)]
+    [InlineData("a=192.0.2.1 b=192.0.2.2 c=192.0.2.3", 0, 0, true)]
+    [InlineData("", 0, 0, true)]
+    [InlineData("a=192.0.2.9 b=192.0.2.9", 0, 0, true)]
+    [InlineData("", 2, 2, false)]
+    [InlineData("a=192.0.2.9 b=192.0.2.2", 2, 2, false)]
+    public void The_files_tell_which_founder_a_silo_is_and_otherwise_the_names(string names, int recorded, int self, bool keepsLooking)
+    {
+        RaftClusteringOptions options = new() { Members = Members.Split(',', StringSplitOptions.TrimEntries), Secret = TestFounders.Secret };
+
+        FoundingMembers members = FoundingMembers.Of(options, isSilo: true, new TestNetwork(names) { Own = Own }, recorded);
+
+        Assert.Equal((self, keepsLooking), (members.Self, members.MayBeFounder));
+    }
+
+    [Theory]
+    [InlineData("a=192.0.2.1 b=192.0.2.9", null, "192.0.2.9")]
+    [InlineData("b=192.0.2.2", "b:5001", "192.0.2.9")]
+    [InlineData("a=192.0.2.1", "b:5001", "192.0.2.9")]
+    [InlineData("a=192.0.2.1 b=127.0.1.1", "b:5001", "192.0.2.9")]
+    [InlineData("c=192.0.2.3", "none", "192.0.2.9")]
+    [InlineData("a=127.0.0.1 b=127.0.0.2", "b:5001", "127.0.0.2")]
+    public void A_silo_takes_the_address_that_leads_to_the_members(string names, string? self, string address)
+    {
+        using IHost silo = Build(new TestNetwork(names) { Own = Own }, Members, self);
+
+        Assert.Equal(IPAddress.Parse(address), AddressOf(silo));
+    }
+
+    [Fact]
+    public void A_silo_that_founds_nothing_needs_no_settings_of_its_own()
+    {
+        using IHost silo = Build(new TestNetwork { Own = Own }, "192.0.2.1:5001,192.0.2.1:5002");
+
+        Assert.Equal((Own, Environment.MachineName), (AddressOf(silo), silo.Get<ILocalSiloDetails>().Name));
+    }
+
+    [Fact]
+    public async Task A_silo_waits_for_the_first_name_and_says_so()
+    {
+        TestNetwork network = new() { Own = Own };
+        using IHost silo = Build(network, Members);
+        Task<IPAddress> address = Task.Run(() => AddressOf(silo));
+        await _log.UntilAsync("This silo waits until one of the founding silos a:5001, b:5001, c:5001 resolves");
+
+        network.Name("c", IPAddress.Parse("192.0.2.3"));
+
+        Assert.Equal(Own, await address.WaitAsync(TestGroup.Patience));
+    }
+
+    [Fact]
+    public async Task A_silo_that_waits_for_a_name_can_be_stopped()
+    {
+        using IHost silo = Build(new TestNetwork(), Members);
+        Task starting = Task.Run(() => silo.StartAsync());
+        await _log.UntilAsync("This silo waits until one of the founding silos");
+
+        silo.Get<IHostApplicationLifetime>().StopApplication();
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => starting.WaitAsync(TestGroup.Patience));
+    }
+
+    [Fact]
+    public async Task A_founder_starts_when_its_name_appears_and_restarts_while_the_name_has_an_old_address()
+    {
+        string member = $"a:{TestPorts.Take(1)[0]}";
+        TestNetwork network = new();
+        using (IHost first = Build(network, member, more: ("Raft:Address", "127.0.0.1")))
+        {
+            Task starting = first.StartAsync();
+            Assert.Equal(NodeHealth.Unreachable, (await first.Get<FoundingGroup>().Group.GetStatusAsync()).Nodes[0].Health);
+            network.Name("a", IPAddress.Loopback);
+            await starting.WaitAsync(TestGroup.Patience);
+            await _log.UntilAsync($"{member} now resolves to this machine");
+            await first.StopAsync();
+        }
+
+        // A single founder connects to no other, so nothing goes to the old address.
+        using IHost second = Build(new TestNetwork("a=192.0.2.1"), member);
+        await second.StartAsync().WaitAsync(TestGroup.Patience);
+
+        await _log.UntilAsync($"This silo is the founding silo {member}, but that name does not resolve to this machine");
+        await using FoundingGroup client = Client(network, member);
+        Assert.Equal(NodeHealth.Running, (await StatusOfAsync(client)).Health);
+        await second.StopAsync();
+    }
+
+    [Fact]
+    public async Task A_name_that_leads_to_another_founder_gets_no_connection()
+    {
+        // Both have the same port, as on machines of their own, and the name of the second has the address of the first.
+        int port = TestPorts.Take(1)[0];
+        TestNetwork network = new("a=127.0.0.1 b=127.0.0.1");
+        await using FoundingGroup founder = new(MembersOf(network, $"a:{port}", $"a:{port}"), null, _log);
+        await founder.StartAsync(CancellationToken.None);
+        using CancellationTokenSource stop = new();
+        FounderLink link = new(MembersOf(network, $"a:{port},b:{port}", "none"), 2, stop.Token);
+
+        FounderAwayException refusal = await Assert.ThrowsAsync<FounderAwayException>(() => link.AskAsync(new StatusQuestion(), stop.Token));
+
+        Assert.Equal($"b:{port} cannot be reached: its name resolves to founding silo number 1, not 2", refusal.Message);
+    }
+
+    [LongFact]
+    public async Task Founders_whose_names_appear_one_by_one_and_a_further_silo_become_one_cluster()
+    {
+        string[] members = [.. TestPorts.Take(3).Select(static (port, i) => $"host{i}:{port}")];
+        TestNetwork network = new("host0=127.0.0.1");
+        IHost[] silos = [.. members.Append("none").Select(self => Build(network, string.Join(',', members), self))];
+        try
+        {
+            Task starting = Task.WhenAll(silos.Select(static silo => silo.StartAsync()));
+            await _log.UntilAsync($"{members[1]} cannot be reached: its name does not resolve");
+            network.Name("host1", IPAddress.Loopback);
+            network.Name("host2", IPAddress.Loopback);
+            await starting.WaitAsync(TestGroup.Patience * 2);
+
+            MembershipTableData list = await silos[3].Get<IMembershipTable>().ReadAllAsync(CancellationToken.None);
+            Assert.Equal(4, list.Members.Count(static member => member.Item1.Status == SiloStatus.Active));
+        }
+        finally
+        {
+            // A graceful stop would hand everything over to silos that are about to stop, too.
+            using CancellationTokenSource late = new(TimeSpan.FromSeconds(1));
+            await ((Task)Task.WhenAll(silos.Select(silo => silo.StopAsync(late.Token))))
+                .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+            Array.ForEach(silos, static silo => silo.Dispose());
+        }
+    }
+
+    private static IPAddress AddressOf(IHost silo) => silo.Get<IOptions<EndpointOptions>>().Value.AdvertisedIPAddress;
+
+    private static FoundingMembers MembersOf(TestNetwork network, string members, string self) =>
+        FoundingMembers.Of(new RaftClusteringOptions { Members = members.Split(','), Self = self, Secret = TestFounders.Secret }, isSilo: true, network);
+
+    /// <summary>Asks until the founder answers, which may take longer than one question on a busy machine.</summary>
+    private static async Task<NodeStatus> StatusOfAsync(FoundingGroup client)
+    {
+        using CancellationTokenSource deadline = new(TestGroup.Patience);
+        NodeStatus status;
+        do
+        {
+            status = (await client.Group.GetStatusAsync(deadline.Token)).Nodes[0];
+        }
+        while (status.Health == NodeHealth.Unreachable && !deadline.IsCancellationRequested);
+        return status;
+    }
+
+    private FoundingGroup Client(TestNetwork network, string members) => new(MembersOf(network, members, "none"), null, _log);
+
+    private IHost Build(TestNetwork network, string members, string? self = null, params (string Key, string Value)[] more)
+    {
+        HostApplicationBuilder builder = TestApplication.Lone(
+        [
+            ("Raft:Members", members), ("Raft:Secret", TestFounders.Secret), ("Raft:LostAfter", "1m"),
+            ("Raft:Data", _directory.At(self?.Split(':')[0] ?? "data")), .. more,
+        ]);
+        builder.Configuration["Raft:Self"] = self;
+        builder.Services.AddSingleton<MachineNetwork>(network);
+        builder.AddRaftSilo();
+        builder.Logging.AddProvider(_log).SetMinimumLevel(LogLevel.None).AddFilter("RaftOrleans", LogLevel.Information);
+        IHost host = builder.Build();
+
+        // The host closes the files only if it has used them.
+        host.Get<WriteAheadLog>();
+        return host;
+    }
+}
