@@ -155,4 +155,7 @@ public class HostDuties
 
     /// <summary>Whether a process refuses to start from a corrupt log. Unlike a torn end, a corrupt record may be acknowledged.</summary>
     public virtual bool RefusesDamagedLog() => true;
+
+    /// <summary>Whether bulk data waits in front of a narrow link, so that heartbeats do not wait behind it (<see cref="LinkEnd"/>).</summary>
+    internal virtual bool PacesLinks() => true;
 }

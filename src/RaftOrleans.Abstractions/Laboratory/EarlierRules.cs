@@ -12,7 +12,13 @@ internal sealed class FloodsFollowers : SafetyRules
     internal override bool MaySendAgain(long bytes) => true;
 }
 
-/// <summary>Both, as in the first releases. A run that one of them saved repeats only with these rules.</summary>
+/// <summary>All messages enter a link at once and in order, so heartbeats wait behind bulk data.</summary>
+internal sealed class FillsLinks : HostDuties
+{
+    internal override bool PacesLinks() => false;
+}
+
+/// <summary>The node of the first releases: it stamps its own clock and floods followers. A run that one of them saved repeats only with these rules.</summary>
 internal sealed class EarlierRules : StampsOwnClock
 {
     public static EarlierRules Instance { get; } = new();

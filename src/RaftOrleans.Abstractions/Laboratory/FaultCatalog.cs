@@ -47,7 +47,7 @@ public static class FaultCatalog
             "a lost message is one that was never sent"),
         new(Clogs, "clogs", Covered, "links clog, and are released in random order", "a message may be late by any time"),
         new(HeavyTails, "heavy-tails", Covered, "most messages are a little late, some very much", "a message may be late by any time"),
-        new(Sleep, "sleep", Covered, "the idle group stops its timers, and hosts are wrong about who is there; only where it is named",
+        new(Sleep, "sleep", Covered, "the idle group stops its timers, and hosts are wrong about who is there; drawn for one seed in five",
             "a timer that does not run is one that is late"),
         new(LyingFsync, "lying-fsync", BeyondModel, "disks acknowledge what they have not synced, and lose it in a crash",
             "what a majority has acknowledged can be gone"),

@@ -54,6 +54,8 @@ public static class RaftGrainsExtensions
         services.AddSingleton<FeedPlaces>();
         silo.AddGrainService<SiloPost>();
         services.AddSingleton<SiloPosts>();
+        services.AddSingleton<SiloInbox>();
+        services.AddSingleton<LinkCalls>();
         SiloWorker.Add<SiloLinks>(services);
         SiloWorker.Add<LeaderBalancer>(services);
         SiloWorker.Add<LogTrimmer>(services);

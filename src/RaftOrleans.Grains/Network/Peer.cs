@@ -51,7 +51,9 @@ internal sealed class Peer(string key, IRaftNodeGrain grain, SiloNodes nodes)
 
     public void Send(MessageEnvelope envelope)
     {
-        if (Greeting is { IsRunning: true } && Link is { IsDead: false } link)
+        // A call to the grain finds a peer that has stopped and moved, but bulk data must not bypass the link's flow control.
+        if (Link is { IsDead: false } link
+            && (Greeting is { IsRunning: true } || (link.IsPresent && MessageBatch.EstimateSize(envelope.Messages) > LinkEnd.DefaultUnit)))
         {
             link.Send(new Parcel(key, envelope));
         }

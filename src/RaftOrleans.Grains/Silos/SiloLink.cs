@@ -2,17 +2,11 @@ namespace RaftOrleans.Grains;
 
 /// <summary>The way from this silo to another: whether that one is there, and the messages of all groups for it. Thread-safe.</summary>
 /// <param name="name">The name of the other silo, if it is known.</param>
-internal sealed class SiloLink(SiloAddress address, string? name, ISiloPost post) : IThreadPoolWorkItem
+internal sealed class SiloLink(SiloAddress address, string? name, ISiloPost post, SiloAddress self)
 {
     /// <summary>Beats without a sign of life, after which the silo is absent. A pause of this silo counts as one beat, however long it is.</summary>
     public const int MissedBeats = 5;
 
-    /// <summary>Bytes that are sent without waiting for more.</summary>
-    private const int FullBytes = 256 << 10;
-
-    private readonly Lock _lock = new();
-    private readonly List<Parcel> _parcels = [];
-    private long _bytes;
     private int _sinceHeard;
     private int _sinceAnswered;
 
@@ -21,6 +15,8 @@ internal sealed class SiloLink(SiloAddress address, string? name, ISiloPost post
     public string? Name => name;
 
     public ISiloPost Post => post;
+
+    public SiloTraffic Traffic { get; } = new(post, self);
 
     /// <summary>Whether signs of life pass in both directions.</summary>
     public bool IsPresent { get; private set; } = true;
@@ -43,11 +39,11 @@ internal sealed class SiloLink(SiloAddress address, string? name, ISiloPost post
 
     /// <summary>Sends a sign of life.</summary>
     /// <returns>Whether <see cref="IsPresent"/> has changed.</returns>
-    public bool Beat(SiloAddress self, int slowdown)
+    public bool Beat(int slowdown)
     {
         // An absent silo must not seem to be back only because the limit has risen.
         int limit = MissedBeats * (IsPresent ? Math.Max(slowdown, Slowdown) : 1);
-        post.Beat(self, Interlocked.Increment(ref _sinceHeard) <= limit, slowdown).Ignore();
+        post.Beat(self, Interlocked.Increment(ref _sinceHeard) <= limit, slowdown, takesFrames: true).Ignore();
         bool wasPresent = IsPresent;
         IsPresent = Interlocked.Increment(ref _sinceAnswered) <= limit;
         return IsPresent != wasPresent;
@@ -55,43 +51,5 @@ internal sealed class SiloLink(SiloAddress address, string? name, ISiloPost post
 
     public void End() => (IsPresent, IsDead) = (false, true);
 
-    /// <summary>Sends messages together with those of the nodes that have their turns meanwhile.</summary>
-    public void Send(Parcel parcel)
-    {
-        int bytes = MessageBatch.EstimateSize(parcel.Envelope.Messages);
-        lock (_lock)
-        {
-            _parcels.Add(parcel);
-            _bytes += bytes;
-            if (_bytes >= FullBytes)
-            {
-                Flush();
-            }
-            else if (_parcels.Count == 1)
-            {
-                ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: false);
-            }
-        }
-    }
-
-    void IThreadPoolWorkItem.Execute()
-    {
-        lock (_lock)
-        {
-            Flush();
-        }
-    }
-
-    private void Flush()
-    {
-        if (_parcels.Count > 0)
-        {
-            DeliverAsync([.. _parcels]).Ignore();
-            _parcels.Clear();
-            _bytes = 0;
-        }
-    }
-
-    /// <summary>A silo that stops may throw at once, which would end the process on a thread of the pool.</summary>
-    private async Task DeliverAsync(Parcel[] parcels) => await post.Deliver(parcels);
+    public void Send(Parcel parcel) => Traffic.Send(parcel);
 }

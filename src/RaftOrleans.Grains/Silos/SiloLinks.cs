@@ -6,7 +6,7 @@ namespace RaftOrleans.Grains;
 /// Finds out once for each pair of silos whether the other one is there, so that idle groups need no heartbeats. After a change it has the
 /// nodes look at their peers again, a few at a time: thousands of elections at once would all time out.
 /// </summary>
-internal sealed class SiloLinks(SiloNodes nodes, SiloPosts posts, ISiloStatusOracle silos) : SiloWorker
+internal sealed class SiloLinks(SiloNodes nodes, SiloPosts posts, SiloInbox inbox, ISiloStatusOracle silos) : SiloWorker
 {
     /// <summary>Most nodes that are woken and not asleep again, or start a peer. A node that is called does not wait for its turn.</summary>
     private const int WokenAtOnce = 32;
@@ -14,7 +14,7 @@ internal sealed class SiloLinks(SiloNodes nodes, SiloPosts posts, ISiloStatusOra
     /// <summary>How many beats a woken node keeps its place at most: its group may have work, or no leader.</summary>
     private const int MostBeatsAwake = 20;
 
-    public static readonly TimeSpan BeatPeriod = TimeSpan.FromMilliseconds(100);
+    public static readonly TimeSpan BeatPeriod = LinkEnd.TickPeriod;
 
     private readonly ConcurrentDictionary<SiloAddress, SiloLink> _links = new();
     private readonly SiloLoad _load = new();
@@ -32,7 +32,7 @@ internal sealed class SiloLinks(SiloNodes nodes, SiloPosts posts, ISiloStatusOra
     /// <summary>The link to another silo, which is watched from now on.</summary>
     public SiloLink To(SiloAddress silo) => _links.TryGetValue(silo, out SiloLink? link)
         ? link
-        : _links.GetOrAdd(silo, new SiloLink(silo, silos.TryGetSiloName(silo, out string? name) ? name : null, posts.Of(silo)));
+        : _links.GetOrAdd(silo, new SiloLink(silo, silos.TryGetSiloName(silo, out string? name) ? name : null, posts.Of(silo), silos.SiloAddress));
 
     protected override Task RunAsync(CancellationToken stop) => Task.Run(() => BeatAsync(stop), CancellationToken.None);
 
@@ -71,10 +71,14 @@ internal sealed class SiloLinks(SiloNodes nodes, SiloPosts posts, ISiloStatusOra
     {
         if (!silos.IsDeadSilo(link.Address))
         {
-            return link.Beat(silos.SiloAddress, _load.Slowdown);
+            List<LinkItem> arrived = [];
+            link.Traffic.Tick(_load.Slack, arrived);
+            inbox.Deliver(link, arrived);
+            return link.Beat(_load.Slowdown);
         }
 
         link.End();
+        inbox.Close(link);
         return _links.TryRemove(link.Address, out _);
     }
 

@@ -18,13 +18,19 @@ internal sealed class SiloLoad
     private static readonly TimeSpan UsualLag = TimeSpan.FromMilliseconds(10);
 
     private int _calm;
+    private TimeSpan _meanLag;
 
     public int Slowdown { get; private set; } = 1;
+
+    /// <summary>See <see cref="LinkWindow.Slack"/>. A frame and its acknowledgement each wait for a thread.</summary>
+    public TimeSpan Slack => 2 * _meanLag;
 
     /// <summary>Called with each beat.</summary>
     /// <param name="lag">How long the beat has waited for a thread.</param>
     public void Note(TimeSpan lag, int nodes)
     {
+        // The limit keeps a single pause from counting for much, and the queue of a link short of an election timeout.
+        _meanLag += (TimeSpan.FromTicks(Math.Clamp(lag.Ticks, 0, 2 * UsualLag.Ticks * Slowdown)) - _meanLag) / 4;
         double needed = nodes < FewestNodes ? 0 : lag / UsualLag;
         _calm = needed > Slowdown / 2.0 ? 0 : _calm + 1;
         if (needed > Slowdown)

@@ -4,12 +4,23 @@ using Orleans.Runtime.Services;
 namespace RaftOrleans.Grains;
 
 /// <summary>Takes what other silos send to this one, and hands it to the nodes.</summary>
-internal sealed class SiloPost(GrainId id, Silo silo, ILoggerFactory loggers, SiloNodes nodes, SiloLinks links, IGrainFactory grains)
+internal sealed class SiloPost(GrainId id, Silo silo, ILoggerFactory loggers, SiloNodes nodes, SiloLinks links, SiloInbox inbox)
     : GrainService(id, silo, loggers), ISiloPost
 {
-    public Task Beat(SiloAddress sender, bool hearsReceiver, int slowdown)
+    public Task Beat(SiloAddress sender, bool hearsReceiver, int slowdown, bool takesFrames)
     {
-        links.To(sender).Heard(hearsReceiver, slowdown);
+        SiloLink link = links.To(sender);
+        link.Heard(hearsReceiver, slowdown);
+        link.Traffic.TakesFrames = takesFrames;
+        return Task.CompletedTask;
+    }
+
+    public Task Carry(SiloAddress sender, long number, long received, bool wantsAnswer, FrameItem[] items)
+    {
+        SiloLink link = links.To(sender);
+        List<LinkItem> arrived = new(items.Length);
+        link.Traffic.Receive(new LinkFrame(number, received, wantsAnswer, Array.ConvertAll(items, static item => item.ToItem())), arrived);
+        inbox.Deliver(link, arrived);
         return Task.CompletedTask;
     }
 
@@ -17,15 +28,7 @@ internal sealed class SiloPost(GrainId id, Silo silo, ILoggerFactory loggers, Si
     {
         foreach ((string key, MessageEnvelope envelope) in parcels)
         {
-            if (nodes.Find(key) is { } node)
-            {
-                node.Post(envelope);
-            }
-            else
-            {
-                // The node has moved, or needs a new activation.
-                grains.GetNode(key).Deliver(envelope).Ignore();
-            }
+            inbox.Deliver(key, envelope);
         }
 
         return Task.CompletedTask;

@@ -20,7 +20,7 @@ public sealed class GuestSearch(NodePool pool)
     {
         ArgumentNullException.ThrowIfNull(options);
         pool.Check();
-        return SwarmSearch.Run(options, seed => Try(options.PlanOf(seed).ForGuests(), cancellation), progress, cancellation);
+        return SwarmSearch.Run(options, seed => Try(options.GuestPlanOf(seed), cancellation), progress, cancellation);
     }
 
     /// <summary>Makes a run twice, compares, and makes it smaller if it fails. The result has what the nodes answer, so it can be looked at without them.</summary>

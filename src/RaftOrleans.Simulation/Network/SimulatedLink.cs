@@ -131,6 +131,20 @@ public sealed class SimulatedLink
     /// <returns>How many copies are on their way: none, one, or two.</returns>
     internal int Send(Message message, SimulatedNode receiver)
     {
+        if (IsCut || _world.WireBetween(From, To) is not { } wire)
+        {
+            return Disturb(message, receiver);
+        }
+
+        wire.Send(_group, this, message);
+        return 1;
+    }
+
+    /// <summary>Takes a message that has passed a <see cref="NarrowWire"/>.</summary>
+    internal void Forward(Message message) => Disturb(message, _group.Node(To));
+
+    private int Disturb(Message message, SimulatedNode receiver)
+    {
         if (Carrier is not null)
         {
             return Carry(message, receiver);

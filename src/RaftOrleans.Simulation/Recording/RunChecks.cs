@@ -48,6 +48,9 @@ internal static class RunChecks
 
     public static string? WhyNot(WorldOptions world) =>
         WhyNot(nameof(world.LatencyMin), world.LatencyMin, TimeSpan.Zero, MaxDuration)
+        ?? WhyNot(nameof(world.Revision), world.Revision, 0, WorldOptions.Default.Revision)
+        ?? WhyNot(nameof(NarrowLinks.BytesPerSecond), world.NarrowLinks?.BytesPerSecond ?? 1, 1, long.MaxValue)
+        ?? WhyNot(nameof(NarrowLinks.Unit), world.NarrowLinks?.Unit ?? 1, 1, LinkEnd.DefaultUnit)
         ?? WhyNot(nameof(world.LatencyMax), world.LatencyMax, world.LatencyMin, MaxDuration)
         ?? WhyNot(nameof(world.SyncMin), world.SyncMin, TimeSpan.Zero, MaxDuration)
         ?? WhyNot(nameof(world.SyncMax), world.SyncMax, world.SyncMin, MaxDuration)

@@ -119,6 +119,9 @@ public sealed record SearchPlan
     /// <summary>One run in eight has the disks of a silo. Broken rules need models, whose writes can be half done.</summary>
     internal SearchPlan WithDrawnDisks() => this with { HasLogs = RandomFor(Seed, Part.Disks).Chance(1 / 8.0) };
 
+    /// <summary>In one run in five the group sleeps when it is idle, as in a silo. Its clients call rarely, so the other runs find more bugs.</summary>
+    internal SearchPlan WithDrawnSleep() => RandomFor(Seed, Part.MaySleep).Chance(1 / 5.0) ? WithFaults(Faults | FaultKinds.Sleep) : this;
+
     /// <summary>The bugs of the first releases are planted in the node of that time, so that the seeds which find them stay the same.</summary>
     internal SearchPlan For(BrokenRule? broken) =>
         broken is { Number: >= 1 and <= LastEarlierBug } ? this with { World = World with { Revision = 0 } } : this;
@@ -258,5 +261,6 @@ public sealed record SearchPlan
         OtherFaults = 14,
         Disks = 15,
         Sleep = 16,
+        MaySleep = 17,
     }
 }

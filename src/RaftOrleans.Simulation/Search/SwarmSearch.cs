@@ -194,7 +194,12 @@ public sealed record SwarmSearchOptions
         + (FaultWords is { } faults ? $" --faults {faults}" : "");
 
     /// <summary>The plan of a seed.</summary>
-    public SearchPlan PlanOf(long seed)
+    public SearchPlan PlanOf(long seed) => Broken is null && Faults is null ? PlanWithoutSleepOf(seed).WithDrawnSleep() : PlanWithoutSleepOf(seed);
+
+    /// <summary>The plan of a seed for nodes of the user, which cannot sleep.</summary>
+    internal SearchPlan GuestPlanOf(long seed) => PlanWithoutSleepOf(seed).ForGuests();
+
+    private SearchPlan PlanWithoutSleepOf(long seed)
     {
         SearchPlan plan = SearchPlan.Draw(seed);
         plan = Broken is null ? plan.WithDrawnDisks() : plan;

@@ -11,6 +11,7 @@ public sealed partial class World
     private readonly EventQueue _queue = new();
     private readonly EventQueue _alarms = new();
     private readonly List<SimulatedGroup> _groups = [];
+    private readonly Dictionary<(int From, int To), NarrowWire> _wires = [];
 
     /// <summary>Begins at time zero with nothing in it.</summary>
     /// <param name="options">The usual speed of network and disks.</param>
@@ -165,6 +166,11 @@ public sealed partial class World
         return true;
     }
 
+    /// <summary>The wire from the server of one node to that of another; null if links have no limit.</summary>
+    internal NarrowWire? WireBetween(NodeId from, NodeId to) => Options.NarrowLinks is not { } narrow
+        ? null
+        : _wires.GetValueOrDefault((from.Number, to.Number)) ?? (_wires[(from.Number, to.Number)] = new NarrowWire(this, narrow, from, to));
+
     /// <summary>A stream of random numbers for one purpose.</summary>
     internal DeterministicRandom RandomFor(RandomPurpose purpose, long key1 = 0, long key2 = 0) => new(SeedFor(purpose, key1, key2));
 
@@ -203,6 +209,11 @@ public sealed record WorldOptions : IJsonOnDeserializing
     /// Most inputs that wait for a paused or slow process, or messages in a clogged link. Further messages are lost, and calls refused. Default 10,000.
     /// </summary>
     public int PausedInboxLimit { get; init; } = 10_000;
+
+    /// <summary>The rate of the links between servers; null for no limit.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal NarrowLinks? NarrowLinks { get; init; }
 
     /// <summary>
     /// The behaviour of the nodes: 0 for <see cref="EarlierRules"/>, 1 for today's. A saved run names it, so that it repeats in later versions.

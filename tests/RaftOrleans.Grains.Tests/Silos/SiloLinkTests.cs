@@ -11,7 +11,7 @@ public class SiloLinkTests
     {
         SiloAddress address = SiloAddress.New(IPAddress.Loopback, 11_111, 1);
         bool told = true;
-        SiloLink link = new(address, "other", Fake.Of<ISiloPost>((_, arguments) => Task.FromResult(told = (bool)arguments[1]!)));
+        SiloLink link = new(address, "other", Fake.Of<ISiloPost>((_, arguments) => Task.FromResult(told = (bool)arguments[1]!)), address);
         for (int beat = 0; beat <= SiloLink.MissedBeats; beat++)
         {
             Assert.True(link.IsPresent);
@@ -20,13 +20,13 @@ public class SiloLinkTests
                 link.Heard(hearsThisSilo: false, slowdown: 1);
             }
 
-            link.Beat(address, slowdown: 1);
+            link.Beat(slowdown: 1);
         }
 
         Assert.Equal((false, isHeard), (link.IsPresent, told));
-        Assert.False(link.Beat(address, slowdown: 8));
+        Assert.False(link.Beat(slowdown: 8));
         link.Heard(hearsThisSilo: true, slowdown: 1);
-        Assert.Equal((true, true), (link.Beat(address, slowdown: 1), link.IsPresent));
+        Assert.Equal((true, true), (link.Beat(slowdown: 1), link.IsPresent));
     }
 
     [Theory]

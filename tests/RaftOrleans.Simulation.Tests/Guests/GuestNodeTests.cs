@@ -92,7 +92,7 @@ public sealed class GuestNodeTests
     public void A_failing_run_repeats_from_its_file_without_the_nodes()
     {
         GuestRecorder recorder = new();
-        SearchPlan plan = new SwarmSearchOptions().PlanOf(1).ForGuests();
+        SearchPlan plan = new SwarmSearchOptions().GuestPlanOf(1);
         SearchResult failing = SearchRun.Execute(
             plan, null, new SearchObserver(), new KeyValueWorkload(guest: node => recorder.Watch(node, new Forgetful())));
         FailingRun run = FailingRun.Parse((FailingRun.Of(failing, null) with { Guest = recorder.End("forgetful") }).ToJson());
@@ -204,7 +204,7 @@ public sealed class GuestNodeTests
     }
 
     private static SearchResult Search(long seed, Func<IGuestNode> node) => SearchRun.Execute(
-        new SwarmSearchOptions().PlanOf(seed).ForGuests(), null, new SearchObserver(), new KeyValueWorkload(guest: _ => node()));
+        new SwarmSearchOptions().GuestPlanOf(seed), null, new SearchObserver(), new KeyValueWorkload(guest: _ => node()));
 
     private static SimulatedGroup GroupOf(Func<IGuestNode> node) => new World(1).CreateGroup(new SimulatedGroupSettings { Guest = _ => node() });
 

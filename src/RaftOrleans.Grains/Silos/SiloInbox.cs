@@ -1,0 +1,36 @@
+namespace RaftOrleans.Grains;
+
+/// <summary>Hands what has arrived from other silos to the nodes of this one.</summary>
+internal sealed class SiloInbox(SiloNodes nodes, LinkCalls calls, IGrainFactory grains)
+{
+    public void Deliver(SiloLink from, List<LinkItem> arrived)
+    {
+        foreach (LinkItem item in arrived)
+        {
+            if (item.Messages is { } messages)
+            {
+                Deliver(item.Lane, new MessageEnvelope(messages));
+            }
+            else
+            {
+                calls.Receive(from, item);
+            }
+        }
+    }
+
+    public void Deliver(string key, MessageEnvelope envelope)
+    {
+        if (nodes.Find(key) is { } node)
+        {
+            node.Post(envelope);
+        }
+        else
+        {
+            // The node has moved, or needs a new activation.
+            grains.GetNode(key).Deliver(envelope).Ignore();
+        }
+    }
+
+    /// <summary>Nothing will come from a silo any more.</summary>
+    public void Close(SiloLink link) => calls.Abandon(link);
+}
