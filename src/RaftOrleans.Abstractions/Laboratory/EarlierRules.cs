@@ -9,7 +9,7 @@ internal class StampsOwnClock : SafetyRules
 /// <summary>A leader repeats entries and pieces of a snapshot at every heartbeat, however often they were sent in vain.</summary>
 internal sealed class FloodsFollowers : SafetyRules
 {
-    internal override bool MaySendAgain(long bytes) => true;
+    internal override bool MaySendAgain(long bytes, long sentBefore) => true;
 }
 
 /// <summary>All messages enter a link at once and in order, so heartbeats wait behind bulk data.</summary>
@@ -23,5 +23,5 @@ internal sealed class EarlierRules : StampsOwnClock
 {
     public static EarlierRules Instance { get; } = new();
 
-    internal override bool MaySendAgain(long bytes) => true;
+    internal override bool MaySendAgain(long bytes, long sentBefore) => true;
 }

@@ -200,7 +200,7 @@ public partial class RaftNode
         long previous = peer.NextIndex - 1;
         long maxBytes = peer.Retries.IsOnTrial ? 0 : Math.Min(_options.MaxBytesPerMessage, FreeBytes(peer));
         ReadOnlyMemory<LogEntry> entries = EntriesFrom(peer.NextIndex, maxBytes, out long bytes);
-        if (peer.State == ProgressState.Probe && !LaterRules.MaySendAgain(peer.Retries.Bytes + bytes))
+        if (peer.State == ProgressState.Probe && !LaterRules.MaySendAgain(bytes, peer.Retries.Bytes))
         {
             // Every heartbeat repeats a probe. The answer to an empty one tells as much.
             (entries, bytes) = (default, 0);
@@ -274,7 +274,7 @@ public partial class RaftNode
 
     private void NoteLoss(Progress peer)
     {
-        if (!LaterRules.MaySendAgain(peer.Retries.Bytes))
+        if (!LaterRules.MaySendAgain(0, peer.Retries.Bytes))
         {
             peer.Retries.Lost();
         }

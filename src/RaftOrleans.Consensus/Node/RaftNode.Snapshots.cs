@@ -245,8 +245,8 @@ public partial class RaftNode
             return false;
         }
 
-        int length = (int)Math.Min(_options.SnapshotChunkBytes, bytes.Length - transfer.Received);
-        bool isProbe = transfer.IsStalled && !LaterRules.MaySendAgain(peer.Retries.Bytes + length);
+        int length = NextPieceBytes(transfer);
+        bool isProbe = transfer.IsStalled && !LaterRules.MaySendAgain(length, peer.Retries.Bytes);
         if (isProbe)
         {
             // The piece may still be on its way. The answer to an empty one tells whether it is lost.
@@ -273,6 +273,9 @@ public partial class RaftNode
         peer.SentBesideLog(peer.SentCommit, _round);
         return true;
     }
+
+    private int NextPieceBytes(SnapshotTransfer transfer) =>
+        (int)Math.Min(_options.SnapshotChunkBytes, (transfer.Bytes?.Length ?? 0) - transfer.Received);
 
     /// <summary>The bytes to send, which all followers share that need the same snapshot; null until the host has made them.</summary>
     private SnapshotBytes? BytesOf(SnapshotTransfer transfer)
@@ -313,7 +316,8 @@ public partial class RaftNode
         }
         else if (peer.Transfer is { } transfer && transfer.Snapshot.Last == reply.Last)
         {
-            if (reply.ReceivedBytes <= transfer.Received && reply.Round <= transfer.DataRound && !LaterRules.MaySendAgain(peer.Retries.Bytes))
+            if (reply.ReceivedBytes <= transfer.Received && reply.Round <= transfer.DataRound
+                && !LaterRules.MaySendAgain(NextPieceBytes(transfer), peer.Retries.Bytes))
             {
                 // It answers an earlier probe. To take it for a loss would send every further piece twice.
                 return;

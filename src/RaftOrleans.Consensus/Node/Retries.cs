@@ -7,7 +7,10 @@ namespace RaftOrleans.Consensus;
 internal struct Retries
 {
     /// <summary>Bytes that a leader sends without progress before it stops repeating them.</summary>
-    public const long FreeBytes = 256 << 10;
+    public const long FreeBytes = 1 << 20;
+
+    /// <summary>The most that a probe carries. More might not arrive before the next heartbeat repeats it.</summary>
+    public const long MaxProbeBytes = 64 << 10;
 
     // The longest pause, in heartbeats, grows with what an attempt costs: a whole snapshot is tried less often than an entry.
     private const int BytesPerHeartbeat = 16 << 10;

@@ -296,8 +296,8 @@ public class SafetyRules
     /// Whether a leader may send data again that may be lost: only while that costs little. The follower's disk may be full, or the data
     /// may still be on its way through a narrow link.
     /// </summary>
-    /// <param name="bytes">What it has sent since the follower last made progress, with that data.</param>
-    internal virtual bool MaySendAgain(long bytes) => bytes <= Retries.FreeBytes;
+    /// <param name="sentBefore">The bytes that it has sent since the follower last made progress.</param>
+    internal virtual bool MaySendAgain(long bytes, long sentBefore) => bytes <= Retries.MaxProbeBytes && sentBefore + bytes <= Retries.FreeBytes;
 
     /// <summary>
     /// Whether answering a candidate restarts the voter's own election timer: only if the vote is given (paper, section 5.2, figure 2,

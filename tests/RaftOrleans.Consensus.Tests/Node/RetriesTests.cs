@@ -15,11 +15,13 @@ public class RetriesTests
     private long _sentBytes;
 
     [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public void A_follower_that_does_not_answer_is_probed_without_data(bool needsSnapshot)
+    [InlineData(1, false)]
+    [InlineData(32, false)]
+    [InlineData(1, true)]
+    [InlineData(32, true)]
+    public void A_follower_that_does_not_answer_is_probed_without_data(int entries, bool needsSnapshot)
     {
-        Write(megabytes: 2, needsSnapshot);
+        Write(entries, needsSnapshot);
         for (int beat = 0; beat < 100; beat++)
         {
             _leader.ElapseToDeadline();
@@ -36,7 +38,7 @@ public class RetriesTests
     [InlineData(true, 30)]
     public void A_follower_with_a_full_disk_gets_little_and_catches_up_when_it_has_room(bool needsSnapshot, int maxMegabytes)
     {
-        Write(megabytes: 2, needsSnapshot);
+        Write(entries: 35, needsSnapshot);
         _follower.HasSlowDisk = true;
         Run(HeartbeatsInAMinute);
         Assert.InRange(_sentBytes, 2 * Megabyte, maxMegabytes * Megabyte);
@@ -50,7 +52,7 @@ public class RetriesTests
     [Fact]
     public void A_piece_that_takes_several_heartbeats_to_arrive_is_sent_once()
     {
-        Write(megabytes: 2, needsSnapshot: true);
+        Write(entries: 35, needsSnapshot: true);
         Queue<Message> link = new();
         for (int beat = 0; MatchIndex < _leader.Core.Log.LastIndex; beat++)
         {
@@ -80,11 +82,11 @@ public class RetriesTests
         _ => 0,
     };
 
-    private void Write(int megabytes, bool needsSnapshot)
+    private void Write(int entries, bool needsSnapshot)
     {
-        for (int i = 0; i < megabytes * 16; i++)
+        for (int i = 0; i < entries; i++)
         {
-            _leader.Propose(new string('x', Megabyte / 16));
+            _leader.Propose(new string('x', 60_000));
         }
 
         _leader.Acknowledge(N2, _leader.Core.Log.LastIndex);
