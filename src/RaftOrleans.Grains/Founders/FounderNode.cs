@@ -46,7 +46,7 @@ internal sealed partial class FounderNode(
             _clock,
             new LocalClock(() => _clock.Now),
             _turns,
-            new NodeTimer(_clock, _turns, () => _process?.OnTimer()),
+            new PlainNodeTimer(_clock, _turns, () => _process?.OnTimer()),
             new NodeNetwork(id.WithoutIncarnation(), linkTo, seed),
             new NodeDisk(_clock),
             this,

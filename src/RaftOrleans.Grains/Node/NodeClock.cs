@@ -14,10 +14,13 @@ internal sealed class NodeClock
         _startedAt = time.GetTimestamp();
     }
 
-    public TimeSpan Now => Latest = _started + _time.GetElapsedTime(_startedAt);
+    public TimeSpan Now => Latest = Peek();
 
     /// <summary>The time that was read last. Reading the clock is a noticeable part of a write.</summary>
     public TimeSpan Latest { get; private set; }
 
     public TimeProvider Provider => _time;
+
+    /// <summary>The same as <see cref="Now"/> for other threads than the node's.</summary>
+    public TimeSpan Peek() => _started + _time.GetElapsedTime(_startedAt);
 }

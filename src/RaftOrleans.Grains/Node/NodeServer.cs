@@ -77,7 +77,7 @@ internal sealed partial class NodeServer
         _greeting = NewGreeting(isRunning: false);
         _clock = new NodeClock(services.GetKeyedService<TimeProvider>(TimeProviderNames.Grains) ?? TimeProvider.System);
         _turns = new NodeTurns(error => LogFailed(_group, _id, error));
-        _timer = new NodeTimer(_clock, _turns, OnTimer);
+        _timer = new GrainNodeTimer(grain, _clock, _turns, OnTimer);
         _reporter = new EventReporter(_group, _grains, _clock, _timer, isHolding: _neighbours.AreMany)
         {
             Leads = (node, term) => LogLeads(_group, node, term),

@@ -5,7 +5,7 @@ using Orleans.Placement;
 namespace RaftOrleans.Grains;
 
 /// <summary>
-/// One node of a group. The grain gives a <see cref="NodeServer"/> its address, its silo and its lifetime, and passes each call to its turns.
+/// One node of a group. The grain gives a <see cref="NodeServer"/> its address, silo, lifetime and timer, and passes each call to its turns.
 /// </summary>
 /// <remarks>All methods interleave, because a control must be heard while a proposal waits. They may be called from any thread.</remarks>
 [Reentrant]
