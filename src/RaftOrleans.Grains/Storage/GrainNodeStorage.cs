@@ -21,9 +21,10 @@ namespace RaftOrleans.Grains;
 /// <para>The head also says whose the disk is: a server that has lost its disk is another member from then on (<see cref="NodeId"/>). What
 /// an earlier member has left, because its disk could not be cleared in time, is cleared when the next one opens it; and a member never opens
 /// the disk of a later one.</para>
+/// <para>A provider may do all its work on the caller's thread. So only small changes run there, and all else as <see cref="BackgroundWork"/>.</para>
 /// </remarks>
 /// <param name="owner">Which member the node is: its <see cref="NodeId.Incarnation"/>.</param>
-internal sealed class GrainNodeStorage(IGrainStorage provider, GrainId node, SegmentLimits limits, int owner = 0) : INodeStorage
+internal sealed partial class GrainNodeStorage(IGrainStorage provider, GrainId node, SegmentLimits limits, int owner = 0) : INodeStorage
 {
     public const string HeadName = "raft-head";
     private static readonly StoredRecordHeader Empty = new(StoredRecordKind.Head, 0, 0, FirstIndex: 1, 0);
@@ -58,9 +59,9 @@ internal sealed class GrainNodeStorage(IGrainStorage provider, GrainId node, Seg
 
     private int NextSegment => _firstSegment + _sealed.Count;
 
-    public Task<PersistentState> OpenAsync() => LoadAsync(mustOwn: true);
+    public Task<PersistentState> OpenAsync() => BackgroundWork.RunAsync(0, () => LoadAsync(mustOwn: true));
 
-    public Task<PersistentState> ReadAsync() => LoadAsync(mustOwn: false);
+    public Task<PersistentState> ReadAsync() => BackgroundWork.RunAsync(0, () => LoadAsync(mustOwn: false));
 
     public Task WriteAsync(StorageBatch batch)
     {
@@ -76,20 +77,46 @@ internal sealed class GrainNodeStorage(IGrainStorage provider, GrainId node, Seg
         return LocalHead.TryExtend(_head, _tail.Entries) ? Task.CompletedTask : ChangeAsync(new StorageBatch());
     }
 
-    private async Task ChangeAsync(StorageBatch batch)
+    private Task ChangeAsync(StorageBatch batch)
     {
         if (_isUncertain)
         {
-            throw new InvalidOperationException($"a change of the disk of {node} is under way or has failed");
+            return Task.FromException(new InvalidOperationException($"a change of the disk of {node} is under way or has failed"));
         }
 
         _isUncertain = true;
-        _hardState = batch.HardState ?? _hardState;
         if (batch.Snapshot is { } snapshot)
         {
-            await _snapshot.WriteAsync(snapshot, Incarnation);
+            return ChangeWithSnapshotAsync(batch, snapshot);
         }
 
+        // A full tail is encoded when it is sealed.
+        long bytes = _tail.Bytes + BytesOf(batch);
+        return bytes >= BackgroundWork.LargeBytes || batch.DropTo is not null ? ChangeInBackgroundAsync(batch, bytes) : ChangeLogAsync(batch);
+    }
+
+    /// <summary>This and the next are separate methods, so that their closures are not allocated for every write.</summary>
+    private Task ChangeWithSnapshotAsync(StorageBatch batch, Snapshot snapshot) => _snapshot.WriteAsync(snapshot, Incarnation, () => ChangeLogAsync(batch));
+
+    private Task ChangeInBackgroundAsync(StorageBatch batch, long bytes) => BackgroundWork.RunAsync(bytes, () => ChangeLogAsync(batch));
+
+    private static long BytesOf(StorageBatch batch)
+    {
+        long bytes = 0;
+        for (int run = 0; run < batch.Entries.Count; run++)
+        {
+            foreach (LogEntry entry in batch.Entries[run].Span)
+            {
+                bytes += entry.Command.Length + SegmentLimits.EntryOverhead;
+            }
+        }
+
+        return bytes;
+    }
+
+    private async Task ChangeLogAsync(StorageBatch batch)
+    {
+        _hardState = batch.HardState ?? _hardState;
         bool maySeal = true;
         if (batch.ResetTo is { } start)
         {
@@ -144,70 +171,10 @@ internal sealed class GrainNodeStorage(IGrainStorage provider, GrainId node, Seg
         return HoldsNothing(header) ? default : (header.HardState, header.FirstIndex + header.Count - 1);
     }
 
-    public async Task ClearAsync()
-    {
-        GrainState<StoredRecord> head = new(new StoredRecord());
-        await provider.ReadStateAsync(HeadName, node, head);
-        await ClearAsync(head, HeaderOrDamagedOf(head));
-        if (StoredRecords.Holds(head))
-        {
-            await provider.ClearStateAsync(HeadName, node, head);
-        }
-    }
-
-    /// <summary>Writes an empty head that names what to delete, then deletes it; after a crash the next opening continues.</summary>
-    /// <returns>The head that says that there is nothing.</returns>
-    private async Task<StoredRecordHeader> ClearAsync(GrainState<StoredRecord> head, StoredRecordHeader header)
-    {
-        // No other opener can write the head from now on, so only writes under way can still add something.
-        header = header with { IsCleared = true, FirstIndex = 1, Count = 0 };
-        await WriteClearedAsync(head, header);
-        SortedDictionary<int, string?> segments = await _segments.FindAsync(header.FirstSegment, header.Number);
-        if (segments.Count > 0 && (segments.Keys.First() < header.FirstSegment || segments.Keys.Last() >= header.Number))
-        {
-            // An interrupted deletion leaves gaps, and the reader looks behind a gap only if the head says so.
-            header = header with
-            {
-                FirstSegment = Math.Min(header.FirstSegment, segments.Keys.First()),
-                Number = Math.Max(header.Number, segments.Keys.Last() + 1),
-            };
-            await WriteClearedAsync(head, header);
-        }
-
-        await _segments.DeleteAsync(segments);
-        await _snapshot.ClearAsync();
-        return header;
-    }
-
-    /// <summary>Whether the disk is being cleared, or should have been.</summary>
-    private bool HoldsNothing(StoredRecordHeader header) => header.IsCleared || header.Owner < owner;
-
-    private async Task WriteClearedAsync(GrainState<StoredRecord> head, StoredRecordHeader header)
-    {
-        if (StoredRecords.Holds(head))
-        {
-            head.State = new StoredRecord { Bytes = header.ToRecord([], 0) };
-            await provider.WriteStateAsync(HeadName, node, head);
-        }
-    }
-
     private static StoredRecordHeader HeaderOf(GrainState<StoredRecord> head) =>
         StoredRecords.Holds(head)
             ? StoredRecordHeader.Read(head.State!.Bytes, StoredRecordKind.Head, HeadName)
             : Empty;
-
-    /// <summary>A disk that is damaged can be cleared, too.</summary>
-    private static StoredRecordHeader HeaderOrDamagedOf(GrainState<StoredRecord> head)
-    {
-        try
-        {
-            return HeaderOf(head);
-        }
-        catch (StorageDamagedException)
-        {
-            return Empty;
-        }
-    }
 
     private async Task<PersistentState> LoadAsync(bool mustOwn)
     {

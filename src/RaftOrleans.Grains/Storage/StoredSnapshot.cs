@@ -13,7 +13,7 @@ internal sealed class StoredSnapshot(StoredRecords records, int partBytes)
     public const int MinPartBytes = 256 << 10;
 
     private readonly List<string?>[] _tags = [[], []];
-    private Task _preparing = Task.CompletedTask;
+    private Task _writing = Task.CompletedTask;
     private Snapshot? _prepared;
     private int _preparedParts;
 
@@ -21,29 +21,58 @@ internal sealed class StoredSnapshot(StoredRecords records, int partBytes)
 
     public int Parts { get; private set; }
 
-    /// <summary>Makes another snapshot the one that counts, when a head says so. It is written first where that was not done before.</summary>
-    public async Task WriteAsync(Snapshot snapshot, long incarnation)
+    /// <summary>Makes another snapshot the one that counts. It is written first where that was not done before.</summary>
+    /// <param name="commit">Writes the head that says so. Until then the old place counts on the disk, and no later snapshot may go there.</param>
+    public Task WriteAsync(Snapshot snapshot, long incarnation, Func<Task> commit) => _writing = AfterAsync(_writing, snapshot, async () =>
     {
-        await PrepareAsync(snapshot, incarnation);
+        await WritePartsAsync(snapshot, incarnation);
         (Place, Parts) = ((byte)(1 - Place), _preparedParts);
         _prepared = null;
-    }
+        await commit();
+    });
 
     /// <summary>Writes another snapshot beside the one that counts.</summary>
-    public Task PrepareAsync(Snapshot snapshot, long incarnation) => _preparing = PrepareAfterAsync(_preparing, snapshot, incarnation);
+    public Task PrepareAsync(Snapshot snapshot, long incarnation) =>
+        _writing = AfterAsync(_writing, snapshot, () => WritePartsAsync(snapshot, incarnation));
 
-    private async Task PrepareAfterAsync(Task earlier, Snapshot snapshot, long incarnation)
+    /// <summary>Reads the snapshot that a head refers to, and learns of all parts that exist.</summary>
+    public Task<Snapshot?> ReadAsync(byte place, int parts) =>
+        parts > 1 ? BackgroundWork.RunAsync((long)parts * partBytes, () => ReadPartsAsync(place, parts)) : ReadPartsAsync(place, parts);
+
+    /// <summary>Removes all parts of both places. It begins with the last, so that an interrupted removal can find the rest.</summary>
+    public async Task ClearAsync()
+    {
+        for (int place = 0; place < 2; place++)
+        {
+            List<string?> tags = [];
+            while (await ReadPartAsync(place, tags.Count) is var record && StoredRecords.Holds(record))
+            {
+                tags.Add(record.ETag);
+            }
+
+            for (int part = tags.Count - 1; part >= 0; part--)
+            {
+                await records.DeleteAsync(NameOf(place, part), tags[part]);
+            }
+        }
+    }
+
+    /// <summary>All of the work leaves the caller's thread: a provider that never has to wait would keep it until the last part is stored.</summary>
+    private static async Task AfterAsync(Task earlier, Snapshot snapshot, Func<Task> work)
     {
         // Both would write to the same place.
         await earlier;
+        await BackgroundWork.RunAsync(snapshot.EstimatedBytes, work);
+    }
+
+    private async Task WritePartsAsync(Snapshot snapshot, long incarnation)
+    {
         if (_prepared == snapshot)
         {
             return;
         }
 
-        // On a thread of its own, for the state may be large.
-        SnapshotBytes bytes = await Task.Factory.StartNew(
-            snapshot.ToBytes, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        SnapshotBytes bytes = snapshot.ToBytes();
         ReadOnlyMemory<byte> head = SnapshotCodec.EncodeHead(Snapshot.Of(snapshot.Last, snapshot.Membership, snapshot.MembershipIndex, bytes));
         _prepared = null;
         _preparedParts = 0;
@@ -60,8 +89,7 @@ internal sealed class StoredSnapshot(StoredRecords records, int partBytes)
         _prepared = snapshot;
     }
 
-    /// <summary>Reads the snapshot that a head refers to, and learns of all parts that exist.</summary>
-    public async Task<Snapshot?> ReadAsync(byte place, int parts)
+    private async Task<Snapshot?> ReadPartsAsync(byte place, int parts)
     {
         (Place, Parts) = (place, parts);
         SnapshotBytes bytes = new();
@@ -95,24 +123,6 @@ internal sealed class StoredSnapshot(StoredRecords records, int partBytes)
         catch (CodecException error)
         {
             throw new StorageDamagedException($"the snapshot cannot be read: {error.Message}", error);
-        }
-    }
-
-    /// <summary>Removes all parts of both places. It begins with the last, so that an interrupted removal can find the rest.</summary>
-    public async Task ClearAsync()
-    {
-        for (int place = 0; place < 2; place++)
-        {
-            List<string?> tags = [];
-            while (await ReadPartAsync(place, tags.Count) is var record && StoredRecords.Holds(record))
-            {
-                tags.Add(record.ETag);
-            }
-
-            for (int part = tags.Count - 1; part >= 0; part--)
-            {
-                await records.DeleteAsync(NameOf(place, part), tags[part]);
-            }
         }
     }
 

@@ -159,15 +159,23 @@ public sealed class WriteAheadLog : IDisposable
     internal void ClaimSnapshot(SnapshotReference reference) => _unclaimedSnapshots.TryRemove(reference.Number, out _);
 
     /// <summary>Deletes the snapshots that no change will refer to, from the first to the last of these openings of a stream.</summary>
-    internal void DeleteUnclaimedSnapshots(string stream, long firstClaim, long lastClaim)
+    internal Task DeleteUnclaimedSnapshotsAsync(string stream, long firstClaim, long lastClaim)
     {
+        List<string> names = [];
         foreach ((long number, (string owner, long claim)) in _unclaimedSnapshots)
         {
             if (owner == stream && claim >= firstClaim && claim <= lastClaim && _unclaimedSnapshots.TryRemove(number, out _))
             {
-                _files.Delete(SnapshotFile.NameOf(number));
+                names.Add(SnapshotFile.NameOf(number));
             }
         }
+
+        // Deleting a large file takes long, and the caller is a node.
+        return names.Count == 0 ? Task.CompletedTask : AsideAsync(LargeSnapshot, () =>
+        {
+            names.ForEach(_files.Delete);
+            return true;
+        });
     }
 
     /// <summary>Reads a snapshot beside all other work.</summary>

@@ -19,7 +19,7 @@ public sealed class FileNodeStorage(WriteAheadLog log, string stream, int owner 
     {
         long claim = log.NewClaim();
         (StreamHead head, IReadOnlyList<LogEntry> entries) = await log.AskAsync(files => Take(files, claim));
-        log.DeleteUnclaimedSnapshots(stream, 0, claim - 1);
+        await log.DeleteUnclaimedSnapshotsAsync(stream, 0, claim - 1);
         _claim = claim;
         _isUncertain = false;
         Incarnation = head.Incarnation;
@@ -52,7 +52,7 @@ public sealed class FileNodeStorage(WriteAheadLog log, string stream, int owner 
         if (snapshot is not null && _prepared.RemoveAll(one => one.Snapshot.Last.Index <= snapshot.Last.Index) > 0 && _prepared.Count == 0)
         {
             // No change will refer to the earlier ones.
-            log.DeleteUnclaimedSnapshots(stream, _claim, _claim);
+            await log.DeleteUnclaimedSnapshotsAsync(stream, _claim, _claim);
         }
 
         _isUncertain = false;

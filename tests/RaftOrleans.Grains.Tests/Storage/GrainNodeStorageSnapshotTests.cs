@@ -43,6 +43,25 @@ public class GrainNodeStorageSnapshotTests
     }
 
     [Fact]
+    public async Task The_next_snapshot_spares_the_old_place_until_the_head_names_the_new_one()
+    {
+        (FaultyStorage provider, GrainNodeStorage disk) = await Opened();
+        await disk.WriteAsync(Batch(Write(1, Entries(1, 9, term: 1)), SnapshotTo(3)));
+        TaskCompletionSource head = new();
+
+        // The second snapshot has one part, and the write of the head follows.
+        provider.InterruptAfter = 1;
+        provider.Interruption = () => head.Task;
+        Task second = disk.WriteAsync(Batch(SnapshotTo(5)));
+        Task next = disk.PrepareAsync(Snapshot(8, 1, 100));
+        head.SetException(new IOException("the head is not written"));
+
+        await Assert.ThrowsAsync<IOException>(() => second);
+        await Assert.ThrowsAsync<IOException>(() => next);
+        Assert.Equal(3, (await Disk(provider).OpenAsync()).Snapshot!.Last.Index);
+    }
+
+    [Fact]
     public async Task Where_writing_a_snapshot_fails_the_one_before_is_whole()
     {
         for (int succeeding = 0; succeeding < 4; succeeding++)
