@@ -49,24 +49,6 @@ internal abstract partial class NodeHost
         }
     }
 
-    /// <summary>Does long work on a state that the node leaves to its host, beside all else, and then calls <see cref="WorkDone"/>.</summary>
-    protected abstract void Begin(SnapshotWork work);
-
-    /// <summary>The work is done. What the node will write is on the disk before it learns of that.</summary>
-    protected void WorkDone(SnapshotWork work)
-    {
-        if (work.WillBeWritten)
-        {
-            Prepare(work.Snapshot, Tell);
-        }
-        else
-        {
-            Tell();
-        }
-
-        void Tell() => Input("snapshot", work, static (core, work, now) => core.SnapshotWorkDone(work, now), TraceEvents.Synced);
-    }
-
     /// <summary>Writes a snapshot beside the log, and then calls back or <see cref="DiskFailed"/>. It counts with the next sync that has it.</summary>
     protected abstract void Prepare(Snapshot snapshot, Action prepared);
 

@@ -36,6 +36,11 @@ internal abstract partial class NodeHost(LocalClock clock, HostDuties duties)
             core.CompareCopies();
         }
 
+        if (LendsState && duties.KeepsStateWorkOutOfTurns())
+        {
+            core.LendState();
+        }
+
         _wakeAt = TimeSpan.MaxValue;
     }
 
@@ -108,6 +113,11 @@ internal abstract partial class NodeHost(LocalClock clock, HostDuties duties)
             foreach (SnapshotWork work in output.SnapshotWork)
             {
                 Begin(work);
+            }
+
+            if (output.Loan is { } loan && Core == core)
+            {
+                Begin(loan);
             }
 
             if (Core == core && core.Halt is { } halt)

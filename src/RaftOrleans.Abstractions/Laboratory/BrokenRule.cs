@@ -107,6 +107,8 @@ public sealed record BrokenRule(int Number, string Name, string Broken, IReadOnl
             [CommittedOnQuorum, Monotonicity, LeaderCompleteness]) { Section = "dissertation 3.8", Host = new ContinuesAfterFailedWrite() },
         new(43, "copy-differs", "one node's state changes without a log entry",
             [StateMachineSafety]) { Section = "paper 2", Host = new ChangesOneCopy() },
+        new(44, "snapshot-in-turn", "a leader writes a large state between its other steps, and sends no heartbeats meanwhile",
+            [Liveness]) { Section = "dissertation 5.1.1", Host = new WorksOnStateInTurns() },
     ];
 
     /// <summary>Finds one by its number, or by its name in any case.</summary>
@@ -152,6 +154,9 @@ public class HostDuties
 
     /// <summary>Whether only committed commands change a state machine, so that all copies stay equal (paper, section 2).</summary>
     public virtual bool LeavesStateToLog() => true;
+
+    /// <summary>Whether snapshots, digests and handlers run beside the node, so that they delay no heartbeat (dissertation, 5.1.1).</summary>
+    public virtual bool KeepsStateWorkOutOfTurns() => true;
 
     /// <summary>Whether a process refuses to start from a corrupt log. Unlike a torn end, a corrupt record may be acknowledged.</summary>
     public virtual bool RefusesDamagedLog() => true;

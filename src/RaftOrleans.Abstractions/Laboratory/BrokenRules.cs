@@ -279,3 +279,9 @@ internal sealed class ChangesOneCopy : HostDuties
 {
     public override bool LeavesStateToLog() => false;
 }
+
+/// <summary>A node does the work on its state itself.</summary>
+internal sealed class WorksOnStateInTurns : HostDuties
+{
+    public override bool KeepsStateWorkOutOfTurns() => false;
+}

@@ -24,4 +24,6 @@ internal sealed class EarlierRules : StampsOwnClock
     public static EarlierRules Instance { get; } = new();
 
     internal override bool MaySendAgain(long bytes, long sentBefore) => true;
+
+    internal override bool SendsHeartbeatsBesidePieces() => false;
 }

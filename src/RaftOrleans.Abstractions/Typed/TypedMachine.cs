@@ -15,7 +15,7 @@ public static class TypedMachine
 }
 
 /// <summary>Replicates an object of the application: its handlers apply commands, and its fields are the snapshot.</summary>
-internal sealed partial class TypedMachine<TState> : IComparableStateMachine
+internal sealed partial class TypedMachine<TState> : IComparableStateMachine, IDescribesWhileLent
     where TState : class, new()
 {
     private static readonly TypedModel<TState> Model = TypedModel<TState>.Instance;

@@ -3,7 +3,7 @@ namespace RaftOrleans.Consensus;
 /// <summary>The digests of a node's own state: those that are asked for, the latest ones, and what they have cost.</summary>
 internal sealed class OwnCopy(ReplicatedState state, long applied)
 {
-    /// <summary>From this size on, in bytes, the host hashes a frozen state on another thread.</summary>
+    /// <summary>From this size on, in bytes, the host hashes the frozen state of a built-in store on another thread.</summary>
     public const long LargeState = 256 << 10;
 
     /// <summary>Bytes of state that are hashed per second on average: about 1 % of what a processor writes as JSON.</summary>
@@ -11,6 +11,9 @@ internal sealed class OwnCopy(ReplicatedState state, long applied)
 
     /// <summary>The same for frozen states, which do not delay the node.</summary>
     private const long FrozenBytesPerSecond = 1 << 20;
+
+    /// <summary>Calls wait while a state is lent for a digest, so it costs at least this many times as long as it took.</summary>
+    private const int CostPerLoan = 10;
 
     /// <summary>How far ahead of that rate a node may be. It lets small states be compared at once.</summary>
     private static readonly TimeSpan Burst = TimeSpan.FromSeconds(4);
@@ -38,13 +41,11 @@ internal sealed class OwnCopy(ReplicatedState state, long applied)
     /// <summary>How long the last digest takes to pay for.</summary>
     public TimeSpan LastCost { get; private set; }
 
-    /// <summary>Whether the last digest was of a large state, and was taken in the node's turn.</summary>
-    public bool HasStalled { get; private set; }
-
     /// <summary>Why the last digest could not be taken, or null.</summary>
     public string? Failure { get; private set; }
 
-    public bool HasBudget(TimeSpan now) => PaidAt <= now + Burst;
+    /// <summary>Whether another digest may be asked for. Those that are not taken yet are expected to cost as much as the last.</summary>
+    public bool HasBudget(TimeSpan now) => (PaidAt > now ? PaidAt : now) + (LastCost * (_asked.Count + (_hashing < 0 ? 0 : 1))) <= now + Burst;
 
     /// <summary>Notes that a digest is wanted.</summary>
     /// <returns>The digest if it exists or is missed; null if it comes later.</returns>
@@ -80,46 +81,50 @@ internal sealed class OwnCopy(ReplicatedState state, long applied)
         Forget(index);
     }
 
-    /// <summary>Takes a digest of the state as it is now.</summary>
-    /// <param name="work">Receives the work for the host; null where the node must do it itself.</param>
-    /// <returns>The digest; null if the host takes it.</returns>
-    public CopyDigest? Take(LogPosition last, TimeSpan now, List<SnapshotWork>? work)
+    /// <summary>Begins a digest of the state as it is now. Unless the work has a frozen state, the state must not change until it has run.</summary>
+    public StateToHash Take(LogPosition last, TimeSpan now)
     {
         CopyDigest head = new(last.Index, _build, state.Answers is null ? -1 : _answersAfter, state.Answers?.Value ?? 0, []);
         state.Answers?.Clear();
-        (_answersAfter, LastTaken, HasStalled) = (last.Index, last.Index, false);
+        (_answersAfter, LastTaken, _hashing) = (last.Index, last.Index, last.Index);
         Forget(last.Index);
+        if (state.Machine is IComparableStateMachine comparable)
+        {
+            return OfUnfrozen(() => StateDigests.Of(comparable));
+        }
+
+        if (state.Machine is not IFreezableStateMachine freezable)
+        {
+            return OfUnfrozen(() => StateDigests.Of(state.Machine.WriteSnapshot));
+        }
+
         try
         {
-            IStateView? view = state.Machine is IFreezableStateMachine freezable and not IComparableStateMachine ? new SizedView(freezable.Freeze()) : null;
-            if (view is { EstimatedBytes: >= LargeState } && work is not null)
-            {
-                Pay(TimeSpan.FromSeconds((double)view.EstimatedBytes / FrozenBytesPerSecond), now);
-                work.Add(new StateToHash(Snapshot.Of(last, Membership.None, 0, view), head));
-                _hashing = last.Index;
-                return null;
-            }
-
-            HashedState hashed = state.Machine is IComparableStateMachine comparable
-                ? StateDigests.Of(comparable)
-                : StateDigests.Of(view is null ? state.Machine.WriteSnapshot : view.Write);
-            Pay(TimeSpan.FromSeconds((double)hashed.Bytes / (view is null ? BytesPerSecond : FrozenBytesPerSecond)), now);
-            HasStalled = hashed.Bytes >= LargeState;
-            return Keep(head with { Parts = hashed.Parts }, null, now);
+            SizedView view = new(freezable.Freeze());
+            Pay(TimeSpan.FromSeconds((double)view.EstimatedBytes / FrozenBytesPerSecond), now);
+            return new StateToHash(Snapshot.Of(last, Membership.None, 0, view), head, () => StateDigests.Of(view.Write)) { IsFrozen = true };
         }
         catch (Exception error)
         {
-            return Keep(head, error, now);
+            return OfUnfrozen(() => default).Failed(error);
         }
+
+        StateToHash OfUnfrozen(Func<HashedState> hash) => new(Snapshot.Of(last, Membership.None, 0, state.Unfrozen()), head, hash);
     }
 
     /// <summary>Keeps a digest that is complete, or has no parts because the state machine threw.</summary>
-    public CopyDigest Keep(CopyDigest digest, Exception? failure, TimeSpan now)
+    /// <param name="took">How long the work has had the state.</param>
+    public CopyDigest Keep(StateToHash work, TimeSpan took, TimeSpan now)
     {
-        Failure = failure is null ? null : $"its state cannot be written for the comparison of copies: {MachineFailures.Describe(failure)}";
-        if (failure is not null)
+        CopyDigest digest = work.Digest;
+        Failure = work.Failure is null ? null : $"its state cannot be written for the comparison of copies: {MachineFailures.Describe(work.Failure)}";
+        if (work.Failure is not null)
         {
             Pay(FailureCost, now);
+        }
+        else if (!work.IsFrozen)
+        {
+            Pay(TimeSpan.FromSeconds(Math.Max((double)work.Bytes / BytesPerSecond, took.TotalSeconds * CostPerLoan)), now);
         }
 
         _hashing = digest.Index == _hashing ? -1 : _hashing;

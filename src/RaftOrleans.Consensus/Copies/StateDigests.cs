@@ -58,22 +58,41 @@ internal static class StateDigests
 /// <param name="Bytes">How many bytes were hashed.</param>
 internal readonly record struct HashedState(ImmutableArray<CopyPart> Parts, long Bytes);
 
-/// <summary>Hashes a frozen state.</summary>
+/// <summary>Hashes a state.</summary>
 /// <param name="head">The digest without its parts.</param>
-internal sealed class StateToHash(Snapshot snapshot, CopyDigest head) : SnapshotWork(snapshot)
+internal sealed class StateToHash(Snapshot snapshot, CopyDigest head, Func<HashedState> hash) : SnapshotWork(snapshot)
 {
     public CopyDigest Digest { get; private set; } = head;
+
+    /// <summary>Whether the state may change while the work runs.</summary>
+    public bool IsFrozen { get; init; }
+
+    /// <summary>How many bytes were hashed.</summary>
+    public long Bytes { get; private set; }
 
     /// <summary>What the state machine threw, or null.</summary>
     public Exception? Failure { get; private set; }
 
     public override bool WillBeWritten => false;
 
+    /// <summary>Notes that the state could not even be frozen.</summary>
+    public StateToHash Failed(Exception error)
+    {
+        Failure = error;
+        return this;
+    }
+
     public override void Run()
     {
+        if (Failure is not null)
+        {
+            return;
+        }
+
         try
         {
-            Digest = Digest with { Parts = StateDigests.Of(Snapshot.Write).Parts };
+            HashedState hashed = hash();
+            (Digest, Bytes) = (Digest with { Parts = hashed.Parts }, hashed.Bytes);
         }
         catch (Exception error)
         {

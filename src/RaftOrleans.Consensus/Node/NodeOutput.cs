@@ -30,11 +30,15 @@ public sealed class NodeOutput
     /// <summary>What happened, in order; empty unless <see cref="RaftNode.IsTracing"/>.</summary>
     public List<TraceEvent> Trace { get; } = [];
 
+    /// <summary>New work that has the state to itself, or null; see <see cref="RaftNode.LendState"/>.</summary>
+    internal StateLoan? Loan { get; set; }
+
     internal void Clear()
     {
         Messages.Clear();
         Write = null;
         Installed = null;
+        Loan = null;
         Proposals.Clear();
         Reads.Clear();
         Applied.Clear();

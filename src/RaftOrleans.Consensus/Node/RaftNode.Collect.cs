@@ -168,10 +168,17 @@ public partial class RaftNode
 
     private protected virtual void DrawConsequences(NodeOutput output)
     {
-        output.Installed = _installed;
-        _installed = null;
-        TakeSnapshotIfDue();
-        ApplyCommitted(output);
+        if (_lends)
+        {
+            TakeStateBack(output);
+        }
+        else
+        {
+            TakeSnapshotIfDue();
+            ApplyCommitted(output);
+        }
+
+        (output.Installed, _installed) = (_installed, null);
         if (Role == Role.Leader)
         {
             DriveMembership();
@@ -188,7 +195,16 @@ public partial class RaftNode
             ForwardReads();
         }
 
-        AnswerReads();
+        if (_lends)
+        {
+            LendStateIfNeeded();
+            (output.Loan, _newLoan) = (_newLoan, null);
+        }
+        else
+        {
+            AnswerReads();
+        }
+
         output.Write = _storage.TakeWrite(_hardState, _now);
         _outbox.Release(_storage.DurableTicket, output.Messages);
         AttachNotes(output.Messages);
@@ -214,39 +230,37 @@ public partial class RaftNode
 
     private TimeSpan Slowed(TimeSpan time) => new(time.Ticks * Slowdown);
 
-    private void Advance(TimeSpan now)
-    {
-        _now = now > _now ? now : _now;
-        if (_hasStalled)
-        {
-            ForgiveStall();
-        }
-    }
+    private void Advance(TimeSpan now) => _now = now > _now ? now : _now;
 
     /// <summary>Applies committed entries, but only so many at once that a node with a long log stays responsive.</summary>
     private void ApplyCommitted(NodeOutput output)
     {
+        CompareAfterNewKinds();
         long bytes = 0;
         while (LastApplied < CommitIndex && output.Applied.Count < MaxAppliedAtOnce && bytes < MaxBytesAppliedAtOnce)
         {
             LogEntry entry = _log[_rules.NextToApply(LastApplied, CommitIndex)];
-            AppliedResult result = _state.Apply(entry);
-            LastApplied = entry.Index;
-            _bytesSinceSnapshot += entry.Command.Length;
+            OnApplied(entry, _state.Apply(entry), output);
             bytes += entry.Command.Length;
-            _proposals.Applied(entry, result, Leader, _proposalAnswers);
-            output.Applied.Add(entry);
-            if (entry.Kind == EntryKind.Membership)
-            {
-                UseMembership();
-            }
+            TakeDigestIfAsked();
+        }
 
-            CompareAfter(entry);
+        _hasMoreToApply = LastApplied < CommitIndex;
+    }
+
+    private void OnApplied(LogEntry entry, AppliedResult result, NodeOutput output)
+    {
+        LastApplied = entry.Index;
+        _bytesSinceSnapshot += entry.Command.Length;
+        _proposals.Applied(entry, result, Leader, _proposalAnswers);
+        output.Applied.Add(entry);
+        if (entry.Kind == EntryKind.Membership)
+        {
+            UseMembership();
         }
 
         // A node that applies entries needs no snapshot from the leader any more.
-        _reading = output.Applied.Count > 0 ? default : _reading;
-        _hasMoreToApply = LastApplied < CommitIndex;
+        _reading = default;
     }
 
     /// <summary>Sends a message that promises nothing.</summary>

@@ -55,7 +55,8 @@ public partial class RaftNode
         long applied = AppliedSinceSnapshot;
         bool isLong = (_options.SnapshotEntries > 0 && applied >= _options.SnapshotEntries)
             || (_options.SnapshotBytes > 0 && _bytesSinceSnapshot >= _options.SnapshotBytes);
-        bool isDue = _isSnapshotWanted || ((_isTrimWanted || _writing.Failure is not null || (isLong && IsWorthASnapshot(applied))) && !_writing.IsWaiting(_now));
+        isLong = isLong && IsWorthASnapshot(applied) && !(_lends && _now < _restUntil);
+        bool isDue = _isSnapshotWanted || ((_isTrimWanted || _writing.Failure is not null || isLong) && !_writing.IsWaiting(_now));
         long trailing = _isTrimWanted ? 0 : _options.SnapshotTrailing;
         _isSnapshotWanted = _isTrimWanted = false;
         if (!isDue || applied == 0 || _taking is not null)
@@ -63,10 +64,17 @@ public partial class RaftNode
             return;
         }
 
+        if (_lends && !_state.IsFreezable)
+        {
+            _taking = new SnapshotToTake(SnapshotAt(LastApplied, _state.Unfrozen()), _bytesSinceSnapshot, trailing);
+            Lend(_taking);
+            return;
+        }
+
         Snapshot frozen;
         try
         {
-            frozen = FreezeApplied();
+            frozen = SnapshotAt(LastApplied, _state.Freeze());
         }
         catch (Exception error) when (!_state.IsBuiltIn)
         {
@@ -93,10 +101,10 @@ public partial class RaftNode
         }
     }
 
-    private Snapshot FreezeApplied()
+    private Snapshot SnapshotAt(long index, IStateView state)
     {
-        (long membershipIndex, Membership membership) = _memberships.At(LastApplied);
-        return Snapshot.Of(new LogPosition(LastApplied, _log.TermAt(LastApplied)), membership, membershipIndex, _state.Freeze());
+        (long membershipIndex, Membership membership) = _memberships.At(index);
+        return Snapshot.Of(new LogPosition(index, _log.TermAt(index)), membership, membershipIndex, state);
     }
 
     private void OnTaken(SnapshotToTake work)

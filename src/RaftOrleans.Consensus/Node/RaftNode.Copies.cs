@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace RaftOrleans.Consensus;
 
 /// <content>
-/// Comparing copies. The leader names the entry that it has just applied, in every message that tells a follower of its commit. So each follower
+/// Comparing copies. The leader names an entry that it has just committed, in every message that tells a follower of its commit. So each follower
 /// can take a digest of its state after the same entry. The leader compares the digests, and <see cref="CopyVerdicts"/> decides what follows.
 /// </content>
 public partial class RaftNode
@@ -22,6 +22,8 @@ public partial class RaftNode
 
     private bool Compares => _copy is not null && _options.CompareInterval > TimeSpan.Zero && _peers.Length > 0;
 
+    private TimeSpan DigestDeadline => _now + Slowed(DigestTimeout) + (_copy!.LastCost / 4);
+
     /// <summary>A sleeping leader wakes once more if it has not compared its last state, because that would have cost too much.</summary>
     private TimeSpan WakeToCompareAt => Role == Role.Leader && Compares && _copy!.LastTaken != LastApplied ? _copy.PaidAt : TimeSpan.MaxValue;
 
@@ -39,12 +41,17 @@ public partial class RaftNode
         _rounds = new CopyRounds();
     }
 
-    /// <summary>The applied state as a snapshot, to keep as evidence; null if the state machine cannot write it.</summary>
+    /// <summary>The applied state as a snapshot, to keep as evidence; null if it cannot be written. The node and its last loan must have ended.</summary>
     internal Snapshot? TryWriteState()
     {
+        if (_loan is { HasFailed: true } or WholeStateLoan { Job: SnapshotToInstall })
+        {
+            return null;
+        }
+
         try
         {
-            Snapshot frozen = FreezeApplied();
+            Snapshot frozen = SnapshotAt(LastApplied + (_loan is HandlerLoan handlers ? handlers.Results.Count : 0), _state.Freeze());
             return _state.IsBuiltIn ? frozen : frozen.With(frozen.ToBytes());
         }
         catch (Exception)
@@ -53,20 +60,23 @@ public partial class RaftNode
         }
     }
 
-    /// <summary>Takes the digest that is due after an entry. The first command of each kind gets one, because the next may overwrite its value.</summary>
-    private void CompareAfter(LogEntry entry)
+    /// <summary>Leader: compares after the first command of each kind, because the next may overwrite its value.</summary>
+    private void CompareAfterNewKinds()
     {
-        if (_copy is null)
+        if (_state.IsBuiltIn || Role != Role.Leader || !Compares || (_loan is not null && _state.Machine is not IDescribesWhileLent))
         {
             return;
         }
 
-        if (Role == Role.Leader && !_state.IsBuiltIn && Compares && _rounds!.HasRoom && _copy.HasBudget(_now) && _rounds.IsNewKind(_state.Machine, entry))
+        for (long index = Math.Max(_describedIndex, AppliedAtMost) + 1; index <= CommitIndex && _rounds!.HasRoom && _copy!.HasBudget(_now); index++)
         {
-            OpenComparison();
+            if (_rounds.IsNewKind(_state.Machine, _log[index]))
+            {
+                OpenComparison(index);
+            }
         }
 
-        TakeDigestIfAsked();
+        _describedIndex = CommitIndex;
     }
 
     /// <summary>Leader: compares regularly and before it sleeps, judges what is complete, and stops if its own copy is in the minority.</summary>
@@ -78,10 +88,10 @@ public partial class RaftNode
         }
 
         if (_isHeartbeatDue && Compares && HasCommittedInTerm
-            && (_sleepRound > 0 || _now >= _rounds!.DueAt) && (_copy.LastTaken == LastApplied || _copy.HasBudget(_now)))
+            && (_sleepRound > 0 || _now >= _rounds!.DueAt) && (_copy.LastTaken == CommitIndex || _copy.HasBudget(_now)))
         {
             _rounds!.Postpone(_now + _options.CompareInterval);
-            OpenComparison();
+            OpenComparison(CommitIndex);
         }
 
         // Comparisons are judged in order, so that the first difference is the one that is reported.
@@ -109,19 +119,19 @@ public partial class RaftNode
         }
     }
 
-    private void OpenComparison()
+    private void OpenComparison(long index)
     {
-        if (_rounds!.Find(LastApplied) is null)
+        if (_rounds!.Find(index) is null)
         {
             if (!_rounds.HasRoom)
             {
                 Judge(_rounds.Open[0]);
             }
 
-            CopyRound round = new(LastApplied, _log.LastIndex);
+            CopyRound round = new(index, _log.LastIndex);
             _rounds.Add(round);
-            AskOwnCopy(LastApplied);
-            round.Deadline = _now + Slowed(DigestTimeout) + (_copy!.LastCost / 4);
+            AskOwnCopy(index);
+            round.Deadline = DigestDeadline;
         }
     }
 
@@ -186,7 +196,7 @@ public partial class RaftNode
 
     private void AskOwnCopy(long index)
     {
-        if (_copy!.Ask(index, LastApplied) is { } digest)
+        if (_copy!.Ask(index, AppliedAtMost) is { } digest)
         {
             PassOn(digest);
         }
@@ -196,17 +206,31 @@ public partial class RaftNode
 
     private void TakeDigestIfAsked()
     {
-        if (_copy!.NextAsked == LastApplied
-            && _copy.Take(new LogPosition(LastApplied, _log.TermAt(LastApplied)), _now, _hasHelpfulHost ? _snapshotWork : null) is { } digest)
+        if (_copy is null || _copy.NextAsked != LastApplied || _loan is not null)
         {
-            _hasStalled |= _copy.HasStalled;
-            PassOn(digest);
+            return;
+        }
+
+        StateToHash work = _copy.Take(new LogPosition(LastApplied, _log.TermAt(LastApplied)), _now);
+        if (!work.IsFrozen && _lends)
+        {
+            Lend(work);
+        }
+        else if (work.IsFrozen && _hasHelpfulHost && (_lends || work.Snapshot.EstimatedBytes >= OwnCopy.LargeState))
+        {
+            _snapshotWork.Add(work);
+        }
+        else
+        {
+            work.Run();
+            PassOn(_copy.Keep(work, TimeSpan.Zero, _now));
         }
     }
 
-    private void OnHashed(StateToHash work)
+    /// <param name="took">How long the work has had the state.</param>
+    private void OnHashed(StateToHash work, TimeSpan took)
     {
-        PassOn(_copy!.Keep(work.Digest, work.Failure, _now));
+        PassOn(_copy!.Keep(work, took, _now));
         if (IsAsleep && Role != Role.Leader)
         {
             // The digest needs a reply to ride on.
@@ -218,7 +242,12 @@ public partial class RaftNode
     {
         if (Role == Role.Leader)
         {
-            _rounds!.Find(digest.Index)?.Add(Id, digest);
+            if (_rounds!.Find(digest.Index) is { } round)
+            {
+                // The followers may take as long as this node has.
+                round.Add(Id, digest);
+                round.Deadline = DigestDeadline;
+            }
         }
         else if (_owedDigests.Length < CopyDigest.MaxInFlight && !_owedDigests.Any(owed => owed.Index == digest.Index))
         {
@@ -289,20 +318,6 @@ public partial class RaftNode
                     ? null
                     : new CopyNote { Asked = asked, Finding = finding, Order = finding is null ? CopyOrder.Continue : OrderFor(peer.Id) };
             }
-        }
-    }
-
-    /// <summary>All nodes hash a large state at the same moment, so the silence meanwhile is no reason for an election. A late timer breaks no rule.</summary>
-    private void ForgiveStall()
-    {
-        _hasStalled = false;
-        if (Role == Role.Leader)
-        {
-            Array.ForEach(_peers, peer => peer.Contacted(_now, 0));
-        }
-        else if (!IsAsleep)
-        {
-            ResetElectionTimer();
         }
     }
 }

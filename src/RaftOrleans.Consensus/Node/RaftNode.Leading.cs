@@ -32,7 +32,7 @@ public partial class RaftNode
         {
             RefuseProposal(proposal, ProposalAnswer.NotLeader(Leader), "this node does not lead");
         }
-        else if (_uncommittedBytes + _heldBytes is var bytes and > 0 && bytes + command.Length > _options.MaxUncommittedBytes)
+        else if (_uncommittedBytes + _heldBytes + _unappliedBytes is var bytes and > 0 && bytes + command.Length > _options.MaxUncommittedBytes)
         {
             RefuseProposal(proposal, ProposalAnswer.Busy(Id), IsTracing ? $"{bytes} bytes are uncommitted" : "");
         }

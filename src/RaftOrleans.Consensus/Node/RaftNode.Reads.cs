@@ -40,7 +40,7 @@ public partial class RaftNode
         };
         if (request.Consistency == ReadConsistency.Stale || IsFreshEnough(request))
         {
-            AnswerRead(read, request.Query);
+            AnswerFromOwnState(pending);
         }
         else if (request.Consistency == ReadConsistency.Session)
         {
@@ -243,25 +243,35 @@ public partial class RaftNode
         {
             if (_rules.MayAnswerRead(read.Index, LastApplied))
             {
-                AnswerRead(read.Number, read.Query);
+                AnswerFromOwnState(read);
             }
         }
 
         _confirmedReads.RemoveAll(read => _rules.MayAnswerRead(read.Index, LastApplied));
     }
 
-    private void AnswerRead(long read, ReadOnlyMemory<byte> query)
+    private void AnswerFromOwnState(PendingRead read)
     {
-        try
+        if (_lends)
         {
-            _readAnswers.Add((read, new ReadAnswer(ReadOutcome.Answered, LastApplied, _state.Machine.Query(query), Leader)));
+            QueueQuery(read);
         }
-        catch (Exception error)
+        else
         {
-            // A query changes nothing, so the node can continue whatever was thrown.
-            string failure = MachineFailures.Describe(error);
+            AnswerRead(read.Number, _state.Query(read.Query));
+        }
+    }
+
+    private void AnswerRead(long read, QueryResult result)
+    {
+        if (result.Failure is { } failure)
+        {
             Trace(TraceKind.ReadRefused, reason: $"the state machine threw {failure}");
             _readAnswers.Add((read, new ReadAnswer(ReadOutcome.Failed, LastApplied, Encoding.UTF8.GetBytes(failure), Leader)));
+        }
+        else
+        {
+            _readAnswers.Add((read, new ReadAnswer(ReadOutcome.Answered, LastApplied, result.Answer, Leader)));
         }
     }
 

@@ -40,7 +40,7 @@ public partial class RaftNode
         }
         else if (work == _installing)
         {
-            Install(_installing);
+            OnRead(_installing);
         }
         else if (work == _taking)
         {
@@ -48,7 +48,7 @@ public partial class RaftNode
         }
         else if (work is StateToHash hashed)
         {
-            OnHashed(hashed);
+            OnHashed(hashed, TimeSpan.Zero);
         }
     }
 
@@ -79,7 +79,8 @@ public partial class RaftNode
         long committed = CommitIndex;
         _snapshot = snapshot;
         _bytesSinceSnapshot = 0;
-        CommitIndex = snapshot.Last.Index;
+        (_unappliedBytes, _countedIndex) = (0, 0);
+        CommitIndex = Math.Max(committed, snapshot.Last.Index);
         LastApplied = snapshot.Last.Index;
         if (_rules.KeepsLogAfter(_log, snapshot.Last))
         {
@@ -164,10 +165,23 @@ public partial class RaftNode
         {
             _snapshotWork.Add(_installing);
         }
-        else
+        else if (!_lends || _state.IsFreezable)
         {
             _installing.Run();
-            Install(_installing);
+            OnRead(_installing);
+        }
+    }
+
+    /// <summary>A node that lends its state installs the snapshot when it has the state.</summary>
+    private void OnRead(SnapshotToInstall work)
+    {
+        if (_lends)
+        {
+            work.IsWaitingForState = true;
+        }
+        else
+        {
+            Install(work);
         }
     }
 
@@ -182,7 +196,7 @@ public partial class RaftNode
             : $"no snapshot of term {piece.Term} ends at {piece.Last} with the membership of entry {piece.MembershipIndex}";
     }
 
-    /// <summary>Installs a leader's snapshot that has been read, unless newer entries have arrived meanwhile.</summary>
+    /// <summary>Installs a leader's snapshot that has been read, unless newer entries have arrived meanwhile and the state is still the old one.</summary>
     private void Install(SnapshotToInstall work)
     {
         _installing = null;
@@ -195,8 +209,14 @@ public partial class RaftNode
             return;
         }
 
-        if (snapshot.Last.Index > CommitIndex)
+        if (snapshot.Last.Index > CommitIndex || !_state.IsFreezable)
         {
+            // A node that had the entries all along may have been elected meanwhile.
+            for (long index = CommitIndex + 1; Role == Role.Leader && index <= Math.Min(snapshot.Last.Index, _log.LastIndex); index++)
+            {
+                _uncommittedBytes -= _log[index].Command.Length;
+            }
+
             _state.Use(state);
             TakeOver(snapshot);
             (_reading, _writing) = (default, default);
@@ -230,7 +250,7 @@ public partial class RaftNode
     private void AnswerPiece(InstallSnapshot piece, long received, bool isInstalled, long ticket) =>
         SendAfter(ticket, new InstallSnapshotReply(Id, piece.From, Term, piece.Last, received, isInstalled, piece.Round));
 
-    /// <summary>Sends the next piece if the rate and the last acknowledgement allow it. Returns whether it has sent data.</summary>
+    /// <summary>Sends the next piece if the rate and the last acknowledgement allow it. Returns whether that replaces a heartbeat.</summary>
     private bool TrySendPiece(Progress peer)
     {
         SnapshotTransfer transfer = peer.Transfer!;
@@ -271,7 +291,8 @@ public partial class RaftNode
 
         transfer.DataRound = _round;
         peer.SentBesideLog(peer.SentCommit, _round);
-        return true;
+        bool isSilent = transfer.IsStalled && _now - peer.LastContact > _options.HeartbeatInterval;
+        return !isSilent || !LaterRules.SendsHeartbeatsBesidePieces();
     }
 
     private int NextPieceBytes(SnapshotTransfer transfer) =>

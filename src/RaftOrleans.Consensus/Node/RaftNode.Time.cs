@@ -15,7 +15,7 @@ public partial class RaftNode
     {
         // Sessions go by the highest timestamp. In a log of an earlier version, that need not be the last one.
         TimeSpan latest = _state.Clock;
-        bool hasSessions = _state.Sessions > 0;
+        bool hasSessions = Sessions > 0;
         for (long index = Math.Max(LastApplied + 1, _log.FirstIndex); index <= _log.LastIndex; index++)
         {
             LogEntry entry = _log[index];

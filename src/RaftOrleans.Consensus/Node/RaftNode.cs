@@ -105,7 +105,17 @@ public partial class RaftNode
     private CopyFinding? _finding; // the difference that the group reports
     private TimeSpan _differedAt; // when the node last learned of a difference
     private TimeSpan _repairedAt = -CopyVerdicts.ComesBackWithin; // when it last learned that a node is replaced for its copy
-    private bool _hasStalled; // whether a digest has taken long since the last input
+    private long _describedIndex; // leader: the last entry that was checked for a new kind of command
+
+    // ---- Lending the state ------------------------------------------------------------------------------------------
+    private bool _lends; // whether the host does all work on the state
+    private StateLoan? _loan; // the work that has the state now
+    private bool _isLoanOver; // whether the host has reported its end
+    private int _sessionsBeforeLoan;
+    private TimeSpan _restUntil; // no snapshot is due before
+    private long _unappliedBytes; // of committed commands up to _countedIndex that wait for the state machine
+    private long _countedIndex;
+    private readonly Queue<WaitingQuery> _queries = new(); // they wait for the state machine, in order
 
     // ---- Waiting callers --------------------------------------------------------------------------------------------
     private readonly PendingProposals _proposals = new();
@@ -131,6 +141,7 @@ public partial class RaftNode
     private readonly List<(long, ReadAnswer)> _readAnswers = [];
     private readonly List<SnapshotWork> _snapshotWork = [];
     private readonly List<TraceEvent> _trace = [];
+    private StateLoan? _newLoan;
     private Snapshot? _installed; // a leader's snapshot that has replaced the state
     private bool _hasMoreToApply; // whether the last call of Collect left committed entries for the next
 
@@ -248,7 +259,7 @@ public partial class RaftNode
     public IStateMachine StateMachine => _state.Machine;
 
     /// <summary>The number of client sessions.</summary>
-    public int Sessions => _state.Sessions;
+    public int Sessions => _loan is null ? _state.Sessions : _sessionsBeforeLoan;
 
     /// <summary>The options in force.</summary>
     public RaftOptions Options => _options;

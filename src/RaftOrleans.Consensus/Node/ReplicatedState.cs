@@ -36,15 +36,27 @@ internal sealed class ReplicatedState(IStateMachine machine, SafetyRules rules)
         }
     }
 
+    public QueryResult Query(ReadOnlyMemory<byte> query)
+    {
+        try
+        {
+            return new QueryResult(Machine.Query(query), null);
+        }
+        catch (Exception error)
+        {
+            // A query changes nothing, so the node can continue whatever was thrown.
+            return new QueryResult(default, MachineFailures.Describe(error));
+        }
+    }
+
     /// <summary>Whether <see cref="Freeze"/> and <see cref="Use"/> take the same time for any size of the state.</summary>
     public bool IsFreezable => _freezable is not null;
 
     /// <summary>A view of the whole state as it is now. Equal states are written as equal bytes.</summary>
-    public IStateView Freeze()
-    {
-        ClientSessions sessions = rules.SnapshotHoldsSessions() ? _sessions : new ClientSessions(rules);
-        return new FrozenState(Codec.Encode(sessions, SessionsCodec.Write), _freezable is null ? Write() : new SizedView(_freezable.Freeze()));
-    }
+    public IStateView Freeze() => new FrozenState(WriteSessions(), _freezable is null ? Write() : new SizedView(_freezable.Freeze()));
+
+    /// <summary>A view that writes the same bytes from the state itself, so the state must not change until then.</summary>
+    public IStateView Unfrozen() => new UnfrozenState(this);
 
     /// <summary>Reads a whole state. With a freezable state machine any thread may do that while this state changes.</summary>
     /// <exception cref="FormatException">The sessions are malformed.</exception>
@@ -112,6 +124,8 @@ internal sealed class ReplicatedState(IStateMachine machine, SafetyRules rules)
             }
         }
     }
+
+    private ReadOnlyMemory<byte> WriteSessions() => Codec.Encode(rules.SnapshotHoldsSessions() ? _sessions : new ClientSessions(rules), SessionsCodec.Write);
 
     private SnapshotBytes Write()
     {
@@ -202,7 +216,23 @@ internal sealed class ReplicatedState(IStateMachine machine, SafetyRules rules)
         _sessions.Remember(common, id.Time, (byte[])[.. owner, .. answer.Span]);
         return AppliedResult.Of(answer);
     }
+
+    private sealed class UnfrozenState(ReplicatedState state) : IStateView
+    {
+        public long EstimatedBytes => 0;
+
+        public void Write(Stream output)
+        {
+            output.Write(state.WriteSessions().Span);
+
+            // The state machine gets a stream of its own, which it may close or measure.
+            state.Write().Write(output);
+        }
+    }
 }
+
+/// <param name="Failure">What the state machine threw, or null.</param>
+internal readonly record struct QueryResult(ReadOnlyMemory<byte> Answer, string? Failure);
 
 /// <summary>A whole state that was read from a snapshot and is not in use yet.</summary>
 internal sealed record ReadState(TimeSpan Clock, List<ClientSession> Sessions, IStateView? Machine);

@@ -299,6 +299,9 @@ public class SafetyRules
     /// <param name="sentBefore">The bytes that it has sent since the follower last made progress.</param>
     internal virtual bool MaySendAgain(long bytes, long sentBefore) => bytes <= Retries.MaxProbeBytes && sentBefore + bytes <= Retries.FreeBytes;
 
+    /// <summary>Whether a silent follower gets heartbeats beside the pieces of a snapshot. It answers no pieces while it reads the snapshot.</summary>
+    internal virtual bool SendsHeartbeatsBesidePieces() => true;
+
     /// <summary>
     /// Whether answering a candidate restarts the voter's own election timer: only if the vote is given (paper, section 5.2, figure 2,
     /// 'Rules for Servers'). Otherwise a candidate that cannot win would keep others from standing.

@@ -175,6 +175,9 @@ internal sealed class SnapshotWriter(bool mustKeep) : OneWayStream
     {
         _bytes.Add(_chunk.AsMemory(0, _used));
         _chunk = [];
+
+        // Afterwards several threads may use the bytes, which must then only be read.
+        _ = _bytes.Checksum;
         return _bytes;
     }
 

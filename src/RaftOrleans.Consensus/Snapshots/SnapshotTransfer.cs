@@ -116,10 +116,17 @@ internal sealed class SnapshotToSend(Snapshot snapshot) : SnapshotWork(snapshot)
 
     public override bool WillBeWritten => false;
 
-    public override void Run() => Bytes = Snapshot.ToBytes();
+    public override void Run()
+    {
+        SnapshotBytes bytes = Snapshot.ToBytes();
+
+        // Each piece names the checksum, and its first use reads all bytes.
+        _ = bytes.Checksum;
+        Bytes = bytes;
+    }
 }
 
-/// <summary>Turns the frozen state of an application into bytes, before the node compacts its log.</summary>
+/// <summary>Turns a frozen or lent state into bytes, before the node compacts its log.</summary>
 internal sealed class SnapshotToTake(Snapshot snapshot, long coveredBytes, long trailing) : SnapshotWork(snapshot)
 {
     /// <summary>Bytes of the commands between the last snapshot and this one.</summary>
@@ -155,6 +162,9 @@ internal sealed class SnapshotToInstall(Snapshot snapshot, ReplicatedState state
     public InstallSnapshot Piece { get; } = piece;
 
     public ReadState? State { get; private set; }
+
+    /// <summary>Whether the work is done, and the node has lent the state that it replaces.</summary>
+    public bool IsWaitingForState { get; set; }
 
     /// <summary>Why the snapshot cannot be read, or null.</summary>
     public string? Damage { get; private set; }

@@ -29,8 +29,8 @@ public interface IStateMachine
 }
 
 /// <summary>
-/// A state machine that can freeze its state at once. A node then takes and installs snapshots beside its other work. With other state
-/// machines it must write and read the whole state in between, and a large state delays its heartbeats.
+/// A state machine that can freeze its state at once. A node then takes and installs snapshots while it applies commands. With other state
+/// machines, commands and queries wait while the whole state is written or read.
 /// </summary>
 public interface IFreezableStateMachine : IStateMachine
 {

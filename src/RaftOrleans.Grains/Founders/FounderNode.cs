@@ -135,10 +135,10 @@ internal sealed partial class FounderNode(
 
         LogFailed(_logger, environment.Id, error);
         bool differs = NodeStatuses.StopOf(error) == NodeStop.CopyDiffers;
-        Snapshot? evidence = differs ? process.Core?.TryWriteState() : null;
+        Task<Snapshot?>? evidence = differs ? process.WriteLastStateAsync() : null;
         (_process, _failure) = (null, error);
         process.End();
-        _storageIdle = differs ? HandOverAsync(environment, process.StorageIdle, evidence) : process.StorageIdle;
+        _storageIdle = evidence is null ? process.StorageIdle : HandOverAsync(environment, process.StorageIdle, evidence);
 
         // What is damaged, and a state machine that fails, would fail again.
         if (isDisk && error is not StorageDamagedException)
@@ -147,12 +147,12 @@ internal sealed partial class FounderNode(
         }
     }
 
-    private async Task HandOverAsync(NodeEnvironment environment, Task earlier, Snapshot? state)
+    private async Task HandOverAsync(NodeEnvironment environment, Task earlier, Task<Snapshot?> state)
     {
         try
         {
             await earlier;
-            await Evidence.KeepAsync(FounderGroup.GroupName, state, group => DiskOf(group, environment.Id));
+            await Evidence.KeepAsync(FounderGroup.GroupName, await state, group => DiskOf(group, environment.Id));
             (string files, string kept) = Evidence.NamesOf(FounderGroup.GroupName);
             _logger.LogEvidenceKept(FounderGroup.GroupName, environment.Id, files, kept);
             Differs?.Invoke(environment.Id);

@@ -3,9 +3,6 @@ namespace RaftOrleans.Grains;
 /// <content>Its disk.</content>
 internal sealed partial class NodeProcess
 {
-    /// <summary>From this size on, in bytes, a state takes long enough to need a thread of its own.</summary>
-    private const int LargeState = 1 << 20;
-
     private StorageBatch _toWrite = new();
     private StorageBatch _spare = new();
 
@@ -30,8 +27,6 @@ internal sealed partial class NodeProcess
 
     protected override void Prepare(Snapshot snapshot, Action prepared) => MindStorage(PrepareAsync(snapshot, prepared));
 
-    protected override void Begin(SnapshotWork work) => _ = WorkAsync(work);
-
     private async Task OpenAsync(Task earlier)
     {
         try
@@ -54,7 +49,7 @@ internal sealed partial class NodeProcess
             ulong seed = DeterministicRandom.Derive(environment.Seed, (ulong)_storage.Incarnation);
             TimeSpan now = environment.LocalClock.Now;
             RaftNode Build() => new(environment.Id, environment.Founders, environment.Group.Options, state, machine, seed, now) { IsTracing = true };
-            RaftNode core = state.Snapshot is { } snapshot ? await AsideAsync(snapshot.EstimatedBytes, Build) : Build();
+            RaftNode core = state is { Snapshot: null, Entries.Count: 0 } ? Build() : await BackgroundWork.StartAsync(state.Snapshot?.EstimatedBytes ?? 0, Build);
             if (HasEnded)
             {
                 return;
@@ -146,35 +141,6 @@ internal sealed partial class NodeProcess
             prepared();
         }
     }
-
-    private async Task WorkAsync(SnapshotWork work)
-    {
-        try
-        {
-            await AsideAsync(work.Snapshot.EstimatedBytes, () =>
-            {
-                work.Run();
-                return true;
-            });
-        }
-        catch (Exception error)
-        {
-            Failed("snapshot", error, isDisk: false);
-            return;
-        }
-
-        if (!HasEnded)
-        {
-            WorkDone(work);
-        }
-    }
-
-    /// <summary>Does something with a state on another thread.</summary>
-    private static Task<T> AsideAsync<T>(long bytes, Func<T> work) => Task.Factory.StartNew(
-        work,
-        CancellationToken.None,
-        bytes < LargeState ? TaskCreationOptions.DenyChildAttach : TaskCreationOptions.LongRunning,
-        TaskScheduler.Default);
 
     /// <summary>The disk is not idle before this has ended.</summary>
     private void MindStorage(Task work) => _snapshotStorage = _snapshotStorage.IsCompleted ? work : Task.WhenAll(_snapshotStorage, work);

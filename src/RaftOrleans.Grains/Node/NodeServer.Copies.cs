@@ -9,7 +9,7 @@ internal sealed partial class NodeServer
         : (_id, NodeStop.None, _process?.Core is { } core ? core.CopyDifference ?? core.SnapshotFailure : null);
 
     /// <param name="state">The applied state of the node, or null.</param>
-    private async Task HandOverAsync(Snapshot? state)
+    private async Task HandOverAsync(Task<Snapshot?> state)
     {
         (NodeId stopped, object attempt) = (_id, _handOver = new object());
         bool isKept = false;
@@ -37,9 +37,9 @@ internal sealed partial class NodeServer
         }
     }
 
-    private async Task KeepEvidenceAsync(Task earlier, Snapshot? state)
+    private async Task KeepEvidenceAsync(Task earlier, Task<Snapshot?> state)
     {
         await earlier;
-        await Evidence.KeepAsync(_group, state, PlainDiskOf);
+        await Evidence.KeepAsync(_group, await state, PlainDiskOf);
     }
 }

@@ -290,7 +290,7 @@ internal sealed partial class NodeServer
         }
 
         _stop = NodeStatuses.StopOf(error);
-        Snapshot? evidence = _stop == NodeStop.CopyDiffers ? process.Core?.TryWriteState() : null;
+        Task<Snapshot?>? evidence = _stop == NodeStop.CopyDiffers ? process.WriteLastStateAsync() : null;
         EndProcess(NodeState.Failed);
         _failure = error is StorageDamagedException ? $"its disk is damaged: {error.Message}" : error.Message;
         _reporter.ReportProcessAsync("Failed", _id, _failure).Ignore();
@@ -320,7 +320,7 @@ internal sealed partial class NodeServer
             LogWithoutDisk(_group, _id, error.Message);
         }
 
-        if (_stop == NodeStop.CopyDiffers)
+        if (evidence is not null)
         {
             HandOverAsync(evidence).Ignore();
         }

@@ -221,9 +221,10 @@ internal sealed partial class NodeServer
         if (_process is { } process)
         {
             RaftNode core = process.Core ?? throw NotRunning();
+            IStateMachine machine = core.IsStateLent ? _machines.Create(_environment!.Group.StateMachine) : core.StateMachine;
             for (long index = Math.Max(from, core.Log.FirstIndex); index <= core.Log.LastIndex && lines.Count < count; index++)
             {
-                lines.Add(LogLines.Of(core.Log[index], core.StateMachine, index <= core.CommitIndex));
+                lines.Add(LogLines.Of(core.Log[index], machine, index <= core.CommitIndex));
             }
         }
         else if ((_state is NodeState.Crashed or NodeState.Failed) && _environment is { } environment)

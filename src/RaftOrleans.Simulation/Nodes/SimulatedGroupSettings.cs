@@ -27,7 +27,16 @@ public sealed record SimulatedGroupSettings
     /// <summary>Whether its disks are write-ahead logs over simulated files, as in a silo; default false.</summary>
     public bool HasLogs { get; init; }
 
-    /// <summary>Makes such a disk.</summary>
+    /// <summary>
+    /// The maximum time for writing or reading a whole state; default zero. Above zero, some commands and queries take time too, and nodes lend their
+    /// states for all this work, as in a silo.
+    /// </summary>
+    public TimeSpan StateTime { get; init; }
+
+    /// <summary>Whether a state that takes time may be frozen, if its state machine can do that.</summary>
+    internal bool MayFreeze { get; init; } = true;
+
+    /// <summary>Makes a disk of a silo.</summary>
     internal Func<ISiloDisk> NewDisk { get; init; } = static () => new SimulatedLog();
 
     /// <summary>

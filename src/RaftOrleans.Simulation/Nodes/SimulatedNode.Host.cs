@@ -8,19 +8,21 @@ public sealed partial class SimulatedNode
         or NullReferenceException or KeyNotFoundException or FormatException or ArithmeticException or InvalidDataException;
 
     /// <summary>Whether a state machine is one of this project that watches a class of the user, or stands in for one. A test then judges its states.</summary>
-    private static bool IsWatched(IStateMachine machine) => machine.GetType().Assembly == typeof(SimulatedNode).Assembly;
+    private static bool IsWatched(IStateMachine machine) => TypeOf(machine).Assembly == typeof(SimulatedNode).Assembly;
 
     /// <summary>Whether a state machine may throw anything.</summary>
-    private static bool IsOfApplication(IStateMachine machine) => !IsWatched(machine) && machine.GetType().Assembly != typeof(RaftNode).Assembly;
+    private static bool IsOfApplication(IStateMachine machine) => !IsWatched(machine) && TypeOf(machine).Assembly != typeof(RaftNode).Assembly;
 
-    private sealed class Host(SimulatedNode server) : NodeHost(server._clock, server._group.Settings.Host)
+    private static Type TypeOf(IStateMachine machine) => (machine is TimedMachine timed ? timed.Inner : machine).GetType();
+
+    private sealed partial class Host(SimulatedNode server) : NodeHost(server._clock, server._group.Settings.Host)
     {
         /// <summary>Most waiting inputs that share a turn.</summary>
         private const int MostInBatch = 8;
 
         private DeterministicRandom? _batches;
 
-        protected override TimeSpan StepTime => server.StepTime;
+        protected override TimeSpan StepTime => IsStalled ? _stalledUntil - server._world.Now + server.StepTime : server.StepTime;
 
         /// <summary>As in a silo, where the disk is that of a silo.</summary>
         protected override bool WritesSnapshotsBeside => server._disk.IsLog;
@@ -32,6 +34,7 @@ public sealed partial class SimulatedNode
 
         public void Start(RaftNode core, StepCause cause)
         {
+            (_accounted, _stalledUntil) = (server._stateWork?.Clock ?? TimeSpan.Zero, TimeSpan.Zero);
             Start(core);
             server._world.Log.Note(server.Id, "start");
             server._group.OnStarted(core);
@@ -66,6 +69,8 @@ public sealed partial class SimulatedNode
 
         protected override void Stepped(NodeOutput output, StepCause cause)
         {
+            StallForWorkInTurn();
+
             // An input that had to wait stands in the log of events without its message.
             Message? message = cause.What == "receive" ? cause.Message : null;
             server._world.Log.Step(server, cause.What, message, output);
@@ -97,21 +102,6 @@ public sealed partial class SimulatedNode
             prepared();
         });
 
-        protected override void Begin(SnapshotWork work) => InThisLife(() =>
-        {
-            try
-            {
-                work.Run();
-            }
-            catch (Exception error) when (IsOfNode(error))
-            {
-                Failed("snapshot", error, isDisk: false);
-                return;
-            }
-
-            WorkDone(work);
-        });
-
         protected override void Forget() => server._disk.Forget();
 
         protected override void Send(List<Message> messages)
@@ -127,7 +117,7 @@ public sealed partial class SimulatedNode
 
         protected override int NextBatch(int waiting)
         {
-            if (WaitsForDisk)
+            if (WaitsForDisk || IsStalled)
             {
                 return 1;
             }

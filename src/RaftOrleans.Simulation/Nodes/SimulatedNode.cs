@@ -15,6 +15,9 @@ public sealed partial class SimulatedNode
     private TimeSpan _timerFor = TimeSpan.MaxValue;
     private TimeSpan _timerAt = TimeSpan.MaxValue;
     private SimulatedDisk _disk;
+
+    /// <summary>Null where work on the state takes no time.</summary>
+    private StateWork? _stateWork;
     private long _starts;
     private bool _hasStarted;
 
@@ -92,6 +95,9 @@ public sealed partial class SimulatedNode
             ? _world.SeedFor(RandomPurpose.Node, (_group.Number << 16) + Id.Number, ++_starts)
             : _world.SeedFor(RandomPurpose.Node, _group.Number << 16);
         IStateMachine machine = settings.StateMachine();
+        _stateWork = settings.StateTime <= TimeSpan.Zero || settings.Guest is not null ? null : new StateWork(
+            _world.RandomFor(RandomPurpose.StateWork, _group.Number, (Lives << 16) + Id.Number), settings.StateTime, settings.Options.HeartbeatInterval / 2);
+        machine = _stateWork is null ? machine : TimedMachine.Of(machine, _stateWork, settings.MayFreeze);
         RaftNode core;
         try
         {
@@ -100,7 +106,7 @@ public sealed partial class SimulatedNode
                 : new RaftNode(Id, _founders, settings.Options, _disk.Durable, machine, seed, _clock.Now, settings.Rules);
             core.IsTracing = _group.IsTracing;
             core.LaterRules = _world.Options.Revision == 0 ? EarlierRules.Instance : core.LaterRules;
-            if (_disk.IsLog)
+            if (_disk.IsLog || _stateWork is not null)
             {
                 core.LeaveSnapshotWorkToHost(_clock.Now);
             }

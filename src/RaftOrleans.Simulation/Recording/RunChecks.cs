@@ -39,6 +39,7 @@ internal static class RunChecks
             ?? WhyNot(nameof(plan.ThinkTime), plan.ThinkTime, tick, MaxDuration)
             ?? WhyNot(nameof(plan.Patience), plan.Patience, tick, MaxDuration)
             ?? WhyNot(nameof(plan.SessionTimeout), plan.SessionTimeout, tick, MaxDuration)
+            ?? WhyNot(nameof(plan.StateTime), plan.StateTime, TimeSpan.Zero, MaxDuration)
             ?? WhyNot(plan.World)
             ?? FirstOf(plan.Options.Validate())
             ?? (plan.Schedule is { } schedule ? First(schedule, WhyNot)

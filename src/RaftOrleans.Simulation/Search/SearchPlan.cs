@@ -1,4 +1,5 @@
 using System.Numerics;
+using System.Text.Json.Serialization;
 
 namespace RaftOrleans.Simulation;
 
@@ -61,6 +62,10 @@ public sealed record SearchPlan
     /// Otherwise they are models, which can also lie and rot.
     /// </summary>
     public bool HasLogs { get; init; }
+
+    /// <summary>The maximum time for writing or reading a whole state; see <see cref="SimulatedGroupSettings.StateTime"/>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public TimeSpan StateTime { get; init; }
 
     /// <summary>
     /// The faults that happen; null for drawn ones. <see cref="FaultKinds.YoungLeaders"/> and first clock drifts are extra.
@@ -126,6 +131,10 @@ public sealed record SearchPlan
     internal SearchPlan For(BrokenRule? broken) =>
         broken is { Number: >= 1 and <= LastEarlierBug } ? this with { World = World with { Revision = 0 } } : this;
 
+    /// <summary>Every eighth seed has a state that takes longer to write than an election timeout.</summary>
+    internal SearchPlan WithDrawnStateTime() =>
+        Seed % 8 == 6 ? this with { StateTime = Options.ElectionTimeoutMax * (2 + (2 * RandomFor(Seed, Part.StateTime).NextDouble())) } : this;
+
     /// <summary>The same run with other kinds of faults.</summary>
     /// <param name="faults">The kinds, within Raft's model or beyond it.</param>
     public SearchPlan WithFaults(FaultKinds faults)
@@ -152,6 +161,7 @@ public sealed record SearchPlan
         LeaseReads = 0,
         Sessions = 0,
         HasLogs = false,
+        StateTime = TimeSpan.Zero,
     };
 
     /// <summary>Draws each kind's moments independently; seven kinds together come as often as <see cref="FaultInterval"/> says.</summary>
@@ -262,5 +272,6 @@ public sealed record SearchPlan
         Disks = 15,
         Sleep = 16,
         MaySleep = 17,
+        StateTime = 30,
     }
 }

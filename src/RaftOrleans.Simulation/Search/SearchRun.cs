@@ -110,6 +110,11 @@ public static class SearchRun
             Require(() => HaveConverged(group, faults.Stuck), patience, "the nodes have not come to agree");
         }
 
+        if (dead is null && plan.StateTime > TimeSpan.Zero && (plan.Faults & FaultKinds.Beyond) == FaultKinds.None)
+        {
+            dead = HeartbeatCheck.Run(world, group);
+        }
+
         if (maySleep && faults.Stuck.IsNone)
         {
             Require(

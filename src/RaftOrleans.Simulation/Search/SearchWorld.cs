@@ -58,6 +58,10 @@ public sealed class SearchWorld
             Rules = rules,
             Host = host,
             HasLogs = plan.HasLogs,
+            StateTime = plan.StateTime,
+
+            // Typed states cannot be frozen, so most runs treat their state like one.
+            MayFreeze = plan.Seed / 8 % 4 == 3,
             NewDisk = workload.NewDisk,
             StateMachine = workload.NewStateMachine,
             Guest = workload.Guest,

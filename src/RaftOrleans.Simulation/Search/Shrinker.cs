@@ -145,6 +145,7 @@ public sealed class Shrinker
     {
         RaftOptions plain = RaftOptions.Default;
         return (_plan.HasLogs && Try(_plan with { HasLogs = false }))
+            | (_plan.StateTime > TimeSpan.Zero && Try(_plan with { StateTime = TimeSpan.Zero }))
             | TryOptions(options => options with { PreVote = false })
             | TryOptions(options => options with { CheckQuorum = false })
             | TryOptions(options => options.Leases ? options : options with { LeaderStickiness = false })

@@ -203,6 +203,7 @@ public sealed record SwarmSearchOptions
     {
         SearchPlan plan = SearchPlan.Draw(seed);
         plan = Broken is null ? plan.WithDrawnDisks() : plan;
+        plan = Broken is null || !Broken.Host.KeepsStateWorkOutOfTurns() ? plan.WithDrawnStateTime() : plan;
         return Faults is { } faults ? plan.WithFaults(faults | (DrawsFaultsToo ? plan.Faults : FaultKinds.None)) : plan;
     }
 }

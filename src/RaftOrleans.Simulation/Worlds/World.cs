@@ -238,4 +238,5 @@ internal enum RandomPurpose
     BitRot = 8,
     Batch = 9,
     Watch = 10,
+    StateWork = 20,
 }

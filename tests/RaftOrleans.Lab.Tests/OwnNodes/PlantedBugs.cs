@@ -130,6 +130,7 @@ internal static class PlantedBugs
         [41] = Host,
         [42] = Host,
         [43] = "the laboratory does not see its state",
+        [44] = Snapshots,
     };
 
     private const string Members = "its members stay the same";

@@ -191,8 +191,12 @@ public class ComparedCopiesTests
     [Theory]
     [InlineData(141, 0xf6e77dc4684e5cb8)] // A node installs a snapshot that ends at the entry whose digest it owes.
     [InlineData(1399, 0x8fd249cd79c51eeb)]
-    public void Copies_that_agree_leave_a_run_as_it_was_in_versions_that_did_not_compare(long seed, ulong hash) =>
-        Assert.Equal(hash, SearchRun.Execute(new SwarmSearchOptions { Faults = FaultKinds.Sleep, DrawsFaultsToo = true }.PlanOf(seed)).EventHash);
+    public void Copies_that_agree_leave_a_run_as_it_was_in_versions_that_did_not_compare(long seed, ulong hash)
+    {
+        SearchPlan plan = new SwarmSearchOptions { Faults = FaultKinds.Sleep, DrawsFaultsToo = true }.PlanOf(seed);
+
+        Assert.Equal(hash, SearchRun.Execute(plan with { World = plan.World with { Revision = 0 } }).EventHash);
+    }
 
     [Fact]
     public void An_interval_of_zero_switches_the_comparison_off()

@@ -1,6 +1,5 @@
 using System.Buffers;
 using RaftOrleans.Consensus;
-using RaftOrleans.Lab.Contract;
 
 namespace RaftOrleans.Simulation.Tests.Copies;
 
@@ -47,24 +46,6 @@ public class CopyNoteTests
 
         Assert.Equal(TraceKind.MessageIgnored, Assert.Single(output.Trace).Kind);
         Assert.Empty(output.Messages);
-    }
-
-    [Theory]
-    [InlineData(0, true)]
-    [InlineData(1 << 20, false)]
-    public void The_time_that_a_large_digest_takes_starts_no_election(int padding, bool stands)
-    {
-        (NodeId leader, NodeId follower) = (NodeId.Of(1), NodeId.Of(2));
-        Tally machine = new(new TallyFaults { Padding = padding });
-        RaftNode node = new(follower, Membership.Of(leader, follower), RaftOptions.Default, PersistentState.Empty, machine, 1, default);
-        node.CompareCopies();
-        LogEntry[] entries = [new(1, 1, default, EntryKind.NoOp, default)];
-        node.Receive(new AppendEntries(leader, follower, 1, leader, default, entries, 1, 0) { Note = new CopyNote { Asked = [1] } }, default);
-        node.Collect(new NodeOutput());
-
-        node.Tick(TimeSpan.FromSeconds(2));
-
-        Assert.Equal(stands, node.Role != Role.Follower);
     }
 
     [Fact]

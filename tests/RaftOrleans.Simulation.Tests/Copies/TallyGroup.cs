@@ -13,7 +13,14 @@ internal sealed class TallyGroup
     private readonly TallyFaults[] _faults;
 
     /// <summary>Starts it. <c>create</c> gets the number of the start, from 1. With logs the host does the snapshot work, as in a silo.</summary>
-    public TallyGroup(RaftOptions? options = null, int nodes = 3, Func<int, TallyFaults, IStateMachine>? create = null, bool hasLogs = false, int padding = 0)
+    public TallyGroup(
+        RaftOptions? options = null,
+        int nodes = 3,
+        Func<int, TallyFaults, IStateMachine>? create = null,
+        bool hasLogs = false,
+        int padding = 0,
+        TimeSpan stateTime = default,
+        HostDuties? host = null)
     {
         int starts = 0;
         _faults = [.. Enumerable.Range(0, nodes).Select(_ => new TallyFaults { Padding = padding })];
@@ -24,6 +31,8 @@ internal sealed class TallyGroup
             Nodes = nodes,
             Options = options ?? RaftOptions.Default,
             HasLogs = hasLogs,
+            StateTime = stateTime,
+            Host = host ?? HostDuties.Standard,
             StateMachine = () => create(++starts, starts <= nodes ? _faults[starts - 1] : Later),
         };
         Group = World.CreateGroup(settings, group => group.Tracer = Trace.Add);
@@ -65,6 +74,7 @@ internal sealed class TallyGroup
     {
         ReadAnswer? answer = null;
         Group.Read(node.Id, Encoding.UTF8.GetBytes(query), ReadConsistency.Stale, given => answer = given);
+        Until(() => answer is not null);
         return answer!.Value;
     }
 

@@ -106,10 +106,11 @@ public sealed class SearchTests
     public void Every_broken_rule_is_found(int number, long seed)
     {
         BrokenRule rule = BrokenRule.Find($"{number}")!;
-        SearchResult broken = SearchRun.Execute(SearchPlan.Draw(seed), rule);
+        SearchPlan plan = new SwarmSearchOptions { Broken = rule }.PlanOf(seed);
+        SearchResult broken = SearchRun.Execute(plan, rule);
         Assert.True(broken.Violations.Count > 0, $"the search does not find '{rule.Broken}' with seed {seed}");
         Assert.Contains(broken.Violations[0].Property, rule.Oracles);
-        Assert.Empty(SearchRun.Execute(SearchPlan.Draw(seed)).Violations);
+        Assert.Empty(SearchRun.Execute(plan).Violations);
     }
 
     public static TheoryData<int, long> Kills => new()
@@ -157,6 +158,7 @@ public sealed class SearchTests
         { 41, 51 },
         { 42, 3 },
         { 43, 1 },
+        { 44, 6 },
     };
 
     [Fact]

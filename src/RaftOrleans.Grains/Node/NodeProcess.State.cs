@@ -1,0 +1,82 @@
+using System.Diagnostics;
+
+namespace RaftOrleans.Grains;
+
+/// <content>The work on its state, which runs outside its turns.</content>
+internal sealed partial class NodeProcess
+{
+    /// <summary>Real time, because the grains' clock may stand still in a test.</summary>
+    private static readonly Func<TimeSpan> WorkClock = static () => Stopwatch.GetElapsedTime(0);
+
+    private bool _isLoanRunning;
+    private TaskCompletionSource? _loanEnded;
+
+    protected override bool LendsState => true;
+
+    /// <summary>Writes the state of a process that is about to end, as evidence. Never fails.</summary>
+    /// <returns>Null if the state cannot be written.</returns>
+    public async Task<Snapshot?> WriteLastStateAsync()
+    {
+        if (Core is not { } core)
+        {
+            return null;
+        }
+
+        if (_isLoanRunning)
+        {
+            await (_loanEnded ??= new TaskCompletionSource()).Task;
+        }
+        else
+        {
+            // The caller ends the process first.
+            await Task.Yield();
+        }
+
+        return await BackgroundWork.StartAsync(BackgroundWork.LargeBytes, core.TryWriteState);
+    }
+
+    protected override void Begin(SnapshotWork work) => _ = WorkAsync(work);
+
+    protected override void Begin(StateLoan loan)
+    {
+        NodeTurns turns = _environment.Turns;
+        _isLoanRunning = true;
+        BackgroundWork.Start(loan.Bytes, () =>
+        {
+            loan.Run(WorkClock);
+            turns.Post(ran => OnLoanEnded((StateLoan)ran!), loan);
+        });
+    }
+
+    private void OnLoanEnded(StateLoan loan)
+    {
+        _isLoanRunning = false;
+        _loanEnded?.TrySetResult();
+        if (!HasEnded)
+        {
+            LoanDone(loan);
+        }
+    }
+
+    private async Task WorkAsync(SnapshotWork work)
+    {
+        try
+        {
+            await BackgroundWork.StartAsync(work.Snapshot.EstimatedBytes, () =>
+            {
+                work.Run();
+                return true;
+            });
+        }
+        catch (Exception error)
+        {
+            Failed("snapshot", error, isDisk: false);
+            return;
+        }
+
+        if (!HasEnded)
+        {
+            WorkDone(work);
+        }
+    }
+}

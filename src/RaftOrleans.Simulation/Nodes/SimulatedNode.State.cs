@@ -1,0 +1,74 @@
+namespace RaftOrleans.Simulation;
+
+/// <content>The time that work on its state takes. Work beside the node ends late; work in a turn keeps the process from all inputs.</content>
+public sealed partial class SimulatedNode
+{
+    private sealed partial class Host
+    {
+        /// <summary>How much of <see cref="StateWork.Clock"/> has had its effect.</summary>
+        private TimeSpan _accounted;
+        private TimeSpan _stalledUntil;
+
+        protected override bool LendsState => server._stateWork is not null;
+
+        private bool IsStalled => _stalledUntil > server._world.Now;
+
+        protected override void Begin(SnapshotWork work) => InThisLife(() =>
+        {
+            TimeSpan began = server._stateWork?.Clock ?? TimeSpan.Zero;
+            try
+            {
+                work.Run();
+            }
+            catch (Exception error) when (IsOfNode(error))
+            {
+                Failed("snapshot", error, isDisk: false);
+                return;
+            }
+
+            if (server._stateWork is { } time)
+            {
+                EndAfter(time.Clock - began, () => WorkDone(work));
+            }
+            else
+            {
+                WorkDone(work);
+            }
+        });
+
+        protected override void Begin(StateLoan loan)
+        {
+            StateWork time = server._stateWork!;
+            loan.Run(() => time.Clock);
+            time.IsLent = true;
+            EndAfter(loan.Took, () =>
+            {
+                time.IsLent = false;
+                LoanDone(loan);
+            });
+        }
+
+        /// <summary>Lets the time of work beside the node pass, unless the process ends first.</summary>
+        private void EndAfter(TimeSpan took, Action end)
+        {
+            RaftNode? core = Core;
+            _accounted += took;
+            server._world.After(took, () =>
+            {
+                if (Core == core)
+                {
+                    end();
+                }
+            });
+        }
+
+        private void StallForWorkInTurn()
+        {
+            if (server._stateWork is { } time && time.Clock > _accounted)
+            {
+                _stalledUntil = (IsStalled ? _stalledUntil : server._world.Now) + (time.Clock - _accounted);
+                _accounted = time.Clock;
+            }
+        }
+    }
+}
