@@ -6,157 +6,30 @@ namespace RaftOrleans;
 /// Sends commands to a group, each applied exactly once. Any number of callers share one client session, which opens with the first command
 /// and is replaced when it has expired.
 /// </summary>
-/// <param name="group">The group.</param>
-/// <param name="delay">Waits before another attempt to open a session; null for real time.</param>
-public sealed class GroupSession(IRaftGroup group, Func<TimeSpan, CancellationToken, Task>? delay = null) : IAsyncDisposable
+public sealed class GroupSession : IAsyncDisposable
 {
-    /// <summary>How long the session lives without a command. A later command opens another one.</summary>
-    private static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(10);
+    private readonly GroupClient? _client;
+    private readonly ForeignSession? _foreign;
 
-    private static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan CloseWithin = TimeSpan.FromSeconds(1);
+    /// <summary>Creates a session, which is not opened yet.</summary>
+    /// <param name="group">The group.</param>
+    /// <param name="delay">Waits between attempts if the group is simulated or a mock; null for real time.</param>
+    public GroupSession(IRaftGroup group, Func<TimeSpan, CancellationToken, Task>? delay = null)
+    {
+        _client = (group as IClientGroup)?.NewClient(new ClientOptions { Timeout = ClientOptions.NoTimeout });
+        _foreign = _client is null ? new ForeignSession(group, delay ?? Task.Delay) : null;
+    }
 
-    private readonly Func<TimeSpan, CancellationToken, Task> _delay = delay ?? Task.Delay;
-    private readonly AsyncGate _opening = new();
-    private volatile OpenedSession? _current;
-
-    /// <summary>Sends a command, again until its outcome is known.</summary>
+    /// <summary>Sends a command, again until its outcome is known. There is no time limit.</summary>
     /// <param name="command">The state machine's command.</param>
     /// <param name="cancellation">Ends the wait; the command may still be applied.</param>
     /// <returns>The answer of the state machine.</returns>
     /// <exception cref="OutcomeUnknownException">The session expired before the outcome was known.</exception>
+    /// <exception cref="RaftOverloadedException">100,000 commands already wait.</exception>
     /// <exception cref="LabException">The group rejects the command, because it is too large for instance.</exception>
-    public async Task<ReadOnlyMemory<byte>> SendAsync(ReadOnlyMemory<byte> command, CancellationToken cancellation = default)
-    {
-        while (true)
-        {
-            OpenedSession session = _current ?? await OpenAsync(cancellation);
-            long sequence = session.Begin(out long firstOutstanding);
-            try
-            {
-                if (await SendAsync(new SessionCommand(session.Id, sequence, firstOutstanding, command), cancellation) is { } answer)
-                {
-                    return answer.Result;
-                }
-            }
-            finally
-            {
-                session.End(sequence);
-            }
-
-            // The session had expired before, so nothing was applied, and another one may take the command.
-            Interlocked.CompareExchange(ref _current, null, session);
-        }
-    }
+    public Task<ReadOnlyMemory<byte>> SendAsync(ReadOnlyMemory<byte> command, CancellationToken cancellation = default) =>
+        _client?.SendAsync(command, cancellation) ?? _foreign!.SendAsync(command, cancellation);
 
     /// <summary>Closes the session, so that the group need not remember it until it expires.</summary>
-    public async ValueTask DisposeAsync()
-    {
-        try
-        {
-            if (_current is { } session)
-            {
-                await group.CloseSessionAsync(session.Id, CloseWithin);
-            }
-        }
-        catch (LabException)
-        {
-            // Then it expires.
-        }
-    }
-
-    /// <returns>The answer of the state machine; null if the session had expired, which certainly applied nothing.</returns>
-    private async Task<ProposalAnswer?> SendAsync(SessionCommand command, CancellationToken cancellation)
-    {
-        bool mayBeApplied = false;
-        while (true)
-        {
-            cancellation.ThrowIfCancellationRequested();
-            ProposalAnswer answer;
-            try
-            {
-                answer = await group.ProposeOnceAsync(command, cancellation: cancellation);
-            }
-            catch (LabException failure) when (failure.Reason is LabFailure.TimedOut or LabFailure.Unavailable)
-            {
-                // The silo that knows the group has just been lost. An attempt before may have reached the leader.
-                mayBeApplied = true;
-                await _delay(RetryAfter, cancellation);
-                continue;
-            }
-
-            switch (answer)
-            {
-                case { Outcome: ProposalOutcome.Applied }:
-                    return answer;
-                case { Outcome: ProposalOutcome.SessionExpired } when !mayBeApplied:
-                    return null;
-                case { Outcome: ProposalOutcome.SessionExpired } or { Outcome: ProposalOutcome.Unknown, Reason: not null }:
-                    throw new OutcomeUnknownException(group.Name, answer.Reason ?? LabGroupSessions.ExpiredWords(command.Session));
-                case { Outcome: ProposalOutcome.Refused }:
-                    throw new LabException(LabFailure.Conflict, $"group '{group.Name}' refused the command: {answer.Reason}");
-                default:
-                    mayBeApplied |= answer.Outcome == ProposalOutcome.Unknown;
-                    break;
-            }
-        }
-    }
-
-    private async Task<OpenedSession> OpenAsync(CancellationToken cancellation)
-    {
-        await _opening.EnterAsync(cancellation);
-        try
-        {
-            while (true)
-            {
-                try
-                {
-                    return _current ??= new OpenedSession(await group.OpenSessionAsync(Lifetime, cancellation: cancellation));
-                }
-                catch (LabException failure) when (failure.Reason is LabFailure.TimedOut or LabFailure.Unavailable or LabFailure.NotFound)
-                {
-                    // The group is not there yet, or has no leader.
-                    await _delay(RetryAfter, cancellation);
-                }
-            }
-        }
-        finally
-        {
-            _opening.Leave();
-        }
-    }
-
-    private sealed class OpenedSession(long id)
-    {
-        private readonly SortedSet<long> _outstanding = [];
-        private long _last;
-
-        public long Id => id;
-
-        public long Begin(out long firstOutstanding)
-        {
-            lock (_outstanding)
-            {
-                _outstanding.Add(++_last);
-                firstOutstanding = _outstanding.Min;
-                return _last;
-            }
-        }
-
-        public void End(long sequence)
-        {
-            lock (_outstanding)
-            {
-                _outstanding.Remove(sequence);
-            }
-        }
-    }
-}
-
-/// <summary>The command may have been applied or not, and the group cannot tell any more. Read the state to find out.</summary>
-public sealed class OutcomeUnknownException(string group, string reason)
-    : Exception($"group '{group}' may have applied the command or not: {reason}")
-{
-    /// <summary>The group.</summary>
-    public string Group { get; } = group;
+    public ValueTask DisposeAsync() => _client is null ? _foreign!.DisposeAsync() : new ValueTask(_client.CloseAsync());
 }

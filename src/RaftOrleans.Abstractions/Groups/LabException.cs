@@ -1,7 +1,7 @@
 namespace RaftOrleans.Lab;
 
 /// <summary>Something a person asked of the lab could not be done. The message says what, and what to do.</summary>
-public sealed class LabException : Exception
+public sealed class LabException : RaftException
 {
     /// <summary>Makes one.</summary>
     /// <param name="reason">Which kind of failure.</param>

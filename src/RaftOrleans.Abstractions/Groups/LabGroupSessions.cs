@@ -1,7 +1,10 @@
 namespace RaftOrleans.Lab;
 
 /// <summary>Client sessions (dissertation, 6.3). Repeating a session's request is safe, so these methods retry unknown outcomes.</summary>
-/// <remarks>Attempts take a growing share of the time: a silent leader costs an eighth. No clock is read, so any world will do.</remarks>
+/// <remarks>
+/// The groups of a cluster retry by themselves. For others, such as those behind the REST API, attempts take a growing share of the time, and no
+/// clock is read.
+/// </remarks>
 public static partial class LabGroupSessions
 {
     /// <summary>The default time for a request, in the world's time.</summary>
@@ -94,6 +97,11 @@ public static partial class LabGroupSessions
         IRaftGroup group, LeaderRequest request, TimeSpan? within, CancellationToken cancellation)
     {
         TimeSpan limit = within ?? DefaultWithin;
+        if (group is IClientGroup)
+        {
+            return (await group.RequestAsync(request, via: null, limit, cancellation), false);
+        }
+
         ProposalAnswer answer = default;
         bool wasUnknown = false;
         foreach (double share in Attempts)

@@ -23,16 +23,22 @@ public abstract record LeaderRequest
     public virtual int CommandSize() => 0;
 }
 
-/// <summary>Opens a client session; its number is the index in the answer (dissertation, section 6.3).</summary>
+/// <summary>Opens a client session (dissertation, section 6.3). <see cref="SessionOptions.NumberIn"/> reads its number from the answer.</summary>
 /// <param name="Timeout">How long the session lives without a sign of life; 1 ms to 1 day.</param>
 public sealed record OpenSessionRequest(TimeSpan Timeout) : LeaderRequest
 {
+    /// <inheritdoc cref="SessionOptions.Key"/>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long Key { get; init; }
+
     /// <inheritdoc/>
-    public override void Ask(RaftNode node, long number, TimeSpan now) => node.OpenSession(number, new SessionOptions(Timeout), now);
+    public override void Ask(RaftNode node, long number, TimeSpan now) => node.OpenSession(number, new SessionOptions(Timeout) { Key = Key }, now);
 
     /// <inheritdoc/>
     public override string? Validate() =>
-        new SessionOptions(Timeout).IsValid ? null : $"the session's timeout is {Timeout}, allowed is 1 ms to 1 day";
+        !new SessionOptions(Timeout).IsValid ? $"the session's timeout is {Timeout}, allowed is 1 ms to 1 day"
+        : Key is < 0 or > SessionOptions.MaxKey ? $"the session's key is {Key}; it must be 0 to 2^61"
+        : null;
 }
 
 /// <summary>A command of a session, which is applied once however often it comes (dissertation, section 6.3).</summary>

@@ -9,9 +9,13 @@ internal abstract partial class NodeHost
     /// <summary>Whether callers or inputs wait for the process.</summary>
     protected bool IsWaitedFor => _proposers.Count > 0 || _readers.Count > 0 || _inbox.Count > 0;
 
+    /// <summary>Who leads, as this node sees it; null if its process does not run.</summary>
+    public LeaderView? View => IsRunning ? new LeaderView(Core!.Leader, Core.Term, IsIdle: _proposers.Count == 0) : null;
+
     /// <summary>Proposes commands, which are answered one by one. The process has room for all of them or for none.</summary>
     /// <param name="limit">Most bytes of a command. The lab has told its callers which are too large; here one must only not stop the node.</param>
-    public void Propose(IProposer caller, ReadOnlySpan<ReadOnlyMemory<byte>> commands, int limit)
+    /// <param name="headers">The session or id of each command; empty if none has one.</param>
+    public void Propose(IProposer caller, ReadOnlySpan<ReadOnlyMemory<byte>> commands, int limit, ReadOnlySpan<CommandHeader> headers = default)
     {
         if (!HasRoom)
         {
@@ -29,9 +33,10 @@ internal abstract partial class NodeHost
         for (int number = 0; number < commands.Length; number++)
         {
             ReadOnlyMemory<byte> command = commands[number];
-            if (command.Length > limit)
+            CommandHeader header = headers.IsEmpty ? default : headers[number];
+            if (command.Length > limit || !header.IsValid)
             {
-                caller.Answer(number, ProposalAnswer.Refused(NodeId.None, $"a command may have {limit} bytes"));
+                caller.Answer(number, ProposalAnswer.Refused(NodeId.None, header.IsValid ? $"a command may have {limit} bytes" : "its numbers must begin with 1"));
             }
             else if (commands.Length > 1 && Core is { } core && !IsBusy)
             {
@@ -41,12 +46,12 @@ internal abstract partial class NodeHost
                     Took(cause);
                 }
 
-                core.Propose(_proposers.Add((caller, number, cause.What)), command, now);
+                Propose(core, _proposers.Add((caller, number, cause.What)), (command, header), now);
                 mustTurn = true;
             }
             else
             {
-                Ask(cause.What, caller, number, command, static (core, call, command, now) => core.Propose(call, command, now), command.Length);
+                Ask<(ReadOnlyMemory<byte>, CommandHeader)>(cause.What, caller, number, (command, header), Propose, command.Length);
             }
         }
 
@@ -89,6 +94,18 @@ internal abstract partial class NodeHost
             TraceEvents.Client,
             request.Query.Length);
         return true;
+    }
+
+    private static void Propose(RaftNode core, long call, (ReadOnlyMemory<byte> Command, CommandHeader Header) proposal, TimeSpan now)
+    {
+        if (proposal.Header.IsPlain)
+        {
+            core.Propose(call, proposal.Command, now);
+        }
+        else
+        {
+            core.ProposeOnce(call, proposal.Header.With(proposal.Command), now);
+        }
     }
 
     private void Ask<T>(string what, IProposer caller, int number, T argument, Action<RaftNode, long, T, TimeSpan> ask, long bytes)

@@ -48,4 +48,4 @@ public sealed class RemovedPropertiesAttribute(params string[] names) : Attribut
 /// or a node may be too old for the message.
 /// </summary>
 /// <param name="message">The message of the handler's exception, or the reason with its remedy.</param>
-public sealed class RaftCommandException(string message) : Exception(message);
+public sealed class RaftCommandException(string message) : RaftException(message);

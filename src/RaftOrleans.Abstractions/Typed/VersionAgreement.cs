@@ -46,7 +46,7 @@ internal sealed record VersionSurvey(IReadOnlyList<(NodeId Id, NodeWords? Words)
 }
 
 /// <summary>Asks the members of a typed group what they know, and writes what all of them know into the log.</summary>
-internal sealed class VersionAgreement(IRaftGroup group, TimeProvider time)
+internal sealed class VersionAgreement(GroupClient group)
 {
     private static readonly TimeSpan AnswerWithin = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(100);
@@ -72,7 +72,7 @@ internal sealed class VersionAgreement(IRaftGroup group, TimeProvider time)
                 }
                 else
                 {
-                    await Task.Delay(RetryAfter, time, cancellation);
+                    await Task.Delay(RetryAfter, group.Time, cancellation);
                 }
             }
 
@@ -107,7 +107,7 @@ internal sealed class VersionAgreement(IRaftGroup group, TimeProvider time)
 
             // The form of released versions makes such a version stop at this entry. It would skip the entries that follow as malformed.
             ReadOnlyMemory<byte> entry = MessageBytes.Write(TypedWords.Agree, JsonSerializer.SerializeToUtf8Bytes(next, MessageJson.Options), MessageForm.Released);
-            ProposalAnswer answer = await group.ProposeAsync(entry, cancellation: cancellation);
+            ProposalAnswer answer = await group.ProposeAsync(entry, via: null, group.Timeout / 4, cancellation);
             return answer.Outcome == ProposalOutcome.Refused ? throw new RaftCommandException($"group '{group.Name}' cannot note its commands: {answer.Reason}")
                 : answer.Outcome == ProposalOutcome.Applied && HandlerAnswer.Read<bool>(answer.Result) ? survey with { Agreed = next }
                 : null;
@@ -123,8 +123,8 @@ internal sealed class VersionAgreement(IRaftGroup group, TimeProvider time)
     {
         try
         {
-            ReadAnswer answer = await group.ReadAsync(
-                MessageBytes.Write(TypedWords.Vocabulary, "{}"u8), node is null ? ReadConsistency.Linearizable : ReadConsistency.Stale, node, AnswerWithin, cancellation);
+            ReadRequest request = new(MessageBytes.Write(TypedWords.Vocabulary, "{}"u8), node is null ? ReadConsistency.Linearizable : ReadConsistency.Stale);
+            ReadAnswer answer = await group.ReadAsync(request, node, node is null ? group.Timeout / 4 : AnswerWithin, cancellation);
             return answer.Outcome == ReadOutcome.Answered ? HandlerAnswer.Read<NodeWords>(answer.Result) : null;
         }
         catch (LabException)

@@ -93,6 +93,7 @@ internal static class CommandGroups
         new ScenarioCommands(),
         new MenuCommands(),
         new SearchCommands(),
+        new LibrarySearchCommand(),
         new ExploreCommands(),
         new FigureCommands(),
         new KillCommands(),

@@ -8,23 +8,9 @@ namespace RaftOrleans.Client;
 /// </summary>
 internal sealed class SearchCommands : ICommandGroup
 {
-    private const long DefaultRuns = 1_000;
     private const int MaxShrinkRuns = 100_000;
 
-    private readonly Option<long?> _runs = new("--runs")
-    {
-        Description = $"How many seeds to try [default: {DefaultRuns}, without limit where --time is given]",
-        HelpName = "n",
-    };
-
-    private readonly Option<long> _seed = new("--seed")
-    {
-        Description = "The first seed; the others follow. A search goes on where another has ended",
-        DefaultValueFactory = _ => 1,
-        HelpName = "n",
-    };
-
-    private readonly Option<string?> _time = new("--time") { Description = "How long to try, such as 30s or 10m", HelpName = "time" };
+    private readonly SeedOptions _seeds = new();
 
     private readonly Option<string?> _break = new("--break")
     {
@@ -42,10 +28,6 @@ internal sealed class SearchCommands : ICommandGroup
     {
         Description = "Tell all kinds of faults, and whether Raft's model covers them",
     };
-
-    private readonly Option<int> _cores = CoresOption.Create("How many runs at once");
-
-    private readonly Option<bool> _keepGoing = new("--keep-going") { Description = "Do not stop at the first failing run; collect them" };
 
     private readonly Option<string> _out = new("--out")
     {
@@ -89,7 +71,7 @@ internal sealed class SearchCommands : ICommandGroup
         yield return scope.Handle(
             new Command("fuzz", "Search seeds for a run that violates a property; exit code 1 where one is found. No server is needed")
             {
-                _runs, _seed, _time, _break, _faults, _listFaults, _cores, _keepGoing, _out, _shrinkRuns, _report, _node,
+                _seeds.Runs, _seeds.Seed, _seeds.Time, _break, _faults, _listFaults, _seeds.Cores, _seeds.KeepGoing, _out, _shrinkRuns, _report, _node,
             },
             FuzzAsync);
         yield return scope.Handle(
@@ -237,30 +219,10 @@ internal sealed class SearchCommands : ICommandGroup
 
     private SwarmSearchOptions Options(Invocation run)
     {
-        long? runs = run.InRange(_runs, 1, SwarmSearchOptions.MaxRuns);
-
-        long seed = run.Get(_seed);
-        if (seed > SwarmSearchOptions.MaxFirstSeed)
-        {
-            throw CommandException.Usage($"--seed is {seed}, allowed is up to {SwarmSearchOptions.MaxFirstSeed}");
-        }
-
-        TimeSpan? time = run.Get(_time) is { } text ? Duration("--time", text) : null;
-        int cores = run.InRange(_cores, 1, 1_024);
-
+        SwarmSearchOptions seeds = _seeds.Read(run);
         BrokenRule? broken = run.Get(_break) is { } bug ? BugOf(bug) : null;
         (FaultKinds? faults, bool isDrawnToo) = run.Get(_faults) is { } words ? FaultWords.Parse(words) : (null, false);
-        return new SwarmSearchOptions
-        {
-            FirstSeed = seed,
-            Runs = runs ?? (time is null ? DefaultRuns : null),
-            Time = time,
-            Broken = broken,
-            Faults = faults,
-            DrawsFaultsToo = isDrawnToo,
-            Cores = cores,
-            KeepsGoing = run.Get(_keepGoing),
-        };
+        return seeds with { Broken = broken, Faults = faults, DrawsFaultsToo = isDrawnToo };
     }
 
     private int ShrinkRuns(Invocation run) => run.InRange(_shrinkRuns, 0, MaxShrinkRuns);

@@ -24,12 +24,7 @@ internal static class SearchTeller
             bar.Description = $"shrinking, {runs} runs: {plan.Nodes} nodes, {plan.Schedule!.Count} faults";
         }));
 
-    public static void Tell(
-        Terminal terminal,
-        SwarmReport report,
-        SwarmSearchOptions options,
-        IReadOnlyList<(SearchResult Result, FailingRun Small, string File)> saved,
-        string? node = null)
+    public static void PrintTotals(Terminal terminal, SwarmReport report)
     {
         SwarmProgress totals = report.Totals;
         terminal.Line($"{totals.Runs:N0} runs from seed {report.FirstSeed} in {totals.Elapsed.TotalSeconds:N1} s: "
@@ -37,6 +32,16 @@ internal static class SearchTeller
             + $"{totals.Simulated.TotalSeconds:N0} s simulated, {totals.Simulated / totals.Elapsed:N0} times real time, "
             + $"{PerSecond(totals.Deliveries, totals.Elapsed):N0} messages/s, {report.Committed:N0} entries committed");
         terminal.Line($"event log hash {FailingRun.HashText(report.EventHash)}");
+    }
+
+    public static void Tell(
+        Terminal terminal,
+        SwarmReport report,
+        SwarmSearchOptions options,
+        IReadOnlyList<(SearchResult Result, FailingRun Small, string File)> saved,
+        string? node = null)
+    {
+        PrintTotals(terminal, report);
         if (report.Unjudged > 0)
         {
             terminal.Line($"{report.Unjudged} histories were too hard to judge: nothing is claimed of their linearizability");

@@ -85,7 +85,7 @@ internal sealed class ChecksumReader(Stream input)
     }
 
     /// <summary>Reads a length from 1 to <c>max</c>.</summary>
-    public int Count(string name, int max)
+    public int Count(string name, int max, int min = 1)
     {
         Span<byte> number = stackalloc byte[Varint.MaxSize];
         int size = 0;
@@ -95,9 +95,9 @@ internal sealed class ChecksumReader(Stream input)
         }
         while (number[size++] >= 0x80 && size < number.Length);
 
-        return Varint.TryRead(number[..size], out ulong value) > 0 && value > 0 && value <= (ulong)max
+        return Varint.TryRead(number[..size], out ulong value) > 0 && value >= (ulong)min && value <= (ulong)max
             ? (int)value
-            : throw new InvalidDataException($"a {name} in the snapshot does not have 1 to {max} bytes");
+            : throw new InvalidDataException($"a {name} in the snapshot does not have {min} to {max} bytes");
     }
 
     /// <summary>Verifies the checksum and that nothing follows it.</summary>

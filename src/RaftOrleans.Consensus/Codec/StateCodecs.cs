@@ -203,7 +203,7 @@ internal static class SessionsCodec
     public static (TimeSpan Clock, List<ClientSession> Sessions) Read(ref CodecReader reader)
     {
         TimeSpan clock = new(reader.Signed("the group's clock"));
-        int count = reader.Count("the number of sessions", ClientSessions.MaxSessions, 5);
+        int count = reader.Count("the number of sessions", ClientSessions.MaxSessions + 1, 5);
         List<ClientSession> sessions = new(count);
         long previous = 0;
         for (int i = 0; i < count; i++)
@@ -222,7 +222,7 @@ internal static class SessionsCodec
             LastActive = new TimeSpan(reader.Signed("a session's last sign of life")),
             FirstOutstanding = reader.Unsigned("a session's first outstanding command", 1),
         };
-        int answers = reader.Count("the number of answers", ClientSession.MaxAnswers, 2);
+        int answers = reader.Count("the number of answers", ClientSession.MaxKeyedAnswers, 2);
         for (int i = 0; i < answers; i++)
         {
             long sequence = reader.Unsigned("the number of a command", 1);

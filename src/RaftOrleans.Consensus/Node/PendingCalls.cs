@@ -9,24 +9,60 @@ internal sealed class PendingProposals
     private readonly Queue<Pending> _ofThisLeadership = new();
     private readonly List<Pending> _ofEarlierLeaderships = [];
 
-    public int Count => _ofThisLeadership.Count + _ofEarlierLeaderships.Count;
+    /// <summary>The entries of this leadership that hold commands of sessions, and the further proposals that wait for them.</summary>
+    private readonly Dictionary<CommandKey, LogPosition> _commands = [];
+    private readonly PriorityQueue<Pending, long> _repetitions = new();
 
-    public void Add(long proposal, LogPosition position) => _ofThisLeadership.Enqueue(new Pending(proposal, position));
+    public int Count => _ofThisLeadership.Count + _repetitions.Count + _ofEarlierLeaderships.Count;
+
+    public void Add(long proposal, LogPosition position, CommandKey command = default)
+    {
+        _ofThisLeadership.Enqueue(new Pending(proposal, position, command));
+        if (!command.IsNone)
+        {
+            _commands[command] = position;
+        }
+    }
+
+    /// <summary>Lets a proposal share the answer of the entry that already holds its command.</summary>
+    /// <returns>False if no such entry is waiting.</returns>
+    public bool TryAttach(long proposal, CommandKey command)
+    {
+        if (!_commands.TryGetValue(command, out LogPosition position))
+        {
+            return false;
+        }
+
+        _repetitions.Enqueue(new Pending(proposal, position, default), position.Index);
+        return true;
+    }
 
     /// <summary>Keeps the proposals of a leadership that has ended, because later leaders may still commit them.</summary>
     public void LeadershipEnded()
     {
         _ofEarlierLeaderships.AddRange(_ofThisLeadership);
         _ofThisLeadership.Clear();
+        _commands.Clear();
+        while (_repetitions.TryDequeue(out Pending repetition, out _))
+        {
+            _ofEarlierLeaderships.Add(repetition);
+        }
     }
 
-    /// <summary>Answers the proposal that an applied entry carries, and those that the entry shows to be lost.</summary>
+    /// <summary>Answers the proposals that an applied entry carries, and those that the entry shows to be lost.</summary>
     public void Applied(LogEntry entry, AppliedResult result, NodeId leader, List<(long, ProposalAnswer)> answers)
     {
         if (_ofThisLeadership.TryPeek(out Pending first) && first.Position.Index <= entry.Index)
         {
             _ofThisLeadership.Dequeue();
+            _commands.Remove(first.Command);
             answers.Add((first.Proposal, AnswerFor(first, entry, result, leader)));
+        }
+
+        while (_repetitions.TryPeek(out Pending repetition, out long index) && index <= entry.Index)
+        {
+            _repetitions.Dequeue();
+            answers.Add((repetition.Proposal, AnswerFor(repetition, entry, result, leader)));
         }
 
         if (_ofEarlierLeaderships.Count > 0)
@@ -61,8 +97,7 @@ internal sealed class PendingProposals
 
     private static ProposalAnswer AnswerFor(Pending pending, LogEntry entry, AppliedResult result, NodeId leader) =>
         pending.Position != entry.Position ? ProposalAnswer.Dropped(leader)
-        : result.Outcome == ProposalOutcome.Unknown ? ProposalAnswer.Unknown(leader) with { Reason = result.Reason }
-        : new ProposalAnswer(result.Outcome, result.Outcome == ProposalOutcome.Applied ? entry.Index : 0, result.Result, leader);
+        : new ProposalAnswer(result.Outcome, result.Outcome == ProposalOutcome.Applied ? entry.Index : 0, result.Result, leader, result.Reason);
 
     /// <summary>A separate method, so that its closure is not allocated for every entry.</summary>
     private void AnswerEarlier(LogEntry entry, AppliedResult result, NodeId leader, List<(long, ProposalAnswer)> answers)
@@ -78,7 +113,18 @@ internal sealed class PendingProposals
         _ofEarlierLeaderships.RemoveAll(pending => IsDecided(pending, entry.Position));
     }
 
-    private readonly record struct Pending(long Proposal, LogPosition Position);
+    private readonly record struct Pending(long Proposal, LogPosition Position, CommandKey Command);
+}
+
+/// <summary>Names a command of a session that has a key. The default stands for any other entry.</summary>
+internal readonly record struct CommandKey(long Session, long Sequence)
+{
+    public bool IsNone => Session == 0;
+
+    public static CommandKey Of(EntryKind kind, ReadOnlyMemory<byte> content) =>
+        kind == EntryKind.SessionCommand && SessionCommand.Decode(content) is var command && SessionOptions.IsKeyed(command.Session)
+            ? new CommandKey(command.Session, command.Sequence)
+            : default;
 }
 
 /// <summary>A linearizable read that waits: on a leader for the confirmation, then on any node for the state machine.</summary>

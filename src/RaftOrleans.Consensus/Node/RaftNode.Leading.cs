@@ -28,6 +28,12 @@ public partial class RaftNode
     {
         Advance(now);
         Wake();
+        CommandKey key = CommandKey.Of(kind, command);
+        if (!key.IsNone && Role == Role.Leader && TryAnswerRepetition(proposal, key))
+        {
+            return;
+        }
+
         if (!_rules.MayAppendOwn(Role == Role.Leader, _ledTerm > 0))
         {
             RefuseProposal(proposal, ProposalAnswer.NotLeader(Leader), "this node does not lead");
@@ -43,7 +49,7 @@ public partial class RaftNode
         else
         {
             LogEntry entry = AppendOwn(kind, command);
-            _proposals.Add(proposal, entry.Position);
+            _proposals.Add(proposal, entry.Position, key);
         }
     }
 

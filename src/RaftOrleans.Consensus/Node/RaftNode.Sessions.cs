@@ -25,16 +25,18 @@ public partial class RaftNode
         ProposeEntry(proposal, EntryKind.SessionCommand, command.Encode(), now);
     }
 
-    /// <summary>Opens a session. Its number is the index in the answer.</summary>
-    /// <exception cref="ArgumentException">The timeout is out of its range.</exception>
+    /// <summary>Opens a session. <see cref="SessionOptions.NumberIn"/> reads its number from the answer.</summary>
+    /// <exception cref="ArgumentException">The timeout or the key is out of its range.</exception>
     public void OpenSession(long proposal, SessionOptions session, TimeSpan now)
     {
         if (!session.IsValid)
         {
-            throw new ArgumentException($"the timeout is {session.Timeout}, allowed is 1 ms to 1 day", nameof(session));
+            throw new ArgumentException($"the timeout is {session.Timeout}, allowed is 1 ms to 1 day; a key must be 0 to 2^61", nameof(session));
         }
 
-        ProposeEntry(proposal, EntryKind.OpenSession, session.Encode(), now);
+        // Every entry that is not applied yet may open a session.
+        bool mayReachLimit = _state.Sessions + 1 + (_log.LastIndex - LastApplied) + _heldProposals.Count >= ClientSessions.MaxSessions;
+        ProposeEntry(proposal, EntryKind.OpenSession, (session with { Yields = mayReachLimit }).Encode(), now);
     }
 
     /// <summary>Shows that a session's client is alive.</summary>
@@ -44,4 +46,17 @@ public partial class RaftNode
     /// <summary>Closes a session.</summary>
     public void CloseSession(long proposal, long session, TimeSpan now) =>
         ProposeEntry(proposal, EntryKind.CloseSession, new SessionCommand(session, 1, 1, default).Encode(), now);
+
+    /// <summary>Answers a repeated command without a new entry, which would make a slow group slower.</summary>
+    /// <returns>False if this leader has neither its entry nor its answer.</returns>
+    private bool TryAnswerRepetition(long proposal, CommandKey command)
+    {
+        if (_state.FindAnswer(command) is not { } answer)
+        {
+            return _proposals.TryAttach(proposal, command);
+        }
+
+        _proposalAnswers.Add((proposal, ProposalAnswer.Applied(LastApplied, answer, Id)));
+        return true;
+    }
 }

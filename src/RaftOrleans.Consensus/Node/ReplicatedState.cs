@@ -22,6 +22,9 @@ internal sealed class ReplicatedState(IStateMachine machine, SafetyRules rules)
     /// <summary>The highest timestamp of an applied entry.</summary>
     public TimeSpan Clock => _sessions.Clock;
 
+    /// <inheritdoc cref="ClientSessions.FindAnswer"/>
+    public ReadOnlyMemory<byte>? FindAnswer(CommandKey command) => _sessions.FindAnswer(command.Session, command.Sequence);
+
     public AppliedResult Apply(LogEntry entry)
     {
         _sessions.Advance(entry.Timestamp);
@@ -150,8 +153,7 @@ internal sealed class ReplicatedState(IStateMachine machine, SafetyRules rules)
             case EntryKind.SessionCommand:
                 return ApplyOnce(entry);
             case EntryKind.OpenSession:
-                _sessions.Open(entry.Index, SessionOptions.Decode(entry.Command).Timeout);
-                return AppliedResult.Of(default);
+                return Open(entry.Index, SessionOptions.Decode(entry.Command));
             case EntryKind.KeepSessionAlive:
                 return _sessions.Find(SessionCommand.Decode(entry.Command).Session) is null ? Expired : AppliedResult.Of(default);
             case EntryKind.CloseSession:
@@ -159,6 +161,17 @@ internal sealed class ReplicatedState(IStateMachine machine, SafetyRules rules)
             default:
                 return AppliedResult.Of(default);
         }
+    }
+
+    private AppliedResult Open(long index, SessionOptions options)
+    {
+        if (options.Yields && _sessions.IsFull)
+        {
+            return AppliedResult.Refused($"the group has {ClientSessions.MaxSessions} sessions, which is the maximum");
+        }
+
+        _sessions.Open(options.NumberAt(index), options.Timeout);
+        return AppliedResult.Of(options.ResultAt(index));
     }
 
     private AppliedResult ApplyOnce(LogEntry entry)
@@ -255,10 +268,12 @@ internal sealed class FrozenState(ReadOnlyMemory<byte> sessions, IStateView mach
 /// </summary>
 internal readonly record struct AppliedResult(ProposalOutcome Outcome, ReadOnlyMemory<byte> Result)
 {
-    /// <summary>Why the outcome is unknown; otherwise null.</summary>
+    /// <summary>Why the outcome is unknown or the entry was refused; otherwise null.</summary>
     public string? Reason { get; private init; }
 
     public static AppliedResult Of(ReadOnlyMemory<byte> result) => new(ProposalOutcome.Applied, result);
+
+    public static AppliedResult Refused(string reason) => new(ProposalOutcome.Refused, default) { Reason = reason };
 
     public static AppliedResult Forgotten(string reason) => new(ProposalOutcome.Unknown, default) { Reason = reason };
 }

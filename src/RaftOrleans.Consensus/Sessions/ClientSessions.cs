@@ -6,7 +6,7 @@ namespace RaftOrleans.Consensus;
 /// </summary>
 internal sealed class ClientSessions(SafetyRules rules)
 {
-    /// <summary>Most sessions of a group. One more closes the session that would expire first.</summary>
+    /// <summary>Most sessions of a group. One more closes the session that would expire first, unless sessions hold something, such as locks.</summary>
     public const int MaxSessions = 10_000;
 
     /// <summary>
@@ -36,6 +36,9 @@ internal sealed class ClientSessions(SafetyRules rules)
 
     public int Count => _sessions.Count;
 
+    /// <summary>Whether a new session would take from another one what it holds in the state machine.</summary>
+    public bool IsFull => Ended is not null && Count >= MaxSessions;
+
     /// <summary>The sessions that clients have opened.</summary>
     public int Opened => Count - (_sessions.ContainsKey(CommonNumber) ? 1 : 0);
 
@@ -62,7 +65,8 @@ internal sealed class ClientSessions(SafetyRules rules)
 
     public void Open(long number, TimeSpan timeout)
     {
-        if (_sessions.Count >= MaxSessions)
+        // The common session may exceed the limit, except in the logs of earlier versions, which had no keys.
+        if (_sessions.Count >= MaxSessions && !(number == CommonNumber && IsFull && _sessions.Keys.Any(SessionOptions.IsKeyed)))
         {
             Close(_sessions.Values.MinBy(session => session.Expiry)!.Number);
         }
@@ -94,6 +98,13 @@ internal sealed class ClientSessions(SafetyRules rules)
 
         return null;
     }
+
+    /// <summary>The kept answer to a command, or null. This changes nothing.</summary>
+    public ReadOnlyMemory<byte>? FindAnswer(long session, long sequence) =>
+        _sessions.TryGetValue(session, out ClientSession? found) && found.Answers.TryGetValue(sequence, out ReadOnlyMemory<byte> answer)
+            && !ClientSession.IsOmitted(answer)
+            ? answer
+            : default(ReadOnlyMemory<byte>?);
 
     /// <summary>Keeps the answer to a command.</summary>
     /// <remarks>
@@ -179,6 +190,9 @@ internal sealed class ClientSession(long number, TimeSpan timeout)
 {
     public const int MaxAnswers = 1_000;
 
+    /// <summary>The limit for a session with a key, which all callers of a process share.</summary>
+    public const int MaxKeyedAnswers = 8_192;
+
     /// <summary>
     /// Replaces an answer that was too large to keep. In a snapshot it is an answer like any other, so versions that do not know it can
     /// read it, too. No text begins like this.
@@ -213,7 +227,7 @@ internal sealed class ClientSession(long number, TimeSpan timeout)
     {
         AnswerBytes += SizeOf(answer) - SizeOf(_answers.GetValueOrDefault(sequence));
         _answers[sequence] = answer;
-        if (_answers.Count > MaxAnswers)
+        if (_answers.Count > (SessionOptions.IsKeyed(Number) ? MaxKeyedAnswers : MaxAnswers))
         {
             Forget(_answers.First().Key + 1);
         }

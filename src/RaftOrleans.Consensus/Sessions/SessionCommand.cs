@@ -1,7 +1,9 @@
+using System.Buffers.Binary;
+
 namespace RaftOrleans.Consensus;
 
 /// <summary>A command of a client's session (dissertation, section 6.3).</summary>
-/// <param name="Session">The session: the index of the entry that opened it.</param>
+/// <param name="Session">The number of the session; see <see cref="SessionOptions.Key"/>.</param>
 /// <param name="Sequence">The client's number for the command: 1, 2, 3, ... A repeated number is the same command, sent again.</param>
 /// <param name="FirstOutstanding">The lowest number whose answer the client still waits for. Earlier answers are forgotten.</param>
 /// <param name="Command">The state machine's command.</param>
@@ -53,14 +55,55 @@ public readonly record struct SessionOptions(TimeSpan Timeout)
     /// <summary>A timeout of one minute.</summary>
     public static readonly SessionOptions Default = new(TimeSpan.FromMinutes(1));
 
+    internal const long MaxKey = 1L << 61;
+
+    /// <summary>The numbers of sessions with a key begin here, above every index.</summary>
+    private const long FirstKeyed = 1L << 62;
+
     private static readonly TimeSpan Longest = TimeSpan.FromDays(1);
 
-    /// <summary>Whether the timeout is in its range.</summary>
-    public bool IsValid => Timeout >= TimeSpan.FromMilliseconds(1) && Timeout <= Longest;
+    /// <summary>A random number of the client, 1 to 2^61; or 0, and the session's number is the index of the entry that opens it.</summary>
+    /// <remarks>
+    /// A group that is restored or recreated uses its indexes again, so a client that lived on would send its commands into the session of
+    /// another one. With a key, the session's number is random. <see cref="NumberIn"/> reads it from the answer.
+    /// </remarks>
+    public long Key { get; init; }
 
-    internal ReadOnlyMemory<byte> Encode() =>
-        Codec.Encode(Timeout, static (ref CodecWriter writer, TimeSpan timeout) => writer.Unsigned(timeout.Ticks));
+    /// <summary>Whether the timeout and the key are in their ranges.</summary>
+    public bool IsValid => Timeout >= TimeSpan.FromMilliseconds(1) && Timeout <= Longest && Key is >= 0 and <= MaxKey;
 
-    internal static SessionOptions Decode(ReadOnlyMemory<byte> input) => Codec.Decode(
-        input, static (ref CodecReader reader) => new SessionOptions(new TimeSpan(reader.Unsigned("the timeout", 1, Longest.Ticks))));
+    /// <summary>Whether the session is refused at the limit if another one would have to lose what it holds. Entries of earlier versions lack this.</summary>
+    internal bool Yields { get; init; }
+
+    /// <summary>The number of the session that an answer has opened.</summary>
+    public static long NumberIn(in ProposalAnswer answer) =>
+        answer.Result.Length == sizeof(long) ? BinaryPrimitives.ReadInt64LittleEndian(answer.Result.Span) : answer.Index;
+
+    internal static bool IsKeyed(long session) => session is >= FirstKeyed and < long.MaxValue;
+
+    internal static SessionOptions Decode(ReadOnlyMemory<byte> input) => Codec.Decode(input, static (ref CodecReader reader) =>
+    {
+        SessionOptions options = new(new TimeSpan(reader.Unsigned("the timeout", 1, Longest.Ticks)));
+        return reader.Remaining == 0 ? options : options with { Key = reader.Unsigned("the key", 0, MaxKey), Yields = true };
+    });
+
+    /// <summary>The index is part of the number, so that a late copy of the request cannot open a closed session again.</summary>
+    internal long NumberAt(long index) => Key == 0 ? index : FirstKeyed + ((Key + index) & (MaxKey - 1));
+
+    /// <summary>The result that <see cref="NumberIn"/> reads.</summary>
+    internal ReadOnlyMemory<byte> ResultAt(long index)
+    {
+        byte[] result = new byte[Key == 0 ? 0 : sizeof(long)];
+        BinaryPrimitives.TryWriteInt64LittleEndian(result, NumberAt(index));
+        return result;
+    }
+
+    internal ReadOnlyMemory<byte> Encode() => Codec.Encode(this, static (ref CodecWriter writer, SessionOptions options) =>
+    {
+        writer.Unsigned(options.Timeout.Ticks);
+        if (options.Yields || options.Key != 0)
+        {
+            writer.Unsigned(options.Key);
+        }
+    });
 }

@@ -31,6 +31,18 @@ internal interface IRaftNodeGrain : IGrainWithStringKey
     [Alias("Relay")]
     Task<ProposalReply> Relay(LeaderRequest request, NodeId leader);
 
+    /// <summary>The same for commands.</summary>
+    [AlwaysInterleave]
+    [Alias("RelayBatch")]
+    Task<ProposalReplies> RelayBatch([Immutable] ProposalBatch batch, NodeId leader);
+
+    /// <summary>Who leads, as this node sees it, or as another one does that this node asks for the caller.</summary>
+    /// <param name="other">The node to ask, or none.</param>
+    /// <returns>Null if the process does not run.</returns>
+    [AlwaysInterleave]
+    [Alias("Probe")]
+    Task<ProbeReply?> Probe(NodeId other);
+
     /// <summary>Hands the node a message from outside the group and waits for the reply.</summary>
     /// <returns>The reply, or null where the node was silent.</returns>
     [AlwaysInterleave]
@@ -155,12 +167,16 @@ internal enum NodeState
     Absent,
 }
 
-/// <summary>Commands that are proposed to a node in one call. Must not change any more.</summary>
-/// <param name="Parents">For each command what its activity belongs to, or null; null where none is followed.</param>
+/// <summary>A <see cref="LeaderView"/> in the answer of a grain call.</summary>
 [GenerateSerializer]
 [Immutable]
-[Alias("RaftOrleans.ProposalBatch")]
-internal sealed record ProposalBatch([property: Id(0)] ReadOnlyMemory<byte>[] Commands, [property: Id(1)] string?[]? Parents = null);
+[Alias("RaftOrleans.ProbeReply")]
+internal sealed record ProbeReply([property: Id(0)] NodeId Leader, [property: Id(1)] long Term, [property: Id(2)] bool IsIdle)
+{
+    public static ProbeReply? From(LeaderView? view) => view is null ? null : new(view.Leader, view.Term, view.IsIdle);
+
+    public LeaderView ToView() => new(Leader, Term, IsIdle);
+}
 
 /// <param name="Replies">One for each command, in the same order.</param>
 [GenerateSerializer]
@@ -217,6 +233,5 @@ internal readonly record struct ReadReply(
 
     public NodeId LeaderId => NodeId.TryUnpack(Leader, out NodeId leader) ? leader : NodeId.None;
 
-    /// <exception cref="LabException">The state machine threw.</exception>
-    public ReadAnswer ToAnswer() => new ReadAnswer(Outcome, Index, Result, LeaderId).OrThrow();
+    public ReadAnswer ToAnswer() => new(Outcome, Index, Result, LeaderId);
 }

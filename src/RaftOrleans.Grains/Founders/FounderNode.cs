@@ -96,9 +96,10 @@ internal sealed partial class FounderNode(
                 ? await process.Read(new ReadRequest(read.Query, read.Consistency) { MaxAge = read.MaxAge, MinIndex = read.MinIndex })
                 : ReadReply.Refused(NodeState.Starting),
         },
-        _ when _process is null => new FounderAnswer { Proposal = ProposalReply.Refused(NodeState.Starting) },
-        CommandQuestion command => new FounderAnswer { Proposal = (await _process.Propose([command.Command])).Replies[0] },
-        LeaderQuestion { Request: var request } => new FounderAnswer { Proposal = (await _process.Ask(request)).Replies[0] },
+        ProbeQuestion => new FounderAnswer { View = _process?.View },
+        _ when _process is null => new FounderAnswer { Proposals = [ProposalReply.Refused(NodeState.Crashed)] },
+        CommandsQuestion batch => new FounderAnswer { Proposals = (await _process.Propose(batch.Commands, batch.Headers)).Replies },
+        LeaderQuestion { Request: var request } => new FounderAnswer { Proposals = (await _process.Ask(request)).Replies },
         _ => throw new NotSupportedException($"a node has no answer to {question.GetType().Name}"),
     };
 

@@ -14,7 +14,8 @@ internal interface IFounder
 /// <summary>A question to a founder, or to its node.</summary>
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "question")]
 [JsonDerivedType(typeof(WhoQuestion), "who")]
-[JsonDerivedType(typeof(CommandQuestion), "command")]
+[JsonDerivedType(typeof(CommandsQuestion), "commands")]
+[JsonDerivedType(typeof(ProbeQuestion), "probe")]
 [JsonDerivedType(typeof(LeaderQuestion), "leader")]
 [JsonDerivedType(typeof(ReadQuestion), "read")]
 [JsonDerivedType(typeof(StatusQuestion), "status")]
@@ -36,8 +37,11 @@ internal abstract record FounderQuestion
 /// <summary>Asks a founder who it is, and tells it who asks. See <see cref="Founding"/>.</summary>
 internal sealed record WhoQuestion(FounderIdentity Asker) : FounderQuestion;
 
-/// <summary>Proposes a plain command.</summary>
-internal sealed record CommandQuestion(ReadOnlyMemory<byte> Command) : FounderQuestion;
+/// <summary>Proposes commands; see <see cref="CommandBatch"/>.</summary>
+internal sealed record CommandsQuestion(ReadOnlyMemory<byte>[] Commands, CommandHeader[]? Headers) : FounderQuestion;
+
+/// <summary>Asks who leads.</summary>
+internal sealed record ProbeQuestion : FounderQuestion;
 
 /// <summary>Asks the leader for something else.</summary>
 internal sealed record LeaderQuestion(LeaderRequest Request) : FounderQuestion;
@@ -51,7 +55,9 @@ internal sealed record FounderAnswer
 {
     public FounderIdentity? Who { get; init; }
 
-    public ProposalReply? Proposal { get; init; }
+    public ProposalReply[]? Proposals { get; init; }
+
+    public LeaderView? View { get; init; }
 
     public ReadReply? Read { get; init; }
 

@@ -26,15 +26,16 @@ internal sealed partial class FoundingGroup : IAsyncDisposable
         _links = [.. Enumerable.Range(1, members.Addresses.Count).Select(number => new FounderLink(members, number, _stop.Token))];
         _founders = [.. _links];
         Group = new FounderGroup(_founders, members);
-        Documents = new GroupDocuments(Group, members.Patience);
-        _starting = new StartingDocuments(Documents, new GroupDocuments(Group), members.Patience, ReportNoAnswer);
+        Documents = new GroupDocuments(Group.Client);
+        GroupDocuments unlimited = new(Group.NewClient(new ClientOptions { Timeout = ClientOptions.NoTimeout }));
+        _starting = new StartingDocuments(Documents, unlimited, members.Patience, ReportNoAnswer);
         if (members.Self > 0)
         {
             BecomeFounder(members.Self);
         }
     }
 
-    public IRaftGroup Group { get; }
+    public IClientGroup Group { get; }
 
     /// <summary>The documents of the group. A call fails with an <see cref="IOException"/> if no majority answers in time.</summary>
     public GroupDocuments Documents { get; }

@@ -27,14 +27,12 @@ internal sealed class StartingDocuments(IDocuments limited, GroupDocuments unlim
 
     public async Task<long?> WriteAsync(string name, long version, ReadOnlyMemory<byte> bytes) => !Waits
         ? await limited.WriteAsync(name, version, bytes)
-        : await SendAsync(DocumentCommand.Write(name, version, bytes)) is { IsDone: true } written ? written.Version : null;
+        : await WaitAsync(unlimited.PutAsync(name, version, bytes, _abandoned)) is { IsDone: true } written ? written.Version : null;
 
     public async Task<bool> RemoveAsync(string name, long version) =>
-        Waits ? (await SendAsync(DocumentCommand.Remove(name, version))).IsDone : await limited.RemoveAsync(name, version);
+        Waits ? (await WaitAsync(unlimited.DeleteAsync(name, version, _abandoned))).IsDone : await limited.RemoveAsync(name, version);
 
     public void Dispose() => _source?.Dispose();
-
-    private Task<DocumentOutcome> SendAsync(ReadOnlyMemory<byte> command) => WaitAsync(unlimited.SendAsync(command, _abandoned));
 
     private async Task<T> WaitAsync<T>(Task<T> call)
     {

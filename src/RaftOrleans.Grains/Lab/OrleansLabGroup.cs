@@ -4,7 +4,7 @@ using System.Runtime.CompilerServices;
 namespace RaftOrleans.Grains;
 
 /// <summary>The controls of one group, over its grains.</summary>
-internal sealed partial class OrleansLabGroup : ILabGroup, IRepairableGroup, INodeNaming
+internal sealed class OrleansLabGroup : ILabGroup, IClientGroup, IRepairableGroup, INodeNaming
 {
     private static readonly TimeSpan DefaultWithin = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan RawWithin = TimeSpan.FromSeconds(1);
@@ -15,11 +15,8 @@ internal sealed partial class OrleansLabGroup : ILabGroup, IRepairableGroup, INo
     private readonly IGrainFactory _grains;
     private readonly NodeClock _clock;
     private readonly IControlGrain _control;
-    private readonly LeaderHint _hint;
-    private readonly ProposalChannel _proposals;
-    private readonly IRaftNodeGrain?[] _nodes = new IRaftNodeGrain?[GroupSpecification.MaxNodes];
+    private readonly GrainTransport _transport;
     private readonly Action<OrleansLabGroup> _found;
-    private readonly SiloNodes? _local;
     private GroupSpecification? _specification;
 
     /// <param name="found">Told when the group turns out to exist.</param>
@@ -29,14 +26,35 @@ internal sealed partial class OrleansLabGroup : ILabGroup, IRepairableGroup, INo
         _found = found;
         Name = name;
         _grains = grains;
-        _local = local;
         _clock = clock;
         _control = grains.GetControl(name);
-        _hint = new LeaderHint(clock.Provider, node => local?.IsAbsent(name, node) == true);
-        _proposals = new ProposalChannel(WayTo, _hint, clock.Provider) { GroupIsGone = Forget };
+        _transport = new GrainTransport(name, grains, local) { Found = Found };
+        Client = NewClient(new ClientOptions());
     }
 
     public string Name { get; }
+
+    public GroupClient Client { get; }
+
+    public GroupClient NewClient(ClientOptions options) => new(Name, _transport, ClientRuntime.Of(_clock.Provider), options);
+
+    public Task<ProposalAnswer> ProposeAsync(
+        ReadOnlyMemory<byte> command, NodeId? via = null, TimeSpan? within = null, CancellationToken cancellation = default) =>
+        Client.ProposeAsync(command, via, within ?? DefaultWithin, cancellation);
+
+    public Task<ProposalAnswer> RequestAsync(
+        LeaderRequest request, NodeId? via = null, TimeSpan? within = null, CancellationToken cancellation = default) =>
+        Client.RequestAsync(request, via, within ?? DefaultWithin, cancellation);
+
+    public Task<ReadAnswer> ReadAsync(
+        ReadOnlyMemory<byte> query,
+        ReadConsistency consistency = ReadConsistency.Linearizable,
+        NodeId? via = null,
+        TimeSpan? within = null,
+        CancellationToken cancellation = default) => ReadAsync(new ReadRequest(query, consistency), via, within, cancellation);
+
+    public Task<ReadAnswer> ReadAsync(ReadRequest request, NodeId? via = null, TimeSpan? within = null, CancellationToken cancellation = default) =>
+        Client.ReadAsync(request, via, within ?? DefaultWithin, cancellation);
 
     public async Task<GroupStatus> GetStatusAsync(CancellationToken cancellation = default)
     {
@@ -44,7 +62,7 @@ internal sealed partial class OrleansLabGroup : ILabGroup, IRepairableGroup, INo
         if (status.Leader.IsMember)
         {
             // An older leader may be cut off and not know it yet; proposals to it would wait in vain.
-            _hint.Leads(status.Leader);
+            Client.Hint(status.Leader, NodeHint.Leads);
         }
 
         if (_specification is { } known && known.NumberedNodes != status.NumberedNodes)
@@ -85,25 +103,25 @@ internal sealed partial class OrleansLabGroup : ILabGroup, IRepairableGroup, INo
     public async Task CrashAsync(NodeId node, CancellationToken cancellation = default)
     {
         await Ask(_control.Crash(node), cancellation);
-        _hint.IsSilent(node);
+        Client.Hint(node, NodeHint.Silent);
     }
 
     public async Task RestartAsync(NodeId node, CancellationToken cancellation = default)
     {
         await Ask(_control.Restart(node), cancellation);
-        _hint.MayAnswer(node);
+        Client.Hint(node, NodeHint.Running);
     }
 
     public async Task PauseAsync(NodeId node, CancellationToken cancellation = default)
     {
         await Ask(_control.Pause(node), cancellation);
-        _hint.IsSilent(node);
+        Client.Hint(node, NodeHint.Silent);
     }
 
     public async Task ResumeAsync(NodeId node, CancellationToken cancellation = default)
     {
         await Ask(_control.Resume(node), cancellation);
-        _hint.MayAnswer(node);
+        Client.Hint(node, NodeHint.Running);
     }
 
     public async Task StepDownAsync(NodeId node, CancellationToken cancellation = default) =>
@@ -234,12 +252,22 @@ internal sealed partial class OrleansLabGroup : ILabGroup, IRepairableGroup, INo
     }
 
     /// <summary>The group may be gone, or another with the same name: its properties are read again.</summary>
-    internal void Forget() => _specification = null;
+    internal void Forget()
+    {
+        _specification = null;
+        Client.Forget();
+    }
+
+    private void Found(GroupSpecification specification)
+    {
+        _specification = specification;
+        _found(this);
+    }
 
     private async Task<NodeId> WipedAsync(NodeId node, Task<NodeId> wiping, CancellationToken cancellation)
     {
         NodeId next = await Ask(wiping, cancellation);
-        _hint.IsSilent(node);
+        Client.Hint(node, NodeHint.Silent);
         return next;
     }
 
@@ -262,10 +290,7 @@ internal sealed partial class OrleansLabGroup : ILabGroup, IRepairableGroup, INo
         }
     }
 
-    /// <summary>The way of reads and writes to a node. A leader on this silo needs no grain call.</summary>
-    private IRaftNodeGrain WayTo(NodeId node) => _local?.Find(Name, node) is { IsLeader: true } leader ? leader.Calls : Node(node);
-
-    private IRaftNodeGrain Node(NodeId node) => _nodes[node.Number - 1] ??= _grains.GetNode(Name, node);
+    private IRaftNodeGrain Node(NodeId node) => _transport.Grain(node);
 
     private Task Ask(Task call, CancellationToken cancellation) => GrainCall.Run(call, $"the control of group '{Name}'", cancellation);
 
@@ -284,8 +309,7 @@ internal sealed partial class OrleansLabGroup : ILabGroup, IRepairableGroup, INo
         if (group is null)
         {
             GroupSpecification found = await Ask(_control.GetSpecification, cancellation) ?? throw NotFound();
-            _specification = found;
-            _found(this);
+            Found(found);
             return found;
         }
 
@@ -294,18 +318,5 @@ internal sealed partial class OrleansLabGroup : ILabGroup, IRepairableGroup, INo
 
     private LabException NotFound() => new(LabFailure.NotFound, $"there is no group '{Name}'");
 
-    private async ValueTask<NodeId> CheckAsync(NodeId node, CancellationToken cancellation)
-    {
-        GroupSpecification group = await SpecificationAsync(cancellation);
-        if (node.IsMember && node.Number > group.Nodes)
-        {
-            // Another client may have added it.
-            Forget();
-            group = await SpecificationAsync(cancellation);
-        }
-
-        return node.IsMember && node.Number <= group.Nodes
-            ? node
-            : throw new LabException(LabFailure.NotFound, $"group '{Name}' has no node {node}, it has n1 to n{group.Nodes}");
-    }
+    private ValueTask<NodeId> CheckAsync(NodeId node, CancellationToken cancellation) => Client.CheckAsync(node, commandBytes: 0, cancellation);
 }

@@ -10,9 +10,9 @@ internal sealed partial class NodeProcess
 
     private bool _isWatching;
 
-    public Task<ProposalReplies> Propose(ReadOnlyMemory<byte>[] commands)
+    public Task<ProposalReplies> Propose(ReadOnlyMemory<byte>[] commands, CommandHeader[]? headers = null)
     {
-        ProposalCall call = new(commands);
+        ProposalCall call = new(commands, headers);
         Propose(call);
         return call.Task;
     }
@@ -25,7 +25,7 @@ internal sealed partial class NodeProcess
             return;
         }
 
-        Propose(call, call.Commands, _environment.Group.Options.MaxCommandBytes);
+        Propose(call, call.Commands, _environment.Group.Options.MaxCommandBytes, call.Headers);
         Watch();
     }
 

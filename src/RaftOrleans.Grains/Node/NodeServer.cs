@@ -148,7 +148,7 @@ internal sealed partial class NodeServer
     /// <summary>Hands the node proposals. May be called from any thread.</summary>
     public Task<ProposalReplies> PostAsync(ProposalBatch batch)
     {
-        ProposalCall call = new(batch.Commands);
+        ProposalCall call = new(batch.Commands, batch.Headers);
         if (batch.Parents is { } parents)
         {
             return ProposeAndFollowAsync(call, parents);
@@ -176,6 +176,12 @@ internal sealed partial class NodeServer
 
         Task<ProposalReplies> replies = process.Ask(request);
         return (await (parent is null ? replies : FollowAsync(replies, [parent]))).Replies[0];
+    }
+
+    public ProbeReply? Probe()
+    {
+        WatchSilos();
+        return ProbeReply.From(_process?.View);
     }
 
     public void TakeSnapshot() => Process().Input("snapshot", static (core, now) => core.TakeSnapshot(now));

@@ -45,6 +45,12 @@ internal sealed class RaftNodeGrain : Grain, IRaftNodeGrain, IDisposable
 
     public Task<ProposalReply> Relay(LeaderRequest request, NodeId leader) => GrainFactory.GetNode(_server.Group, leader).Request(request);
 
+    public Task<ProposalReplies> RelayBatch(ProposalBatch batch, NodeId leader) => GrainFactory.GetNode(_server.Group, leader).Propose(batch);
+
+    public Task<ProbeReply?> Probe(NodeId other) => other.IsMember
+        ? GrainFactory.GetNode(_server.Group, other).Probe(NodeId.None)
+        : InTurnAsync(static server => Task.FromResult(server.Probe()));
+
     public Task<MessageEnvelope?> SendRaw(MessageEnvelope message, TimeSpan within) =>
         Fault("send a raw message").InTurnAsync(server => server.SendRaw(message, within));
 

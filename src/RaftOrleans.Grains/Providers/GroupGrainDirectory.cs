@@ -20,7 +20,7 @@ internal sealed class GroupGrainDirectory(Lazy<SiloLeases> leases) : IGrainDirec
 
     private SiloLeases Leases => leases.Value;
 
-    private ProviderGroup Group => leases.Value.Group;
+    private GroupDocuments Group => leases.Value.Group;
 
     public Task<GrainAddress?> Register(GrainAddress address) => Register(address, null, default);
 
@@ -34,7 +34,7 @@ internal sealed class GroupGrainDirectory(Lazy<SiloLeases> leases) : IGrainDirec
         long replaced = 0;
         while (true)
         {
-            if ((await Group.SendAsync(DocumentCommand.Write(name, replaced, entry), cancellationToken)).IsDone)
+            if ((await Group.PutAsync(name, replaced, entry, cancellationToken)).IsDone)
             {
                 return address;
             }
@@ -65,7 +65,7 @@ internal sealed class GroupGrainDirectory(Lazy<SiloLeases> leases) : IGrainDirec
         while (await FindAsync(address.GrainId, cancellationToken) is { Address: { } found } entry && found.Matches(address))
         {
             await Leases.WaitUntilOverAsync(found.SiloAddress!, cancellationToken);
-            if ((await Group.SendAsync(DocumentCommand.Remove(name, entry.Version), cancellationToken)).IsDone)
+            if ((await Group.DeleteAsync(name, entry.Version, cancellationToken)).IsDone)
             {
                 return;
             }

@@ -8,7 +8,8 @@ namespace RaftOrleans.Grains;
 /// <remarks>
 /// Each silo reads the reminders of a range of hashes. A name begins with the grain's hash in eight digits, so that is a range of names.
 /// </remarks>
-internal sealed class GroupReminders(ProviderGroup group) : IReminderTable
+/// <param name="whenMade">Completes when the group exists, however long that takes.</param>
+internal sealed class GroupReminders(GroupDocuments group, Func<Task> whenMade) : IReminderTable
 {
     /// <summary>Comes after the names of all reminders.</summary>
     private const string End = "G";
@@ -23,7 +24,7 @@ internal sealed class GroupReminders(ProviderGroup group) : IReminderTable
     public async Task<ReminderTableData> ReadRows(uint begin, uint end)
     {
         // A silo reads its reminders when it starts. If that fails, it tries again only after half a minute, so it waits for the group here.
-        await group.WhenMadeAsync();
+        await whenMade();
         return new ReminderTableData(begin < end
             ? await ReadRangeAsync(After(begin), After(end))
             : [.. await ReadRangeAsync(After(begin), End), .. await ReadRangeAsync("", After(end))]);
@@ -39,7 +40,7 @@ internal sealed class GroupReminders(ProviderGroup group) : IReminderTable
     {
         ReadOnlyMemory<byte> content = JsonSerializer.SerializeToUtf8Bytes(StoredReminder.Of(entry));
         string name = NameOf(entry.GrainId, entry.ReminderName);
-        return StoredReminder.TagOf((await group.SendAsync(DocumentCommand.Write(name, DocumentCommand.AnyVersion, content))).Version);
+        return StoredReminder.TagOf((await group.PutAsync(name, DocumentCommand.AnyVersion, content)).Version);
     }
 
     public async Task<bool> RemoveRow(GrainId grainId, string reminderName, string eTag) =>
@@ -50,7 +51,7 @@ internal sealed class GroupReminders(ProviderGroup group) : IReminderTable
     {
         foreach (ReminderEntry reminder in await ReadRangeAsync("", End))
         {
-            await group.SendAsync(DocumentCommand.Remove(NameOf(reminder.GrainId, reminder.ReminderName), DocumentCommand.AnyVersion));
+            await group.DeleteAsync(NameOf(reminder.GrainId, reminder.ReminderName), DocumentCommand.AnyVersion);
         }
     }
 

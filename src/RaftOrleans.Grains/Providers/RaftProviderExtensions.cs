@@ -35,7 +35,7 @@ public static class RaftProviderExtensions
         silo.Services.TryAddEnumerable(ServiceDescriptor.Singleton<ILifecycleParticipant<ISiloLifecycle>, SerializerWarmUp>());
         silo.Services.AddGrainStorage(name, (services, _) => new DocumentGrainStorage(
             new StorageGroups(
-                name, [.. groups.Select(group => new ProviderGroup(group, options.Timeout, services))], options.Raft.MaxCommandBytes - CommandOverhead),
+                name, [.. groups.Select(group => options.Open(group, services))], options.Raft.MaxCommandBytes - CommandOverhead),
             options.GrainStorageSerializer ?? services.GetRequiredKeyedService<IGrainStorageSerializer>(name),
             services.GetRequiredService<IActivatorProvider>(),
             StorageGroups.NameOf)
@@ -60,7 +60,9 @@ public static class RaftProviderExtensions
         configure?.Invoke(options);
         silo.AddProviderGroups("reminders", options, group);
         silo.AddReminders();
-        silo.Services.AddSingleton<IReminderTable>(services => new GroupReminders(new ProviderGroup(group, options.Timeout, services)));
+        silo.Services.AddSingleton<IReminderTable>(services => new GroupReminders(
+            options.Open(group, services),
+            () => services.GetRequiredService<GroupMaker>().WhenMade(group).WaitAsync(services.GetRequiredService<ProviderStop>().Token)));
         return silo;
     }
 
@@ -78,7 +80,7 @@ public static class RaftProviderExtensions
         configure?.Invoke(options);
         silo.AddProviderGroups($"grain directory '{name}'", options, group);
         silo.Services.AddKeyedSingleton(
-            name, (services, _) => new SiloLeases(new ProviderGroup(group, options.Timeout, services), options.Lease, services));
+            name, (services, _) => new SiloLeases(options.Open(group, services), options.Lease, services));
         silo.Services.AddSingleton(services => services.GetRequiredKeyedService<SiloLeases>(name));
         silo.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(services => services.GetRequiredKeyedService<SiloLeases>(name));
         silo.Services.TryAddEnumerable(ServiceDescriptor.Singleton<IIncomingGrainCallFilter, LeaseGuard>());

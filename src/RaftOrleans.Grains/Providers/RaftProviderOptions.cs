@@ -1,4 +1,5 @@
 using Orleans.Storage;
+using RaftOrleans.Grains;
 
 namespace RaftOrleans;
 
@@ -14,6 +15,9 @@ public class RaftProviderOptions
     /// </summary>
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(30);
 
+    /// <inheritdoc cref="RaftGroupOptions.MaxWaitingCalls"/>
+    public int MaxWaitingCalls { get; set; } = ClientOptions.DefaultMaxWaitingCalls;
+
     /// <summary>
     /// The options that each group gets when it is made. By default commands may have 16 MiB, and a silent leader is replaced after 0.5 to
     /// 1 s.
@@ -24,11 +28,16 @@ public class RaftProviderOptions
     internal GroupSpecification Describe(string group) =>
         new() { Name = group, Nodes = Nodes, Options = Raft, StateMachine = StateMachineRegistry.Documents };
 
+    internal ClientOptions Client => new() { Timeout = Timeout, MaxWaitingCalls = MaxWaitingCalls };
+
+    internal GroupDocuments Open(string group, IServiceProvider services) => new(GroupClients.ForProvider(services, group, Client));
+
     /// <returns>One line per option that is out of its range; empty if all are valid.</returns>
     internal virtual List<string> Validate()
     {
         List<string> errors = [];
         errors.Require(Timeout >= TimeSpan.FromMilliseconds(100) && Timeout <= TimeSpan.FromHours(1), Timeout, "100 ms to 1 h");
+        errors.Require(MaxWaitingCalls is >= 1 and <= RaftGroupOptions.MaxWaitingCallsLimit, MaxWaitingCalls, "1 to 10000000");
         return errors;
     }
 }

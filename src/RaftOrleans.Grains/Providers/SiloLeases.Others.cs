@@ -63,7 +63,7 @@ internal sealed partial class SiloLeases
     {
         byte[] renewal = new byte[sizeof(long)];
         BinaryPrimitives.WriteInt64LittleEndian(renewal, version);
-        return (await Group.SendAsync(DocumentCommand.Write(NameOf(silo), version, renewal), cancellation)).IsDone;
+        return (await Group.PutAsync(NameOf(silo), version, renewal, cancellation)).IsDone;
     }
 
     /// <summary>Notes the renewals of all silos. The lease of a lost silo counts from when its last one was seen, and its callers wait so long.</summary>

@@ -46,7 +46,7 @@ internal sealed partial class SiloLeases : ILifecycleParticipant<ISiloLifecycle>
     private Task _work = Task.CompletedTask;
 
     /// <param name="time">How long a lease lasts without a renewal.</param>
-    public SiloLeases(ProviderGroup group, TimeSpan time, IServiceProvider services)
+    public SiloLeases(GroupDocuments group, TimeSpan time, IServiceProvider services)
     {
         Group = group;
         _time = time;
@@ -59,7 +59,7 @@ internal sealed partial class SiloLeases : ILifecycleParticipant<ISiloLifecycle>
     }
 
     /// <summary>The group that holds the leases and the directory.</summary>
-    public ProviderGroup Group { get; }
+    public GroupDocuments Group { get; }
 
     private IEnumerable<SiloAddress> LivingSilos =>
         _cluster.CurrentSnapshot.Members.Values.Where(static silo => silo.Status == SiloStatus.Active).Select(static silo => silo.SiloAddress);
@@ -131,7 +131,7 @@ internal sealed partial class SiloLeases : ILifecycleParticipant<ISiloLifecycle>
 
     /// <summary>Spares the others the wait for the end of the lease.</summary>
     private Task GiveBackAsync(CancellationToken cancellation) =>
-        Group.SendAsync(DocumentCommand.Remove(NameOf(_silo), DocumentCommand.AnyVersion), cancellation);
+        Group.DeleteAsync(NameOf(_silo), DocumentCommand.AnyVersion, cancellation);
 
     private async Task RenewAsync()
     {
@@ -174,7 +174,7 @@ internal sealed partial class SiloLeases : ILifecycleParticipant<ISiloLifecycle>
             SiloAddress silo = SiloOf(lease);
             if (silo.Endpoint.Equals(_silo.Endpoint) && silo.Generation < _silo.Generation)
             {
-                await Group.SendAsync(DocumentCommand.Remove(lease.Name, DocumentCommand.AnyVersion), cancellation);
+                await Group.DeleteAsync(lease.Name, DocumentCommand.AnyVersion, cancellation);
             }
         }
     }
@@ -184,7 +184,7 @@ internal sealed partial class SiloLeases : ILifecycleParticipant<ISiloLifecycle>
     {
         while (true)
         {
-            DocumentOutcome written = await Group.SendAsync(DocumentCommand.Write(NameOf(_silo), _version, default), cancellation);
+            DocumentOutcome written = await Group.PutAsync(NameOf(_silo), _version, default, cancellation);
             if (written.IsDone)
             {
                 _version = written.Version;

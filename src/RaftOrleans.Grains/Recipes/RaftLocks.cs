@@ -57,7 +57,6 @@ public sealed class RaftLockOptions
 internal sealed class RaftLocks(IRaftGroup group, IOptions<RaftLockOptions> options, TimeProvider? time = null, ILogger? logger = null) : IRaftLocks
 {
     private readonly ILogger _logger = new GuardedLogger(logger ?? NullLogger.Instance);
-    private readonly GroupReader _reader = new(group);
     private readonly TimeProvider _time = time ?? TimeProvider.System;
 
     public async Task<IRaftLockHandle> AcquireAsync(string name, CancellationToken cancellation = default) =>
@@ -135,10 +134,10 @@ internal sealed class RaftLocks(IRaftGroup group, IOptions<RaftLockOptions> opti
         try
         {
             byte[] query = Encoding.UTF8.GetBytes($"holder {name}");
-            ReadAnswer answer = await _reader.ReadAsync(query, cancellation: stop.Token);
+            ReadAnswer answer = await ((IClientGroup)group).Client.AskWithoutLimitAsync(query, stop.Token);
             while (Read(answer.Result).Holder == holder)
             {
-                answer = await _reader.ReadNextAsync(query, answer, stop.Token);
+                answer = await ((IClientGroup)group).Client.AskAfterChangeAsync(query, answer, stop.Token);
             }
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)

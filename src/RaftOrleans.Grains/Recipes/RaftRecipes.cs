@@ -83,6 +83,7 @@ public static class RaftRecipes
         bool startsAfterOrleans = builder.Services.Any(static service => service.ServiceType == typeof(IClusterClient));
         builder.Services.AddSingleton(provider => new ConfigurationWatcher(
             provider.GetRequiredService<IRaftGroups>().Group(ConfigurationGroup),
+            provider.GetRequiredKeyedService<GroupClient>(ConfigurationGroup),
             values,
             provider.GetRequiredService<GuardedOptions>(),
             provider.GetRequiredService<IOptions<RaftGroupOptions>>().Value.Timeout,

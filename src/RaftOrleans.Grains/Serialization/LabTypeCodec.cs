@@ -11,7 +11,7 @@ using Orleans.Serialization.WireProtocol;
 namespace RaftOrleans.Grains;
 
 /// <summary>The records of the lab's contract in grain calls: as JSON between processes, as they are inside one.</summary>
-/// <remarks>The contract's records are rare in calls and often grow a field. One JSON codec keeps the contract free of Orleans.</remarks>
+/// <remarks>The contract's records often grow a field, and commands and queries do not travel in them. One JSON codec keeps the contract free of Orleans.</remarks>
 internal sealed class LabTypeCodec : IGeneralizedCodec, IGeneralizedCopier, ITypeFilter, IOptionalDeepCopier
 {
     /// <summary>The name under which silos and clients know it.</summary>

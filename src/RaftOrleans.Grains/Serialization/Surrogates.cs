@@ -15,6 +15,36 @@ internal sealed class LabExceptionConverter : IConverter<LabException, LabExcept
     public LabExceptionSurrogate ConvertToSurrogate(in LabException value) => new(value.Reason, value.Message);
 }
 
+/// <summary>One of the other <see cref="RaftException"/>s, which a grain of the application may pass on to its caller.</summary>
+[GenerateSerializer]
+[Immutable]
+[Alias("RaftOrleans.RaftException")]
+internal readonly record struct RaftExceptionSurrogate([property: Id(0)] string Group, [property: Id(1)] string Text, [property: Id(2)] int Limit);
+
+[RegisterConverter]
+internal sealed class OutcomeUnknownConverter : IConverter<OutcomeUnknownException, RaftExceptionSurrogate>
+{
+    public OutcomeUnknownException ConvertFromSurrogate(in RaftExceptionSurrogate surrogate) => new(surrogate.Group, surrogate.Text);
+
+    public RaftExceptionSurrogate ConvertToSurrogate(in OutcomeUnknownException value) => new(value.Group, value.Reason, 0);
+}
+
+[RegisterConverter]
+internal sealed class OverloadedConverter : IConverter<RaftOverloadedException, RaftExceptionSurrogate>
+{
+    public RaftOverloadedException ConvertFromSurrogate(in RaftExceptionSurrogate surrogate) => new(surrogate.Group, surrogate.Limit);
+
+    public RaftExceptionSurrogate ConvertToSurrogate(in RaftOverloadedException value) => new(value.Group, "", value.Limit);
+}
+
+[RegisterConverter]
+internal sealed class CommandExceptionConverter : IConverter<RaftCommandException, RaftExceptionSurrogate>
+{
+    public RaftCommandException ConvertFromSurrogate(in RaftExceptionSurrogate surrogate) => new(surrogate.Text);
+
+    public RaftExceptionSurrogate ConvertToSurrogate(in RaftCommandException value) => new("", value.Message, 0);
+}
+
 [GenerateSerializer]
 [Immutable]
 [Alias("RaftOrleans.NodeId")]

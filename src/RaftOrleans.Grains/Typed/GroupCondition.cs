@@ -21,11 +21,11 @@ internal sealed record GroupCondition(HealthStatus Status, string Reason)
             ReadAnswer answer = await ProbeAsync(group, cancellation);
             serves = answer.Outcome == ReadOutcome.Answered;
             GroupStatus status = await group.GetStatusAsync(cancellation).WaitAsync(Patience, cancellation);
-            return serves ? Of(status, answer.Leader.IsNone ? status.Leader : answer.Leader, silo) : Unhealthy(WhyNotServing(status));
+            return serves ? Of(status, answer.Leader.IsNone ? status.Leader : answer.Leader, silo) : Unhealthy(GroupTrouble.Explain(status, "and a majority does not confirm it"));
         }
         catch (LabException failure) when (failure.Reason == LabFailure.NotFound)
         {
-            return Unhealthy("it does not exist yet; it is made when enough silos are there");
+            return Unhealthy(GroupTrouble.Missing);
         }
         catch (Exception failure) when (failure is LabException or TimeoutException)
         {
@@ -47,11 +47,6 @@ internal sealed record GroupCondition(HealthStatus Status, string Reason)
         }
     }
 
-    private static string WhyNotServing(GroupStatus status) => string.Join(
-        "; ",
-        status.Nodes.Where(static node => node.Failure is not null).Select(Describe).Prepend(GroupMembers.WhyNoMajority(status)
-            ?? (status.Leader.IsNone ? "its nodes are electing a leader" : $"{status.Leader} leads, and a majority does not confirm it")));
-
     private static GroupCondition Of(GroupStatus status, NodeId leader, string? silo)
     {
         Membership members = GroupMembers.Of(status.Nodes);
@@ -59,7 +54,7 @@ internal sealed record GroupCondition(HealthStatus Status, string Reason)
         NodeStatus[] running = [.. status.Nodes.Where(node => node.Health == NodeHealth.Running && members.Contains(node.Id))];
         string[] troubles =
         [
-            .. missing.Length == 0 ? [] : new[] { string.Join(", ", missing.Select(Describe)) },
+            .. missing.Length == 0 ? [] : new[] { string.Join(", ", missing.Select(GroupTrouble.Describe)) },
             .. running.Select(static node => node.CopyDifference).OfType<string>().Distinct(),
             .. running.Where(static node => node.SnapshotFailure is not null).Select(static node => $"{node.Id} on silo '{node.Silo}': {node.SnapshotFailure}"),
         ];
@@ -70,9 +65,6 @@ internal sealed record GroupCondition(HealthStatus Status, string Reason)
             ? new GroupCondition(HealthStatus.Healthy, $"{leader} leads, and all nodes run")
             : new GroupCondition(isOutdated ? HealthStatus.Unhealthy : HealthStatus.Degraded, $"{leader} leads; {string.Join("; ", troubles)}");
     }
-
-    private static string Describe(NodeStatus node) =>
-        $"{node.Id} on silo '{node.Silo}' is {node.Health.ToString().ToLowerInvariant()}{(node.Failure is { } failure ? $" ({failure})" : "")}";
 
     private static GroupCondition Unhealthy(string reason) => new(HealthStatus.Unhealthy, reason);
 }

@@ -1,7 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
-using Microsoft.Extensions.Options;
 using RaftOrleans.Grains;
 
 namespace RaftOrleans;
@@ -9,16 +8,8 @@ namespace RaftOrleans;
 /// <summary>Registers groups and state machines with the services of a silo or of a client.</summary>
 public static class RaftGroupExtensions
 {
-    /// <summary>
-    /// The options of groups for which an application names none. A busy machine keeps these timeouts, and a lost leader is replaced within
-    /// about a second.
-    /// </summary>
-    internal static readonly RaftOptions PatientOptions = new()
-    {
-        ElectionTimeoutMin = TimeSpan.FromMilliseconds(500),
-        ElectionTimeoutMax = TimeSpan.FromSeconds(1),
-        HeartbeatInterval = TimeSpan.FromMilliseconds(100),
-    };
+    /// <inheritdoc cref="LibraryDefaults.Options"/>
+    internal static readonly RaftOptions PatientOptions = LibraryDefaults.Options;
 
     /// <summary>Registers a group that replicates an object of the application.</summary>
     /// <remarks>
@@ -82,11 +73,12 @@ public static class RaftGroupExtensions
             throw new ArgumentException($"the group '{group.Name}' is registered already; each group needs a name of its own", nameof(group));
         }
 
-        services.AddOptions<RaftGroupOptions>().Validate(
-            static options => options.IsValid, $"{nameof(RaftGroupOptions)}.{nameof(RaftGroupOptions.Timeout)} is out of its range, allowed is 10 ms to 1 h");
-        services.AddKeyedSingleton(group.Name, (provider, _) => new GroupClient(
-            provider.GetRequiredService<IRaftGroups>().Group(group.Name),
-            provider.GetRequiredService<IOptions<RaftGroupOptions>>().Value.Timeout));
+        services.AddOptions<RaftGroupOptions>()
+            .Validate(static options => options.IsValid, $"{nameof(RaftGroupOptions)}.{nameof(RaftGroupOptions.Timeout)} is out of its range, allowed is 10 ms to 1 h")
+            .Validate(
+                static options => options.MaxWaitingCalls is >= 1 and <= RaftGroupOptions.MaxWaitingCallsLimit,
+                $"{nameof(RaftGroupOptions)}.{nameof(RaftGroupOptions.MaxWaitingCalls)} must be 1 to 10000000");
+        services.AddKeyedSingleton(group.Name, (provider, _) => GroupClients.Create(provider, group.Name));
         services.AddHealthChecks().Add(new HealthCheckRegistration(
             $"raft {group.Name}",
             provider => new GroupHealthCheck(provider.GetRequiredService<IRaftGroups>().Group(group.Name), provider.GetService<ILocalSiloDetails>()?.Name),

@@ -9,6 +9,9 @@ public sealed partial class SimulatedNode
     private TimeSpan _lastTimer;
     private int _timersAtOnce;
 
+    /// <inheritdoc cref="NodeHost.View"/>
+    internal LeaderView? View => _host.View;
+
     /// <summary>Hands the node an input, now or when the process resumes.</summary>
     /// <exception cref="ArgumentException">The node does not take this; the caller's mistake, and nothing has happened.</exception>
     internal void Input(string what, Action<RaftNode, TimeSpan> input)
@@ -34,6 +37,9 @@ public sealed partial class SimulatedNode
             EndAfter("propose", failure);
         }
     }
+
+    internal void Propose(IProposer caller, CommandBatch batch) =>
+        _host.Propose(caller, batch.Commands, _group.Settings.Options.MaxCommandBytes, batch.Headers);
 
     /// <param name="call">Gets the node, the number of the call, and the time by the node's clock.</param>
     internal void Call(string what, Action<RaftNode, long, TimeSpan> call, Action<ProposalAnswer> answer)

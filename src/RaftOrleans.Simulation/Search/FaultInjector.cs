@@ -53,6 +53,9 @@ internal sealed class FaultInjector
         }
     }
 
+    /// <summary>Causes no more faults, because the group is gone.</summary>
+    public void Abandon() => IsOver = true;
+
     /// <summary>Removes all faults for good. One disk may stay stuck: a group must survive that. Clock drift stays.</summary>
     public void Heal()
     {

@@ -11,6 +11,7 @@ public sealed class TestWorld
     private readonly SearchPlan _plan;
     private readonly BrokenRule? _broken;
     private readonly StateMachineRegistry _machines;
+    private readonly SimulatedProcess _process;
     private readonly int _thread = Environment.CurrentManagedThreadId;
     private readonly SortedDictionary<string, object> _groups = new(StringComparer.Ordinal);
     private readonly List<Func<Violation?>> _witnesses = [];
@@ -20,7 +21,7 @@ public sealed class TestWorld
     internal TestWorld(SimulatedLab lab, SearchPlan plan, BrokenRule? broken, StateMachineRegistry machines)
     {
         (Lab, _plan, _broken, _machines) = (lab, plan, broken, machines);
-        Time = new VirtualTime(lab);
+        _process = new SimulatedProcess(lab.World, number: 0, lab.After);
         Random = new SeededRandom(lab.World.RandomFor(RandomPurpose.Workload));
     }
 
@@ -34,7 +35,7 @@ public sealed class TestWorld
     /// The time of the world, for <c>Task.Delay(time, world.Time)</c>, timers, time limits, and services of the application. It begins on
     /// 1 January 2000.
     /// </summary>
-    public TimeProvider Time { get; }
+    public TimeProvider Time => _process.Time;
 
     /// <summary>
     /// The laboratory with all groups, for a test that reads their status or causes faults of its own. With <see cref="FaultKinds.None"/> these are
@@ -114,7 +115,7 @@ public sealed class TestWorld
         }
     }
 
-    private SimulatedTypedGroup<TState> Create<TState>(string name, int nodes)
+    private TypedGroup<TState> Create<TState>(string name, int nodes)
         where TState : class, new()
     {
         StateMachineDefinition definition = TypedMachine.Define<TState>();
@@ -149,7 +150,8 @@ public sealed class TestWorld
             Lab.Do(new WorldCommand.PlannedFaults(name, FaultsFor(nodes)));
         }
 
-        return new SimulatedTypedGroup<TState>(this, Lab.Group(name));
+        SimulatedTransport transport = new(_process, name, () => Lab.Groups.GetValueOrDefault(name), Lab);
+        return new TypedGroup<TState>(new GroupClient(name, transport, _process, new ClientOptions()), RequireThread);
     }
 
     /// <summary>The faults of a group. They hit the same nodes of all groups, as if each machine held one node of each.</summary>

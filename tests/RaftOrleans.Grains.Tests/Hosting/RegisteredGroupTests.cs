@@ -22,7 +22,7 @@ public sealed class RegisteredGroupTests
         await cluster.Host.StartAdditionalSiloAsync();
         await cluster.Host.Silos[0].ServiceProvider.GetRequiredService<GroupMaker>().WhenMade("notes").WaitAsync(TimeSpan.FromSeconds(30));
 
-        await using GroupDocuments documents = new(cluster.Lab.Group("notes"));
+        GroupDocuments documents = new(TestGroup.ClientOf(cluster.Lab.Group("notes")));
         long? first = await documents.WriteAsync("a", 0, "one"u8.ToArray());
         Assert.NotNull(first);
         Assert.Null(await documents.WriteAsync("a", 0, "two"u8.ToArray()));

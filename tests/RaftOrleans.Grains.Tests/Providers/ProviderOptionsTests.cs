@@ -60,6 +60,7 @@ public class ProviderOptionsTests
         TimeoutException error = await Assert.ThrowsAsync<TimeoutException>(
             () => storage.ReadStateAsync("notes", GrainId.Create("notebook", "a"), new GrainState<Notes>()));
 
-        Assert.Equal("group 'orleans-storage-Default-1' is not made yet: Silos is 2, and so many silos must be there first", error.Message);
+        Assert.StartsWith("group 'orleans-storage-Default-1' did not answer within", error.Message, StringComparison.Ordinal);
+        Assert.EndsWith("it is not made yet: Silos is 2, and so many silos must be there first", error.Message, StringComparison.Ordinal);
     }
 }

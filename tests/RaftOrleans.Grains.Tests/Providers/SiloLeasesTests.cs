@@ -28,7 +28,7 @@ public class SiloLeasesTests
         Assert.Equal(["one"], await notebook.ReadAsync());
 
         // Another silo takes the lease of one away that it believes to be lost.
-        await leases.Group.SendAsync(DocumentCommand.Remove($"silo/{cluster.Host.Silos[0].SiloAddress.ToParsableString()}", DocumentCommand.AnyVersion));
+        await leases.Group.DeleteAsync($"silo/{cluster.Host.Silos[0].SiloAddress.ToParsableString()}", DocumentCommand.AnyVersion);
         await ApplicationCluster.UntilAsync(() => Notebook.Ends[name] == 2, "the second activation has ended");
     }
 

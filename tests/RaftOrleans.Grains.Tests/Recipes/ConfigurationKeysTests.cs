@@ -33,7 +33,7 @@ public sealed class ConfigurationKeysTests(OneSilo silo)
     public async Task The_last_write_of_a_key_wins()
     {
         await using TestGroup group = await TestGroup.CreateAsync(silo.Cluster.Lab, nodes: 1);
-        GroupClient client = new(group.Lab, TestGroup.Patience);
+        GroupClient client = TestGroup.ClientOf(group.Lab);
         RaftConfiguration shared = new(client);
         foreach ((string steps, string values) in Cases)
         {
@@ -60,7 +60,7 @@ public sealed class ConfigurationKeysTests(OneSilo silo)
     public async Task Writers_that_change_one_object_at_the_same_time_lose_nothing()
     {
         await using TestGroup group = await TestGroup.CreateAsync(silo.Cluster.Lab, nodes: 1);
-        RaftConfiguration shared = new(new GroupClient(group.Lab, TestGroup.Patience));
+        RaftConfiguration shared = new(TestGroup.ClientOf(group.Lab));
         await shared.SetAsync("A", new int[10]);
 
         await Task.WhenAll(Enumerable.Range(0, 10).Select(index => index < 8 ? shared.RemoveAsync($"a:{index}") : shared.SetAsync($"A:{index}", index)));
@@ -73,7 +73,7 @@ public sealed class ConfigurationKeysTests(OneSilo silo)
     {
         await using TestGroup group = await TestGroup.CreateAsync(silo.Cluster.Lab, nodes: 1);
 
-        await new RaftConfiguration(new GroupClient(group.Lab, TestGroup.Patience)).SetAsync<Rule>("A", new AgeRule(9));
+        await new RaftConfiguration(TestGroup.ClientOf(group.Lab)).SetAsync<Rule>("A", new AgeRule(9));
 
         Assert.Equal("A:MaxAge=9 A:max_age=9", await ValuesAsync(group));
     }

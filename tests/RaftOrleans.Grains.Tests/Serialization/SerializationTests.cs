@@ -124,6 +124,30 @@ public sealed class SerializationTests : IDisposable
         Assert.Equal("why", copy.Message);
     }
 
+    [Fact]
+    public void The_exceptions_of_a_call_pass_through_a_grain_call()
+    {
+        RaftException[] failures = [new OutcomeUnknownException("hall", "why"), new RaftOverloadedException("hall", 7), new RaftCommandException("why")];
+        Assert.Equal(
+            failures.Select(static failure => (failure.GetType(), failure.Message)),
+            failures.Select(RoundTrip<Exception>).Select(static copy => (copy.GetType(), copy.Message)));
+        RaftOverloadedException overloaded = Assert.IsType<RaftOverloadedException>(RoundTrip<Exception>(failures[1]));
+        Assert.Equal(("hall", 7), (overloaded.Group, overloaded.Limit));
+        Assert.Equal("hall", Assert.IsType<OutcomeUnknownException>(RoundTrip<Exception>(failures[0])).Group);
+    }
+
+    [Fact]
+    public void Commands_travel_with_their_sessions_and_hardly_grow()
+    {
+        ProposalBatch batch = new([new byte[10_000], "x"u8.ToArray()], ["parent", null]) { Headers = [new(long.MaxValue - 1, 5, 3), default] };
+        ProposalBatch copy = RoundTrip(batch);
+
+        Assert.Equal(batch.Headers, copy.Headers);
+        Assert.Equal(batch.Parents, copy.Parents);
+        Assert.Equal(batch.Commands.Select(static command => command.ToArray()), copy.Commands.Select(static command => command.ToArray()));
+        Assert.InRange(Serializer.SerializeToArray(batch).Length, 10_000, 10_100);
+    }
+
     private Serializer Serializer => _services.GetRequiredService<Serializer>();
 
     private T RoundTrip<T>(T value) => Serializer.Deserialize<T>(Serializer.SerializeToArray(value))!;

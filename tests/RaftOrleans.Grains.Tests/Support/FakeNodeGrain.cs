@@ -3,21 +3,12 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests;
 
-/// <summary>A node that keeps what it is sent, and answers proposals as a test says.</summary>
+/// <summary>A node that keeps what it is sent.</summary>
 internal sealed class FakeNodeGrain : IRaftNodeGrain
 {
     public List<Message[]> Envelopes { get; } = [];
 
     public IEnumerable<long> Terms => Envelopes.SelectMany(envelope => envelope).Select(message => message.Term);
-
-    /// <summary>Answers a call.</summary>
-    public Func<ProposalBatch, Task<ProposalReplies>>? Proposed { get; set; }
-
-    /// <summary>Answers a request of a client.</summary>
-    public Func<LeaderRequest, Task<ProposalReply>>? Requested { get; set; }
-
-    /// <summary>Answers a request that the node shall pass on.</summary>
-    public Func<LeaderRequest, NodeId, Task<ProposalReply>>? Relayed { get; set; }
 
     public Task Deliver(MessageEnvelope envelope)
     {
@@ -25,14 +16,18 @@ internal sealed class FakeNodeGrain : IRaftNodeGrain
         return Task.CompletedTask;
     }
 
-    public Task<ProposalReplies> Propose(ProposalBatch batch) => Proposed!(batch);
+    public Task<ProposalReplies> Propose(ProposalBatch batch) => throw new NotSupportedException();
 
     public Task<ReadReply> Read(ReadOnlyMemory<byte> query, ReadConsistency consistency, TimeSpan maxAge, long minIndex) =>
         throw new NotSupportedException();
 
-    public Task<ProposalReply> Request(LeaderRequest request, string? parent = null) => Requested!(request);
+    public Task<ProposalReply> Request(LeaderRequest request, string? parent = null) => throw new NotSupportedException();
 
-    public Task<ProposalReply> Relay(LeaderRequest request, NodeId leader) => Relayed!(request, leader);
+    public Task<ProposalReply> Relay(LeaderRequest request, NodeId leader) => throw new NotSupportedException();
+
+    public Task<ProposalReplies> RelayBatch(ProposalBatch batch, NodeId leader) => throw new NotSupportedException();
+
+    public Task<ProbeReply?> Probe(NodeId other) => throw new NotSupportedException();
 
     public Task<Greeting> Greet(Greeting greeting) => throw new NotSupportedException();
 

@@ -45,6 +45,10 @@ internal sealed class TestGroup : IAsyncDisposable
     public static Task<TestGroup[]> CrowdAsync(OrleansLab lab) =>
         Task.WhenAll(Enumerable.Range(0, (SiloNodes.Many / 3) + 1).Select(_ => CreateAsync(lab)));
 
+    /// <summary>A client of a group, as an application has one.</summary>
+    public static GroupClient ClientOf(IRaftGroup group, TimeSpan? timeout = null) =>
+        ((IClientGroup)group).NewClient(new ClientOptions { Timeout = timeout ?? Patience });
+
     /// <summary>A group that is there.</summary>
     public static TestGroup Of(OrleansLab lab, string name) => new(lab, name);
 

@@ -10,6 +10,7 @@ public sealed class SiloOfApplication() : SharedCluster(1)
 {
     private protected override void Configure(ISiloBuilder silo)
     {
+        silo.Services.AddRaftStateMachine(TypedMachine.Define<Lab.Contract.Till>());
         foreach (string name in new[] { "opera", "theatre", "health" })
         {
             silo.Services.AddRaftGroup<Hall>(new GroupSpecification { Name = name, Options = TestGroup.Options });
@@ -34,7 +35,7 @@ public sealed class TypedGroupTests(SiloOfApplication silo)
         Reserved[] answers = await Task.WhenAll(Enumerable.Range(0, 20).Select(n => hall.SendAsync(new Reserve("A1", $"c{n}"))));
         Sale sale = Assert.Single(answers, static answer => answer.IsNew).Sale;
 
-        TypedGroup<Hall> client = new(new GroupClient(silo.Cluster.ClientLab.Group("opera"), TestGroup.Patience));
+        TypedGroup<Hall> client = new(TestGroup.ClientOf(silo.Cluster.ClientLab.Group("opera")));
         Assert.Equal(sale, await client.AskAsync(new Find("A1")));
         Assert.Equal(sale, await client.AskAsync(new Find("A1"), ReadConsistency.Stale));
         Assert.Null(await client.AskAsync(new Find("A2")));
@@ -71,7 +72,7 @@ public sealed class TypedGroupTests(SiloOfApplication silo)
     public async Task A_call_without_a_majority_ends_and_says_what_is_missing_as_the_health_check_does()
     {
         TestGroup group = TestGroup.Of(silo.Cluster.Lab, "health");
-        TypedGroup<Hall> hall = new(new GroupClient(group.Lab, TimeSpan.FromSeconds(1)));
+        TypedGroup<Hall> hall = new(TestGroup.ClientOf(group.Lab, TimeSpan.FromSeconds(1)));
         await Services.GetRequiredKeyedService<IRaftGroup<Hall>>("health").SendAsync(new Reserve("A1", "eve"));
         await group.ConvergedAsync();
         Assert.Equal(HealthStatus.Healthy, (await CheckAsync()).Status);
@@ -85,7 +86,7 @@ public sealed class TypedGroupTests(SiloOfApplication silo)
         await group.Lab.CrashAsync(await group.LeaderAsync());
         TimeoutException late = await Assert.ThrowsAsync<TimeoutException>(() => hall.SendAsync(new Return("A1")));
         Assert.Equal(
-            "group 'health' did not answer within 1 s: only 1 of 3 voters runs, which is no majority; the command may still be applied", late.Message);
+            "group 'health' did not answer within 1 s: only 1 of 3 voters runs, which is no majority; the command was not applied", late.Message);
         Assert.Equal(HealthStatus.Unhealthy, (await CheckAsync()).Status);
         using CancellationTokenSource stop = new();
         Task<Sale?> asked = hall.AskAsync(new Find("A1"), stop.Token);
@@ -97,7 +98,7 @@ public sealed class TypedGroupTests(SiloOfApplication silo)
     public async Task A_command_that_a_node_does_not_know_yet_is_not_sent_to_the_group()
     {
         // To this class, the nodes of the group run an older application.
-        TypedGroup<Elsewhere.Hall> newer = new(new GroupClient(silo.Cluster.Lab.Group("opera"), TestGroup.Patience));
+        TypedGroup<Elsewhere.Hall> newer = new(TestGroup.ClientOf(silo.Cluster.Lab.Group("opera")));
         RaftCommandException refusal = await Assert.ThrowsAsync<RaftCommandException>(() => newer.SendAsync(new Elsewhere.Upgrade("A1")));
 
         Assert.Contains("does not know the command 'Upgrade' yet; update the application on its silo first", refusal.Message, StringComparison.Ordinal);

@@ -23,6 +23,10 @@ public static class DocumentCommand
     public static ReadOnlyMemory<byte> Write(string name, long expected, ReadOnlyMemory<byte> content) =>
         new DocumentChange(NameOf(name), expected, content, IsRemoval: false).Encode();
 
+    /// <summary>Writes a whole document, which gets a version above a floor; see <see cref="DocumentChange.Floor"/>.</summary>
+    internal static ReadOnlyMemory<byte> WriteAbove(long floor, string name, long expected, ReadOnlyMemory<byte> content) =>
+        new DocumentChange(NameOf(name), expected, content, IsRemoval: false) { Floor = floor }.Encode();
+
     /// <summary>Removes a document.</summary>
     /// <param name="expected">The version to remove; 0 for a document that does not exist, or <see cref="AnyVersion"/>.</param>
     public static ReadOnlyMemory<byte> Remove(string name, long expected) =>
@@ -74,7 +78,14 @@ public static class DocumentCommand
 /// <summary>A command of a <see cref="DocumentStore"/>.</summary>
 internal readonly record struct DocumentChange(ReadOnlyMemory<byte> Name, long Expected, ReadOnlyMemory<byte> Content, bool IsRemoval)
 {
-    public ReadOnlyMemory<byte> Encode() => Codec.Encode(this, Write, 32 + Name.Length + Content.Length);
+    private const byte Removal = 1;
+    private const byte HasFloor = 2;
+    private const long MaxFloor = 1L << 62;
+
+    /// <summary>All later versions are above this number. A client names it so that a restored or recreated group repeats no version.</summary>
+    public long Floor { get; init; }
+
+    public ReadOnlyMemory<byte> Encode() => Codec.Encode(this, Write, 48 + Name.Length + Content.Length);
 
     public static DocumentChange Decode(ReadOnlyMemory<byte> command) => Codec.Decode(command, Read);
 
@@ -92,18 +103,30 @@ internal readonly record struct DocumentChange(ReadOnlyMemory<byte> Name, long E
 
     private static void Write(ref CodecWriter writer, DocumentChange change)
     {
-        writer.Flag(change.IsRemoval);
+        writer.Byte(change.IsRemoval ? Removal : change.Floor > 0 ? HasFloor : (byte)0);
         writer.Counted(change.Name.Span);
         writer.Signed(change.Expected);
+        if (change.Floor > 0)
+        {
+            writer.Unsigned(Math.Min(change.Floor, MaxFloor));
+        }
+
         writer.Bytes(change.Content.Span);
     }
 
     private static DocumentChange Read(ref CodecReader reader)
     {
-        bool isRemoval = reader.Flag("the kind of the command");
+        byte kind = reader.Byte("the kind of the command");
+        if (kind > HasFloor)
+        {
+            throw new CodecException(reader.Offset - 1, "the kind of the command");
+        }
+
+        bool isRemoval = kind == Removal;
         ReadOnlyMemory<byte> name = DocumentRange.ReadName(ref reader, 1);
         long expected = reader.Signed("the expected version");
-        return new DocumentChange(name, expected, reader.Slice(isRemoval ? 0 : reader.Remaining, "the content"), isRemoval);
+        long floor = kind == HasFloor ? reader.Unsigned("the floor of the version", 1, MaxFloor) : 0;
+        return new DocumentChange(name, expected, reader.Slice(isRemoval ? 0 : reader.Remaining, "the content"), isRemoval) { Floor = floor };
     }
 }
 

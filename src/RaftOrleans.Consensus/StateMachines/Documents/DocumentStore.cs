@@ -7,16 +7,20 @@ namespace RaftOrleans.Consensus;
 /// Documents by name, each with a version. A change names the version that it replaces, so no client overwrites what it has not read.
 /// <see cref="DocumentCommand"/> makes the commands and queries; <see cref="DocumentAnswer"/> reads the answers.
 /// </summary>
-/// <remarks>A version is the index of the entry that wrote the document. So it is never used again, even after a removal.</remarks>
+/// <remarks>
+/// A version is the index of the entry that wrote the document, plus an offset that only rises. So it is never used again, even after a
+/// removal. The library's clients raise the offset, so that versions also rise across a restore. It is stored under the empty name.
+/// </remarks>
 public sealed class DocumentStore : IFreezableStateMachine
 {
     /// <summary>Most bytes of contents in one answer, but one document always fits.</summary>
     private const int MaxPageBytes = 4 << 20;
 
     private KeyValueTree _documents = new();
+    private long _offset;
 
     /// <summary>The number of documents.</summary>
-    public int Count => _documents.Count;
+    public int Count => _documents.Count - (_offset > 0 ? 1 : 0);
 
     /// <inheritdoc/>
     public ReadOnlyMemory<byte> Apply(long index, ReadOnlyMemory<byte> command)
@@ -45,11 +49,14 @@ public sealed class DocumentStore : IFreezableStateMachine
             return DocumentAnswer.Changed(isDone: true, 0);
         }
 
-        byte[] value = new byte[sizeof(long) + change.Content.Length];
-        BinaryPrimitives.WriteInt64LittleEndian(value, index);
-        change.Content.Span.CopyTo(value.AsSpan(sizeof(long)));
-        _documents.Set(name, value);
-        return DocumentAnswer.Changed(isDone: true, index);
+        if (index + _offset <= change.Floor)
+        {
+            _offset = change.Floor + 1 - index;
+            Set([], _offset, []);
+        }
+
+        Set(name, index + _offset, change.Content.Span);
+        return DocumentAnswer.Changed(isDone: true, index + _offset);
     }
 
     /// <inheritdoc/>
@@ -66,7 +73,7 @@ public sealed class DocumentStore : IFreezableStateMachine
         }
 
         DocumentAnswer.Writer page = new();
-        KeyValueCursor cursor = _documents.From(range.From.Span, isAfter: false);
+        KeyValueCursor cursor = _documents.From(range.From.Span, isAfter: range.From.IsEmpty);
         while (cursor.MoveNext() && (range.Before.IsEmpty || KeyComparer.Compare(cursor.Current.Key, range.Before.Span) < 0))
         {
             ReadOnlySpan<byte> value = cursor.Current.Value.Span;
@@ -104,11 +111,23 @@ public sealed class DocumentStore : IFreezableStateMachine
     public IStateView Freeze() => _documents.Freeze();
 
     /// <inheritdoc/>
-    public IStateView Read(Stream input) => KeyValueSnapshot.Read(input, CodecLimits.MaxCommandBytes + sizeof(long));
+    public IStateView Read(Stream input) => KeyValueSnapshot.Read(input, CodecLimits.MaxCommandBytes + sizeof(long), minKeyBytes: 0);
 
     /// <inheritdoc/>
-    public void Use(IStateView state) => _documents = KeyValueTree.From(
-        state as KeyValueTreeView ?? throw new ArgumentException("this is not a state of a document store", nameof(state)));
+    public void Use(IStateView state)
+    {
+        _documents = KeyValueTree.From(state as KeyValueTreeView ?? throw new ArgumentException("this is not a state of a document store", nameof(state)));
+        ref readonly KeyValueItem offset = ref _documents.Find([]);
+        _offset = Unsafe.IsNullRef(in offset) ? 0 : VersionOf(offset.Value.Span);
+    }
+
+    private void Set(ReadOnlySpan<byte> name, long version, ReadOnlySpan<byte> content)
+    {
+        byte[] value = new byte[sizeof(long) + content.Length];
+        BinaryPrimitives.WriteInt64LittleEndian(value, version);
+        content.CopyTo(value.AsSpan(sizeof(long)));
+        _documents.Set(name, value);
+    }
 
     private static long VersionOf(ReadOnlySpan<byte> value) => BinaryPrimitives.ReadInt64LittleEndian(value);
 }

@@ -37,7 +37,7 @@ internal static class KeyValueSnapshot
     /// <summary>Reads what <see cref="Write"/> wrote, and nothing after it.</summary>
     /// <param name="maxValueBytes">The largest value that the state machine allows.</param>
     /// <exception cref="InvalidDataException">The input is something else.</exception>
-    public static KeyValueTreeView Read(Stream input, int maxValueBytes = KeyValueCommand.MaxValueBytes)
+    public static KeyValueTreeView Read(Stream input, int maxValueBytes = KeyValueCommand.MaxValueBytes, int minKeyBytes = 1)
     {
         ChecksumReader reader = new(input);
         Span<byte> header = stackalloc byte[HeaderSize];
@@ -54,7 +54,7 @@ internal static class KeyValueSnapshot
 
         long count = BinaryPrimitives.ReadInt64LittleEndian(header[CountOffset..]);
         long length = BinaryPrimitives.ReadInt64LittleEndian(header[LengthOffset..]);
-        KeyValueTreeBuilder items = ReadItems(reader, count, length, maxValueBytes);
+        KeyValueTreeBuilder items = ReadItems(reader, count, length, maxValueBytes, minKeyBytes);
         long read = reader.Offset - HeaderSize;
         if (read != length || items.Count != count)
         {
@@ -67,7 +67,7 @@ internal static class KeyValueSnapshot
     }
 
     /// <summary>Allocates memory for one item at a time, because the header's count is not verified before the checksum.</summary>
-    private static KeyValueTreeBuilder ReadItems(ChecksumReader reader, long count, long length, int maxValueBytes)
+    private static KeyValueTreeBuilder ReadItems(ChecksumReader reader, long count, long length, int maxValueBytes, int minKeyBytes)
     {
         KeyValueTreeBuilder items = new();
         byte[] keyBuffer = new byte[KeyValueCommand.MaxKeyBytes];
@@ -79,7 +79,7 @@ internal static class KeyValueSnapshot
                 throw new InvalidDataException($"the snapshot ends after {i} of {count} keys");
             }
 
-            Span<byte> key = keyBuffer.AsSpan(0, reader.Count("key", KeyValueCommand.MaxKeyBytes));
+            Span<byte> key = keyBuffer.AsSpan(0, reader.Count("key", KeyValueCommand.MaxKeyBytes, minKeyBytes));
             reader.Bytes(key);
             if (!items.IsNext(key) || !Utf8.IsValid(key))
             {

@@ -9,7 +9,7 @@ namespace RaftOrleans.Grains;
 /// <param name="timeout">How long the start waits.</param>
 /// <param name="startsAfterOrleans">Whether Orleans' hosted service was registered first.</param>
 internal sealed partial class ConfigurationWatcher(
-    IRaftGroup group, GroupConfigurationProvider provider, GuardedOptions options, TimeSpan timeout, bool startsAfterOrleans, ILogger logger)
+    IRaftGroup group, GroupClient client, GroupConfigurationProvider provider, GuardedOptions options, TimeSpan timeout, bool startsAfterOrleans, ILogger logger)
     : IHostedLifecycleService, ILifecycleParticipant<ISiloLifecycle>, IHealthCheck, IDisposable
 {
     private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(1);
@@ -17,7 +17,6 @@ internal sealed partial class ConfigurationWatcher(
     /// <summary>The smallest query: only the index of its answer matters.</summary>
     private static readonly ReadOnlyMemory<byte> AnyQuery = KeyValueQuery.List("", "", 1);
 
-    private readonly GroupReader _reader = new(group);
     private readonly ILogger _logger = new GuardedLogger(logger);
     private readonly CancellationTokenSource _stop = new();
     private readonly TaskCompletionSource _ready = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -115,10 +114,10 @@ internal sealed partial class ConfigurationWatcher(
             _ready.TrySetResult();
         }
 
-        ReadAnswer change = await _reader.ReadAsync(AnyQuery, cancellation: stop);
+        ReadAnswer change = await client.AskWithoutLimitAsync(AnyQuery, stop);
         for (bool isFirst = true; ; isFirst = false)
         {
-            ConfigurationEntries entries = await ConfigurationEntries.ReadAsync(query => _reader.ReadAsync(query, cancellation: stop));
+            ConfigurationEntries entries = await ConfigurationEntries.ReadAsync(query => client.AskWithoutLimitAsync(query, stop));
             if (provider.Use(entries.ToValues()))
             {
                 Announce();
@@ -129,7 +128,7 @@ internal sealed partial class ConfigurationWatcher(
             }
 
             _ready.TrySetResult();
-            change = await _reader.ReadNextAsync(AnyQuery, change, stop);
+            change = await client.AskAfterChangeAsync(AnyQuery, change, stop);
         }
     }
 

@@ -18,6 +18,21 @@ public class DocumentStoreTests
     }
 
     [Fact]
+    public void Versions_stay_above_a_floor_also_after_a_snapshot()
+    {
+        Assert.Equal(new DocumentOutcome(true, 1_001), Apply(DocumentCommand.WriteAbove(1_000, "a", 0, default)));
+        Apply(DocumentCommand.Remove("a", 1_001));
+        using MemoryStream snapshot = new();
+        _store.WriteSnapshot(snapshot);
+        DocumentStore restored = new();
+        restored.ReadSnapshot(new MemoryStream(snapshot.ToArray()));
+
+        Assert.Equal(0, restored.Count);
+        Assert.Empty(DocumentAnswer.Read(restored.Query(DocumentCommand.List())).Documents);
+        Assert.Equal(new DocumentOutcome(true, 1_003), DocumentAnswer.ReadOutcome(restored.Apply(3, DocumentCommand.WriteAbove(5, "a", 0, default))));
+    }
+
+    [Fact]
     public void A_removal_takes_only_the_version_that_it_names_and_no_version_comes_back()
     {
         Write("a", 0, "one");

@@ -1,0 +1,56 @@
+using System.Runtime.CompilerServices;
+
+namespace RaftOrleans;
+
+/// <summary>The client of a group that replicates a <see cref="DocumentStore"/>. The versions that it writes rise across a restore, too.</summary>
+internal class DocumentClient(GroupClient client)
+{
+    public GroupClient Client => client;
+
+    /// <returns>A document with version 0 if there is none.</returns>
+    public async Task<Document> FindAsync(string name, CancellationToken cancellationToken = default) =>
+        (await AskAsync(DocumentCommand.Read(name), cancellationToken)).Documents is [var document] ? document : new Document(name, 0, default);
+
+    /// <inheritdoc cref="DocumentCommand.Write"/>
+    public Task<DocumentOutcome> PutAsync(string name, long expected, ReadOnlyMemory<byte> content, CancellationToken cancellationToken = default) =>
+        SendAsync(DocumentCommand.WriteAbove(client.Floor.Current, name, expected, content), cancellationToken);
+
+    /// <inheritdoc cref="DocumentCommand.Remove"/>
+    public Task<DocumentOutcome> DeleteAsync(string name, long expected, CancellationToken cancellationToken = default) =>
+        SendAsync(DocumentCommand.Remove(name, expected), cancellationToken);
+
+    /// <summary>Reads documents in the order of their names, a page at a time.</summary>
+    /// <param name="before">The name before which the range ends; empty for no end.</param>
+    public async IAsyncEnumerable<Document> ListAsync(
+        string from = "", string before = "", [EnumeratorCancellation] CancellationToken cancellationToken = default)
+    {
+        for (string? next = from; next is not null;)
+        {
+            DocumentAnswer page = await AskAsync(DocumentCommand.List(next, before), cancellationToken);
+            foreach (Document document in page.Documents)
+            {
+                yield return document;
+            }
+
+            next = page.Next;
+        }
+    }
+
+    private async Task<DocumentOutcome> SendAsync(ReadOnlyMemory<byte> command, CancellationToken cancellationToken)
+    {
+        DocumentOutcome outcome = DocumentAnswer.ReadOutcome(await client.SendAsync(command, cancellationToken));
+        client.Floor.Saw(outcome.Version);
+        return outcome;
+    }
+
+    private async Task<DocumentAnswer> AskAsync(ReadOnlyMemory<byte> query, CancellationToken cancellationToken)
+    {
+        DocumentAnswer answer = DocumentAnswer.Read((await client.AskAsync(query, ReadConsistency.Linearizable, cancellationToken)).Result);
+        foreach (Document document in answer.Documents)
+        {
+            client.Floor.Saw(document.Version);
+        }
+
+        return answer;
+    }
+}

@@ -1,0 +1,223 @@
+namespace RaftOrleans;
+
+/// <content>The timer: deadlines, and telling a slow leader from a lost one.</content>
+internal sealed partial class GroupClient
+{
+    /// <summary>A network that is slower than this can make the client repeat an attempt that is still on its way.</summary>
+    private const long BytesPerSecond = 256 << 10;
+
+    /// <summary>The maximum number of nodes that one round of probes asks, beside those that have calls.</summary>
+    private const int ProbedPerRound = 3;
+
+    private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>After this time without an answer, the client probes; a node that leaves a probe unanswered as long is suspect.</summary>
+    private static readonly TimeSpan SilentAfter = TimeSpan.FromMilliseconds(400);
+
+    /// <summary>The minimum time before an attempt is repeated to a leader that may still work on it.</summary>
+    private static readonly TimeSpan RepeatAfter = TimeSpan.FromSeconds(3);
+
+    /// <summary>How long a fresh attempt may outlast its deadline. Its answer says more than that the outcome is unknown.</summary>
+    private static readonly TimeSpan AnswerTime = TimeSpan.FromMilliseconds(100);
+
+    private static TimeSpan TimeToSend(long bytes) => TimeSpan.FromSeconds((double)bytes / BytesPerSecond);
+
+    private void Rest(Lane lane, TimeSpan time)
+    {
+        TimeSpan now = Now;
+        lane.RestsUntil = now + time;
+        TickAtLatest(now + time, now);
+    }
+
+    private void TickAtLatest(TimeSpan due, TimeSpan now)
+    {
+        due = _firstDeadline < due ? _firstDeadline : due;
+        if (due < _timerDue)
+        {
+            // Timers count whole milliseconds.
+            _timerDue = due;
+            _timer.Change(TimeSpan.FromMilliseconds(Math.Max(1, Math.Ceiling((due - now).TotalMilliseconds))), Never);
+        }
+    }
+
+    private void OnTimer()
+    {
+        lock (_lock)
+        {
+            TimeSpan now = Now;
+            _timerDue = TimeSpan.MaxValue;
+            if (now >= _firstDeadline)
+            {
+                ExpireLate(now);
+            }
+
+            bool isSilent = false;
+            TimeSpan next = now + Tick;
+            foreach (Lane lane in _lanes)
+            {
+                WriteOffLost(lane, now);
+                isSilent |= now - lane.InFlight.First?.Value.SentAt >= SilentAfter;
+                lane.RestsUntil = lane.RestsUntil > now ? lane.RestsUntil : null;
+                next = lane.RestsUntil < next ? lane.RestsUntil.Value : next;
+
+                // Drops the calls that are done, with their bytes.
+                lane.Peek();
+            }
+
+            if (_open.Count > 0 && _shape is { } shape && now >= _nextProbes && (isSilent || _tracker.Leader is null || _tracker.Doubted.IsMember))
+            {
+                Probe(shape, now);
+            }
+
+            PostSending();
+            if (_open.Count > 0 || Array.Exists(_lanes, static lane => lane.InFlight.Count > 0 || lane.RestsUntil is not null))
+            {
+                TickAtLatest(next, now);
+            }
+        }
+    }
+
+    private void ExpireLate(TimeSpan now)
+    {
+        _firstDeadline = TimeSpan.MaxValue;
+        for (LinkedListNode<PendingCall>? place = _open.First, next; place is not null; place = next)
+        {
+            (PendingCall call, next) = (place.Value, place.Next);
+
+            // The first question for a group is not part of the short time that a caller may allow.
+            bool isAboutToKnow = !call.IsPatient && ((_shape is null && _isDescribing) || now - call.Attempt?.SentAt < AnswerTime);
+            if (call.Deadline <= now && !isAboutToKnow)
+            {
+                Expire(call);
+            }
+            else if (call.Deadline < _firstDeadline)
+            {
+                _firstDeadline = call.Deadline;
+            }
+        }
+
+        // This walks all calls, so it must not run for each of them.
+        _firstDeadline = _firstDeadline < now + RetryAfter ? now + RetryAfter : _firstDeadline;
+    }
+
+    /// <summary>Frees the window from attempts that will probably not be answered, and queues their calls again if that is safe.</summary>
+    private void WriteOffLost(Lane lane, TimeSpan now)
+    {
+        for (LinkedListNode<Attempt>? place = lane.InFlight.First, next; place is not null && now - place.Value.SentAt >= SilentAfter; place = next)
+        {
+            (Attempt attempt, next) = (place.Value, place.Next);
+            if (!SeemsLost(attempt, now))
+            {
+                continue;
+            }
+
+            lane.Remove(attempt);
+            foreach (PendingCall call in attempt.Calls)
+            {
+                if (call.Attempt == attempt && call.MayRepeat)
+                {
+                    call.Repetitions++;
+                    lane.Repeat(call);
+                }
+            }
+        }
+    }
+
+    private bool SeemsLost(Attempt attempt, TimeSpan now)
+    {
+        (Lane lane, Route route, Route? leader) = (attempt.Lane, attempt.Route, _tracker.Leader);
+        if (!_options.Duties.KeepsWaiting() || (leader is { } known && known.Node != route.Node && known.Via != route.Node))
+        {
+            return true;
+        }
+
+        bool isBypassed = leader is null ? lane.IsForReads && _tracker.IsSuspect(route.Node, now) : leader != route && !lane.IsForReads;
+        TimeSpan wait = isBypassed || attempt.SentAt < lane.PassedAt ? SilentAfter : lane.Latency * 3 > RepeatAfter ? lane.Latency * 3 : RepeatAfter;
+        return now - attempt.SentAt >= (wait + TimeToSend(attempt.BytesAhead)) * (1 << Math.Min(attempt.Calls[0].Repetitions, 2));
+    }
+
+    /// <summary>Asks some nodes who leads, and tries a doubted leader through one of them.</summary>
+    private void Probe(GroupShape shape, TimeSpan now)
+    {
+        _nextProbes = now + (_tracker.Leader is null ? TimeSpan.Zero : SilentAfter / 2);
+        if (_tracker.Leader is null && now - RepeatAfter > _describedAt)
+        {
+            // Nodes may have been added in place of those that this client knows.
+            Describe(now);
+        }
+
+        NodeId[] others = [.. Enumerable.Range(0, Math.Min(shape.Nodes, ProbedPerRound)).Select(_ => _tracker.Next(shape.Nodes, now))];
+        IEnumerable<NodeId> called = _lanes.Select(static lane => lane.InFlight.First?.Value.Route.Node ?? NodeId.None);
+        foreach (NodeId node in called.Append(_tracker.Doubted).Concat(others).Where(static node => node.IsMember).Distinct())
+        {
+            TimeSpan? waited = now - _probedAt[node.Number];
+            if (waited >= SilentAfter)
+            {
+                _tracker.IsSilent(node, now);
+            }
+
+            if (!(waited < SilentAfter * 2) && !_transport.IsAbsent(node))
+            {
+                _probedAt[node.Number] = now;
+                Later(() => ProbeAsync(new Route(node), now));
+            }
+        }
+
+        NodeId doubted = _tracker.Doubted;
+        if (doubted.IsMember && _tracker.Leader is null && now - SilentAfter >= _relayProbedAt && Array.Find(others, node => node != doubted) is { IsMember: true } via)
+        {
+            _relayProbedAt = now;
+            Later(() => ProbeAsync(new Route(doubted, via), now));
+        }
+    }
+
+    private async Task ProbeAsync(Route route, TimeSpan asked)
+    {
+        LeaderView? view = null;
+        try
+        {
+            view = await _transport.ProbeAsync(route);
+        }
+        catch (Exception)
+        {
+            // The node counts as silent.
+        }
+
+        lock (_lock)
+        {
+            TimeSpan now = Now;
+            if (route.Via.IsNone && (view is not null || _probedAt[route.Node.Number] == asked))
+            {
+                _probedAt[route.Node.Number] = null;
+            }
+
+            if (view is null)
+            {
+                // A probe that fails long after it was sent says nothing about the node now.
+                if (now - asked < SilentAfter)
+                {
+                    Unreachable(route, now);
+                }
+
+                return;
+            }
+
+            Route? before = _tracker.Leader;
+            if (_tracker.Saw(route, view, now) && view.IsIdle)
+            {
+                _commands.PassedAt = _requests.PassedAt = asked;
+            }
+
+            if (_tracker.Leader is { } leader && leader != before)
+            {
+                foreach (Lane lane in _lanes)
+                {
+                    lane.RestsUntil = null;
+                    WriteOffLost(lane, now);
+                }
+
+                PostSending();
+            }
+        }
+    }
+}

@@ -1,0 +1,123 @@
+using System.Runtime.CompilerServices;
+using RaftOrleans.Lab;
+
+namespace RaftOrleans;
+
+/// <summary>Translates the messages of an application for a <see cref="GroupClient"/>, in silos and in the simulator alike.</summary>
+/// <param name="onCall">Runs at the start of each call, or null.</param>
+internal sealed class TypedGroup<TState>(GroupClient client, Action? onCall = null) : IRaftGroup<TState>
+    where TState : class, new()
+{
+    /// <summary>How often a command is sent that the nodes refuse although its words were agreed on just before.</summary>
+    private const int MaxAttempts = 4;
+
+    private static readonly TimeSpan SizeWithin = TimeSpan.FromMilliseconds(500);
+    private static readonly TypedModel<TState> Model = TypedModel<TState>.Instance;
+
+    private readonly CheckBudget _budget = new(client.Time);
+    private Task? _firstSize;
+
+    public string Name => client.Name;
+
+    public VersionAgreement Versions { get; } = new(client);
+
+    public async Task<TResult> SendAsync<TResult>(ICommand<TResult> command, CancellationToken cancellation = default)
+    {
+        onCall?.Invoke();
+        TimeSpan deadline = client.Now + client.Timeout;
+        MessageHandler<TState> handler = Model.Handlers.Of(command);
+        ReadOnlyMemory<byte> json = Model.ToJson(command);
+        MessageForm form = MessageForm.Faithful | MessageForm.AfterAgreement;
+        if (Model.NeedsChecks)
+        {
+            Task? asking = _budget.TakeTurnToAsk() ? AskSizeAsync() : null;
+            if ((_firstSize ??= asking) is { IsCompleted: false } first)
+            {
+                await first.WaitAsync(cancellation);
+            }
+
+            form |= _budget.TrySpend(handler.Name, json.Length) ? MessageForm.Checked : MessageForm.None;
+        }
+
+        ReadOnlyMemory<byte> bytes = MessageBytes.Write(handler.Name, json.Span, form);
+        for (int attempt = 1; ; attempt++)
+        {
+            ReadOnlyMemory<byte> answer = await client.SendAsync(bytes, cancellation, deadline);
+            if (attempt == MaxAttempts || !answer.Span.SequenceEqual(HandlerAnswer.NotAgreed.Span))
+            {
+                return Model.ReadAnswer<TResult>(answer);
+            }
+
+            await AgreeAsync(handler, json, deadline, cancellation);
+        }
+    }
+
+    public Task<TResult> AskAsync<TResult>(IQuery<TResult> query, CancellationToken cancellation = default) =>
+        AskAsync(query, ReadConsistency.Linearizable, cancellation);
+
+    public async Task<TResult> AskAsync<TResult>(IQuery<TResult> query, ReadConsistency consistency, CancellationToken cancellation = default)
+    {
+        onCall?.Invoke();
+        return Model.ReadAnswer<TResult>((await client.AskAsync(Model.Encode(query), consistency, cancellation)).Result);
+    }
+
+    public async IAsyncEnumerable<TResult> WatchAsync<TResult>(
+        IQuery<TResult> query, [EnumeratorCancellation] CancellationToken cancellation = default)
+    {
+        onCall?.Invoke();
+        ReadOnlyMemory<byte> bytes = Model.Encode(query);
+        ReadAnswer answer = await client.AskAsync(bytes, ReadConsistency.Linearizable, cancellation);
+        while (true)
+        {
+            yield return Model.ReadAnswer<TResult>(answer.Result);
+            onCall?.Invoke();
+            answer = await client.AskNextAsync(bytes, answer, cancellation);
+        }
+    }
+
+    private static IEnumerable<string> WordsOf(MessageHandler<TState> handler, ReadOnlyMemory<byte> json)
+    {
+        using InvariantCulture culture = InvariantCulture.Enter();
+        ValueReader reader = new(Model.Values.Messages, json) { UsedWords = [] };
+        reader.ReadRoot(Model.Values.Messages.Of(handler.Message));
+        return TypedModel<TState>.Qualify(handler.Name, reader.UsedWords);
+    }
+
+    /// <summary>Brings the nodes' agreement up to date after they have refused a command for its version.</summary>
+    /// <exception cref="RaftCommandException">A node may not know the command or a part of it.</exception>
+    private async Task AgreeAsync(MessageHandler<TState> handler, ReadOnlyMemory<byte> json, TimeSpan deadline, CancellationToken cancellation)
+    {
+        VersionSurvey survey;
+        using CancellationTokenSource late = new(TimeSpan.FromTicks(Math.Max(1, (deadline - client.Now).Ticks)), client.Time);
+        using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation, late.Token);
+        try
+        {
+            survey = await Versions.UpdateAsync(mayBegin: true, stop.Token);
+        }
+        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
+        {
+            throw await client.LateAsync("; the command was not applied");
+        }
+
+        if (WordsOf(handler, json).FirstOrDefault(word => !survey.Agreed!.Has(word)) is { } lacking)
+        {
+            throw new RaftCommandException(survey.Explain(lacking, Name));
+        }
+    }
+
+    private async Task AskSizeAsync()
+    {
+        try
+        {
+            ReadRequest size = new(MessageBytes.Write(TypedWords.StateBytes, "{}"u8), ReadConsistency.Stale);
+            if (await client.ReadAsync(size, via: null, SizeWithin, CancellationToken.None) is { Outcome: ReadOutcome.Answered } answer)
+            {
+                _budget.ReportSize(HandlerAnswer.Read<long>(answer.Result));
+            }
+        }
+        catch (Exception)
+        {
+            // The command will meet the same trouble and report it. The estimate stays until the next question.
+        }
+    }
+}

@@ -1,0 +1,67 @@
+namespace RaftOrleans.Grains;
+
+/// <summary>Reaches the nodes of a group by grain calls, or directly if the leader is on this silo.</summary>
+/// <param name="local">The nodes of this silo; null in a client.</param>
+internal sealed class GrainTransport(string group, IGrainFactory grains, SiloNodes? local) : INodeTransport
+{
+    private readonly IRaftNodeGrain?[] _nodes = new IRaftNodeGrain?[GroupSpecification.MaxNodes];
+
+    /// <summary>Completes when the group exists. A provider is called while its silo starts, and must not call grains before that.</summary>
+    public Task Ready { get; init; } = Task.CompletedTask;
+
+    /// <summary>Told when the group turns out to exist, or null.</summary>
+    public Action<GroupSpecification>? Found { get; init; }
+
+    private string Control => $"the control of group '{group}'";
+
+    public async Task<GroupShape> DescribeAsync()
+    {
+        await Ready;
+        GroupSpecification found = await GrainCall.Run(grains.GetControl(group).GetSpecification, Control, CancellationToken.None) ?? throw NotFound();
+        Found?.Invoke(found);
+        return new GroupShape(found.Nodes, found.Options.MaxCommandBytes);
+    }
+
+    public async Task<NodeReply> ProposeAsync(Route route, CommandBatch batch)
+    {
+        ProposalBatch sent = new(batch.Commands, batch.Parents) { Headers = batch.Headers };
+        return NodeReplies.Of((await (route.Via.IsMember ? Grain(route.Via).RelayBatch(sent, route.Node) : Nearest(route.Node).Propose(sent))).Replies);
+    }
+
+    public async Task<NodeReply> RequestAsync(Route route, LeaderRequest request, string? parent) =>
+        NodeReplies.Of([await (route.Via.IsMember ? Grain(route.Via).Relay(request, route.Node) : Nearest(route.Node).Request(request, parent))]);
+
+    public async Task<NodeReply> ReadAsync(NodeId node, ReadRequest request) =>
+        NodeReplies.Of(await Nearest(node).Read(request.Query, request.Consistency, request.MaxAge, request.MinIndex));
+
+    public async Task<LeaderView?> ProbeAsync(Route route) =>
+        (await (route.Via.IsMember ? Grain(route.Via).Probe(route.Node) : Nearest(route.Node).Probe(NodeId.None)))?.ToView();
+
+    public bool IsAbsent(NodeId node) => local?.IsAbsent(group, node) == true;
+
+    public Task<GroupStatus> GetStatusAsync(CancellationToken cancellationToken) =>
+        Ready.IsCompleted ? GrainCall.Run(grains.GetControl(group).GetStatus, Control, cancellationToken) : Task.FromException<GroupStatus>(NotFound());
+
+    public IRaftNodeGrain Grain(NodeId node) => _nodes[node.Number - 1] ??= grains.GetNode(group, node);
+
+    private LabException NotFound() => new(LabFailure.NotFound, $"there is no group '{group}'");
+
+    private IRaftNodeGrain Nearest(NodeId node) => local?.Find(group, node) is { IsLeader: true } leader ? leader.Calls : Grain(node);
+}
+
+/// <summary>Translates the replies of a <see cref="NodeProcess"/> for the client.</summary>
+internal static class NodeReplies
+{
+    public static NodeReply Of(ProposalReply[] replies) => ReachOf(replies[0].State) is not NodeReach.Reached and var reach
+        ? NodeReply.Of(reach)
+        : NodeReply.Of(Array.ConvertAll(replies, static reply => reply.ToAnswer()));
+
+    public static NodeReply Of(in ReadReply reply) => ReachOf(reply.State) is not NodeReach.Reached and var reach ? NodeReply.Of(reach) : NodeReply.Of(reply.ToAnswer());
+
+    private static NodeReach ReachOf(NodeState state) => state switch
+    {
+        NodeState.Absent => NodeReach.NoGroup,
+        NodeState.Crashed or NodeState.Failed => NodeReach.Down,
+        _ => NodeReach.Reached,
+    };
+}

@@ -1,0 +1,35 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
+
+namespace RaftOrleans.Grains;
+
+/// <summary>Creates the clients of a silo or of an Orleans client.</summary>
+internal static class GroupClients
+{
+    /// <summary>A client for a typed group or a recipe.</summary>
+    public static GroupClient Create(IServiceProvider services, string group)
+    {
+        RaftGroupOptions options = services.GetRequiredService<IOptions<RaftGroupOptions>>().Value;
+        return Create(services, group, new ClientOptions { Timeout = options.Timeout, MaxWaitingCalls = options.MaxWaitingCalls }, Task.CompletedTask);
+    }
+
+    /// <summary>A client for a provider. Its calls wait until the silos have created the group, and end when the silo stops.</summary>
+    public static GroupClient ForProvider(IServiceProvider services, string group, ClientOptions options)
+    {
+        int silos = services.GetRequiredService<IOptions<RaftGrainsOptions>>().Value.Silos;
+        GroupClient client = Create(
+            services,
+            group,
+            options with { WhyMissing = $"it is not made yet: {nameof(RaftGrainsOptions.Silos)} is {silos}, and so many silos must be there first" },
+            services.GetRequiredService<GroupMaker>().WhenMade(group));
+        services.GetRequiredService<ProviderStop>().Token.UnsafeRegister(_ => client.Stop("did not answer before this silo stopped"), null);
+        return client;
+    }
+
+    /// <summary>Deadlines run on real time, like Orleans' own, even if a test has replaced the clock of the grains.</summary>
+    private static GroupClient Create(IServiceProvider services, string group, ClientOptions options, Task ready) => new(
+        group,
+        new GrainTransport(group, services.GetRequiredService<IGrainFactory>(), services.GetService<SiloNodes>()) { Ready = ready },
+        ClientRuntime.Of(TimeProvider.System),
+        options);
+}

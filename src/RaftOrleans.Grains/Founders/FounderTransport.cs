@@ -1,0 +1,73 @@
+namespace RaftOrleans.Grains;
+
+/// <summary>Reaches the nodes of the founding group over the founders' own connections. Founders pass no calls on.</summary>
+internal sealed class FounderTransport(IReadOnlyList<IFounder> founders, FoundingMembers members) : INodeTransport
+{
+    private static readonly TimeSpan StatusWithin = TimeSpan.FromSeconds(1);
+
+    /// <summary>A connection remembers each question until it is answered or given up.</summary>
+    private static readonly TimeSpan GiveUpAfter = TimeSpan.FromSeconds(30);
+
+    public Task<GroupShape> DescribeAsync() => Task.FromResult(new GroupShape(founders.Count, members.Options.MaxCommandBytes));
+
+    public async Task<NodeReply> ProposeAsync(Route route, CommandBatch batch) =>
+        ReplyOf(await AskAsync(route.Node, new CommandsQuestion(batch.Commands, batch.Headers), GiveUpAfter));
+
+    public async Task<NodeReply> RequestAsync(Route route, LeaderRequest request, string? parent) =>
+        ReplyOf(await AskAsync(route.Node, new LeaderQuestion(request), GiveUpAfter));
+
+    public async Task<NodeReply> ReadAsync(NodeId node, ReadRequest request) =>
+        ReplyOf(await AskAsync(node, new ReadQuestion(request.Query, request.Consistency, request.MaxAge, request.MinIndex), GiveUpAfter));
+
+    public async Task<LeaderView?> ProbeAsync(Route route) => route.Via.IsMember ? null : (await AskAsync(route.Node, new ProbeQuestion(), GiveUpAfter))?.View;
+
+    public bool IsAbsent(NodeId node) => false;
+
+    public async Task<GroupStatus> GetStatusAsync(CancellationToken cancellationToken)
+    {
+        NodeStatus[] nodes = await Task.WhenAll(Enumerable.Range(1, founders.Count).Select(number => StatusOfAsync(NodeId.Of(number)))).WaitAsync(cancellationToken);
+
+        // Of a founder that does not answer, the others know which incarnation it is.
+        NodeId[] known = [.. GroupMembers.Of(nodes).All];
+        IEnumerable<NodeStatus> named = nodes.Select(node => node.Health != NodeHealth.Unreachable
+            ? node
+            : node with { Id = known.LastOrDefault(member => member.Number == node.Id.Number, node.Id) });
+        return new GroupStatus(FounderGroup.GroupName, TimeProvider.System.GetUtcNow() - DateTimeOffset.UnixEpoch, [.. named])
+        {
+            StateMachine = StateMachineRegistry.Documents,
+        };
+    }
+
+    private static NodeReply ReplyOf(FounderAnswer? answer) =>
+        answer is null ? NodeReply.Of(NodeReach.Down) : answer.Read is { } read ? NodeReplies.Of(read) : NodeReplies.Of(answer.Proposals!);
+
+    private async Task<NodeStatus> StatusOfAsync(NodeId founder)
+    {
+        NodeStatus? status = null;
+        try
+        {
+            status = (await AskAsync(founder, new StatusQuestion(), StatusWithin))?.Status;
+        }
+        catch (Exception failure) when (failure is IOException or OperationCanceledException)
+        {
+            // It counts as unreachable.
+        }
+
+        return (status ?? new NodeStatus { Id = founder, Health = NodeHealth.Unreachable }) with { Silo = members.Addresses[founder.Number - 1].ToString() };
+    }
+
+    /// <returns>Null if the founder has certainly not received the question.</returns>
+    private async Task<FounderAnswer?> AskAsync(NodeId founder, FounderQuestion question, TimeSpan within)
+    {
+        using CancellationTokenSource limit = new(within);
+        try
+        {
+            // The leader may be a founder that was added after these settings were written.
+            return founder.Number > founders.Count ? null : await founders[founder.Number - 1].AskAsync(question, limit.Token);
+        }
+        catch (FounderAwayException)
+        {
+            return null;
+        }
+    }
+}

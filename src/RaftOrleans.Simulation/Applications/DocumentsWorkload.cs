@@ -1,0 +1,63 @@
+namespace RaftOrleans.Simulation;
+
+/// <summary>Processes read and replace one document, as grains do with their state. Its versions are their ETags.</summary>
+internal sealed class DocumentsWorkload : ApplicationWorkload
+{
+    private const string Document = "state";
+
+    public override string Name => "documents";
+
+    public override int Weight => 5;
+
+    public override IReadOnlyList<LibraryBug> Bugs { get; } =
+    [
+        new("versions-by-index", "an ETag is a log index, which a restored or recreated group uses again", "versions rise", new WithoutFloor()),
+    ];
+
+    public override async Task RunAsync(ApplicationWorld world)
+    {
+        world.Start(static () => new DocumentStore());
+        (long Version, int Epoch) highest = default;
+        SortedSet<(int Epoch, long Version)> replaced = [];
+        await Task.WhenAll(world.Processes.Select(WriteAsync));
+        await world.HealedAsync();
+        Document last = await new DocumentClient(world.NewClient(world.Processes[0])).FindAsync(Document);
+        world.Require(highest.Epoch != world.Epoch || last.Version >= highest.Version, "acknowledged", () => $"version {highest.Version} is lost");
+
+        async Task WriteAsync(SimulatedProcess process)
+        {
+            DocumentClient documents = new(world.NewClient(process));
+            long seen = 0;
+            while (world.HasFaults)
+            {
+                await process.DelayAsync(world.Random.NextTime(TimeSpan.Zero, world.Plan.Nodes.FaultTime / 10));
+                try
+                {
+                    long expected = (await documents.FindAsync(Document)).Version;
+                    ((long Version, int Epoch) before, int epoch) = (highest, world.Epoch);
+                    DocumentOutcome written = await documents.PutAsync(Document, expected, new byte[8]);
+                    if (!written.IsDone || epoch != world.Epoch)
+                    {
+                        continue;
+                    }
+
+                    // A version from a lost history that this process has not seen is covered by its clock alone.
+                    long floor = before.Epoch == epoch || !world.Plan.Has(ApplicationFaults.ClockJumps) ? Math.Max(seen, before.Version) : seen;
+                    world.Require(written.Version > floor, "versions rise", () => $"a write got version {written.Version} after version {floor}");
+                    world.Require(replaced.Add((epoch, expected)), "one writer", () => $"two writes have replaced version {expected}");
+                    seen = written.Version;
+                    highest = highest.Epoch == epoch && highest.Version > seen ? highest : (seen, epoch);
+                }
+                catch (Exception failure) when (failure is TimeoutException or OutcomeUnknownException)
+                {
+                    world.Note("a write has an unknown outcome");
+                }
+            }
+        }
+    }
+
+    private sealed class WithoutFloor : ClientDuties
+    {
+        public override bool RaisesVersions() => false;
+    }
+}

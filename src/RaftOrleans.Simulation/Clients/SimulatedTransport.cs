@@ -1,0 +1,178 @@
+namespace RaftOrleans.Simulation;
+
+/// <summary>
+/// Carries the calls of the library's client through the simulated network. Calls and answers take time, and are lost on faulty links and with
+/// crashing nodes. The client learns who leads only from the nodes.
+/// </summary>
+/// <param name="find">The group with this name at the moment, or null.</param>
+/// <param name="lab">Records the calls, so that a saved run repeats without the client; or null.</param>
+internal sealed class SimulatedTransport(SimulatedProcess process, string name, Func<SimulatedGroup?> find, SimulatedLab? lab = null) : INodeTransport
+{
+    public Task<GroupShape> DescribeAsync() => AskControlAsync(static group => new GroupShape(group.Nodes.Count, group.Settings.Options.MaxCommandBytes));
+
+    public Task<GroupStatus> GetStatusAsync(CancellationToken cancellationToken) =>
+        AskControlAsync(group => new GroupStatus(name, group.World.Now, [.. group.Nodes.Select(node => SimulatedStatus.Of(node, group.World.Now))]));
+
+    public Task<NodeReply> ProposeAsync(Route route, CommandBatch batch) =>
+        CallAsync(route, batch.Commands.Sum(static command => (long)command.Length), NodeReply.Of, (node, reply) =>
+        {
+            BatchAnswers answers = new(batch.Commands.Length, reply);
+            if (lab is null)
+            {
+                node.Propose(answers, batch);
+                return;
+            }
+
+            for (int i = 0; i < batch.Commands.Length; i++)
+            {
+                int place = i;
+                lab.Do(CommandOf(route.Node, batch.Commands[i], batch.Headers?[i] ?? default), proposed: answer => answers.Answer(place, answer));
+            }
+        });
+
+    public Task<NodeReply> RequestAsync(Route route, LeaderRequest request, string? parent) => CallAsync(route, 0, NodeReply.Of, (node, reply) =>
+    {
+        if (lab is null)
+        {
+            node.Call(request.GetType().Name, request.Ask, answer => reply(NodeReply.Of(answer)));
+        }
+        else
+        {
+            lab.Do(new WorldCommand.Request(name, route.Node.Number, request), proposed: answer => reply(NodeReply.Of(answer)));
+        }
+    });
+
+    public Task<NodeReply> ReadAsync(NodeId node, ReadRequest request) => CallAsync(new Route(node), request.Query.Length, NodeReply.Of, (asked, reply) =>
+    {
+        if (lab is null)
+        {
+            asked.Read(request, answer => reply(NodeReply.Of(answer)));
+        }
+        else
+        {
+            WorldCommand.Read read = new(name, node.Number, request.Query.ToArray(), request.Consistency, request.MaxAge, request.MinIndex);
+            lab.Do(read, read: answer => reply(NodeReply.Of(answer)));
+        }
+    });
+
+    public Task<LeaderView?> ProbeAsync(Route route) => CallAsync<LeaderView?>(route, 0, static _ => null, static (node, reply) =>
+    {
+        // A frozen process answers nothing.
+        if (node.View is { } view)
+        {
+            reply(view);
+        }
+    });
+
+    public bool IsAbsent(NodeId node) => false;
+
+    private WorldCommand CommandOf(NodeId node, ReadOnlyMemory<byte> command, CommandHeader header) => header.IsPlain
+        ? new WorldCommand.Propose(name, node.Number, command.ToArray())
+        : new WorldCommand.Request(name, node.Number, header.With(command).Id is { } id
+            ? new NamedCommandRequest(id, command)
+            : new SessionCommandRequest(header.Session, header.Sequence, header.FirstOutstanding, command));
+
+    private async Task<T> AskControlAsync<T>(Func<SimulatedGroup, T> ask)
+    {
+        await process.DelayAsync(Latency());
+        return process.Loss >= 1 ? throw new LabException(LabFailure.Unavailable, $"the control of group '{name}' cannot be reached")
+            : find() is { } group ? ask(group)
+            : throw new LabException(LabFailure.NotFound, $"there is no group '{name}'");
+    }
+
+    /// <param name="refusal">The reply where no process takes the call.</param>
+    /// <param name="ask">Hands the call to the node, which may reply once.</param>
+    private Task<T> CallAsync<T>(Route route, long bytes, Func<NodeReach, T> refusal, Action<SimulatedNode, Action<T>> ask)
+    {
+        TaskCompletionSource<T> done = new();
+        TimeSpan now = process.World.Now;
+        process.SendsUntil = (process.SendsUntil > now ? process.SendsUntil : now)
+            + (process.BytesPerSecond == 0 ? TimeSpan.Zero : TimeSpan.FromSeconds((double)bytes / process.BytesPerSecond));
+        if (!process.IsDead && Travel(route, isAnswer: false) is { } there)
+        {
+            process.Elsewhere(process.SendsUntil - now + there, Arrive);
+        }
+
+        return done.Task;
+
+        void Arrive()
+        {
+            if (find() is not { } group || route.Node.Number > group.Nodes.Count)
+            {
+                Reply(refusal(NodeReach.NoGroup));
+            }
+            else if (group.Node(route.Node) is { Process: not ProcessState.Crashed } node)
+            {
+                ask(node, reply => Answer(node, reply));
+            }
+            else if (process.Random.Chance(0.5))
+            {
+                // The port refuses the connection. Otherwise the whole machine is gone, and nothing answers.
+                Reply(refusal(NodeReach.Down));
+            }
+        }
+
+        void Answer(SimulatedNode node, T reply)
+        {
+            if (node.Process != ProcessState.Crashed || process.Random.Chance(0.5))
+            {
+                Reply(reply);
+            }
+        }
+
+        void Reply(T reply)
+        {
+            if (Travel(route, isAnswer: true) is { } back)
+            {
+                process.After(back, () => done.TrySetResult(reply));
+            }
+        }
+    }
+
+    /// <returns>How long a call or its answer takes; null if it is lost.</returns>
+    private TimeSpan? Travel(Route route, bool isAnswer)
+    {
+        SimulatedGroup? group = find();
+        if (process.Loss > 0 && process.Random.Chance(process.Loss))
+        {
+            return null;
+        }
+
+        return route.Via.IsNone ? Hop(process.Home, route.Node)
+            : Exists(route.Via) && group!.Node(route.Via).Process == ProcessState.Running ? Hop(process.Home, route.Via) + Hop(route.Via, route.Node)
+            : null;
+
+        bool Exists(NodeId node) => node.IsMember && node.Number <= group?.Nodes.Count;
+
+        TimeSpan? Hop(NodeId from, NodeId to)
+        {
+            if (from == to || !Exists(from) || !Exists(to))
+            {
+                return Latency();
+            }
+
+            SimulatedLink link = isAnswer ? group!.Link(to, from) : group!.Link(from, to);
+            return link.IsCut || link.IsClogged || process.Random.Chance(link.Faults.Drop)
+                ? null
+                : Latency() + link.Faults.Delay + process.Random.NextTime(TimeSpan.Zero, link.Faults.Jitter);
+        }
+    }
+
+    private TimeSpan Latency() => process.Random.NextTime(process.World.Options.LatencyMin, process.World.Options.LatencyMax);
+
+    /// <summary>Replies when the last command of a batch is answered, as a silo does.</summary>
+    private sealed class BatchAnswers(int count, Action<NodeReply> reply) : IProposer
+    {
+        private readonly ProposalAnswer[] _answers = new ProposalAnswer[count];
+        private int _open = count;
+
+        public void Answer(int command, in ProposalAnswer answer)
+        {
+            _answers[command] = answer;
+            if (--_open == 0)
+            {
+                reply(NodeReply.Of(_answers));
+            }
+        }
+    }
+}
