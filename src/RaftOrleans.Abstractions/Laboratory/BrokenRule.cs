@@ -109,6 +109,8 @@ public sealed record BrokenRule(int Number, string Name, string Broken, IReadOnl
             [StateMachineSafety]) { Section = "paper 2", Host = new ChangesOneCopy() },
         new(44, "snapshot-in-turn", "a leader writes a large state between its other steps, and sends no heartbeats meanwhile",
             [Liveness]) { Section = "dissertation 5.1.1", Host = new WorksOnStateInTurns() },
+        new(45, "time-from-own-clock", "a new leader stamps entries with its own clock, so sessions end early or late",
+            [Monotonicity]) { Section = "dissertation 6.3", Rules = new StampsOwnClock() },
     ];
 
     /// <summary>Finds one by its number, or by its name in any case.</summary>

@@ -11,7 +11,7 @@ public static class SafetyPromises
         SafetyProperty.LeaderCompleteness => "A new leader holds all that was committed before.",
         SafetyProperty.StateMachineSafety => "No two nodes apply different commands at one index.",
         SafetyProperty.CommittedOnQuorum => "A committed entry never changes.",
-        SafetyProperty.Monotonicity => "Terms, votes and commit indexes never go back.",
+        SafetyProperty.Monotonicity => "Terms, votes and commit indexes never go back, and the log's time does not jump.",
         SafetyProperty.SnapshotWithinApplied => "A snapshot stands for nothing that was not applied.",
         SafetyProperty.NodeIntegrity => "No node meets a state that its code holds impossible.",
         SafetyProperty.Linearizability => "Clients see one copy that changes at one moment per operation.",

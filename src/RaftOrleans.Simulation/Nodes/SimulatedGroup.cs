@@ -334,6 +334,11 @@ public sealed partial class SimulatedGroup : IDurableLogs
             _invariants.Differed(node.Id, difference, _world.Now);
         }
 
+        if (MustAgree && node.Role == Role.Leader && _world.Options.Revision > 0 && Settings.Guest is null)
+        {
+            _invariants.CheckTime(node, _world.Now);
+        }
+
         Stepped?.Invoke(node, output);
         if (output.Write?.LogStart is not null)
         {

@@ -16,6 +16,7 @@ public sealed partial class GroupInvariants(IDurableLogs disks)
     private readonly Dictionary<LogPosition, (uint Checksum, NodeId Node)> _snapshots = [];
     private readonly EntryRegistry _entries = new();
     private readonly List<Violation> _violations = [];
+    private LogTimeCheck? _time;
     private TimeSpan _now;
 
     /// <summary>The first violation of each property, in order.</summary>
@@ -94,6 +95,16 @@ public sealed partial class GroupInvariants(IDurableLogs disks)
     {
         _now = now;
         Report(SafetyProperty.StateMachineSafety, "the nodes have applied the same entries", $"{node} reports: {difference}");
+    }
+
+    /// <summary>Checks the timestamps of a leader after its step. Only a world with one clock for all nodes can do that.</summary>
+    internal void CheckTime(RaftNode leader, TimeSpan now)
+    {
+        if ((_time ??= new LogTimeCheck()).Stepped(leader, now) is var (fact, conflict))
+        {
+            _now = now;
+            Report(SafetyProperty.Monotonicity, fact, conflict);
+        }
     }
 
     /// <summary>Checks a node between inputs that share one output. What it commits depends on the membership before the next.</summary>

@@ -21,7 +21,10 @@ public enum SafetyProperty
     /// <summary>A committed entry never changes, and is on the disks of a majority when it is committed.</summary>
     CommittedOnQuorum,
 
-    /// <summary>Term, commit and applied index of a running node never go back. No node forgets a term or vote that others know.</summary>
+    /// <summary>
+    /// Term, commit and applied index of a running node never go back. No node forgets a term or vote that others know. The time of the log
+    /// does not jump between two leaders while sessions are open.
+    /// </summary>
     Monotonicity,
 
     /// <summary>A snapshot covers only applied entries (paper, section 7).</summary>

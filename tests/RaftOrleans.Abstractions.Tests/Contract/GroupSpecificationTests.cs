@@ -14,7 +14,7 @@ public sealed class GroupSpecificationTests
 
     [Theory]
     [InlineData("0")]
-    [InlineData("44")]
+    [InlineData("46")]
     [InlineData("-1")]
     [InlineData("commit-earlier")]
     [InlineData("")]
@@ -22,7 +22,7 @@ public sealed class GroupSpecificationTests
     {
         string error = Assert.Single(new GroupSpecification { Name = "g", BrokenRule = rule }.Validate());
 
-        Assert.StartsWith($"broken rule is '{rule}', allowed is a number from 1 to 44 or a name: change-before-own-commit, ", error, StringComparison.Ordinal);
+        Assert.StartsWith($"broken rule is '{rule}', allowed is a number from 1 to 45 or a name: change-before-own-commit, ", error, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -179,7 +179,7 @@ public sealed class ScenarioCommandTests
     [InlineData("required argument 'name or file' missing for command: 'run'", "run")]
     [InlineData("--on is 'mars', allowed is simulated, orleans", "run", "1", "--on", "mars")]
     [InlineData("cannot parse argument 'x' for option '--seed' as a whole number", "run", "1", "--seed", "x")]
-    [InlineData("--break is '99', allowed is a number from 1 to 44 or a name", "run", "1", "--break", "99")]
+    [InlineData("--break is '99', allowed is a number from 1 to 45 or a name", "run", "1", "--break", "99")]
     [InlineData("--off: leader-crash does not say what to take away", "run", "1", "--off")]
     [InlineData("figure-7 runs in the simulated world only, and this is to be the orleans one", "run", "6", "--on", "orleans")]
     [InlineData("second-activation runs in the orleans world only, and this is to be the simulated one", "run", "40", "--on", "simulated")]

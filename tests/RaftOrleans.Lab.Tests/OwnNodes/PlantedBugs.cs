@@ -131,6 +131,7 @@ internal static class PlantedBugs
         [42] = Host,
         [43] = "the laboratory does not see its state",
         [44] = Snapshots,
+        [45] = "it has no sessions",
     };
 
     private const string Members = "its members stay the same";

@@ -159,6 +159,7 @@ public sealed class SearchTests
         { 42, 3 },
         { 43, 1 },
         { 44, 6 },
+        { 45, 18 },
     };
 
     [Fact]
