@@ -132,8 +132,13 @@ internal sealed partial class GroupClient
         }
 
         bool isBypassed = leader is null ? lane.IsForReads && _tracker.IsSuspect(route.Node, now) : leader != route && !lane.IsForReads;
-        TimeSpan wait = isBypassed || attempt.SentAt < lane.PassedAt ? SilentAfter : lane.Latency * 3 > RepeatAfter ? lane.Latency * 3 : RepeatAfter;
-        return now - attempt.SentAt >= (wait + TimeToSend(attempt.BytesAhead)) * (1 << Math.Min(attempt.Calls[0].Repetitions, 2));
+        if (!isBypassed && lane == _commands && _transport.IsSending(attempt.Batch))
+        {
+            attempt.LeftAt = now;
+        }
+
+        TimeSpan wait = isBypassed || attempt.LeftAt < lane.PassedAt ? SilentAfter : lane.Latency * 3 > RepeatAfter ? lane.Latency * 3 : RepeatAfter;
+        return now - attempt.LeftAt >= (wait + TimeToSend(attempt.BytesAhead)) * (1 << Math.Min(attempt.Calls[0].Repetitions, 2));
     }
 
     /// <summary>Asks some nodes who leads, and tries a doubted leader through one of them.</summary>

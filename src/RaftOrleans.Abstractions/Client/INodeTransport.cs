@@ -12,6 +12,9 @@ internal interface INodeTransport
 
     Task<NodeReply> ProposeAsync(Route route, CommandBatch batch);
 
+    /// <summary>Whether a batch still waits in this process for a narrow link. It is then not lost, however long it takes.</summary>
+    bool IsSending(CommandBatch batch) => false;
+
     /// <param name="parent">The parent activity, or null if the call is not traced.</param>
     Task<NodeReply> RequestAsync(Route route, LeaderRequest request, string? parent);
 

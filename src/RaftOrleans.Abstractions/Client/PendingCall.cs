@@ -92,7 +92,10 @@ internal sealed class Attempt(Lane lane, Route route, List<PendingCall> calls, T
 
     public List<PendingCall> Calls => calls;
 
-    public TimeSpan SentAt => sentAt;
+    public TimeSpan SentAt { get; } = sentAt;
+
+    /// <summary>When it was sent, or was last seen waiting for a narrow link.</summary>
+    public TimeSpan LeftAt { get; set; } = sentAt;
 
     /// <summary>Its commands, if it has any.</summary>
     public CommandBatch Batch { get; init; }

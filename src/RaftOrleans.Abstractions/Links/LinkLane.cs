@@ -31,6 +31,8 @@ internal sealed class LinkLane(string name)
 
     public void Add(long upload, ReadOnlyMemory<byte> bytes) => Add(new Waiting { Upload = upload, Bytes = bytes, Left = bytes.Length });
 
+    public bool Holds(long upload) => _waiting.Any(waiting => waiting.Upload == upload);
+
     public void DropLast() => Remove(_waiting.Last!);
 
     public void Withdraw(long upload)

@@ -109,8 +109,8 @@ internal sealed class LinkSender(int unit)
         return true;
     }
 
-    /// <summary>Whether data of a lane waits or is in flight.</summary>
-    public bool IsSending(string name) => _lanes.ContainsKey(name);
+    /// <summary>Whether some bytes of an upload have not left yet.</summary>
+    public bool IsWaiting(string name, long upload) => _lanes.GetValueOrDefault(name)?.Holds(upload) == true;
 
     public void Withdraw(string name, long upload)
     {

@@ -12,6 +12,9 @@ internal sealed class GrainTransport(string group, IGrainFactory grains, SiloNod
     /// <summary>Told when the group turns out to exist, or null.</summary>
     public Action<GroupSpecification>? Found { get; init; }
 
+    /// <summary>Carries large calls from a silo; null in a client.</summary>
+    public GroupLinks? Links { get; init; }
+
     private string Control => $"the control of group '{group}'";
 
     public async Task<GroupShape> DescribeAsync()
@@ -25,14 +28,18 @@ internal sealed class GrainTransport(string group, IGrainFactory grains, SiloNod
     public async Task<NodeReply> ProposeAsync(Route route, CommandBatch batch)
     {
         ProposalBatch sent = new(batch.Commands, batch.Parents) { Headers = batch.Headers };
-        return NodeReplies.Of((await (route.Via.IsMember ? Grain(route.Via).RelayBatch(sent, route.Node) : Nearest(route.Node).Propose(sent))).Replies);
+        Task<ProposalReplies> call = route.Via.IsMember ? Grain(route.Via).RelayBatch(sent, route.Node)
+            : Links?.ProposeAsync(route.Node, Nearest(route.Node), sent) ?? Nearest(route.Node).Propose(sent);
+        return NodeReplies.Of((await call).Replies);
     }
+
+    public bool IsSending(CommandBatch batch) => Links?.IsSending(batch) == true;
 
     public async Task<NodeReply> RequestAsync(Route route, LeaderRequest request, string? parent) =>
         NodeReplies.Of([await (route.Via.IsMember ? Grain(route.Via).Relay(request, route.Node) : Nearest(route.Node).Request(request, parent))]);
 
-    public async Task<NodeReply> ReadAsync(NodeId node, ReadRequest request) =>
-        NodeReplies.Of(await Nearest(node).Read(request.Query, request.Consistency, request.MaxAge, request.MinIndex));
+    public async Task<NodeReply> ReadAsync(NodeId node, ReadRequest request) => NodeReplies.Of(
+        await (Links?.ReadAsync(node, Nearest(node), request) ?? Nearest(node).Read(request.Query, request.Consistency, request.MaxAge, request.MinIndex)));
 
     public async Task<LeaderView?> ProbeAsync(Route route) =>
         (await (route.Via.IsMember ? Grain(route.Via).Probe(route.Node) : Nearest(route.Node).Probe(NodeId.None)))?.ToView();

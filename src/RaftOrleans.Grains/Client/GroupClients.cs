@@ -29,7 +29,11 @@ internal static class GroupClients
     /// <summary>Deadlines run on real time, like Orleans' own, even if a test has replaced the clock of the grains.</summary>
     private static GroupClient Create(IServiceProvider services, string group, ClientOptions options, Task ready) => new(
         group,
-        new GrainTransport(group, services.GetRequiredService<IGrainFactory>(), services.GetService<SiloNodes>()) { Ready = ready },
+        new GrainTransport(group, services.GetRequiredService<IGrainFactory>(), services.GetService<SiloNodes>())
+        {
+            Ready = ready,
+            Links = GroupLinks.Of(group, services),
+        },
         ClientRuntime.Of(TimeProvider.System),
         options);
 }

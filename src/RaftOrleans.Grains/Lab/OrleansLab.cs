@@ -17,6 +17,7 @@ public sealed class OrleansLab : ILab, IBareCall, IBareSync, ITracingLab, IGroup
     private readonly StepTraces? _traces;
     private readonly WriteAheadLog? _log;
     private readonly Lazy<SiloNodes?> _nodes;
+    private readonly Func<string, GroupLinks?> _linksOf;
 
     /// <param name="grains">The cluster: a silo's grain factory or a client.</param>
     public OrleansLab(IGrainFactory grains, IServiceProvider services)
@@ -24,6 +25,7 @@ public sealed class OrleansLab : ILab, IBareCall, IBareSync, ITracingLab, IGroup
         _grains = grains;
         _traces = services.GetService<StepTraces>();
         _nodes = new Lazy<SiloNodes?>(services.GetService<SiloNodes>);
+        _linksOf = group => GroupLinks.Of(group, services);
         _log = services.GetService<WriteAheadLog>();
         _clock = new NodeClock(services.GetKeyedService<TimeProvider>(TimeProviderNames.Grains) ?? TimeProvider.System);
         Capabilities = new LabCapabilities("orleans", VirtualTime: false, Silos: true, DescribeStorage(services));
@@ -122,7 +124,9 @@ public sealed class OrleansLab : ILab, IBareCall, IBareSync, ITracingLab, IGroup
     }
 
     public ILabGroup Group(string group) =>
-        _groups.TryGetValue(group, out OrleansLabGroup? known) ? known : new OrleansLabGroup(group, _grains, _clock, Keep, _nodes.Value);
+        _groups.TryGetValue(group, out OrleansLabGroup? known)
+            ? known
+            : new OrleansLabGroup(group, _grains, _clock, Keep, _nodes.Value, _linksOf(group));
 
     public async Task<bool> WaitUntilAsync(Func<Task<bool>> condition, TimeSpan within, CancellationToken cancellation = default)
     {

@@ -21,14 +21,16 @@ internal sealed class OrleansLabGroup : ILabGroup, IClientGroup, IRepairableGrou
 
     /// <param name="found">Told when the group turns out to exist.</param>
     /// <param name="local">The nodes of this silo; null in a client.</param>
-    public OrleansLabGroup(string name, IGrainFactory grains, NodeClock clock, Action<OrleansLabGroup> found, SiloNodes? local = null)
+    /// <param name="links">Carries large calls; null in a client.</param>
+    public OrleansLabGroup(
+        string name, IGrainFactory grains, NodeClock clock, Action<OrleansLabGroup> found, SiloNodes? local = null, GroupLinks? links = null)
     {
         _found = found;
         Name = name;
         _grains = grains;
         _clock = clock;
         _control = grains.GetControl(name);
-        _transport = new GrainTransport(name, grains, local) { Found = Found };
+        _transport = new GrainTransport(name, grains, local) { Found = Found, Links = links };
         Client = NewClient(new ClientOptions());
     }
 

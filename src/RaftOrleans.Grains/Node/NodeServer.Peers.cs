@@ -22,6 +22,9 @@ internal sealed partial class NodeServer
     /// <summary>The activation of this node, or of a peer on the same silo. May be asked from any thread.</summary>
     public NodeServer? FindLocal(NodeId node) => node.Number == _server.Number ? this : FindPeer(node)?.Local;
 
+    /// <summary>The link to the silo where a peer runs. May be asked from any thread.</summary>
+    public SiloLink? FindLink(NodeId peer) => FindPeer(peer) is { Greeting.IsRunning: true, Link: { IsDead: false } link } ? link : null;
+
     public async Task<Greeting> Greet(Greeting greeting)
     {
         Meet(greeting);

@@ -13,24 +13,41 @@ namespace RaftOrleans.Grains;
 /// <remarks>A lane is a letter for the kind of upload and the key of the node's grain. An answer has the number of its call.</remarks>
 internal sealed class LinkCalls(Serializer serializer, IGrainFactory grains, IOptions<SiloMessagingOptions> messaging)
 {
+    public const string Full = "too much data waits for the link between the silos";
+
     private const char Proposal = 'p';
     private const char Read = 'r';
     private const char Answer = 'a';
     private const char Failure = 'f';
 
-    private readonly ConcurrentDictionary<long, (SiloLink Link, TaskCompletionSource<ReadOnlyMemory<byte>> Answered)> _open = new();
+    private readonly ConcurrentDictionary<long, LinkCall> _open = new();
     private long _lastCall;
 
-    /// <summary>Whether commands for a node have not all arrived at its silo yet.</summary>
-    public static bool IsProposing(SiloLink link, string node) => link.Traffic.IsSending(Proposal + node);
-
+    /// <summary>Sends commands. The caller must then await <see cref="AnswerAsync"/>.</summary>
     /// <returns>Null if too much waits for the link; then nothing was sent.</returns>
-    public Task<ProposalReplies>? TryPropose(SiloLink link, string node, ProposalBatch batch) =>
-        TryCall<ProposalReplies>(link, Proposal + node, serializer.SerializeToArray(batch));
+    public LinkCall? TryPropose(SiloLink link, string node, ProposalBatch batch) => TryCall(link, Proposal + node, serializer.SerializeToArray(batch));
 
-    /// <inheritdoc cref="TryPropose"/>
-    public Task<ReadReply>? TryRead(SiloLink link, string node, ReadRequest read) =>
-        TryCall<ReadReply>(link, Read + node, serializer.SerializeToArray((read.Query, read.Consistency, read.MaxAge, read.MinIndex)));
+    /// <summary>The same for a read.</summary>
+    public LinkCall? TryRead(SiloLink link, string node, ReadRequest read) =>
+        TryCall(link, Read + node, serializer.SerializeToArray((read.Query, read.Consistency, read.MaxAge, read.MinIndex)));
+
+    /// <summary>Waits as long as Orleans waits for the answer to a grain call.</summary>
+    public async Task<T> AnswerAsync<T>(LinkCall call)
+    {
+        try
+        {
+            return serializer.Deserialize<T>(await call.Answered.Task.WaitAsync(messaging.Value.ResponseTimeout).ConfigureAwait(false))!;
+        }
+        catch (TimeoutException)
+        {
+            call.Link.Traffic.Withdraw(call.Lane, call.Number);
+            throw;
+        }
+        finally
+        {
+            _open.TryRemove(call.Number, out _);
+        }
+    }
 
     public void Receive(SiloLink from, LinkItem upload)
     {
@@ -38,7 +55,7 @@ internal sealed class LinkCalls(Serializer serializer, IGrainFactory grains, IOp
         {
             ServeAsync(from, upload).Ignore();
         }
-        else if (_open.TryGetValue(upload.Upload, out (SiloLink Link, TaskCompletionSource<ReadOnlyMemory<byte>> Answered) call))
+        else if (_open.TryGetValue(upload.Upload, out LinkCall? call))
         {
             _ = upload.Lane[0] == Answer
                 ? call.Answered.TrySetResult(upload.Bytes)
@@ -49,47 +66,29 @@ internal sealed class LinkCalls(Serializer serializer, IGrainFactory grains, IOp
     /// <summary>Fails the calls to a silo that is dead.</summary>
     public void Abandon(SiloLink link)
     {
-        foreach ((_, TaskCompletionSource<ReadOnlyMemory<byte>> answered) in _open.Values.Where(call => call.Link == link))
+        foreach (LinkCall call in _open.Values.Where(call => call.Link == link))
         {
-            answered.TrySetException(new SiloUnavailableException($"silo {link.Name ?? link.Address.ToString()} is dead"));
+            call.Answered.TrySetException(new SiloUnavailableException($"silo {link.Name ?? link.Address.ToString()} is dead"));
         }
     }
 
-    private Task<T>? TryCall<T>(SiloLink link, string lane, byte[] request)
+    private LinkCall? TryCall(SiloLink link, string lane, byte[] request)
     {
-        long number = Interlocked.Increment(ref _lastCall);
-        TaskCompletionSource<ReadOnlyMemory<byte>> answered = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        _open[number] = (link, answered);
-        if (link.Traffic.Upload(lane, number, request))
+        LinkCall call = new(link, lane, Interlocked.Increment(ref _lastCall));
+        _open[call.Number] = call;
+        if (link.Traffic.Upload(lane, call.Number, request))
         {
-            return AwaitAnswerAsync<T>(link, lane, number, answered.Task);
+            return call;
         }
 
-        _open.TryRemove(number, out _);
+        _open.TryRemove(call.Number, out _);
         return null;
-    }
-
-    private async Task<T> AwaitAnswerAsync<T>(SiloLink link, string lane, long number, Task<ReadOnlyMemory<byte>> answer)
-    {
-        try
-        {
-            return serializer.Deserialize<T>(await answer.WaitAsync(messaging.Value.ResponseTimeout).ConfigureAwait(false))!;
-        }
-        catch (TimeoutException)
-        {
-            link.Traffic.Withdraw(lane, number);
-            throw;
-        }
-        finally
-        {
-            _open.TryRemove(number, out _);
-        }
     }
 
     private async Task ServeAsync(SiloLink caller, LinkItem call)
     {
         string node = call.Lane[1..];
-        string failure = "too many answers wait for the link between the silos";
+        string failure = Full;
         try
         {
             byte[] answer = await CallAsync(grains.GetNode(node), call).ConfigureAwait(false);
@@ -117,4 +116,13 @@ internal sealed class LinkCalls(Serializer serializer, IGrainFactory grains, IOp
             serializer.Deserialize<(ReadOnlyMemory<byte>, ReadConsistency, TimeSpan, long)>(call.Bytes);
         return serializer.SerializeToArray(await node.Read(query, consistency, maxAge, minIndex).ConfigureAwait(false));
     }
+}
+
+/// <summary>A call of <see cref="LinkCalls"/> that has no answer yet.</summary>
+internal sealed record LinkCall(SiloLink Link, string Lane, long Number)
+{
+    public TaskCompletionSource<ReadOnlyMemory<byte>> Answered { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>Whether some of its bytes have not left yet.</summary>
+    public bool IsWaiting => Link.Traffic.IsWaiting(Lane, Number);
 }

@@ -72,6 +72,9 @@ internal sealed class SiloNodes(ISiloStatusOracle silos, TimeProvider? time = nu
 
     public NodeServer? Find(string group, NodeId node) => _oneOfGroup.GetValueOrDefault(group)?.FindLocal(node);
 
+    /// <summary>The link to the silo of a node, if a node of this silo is its peer and knows where it runs.</summary>
+    public SiloLink? FindLink(string group, NodeId node) => _oneOfGroup.GetValueOrDefault(group)?.FindLink(node);
+
     public (int All, int Asleep) CountLeaders() => All.Where(static node => node.IsLeader)
         .Aggregate((All: 0, Asleep: 0), static (count, node) => (count.All + 1, count.Asleep + (node.IsAsleep ? 1 : 0)));
 

@@ -49,12 +49,12 @@ internal sealed class SiloTraffic(ISiloPost post, SiloAddress self) : IThreadPoo
         }
     }
 
-    /// <inheritdoc cref="LinkSender.IsSending"/>
-    public bool IsSending(string lane)
+    /// <inheritdoc cref="LinkSender.IsWaiting"/>
+    public bool IsWaiting(string lane, long upload)
     {
         lock (_lock)
         {
-            return _end.Sender.IsSending(lane);
+            return _end.Sender.IsWaiting(lane, upload);
         }
     }
 

@@ -1,0 +1,110 @@
+using System.Collections.Concurrent;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace RaftOrleans.Grains;
+
+/// <summary>Decides which calls of a group's client travel as <see cref="LinkCalls"/>, and finds the link to the silo of their node.</summary>
+internal sealed class GroupLinks(string group, IServiceProvider services)
+{
+    /// <summary>After a large answer, so many reads use the link. The size of an answer is not known before it comes.</summary>
+    private const int ReadsAfterLargeAnswer = 1_000;
+
+    private const int LargeAnswerBytes = 4 * LinkEnd.DefaultUnit;
+
+    /// <summary>An outdated address does no harm, because that silo passes the call on.</summary>
+    private static readonly TimeSpan LookUpAfter = TimeSpan.FromSeconds(10);
+
+    private static readonly TimeSpan LookUpTimeout = TimeSpan.FromSeconds(1);
+
+    private readonly SiloNodes _nodes = services.GetRequiredService<SiloNodes>();
+    private readonly LinkCalls _calls = services.GetRequiredService<LinkCalls>();
+    private readonly ConcurrentDictionary<int, LookUp> _lookUps = new();
+    private readonly ConcurrentDictionary<ReadOnlyMemory<byte>[], LinkCall> _proposals = new();
+    private int _linkedReadsLeft;
+
+    /// <summary>Null in an Orleans client, which has no links.</summary>
+    public static GroupLinks? Of(string group, IServiceProvider services) => services.GetService<LinkCalls>() is null ? null : new GroupLinks(group, services);
+
+    public Task<ProposalReplies> ProposeAsync(NodeId node, IRaftNodeGrain grain, ProposalBatch batch) =>
+        batch.Commands.Sum(static command => (long)command.Length) <= LinkEnd.DefaultUnit ? grain.Propose(batch) : ProposeLargeAsync(node, grain, batch);
+
+    /// <inheritdoc cref="INodeTransport.IsSending"/>
+    public bool IsSending(CommandBatch batch) => _proposals.TryGetValue(batch.Commands, out LinkCall? call) && call.IsWaiting;
+
+    public async Task<ReadReply> ReadAsync(NodeId node, IRaftNodeGrain grain, ReadRequest read)
+    {
+        bool mayBeLarge = _linkedReadsLeft > 0 || read.Query.Length > LinkEnd.DefaultUnit;
+        ReadReply reply = mayBeLarge && await FindAsync(node, grain) is { } link
+            ? await _calls.AnswerAsync<ReadReply>(_calls.TryRead(link, GrainKeys.Of(group, node), read) ?? throw new OrleansException(LinkCalls.Full))
+            : await grain.Read(read.Query, read.Consistency, read.MaxAge, read.MinIndex);
+
+        // A lost update only changes how long the link is used.
+        _linkedReadsLeft = reply.Result.Length > LargeAnswerBytes ? ReadsAfterLargeAnswer : Math.Max(0, _linkedReadsLeft - 1);
+        return reply;
+    }
+
+    private async Task<ProposalReplies> ProposeLargeAsync(NodeId node, IRaftNodeGrain grain, ProposalBatch batch)
+    {
+        if (await FindAsync(node, grain) is not { } link)
+        {
+            return await grain.Propose(batch);
+        }
+
+        if (_calls.TryPropose(link, GrainKeys.Of(group, node), batch) is not { } call)
+        {
+            return new ProposalReplies([.. batch.Commands.Select(_ => ProposalReply.From(ProposalAnswer.Busy(node)))]);
+        }
+
+        _proposals[batch.Commands] = call;
+        try
+        {
+            return await _calls.AnswerAsync<ProposalReplies>(call);
+        }
+        finally
+        {
+            _proposals.TryRemove(batch.Commands, out _);
+        }
+    }
+
+    /// <returns>Null if the node is on this silo, or no link to its silo is known to work.</returns>
+    private async ValueTask<SiloLink?> FindAsync(NodeId node, IRaftNodeGrain grain)
+    {
+        if (_nodes.Find(group, node) is not null)
+        {
+            return null;
+        }
+
+        SiloLink? link = _nodes.FindLink(group, node);
+        if (link is null)
+        {
+            if (!_lookUps.TryGetValue(node.Number, out LookUp? known) || TimeProvider.System.GetElapsedTime(known.At) > LookUpAfter)
+            {
+                _lookUps[node.Number] = known = new LookUp(LookUpAsync(grain), TimeProvider.System.GetTimestamp(), known?.Latest);
+            }
+
+            // Only the first look-up delays calls.
+            link = await (known.Latest.IsCompleted ? known.Latest : known.Earlier ?? known.Latest);
+        }
+
+        return link is { IsPresent: true, Traffic.TakesFrames: true } ? link : null;
+    }
+
+    /// <summary>Asks Orleans, on a silo that has no node of the group.</summary>
+    private async Task<SiloLink?> LookUpAsync(IRaftNodeGrain grain)
+    {
+        try
+        {
+            IManagementGrain management = services.GetRequiredService<IGrainFactory>().GetGrain<IManagementGrain>(0);
+            SiloAddress? silo = await management.GetActivationAddress(grain).AsTask().WaitAsync(LookUpTimeout);
+            return silo is null || silo.Equals(services.GetRequiredService<ILocalSiloDetails>().SiloAddress)
+                ? null
+                : services.GetRequiredService<SiloLinks>().To(silo);
+        }
+        catch (Exception failure) when (failure is TimeoutException or OrleansException)
+        {
+            return null;
+        }
+    }
+
+    private sealed record LookUp(Task<SiloLink?> Latest, long At, Task<SiloLink?>? Earlier);
+}
