@@ -6,12 +6,15 @@ namespace RaftOrleans;
 /// <content>Rules 5 and 6: the place of this founder in the group, and its membership.</content>
 internal sealed partial class Founding
 {
+    /// <summary>A request of a process that has ended reaches the leader within this time. A later one costs the vote until the next start.</summary>
+    private static readonly TimeSpan LastRequestWithin = TimeSpan.FromSeconds(5);
+
     private string PlaceName => $"founder/{NodeId.Of(self)}";
 
     /// <summary>Completes when the group counts on this founder as the member that it is. Waits for a majority.</summary>
     public async Task KeepPlaceAsync(CancellationToken cancellationToken)
     {
-        int incarnation = await ClaimAsync(_record!.Logs, cancellationToken);
+        int incarnation = Rules.ChecksPlace() ? await ClaimAsync(_record!.Logs, cancellationToken) : _record!.Incarnation;
         if (incarnation != _record.Incarnation)
         {
             process.Report(FoundingNotice.OldDisk);
@@ -33,13 +36,13 @@ internal sealed partial class Founding
         bool isGivenUp = false;
         try
         {
-            if (CopyRepair.Next(await process.GetStatusAsync(cancellationToken), stopped) == RepairStep.Replace)
+            if (CopyRepair.Next(await process.Shared.Client.GetStatusAsync(cancellationToken), stopped) == RepairStep.Replace)
             {
                 await GiveUpAsync(stopped.Incarnation);
                 isGivenUp = true;
             }
         }
-        catch (IOException failure)
+        catch (Exception failure) when (failure is IOException or OutcomeUnknownException)
         {
             process.Report(FoundingNotice.NotReplaced, failure.Message);
         }
@@ -62,9 +65,14 @@ internal sealed partial class Founding
             try
             {
                 (long version, FounderPlace place) = await ReadPlaceAsync(logs);
-                if (Rules.HoldsPlace(place, process.Log))
+                if (place.Log == process.Log)
                 {
                     return place.Incarnation;
+                }
+
+                if (_record is { } record && await KeepsVoteAsync(new NodeId(self, record.Incarnation), cancellationToken))
+                {
+                    return record.Incarnation;
                 }
 
                 if (await TakePlaceAsync(version, place))
@@ -72,10 +80,37 @@ internal sealed partial class Founding
                     return place.Incarnation + 1;
                 }
             }
-            catch (IOException)
+            catch (Exception failure) when (failure is IOException or OutcomeUnknownException)
             {
                 await ReportLossAsync(cancellationToken);
             }
+        }
+    }
+
+    /// <summary>Whether the disk that has claimed this founder's place has gone again before it replaced the node.</summary>
+    private async Task<bool> KeepsVoteAsync(NodeId node, CancellationToken cancellationToken)
+    {
+        if (!(await FindLeaderAsync(cancellationToken)).Members.IsVoter(node))
+        {
+            return false;
+        }
+
+        await Task.Delay(LastRequestWithin, process.Time, cancellationToken);
+        return (await FindLeaderAsync(cancellationToken)).Members.IsVoter(node);
+    }
+
+    /// <summary>Waits until the group has a leader.</summary>
+    private async Task<(NodeStatus Leader, Membership Members)> FindLeaderAsync(CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            GroupStatus status = await process.Shared.Client.GetStatusAsync(cancellationToken);
+            if (status.Leader.IsMember && status.Node(status.Leader) is { Membership: { } membership } leader)
+            {
+                return (leader, membership);
+            }
+
+            await Task.Delay(AskAgainAfter, process.Time, cancellationToken);
         }
     }
 
@@ -84,7 +119,7 @@ internal sealed partial class Founding
     private async Task GiveUpAsync(int incarnation)
     {
         (long version, FounderPlace place) = await ReadPlaceAsync(_record!.Logs);
-        if (place.Incarnation == incarnation)
+        if (place.Incarnation == incarnation || place.Log != process.Log)
         {
             await TakePlaceAsync(version, place);
         }
@@ -92,25 +127,24 @@ internal sealed partial class Founding
 
     private async Task<(long Version, FounderPlace Place)> ReadPlaceAsync(IReadOnlyList<Guid> logs)
     {
-        (long version, ReadOnlyMemory<byte> bytes) = await process.ReadSharedAsync(PlaceName);
-        return (version, version == 0 ? new FounderPlace(0, FirstLog(logs)) : JsonSerializer.Deserialize<FounderPlace>(bytes.Span)!);
+        Document found = await process.Shared.FindAsync(PlaceName);
+        return (found.Version, found.Version == 0 ? new FounderPlace(0, FirstLog(logs)) : JsonSerializer.Deserialize<FounderPlace>(found.Content.Span)!);
     }
 
-    private Task<bool> TakePlaceAsync(long version, FounderPlace earlier) =>
-        process.WriteSharedAsync(PlaceName, version, JsonSerializer.SerializeToUtf8Bytes(new FounderPlace(earlier.Incarnation + 1, process.Log)));
+    private async Task<bool> TakePlaceAsync(long version, FounderPlace earlier)
+    {
+        byte[] next = JsonSerializer.SerializeToUtf8Bytes(new FounderPlace(earlier.Incarnation + 1, process.Log));
+        return (await process.Shared.PutAsync(PlaceName, version, next)).IsDone;
+    }
 
     /// <returns>Whether this founder belongs to the group; if not, it has asked the leader to take it in place of its earlier incarnation.</returns>
     private async Task<bool> IsMemberAsync(NodeId node, CancellationToken cancellationToken)
     {
-        GroupStatus status = await process.GetStatusAsync(cancellationToken);
-        if (status.Leader.IsNone || status.Node(status.Leader) is not { Membership: { } membership } leader)
-        {
-            return false;
-        }
-
+        (NodeStatus leader, Membership membership) = await FindLeaderAsync(cancellationToken);
         if (membership.Contains(node))
         {
-            return true;
+            // The next leader may remove an entry that is not committed.
+            return leader.MembershipIndex <= leader.CommitIndex;
         }
 
         MembershipChange change = new()
@@ -119,7 +153,7 @@ internal sealed partial class Founding
             Voters = [node],
             ExpectedIndex = leader.MembershipIndex,
         };
-        await process.RequestAsync(change, cancellationToken);
+        await process.Shared.Client.RequestAsync(new MembershipRequest(change), via: null, AskTimeout, cancellationToken);
         return false;
     }
 

@@ -5,16 +5,17 @@ namespace RaftOrleans;
 /// <para>A founder that has lost its disk has forgotten its votes and its log. It would break promises that it does not know of, so it must not
 /// come back as the member that it was. Each write-ahead log has an identity of its own, by which the others notice the loss:</para>
 /// <para>1. Before the first start each founder asks all others for the identities of their logs. When all have answered and none knows of a
-/// founding, the first founder (<c>n1</c>) writes the list of identities to its disk. Only it makes a list, so there is only one.</para>
-/// <para>2. The others take the list from any founder that has it, write it to their disks, and start. No node starts without the list.</para>
+/// founding, the first founder (<c>n1</c>) writes the list of identities to its disk, and only then shows it. No other founder creates a list.</para>
+/// <para>2. The others take the list from <c>n1</c>, or from as many founders as may be away. They write it to their disks, and start. No node
+/// starts without the list.</para>
 /// <para>3. If <c>n1</c> loses its disk before another founder has the list, it makes another one. An answer with the first list may still be
 /// under way then. So a founder that has told <c>n1</c> that it has no list forgets answers to questions that it asked before.</para>
 /// <para>4. A founder with a list on its disk starts as the member that it was. One without asks the others, and finds a list that names
 /// another log in its place: its disk is lost.</para>
 /// <para>5. It then claims its place in a document of the group, <c>founder/n3</c>, as the next incarnation of the same server (<c>n3.1</c>).
-/// That needs a majority, and so does the change of the membership in which the new member replaces the old one.</para>
+/// That needs a majority, and so does the change of the membership in which the new member replaces the old one. It asks until that is committed.</para>
 /// <para>6. Each founder looks at this document after its start too: where an old disk comes back whose place was taken, it names another log,
-/// and the founder becomes the next incarnation.</para>
+/// and the founder becomes the next incarnation. It keeps its data if the group never replaced its node, because the majority may need that.</para>
 /// <para>7. A founder that was added to the end of the settings later is not in the list, and takes the same way.</para>
 /// <para>If a majority has lost its disks, nobody can know what was promised: the founders stand still, and say what to do.</para>
 /// </remarks>
@@ -30,8 +31,8 @@ internal sealed partial class Founding(int self, IReadOnlyList<string> members, 
     private FoundingRecord? _record = stored;
     private IReadOnlyList<Guid>? _logs = stored?.Logs;
 
-    /// <summary>The log that the first founder had when it asked last.</summary>
-    private Guid _firstLog;
+    /// <summary>How often the first founder has asked without a list, and so may have been about to create one.</summary>
+    private long _denials;
     private bool _isLost;
 
     public FoundingRules Rules { get; init; } = FoundingRules.Correct;
@@ -41,7 +42,7 @@ internal sealed partial class Founding(int self, IReadOnlyList<string> members, 
     {
         lock (_lock)
         {
-            _firstLog = asker.Number == 1 ? asker.Log : _firstLog;
+            _denials += asker is { Number: 1, Logs: null } ? 1 : 0;
             return Identity();
         }
     }
@@ -70,30 +71,34 @@ internal sealed partial class Founding(int self, IReadOnlyList<string> members, 
     private async Task RecordAsync(FoundingRecord record)
     {
         await process.WriteRecordAsync(record);
-        _record = record;
+        lock (_lock)
+        {
+            (_record, _logs) = (record, record.Logs);
+        }
     }
 
     private async Task<IReadOnlyList<Guid>> FindLogsAsync(CancellationToken cancellationToken)
     {
         while (true)
         {
-            Guid firstLog;
+            long denials;
             lock (_lock)
             {
-                firstLog = _firstLog;
+                denials = _denials;
             }
 
             Reply[] all = await AskAllAsync(cancellationToken);
             lock (_lock)
             {
-                if (Rules.CountsAnswer(firstLog != _firstLog) && all.Select(static one => one.Identity?.Logs).FirstOrDefault(static logs => logs is not null) is { } known)
+                if (Rules.CountsAnswer(denials != _denials) && FindTrustedList(all) is { } known)
                 {
                     return _logs = known;
                 }
 
                 if (Rules.MayCreateList(self) && all.All(static one => one.Identity is { Logs: null }))
                 {
-                    return _logs = [.. all.Select(static one => one.Identity!.Log)];
+                    // Others see it only when it is on the disk. After a crash the same disk would create another one.
+                    return [.. all.Select(static one => one.Identity!.Log)];
                 }
             }
 
@@ -105,6 +110,17 @@ internal sealed partial class Founding(int self, IReadOnlyList<string> members, 
             await Task.Delay(AskAgainAfter, process.Time, cancellationToken);
         }
     }
+
+    /// <summary>Rule 2. The first founder can miss a list only if all its holders lose their disks, which with its own would be a majority.</summary>
+    /// <remarks>The list with the most holders comes first, because a founder may have the files of another cluster.</remarks>
+    private IReadOnlyList<Guid>? FindTrustedList(Reply[] all) => all
+        .Select(static one => one.Identity)
+        .OfType<FounderIdentity>()
+        .Where(static one => one.Logs is not null)
+        .GroupBy(static one => one.Logs![0])
+        .OrderByDescending(static holders => holders.Count())
+        .FirstOrDefault(holders => self == 1 || holders.First().Number == 1 || holders.Count() >= (holders.First().Logs!.Count - 1) / 2)
+        ?.First().Logs;
 
     private Task<Reply[]> AskAllAsync(CancellationToken cancellationToken) =>
         Task.WhenAll(Enumerable.Range(1, members.Count).Select(number => AskAsync(number, cancellationToken)));

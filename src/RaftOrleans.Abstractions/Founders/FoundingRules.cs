@@ -1,6 +1,6 @@
 namespace RaftOrleans;
 
-/// <summary>The decisions of <see cref="Founding"/>, numbered as in its remarks. The search overrides them to plant bugs.</summary>
+/// <summary>The decisions of <see cref="Founding"/>, numbered as in its remarks. The search overrides one at a time to plant a bug.</summary>
 internal class FoundingRules
 {
     public static readonly FoundingRules Correct = new();
@@ -14,6 +14,6 @@ internal class FoundingRules
     /// <summary>Rule 4: only the disk that the list names is a first member.</summary>
     public virtual bool IsFirstMember(Guid listed, Guid log) => listed == log;
 
-    /// <summary>Rule 6: a founder keeps its incarnation only if the group names its disk.</summary>
-    public virtual bool HoldsPlace(FounderPlace place, Guid log) => place.Log == log;
+    /// <summary>Rule 6: a founder checks after each start that its place still belongs to its disk.</summary>
+    public virtual bool ChecksPlace() => true;
 }

@@ -1,5 +1,3 @@
-using RaftOrleans.Lab;
-
 namespace RaftOrleans;
 
 /// <summary>What <see cref="Founding"/> needs from the process of a founder. A silo and the simulator implement it.</summary>
@@ -11,6 +9,9 @@ internal interface IFounderProcess
 
     TimeProvider Time { get; }
 
+    /// <summary>The client of the founding group.</summary>
+    DocumentClient Shared { get; }
+
     /// <summary>Asks another founder who it is, and tells it who asks.</summary>
     Task<FounderIdentity?> AskAsync(int number, FounderIdentity asker, CancellationToken cancellationToken);
 
@@ -19,17 +20,6 @@ internal interface IFounderProcess
 
     /// <summary>Starts the node as the member that the record names, after it has stopped the one that runs.</summary>
     Task StartNodeAsync(FoundingRecord record);
-
-    /// <summary>Reads a document of the group. A missing one has version 0.</summary>
-    Task<(long Version, ReadOnlyMemory<byte> Bytes)> ReadSharedAsync(string name);
-
-    /// <returns>False if the document has another version.</returns>
-    Task<bool> WriteSharedAsync(string name, long version, ReadOnlyMemory<byte> bytes);
-
-    Task<GroupStatus> GetStatusAsync(CancellationToken cancellationToken);
-
-    /// <summary>Asks the leader for a change. Only the status tells whether it has happened.</summary>
-    Task RequestAsync(MembershipChange change, CancellationToken cancellationToken);
 
     /// <summary>Tells the user. The same notice may come repeatedly.</summary>
     void Report(FoundingNotice notice, string detail = "");

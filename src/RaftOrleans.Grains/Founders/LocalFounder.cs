@@ -53,6 +53,8 @@ internal sealed partial class LocalFounder : IFounderProcess
 
     public TimeProvider Time => TimeProvider.System;
 
+    public DocumentClient Shared => _cluster.Documents;
+
     /// <returns>What the files say about the founding; null if they are not those of a founder.</returns>
     public static async Task<FoundingRecord?> ReadRecordAsync(IDocuments own) =>
         await own.ReadAsync(RecordName) is { Version: not 0 } found ? JsonSerializer.Deserialize<FoundingRecord>(found.Bytes.Span) : null;
@@ -98,20 +100,6 @@ internal sealed partial class LocalFounder : IFounderProcess
         (_group, _id) = (record.Group, new NodeId(record.Number, record.Incarnation));
         return Node.StartAsync(_id, record.Logs.Count);
     }
-
-    public async Task<(long Version, ReadOnlyMemory<byte> Bytes)> ReadSharedAsync(string name)
-    {
-        DocumentVersion found = await _cluster.Documents.ReadAsync(name);
-        return (found.Version, found.Bytes);
-    }
-
-    public async Task<bool> WriteSharedAsync(string name, long version, ReadOnlyMemory<byte> bytes) =>
-        await _cluster.Documents.WriteAsync(name, version, bytes) is not null;
-
-    public Task<GroupStatus> GetStatusAsync(CancellationToken cancellationToken) => _cluster.Group.GetStatusAsync(cancellationToken);
-
-    public Task RequestAsync(MembershipChange change, CancellationToken cancellationToken) =>
-        _cluster.Group.RequestAsync(new MembershipRequest(change), cancellation: cancellationToken);
 
     public void Report(FoundingNotice notice, string detail = "")
     {

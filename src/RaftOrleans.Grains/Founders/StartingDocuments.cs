@@ -23,22 +23,32 @@ internal sealed class StartingDocuments(IDocuments limited, GroupDocuments unlim
 
     public void End() => _isStarting = false;
 
-    public Task<DocumentVersion> ReadAsync(string name) => Waits ? WaitAsync(unlimited.ReadAsync(name, _abandoned)) : limited.ReadAsync(name);
+    public Task<DocumentVersion> ReadAsync(string name) => Waits ? WaitAsync(() => unlimited.ReadAsync(name, _abandoned)) : limited.ReadAsync(name);
 
     public async Task<long?> WriteAsync(string name, long version, ReadOnlyMemory<byte> bytes) => !Waits
         ? await limited.WriteAsync(name, version, bytes)
-        : await WaitAsync(unlimited.PutAsync(name, version, bytes, _abandoned)) is { IsDone: true } written ? written.Version : null;
+        : await WaitAsync(() => unlimited.PutAsync(name, version, bytes, _abandoned)) is { IsDone: true } written ? written.Version : null;
 
     public async Task<bool> RemoveAsync(string name, long version) =>
-        Waits ? (await WaitAsync(unlimited.DeleteAsync(name, version, _abandoned))).IsDone : await limited.RemoveAsync(name, version);
+        Waits ? (await WaitAsync(() => unlimited.DeleteAsync(name, version, _abandoned))).IsDone : await limited.RemoveAsync(name, version);
 
     public void Dispose() => _source?.Dispose();
 
-    private async Task<T> WaitAsync<T>(Task<T> call)
+    private async Task<T> WaitAsync<T>(Func<Task<T>> call)
     {
         await using (TimeProvider.System.CreateTimer(_ => report(), null, reportAfter, reportAfter))
         {
-            return await call;
+            while (true)
+            {
+                try
+                {
+                    return await call();
+                }
+                catch (OutcomeUnknownException)
+                {
+                    // The session has expired during the wait. A write names the version that it replaces, so it cannot apply twice.
+                }
+            }
         }
     }
 }

@@ -74,6 +74,7 @@ internal abstract class ApplicationWorkload
         new CommandsWorkload(),
         new DocumentsWorkload(),
         new OverloadWorkload(),
+        new FoundingWorkload(),
     ];
 
     /// <summary>Its name on the command line.</summary>

@@ -40,6 +40,9 @@ internal sealed class ApplicationWorld
     /// <summary>Whether faults may still happen.</summary>
     public bool HasFaults => _faults?.IsOver != true;
 
+    /// <summary>The committed entries of a workload that runs its nodes itself, without <see cref="Start"/>.</summary>
+    public long CommittedElsewhere { get; set; }
+
     public Violation? Violation { get; private set; }
 
     /// <summary>Runs a plan.</summary>
@@ -58,7 +61,7 @@ internal sealed class ApplicationWorld
             world.Events,
             world.Deliveries,
             world.Now,
-            run.Group?.CommittedIndex ?? 0,
+            run.Group?.CommittedIndex ?? run.CommittedElsewhere,
             IsHistoryJudged: true);
     }
 

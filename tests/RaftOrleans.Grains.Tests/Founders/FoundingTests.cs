@@ -1,6 +1,4 @@
 using System.Threading.Channels;
-using RaftOrleans.Consensus;
-using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Founders;
 
@@ -58,6 +56,38 @@ public sealed class FoundingTests
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => joining);
     }
 
+    [Fact]
+    public async Task The_first_founder_shows_its_list_only_when_that_is_on_its_disk()
+    {
+        FounderIdentity second = new(2, Guid.NewGuid(), null, false, Addresses);
+        Founding founding = New(1);
+        FounderIdentity? whileWriting = null;
+        _other.Writes = () => whileWriting = founding.Answer(second);
+        Task joining = JoinAsync(founding);
+        await _other.AnswerAsync(second);
+        await joining;
+
+        Assert.Null(whileWriting!.Logs);
+        Assert.NotNull(founding.Answer(second).Logs);
+    }
+
+    [Theory]
+    [InlineData(new[] { 1 }, true)]
+    [InlineData(new[] { 3 }, false)]
+    [InlineData(new[] { 3, 4 }, true)]
+    public async Task One_of_five_takes_the_list_from_the_first_or_from_two_others(int[] holders, bool isTaken)
+    {
+        string[] five = ["a:1", "b:1", "c:1", "d:1", "e:1"];
+        Guid[] logs = [First, Own, Guid.NewGuid(), Guid.NewGuid(), Guid.NewGuid()];
+        _other.Answers = number => new FounderIdentity(number, logs[number - 1], holders.Contains(number) ? logs : null, false, five);
+        using CancellationTokenSource stop = new();
+
+        Task joining = new Founding(2, five, null, _other).JoinAsync(stop.Token);
+
+        Assert.Equal(isTaken, joining.IsCompletedSuccessfully);
+        await stop.CancelAsync();
+    }
+
     private Founding New(int self) => new(self, Addresses, _other.Record, _other);
 
     private async Task<FoundingRecord> JoinAsync(Founding founding, CancellationToken cancellation = default)
@@ -75,28 +105,36 @@ public sealed class FoundingTests
 
         public TimeProvider Time => TimeProvider.System;
 
+        public DocumentClient Shared => throw new NotSupportedException();
+
         public FoundingRecord? Record { get; private set; }
 
         public FoundingRecord? Started { get; private set; }
 
+        public Action? Writes { get; set; }
+
+        /// <summary>Answers at once in place of the test.</summary>
+        public Func<int, FounderIdentity>? Answers { get; set; }
+
         public Task<FounderIdentity?> AskAsync(int number, FounderIdentity asker, CancellationToken cancellationToken)
         {
+            if (Answers is not null)
+            {
+                return Task.FromResult<FounderIdentity?>(Answers(number));
+            }
+
             Question asked = new(cancellationToken);
             Assert.True(_questions.Writer.TryWrite(asked));
             return asked.Task.WaitAsync(cancellationToken);
         }
 
-        public Task WriteRecordAsync(FoundingRecord record) => Task.FromResult(Record = record);
+        public Task WriteRecordAsync(FoundingRecord record)
+        {
+            Writes?.Invoke();
+            return Task.FromResult(Record = record);
+        }
 
         public Task StartNodeAsync(FoundingRecord record) => Task.FromResult(Started = record);
-
-        public Task<(long Version, ReadOnlyMemory<byte> Bytes)> ReadSharedAsync(string name) => throw new NotSupportedException();
-
-        public Task<bool> WriteSharedAsync(string name, long version, ReadOnlyMemory<byte> bytes) => throw new NotSupportedException();
-
-        public Task<GroupStatus> GetStatusAsync(CancellationToken cancellationToken) => throw new NotSupportedException();
-
-        public Task RequestAsync(MembershipChange change, CancellationToken cancellationToken) => throw new NotSupportedException();
 
         public void Report(FoundingNotice notice, string detail = "")
         {

@@ -1,0 +1,52 @@
+using System.Text.Json;
+using RaftOrleans.Consensus;
+
+namespace RaftOrleans.Simulation.Tests;
+
+/// <summary>Cases of founding that the search meets too rarely to guard them.</summary>
+public sealed class FoundingTests
+{
+    [Fact]
+    public void A_disk_keeps_its_data_if_the_one_that_claimed_its_place_never_joined()
+    {
+        ApplicationPlan plan = ApplicationPlan.Draw(1, new FoundingWorkload());
+        plan = plan with { Workload = new AbandonedClaim(), Nodes = plan.Nodes with { Nodes = 3, FaultTime = TimeSpan.Zero } };
+
+        Assert.Empty(ApplicationWorld.Execute(plan, bug: null).Violations);
+    }
+
+    private sealed class AbandonedClaim : ApplicationWorkload
+    {
+        public override string Name => "abandoned claim";
+
+        public override IReadOnlyList<LibraryBug> Bugs => [];
+
+        public override async Task RunAsync(ApplicationWorld world)
+        {
+            FounderCluster cluster = new(world);
+            await cluster.Faults.RunAsync();
+            await UntilAllAreMembersAsync();
+            await cluster.Machines[0].Founder!.Shared.PutAsync("founder/n2", 0, JsonSerializer.SerializeToUtf8Bytes(new FounderPlace(1, cluster.NewDisk().Log)));
+
+            // The third disk is lost, so the group has no majority without the data of the second.
+            cluster.Machines[2].Disk = cluster.NewDisk();
+            foreach (FounderMachine machine in cluster.Machines[1..])
+            {
+                machine.Founder!.Crash();
+                machine.Founder = null;
+                cluster.Start(machine);
+            }
+
+            await UntilAllAreMembersAsync();
+            Assert.Equal([NodeId.Of(1), NodeId.Of(2), new NodeId(3, 1)], cluster.Machines.Select(static machine => machine.Founder!.Node!.Core!.Id));
+
+            async Task UntilAllAreMembersAsync()
+            {
+                while (!Array.TrueForAll(cluster.Machines, cluster.Checks.IsMember))
+                {
+                    await world.DelayAsync(TimeSpan.FromMilliseconds(200));
+                }
+            }
+        }
+    }
+}
