@@ -102,6 +102,7 @@ internal sealed partial class GroupClient
 
         if (reached[0].Outcome == ProposalOutcome.Applied && attempt.Calls[0].Request is not TransferRequest)
         {
+            lane.AnswerBytes = Math.Max(reached[0].Result.Length, lane.AnswerBytes / 2);
             lane.Served(attempt, now);
         }
 

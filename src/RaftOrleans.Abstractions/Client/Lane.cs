@@ -43,7 +43,7 @@ internal sealed class Lane(int maxAttempts, int maxCallsPerAttempt)
     /// <summary>The leader has finished everything that reached it before this time, so an older attempt is probably lost.</summary>
     public TimeSpan PassedAt { get; set; } = TimeSpan.MinValue;
 
-    /// <summary>The size of recent answers, which a read is expected to bring.</summary>
+    /// <summary>The size of recent answers, which each call is expected to bring.</summary>
     public long AnswerBytes { get; set; }
 
     /// <summary>The bytes that may still be sent. One call always fits if this is positive.</summary>

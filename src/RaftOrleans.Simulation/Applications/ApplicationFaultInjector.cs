@@ -28,7 +28,6 @@ internal sealed class ApplicationFaultInjector(ApplicationWorld run, SimulatedGr
         Create(disks: null);
         Plan(ApplicationFaults.ClockJumps, 6, JumpClock);
         Plan(ApplicationFaults.SlowCommits, 2, SlowDisks);
-        Plan(ApplicationFaults.NarrowLinks, 1, NarrowLinks);
         Plan(ApplicationFaults.Freezes, 3, Freeze);
         Plan(ApplicationFaults.LostCalls, 4, LoseCalls);
         Plan(ApplicationFaults.Recreation, 1, () => Replace(disks: null));
@@ -124,8 +123,6 @@ internal sealed class ApplicationFaultInjector(ApplicationWorld run, SimulatedGr
         }
     }
 
-    private void NarrowLinks() => run.Narrow(5_000 + _random.NextInt32(100_000));
-
     private void Freeze()
     {
         SimulatedProcess process = AnyProcess();
@@ -153,7 +150,6 @@ internal sealed class ApplicationFaultInjector(ApplicationWorld run, SimulatedGr
         }
 
         IsOver = true;
-        run.Narrow(0);
         foreach (SimulatedProcess process in run.Processes)
         {
             process.Loss = 0;

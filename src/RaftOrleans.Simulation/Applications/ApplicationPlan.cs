@@ -21,7 +21,7 @@ internal enum ApplicationFaults
     /// <summary>A process starts many calls at once.</summary>
     Bursts = 1 << 4,
 
-    /// <summary>Links carry few bytes per second.</summary>
+    /// <summary>Links carry few bytes per second, during the whole run.</summary>
     NarrowLinks = 1 << 5,
 
     /// <summary>A process stands still for a while.</summary>
@@ -60,8 +60,17 @@ internal sealed record ApplicationPlan(ApplicationWorkload Workload, SearchPlan 
         FaultKinds kinds = (nodes.Faults | (random.Chance(0.5) ? FaultKinds.Sleep : FaultKinds.None))
             & ~((faults & ApplicationFaults.LostHistory) == ApplicationFaults.None ? FaultKinds.None : ChangesMembers);
         nodes = (nodes with { HasStuckDisk = false }).WithFaults(kinds);
-        return workload.Adapt(new ApplicationPlan(workload, nodes, faults, 1 + random.NextInt32(3)), random);
+        faults &= random.Chance(0.25) ? ApplicationFaults.All : ~ApplicationFaults.NarrowLinks;
+        ApplicationPlan plan = workload.Adapt(new ApplicationPlan(workload, nodes, faults, 1 + random.NextInt32(3)), random);
+
+        // The commands of most workloads are small, so the links and their windows are too.
+        return plan.Has(ApplicationFaults.NarrowLinks) && plan.Nodes.World.NarrowLinks is null
+            ? plan.WithLinks(new NarrowLinks(100_000 + random.NextInt32(400_000), Unit: 256))
+            : plan;
     }
+
+    public ApplicationPlan WithLinks(NarrowLinks links) =>
+        this with { Faults = Faults | ApplicationFaults.NarrowLinks, Nodes = Nodes with { World = Nodes.World with { NarrowLinks = links } } };
 
     public bool Has(ApplicationFaults fault) => (Faults & fault) != ApplicationFaults.None;
 }

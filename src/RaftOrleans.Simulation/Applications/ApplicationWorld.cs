@@ -104,9 +104,6 @@ internal sealed class ApplicationWorld
         process,
         (options ?? new ClientOptions()) with { Duties = Duties(ClientDuties.Standard) });
 
-    /// <summary>Limits what each process can send; 0 for no limit.</summary>
-    public void Narrow(long bytesPerSecond) => _processes.ForEach(process => process.BytesPerSecond = bytesPerSecond);
-
     /// <summary>Waits outside all processes.</summary>
     public Task DelayAsync(TimeSpan time)
     {

@@ -18,38 +18,50 @@ internal sealed class OverloadWorkload : ApplicationWorkload
     [
         new("late-answer-dropped", "the client drops a slow attempt and sends the command again as a new entry", "overload", new DropsSlowAttempts()),
         new("calls-unlimited", "the client sends all calls at once, however many wait", "overload", new SendsAllAtOnce()),
+        new("heartbeats-behind-data", "a link sends all data at once, and heartbeats wait behind it", "overload", new FillsLinks()),
     ];
 
-    /// <summary>The defaults of an application, and no other fault than the load.</summary>
-    public override ApplicationPlan Adapt(ApplicationPlan plan, DeterministicRandom random) => plan with
+    public override ApplicationPlan Adapt(ApplicationPlan plan, DeterministicRandom random)
+    {
+        plan = Calm(plan);
+        return random.Chance(0.3) ? plan.WithLinks(new NarrowLinks(500_000 + random.NextInt32(2_500_000))) : plan;
+    }
+
+    /// <summary>The defaults of an application, and no fault.</summary>
+    public static ApplicationPlan Calm(ApplicationPlan plan) => plan with
     {
         Faults = ApplicationFaults.None,
-        Nodes = plan.Nodes with { Nodes = 3, Faults = FaultKinds.None, FaultTime = TimeSpan.Zero, Options = LibraryDefaults.Options },
+        Nodes = plan.Nodes with
+        {
+            Nodes = 3,
+            Faults = FaultKinds.None,
+            FaultTime = TimeSpan.Zero,
+            Options = LibraryDefaults.Options,
+            World = plan.Nodes.World with { NarrowLinks = null },
+        },
     };
 
     public override Task RunAsync(ApplicationWorld world)
     {
         DeterministicRandom random = world.Random;
-        bool isNarrow = random.Chance(0.3);
+        bool isNarrow = world.Plan.Has(ApplicationFaults.NarrowLinks);
         return RunAsync(
             world,
             TimeSpan.FromMilliseconds(Math.Pow(1_500, random.NextDouble())),
-            isNarrow ? 1_000_000 + random.NextInt32(2_000_000) : 0,
             isNarrow ? 100_000 : 20,
-            [1 + random.NextInt32(8), isNarrow ? 24 << random.NextInt32(7) : random.Chance(0.01) ? 20_000 : 32 << random.NextInt32(7)]);
+            [1 + random.NextInt32(8), isNarrow ? 24 << random.NextInt32(6) : random.Chance(0.01) ? 20_000 : 32 << random.NextInt32(7)]);
     }
 
-    /// <param name="bytesPerSecond">What each process and each link can send; 0 for no limit.</param>
     /// <param name="callers">The numbers of callers, in rising order.</param>
     /// <returns>The commands per second for each number of callers.</returns>
-    public static async Task<double[]> RunAsync(ApplicationWorld world, TimeSpan sync, long bytesPerSecond, int commandBytes, int[] callers)
+    public static async Task<double[]> RunAsync(ApplicationWorld world, TimeSpan sync, int commandBytes, int[] callers)
     {
         world.Start(static () => new Sink());
         await world.HealedAsync();
         GroupClient[] clients = [.. world.Processes.Select(process => world.NewClient(process))];
         await Task.WhenAll(clients.Select(static client => client.SendAsync(new byte[1], CancellationToken.None)));
         SimulatedGroup group = world.Group!;
-        world.Narrow(bytesPerSecond);
+        long bytesPerSecond = world.World.Options.NarrowLinks?.BytesPerSecond ?? 0;
         foreach (SimulatedNode node in group.Nodes)
         {
             node.DelayDisk(sync);

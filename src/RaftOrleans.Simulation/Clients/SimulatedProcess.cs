@@ -36,12 +36,6 @@ internal sealed class SimulatedProcess : ClientRuntime
     /// <summary>The share of its calls and answers that are lost; 1 cuts it off.</summary>
     public double Loss { get; set; }
 
-    /// <summary>The bytes per second that it can send; 0 for no limit.</summary>
-    public long BytesPerSecond { get; set; }
-
-    /// <summary>When all that it has sent will have left.</summary>
-    public TimeSpan SendsUntil { get; set; }
-
     /// <summary>How far its wall clock is ahead; negative for behind. Its monotonic clock is not affected.</summary>
     public TimeSpan ClockOffset
     {

@@ -8,6 +8,9 @@ namespace RaftOrleans.Simulation;
 /// <param name="lab">Records the calls, so that a saved run repeats without the client; or null.</param>
 internal sealed class SimulatedTransport(SimulatedProcess process, string name, Func<SimulatedGroup?> find, SimulatedLab? lab = null) : INodeTransport
 {
+    /// <summary>Stands for the bytes of a batch on a narrow link, where only their number matters.</summary>
+    private static readonly byte[] Zeros = new byte[Lane.MaxBytesPerAttempt];
+
     public Task<GroupShape> DescribeAsync() => AskControlAsync(static group => new GroupShape(group.Nodes.Count, group.Settings.Options.MaxCommandBytes));
 
     public Task<GroupStatus> GetStatusAsync(CancellationToken cancellationToken) =>
@@ -42,7 +45,7 @@ internal sealed class SimulatedTransport(SimulatedProcess process, string name, 
         }
     });
 
-    public Task<NodeReply> ReadAsync(NodeId node, ReadRequest request) => CallAsync(new Route(node), request.Query.Length, NodeReply.Of, (asked, reply) =>
+    public Task<NodeReply> ReadAsync(NodeId node, ReadRequest request) => CallAsync(new Route(node), 0, NodeReply.Of, (asked, reply) =>
     {
         if (lab is null)
         {
@@ -80,17 +83,25 @@ internal sealed class SimulatedTransport(SimulatedProcess process, string name, 
             : throw new LabException(LabFailure.NotFound, $"there is no group '{name}'");
     }
 
+    /// <param name="bytes">The bytes that must pass a narrow link first.</param>
     /// <param name="refusal">The reply where no process takes the call.</param>
     /// <param name="ask">Hands the call to the node, which may reply once.</param>
     private Task<T> CallAsync<T>(Route route, long bytes, Func<NodeReach, T> refusal, Action<SimulatedNode, Action<T>> ask)
     {
         TaskCompletionSource<T> done = new();
-        TimeSpan now = process.World.Now;
-        process.SendsUntil = (process.SendsUntil > now ? process.SendsUntil : now)
-            + (process.BytesPerSecond == 0 ? TimeSpan.Zero : TimeSpan.FromSeconds((double)bytes / process.BytesPerSecond));
-        if (!process.IsDead && Travel(route, isAnswer: false) is { } there)
+        NodeId first = route.Via.IsMember ? route.Via : route.Node;
+        if (process.IsDead || Travel(route, isAnswer: false) is not { } there)
         {
-            process.Elsewhere(process.SendsUntil - now + there, Arrive);
+            return done.Task;
+        }
+
+        if (bytes == 0 || process.Home.IsNone || process.Home == first || process.World.WireBetween(process.Home, first) is not { } wire)
+        {
+            process.Elsewhere(there, Arrive);
+        }
+        else if (!wire.Upload(name, bytes <= Zeros.Length ? Zeros.AsMemory(0, (int)bytes) : new byte[bytes], () => process.Elsewhere(there, Arrive)))
+        {
+            Reply(refusal(NodeReach.Down));
         }
 
         return done.Task;

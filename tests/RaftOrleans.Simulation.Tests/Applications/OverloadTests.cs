@@ -10,8 +10,9 @@ public sealed class OverloadTests
     [InlineData(1, 1_000_000, 100_000, 2_000)]
     public void More_callers_lower_no_rate_start_no_election_and_add_no_entries(int syncMilliseconds, int bytesPerSecond, int commandBytes, int callers)
     {
-        Load load = new(world => OverloadWorkload.RunAsync(world, TimeSpan.FromMilliseconds(syncMilliseconds), bytesPerSecond, commandBytes, [1, 16, callers]));
-        SearchResult result = ApplicationWorld.Execute(ApplicationPlan.Draw(1, new OverloadWorkload()) with { Workload = load }, bug: null);
+        Load load = new(world => OverloadWorkload.RunAsync(world, TimeSpan.FromMilliseconds(syncMilliseconds), commandBytes, [1, 16, callers]));
+        ApplicationPlan plan = OverloadWorkload.Calm(ApplicationPlan.Draw(1, load)) with { Processes = 3 };
+        SearchResult result = ApplicationWorld.Execute(bytesPerSecond == 0 ? plan : plan.WithLinks(new NarrowLinks(bytesPerSecond)), bug: null);
 
         Assert.Empty(result.Violations);
         Assert.True(result.Committed > Math.Min(callers, 100));
