@@ -1,8 +1,10 @@
+using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 
 namespace RaftOrleans;
 
 /// <summary>The client of a group that replicates a <see cref="DocumentStore"/>. The versions that it writes rise across a restore, too.</summary>
+[SuppressMessage("Design", "MA0053", Justification = "Grains derives the adapter for IDocuments from it.")]
 internal class DocumentClient(GroupClient client)
 {
     public GroupClient Client => client;

@@ -178,7 +178,7 @@ internal sealed partial class GroupClient
 
     private async Task ProbeAsync(Route route, TimeSpan asked)
     {
-        LeaderView? view = null;
+        LeaderView? view;
         try
         {
             view = await _transport.ProbeAsync(route);
@@ -186,6 +186,7 @@ internal sealed partial class GroupClient
         catch (Exception)
         {
             // The node counts as silent.
+            view = null;
         }
 
         lock (_lock)

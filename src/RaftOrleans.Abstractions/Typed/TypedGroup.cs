@@ -1,5 +1,4 @@
 using System.Runtime.CompilerServices;
-using RaftOrleans.Lab;
 
 namespace RaftOrleans;
 
@@ -118,6 +117,7 @@ internal sealed class TypedGroup<TState>(GroupClient client, Action? onCall = nu
         catch (Exception)
         {
             // The command will meet the same trouble and report it. The estimate stays until the next question.
+            return;
         }
     }
 }
