@@ -239,6 +239,6 @@ internal enum RandomPurpose
     Batch = 9,
     Watch = 10,
     StateWork = 20,
-    Client = 20,
-    Application = 21,
+    Client = 30,
+    Application = 31,
 }

@@ -34,9 +34,18 @@ public class OwnNodeTests
     public void A_node_that_an_interrupt_ends_is_not_to_blame()
     {
         using NodePool pool = new([Python.Own("raft.py")[0], "-c", "exit(130)"]);
-        using CancellationTokenSource interrupt = new(TimeSpan.FromMilliseconds(200));
+        using CancellationTokenSource interrupt = new();
+
+        // A timer would wait for a thread of the pool, which other tests keep busy.
+        Thread terminal = new(() =>
+        {
+            interrupt.Token.WaitHandle.WaitOne(TimeSpan.FromMilliseconds(200));
+            interrupt.Cancel();
+        });
+        terminal.Start();
 
         SwarmReport report = new GuestSearch(pool).Run(new SwarmSearchOptions { Runs = 3 }, cancellation: interrupt.Token);
+        terminal.Join();
 
         Assert.Empty(report.Failures);
         Assert.Equal(1, report.NextSeed);

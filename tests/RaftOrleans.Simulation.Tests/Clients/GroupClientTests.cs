@@ -37,7 +37,7 @@ public sealed class GroupClientTests
     [InlineData(ProposalOutcome.Refused, ProposalOutcome.Refused, 1)]
     public void A_command_without_a_session_is_sent_again_only_if_it_certainly_went_nowhere(ProposalOutcome first, ProposalOutcome last, int sent) => Run(async () =>
     {
-        _nodes.Reply = batch => _nodes.Sent.Count == 1 ? _nodes.All(batch, first) : null;
+        _nodes.Reply = batch => _nodes.Sent.Count == 1 ? _nodes.All(batch, first) : _nodes.Apply(batch);
         Assert.Equal((last, sent), ((await ProposeAsync()).Outcome, _nodes.Sent.Count));
     });
 
@@ -45,7 +45,7 @@ public sealed class GroupClientTests
     public void A_failed_call_leaves_a_plain_command_unknown_and_a_command_of_a_session_is_repeated_with_its_number() => Run(async () =>
     {
         await SendAsync();
-        _nodes.Reply = _ => _nodes.Sent.Count is 2 or 3 ? Task.FromException<NodeReply>(new IOException("the silo is gone")) : null;
+        _nodes.Reply = batch => _nodes.Sent.Count is 2 or 3 ? Task.FromException<NodeReply>(new IOException("the silo is gone")) : _nodes.Apply(batch);
         Assert.Equal(ProposalOutcome.Unknown, (await ProposeAsync()).Outcome);
 
         await _process.DelayAsync(Within);
@@ -89,7 +89,7 @@ public sealed class GroupClientTests
     public void A_command_that_an_idle_leader_has_not_received_is_repeated_soon() => Run(async () =>
     {
         await SendAsync();
-        (_nodes.IsLeaderIdle, _nodes.Reply) = (true, _ => _nodes.Sent.Count == 2 ? ScriptedTransport.Never : null);
+        (_nodes.IsLeaderIdle, _nodes.Reply) = (true, batch => _nodes.Sent.Count == 2 ? ScriptedTransport.Never : _nodes.Apply(batch));
         TimeSpan begun = _client.Now;
         await SendAsync();
         Assert.InRange((_client.Now - begun).TotalSeconds, 0.4, 0.7);
@@ -117,7 +117,7 @@ public sealed class GroupClientTests
     public void An_expired_session_is_replaced_unless_the_command_may_have_been_applied() => Run(async () =>
     {
         await SendAsync();
-        _nodes.Reply = batch => batch.Headers![0].Session == 1 ? _nodes.All(batch, ProposalOutcome.SessionExpired) : null;
+        _nodes.Reply = batch => batch.Headers![0].Session == 1 ? _nodes.All(batch, ProposalOutcome.SessionExpired) : _nodes.Apply(batch);
         await SendAsync();
         Assert.Equal(new CommandHeader(2, 1, 1), _nodes.Sent[^1].Batch.Headers![0]);
 

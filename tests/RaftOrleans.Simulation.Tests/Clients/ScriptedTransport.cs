@@ -20,8 +20,8 @@ internal sealed class ScriptedTransport(SimulatedProcess process) : INodeTranspo
     /// <summary>The routes on which nothing arrives.</summary>
     public Func<Route, bool> IsCut { get; set; } = static _ => false;
 
-    /// <summary>The leader's reply to a batch; null to apply it.</summary>
-    public Func<CommandBatch, Task<NodeReply>?> Reply { get; set; } = static _ => null;
+    /// <summary>The leader's reply to a batch; null to apply them all.</summary>
+    public Func<CommandBatch, Task<NodeReply>>? Reply { get; set; }
 
     /// <summary>All batches that were sent.</summary>
     public List<(Route Route, CommandBatch Batch)> Sent { get; } = [];
@@ -30,6 +30,8 @@ internal sealed class ScriptedTransport(SimulatedProcess process) : INodeTranspo
 
     public Task<NodeReply> All(CommandBatch batch, ProposalOutcome outcome) =>
         Task.FromResult(NodeReply.Of([.. batch.Commands.Select(command => new ProposalAnswer(outcome, 1, command, Leader))]));
+
+    public Task<NodeReply> Apply(CommandBatch batch) => All(batch, ProposalOutcome.Applied);
 
     public async Task<GroupShape> DescribeAsync()
     {
@@ -43,7 +45,7 @@ internal sealed class ScriptedTransport(SimulatedProcess process) : INodeTranspo
         await ArriveAsync(route);
         return !Exists ? NodeReply.Of(NodeReach.NoGroup)
             : route.Node != Leader ? NodeReply.Of([.. batch.Commands.Select(_ => ProposalAnswer.NotLeader(Leader))])
-            : await (Reply(batch) ?? All(batch, ProposalOutcome.Applied));
+            : await (Reply ?? Apply)(batch);
     }
 
     public async Task<NodeReply> RequestAsync(Route route, LeaderRequest request, string? parent)

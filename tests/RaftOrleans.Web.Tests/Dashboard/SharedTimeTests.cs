@@ -41,8 +41,7 @@ public sealed class SharedTimeTests : IAsyncLifetime
         await Deadlines.UntilAsync("the leader to crash", async () => (await Group.GetStatusAsync()).Node(leader).Health == NodeHealth.Crashed);
         Assert.True((await _lab.Clock.GetStatusAsync()).Speed < 1, "time is not slow");
         Assert.False(showing.IsCompleted);
-        await Group.RestartAsync(leader);
-        await showing.WaitAsync(AtOnce);
+        await InterruptAsync(showing, leader);
         await AssertTimeRunsAsync();
     }
 
@@ -59,8 +58,7 @@ public sealed class SharedTimeTests : IAsyncLifetime
         await ActionsOf("other").CrashLeaderAsync().Within("the other election");
         Assert.False(first.IsCompleted);
         Assert.True((await _lab.Clock.GetStatusAsync()).Speed < 1, "time is not slow for the first page any more");
-        await Group.RestartAsync(leader);
-        await first.WaitAsync(AtOnce);
+        await InterruptAsync(first, leader);
         await AssertTimeRunsAsync();
     }
 
@@ -103,6 +101,13 @@ public sealed class SharedTimeTests : IAsyncLifetime
 
     private DashboardState BrowserAt(string query) =>
         new(_lab, new GroupWatches(_lab, TimeProvider.System), new GroupActivities(_lab, TimeProvider.System), new FakeAddress(query));
+
+    /// <summary>Restarts a node until the showing ends. It takes what happens right after its crash for a part of that.</summary>
+    private Task InterruptAsync(Task showing, NodeId node) => Deadlines.UntilAsync("the showing to end", async () =>
+    {
+        await Group.RestartAsync(node);
+        return showing.IsCompleted;
+    }).WaitAsync(AtOnce);
 
     private async Task<NodeId> ElectAsync()
     {
