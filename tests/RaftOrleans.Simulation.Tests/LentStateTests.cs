@@ -125,6 +125,30 @@ public class LentStateTests
     }
 
     [Fact]
+    public void A_repeated_command_that_arrives_while_another_is_applied_gets_its_answer_without_an_entry()
+    {
+        TallyGroup test = new(Uncompared, stateTime: StateTime);
+        SimulatedNode leader = test.Leader;
+        List<ProposalAnswer> answers = [];
+        SessionOptions options = new(TallyGroup.Minute) { Key = 7 };
+        test.Group.OpenSession(leader.Id, options, answers.Add);
+        test.Until(() => answers.Count == 1);
+        SessionCommand first = new(SessionOptions.NumberIn(answers[0]), 1, 1, "add"u8.ToArray());
+        test.Group.ProposeOnce(leader.Id, first, answers.Add);
+        test.Until(() => answers.Count == 2);
+        test.Group.ProposeOnce(leader.Id, first with { Sequence = 2 }, answers.Add);
+        test.Until(() => leader.Core!.IsStateLent);
+        long last = leader.Core!.Log.LastIndex;
+
+        test.Group.ProposeOnce(leader.Id, first, answers.Add);
+
+        test.Until(() => answers.Count == 4);
+        Assert.Equal([3, 6, 3], answers.Skip(1).Select(static answer => Tally.SumIn(answer.Result)));
+        Assert.Equal(last, leader.Core.Log.LastIndex);
+        Assert.Empty(test.Group.Violations);
+    }
+
+    [Fact]
     public void The_search_finds_no_violation_with_slow_states()
     {
         SwarmSearchOptions search = new();

@@ -13,6 +13,9 @@ internal sealed class PendingProposals
     private readonly Dictionary<CommandKey, LogPosition> _commands = [];
     private readonly PriorityQueue<Pending, long> _repetitions = new();
 
+    /// <summary>For recent sessions, the highest number of a command that this leadership has answered.</summary>
+    private readonly Dictionary<long, long> _answered = [];
+
     public int Count => _ofThisLeadership.Count + _repetitions.Count + _ofEarlierLeaderships.Count;
 
     public void Add(long proposal, LogPosition position, CommandKey command = default)
@@ -23,6 +26,9 @@ internal sealed class PendingProposals
             _commands[command] = position;
         }
     }
+
+    /// <summary>Whether this leadership may have answered a command already. A wrong no only costs an entry, which is not applied again.</summary>
+    public bool MayBeAnswered(CommandKey command) => _answered.TryGetValue(command.Session, out long highest) && command.Sequence <= highest;
 
     /// <summary>Lets a proposal share the answer of the entry that already holds its command.</summary>
     /// <returns>False if no such entry is waiting.</returns>
@@ -43,6 +49,7 @@ internal sealed class PendingProposals
         _ofEarlierLeaderships.AddRange(_ofThisLeadership);
         _ofThisLeadership.Clear();
         _commands.Clear();
+        _answered.Clear();
         while (_repetitions.TryDequeue(out Pending repetition, out _))
         {
             _ofEarlierLeaderships.Add(repetition);
@@ -55,7 +62,7 @@ internal sealed class PendingProposals
         if (_ofThisLeadership.TryPeek(out Pending first) && first.Position.Index <= entry.Index)
         {
             _ofThisLeadership.Dequeue();
-            _commands.Remove(first.Command);
+            NoteAnswered(first.Command);
             answers.Add((first.Proposal, AnswerFor(first, entry, result, leader)));
         }
 
@@ -98,6 +105,19 @@ internal sealed class PendingProposals
     private static ProposalAnswer AnswerFor(Pending pending, LogEntry entry, AppliedResult result, NodeId leader) =>
         pending.Position != entry.Position ? ProposalAnswer.Dropped(leader)
         : new ProposalAnswer(result.Outcome, result.Outcome == ProposalOutcome.Applied ? entry.Index : 0, result.Result, leader, result.Reason);
+
+    private void NoteAnswered(CommandKey command)
+    {
+        if (_commands.Remove(command))
+        {
+            if (_answered.Count > ClientSessions.MaxSessions)
+            {
+                _answered.Clear();
+            }
+
+            _answered[command.Session] = Math.Max(_answered.GetValueOrDefault(command.Session), command.Sequence);
+        }
+    }
 
     /// <summary>A separate method, so that its closure is not allocated for every entry.</summary>
     private void AnswerEarlier(LogEntry entry, AppliedResult result, NodeId leader, List<(long, ProposalAnswer)> answers)

@@ -44,7 +44,11 @@ public partial class RaftNode
         }
         else if (_transfer is not null)
         {
-            Hold(new HeldProposal(proposal, kind, command));
+            Hold(_heldProposals, new HeldProposal(proposal, kind, command));
+        }
+        else if (_state.IsChanging && _proposals.MayBeAnswered(key))
+        {
+            Hold(_possibleRepetitions, new HeldProposal(proposal, kind, command));
         }
         else
         {

@@ -37,7 +37,7 @@ public partial class RaftNode
 
     private void Lend(StateLoan loan)
     {
-        _sessionsBeforeLoan = _state.Sessions;
+        _state.IsChanging = loan is HandlerLoan { Entries.IsEmpty: false };
         _loan = _newLoan = loan;
     }
 
@@ -50,11 +50,12 @@ public partial class RaftNode
         if (_isLoanOver && _loan is { } loan)
         {
             loan.ThrowIfFailed();
-            (_loan, _isLoanOver) = (null, false);
+            (_loan, _isLoanOver, _state.IsChanging) = (null, false, false);
             switch (loan)
             {
                 case HandlerLoan handlers:
                     TakeResults(handlers, output);
+                    ProposeAgain(_possibleRepetitions);
                     break;
                 case WholeStateLoan { Job: SnapshotToTake taken }:
                     _restUntil = _now + (loan.Took * RestPerSnapshot);

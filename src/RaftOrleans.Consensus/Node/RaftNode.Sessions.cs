@@ -51,7 +51,7 @@ public partial class RaftNode
     /// <returns>False if this leader has neither its entry nor its answer.</returns>
     private bool TryAnswerRepetition(long proposal, CommandKey command)
     {
-        if (_state.FindAnswer(command) is not { } answer)
+        if (_state.IsChanging || _state.FindAnswer(command) is not { } answer)
         {
             return _proposals.TryAttach(proposal, command);
         }

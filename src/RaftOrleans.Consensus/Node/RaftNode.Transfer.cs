@@ -92,18 +92,20 @@ public partial class RaftNode
         Trace(TraceKind.TransferEnded, transfer.Target, reason: answer.Reason ?? "");
     }
 
-    private void Hold(HeldProposal held)
+    private void Hold(Queue<HeldProposal> queue, HeldProposal held)
     {
-        _heldProposals.Enqueue(held);
+        queue.Enqueue(held);
         _heldBytes += held.Command.Length;
     }
 
-    /// <summary>Continues with the proposals that waited for the transfer, each once: a broken rule may hold one again.</summary>
-    private void TakeHeldProposals()
+    private void TakeHeldProposals() => ProposeAgain(_heldProposals);
+
+    /// <summary>Continues with proposals that have waited, each once: a broken rule may hold one again.</summary>
+    private void ProposeAgain(Queue<HeldProposal> queue)
     {
-        for (int left = _heldProposals.Count; left > 0; left--)
+        for (int left = queue.Count; left > 0; left--)
         {
-            HeldProposal held = _heldProposals.Dequeue();
+            HeldProposal held = queue.Dequeue();
             _heldBytes -= held.Command.Length;
             ProposeEntry(held.Proposal, held.Kind, held.Command, _now);
         }

@@ -111,10 +111,10 @@ public partial class RaftNode
     private bool _lends; // whether the host does all work on the state
     private StateLoan? _loan; // the work that has the state now
     private bool _isLoanOver; // whether the host has reported its end
-    private int _sessionsBeforeLoan;
     private TimeSpan _restUntil; // no snapshot is due before
     private long _unappliedBytes; // of committed commands up to _countedIndex that wait for the state machine
     private long _countedIndex;
+    private readonly Queue<HeldProposal> _possibleRepetitions = new(); // they wait until the sessions can be read
     private readonly Queue<WaitingQuery> _queries = new(); // they wait for the state machine, in order
 
     // ---- Waiting callers --------------------------------------------------------------------------------------------
@@ -259,7 +259,7 @@ public partial class RaftNode
     public IStateMachine StateMachine => _state.Machine;
 
     /// <summary>The number of client sessions.</summary>
-    public int Sessions => _loan is null ? _state.Sessions : _sessionsBeforeLoan;
+    public int Sessions => _state.Sessions;
 
     /// <summary>The options in force.</summary>
     public RaftOptions Options => _options;

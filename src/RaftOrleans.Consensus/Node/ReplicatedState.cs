@@ -9,6 +9,9 @@ internal sealed class ReplicatedState(IStateMachine machine, SafetyRules rules)
     private readonly IFreezableStateMachine? _freezable = machine as IFreezableStateMachine;
     private readonly ClientSessions _sessions = new(rules) { Ended = machine is ISessionStateMachine told ? told.EndSession : null };
 
+    /// <summary>What the node may know of the sessions while another thread applies entries; otherwise null.</summary>
+    private (int Sessions, TimeSpan Clock)? _beforeChanges;
+
     public IStateMachine Machine { get; } = machine;
 
     /// <summary>Whether the state machine is one of this library. It does not throw, and all versions write the same snapshots.</summary>
@@ -17,13 +20,22 @@ internal sealed class ReplicatedState(IStateMachine machine, SafetyRules rules)
     /// <summary>The hash of the state machine's answers since it was last cleared; null where they are not compared.</summary>
     public CopyHash? Answers { get; private set; }
 
-    public int Sessions => _sessions.Opened;
+    public int Sessions => _beforeChanges?.Sessions ?? _sessions.Opened;
 
     /// <summary>The highest timestamp of an applied entry.</summary>
-    public TimeSpan Clock => _sessions.Clock;
+    public TimeSpan Clock => _beforeChanges?.Clock ?? _sessions.Clock;
+
+    /// <summary>Whether another thread may be applying entries. <see cref="Sessions"/> and <see cref="Clock"/> keep their values meanwhile.</summary>
+    public bool IsChanging
+    {
+        get => _beforeChanges is not null;
+        set => _beforeChanges = value ? (_sessions.Opened, _sessions.Clock) : null;
+    }
 
     /// <inheritdoc cref="ClientSessions.FindAnswer"/>
-    public ReadOnlyMemory<byte>? FindAnswer(CommandKey command) => _sessions.FindAnswer(command.Session, command.Sequence);
+    public ReadOnlyMemory<byte>? FindAnswer(CommandKey command) => IsChanging
+        ? throw new InvalidOperationException("the sessions cannot be read while another thread applies entries")
+        : _sessions.FindAnswer(command.Session, command.Sequence);
 
     public AppliedResult Apply(LogEntry entry)
     {
