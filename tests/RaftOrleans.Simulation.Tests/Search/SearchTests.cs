@@ -66,6 +66,9 @@ public sealed class SearchTests
                 Options = plan.Options with { SnapshotEntries = 3, SnapshotTrailing = 0 },
             },
             text: text);
+
+        // Among all faults, a node may crash for another reason before it meets its full disk.
+        SearchRun.Execute(plan with { Faults = FaultKinds.FullDisks }, text: text);
         string trace = text.ToString();
         Assert.All(
             [
