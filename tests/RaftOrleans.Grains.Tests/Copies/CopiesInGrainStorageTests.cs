@@ -14,12 +14,10 @@ public sealed class CopiesInGrainStorageTests(OneSilo silo)
     {
         IServiceProvider services = silo.Cluster.Host.Silos[0].ServiceProvider;
         string machine = $"tally-{Guid.NewGuid():N}";
-        int applied = 0;
         services.GetRequiredService<StateMachineRegistry>().Register(machine, () =>
         {
-            // The leader applies a command first.
             TallyFaults faults = new();
-            faults.Applying = command => faults.Drift = command == "drift" && Interlocked.Increment(ref applied) == 1 ? 100 : 0;
+            faults.Asking = query => faults.Drift = query == "drift" ? 100 : 0;
             return new Tally(faults);
         });
         TestGroup group = await TestGroup.CreateAsync(silo.Cluster.Lab, machine: machine);
@@ -27,11 +25,12 @@ public sealed class CopiesInGrainStorageTests(OneSilo silo)
         await group.Lab.ProposeAsync("add"u8.ToArray(), within: TestGroup.Patience);
 
         // A follower that is behind would get the snapshot of the leader, with its difference.
-        await group.ConvergedAsync();
+        NodeId leader = (await group.ConvergedAsync()).Leader;
+        await group.Lab.ReadAsync("drift"u8.ToArray(), ReadConsistency.Stale, leader, TestGroup.Patience);
 
         ProposalAnswer drifted = await group.Lab.ProposeAsync("drift"u8.ToArray(), within: TestGroup.Patience);
 
-        NodeId next = drifted.Leader.NextIncarnation();
+        NodeId next = leader.NextIncarnation();
         await group.UntilAsync(status => !status.Leader.IsNone && GroupMembers.Of(status.Nodes).IsVoter(next), $"{next} votes");
         Assert.Equal(8, Tally.SumIn((await group.Lab.ReadAsync(ReadOnlyMemory<byte>.Empty, via: next, within: TestGroup.Patience)).Result));
         Assert.Equal(drifted.Index, (await EvidenceAsync("state")).Snapshot?.Last.Index);
