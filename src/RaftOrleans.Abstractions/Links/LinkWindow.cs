@@ -49,7 +49,8 @@ internal sealed class LinkWindow(int unit)
         _validUntil = now + ForgetAfter;
         if (now >= _periodEnd)
         {
-            (_bestBefore, _best, _periodEnd) = (_best, 0, now + (2 * _shortest > Period ? 2 * _shortest : Period));
+            // Busy processors make good round trips rare, so each counts for longer.
+            (_bestBefore, _best, _periodEnd) = (_best, 0, now + (2 * _shortest > Period ? 2 * _shortest : Period) + (20 * Slack));
         }
 
         // Without a queue, the rate is only a lower bound. The added minimum makes links that share a bottleneck converge on equal shares.

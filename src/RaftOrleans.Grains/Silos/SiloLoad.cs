@@ -17,20 +17,25 @@ internal sealed class SiloLoad
     /// <summary>How long work may wait for a thread at the usual timeouts. A round of messages waits about ten times.</summary>
     private static readonly TimeSpan UsualLag = TimeSpan.FromMilliseconds(10);
 
+    /// <summary>A timer is about so late on an idle machine.</summary>
+    private static readonly TimeSpan TimerLag = TimeSpan.FromMilliseconds(3);
+
+    /// <summary>A single long pause must not count for much in the mean.</summary>
+    private static readonly TimeSpan MaxCountedLag = TimeSpan.FromMilliseconds(100);
+
     private int _calm;
     private TimeSpan _meanLag;
 
     public int Slowdown { get; private set; } = 1;
 
-    /// <summary>See <see cref="LinkWindow.Slack"/>. A frame and its acknowledgement each wait for a thread.</summary>
-    public TimeSpan Slack => 2 * _meanLag;
+    /// <summary>See <see cref="LinkWindow.Slack"/>. A frame and its acknowledgement each wait for a thread at both ends.</summary>
+    public TimeSpan Slack => _meanLag > TimerLag ? 4 * (_meanLag - TimerLag) : TimeSpan.Zero;
 
     /// <summary>Called with each beat.</summary>
     /// <param name="lag">How long the beat has waited for a thread.</param>
     public void Note(TimeSpan lag, int nodes)
     {
-        // The limit keeps a single pause from counting for much, and the queue of a link short of an election timeout.
-        _meanLag += (TimeSpan.FromTicks(Math.Clamp(lag.Ticks, 0, 2 * UsualLag.Ticks * Slowdown)) - _meanLag) / 4;
+        _meanLag += ((lag < MaxCountedLag ? lag : MaxCountedLag) - _meanLag) / 8;
         double needed = nodes < FewestNodes ? 0 : lag / UsualLag;
         _calm = needed > Slowdown / 2.0 ? 0 : _calm + 1;
         if (needed > Slowdown)
