@@ -94,7 +94,7 @@ internal sealed partial class GroupClient
         lock (_lock)
         {
             // Requests keep sessions alive and open the one that the waiting commands need.
-            if (_open.Count >= _options.MaxWaitingCalls && lane != _requests)
+            if (_open.Count >= _options.MaxWaitingCalls && lane != _requests && !call.IsUrgent)
             {
                 return call.IsPatient
                     ? Task.FromException<ProposalAnswer>(new RaftOverloadedException(Name, _options.MaxWaitingCalls))

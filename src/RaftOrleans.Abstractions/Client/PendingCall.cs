@@ -16,6 +16,9 @@ internal sealed class PendingCall(GroupClient client) : TaskCompletionSource<Pro
     /// <summary>Whether an application waits for it. It then also waits for a group that does not exist yet.</summary>
     public bool IsPatient { get; init; }
 
+    /// <summary>Whether a lease depends on it, so that the limit of waiting calls does not apply.</summary>
+    public bool IsUrgent { get; init; }
+
     /// <summary>Whether the command goes into the client's own session, or into the next one if that has certainly not applied it.</summary>
     public bool UsesOwnSession { get; init; }
 

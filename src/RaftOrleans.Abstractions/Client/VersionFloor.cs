@@ -11,8 +11,10 @@ internal sealed class VersionFloor(TimeProvider time, ClientDuties duties)
 
     private long _seen;
 
-    /// <summary>Whole seconds let most commands find the versions above the floor already.</summary>
-    public long Current => duties.RaisesVersions() ? Math.Max(Volatile.Read(ref _seen), time.GetUtcNow().ToUnixTimeSeconds() * MicrosecondsPerSecond) : 0;
+    public long Current => duties.RaisesVersions() ? Math.Max(Volatile.Read(ref _seen), Clock) : 0;
+
+    /// <summary>The clock's part. Whole seconds let most commands find the versions above the floor already.</summary>
+    public long Clock => duties.RaisesVersions() ? time.GetUtcNow().ToUnixTimeSeconds() * MicrosecondsPerSecond : 0;
 
     public void Saw(long version)
     {

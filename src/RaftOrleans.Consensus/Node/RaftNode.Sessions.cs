@@ -35,7 +35,7 @@ public partial class RaftNode
         }
 
         // Every entry that is not applied yet may open a session.
-        bool mayReachLimit = _state.Sessions + 1 + (_log.LastIndex - LastApplied) + _heldProposals.Count >= ClientSessions.MaxSessions;
+        bool mayReachLimit = _state.Sessions + 1 + (_log.LastIndex - LastApplied) + _heldProposals.Count >= _rules.MaxSessions();
         ProposeEntry(proposal, EntryKind.OpenSession, (session with { Yields = mayReachLimit }).Encode(), now);
     }
 

@@ -179,7 +179,7 @@ internal sealed class ReplicatedState(IStateMachine machine, SafetyRules rules)
     {
         if (options.Yields && _sessions.IsFull)
         {
-            return AppliedResult.Refused($"the group has {ClientSessions.MaxSessions} sessions, which is the maximum");
+            return AppliedResult.Refused($"the group has {rules.MaxSessions()} sessions, which is the maximum");
         }
 
         _sessions.Open(options.NumberAt(index), options.Timeout);

@@ -274,6 +274,12 @@ public class SafetyRules
     internal virtual TimeSpan FirstTimestamp(TimeSpan latest, TimeSpan ownClock, bool hasSessions) =>
         hasSessions || latest > ownClock ? latest : ownClock;
 
+    /// <summary>The maximum number of sessions. The search lowers it to reach it.</summary>
+    internal virtual int MaxSessions() => ClientSessions.MaxSessions;
+
+    /// <summary>Whether a session beyond the maximum is refused where sessions hold something. Closing another one would give its locks two holders.</summary>
+    internal virtual bool RefusesSessionAtLimit() => true;
+
     // ---- Not safety, but the liveness that elections need ------------------------------------------------------------
 
     /// <summary>

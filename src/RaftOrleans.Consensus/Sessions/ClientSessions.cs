@@ -37,7 +37,7 @@ internal sealed class ClientSessions(SafetyRules rules)
     public int Count => _sessions.Count;
 
     /// <summary>Whether a new session would take from another one what it holds in the state machine.</summary>
-    public bool IsFull => Ended is not null && Count >= MaxSessions;
+    public bool IsFull => Ended is not null && Count >= rules.MaxSessions() && rules.RefusesSessionAtLimit();
 
     /// <summary>The sessions that clients have opened.</summary>
     public int Opened => Count - (_sessions.ContainsKey(CommonNumber) ? 1 : 0);
@@ -66,7 +66,7 @@ internal sealed class ClientSessions(SafetyRules rules)
     public void Open(long number, TimeSpan timeout)
     {
         // The common session may exceed the limit, except in the logs of earlier versions, which had no keys.
-        if (_sessions.Count >= MaxSessions && !(number == CommonNumber && IsFull && _sessions.Keys.Any(SessionOptions.IsKeyed)))
+        if (_sessions.Count >= rules.MaxSessions() && !(number == CommonNumber && IsFull && _sessions.Keys.Any(SessionOptions.IsKeyed)))
         {
             Close(_sessions.Values.MinBy(session => session.Expiry)!.Number);
         }

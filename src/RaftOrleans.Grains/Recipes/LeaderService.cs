@@ -5,101 +5,45 @@ using Microsoft.Extensions.Options;
 
 namespace RaftOrleans.Grains;
 
-/// <summary>Runs a service on this silo while it holds the lock of that name. All silos try, so another one continues when this one is gone.</summary>
+/// <summary>Connects a <see cref="LeaderLoop"/> to the host: each run is a new hosted service in a scope of its own.</summary>
 internal sealed partial class LeaderService<TService>(
     string name, IRaftLocks locks, IServiceScopeFactory scopes, IOptions<RaftLockOptions> options, ILogger<LeaderService<TService>> logger)
-    : BackgroundService
+    : BackgroundService, ILeaderHost
     where TService : class, IHostedService
 {
-    private static readonly TimeSpan RestartAfter = TimeSpan.FromSeconds(1);
-
     private readonly ILogger _logger = new GuardedLogger(logger);
 
-    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    public async Task<ILeaderWork> CreateAsync(IRaftLockHandle held)
     {
-        while (!stoppingToken.IsCancellationRequested)
-        {
-            try
-            {
-                await using IRaftLockHandle held = await locks.AcquireAsync($"leader/{name}", stoppingToken);
-                await LeadAsync(held, stoppingToken);
-            }
-            catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
-            {
-                return;
-            }
-            catch (Exception failure)
-            {
-                LogFailed(name, failure);
-                await Task.Delay(RestartAfter, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            }
-        }
-    }
-
-    private async Task LeadAsync(IRaftLockHandle held, CancellationToken stop)
-    {
-        await using AsyncServiceScope scope = scopes.CreateAsyncScope();
-        scope.ServiceProvider.GetRequiredService<LeaderScope>().Held = held;
-        TService service = ActivatorUtilities.CreateInstance<TService>(scope.ServiceProvider);
-        LogStarted(name, held.Token);
+        AsyncServiceScope scope = scopes.CreateAsyncScope();
         try
         {
-            await RunAsync(service, held, stop);
+            scope.ServiceProvider.GetRequiredService<LeaderScope>().Held = held;
+            Work work = new(ActivatorUtilities.CreateInstance<TService>(scope.ServiceProvider), scope);
+            LogStarted(name, held.Token);
+            return work;
         }
-        finally
+        catch (Exception)
         {
-            await DisposeAsync(service);
+            await scope.DisposeAsync();
+            throw;
         }
     }
 
-    private async Task RunAsync(TService service, IRaftLockHandle held, CancellationToken stop)
+    public void Stopped(string reason, bool isLate)
     {
-        using CancellationTokenSource ending = CancellationTokenSource.CreateLinkedTokenSource(stop, held.Lost);
-        using GuardedCancellation end = new(_logger, ending.Token);
-        try
+        if (isLate)
         {
-            await service.StartAsync(end.Token);
-            await EndAsync(service, end.Token);
+            LogDidNotStop(name);
         }
-        finally
-        {
-            // The group keeps a lost lock for this long.
-            using CancellationTokenSource deadline = new();
-            using GuardedCancellation late = new(_logger, deadline.Token);
-            using CancellationTokenRegistration lost = held.Lost.Register(() => deadline.CancelAfter(options.Value.SessionTimeout / 2));
-            await service.StopAsync(late.Token);
-            if (deadline.IsCancellationRequested)
-            {
-                LogDidNotStop(name);
-            }
 
-            LogStopped(name, held.Lost.IsCancellationRequested ? "its lock is lost" : stop.IsCancellationRequested ? "the silo stops" : "it has failed");
-        }
+        LogStopped(name, reason);
     }
 
-    /// <summary>Waits until the service must end, or has failed. One that has done its work keeps the lock, so that no other silo repeats it.</summary>
-    private static async Task EndAsync(TService service, CancellationToken end)
-    {
-        Task ended = Task.Delay(Timeout.InfiniteTimeSpan, end);
-        if (service is BackgroundService { ExecuteTask: { } work } && await Task.WhenAny(work, ended) == work && !end.IsCancellationRequested)
-        {
-            await work;
-        }
+    public void Failed(Exception failure) => LogFailed(name, failure);
 
-        await ended.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-    }
-
-    private static async ValueTask DisposeAsync(TService service)
-    {
-        if (service is IAsyncDisposable disposable)
-        {
-            await disposable.DisposeAsync();
-        }
-        else
-        {
-            (service as IDisposable)?.Dispose();
-        }
-    }
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        new LeaderLoop(name, locks, RaftLocks.SettingsOf(options.Value, _logger), TimeProvider.System, this).RunAsync(stoppingToken);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "This silo runs the leader service '{Name}' with token {Token}")]
     private partial void LogStarted(string name, long token);
@@ -112,6 +56,30 @@ internal sealed partial class LeaderService<TService>(
 
     [LoggerMessage(Level = LogLevel.Error, Message = "The leader service '{Name}' has failed; a silo starts it again")]
     private partial void LogFailed(string name, Exception failure);
+
+    private sealed class Work(TService service, AsyncServiceScope scope) : ILeaderWork
+    {
+        public Task? Running => (service as BackgroundService)?.ExecuteTask;
+
+        public Task StartAsync(CancellationToken cancellationToken) => service.StartAsync(cancellationToken);
+
+        public Task StopAsync(CancellationToken cancellationToken) => service.StopAsync(cancellationToken);
+
+        public async ValueTask DisposeAsync()
+        {
+            await using (scope)
+            {
+                if (service is IAsyncDisposable disposable)
+                {
+                    await disposable.DisposeAsync();
+                }
+                else
+                {
+                    (service as IDisposable)?.Dispose();
+                }
+            }
+        }
+    }
 }
 
 /// <summary>The lock of a leader service, which the service can ask for in its constructor.</summary>

@@ -29,10 +29,9 @@ public static class RaftRecipes
         services.AddOptions<RaftLockOptions>().Validate(
             static options => options.IsValid, $"{nameof(RaftLockOptions)}.{nameof(RaftLockOptions.SessionTimeout)} is out of its range, allowed is 1 s to 10 min");
         services.AddServedGroup(GroupOf(LocksGroup, nodes, StateMachineRegistry.Locks));
-        return services.AddSingleton<IRaftLocks>(static provider => new RaftLocks(
-            provider.GetRequiredService<IRaftGroups>().Group(LocksGroup),
-            provider.GetRequiredService<IOptions<RaftLockOptions>>(),
-            logger: provider.GetService<ILogger<RaftLocks>>()));
+        return services.AddSingleton<IRaftLocks>(static provider => new LockClient(
+            provider.GetRequiredKeyedService<GroupClient>(LocksGroup),
+            RaftLocks.SettingsOf(provider.GetRequiredService<IOptions<RaftLockOptions>>().Value, provider.GetService<ILoggerFactory>()?.CreateLogger("RaftOrleans.RaftLocks"))));
     }
 
     /// <summary>
@@ -45,7 +44,7 @@ public static class RaftRecipes
     public static IServiceCollection AddLeaderService<TService>(this IServiceCollection services, string name)
         where TService : class, IHostedService
     {
-        if (!LockMachine.IsName($"leader/{name}"))
+        if (!LockMachine.IsName(LeaderLoop.LockOf(name)))
         {
             throw new ArgumentException($"the service is '{name}', allowed are 1 to 93 letters, digits, '-', '_', '.' or '/'", nameof(name));
         }

@@ -57,7 +57,8 @@ internal sealed class ApplicationFaultInjector(ApplicationWorld run, SimulatedGr
             // The invariants of nodes need to have seen every entry since the first, which a restored group does not show.
             group.ViolationSeen = violation =>
             {
-                if (disks is null && Group == group)
+                // A bug in the nodes' rules is planted here to see what it does to the application.
+                if (disks is null && Group == group && run.Bug?.Duties is not SafetyRules)
                 {
                     run.Fail($"{violation.Property}", $"{violation.Fact}; but {violation.Conflict}", violation.Property);
                 }

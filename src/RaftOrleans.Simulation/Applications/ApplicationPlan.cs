@@ -84,6 +84,7 @@ internal abstract class ApplicationWorkload
         new DocumentsWorkload(),
         new OverloadWorkload(),
         new FoundingWorkload(),
+        new LocksWorkload(),
     ];
 
     /// <summary>Its name on the command line.</summary>

@@ -23,6 +23,9 @@ internal sealed class ApplicationWorld
 
     public ApplicationPlan Plan { get; }
 
+    /// <summary>The planted bug, or null.</summary>
+    public LibraryBug? Bug => _bug;
+
     /// <summary>The random numbers of the workload.</summary>
     public DeterministicRandom Random { get; }
 
@@ -70,7 +73,8 @@ internal sealed class ApplicationWorld
         where T : class => _bug?.Duties as T ?? standard;
 
     /// <summary>Creates the group and the processes of the plan, and lets the faults begin.</summary>
-    public void Start(Func<IStateMachine> machine)
+    /// <param name="rules">The rules of the nodes unless a bug replaces them; null for the standard.</param>
+    public void Start(Func<IStateMachine> machine, SafetyRules? rules = null)
     {
         for (int i = 0; i < Plan.Processes; i++)
         {
@@ -83,7 +87,7 @@ internal sealed class ApplicationWorld
             Nodes = Plan.Nodes.Nodes,
             Options = Plan.Nodes.Options,
             StateMachine = machine,
-            Rules = Duties(SafetyRules.Standard),
+            Rules = Duties(rules ?? SafetyRules.Standard),
             Host = Duties(HostDuties.Standard),
         });
         _faults.Start();

@@ -41,7 +41,7 @@ public sealed class LeaderServiceTests(OneSilo silo)
         await using TestGroup group = await TestGroup.CreateAsync(silo.Cluster.Lab, nodes: 1, machine: StateMachineRegistry.Locks);
         Attempts attempts = new();
         HostApplicationBuilder builder = TestApplication.Builder();
-        builder.Services.AddSingleton<IRaftLocks>(new RaftLocks(group.Lab, Microsoft.Extensions.Options.Options.Create(new RaftLockOptions())));
+        builder.Services.AddSingleton<IRaftLocks>(RaftLocksTests.LocksOf(group.Lab));
         builder.Services.AddSingleton(attempts).AddSingleton<ILoggerProvider>(new FailingLogs()).AddLeaderService<Failing>("failing");
         using IHost host = builder.Build();
         await host.StartAsync();
@@ -71,7 +71,7 @@ public sealed class LeaderServiceTests(OneSilo silo)
         services.AddLogging().AddSingleton(new Place(place, told.Writer));
 
         // In place of the group that the silos make.
-        services.AddSingleton<IRaftLocks>(new RaftLocks(group.Lab, Microsoft.Extensions.Options.Options.Create(new RaftLockOptions())));
+        services.AddSingleton<IRaftLocks>(RaftLocksTests.LocksOf(group.Lab));
         services.AddLeaderService<Worker>("worker");
         return services.BuildServiceProvider();
     }

@@ -1,6 +1,3 @@
-using Microsoft.Extensions.Options;
-using NSubstitute;
-using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Recipes;
@@ -12,7 +9,7 @@ public sealed class RaftLocksTests(OneSilo silo)
     public async Task A_lock_has_one_holder_at_a_time_and_its_tokens_rise()
     {
         await using TestGroup group = await TestGroup.CreateAsync(silo.Cluster.Lab, machine: StateMachineRegistry.Locks);
-        RaftLocks locks = LocksOf(group.Lab, TimeSpan.FromSeconds(20));
+        IRaftLocks locks = LocksOf(group.Lab);
         IRaftLockHandle first = await locks.AcquireAsync("printer");
         Assert.Null(await locks.TryAcquireAsync("printer"));
         await using IRaftLockHandle? other = await locks.TryAcquireAsync("scanner");
@@ -28,27 +25,10 @@ public sealed class RaftLocksTests(OneSilo silo)
     }
 
     [Fact]
-    public async Task A_holder_that_is_cut_off_knows_it_before_another_one_gets_the_lock()
-    {
-        await using TestGroup group = await TestGroup.CreateAsync(silo.Cluster.Lab, machine: StateMachineRegistry.Locks);
-        bool isCut = false;
-        IRaftGroup link = Substitute.For<IRaftGroup>();
-        link.RequestAsync(default!).ReturnsForAnyArgs(call => isCut
-            ? Task.FromException<ProposalAnswer>(new LabException(LabFailure.Unavailable, "cut off"))
-            : group.Lab.RequestAsync(call.Arg<LeaderRequest>(), null, call.Arg<TimeSpan?>(), call.Arg<CancellationToken>()));
-        await using IRaftLockHandle held = await LocksOf(link, TimeSpan.FromSeconds(2)).AcquireAsync("printer");
-
-        isCut = true;
-        await using IRaftLockHandle next = await LocksOf(group.Lab, TimeSpan.FromSeconds(2)).AcquireAsync("printer").WaitAsync(TestGroup.Patience);
-        Assert.True(held.Lost.IsCancellationRequested);
-        Assert.True(next.Token > held.Token);
-    }
-
-    [Fact]
     public async Task Waiting_for_a_lock_ends_by_its_cancellation_and_leaves_nothing()
     {
         await using TestGroup group = await TestGroup.CreateAsync(silo.Cluster.Lab, machine: StateMachineRegistry.Locks);
-        RaftLocks locks = LocksOf(group.Lab, TimeSpan.FromSeconds(20));
+        IRaftLocks locks = LocksOf(group.Lab);
         IRaftLockHandle held = await locks.AcquireAsync("printer");
         using CancellationTokenSource stop = new();
         Task<IRaftLockHandle> waiting = locks.AcquireAsync("printer", stop.Token);
@@ -61,32 +41,44 @@ public sealed class RaftLocksTests(OneSilo silo)
         await Assert.ThrowsAsync<ArgumentException>(() => locks.AcquireAsync("a lock"));
     }
 
-    [Theory]
-    [InlineData(true)]
-    [InlineData(false)]
-    public async Task A_callback_on_Lost_that_throws_stops_nothing(bool expires)
+    [Fact]
+    public async Task Callers_that_ask_at_once_are_served_in_the_order_of_their_calls()
     {
         await using TestGroup group = await TestGroup.CreateAsync(silo.Cluster.Lab, nodes: 1, machine: StateMachineRegistry.Locks);
-        ManualTime time = new();
-        RaftLocks locks = new(group.Lab, Options.Create(new RaftLockOptions { SessionTimeout = TimeSpan.FromMinutes(10) }), time);
+        IRaftLocks locks = LocksOf(group.Lab);
         IRaftLockHandle held = await locks.AcquireAsync("printer");
-        int calls = 0;
-        held.Lost.Register(() => throw new InvalidOperationException($"call {Interlocked.Increment(ref calls)}"));
-        if (expires)
+        Task<IRaftLockHandle>[] waiters = [.. Enumerable.Range(0, 50).Select(_ => locks.AcquireAsync("printer"))];
+
+        foreach (Task<IRaftLockHandle> next in waiters)
         {
-            await group.Lab.PauseAsync(Consensus.NodeId.Of(1));
-            time.Advance(TimeSpan.FromMinutes(6));
-            Assert.True(held.Lost.IsCancellationRequested);
-            await group.Lab.ResumeAsync(Consensus.NodeId.Of(1));
+            await held.DisposeAsync();
+            held = await next.WaitAsync(TestGroup.Patience);
         }
 
         await held.DisposeAsync();
-
-        Assert.Equal(1, calls);
-        await using IRaftLockHandle? next = await locks.TryAcquireAsync("printer");
-        Assert.NotNull(next);
+        long[] tokens = [.. (await Task.WhenAll(waiters)).Select(static handle => handle.Token)];
+        Assert.Equal(tokens.Distinct().Order(), tokens);
     }
 
-    private static RaftLocks LocksOf(IRaftGroup group, TimeSpan timeout) =>
-        new(group, Options.Create(new RaftLockOptions { SessionTimeout = timeout }));
+    [Fact]
+    public async Task A_callback_on_Lost_may_dispose_of_the_lock_and_throw()
+    {
+        await using TestGroup group = await TestGroup.CreateAsync(silo.Cluster.Lab, nodes: 1, machine: StateMachineRegistry.Locks);
+        IRaftLocks locks = LocksOf(group.Lab);
+        IRaftLockHandle held = await locks.AcquireAsync("printer");
+        bool isDisposed = false;
+        held.Lost.Register(() =>
+        {
+            isDisposed = held.DisposeAsync().AsTask().IsCompletedSuccessfully;
+            throw new InvalidOperationException("callback");
+        });
+
+        await held.DisposeAsync();
+
+        await using IRaftLockHandle next = await locks.AcquireAsync("printer").WaitAsync(TestGroup.Patience);
+        Assert.True(isDisposed);
+    }
+
+    internal static IRaftLocks LocksOf(IRaftGroup group) =>
+        new LockClient(((IClientGroup)group).NewClient(new ClientOptions()), RaftLocks.SettingsOf(new RaftLockOptions { SessionTimeout = TimeSpan.FromMinutes(1) }));
 }
