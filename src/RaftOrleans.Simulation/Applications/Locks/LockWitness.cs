@@ -4,6 +4,7 @@ namespace RaftOrleans.Simulation;
 internal sealed class LockWitness(ApplicationWorld world, TimeSpan sessionTimeout)
 {
     public const string OneHolder = "one holder";
+    public const string KeepsLock = "keeps its lock";
     public const string TokensRise = "tokens rise";
 
     /// <summary>How often holders and the witness look. It is longer than a process needs to run its timers after a freeze.</summary>
@@ -86,7 +87,8 @@ internal sealed class LockWitness(ApplicationWorld world, TimeSpan sessionTimeou
 
     public void Stops(Service service) => _services.Remove(service);
 
-    private bool IsLongAfterLoss(TimeSpan time)
+    /// <summary>Whether the group has kept its history for this long.</summary>
+    public bool IsLongAfterLoss(TimeSpan time)
     {
         Look();
         return !(world.Now - _historyLostAt <= time);

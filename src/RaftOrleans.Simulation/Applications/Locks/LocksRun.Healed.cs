@@ -75,7 +75,7 @@ internal sealed partial class LocksRun
         }
 
         await _world.DelayAsync(SessionTimeout * 1.1 * _random.NextDouble());
-        _witness.Require(served.Count == 0 && !held.Lost.IsCancellationRequested, "keeps its lock", () => "a living holder has lost its lock without a fault");
+        _witness.Require(served.Count == 0 && !held.Lost.IsCancellationRequested, LockWitness.KeepsLock, () => "a living holder has lost its lock without a fault");
         first.Kill();
         TimeSpan killed = _world.Now;
         await UntilAsync(() => served.Count == count, "freed in time", "a waiter is not served");

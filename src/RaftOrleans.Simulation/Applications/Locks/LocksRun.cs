@@ -21,7 +21,10 @@ internal sealed partial class LocksRun
         (_world, _random) = (world, world.Random);
         _isCalm = world.Plan.Faults == ApplicationFaults.ClockJumps && world.Plan.Nodes.Faults == FaultKinds.None;
         _hasLowLimits = _random.Chance(0.1) || world.Bug?.Duties is LocksWorkload.FewSessions;
-        TimeSpan timeout = TimeSpan.FromSeconds(_isCalm ? 10 : 1 << _random.NextInt32(3));
+
+        // Only a long lease outlasts a restore.
+        bool isLong = _isCalm || (world.Plan.Has(ApplicationFaults.Restore) && _random.Chance(0.5));
+        TimeSpan timeout = TimeSpan.FromSeconds(isLong ? 8 : 1 << _random.NextInt32(3));
         _settings = new LockSettings(timeout, failure => world.Fail("no exception", failure.ToString())) { Duties = world.Duties(LockDuties.Standard) };
         _witness = new LockWitness(world, timeout);
     }
@@ -76,6 +79,7 @@ internal sealed partial class LocksRun
         _members.Add(member);
         Spawn(member, () => CallAsync(member));
         Spawn(member, () => CallAsync(member));
+        Spawn(member, () => _hasLowLimits ? Task.CompletedTask : OutlastAsync(member));
         Spawn(member, () => new LeaderLoop("service", member.Locks, _settings, process.Time, new ServiceHost(this, process)).RunAsync(member.Stop.Token));
     }
 
@@ -99,13 +103,12 @@ internal sealed partial class LocksRun
     private async Task UseAsync(Member member, string name)
     {
         LockWitness.Call call = _witness.Calls(member.Process);
-        await using IRaftLockHandle? handle = await AcquireAsync(member, name);
+        await using IRaftLockHandle? handle = await AcquireAsync(member, name, mayWait: _random.Chance(0.7));
         if (handle is null)
         {
             return;
         }
 
-        // A few holders outlast the faults, so that they meet what a restored group does.
         LockWitness.Holding holding = _witness.Acquired(call, handle);
         bool isLong = _world.HasFaults && _random.Chance(0.15);
         TimeSpan until = _world.Now + _random.NextTime(TimeSpan.Zero, isLong ? FaultTime : TimeSpan.FromMilliseconds(100));
@@ -114,13 +117,46 @@ internal sealed partial class LocksRun
             await _witness.HoldAsync(holding);
         }
 
-        _witness.Require(!_isCalm || !handle.Lost.IsCancellationRequested, "keeps its lock", () => $"a living holder has lost '{name}'");
+        Release(holding);
+    }
+
+    /// <summary>Holds a lock through the remaining faults, and then sees whether the group gives it to another caller.</summary>
+    private async Task OutlastAsync(Member member)
+    {
+        string name = $"own/{member.Process.Number}";
+        await member.Process.DelayAsync(_random.NextTime(TimeSpan.Zero, FaultTime * 0.8));
+        LockWitness.Call call = _witness.Calls(member.Process);
+        await using IRaftLockHandle? handle = await AcquireAsync(member, name, mayWait: _random.Chance(0.7));
+        if (handle is null)
+        {
+            return;
+        }
+
+        LockWitness.Holding holding = _witness.Acquired(call, handle);
+        while (!handle.Lost.IsCancellationRequested && (_world.HasFaults || !_witness.IsLongAfterLoss(_settings.Lease)))
+        {
+            await _witness.HoldAsync(holding);
+        }
+
+        call = _witness.Calls(member.Process);
+        await using IRaftLockHandle? second = handle.Lost.IsCancellationRequested ? null : await AcquireAsync(member, name, mayWait: false);
+        if (second is not null)
+        {
+            _witness.Releases(_witness.Acquired(call, second));
+            await _witness.HoldAsync(holding);
+        }
+
+        Release(holding);
+    }
+
+    private void Release(LockWitness.Holding holding)
+    {
+        _witness.Require(!_isCalm || !holding.Handle.Lost.IsCancellationRequested, LockWitness.KeepsLock, () => $"a living holder has lost '{holding.Handle.Name}'");
         _witness.Releases(holding);
     }
 
-    private async Task<IRaftLockHandle?> AcquireAsync(Member member, string name)
+    private async Task<IRaftLockHandle?> AcquireAsync(Member member, string name, bool mayWait)
     {
-        bool mayWait = _random.Chance(0.7);
         TimeSpan began = _world.Now;
         try
         {

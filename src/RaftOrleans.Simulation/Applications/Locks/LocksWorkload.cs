@@ -10,7 +10,7 @@ internal sealed class LocksWorkload : ApplicationWorkload
     public override IReadOnlyList<LibraryBug> Bugs { get; } =
     [
         new("session-evicts-holder", "a session beyond the limit closes another one, which holds a lock", LockWitness.OneHolder, new EvictsSessions()),
-        new("locks-by-own-clock", "a new leader stamps entries with its own clock, so the sessions of holders end early", LockWitness.OneHolder, new StampsOwnClock()),
+        new("locks-by-own-clock", "a new leader stamps entries with its own clock, so the sessions of holders end early", LockWitness.KeepsLock, new StampsOwnClock()),
         new("tokens-by-index", "a token follows the log index, which a restored or recreated group uses again", LockWitness.TokensRise, new WithoutFloor()),
         new("holder-does-not-verify", "a holder keeps its session alive in a restored group that lacks its lock", LockWitness.OneHolder, new DoesNotVerify()),
     ];
@@ -18,7 +18,7 @@ internal sealed class LocksWorkload : ApplicationWorkload
     public override ApplicationPlan Adapt(ApplicationPlan plan, DeterministicRandom random)
     {
         // Some runs have nothing but jumps of wall clocks, in which no holder may lose its lock.
-        bool isCalm = random.Chance(0.1);
+        bool isCalm = random.Chance(0.15);
 
         // A monotonic clock that leaps forward is outside the promise.
         FaultKinds kinds = isCalm ? FaultKinds.None : plan.Nodes.Faults & ~FaultKinds.Clocks;
