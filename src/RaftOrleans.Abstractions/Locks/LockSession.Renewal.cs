@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using RaftOrleans.Lab;
 
 namespace RaftOrleans;
@@ -23,6 +24,7 @@ internal sealed partial class LockSession
         _ = RenewAsync();
     }
 
+    [SuppressMessage("Roslynator", "RCS1075", Justification = "No caller waits for this, and the timeout covers every failure.")]
     private async Task RenewAsync()
     {
         TimeSpan sent = _client.Now;
@@ -186,6 +188,7 @@ internal sealed partial class LockSession
         }
     }
 
+    [SuppressMessage("Roslynator", "RCS1075", Justification = "No caller waits for this, and the timeout covers every failure.")]
     private async Task CloseAsync()
     {
         try
