@@ -46,6 +46,7 @@ internal sealed partial class GroupClient
         {
             TimeSpan now = Now;
             _timerDue = TimeSpan.MaxValue;
+            StopIfSilent(now);
             if (now >= _firstDeadline)
             {
                 ExpireLate(now);

@@ -37,6 +37,9 @@ internal sealed class Lane(int maxAttempts, int maxCallsPerAttempt)
     /// <summary>How long an answer takes. It rises at once and falls slowly.</summary>
     public TimeSpan Latency { get; private set; }
 
+    /// <summary>When the leader last carried an attempt out.</summary>
+    public TimeSpan ServedAt { get; private set; }
+
     /// <summary>Nothing is sent before this time; null if the lane does not rest.</summary>
     public TimeSpan? RestsUntil { get; set; }
 
@@ -84,6 +87,7 @@ internal sealed class Lane(int maxAttempts, int maxCallsPerAttempt)
     public void Served(Attempt attempt, TimeSpan now)
     {
         TimeSpan latency = now - attempt.SentAt;
+        ServedAt = now;
         Latency = latency > Latency ? latency : (Latency * 0.75) + (latency * 0.25);
         PassedAt = attempt.SentAt > PassedAt ? attempt.SentAt : PassedAt;
         if (latency > TargetLatency && attempt.SentAt > _shrunkAt)

@@ -13,7 +13,7 @@ internal static class GroupClients
         return Create(services, group, new ClientOptions { Timeout = options.Timeout, MaxWaitingCalls = options.MaxWaitingCalls }, Task.CompletedTask);
     }
 
-    /// <summary>A client for a provider. Its calls wait until the silos have created the group, and end when the silo stops.</summary>
+    /// <summary>A client for a provider. Its calls wait until the silos have created the group, and end if it falls silent while the silo stops.</summary>
     public static GroupClient ForProvider(IServiceProvider services, string group, ClientOptions options)
     {
         int silos = services.GetRequiredService<IOptions<RaftGrainsOptions>>().Value.Silos;
@@ -22,7 +22,7 @@ internal static class GroupClients
             group,
             options with { WhyMissing = $"it is not made yet: {nameof(RaftGrainsOptions.Silos)} is {silos}, and so many silos must be there first" },
             services.GetRequiredService<GroupMaker>().WhenMade(group));
-        services.GetRequiredService<ProviderStop>().Token.UnsafeRegister(_ => client.Stop("did not answer before this silo stopped"), null);
+        services.GetRequiredService<ProviderStop>().Watch(client);
         return client;
     }
 

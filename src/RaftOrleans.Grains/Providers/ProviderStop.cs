@@ -6,14 +6,26 @@ internal sealed class ProviderStop(IGrainFactory grains, ILocalSiloDetails silo)
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
 
     private readonly CancellationTokenSource _stop = new();
+    private readonly CancellationTokenSource _nodesStop = new();
 
-    /// <summary>Ends the calls of providers. They may wait in vain: the nodes of this silo stop, and there may be no majority without them.</summary>
+    /// <summary>Ends the wait for a group that does not exist yet.</summary>
     public CancellationToken Token => _stop.Token;
+
+    /// <summary>
+    /// Lets a client give up once its group falls silent: the nodes of this silo stop, and there may be no majority without them. As long as the
+    /// group answers, grains that still work keep their lease and can write their state.
+    /// </summary>
+    public void Watch(GroupClient client) =>
+        _nodesStop.Token.UnsafeRegister(_ => client.StopWhenSilent(Patience, "did not answer before this silo stopped"), null);
 
     public void Participate(ISiloLifecycle lifecycle) =>
         lifecycle.Subscribe(nameof(ProviderStop), ServiceLifecycleStage.Active, static _ => Task.CompletedTask, StopAsync);
 
-    public void Dispose() => _stop.Dispose();
+    public void Dispose()
+    {
+        _stop.Dispose();
+        _nodesStop.Dispose();
+    }
 
     private async Task StopAsync(CancellationToken cancellation)
     {
@@ -21,5 +33,6 @@ internal sealed class ProviderStop(IGrainFactory grains, ILocalSiloDetails silo)
         Task collection = grains.GetGrain<IManagementGrain>(0).ForceActivationCollection([silo.SiloAddress], TimeSpan.Zero, cancellation);
         await collection.WaitAsync(Patience, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _stop.CancelAfter(Patience);
+        await _nodesStop.CancelAsync();
     }
 }
