@@ -80,7 +80,7 @@ public static class RaftProviderExtensions
         configure?.Invoke(options);
         silo.AddProviderGroups($"grain directory '{name}'", options, group);
         silo.Services.AddKeyedSingleton(
-            name, (services, _) => new SiloLeases(options.Open(group, services), options.Lease, services));
+            name, (services, _) => new SiloLeases(group, options, services));
         silo.Services.AddSingleton(services => services.GetRequiredKeyedService<SiloLeases>(name));
         silo.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(services => services.GetRequiredKeyedService<SiloLeases>(name));
         silo.Services.TryAddEnumerable(ServiceDescriptor.Singleton<IIncomingGrainCallFilter, LeaseGuard>());

@@ -81,7 +81,8 @@ public sealed class RaftGrainDirectoryOptions : RaftProviderOptions
 
     /// <summary>
     /// How long the activations of a silo count after its last sign of life; 500 ms to 1 min, default 1.5 s. A silo that cannot reach the
-    /// majority ends its activations before that time is over, and only then others activate these grains.
+    /// majority ends its activations before that time is over, and only then others activate these grains. While the group needs more than a
+    /// quarter of this time for an answer, silos take longer leases.
     /// </summary>
     public TimeSpan Lease { get; set; } = TimeSpan.FromSeconds(1.5);
 

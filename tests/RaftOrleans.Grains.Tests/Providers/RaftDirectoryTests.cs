@@ -52,7 +52,9 @@ public sealed class RaftDirectoryTests(OneApplication application)
         GrainAddress lost = Address("10.0.0.3:11111@1");
         string lease = $"silo/{lost.SiloAddress!.ToParsableString()}";
         long start = TimeProvider.System.GetTimestamp();
-        await leases.Group.WriteAsync(lease, 0, default);
+
+        // Earlier releases wrote empty leases.
+        await leases.Directory.Entries.PutAsync(lease, 0, default);
         await Directory.Register(lost, null);
         GrainAddress next = Address("10.0.0.4:11111@1");
 

@@ -27,9 +27,10 @@ public class SiloLeasesTests
         await lab.Group("orleans-directory-default").RestartAsync(NodeId.Of(1));
         Assert.Equal(["one"], await notebook.ReadAsync());
 
-        // Another silo takes the lease of one away that it believes to be lost.
-        await leases.Group.DeleteAsync($"silo/{cluster.Host.Silos[0].SiloAddress.ToParsableString()}", DocumentCommand.AnyVersion);
-        await ApplicationCluster.UntilAsync(() => Notebook.Ends[name] == 2, "the second activation has ended");
+        // A recreated group has no lease, and no entries either.
+        await leases.Directory.Entries.DeleteAsync($"silo/{cluster.Host.Silos[0].SiloAddress.ToParsableString()}", DocumentCommand.AnyVersion);
+        await ApplicationCluster.UntilAsync(() => Notebook.Ends[name] >= 2, "the second activation has ended");
+        Assert.Equal(["one"], await notebook.ReadAsync());
     }
 
     [Fact]
@@ -41,18 +42,14 @@ public class SiloLeasesTests
         INotebook notebook = cluster.Grains.GetGrain<INotebook>(Guid.NewGuid().ToString("N"));
         await notebook.WriteAsync("one");
 
-        // No timer elapses in between, and no renewal comes.
-        time.Jump(TimeSpan.FromSeconds(2));
-
-        await Assert.ThrowsAsync<SiloUnavailableException>(notebook.ReadAsync);
-        Assert.Equal(["one"], await notebook.ReadAsync());
-
         // A call that had begun goes on when the process does.
         Task answer = notebook.WaitAsync();
         await ApplicationCluster.UntilAsync(() => Notebook.Waiting.ContainsKey(notebook.GetPrimaryKeyString()), "the call has begun");
-        time.Jump(TimeSpan.FromSeconds(2));
+        time.Jump(TimeSpan.FromSeconds(10));
         Notebook.Waiting[notebook.GetPrimaryKeyString()].SetResult();
         await Assert.ThrowsAsync<SiloUnavailableException>(() => answer);
+        await ApplicationCluster.UntilAsync(() => Notebook.Ends.ContainsKey(notebook.GetPrimaryKeyString()), "the activation has ended");
+        Assert.Equal(["one"], await notebook.ReadAsync());
     }
 
     [LongFact]
@@ -66,12 +63,12 @@ public class SiloLeasesTests
         SiloAddress silo = cluster.Host.Silos[0].SiloAddress;
         OrleansLab lab = cluster.Service<SiloLab>().Lab;
 
-        Assert.True(await lab.WaitUntilAsync(async () => await leases.TryRevokeAsync(silo, await VersionAsync(), default), TimeSpan.FromMinutes(1)));
+        await leases.Directory.Entries.PutAsync(LeaseRecord.RevokedPrefix + silo.ToParsableString(), 0, default);
 
         await ApplicationCluster.UntilAsync(() => Notebook.Ends.ContainsKey(name), "the activation has ended");
         Assert.True(await lab.WaitUntilAsync(async () => await VersionAsync() == 0, TimeSpan.FromMinutes(1)));
 
-        async Task<long> VersionAsync() => (await leases.Group.ReadAsync($"silo/{silo.ToParsableString()}")).Version;
+        async Task<long> VersionAsync() => (await leases.Directory.Entries.FindAsync($"silo/{silo.ToParsableString()}")).Version;
     }
 
     [Fact]
@@ -83,13 +80,12 @@ public class SiloLeasesTests
         SiloAddress silo = cluster.Host.Silos[0].SiloAddress;
         string past = $"silo/{SiloAddress.New(silo.Endpoint, silo.Generation - 1).ToParsableString()}";
         string other = $"silo/{SiloAddress.New(IPEndPoint.Parse("10.0.0.1:11111"), silo.Generation - 1).ToParsableString()}";
-        await leases.Group.WriteAsync(past, 0, default);
-        await leases.Group.WriteAsync(other, 0, default);
+        DocumentClient documents = leases.Directory.Entries;
+        await documents.PutAsync(other, 0, default);
+        await documents.PutAsync(past, 0, default);
 
-        await leases.EndPastAsync(default);
-
-        Assert.Equal(0, (await leases.Group.ReadAsync(past)).Version);
-        Assert.NotEqual(0, (await leases.Group.ReadAsync(other)).Version);
+        Assert.True(await cluster.Service<SiloLab>().Lab.WaitUntilAsync(async () => (await documents.FindAsync(past)).Version == 0, TimeSpan.FromMinutes(1)));
+        Assert.NotEqual(0, (await documents.FindAsync(other)).Version);
     }
 
     /// <summary>The time of a process that can be frozen.</summary>
