@@ -81,6 +81,7 @@ internal abstract class ApplicationWorkload
     public static IReadOnlyList<ApplicationWorkload> All { get; } =
     [
         new CommandsWorkload(),
+        new DirectoryWorkload(),
         new DocumentsWorkload(),
         new OverloadWorkload(),
         new FoundingWorkload(),
