@@ -33,6 +33,9 @@ public sealed class HostFaultsTests(ITestOutputHelper output)
     private async Task RunAsync(RegisterCluster cluster)
     {
         await cluster.SettledAsync();
+
+        // While silos start, the group may have no majority.
+        AssertLeasesKept(cluster, [.. Enumerable.Range(0, TestHosts.Count)], "at the start");
         RegisterClient[] clients =
         [
             .. Enumerable.Range(0, 12).Select(number => new RegisterClient(
@@ -54,6 +57,7 @@ public sealed class HostFaultsTests(ITestOutputHelper output)
             long end = Stopwatch.GetTimestamp();
 
             AssertOneActivation(clients, $"round {round + 1}, {deed}");
+            AssertLeasesKept(cluster, struck, $"round {round + 1}, {deed}");
             Array.ForEach(Kinds, kind => FaultRounds.AssertLinearizable(
                 clients.Where(client => client.Kind == kind).SelectMany(client => client.History), $"round {round + 1}, {deed}, {kind}"));
             Array.ForEach(clients, static client => client.History.Clear());
@@ -107,6 +111,16 @@ public sealed class HostFaultsTests(ITestOutputHelper output)
             default:
                 await cluster.KillAsync([.. Enumerable.Range(0, TestHosts.Count)]);
                 return ("killed all hosts", [.. Enumerable.Range(0, TestHosts.Count)]);
+        }
+    }
+
+    /// <summary>The silos have the default lease, and only those that were struck may lose it.</summary>
+    private static void AssertLeasesKept(RegisterCluster cluster, int[] struck, string when)
+    {
+        for (int host = 0; host < TestHosts.Count; host++)
+        {
+            string[] losses = cluster.TakeLostLeases(host);
+            Assert.True(losses.Length == 0 || struck.Contains(host), $"{when}: host {host + 1} was not struck: {string.Join('\n', losses)}");
         }
     }
 

@@ -12,6 +12,8 @@ internal sealed class RegisterCluster : IAsyncDisposable
     private readonly TestHosts _hosts = new();
     private readonly SiloProcess?[] _silos = new SiloProcess?[TestHosts.Count];
     private readonly HttpClient[] _http;
+    private readonly int[] _takenLosses = new int[TestHosts.Count];
+    private readonly List<string>[] _endedLosses = [.. Enumerable.Range(0, TestHosts.Count).Select(static _ => new List<string>())];
 
     public RegisterCluster() => _http = [.. Enumerable.Range(0, TestHosts.Count).Select(ClientOf)];
 
@@ -53,6 +55,15 @@ internal sealed class RegisterCluster : IAsyncDisposable
         return started;
     }
 
+    /// <summary>The lines in which the silo of a host has reported a lost lease since the last call.</summary>
+    public string[] TakeLostLeases(int host)
+    {
+        string[] lines = [.. _endedLosses[host], .. LossesOf(_silos[host]!).Skip(_takenLosses[host])];
+        _takenLosses[host] += lines.Length - _endedLosses[host].Count;
+        _endedLosses[host].Clear();
+        return lines;
+    }
+
     public string Output => string.Join('\n', _silos.Select((silo, host) => $"host {host + 1}:\n{silo?.Output}\n{silo?.Errors}"));
 
     public async ValueTask DisposeAsync()
@@ -66,6 +77,9 @@ internal sealed class RegisterCluster : IAsyncDisposable
         _hosts.Dispose();
         Directory.Delete(_directory, recursive: true);
     }
+
+    private static IEnumerable<string> LossesOf(SiloProcess silo) =>
+        silo.Output.Split('\n').Where(static line => line.Contains("has lost its lease in group", StringComparison.Ordinal));
 
     private static async Task<string?> ReadHealthAsync(HttpClient http)
     {
@@ -99,6 +113,8 @@ internal sealed class RegisterCluster : IAsyncDisposable
     {
         if (_silos[host] is { } ended)
         {
+            _endedLosses[host].AddRange(LossesOf(ended).Skip(_takenLosses[host]));
+            _takenLosses[host] = 0;
             await ended.DisposeAsync();
         }
 
