@@ -284,7 +284,8 @@ internal sealed partial class GroupClient
 
     private async Task OpenOwnSessionAsync()
     {
-        PendingCall opening = NewOpening(SessionLifetime, Now + Timeout);
+        // It must end even without a timeout, because its callers may be gone. Those that still wait start the next one.
+        PendingCall opening = NewOpening(SessionLifetime, Now + OpenWithin);
         ProposalAnswer answer = await Submit(opening, CancellationToken.None);
         lock (_lock)
         {

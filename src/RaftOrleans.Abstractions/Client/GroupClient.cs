@@ -16,6 +16,7 @@ internal sealed partial class GroupClient : IThreadPoolWorkItem
     /// <summary>How long the client's own session lives without a command. A later command opens another one.</summary>
     private static readonly TimeSpan SessionLifetime = TimeSpan.FromMinutes(10);
 
+    private static readonly TimeSpan OpenWithin = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan CloseWithin = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan ExplainWithin = TimeSpan.FromSeconds(2);
 
