@@ -84,6 +84,7 @@ internal abstract class ApplicationWorkload
         new DirectoryWorkload(),
         new DocumentsWorkload(),
         new OverloadWorkload(),
+        new FullDiskWorkload(),
         new FoundingWorkload(),
         new LocksWorkload(),
     ];

@@ -112,7 +112,7 @@ internal sealed class OverloadWorkload : ApplicationWorkload
     }
 
     /// <summary>A state machine without a state.</summary>
-    private sealed class Sink : IStateMachine
+    internal sealed class Sink : IStateMachine
     {
         public ReadOnlyMemory<byte> Apply(long index, ReadOnlyMemory<byte> command) => default;
 
