@@ -3,8 +3,8 @@ namespace RaftOrleans;
 /// <summary>One run of a leader service.</summary>
 internal interface ILeaderWork : IAsyncDisposable
 {
-    /// <summary>The work that continues after the start, if its failure can be seen; otherwise null.</summary>
-    Task? Running { get; }
+    /// <summary>The work that continues after the start, if its failure can be seen; otherwise a completed task.</summary>
+    Task Running { get; }
 
     Task StartAsync(CancellationToken cancellationToken);
 
@@ -55,7 +55,7 @@ internal sealed class LeaderLoop(string name, IRaftLocks locks, LockSettings set
     }
 
     /// <summary>Waits until the service must end, or has failed. One that has done its work keeps the lock, so that no other process repeats it.</summary>
-    private static async Task EndAsync(Task? running, CancellationToken end)
+    private static async Task EndAsync(Task running, CancellationToken end)
     {
         TaskCompletionSource ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
         using CancellationTokenRegistration ending = end.Register(() => ended.TrySetResult());
@@ -66,7 +66,7 @@ internal sealed class LeaderLoop(string name, IRaftLocks locks, LockSettings set
         {
             try
             {
-                await (running ?? Task.CompletedTask);
+                await running;
             }
             catch (Exception failure)
             {

@@ -59,7 +59,7 @@ internal sealed partial class LeaderService<TService>(
 
     private sealed class Work(TService service, AsyncServiceScope scope) : ILeaderWork
     {
-        public Task? Running => (service as BackgroundService)?.ExecuteTask;
+        public Task Running => (service as BackgroundService)?.ExecuteTask ?? Task.CompletedTask;
 
         public Task StartAsync(CancellationToken cancellationToken) => service.StartAsync(cancellationToken);
 

@@ -1,6 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
 using RaftOrleans.Consensus;
-using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Silos;
 

@@ -1,6 +1,5 @@
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
-using RaftOrleans.Lab.Contract;
 using RaftOrleans.Verification;
 
 namespace RaftOrleans.Simulation.Tests;

@@ -202,7 +202,7 @@ internal sealed partial class LocksRun
     {
         private LockWitness.Service? _seen;
 
-        public Task? Running { get; private set; }
+        public Task Running { get; private set; } = Task.CompletedTask;
 
         public Task StartAsync(CancellationToken cancellationToken)
         {
