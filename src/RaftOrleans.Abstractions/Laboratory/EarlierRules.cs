@@ -26,4 +26,6 @@ internal sealed class EarlierRules : StampsOwnClock
     internal override bool MaySendAgain(long bytes, long sentBefore) => true;
 
     internal override bool SendsHeartbeatsBesidePieces() => false;
+
+    internal override bool WaitsForSlowVotes() => false;
 }

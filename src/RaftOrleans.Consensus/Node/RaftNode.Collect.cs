@@ -137,6 +137,7 @@ public partial class RaftNode
     public void StorageCompleted(long ticket, TimeSpan now)
     {
         Advance(now);
+        _writeTimes = _storage.UnderWaySince is { } since ? (_now - since, _writeTimes.Last) : _writeTimes;
         _storage.Completed(ticket);
         TakeDurable();
     }

@@ -3,6 +3,9 @@ namespace RaftOrleans.Consensus;
 /// <content>Standing for election and changing roles (paper, section 5.2; dissertation, sections 6.2 and 9.6).</content>
 public partial class RaftNode
 {
+    /// <summary>Two writes, and room for one that is still ahead of them.</summary>
+    private const double WritesPerElection = 2.5;
+
     /// <summary>When the node will stand for election, by its own clock; <see cref="TimeSpan.MaxValue"/> if it does not.</summary>
     public TimeSpan ElectionDeadline => Role == Role.Leader || IsAsleep || !MayStand ? TimeSpan.MaxValue : _electionDeadline;
 
@@ -73,10 +76,27 @@ public partial class RaftNode
         {
             SleepWithoutQuorum();
         }
+        else if (EndOfSlowElection() is { } end && _now < end)
+        {
+            // The disk may become fast again before that.
+            _electionDeadline = Earlier(end, _now + _options.ElectionTimeoutMin);
+        }
         else
         {
             StartElection(isForced: false, "no leader was heard of for an election timeout");
         }
+    }
+
+    /// <summary>
+    /// When the node gives up an election in which it has voted, if its disk is slow; otherwise null. An election takes one write of the
+    /// candidate and one of the voter, so with the usual timeout it would never finish (paper, section 5.6).
+    /// </summary>
+    private TimeSpan? EndOfSlowElection()
+    {
+        TimeSpan write = Earlier(Earlier(_writeTimes.Last, _writeTimes.BeforeLast), _options.DiskStallTimeout);
+        double stretch = WritesPerElection * (write / _options.ElectionTimeoutMin);
+        bool hasVoted = Leader.IsNone && Role != Role.PreCandidate && !_hardState.VotedFor.IsNone;
+        return hasVoted && stretch > 1 && LaterRules.WaitsForSlowVotes() ? _electionTimer.SetAt + (_electionTimer.Timeout * stretch) : null;
     }
 
     private bool IsDiskStalled() => _options.DiskStallTimeout > TimeSpan.Zero && _storage.UnderWaySince is { } since
@@ -275,6 +295,7 @@ public partial class RaftNode
     private void ResetElectionTimer()
     {
         (IsAsleep, _sleepRound) = (false, 0);
-        _electionDeadline = _now + Slowed(_random.NextTime(_options.ElectionTimeoutMin, _options.ElectionTimeoutMax));
+        _electionTimer = (_now, _random.NextTime(_options.ElectionTimeoutMin, _options.ElectionTimeoutMax));
+        _electionDeadline = _now + Slowed(_electionTimer.Timeout);
     }
 }

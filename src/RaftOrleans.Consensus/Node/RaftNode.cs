@@ -59,6 +59,8 @@ public partial class RaftNode
     private TimeSpan _started;
     private TimeSpan _leaderContact = TimeSpan.MinValue; // when a leader was last heard
     private TimeSpan _electionDeadline;
+    private (TimeSpan SetAt, TimeSpan Timeout) _electionTimer;
+    private (TimeSpan Last, TimeSpan BeforeLast) _writeTimes; // two, so that a single stall does not count as a slow disk
 
     // ---- Candidate --------------------------------------------------------------------------------------------------
     private readonly Ballot _ballot; // who has voted for it

@@ -308,6 +308,9 @@ public class SafetyRules
     /// <summary>Whether a silent follower gets heartbeats beside the pieces of a snapshot. It answers no pieces while it reads the snapshot.</summary>
     internal virtual bool SendsHeartbeatsBesidePieces() => true;
 
+    /// <summary>Whether an election gets more time while the disk is too slow to store the votes within an election timeout.</summary>
+    internal virtual bool WaitsForSlowVotes() => true;
+
     /// <summary>
     /// Whether answering a candidate restarts the voter's own election timer: only if the vote is given (paper, section 5.2, figure 2,
     /// 'Rules for Servers'). Otherwise a candidate that cannot win would keep others from standing.

@@ -2,12 +2,14 @@ namespace RaftOrleans.Simulation;
 
 /// <summary>
 /// First few and then many callers write to a healthy group with slow disks or a narrow network. More callers must not lower the rate, start an
-/// election, or add entries.
+/// election, or add entries. In the end the leader crashes, and another one must be elected on the same disks.
 /// </summary>
 internal sealed class OverloadWorkload : ApplicationWorkload
 {
     public const double MinShareOfRate = 0.8;
     public const double MaxEntriesPerCommand = 1.05;
+
+    private static readonly TimeSpan MaxElectionTime = TimeSpan.FromSeconds(90);
 
     public override string Name => "overload";
 
@@ -19,6 +21,7 @@ internal sealed class OverloadWorkload : ApplicationWorkload
         new("late-answer-dropped", "the client drops a slow attempt and sends the command again as a new entry", "overload", new DropsSlowAttempts()),
         new("calls-unlimited", "the client sends all calls at once, however many wait", "overload", new SendsAllAtOnce()),
         new("heartbeats-behind-data", "a link sends all data at once, and heartbeats wait behind it", "overload", new FillsLinks()),
+        new("election-outruns-disks", "candidates give up before slow disks have stored the votes", "overload", new IgnoresSlowVotes()),
     ];
 
     public override ApplicationPlan Adapt(ApplicationPlan plan, DeterministicRandom random)
@@ -86,6 +89,16 @@ internal sealed class OverloadWorkload : ApplicationWorkload
         Require(failed == 0 || bytesPerSecond > 0, $"{failed} calls have timed out");
         Require(group.Nodes.All(node => node.Core!.Term == term), "an election has started");
         Require(added <= MaxEntriesPerCommand * (answered + failed), $"{answered + failed} commands took {added} entries");
+
+        // Slow disks also delay an election, but must not prevent it.
+        group.Leader?.Crash();
+        (int earlier, TimeSpan crashed) = (answered, world.Now);
+        while (answered == earlier && world.Violation is null)
+        {
+            Require(world.Now - crashed < MaxElectionTime, "no leader was elected after a crash");
+            await CallAsync(clients[0], 1);
+        }
+
         return [.. rates];
 
         void Require(bool holds, string what) => world.Require(holds, "overload", () => $"{what} {load}");
@@ -131,6 +144,11 @@ internal sealed class OverloadWorkload : ApplicationWorkload
 
         /// <summary>A leader recognizes repetitions only in sessions with a key.</summary>
         public override bool UsesKeys() => false;
+    }
+
+    private sealed class IgnoresSlowVotes : SafetyRules
+    {
+        internal override bool WaitsForSlowVotes() => false;
     }
 
     private sealed class SendsAllAtOnce : ClientDuties
