@@ -104,7 +104,8 @@ public sealed class GroupUnderTest(ILab lab, ILabGroup group)
         List<List<LogLine>> logs = [];
         foreach (NodeStatus node in status.Nodes.Where(node => node.Health == NodeHealth.Running))
         {
-            logs.Add(await ReadLogAsync(node.Id));
+            // The group may append an entry meanwhile, to compare its copies or after an election.
+            logs.Add((await ReadLogAsync(node.Id)).FindAll(line => line.Index <= node.LastIndex));
             Assert.True(logs[^1].Count == 0 || logs[^1][^1].Index == node.LastIndex, $"the log of {node.Id} does not end at {node.LastIndex}");
         }
 
