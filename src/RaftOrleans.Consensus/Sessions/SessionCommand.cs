@@ -84,7 +84,10 @@ public readonly record struct SessionOptions(TimeSpan Timeout)
     internal static SessionOptions Decode(ReadOnlyMemory<byte> input) => Codec.Decode(input, static (ref CodecReader reader) =>
     {
         SessionOptions options = new(new TimeSpan(reader.Unsigned("the timeout", 1, Longest.Ticks)));
-        return reader.Remaining == 0 ? options : options with { Key = reader.Unsigned("the key", 0, MaxKey), Yields = true };
+        return reader.Remaining != sizeof(long) ? options
+            : BinaryPrimitives.ReadInt64LittleEndian(reader.Slice(sizeof(long), "the key").Span) is >= 0 and <= MaxKey and var key
+                ? options with { Key = key, Yields = true }
+                : throw reader.Malformed("a key of 0 to 2^61");
     });
 
     /// <summary>The index is part of the number, so that a late copy of the request cannot open a closed session again.</summary>
@@ -103,7 +106,9 @@ public readonly record struct SessionOptions(TimeSpan Timeout)
         writer.Unsigned(options.Timeout.Ticks);
         if (options.Yields || options.Key != 0)
         {
-            writer.Unsigned(options.Key);
+            Span<byte> key = stackalloc byte[sizeof(long)];
+            BinaryPrimitives.WriteInt64LittleEndian(key, options.Key);
+            writer.Bytes(key);
         }
     });
 }
