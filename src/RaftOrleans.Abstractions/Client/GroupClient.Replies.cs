@@ -100,8 +100,10 @@ internal sealed partial class GroupClient
             return false;
         }
 
-        if (reached[0].Outcome == ProposalOutcome.Applied && attempt.Calls[0].Request is not TransferRequest)
+        bool isServed = reached[0].Outcome == ProposalOutcome.Applied && attempt.Calls[0].Request is not TransferRequest;
+        if (isServed)
         {
+            lane.Took(attempt.Calls.Count, reached.Answers!.Count(static answer => answer.Outcome == ProposalOutcome.Busy));
             lane.AnswerBytes = Math.Max(reached[0].Result.Length, lane.AnswerBytes / 2);
             lane.Served(attempt, now);
         }
@@ -111,7 +113,7 @@ internal sealed partial class GroupClient
         if (last.Leader.WithoutIncarnation() == route.Node && last.Outcome != ProposalOutcome.Unknown)
         {
             _tracker.Confirm(route);
-            return last.Outcome == ProposalOutcome.SessionExpired;
+            return isServed || last.Outcome == ProposalOutcome.SessionExpired;
         }
 
         // A process without room says that it is busy, and names no leader. It stays the one to ask, a little later.

@@ -21,9 +21,11 @@ internal sealed class Lane(int maxAttempts, int maxCallsPerAttempt)
     private readonly Queue<PendingCall> _repeated = new();
     private readonly Queue<PendingCall> _new = new();
     private long _window = MinWindow;
+    private int _accepted = int.MaxValue;
     private TimeSpan _shrunkAt = TimeSpan.MinValue;
 
-    public int MaxCallsPerAttempt => maxCallsPerAttempt;
+    /// <summary>Lower than the lane's limit after a busy leader has taken only a part of a batch.</summary>
+    public int MaxCallsPerAttempt => Math.Min(maxCallsPerAttempt, _accepted);
 
     public bool IsForReads { get; init; }
 
@@ -80,6 +82,17 @@ internal sealed class Lane(int maxAttempts, int maxCallsPerAttempt)
             InFlight.Remove(place);
             attempt.Place = null;
             BytesInFlight -= attempt.Bytes;
+        }
+    }
+
+    /// <summary>The leader has answered a batch, and was too busy for some of its commands or for none.</summary>
+    public void Took(int commands, int busy)
+    {
+        if (busy < commands)
+        {
+            // What it has committed makes room, so the others need not wait.
+            RestsUntil = null;
+            _accepted = (int)Math.Min(int.MaxValue, 2L * (busy > 0 ? commands - busy : _accepted));
         }
     }
 

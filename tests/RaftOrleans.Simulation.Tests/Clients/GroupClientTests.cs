@@ -30,6 +30,17 @@ public sealed class GroupClientTests
         Assert.InRange(_nodes.Sent.Count, 5, 10);
     });
 
+    [Fact]
+    public void A_leader_that_takes_few_commands_at_a_time_gets_small_batches_without_pauses() => Run(async () =>
+    {
+        _nodes.Reply = static batch => Task.FromResult(
+            NodeReply.Of([.. batch.Commands.Select(static (command, place) => place < 5 ? ProposalAnswer.Applied(1, command, N1) : ProposalAnswer.Busy(N1))]));
+        await Task.WhenAll(Enumerable.Range(0, 1_000).Select(_ => SendAsync()));
+
+        Assert.InRange(_nodes.Sent.Sum(static sent => sent.Batch.Commands.Length), 1_000, 4_000);
+        Assert.InRange(_client.Now.TotalSeconds, 0, 0.5);
+    });
+
     [Theory]
     [InlineData(ProposalOutcome.Busy, ProposalOutcome.Applied, 2)]
     [InlineData(ProposalOutcome.Dropped, ProposalOutcome.Applied, 2)]
