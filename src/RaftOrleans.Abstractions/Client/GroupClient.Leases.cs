@@ -14,6 +14,16 @@ internal sealed partial class GroupClient
         return call.IsLate ? throw new LabException(LabFailure.TimedOut, $"group '{Name}' did not answer in time") : call.Read.OrThrow();
     }
 
+    /// <summary>Whether most nodes have answered a recent probe. If calls wait all the same, the group is electing, and this process is not cut off.</summary>
+    public bool ReachesMajority(TimeSpan within)
+    {
+        lock (_lock)
+        {
+            TimeSpan since = Now - within;
+            return _heardAt.Count(heard => heard >= since) > _shape?.Nodes / 2;
+        }
+    }
+
     /// <param name="waitingElsewhere">Calls that the caller has accepted and not passed on yet.</param>
     /// <exception cref="RaftOverloadedException">There is no room for one more call.</exception>
     public void RequireRoom(int waitingElsewhere)

@@ -209,6 +209,7 @@ internal sealed partial class GroupClient
                 return;
             }
 
+            _heardAt[route.Node.Number] = route.Via.IsNone ? asked : _heardAt[route.Node.Number];
             Route? before = _tracker.Leader;
             if (_tracker.Saw(route, view, now) && view.IsIdle)
             {

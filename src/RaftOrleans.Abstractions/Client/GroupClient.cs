@@ -51,6 +51,7 @@ internal sealed partial class GroupClient : IThreadPoolWorkItem
     // ---- Time -------------------------------------------------------------------------------------------------------
     private readonly ITimer _timer;
     private readonly TimeSpan?[] _probedAt = new TimeSpan?[GroupSpecification.MaxNodes + 1]; // the oldest unanswered probe of each node
+    private readonly TimeSpan?[] _heardAt = new TimeSpan?[GroupSpecification.MaxNodes + 1]; // when the latest answered probe was sent
     private TimeSpan _timerDue = TimeSpan.MaxValue;
     private TimeSpan _firstDeadline = TimeSpan.MaxValue;
     private TimeSpan _nextProbes = TimeSpan.MinValue;

@@ -1,6 +1,10 @@
 namespace RaftOrleans;
 
 /// <summary>The time until which this silo may use its lease, and the activations that end with it. Thread-safe.</summary>
+/// <remarks>
+/// When the time is up while the group elects a leader, the activations pause instead of ending. Only a doubt lets another silo replace them,
+/// so they continue if the next answer shows that there was none.
+/// </remarks>
 internal sealed class HeldLease : IDisposable
 {
     /// <summary>The rest of a lease covers clocks of different speed, and the calls that grains still finish.</summary>
@@ -9,20 +13,27 @@ internal sealed class HeldLease : IDisposable
     private readonly TimeProvider _time;
     private readonly long _origin;
     private readonly Func<LeaseEnd> _whyLate;
+    private readonly Func<bool> _mayPause;
     private readonly Action<LeaseEnd, int>? _ended;
     private readonly ITimer _timer;
     private readonly Lock _lock = new();
     private readonly LinkedList<LeaseClaim> _claims = [];
     private TaskCompletionSource _begun = new();
     private TaskCompletionSource? _emptied;
+    private TaskCompletionSource? _pause; // completes when the activations continue or end
+    private TimeSpan _doubtedAt = TimeSpan.MinValue; // when the latest doubt was first seen
+    private TimeSpan _extendedFrom;
     private TimeSpan _maxLength; // no version that the group has or may still get names a shorter lease
     private long _endTicks;
     private bool _isHeld;
+    private bool _hasBegun; // whether _begun is completed, or about to be
     private bool _isClosed;
 
     /// <param name="whyLate">Says why the lease was not extended in time.</param>
-    public HeldLease(TimeProvider time, LeaseOptions options, Func<LeaseEnd> whyLate)
+    /// <param name="mayPause">Says whether the silo still reaches a majority of the nodes.</param>
+    public HeldLease(TimeProvider time, LeaseOptions options, Func<LeaseEnd> whyLate, Func<bool> mayPause)
     {
+        _mayPause = mayPause;
         (_time, _origin, _whyLate, _ended, _maxLength) = (time, time.GetTimestamp(), whyLate, options.Ended, options.Length);
         _timer = time.CreateTimer(_ => EndIfOver(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
@@ -63,16 +74,33 @@ internal sealed class HeldLease : IDisposable
         emptied?.TrySetResult();
     }
 
-    /// <summary>Whether an activation may answer. It reads the clock, because a process that was frozen runs its calls before its timers.</summary>
-    public bool Covers(LeaseClaim claim)
+    /// <summary>
+    /// Whether an activation may answer; it waits during a pause. It reads the clock, because a process that was frozen runs its calls before
+    /// its timers.
+    /// </summary>
+    public async ValueTask<bool> CoversAsync(LeaseClaim claim)
     {
-        if (HasTimeLeft)
+        while (!HasTimeLeft && !claim.IsOver)
         {
-            return !claim.IsOver;
+            EndIfOver();
+            if (Volatile.Read(ref _pause) is not { } pause)
+            {
+                break;
+            }
+
+            await pause.Task;
         }
 
-        EndIfOver();
-        return false;
+        return HasTimeLeft && !claim.IsOver;
+    }
+
+    /// <summary>An answer has shown a doubt that was not known.</summary>
+    public void Doubted()
+    {
+        lock (_lock)
+        {
+            _doubtedAt = Now;
+        }
     }
 
     public Task WaitUntilHeldAsync(CancellationToken cancellationToken)
@@ -104,16 +132,16 @@ internal sealed class HeldLease : IDisposable
         List<LeaseClaim>? over;
         lock (_lock)
         {
-            // After a gap, other silos may have replaced the activations.
+            // After a gap with a doubt, other silos may have replaced the activations.
             TimeSpan now = Now;
-            over = now.Ticks >= _endTicks ? TakeClaims() : null;
+            over = now.Ticks >= _endTicks && (_pause is null || _doubtedAt > _extendedFrom) ? TakeClaims() : null;
             _maxLength = isLatest ? length : _maxLength;
             TimeSpan end = sent + ((length < _maxLength ? length : _maxLength) * UsedShare);
             if (!_isClosed && end > now && end.Ticks > _endTicks)
             {
                 Volatile.Write(ref _endTicks, end.Ticks);
                 _timer.Change(ForTimer(end - now), Timeout.InfiniteTimeSpan);
-                (_isHeld, begun) = (true, _begun);
+                (_isHeld, _hasBegun, begun, _extendedFrom) = (true, true, _begun, sent);
             }
         }
 
@@ -121,15 +149,21 @@ internal sealed class HeldLease : IDisposable
         begun?.TrySetResult();
     }
 
-    /// <summary>Ends the lease if its time is up; otherwise sets the timer for that.</summary>
+    /// <summary>Ends or pauses the lease if its time is up; otherwise sets the timer for that.</summary>
     public void EndIfOver()
     {
         List<LeaseClaim>? over = null;
+        bool? mayPause = HasTimeLeft ? null : _mayPause();
         lock (_lock)
         {
-            if (_endTicks - Now.Ticks is > 0 and long rest)
+            if (_endTicks - Now.Ticks is var rest && (rest > 0 || mayPause is null))
             {
                 _timer.Change(ForTimer(TimeSpan.FromTicks(rest)), Timeout.InfiniteTimeSpan);
+            }
+            else if (_isHeld && mayPause == true && _doubtedAt <= _extendedFrom)
+            {
+                _pause ??= new TaskCompletionSource();
+                HoldRegistrations();
             }
             else
             {
@@ -180,11 +214,15 @@ internal sealed class HeldLease : IDisposable
 
         List<LeaseClaim> over = [.. _claims.Where(static claim => !claim.IsOver)];
         over.ForEach(static claim => claim.IsOver = true);
-        (_isHeld, _begun) = (false, new TaskCompletionSource());
+        _isHeld = false;
+        HoldRegistrations();
         Volatile.Write(ref _endTicks, 0);
         return over;
     }
 
+    private void HoldRegistrations() => (_begun, _hasBegun) = (_hasBegun ? new TaskCompletionSource() : _begun, false);
+
+    /// <summary>Ends the activations of claims that are over, and releases the calls that a pause has held.</summary>
     private void Report(List<LeaseClaim>? over, LeaseEnd? reason)
     {
         if (over is not null)
@@ -192,6 +230,17 @@ internal sealed class HeldLease : IDisposable
             _ended?.Invoke(reason ?? _whyLate(), over.Count);
             over.ForEach(static claim => claim.Activation.End());
         }
+
+        TaskCompletionSource? paused = null;
+        lock (_lock)
+        {
+            if (!_isHeld || HasTimeLeft)
+            {
+                (paused, _pause) = (_pause, null);
+            }
+        }
+
+        paused?.SetResult();
     }
 }
 

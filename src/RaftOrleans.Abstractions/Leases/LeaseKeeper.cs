@@ -38,7 +38,7 @@ internal sealed class LeaseKeeper : IDisposable
     public LeaseKeeper(DocumentClient group, ISiloList silos, TimeProvider time, LeaseOptions options)
     {
         (_group, _silos, _time, _options, _name) = (group, silos, time, options, LeaseRecord.Prefix + silos.Self);
-        Held = new HeldLease(time, options, WhyLate);
+        Held = new HeldLease(time, options, WhyLate, () => options.Duties.PausesForElections() && group.Client.ReachesMajority(options.Length / 2));
         Others = new OtherLeases(group, silos, () => Held.Now, options);
         _timer = time.CreateTimer(_ => Tick(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
@@ -197,6 +197,12 @@ internal sealed class LeaseKeeper : IDisposable
     private bool Learn(Knowledge known, long version, LeaseRecord record)
     {
         Knowledge shown = new(known.History, version, record.IsDoubted ? record.Replaced : version);
+        if (record.IsDoubted && version > Known().Version)
+        {
+            // Before the writer can know this version and replace it.
+            Held.Doubted();
+        }
+
         lock (_lock)
         {
             if (known.History != _known.History || _isRevoked)

@@ -26,7 +26,7 @@ internal sealed record LeaseOptions
 /// <summary>Why a silo has lost its lease.</summary>
 internal enum LeaseEnd
 {
-    /// <summary>No leader with a majority has answered in time.</summary>
+    /// <summary>Neither a leader nor a majority of the nodes has answered in time.</summary>
     Unanswered,
 
     /// <summary>The process did not run.</summary>
@@ -55,6 +55,9 @@ internal class LeaseDuties
 
     /// <summary>Whether the activations of a lost silo are replaced only after its lease.</summary>
     public virtual bool WaitsForLease() => true;
+
+    /// <summary>Whether activations pause, and do not end, while the group that the silo reaches has no leader.</summary>
+    public virtual bool PausesForElections() => true;
 
     /// <summary>Whether a silo asks for a longer lease when the group answers slowly.</summary>
     public virtual bool FollowsLatency() => true;

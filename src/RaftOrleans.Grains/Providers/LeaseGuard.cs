@@ -13,14 +13,14 @@ internal sealed class LeaseGuard(IEnumerable<SiloLeases> leases) : IIncomingGrai
 
     private static async Task InvokeAsync(IIncomingGrainCallContext context, SiloLeases lease)
     {
-        Check(context, lease);
+        await CheckAsync(context, lease);
         await context.Invoke();
-        Check(context, lease);
+        await CheckAsync(context, lease);
     }
 
-    private static void Check(IIncomingGrainCallContext context, SiloLeases lease)
+    private static async ValueTask CheckAsync(IIncomingGrainCallContext context, SiloLeases lease)
     {
-        if (!lease.Covers(context.TargetContext))
+        if (!await lease.CoversAsync(context.TargetContext))
         {
             throw new SiloUnavailableException($"grain {context.TargetId} was active on a silo that has lost its lease in the grain directory");
         }

@@ -53,7 +53,7 @@ internal sealed partial class SiloLeases : ILifecycleParticipant<ISiloLifecycle>
     public bool Holds(IGrainContext activation) => _claims.ContainsKey(activation);
 
     /// <summary>Whether an activation may answer: the lease that it was registered under is not over.</summary>
-    public bool Covers(IGrainContext activation) => _claims.TryGetValue(activation, out LeaseClaim? claim) && Held.Covers(claim);
+    public ValueTask<bool> CoversAsync(IGrainContext activation) => _claims.TryGetValue(activation, out LeaseClaim? claim) ? Held.CoversAsync(claim) : new(false);
 
     private static string Explain(LeaseEnd reason) => reason switch
     {
@@ -61,7 +61,7 @@ internal sealed partial class SiloLeases : ILifecycleParticipant<ISiloLifecycle>
         LeaseEnd.Doubted => "a renewal was late, and the group did not commit the next one in time",
         LeaseEnd.Revoked => "the cluster has declared this silo dead",
         LeaseEnd.Forgotten => "the group no longer has the latest renewal; it was restored or recreated",
-        _ => "no leader with a majority has answered in time",
+        _ => "it has reached no leader in time",
     };
 
     private async Task ReleaseAfterwardsAsync(IGrainContext activation, LeaseClaim claim)

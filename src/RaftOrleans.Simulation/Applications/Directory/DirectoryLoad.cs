@@ -2,7 +2,8 @@ namespace RaftOrleans.Simulation;
 
 /// <summary>
 /// A healthy cluster with the default lease. Slow or stalled disks and a burst of activations must cost no silo its lease. On a slow network
-/// the leases must come back and stay. Afterwards a killed silo must be replaced in about the configured time.
+/// the leases must come back and stay. Afterwards a killed silo must be replaced in about the configured time,
+/// and an election must end no activation.
 /// </summary>
 internal sealed class DirectoryLoad(ApplicationWorld world)
 {
@@ -36,6 +37,7 @@ internal sealed class DirectoryLoad(ApplicationWorld world)
         await LoadAsync(silos[0]);
         await SlowNetworkAsync();
         await ReplaceAsync(silos[0], silos[1]);
+        await ElectAsync();
     }
 
     private async Task LoadAsync(SimulatedSilo busy)
@@ -97,6 +99,15 @@ internal sealed class DirectoryLoad(ApplicationWorld world)
         await DirectoryWorkload.UntilAnsweredAsync(_cluster, [other], "moved");
         TimeSpan took = world.Now - killed;
         world.Require(took < Lease * 1.75 || Term() != term, ReplacedInTime, () => $"the grain of a killed silo answered after {took.TotalSeconds:0.##} s");
+    }
+
+    private async Task ElectAsync()
+    {
+        await AllAnswerAsync("before");
+        int losses = _cluster.Losses;
+        Group.Leader?.Crash();
+        await AllAnswerAsync("after");
+        world.Require(_cluster.Losses == losses, DirectoryWorkload.HasLease, () => "the crash of the leader has cost a silo its lease");
     }
 
     private async Task AllAnswerAsync(string grain)

@@ -23,6 +23,7 @@ internal sealed class DirectoryWorkload : ApplicationWorkload
         new("renewal-given-up", "a renewal is given up after a fifth of the lease", HasLease, new GivesUp()),
         new("lease-not-awaited", "silos replace the activations of a dead silo before its lease is over", OneActivation, new DoesNotWait()),
         new("lease-never-longer", "a silo keeps the configured lease although the group answers more slowly", HasLease, new IgnoresLatency()),
+        new("election-ends-lease", "silos end their activations when the election of the directory's leader outlasts their lease", HasLease, new NeverPauses()),
     ];
 
     public override ApplicationPlan Adapt(ApplicationPlan plan, DeterministicRandom random)
@@ -159,6 +160,11 @@ internal sealed class DirectoryWorkload : ApplicationWorkload
     private sealed class SharesClient : LeaseDuties
     {
         public override bool HasOwnClient() => false;
+    }
+
+    private sealed class NeverPauses : LeaseDuties
+    {
+        public override bool PausesForElections() => false;
     }
 
     private sealed class GivesUp : LeaseDuties

@@ -72,14 +72,14 @@ internal sealed class SimulatedSilo : ISiloList
             return false;
         }
 
-        if (!MayAnswer(activation))
+        if (!await MayAnswerAsync(activation))
         {
             return false;
         }
 
         _cluster.Answers(this, grain, activation.Entry);
         await Process.DelayAsync(work);
-        if (!MayAnswer(activation))
+        if (!await MayAnswerAsync(activation))
         {
             return false;
         }
@@ -126,7 +126,7 @@ internal sealed class SimulatedSilo : ISiloList
         }
     }
 
-    private bool MayAnswer(Activation activation) => !activation.IsEnding && Held.Covers(activation.Claim!);
+    private async ValueTask<bool> MayAnswerAsync(Activation activation) => !activation.IsEnding && await Held.CoversAsync(activation.Claim!) && !activation.IsEnding;
 
     private async Task<bool> RegisterAsync(Activation activation)
     {
