@@ -11,13 +11,15 @@ internal sealed class SimulatedTransport(SimulatedProcess process, string name, 
     /// <summary>Stands for the bytes of a batch on a narrow link, where only their number matters.</summary>
     private static readonly byte[] Zeros = new byte[Lane.MaxBytesPerAttempt];
 
+    private readonly List<(ReadOnlyMemory<byte>[] Commands, NarrowWire Wire)> _uploads = [];
+
     public Task<GroupShape> DescribeAsync() => AskControlAsync(static group => new GroupShape(group.Nodes.Count, group.Settings.Options.MaxCommandBytes));
 
     public Task<GroupStatus> GetStatusAsync(CancellationToken cancellationToken) =>
         AskControlAsync(group => new GroupStatus(name, group.World.Now, [.. group.Nodes.Select(node => SimulatedStatus.Of(node, group.World.Now))]));
 
     public Task<NodeReply> ProposeAsync(Route route, CommandBatch batch) =>
-        CallAsync(route, batch.Commands.Sum(static command => (long)command.Length), NodeReply.Of, (node, reply) =>
+        CallAsync(route, batch.Commands, NodeReply.Of, (node, reply) =>
         {
             BatchAnswers answers = new(batch.Commands.Length, reply);
             if (lab is null)
@@ -33,7 +35,7 @@ internal sealed class SimulatedTransport(SimulatedProcess process, string name, 
             }
         });
 
-    public Task<NodeReply> RequestAsync(Route route, LeaderRequest request, string? parent) => CallAsync(route, 0, NodeReply.Of, (node, reply) =>
+    public Task<NodeReply> RequestAsync(Route route, LeaderRequest request, string? parent) => CallAsync(route, [], NodeReply.Of, (node, reply) =>
     {
         if (lab is null)
         {
@@ -45,7 +47,7 @@ internal sealed class SimulatedTransport(SimulatedProcess process, string name, 
         }
     });
 
-    public Task<NodeReply> ReadAsync(NodeId node, ReadRequest request) => CallAsync(new Route(node), 0, NodeReply.Of, (asked, reply) =>
+    public Task<NodeReply> ReadAsync(NodeId node, ReadRequest request) => CallAsync(new Route(node), [], NodeReply.Of, (asked, reply) =>
     {
         if (lab is null)
         {
@@ -58,7 +60,7 @@ internal sealed class SimulatedTransport(SimulatedProcess process, string name, 
         }
     });
 
-    public Task<LeaderView?> ProbeAsync(Route route) => CallAsync<LeaderView?>(route, 0, static _ => null, static (node, reply) =>
+    public Task<LeaderView?> ProbeAsync(Route route) => CallAsync<LeaderView?>(route, [], static _ => null, static (node, reply) =>
     {
         // A frozen process answers nothing.
         if (node.View is { } view)
@@ -66,6 +68,8 @@ internal sealed class SimulatedTransport(SimulatedProcess process, string name, 
             reply(view);
         }
     });
+
+    public bool IsSending(CommandBatch batch) => _uploads.Exists(upload => upload.Commands == batch.Commands && upload.Wire.IsSending);
 
     public bool IsAbsent(NodeId node) => false;
 
@@ -83,10 +87,10 @@ internal sealed class SimulatedTransport(SimulatedProcess process, string name, 
             : throw new LabException(LabFailure.NotFound, $"there is no group '{name}'");
     }
 
-    /// <param name="bytes">The bytes that must pass a narrow link first.</param>
+    /// <param name="commands">What must pass a narrow link first.</param>
     /// <param name="refusal">The reply where no process takes the call.</param>
     /// <param name="ask">Hands the call to the node, which may reply once.</param>
-    private Task<T> CallAsync<T>(Route route, long bytes, Func<NodeReach, T> refusal, Action<SimulatedNode, Action<T>> ask)
+    private Task<T> CallAsync<T>(Route route, ReadOnlyMemory<byte>[] commands, Func<NodeReach, T> refusal, Action<SimulatedNode, Action<T>> ask)
     {
         TaskCompletionSource<T> done = new();
         NodeId first = route.Via.IsMember ? route.Via : route.Node;
@@ -95,16 +99,27 @@ internal sealed class SimulatedTransport(SimulatedProcess process, string name, 
             return done.Task;
         }
 
+        long bytes = commands.Sum(static command => (long)command.Length);
         if (bytes == 0 || process.Home.IsNone || process.Home == first || process.World.WireBetween(process.Home, first) is not { } wire)
         {
             process.Elsewhere(there, Arrive);
         }
-        else if (!wire.Upload(name, bytes <= Zeros.Length ? Zeros.AsMemory(0, (int)bytes) : new byte[bytes], () => process.Elsewhere(there, Arrive)))
+        else if (wire.Upload(name, bytes <= Zeros.Length ? Zeros.AsMemory(0, (int)bytes) : new byte[bytes], Uploaded))
+        {
+            _uploads.Add((commands, wire));
+        }
+        else
         {
             Reply(refusal(NodeReach.Down));
         }
 
         return done.Task;
+
+        void Uploaded()
+        {
+            _uploads.RemoveAll(upload => upload.Commands == commands);
+            process.Elsewhere(there, Arrive);
+        }
 
         void Arrive()
         {

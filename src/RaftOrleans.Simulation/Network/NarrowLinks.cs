@@ -27,6 +27,9 @@ internal sealed class NarrowWire
     /// <summary>All bytes that were put on the wire.</summary>
     public long CarriedBytes { get; private set; }
 
+    /// <summary>Whether bytes wait for the wire or are not acknowledged yet.</summary>
+    public bool IsSending => !_end.IsIdle;
+
     private NarrowWire Back => _world.WireBetween(_ends.To, _ends.From)!;
 
     /// <summary>Carries a message, and then hands it to the group's own link with its latency and faults.</summary>

@@ -207,7 +207,7 @@ internal sealed partial class LocksRun
         public Task StartAsync(CancellationToken cancellationToken)
         {
             _seen = run._witness.Starts(process);
-            Running = run._world.HasFaults && run._random.Chance(0.2) ? FailAsync() : null;
+            Running = run._world.HasFaults && run._random.Chance(0.2) ? FailAsync() : Task.CompletedTask;
             return Task.CompletedTask;
         }
 
