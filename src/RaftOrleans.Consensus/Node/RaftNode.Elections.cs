@@ -12,6 +12,11 @@ public partial class RaftNode
     /// <summary>The supporters in the node's current or last election, itself included; for a pre-candidate the PreVotes.</summary>
     public IReadOnlyList<NodeId> Votes => Role == Role.Follower ? [] : _ballot.Granted;
 
+    /// <summary>How many shortest election timeouts the writes of an election take. Above 1, the disk counts as slow.</summary>
+    private double DiskStretch => LaterRules.WaitsForSlowVotes()
+        ? WritesPerElection * (Earlier(Earlier(_writeTimes.Last, _writeTimes.BeforeLast), _options.DiskStallTimeout) / _options.ElectionTimeoutMin)
+        : 0;
+
     private bool IsOwnVoteDurable => _storage.HardStateTicket <= _storage.DurableTicket;
 
     /// <summary>
@@ -93,10 +98,8 @@ public partial class RaftNode
     /// </summary>
     private TimeSpan? EndOfSlowElection()
     {
-        TimeSpan write = Earlier(Earlier(_writeTimes.Last, _writeTimes.BeforeLast), _options.DiskStallTimeout);
-        double stretch = WritesPerElection * (write / _options.ElectionTimeoutMin);
         bool hasVoted = Leader.IsNone && Role != Role.PreCandidate && !_hardState.VotedFor.IsNone;
-        return hasVoted && stretch > 1 && LaterRules.WaitsForSlowVotes() ? _electionTimer.SetAt + (_electionTimer.Timeout * stretch) : null;
+        return hasVoted && DiskStretch is > 1 and var stretch ? _electionTimer.SetAt + (_electionTimer.Timeout * stretch) : null;
     }
 
     private bool IsDiskStalled() => _options.DiskStallTimeout > TimeSpan.Zero && _storage.UnderWaySince is { } since

@@ -162,8 +162,8 @@ public partial class RaftNode
             bool hasSent = SendWhatItNeeds(peer);
 
             // Entries are acknowledged once they are written. An extra heartbeat is answered at once, so that a follower with a slow disk
-            // does not look dead.
-            if (isOwed && (!hasSent || (_isHeartbeatDue && peer.State == ProgressState.Replicate)))
+            // does not look dead. A follower that is probed is usually down, and gets one only if this disk shows that writes are slow.
+            if (isOwed && (!hasSent || (_isHeartbeatDue && (peer.State == ProgressState.Replicate || (peer.State == ProgressState.Probe && DiskStretch > 1)))))
             {
                 SendHeartbeat(peer);
             }
