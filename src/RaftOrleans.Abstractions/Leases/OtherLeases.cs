@@ -14,6 +14,8 @@ internal sealed class OtherLeases(DocumentClient group, ISiloList silos, Func<Ti
     private Look _last = new(TimeSpan.Zero, []);
     private TaskCompletionSource<Look>? _next;
     private TimeSpan _awaitedSince;
+    private TimeSpan _notedAt;
+    private TimeSpan _servedSince; // the end of the latest time in which the group answered no look
 
     /// <summary>Runs work that a later round repeats. A silo that stopped at a failure could never activate a grain again.</summary>
     public static async Task<bool> TryAsync(Func<Task> work)
@@ -71,8 +73,12 @@ internal sealed class OtherLeases(DocumentClient group, ISiloList silos, Func<Ti
         Look look = new(sent, []);
         List<(string Silo, Seen Lease)> leases = [];
         TaskCompletionSource<Look>? next;
+        TimeSpan servedSince;
         lock (_lock)
         {
+            TimeSpan noted = now();
+            servedSince = _servedSince = noted - _notedAt >= options.Length * DoubtAfter ? noted : _servedSince;
+            _notedAt = noted;
             foreach (Document document in documents.Where(static document => document.Name.StartsWith(LeaseRecord.Prefix, StringComparison.Ordinal)))
             {
                 string silo = document.Name[LeaseRecord.Prefix.Length..];
@@ -88,7 +94,8 @@ internal sealed class OtherLeases(DocumentClient group, ISiloList silos, Func<Ti
         List<Document> revocations = documents.FindAll(static document => document.Name.StartsWith(LeaseRecord.RevokedPrefix, StringComparison.Ordinal));
         foreach ((string silo, Seen lease) in leases.Where(one => one.Silo != silos.Self))
         {
-            Judge(silo, lease, sent, revocations);
+            // No silo could write during an election, and a doubt would end the activations that have only paused for it.
+            Judge(silo, lease, unwritten: sent - (lease.Since > servedSince ? lease.Since : servedSince), revocations);
         }
 
         foreach (Document done in revocations.Where(one => !look.Leases.ContainsKey(one.Name[LeaseRecord.RevokedPrefix.Length..]) && silos.IsFirst(null)))
@@ -125,7 +132,7 @@ internal sealed class OtherLeases(DocumentClient group, ISiloList silos, Func<Ti
         Fail(new TimeoutException(FormattableString.Invariant($"group '{group.Client.Name}' did not answer within {options.Client.Timeout.TotalSeconds} s")));
     }
 
-    private void Judge(string silo, Seen lease, TimeSpan sent, List<Document> revocations)
+    private void Judge(string silo, Seen lease, TimeSpan unwritten, List<Document> revocations)
     {
         (string name, string revocation) = (LeaseRecord.Prefix + silo, LeaseRecord.RevokedPrefix + silo);
         if (silos.IsPredecessor(silo))
@@ -135,7 +142,7 @@ internal sealed class OtherLeases(DocumentClient group, ISiloList silos, Func<Ti
         }
 
         SiloLife life = silos.LifeOf(silo);
-        bool isLate = sent - lease.Since >= lease.Record.Length * DoubtAfter;
+        bool isLate = unwritten >= lease.Record.Length * DoubtAfter;
         if (!lease.Record.IsDoubted && (life == SiloLife.Dead || (isLate && (life == SiloLife.Unknown || silos.IsFirst(without: silo)))))
         {
             Change(name, () => group.PutAsync(name, lease.Version, (lease.Record with { IsDoubted = true, Replaced = lease.Version }).Encode()));
