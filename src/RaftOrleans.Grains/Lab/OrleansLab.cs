@@ -120,6 +120,7 @@ public sealed class OrleansLab : ILab, IBareCall, IBareSync, ITracingLab, IGroup
         if (_groups.TryRemove(group, out OrleansLabGroup? deleted))
         {
             deleted.Forget();
+            deleted.Client.Forget();
         }
     }
 

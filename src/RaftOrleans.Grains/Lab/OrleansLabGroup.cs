@@ -254,11 +254,7 @@ internal sealed class OrleansLabGroup : ILabGroup, IClientGroup, IRepairableGrou
     }
 
     /// <summary>The group may be gone, or another with the same name: its properties are read again.</summary>
-    internal void Forget()
-    {
-        _specification = null;
-        Client.Forget();
-    }
+    internal void Forget() => _specification = null;
 
     private void Found(GroupSpecification specification)
     {
