@@ -70,6 +70,9 @@ public sealed class DashboardState : IDisposable
         get => _isAway;
         set
         {
+            // A tab that is closed may not say so, and its state then lives on for minutes.
+            _subscription?.Dispose();
+            _subscription = value || _subscription is null ? _subscription : _watch!.Subscribe(Tell);
             _isAway = value;
             if (!value && _late is { } address)
             {
