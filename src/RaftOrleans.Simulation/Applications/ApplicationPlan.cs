@@ -60,7 +60,9 @@ internal sealed record ApplicationPlan(ApplicationWorkload Workload, SearchPlan 
         FaultKinds kinds = (nodes.Faults | (random.Chance(0.5) ? FaultKinds.Sleep : FaultKinds.None))
             & ~((faults & ApplicationFaults.LostHistory) == ApplicationFaults.None ? FaultKinds.None : ChangesMembers);
         nodes = (nodes with { HasStuckDisk = false }).WithFaults(kinds);
-        faults &= random.Chance(0.25) ? ApplicationFaults.All : ~ApplicationFaults.NarrowLinks;
+
+        // Heartbeats that are a millisecond apart would fill a narrow link by themselves, which breaks Raft's timing requirement.
+        faults &= random.Chance(0.3) && nodes.Options.HeartbeatInterval >= TimeSpan.FromMilliseconds(10) ? ApplicationFaults.All : ~ApplicationFaults.NarrowLinks;
         ApplicationPlan plan = workload.Adapt(new ApplicationPlan(workload, nodes, faults, 1 + random.NextInt32(3)), random);
 
         // The commands of most workloads are small, so the links and their windows are too.
