@@ -8,16 +8,16 @@ public abstract class TypedGroupContract
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
     [Fact]
-    public Task Each_of_many_commands_at_once_is_applied_once_in_one_entry_and_gets_its_own_answer() => RunAsync(async (till, nodes, _) =>
+    public Task Each_of_many_commands_at_once_is_applied_once_in_one_entry_and_gets_its_own_answer() => RunAsync(async (till, nodes, lab) =>
     {
         const int commands = 500;
-        await till.SendAsync(new Pay(0));
+        await LeaderAsync(nodes, lab);
         GroupStatus before = await nodes.GetStatusAsync();
         Paid[] answers = await Task.WhenAll(Enumerable.Range(1, commands).Select(amount => till.SendAsync(new Pay(amount))));
         GroupStatus after = await nodes.GetStatusAsync();
 
         Assert.Equal(Enumerable.Range(1, commands), answers.Select(static answer => answer.Amount));
-        Assert.Equal(Enumerable.Range(2, commands), answers.Select(static answer => answer.Number).Order());
+        Assert.Equal(Enumerable.Range(1, commands), answers.Select(static answer => answer.Number).Order());
         if (after.Nodes.Max(static node => node.Term) == before.Nodes.Max(static node => node.Term))
         {
             Assert.InRange(after.Nodes.Max(static node => node.LastIndex) - before.Nodes.Max(static node => node.LastIndex), commands, commands * 1.05);

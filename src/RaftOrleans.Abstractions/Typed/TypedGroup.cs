@@ -14,7 +14,8 @@ internal sealed class TypedGroup<TState>(GroupClient client, Action? onCall = nu
     private static readonly TypedModel<TState> Model = TypedModel<TState>.Instance;
 
     private readonly CheckBudget _budget = new(client.Time);
-    private Task? _firstSize;
+    private TaskCompletionSource? _first;
+    private int _behindFirst;
 
     public string Name => client.Name;
 
@@ -26,28 +27,20 @@ internal sealed class TypedGroup<TState>(GroupClient client, Action? onCall = nu
         TimeSpan deadline = client.Now + client.Timeout;
         MessageHandler<TState> handler = Model.Handlers.Of(command);
         ReadOnlyMemory<byte> json = Model.ToJson(command);
-        MessageForm form = MessageForm.Faithful | MessageForm.AfterAgreement;
-        if (Model.NeedsChecks)
+        TaskCompletionSource? first = _first is null ? new() : null;
+        if (first is null || Interlocked.CompareExchange(ref _first, first, null) is not null)
         {
-            Task? asking = _budget.TakeTurnToAsk() ? AskSizeAsync() : null;
-            if ((_firstSize ??= asking) is { IsCompleted: false } first)
-            {
-                await first.WaitAsync(cancellation);
-            }
-
-            form |= _budget.TrySpend(handler.Name, json.Length) ? MessageForm.Checked : MessageForm.None;
+            first = null;
+            await WaitForFirstAsync(cancellation);
         }
 
-        ReadOnlyMemory<byte> bytes = MessageBytes.Write(handler.Name, json.Span, form);
-        for (int attempt = 1; ; attempt++)
+        try
         {
-            ReadOnlyMemory<byte> answer = await client.SendAsync(bytes, cancellation, deadline);
-            if (attempt == MaxAttempts || !answer.Span.SequenceEqual(HandlerAnswer.NotAgreed.Span))
-            {
-                return Model.ReadAnswer<TResult>(answer);
-            }
-
-            await AgreeAsync(handler, json, deadline, cancellation);
+            return Model.ReadAnswer<TResult>(await SendAsync(handler, json, deadline, cancellation));
+        }
+        finally
+        {
+            first?.SetResult();
         }
     }
 
@@ -80,6 +73,54 @@ internal sealed class TypedGroup<TState>(GroupClient client, Action? onCall = nu
         ValueReader reader = new(Model.Values.Messages, json) { UsedWords = [] };
         reader.ReadRoot(Model.Values.Messages.Of(handler.Message));
         return TypedModel<TState>.Qualify(handler.Name, reader.UsedWords);
+    }
+
+    /// <summary>
+    /// The first command of a process travels alone. Nodes that have not agreed on their commands yet refuse it, and would refuse a whole burst,
+    /// which then takes twice the entries.
+    /// </summary>
+    private async ValueTask WaitForFirstAsync(CancellationToken cancellation)
+    {
+        if (_first!.Task.IsCompleted)
+        {
+            return;
+        }
+
+        try
+        {
+            client.RequireRoom(Interlocked.Increment(ref _behindFirst) - 1);
+            await _first.Task.WaitAsync(cancellation);
+        }
+        finally
+        {
+            Interlocked.Decrement(ref _behindFirst);
+        }
+    }
+
+    private async Task<ReadOnlyMemory<byte>> SendAsync(MessageHandler<TState> handler, ReadOnlyMemory<byte> json, TimeSpan deadline, CancellationToken cancellation)
+    {
+        MessageForm form = MessageForm.Faithful | MessageForm.AfterAgreement;
+        if (Model.NeedsChecks)
+        {
+            if (_budget.TakeTurnToAsk() && AskSizeAsync() is var asking && !_first!.Task.IsCompleted)
+            {
+                await asking.WaitAsync(cancellation);
+            }
+
+            form |= _budget.TrySpend(handler.Name, json.Length) ? MessageForm.Checked : MessageForm.None;
+        }
+
+        ReadOnlyMemory<byte> bytes = MessageBytes.Write(handler.Name, json.Span, form);
+        for (int attempt = 1; ; attempt++)
+        {
+            ReadOnlyMemory<byte> answer = await client.SendAsync(bytes, cancellation, deadline);
+            if (attempt == MaxAttempts || !answer.Span.SequenceEqual(HandlerAnswer.NotAgreed.Span))
+            {
+                return answer;
+            }
+
+            await AgreeAsync(handler, json, deadline, cancellation);
+        }
     }
 
     /// <summary>Brings the nodes' agreement up to date after they have refused a command for its version.</summary>

@@ -20,6 +20,7 @@ public sealed class ApplicationSearchTests
     }
 
     [Theory]
+    [Trait("Long", "true")]
     [MemberData(nameof(Bugs))]
     public void The_search_finds_a_planted_bug(string name)
     {
