@@ -85,6 +85,10 @@ public partial class RaftNode
         {
             // The disk may become fast again before that.
             _electionDeadline = Earlier(end, _now + _options.ElectionTimeoutMin);
+            if (Role == Role.Candidate && _now >= _voteRetryDeadline)
+            {
+                AskForVotesAgain();
+            }
         }
         else
         {
