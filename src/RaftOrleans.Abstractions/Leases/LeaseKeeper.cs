@@ -38,7 +38,7 @@ internal sealed class LeaseKeeper : IDisposable
     public LeaseKeeper(DocumentClient group, ISiloList silos, TimeProvider time, LeaseOptions options)
     {
         (_group, _silos, _time, _options, _name) = (group, silos, time, options, LeaseRecord.Prefix + silos.Self);
-        Held = new HeldLease(time, options, WhyLate, () => options.Duties.PausesForElections() && group.Client.ReachesMajority(options.Length / 2));
+        Held = new HeldLease(time, options, WhyLate, MayPause);
         Others = new OtherLeases(group, silos, () => Held.Now, options);
         _timer = time.CreateTimer(_ => Tick(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
@@ -231,6 +231,9 @@ internal sealed class LeaseKeeper : IDisposable
             return _known;
         }
     }
+
+    /// <summary>A process that has stood still knows nothing of the time in between.</summary>
+    private bool MayPause() => _options.Duties.PausesForElections() && WhyLate() != LeaseEnd.Stalled && _group.Client.ReachesMajority(_options.Length / 2);
 
     private LeaseEnd WhyLate()
     {
