@@ -54,7 +54,9 @@ public sealed class TourTests
 
         Raft story = Of("events")[0];
         Assert.Matches($"(?s)n{leader} crashed.* is the leader .*n{leader} restarted.* is cut.* is the leader .*healed.*n1 removes its entries", story.Out);
-        Assert.InRange(story.Lines.Count, 8, 30);
+
+        // Each split vote adds lines, and their number depends on when the commands arrive.
+        Assert.InRange(story.Lines.Count, 8, 80);
         double[] times = [.. story.Lines.Select(static line => double.Parse(line.TrimStart().Split(' ')[0], CultureInfo.InvariantCulture))];
         Assert.Equal(times.Order(), times);
 
