@@ -5,7 +5,7 @@ namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>
 /// The script of a component: a module whose <c>attach</c> takes the component's element and the component, and returns an object with
-/// functions, one of them <c>detach</c>.
+/// functions, one of them <c>detach</c>. The element is drawn before its script listens, so the script marks it with a class when it does.
 /// </summary>
 /// <remarks>
 /// The component may be gone before its script is loaded, and the browser at any time. Neither is an error. A script that fails leaves

@@ -58,6 +58,7 @@ export function attach(scroller, panel) {
   scroller.parentElement.addEventListener("click", onOverview);
   scroller.addEventListener("scroll", onScroll, { passive: true });
   scroller.addEventListener("wheel", onWheel, { passive: false });
+  scroller.classList.add("ready");
   return {
     place(fraction) {
       // The user has scrolled meanwhile: the event of that is still to come, and counts.

@@ -79,6 +79,7 @@ export function attach(picture, panel) {
   addEventListener("pointermove", onMove);
   addEventListener("pointerup", onUp);
   addEventListener("pointercancel", onUp);
+  picture.classList.add("ready");
   return {
     detach() {
       picture.removeEventListener("wheel", onWheel);

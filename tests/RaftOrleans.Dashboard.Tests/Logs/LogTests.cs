@@ -48,7 +48,7 @@ public sealed class LogTests : DashboardTest
         await Assertions.Expect(Entry("n3", 600)).ToBeVisibleAsync();
 
         // By hand to the beginning: only what is seen is there.
-        await Page.Locator(".scroller").EvaluateAsync("scroller => scroller.scrollLeft = 0");
+        await Page.Locator(".scroller.ready").EvaluateAsync("scroller => scroller.scrollLeft = 0");
         await Assertions.Expect(Entry("n3", 1)).ToBeVisibleAsync();
         Assert.InRange(await Page.Locator(".entry[data-node]").CountAsync(), 3, 200);
         await Page.GetByLabel("Go to entry").FillAsync("250");
@@ -71,7 +71,7 @@ public sealed class LogTests : DashboardTest
         });
         await VisitAsync("?view=logs&group=long");
         await Assertions.Expect(Entry("n1", count)).ToBeVisibleAsync();
-        ILocator scroller = Page.Locator(".scroller");
+        ILocator scroller = Page.Locator(".scroller.ready");
         await scroller.EvaluateAsync("scroller => scroller.scrollLeft = (scroller.scrollWidth - scroller.clientWidth) / 2");
         await Assertions.Expect(Entry("n1", count / 2)).ToBeVisibleAsync();
 

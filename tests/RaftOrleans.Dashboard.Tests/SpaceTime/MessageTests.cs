@@ -51,7 +51,7 @@ public sealed class MessageTests : DashboardTest
     {
         await Host.Lab.Stepping.SeekAsync(TimeSpan.FromSeconds(2));
         await VisitAsync("?view=messages");
-        ILocator picture = Page.Locator("svg.space-time");
+        ILocator picture = Page.Locator(".steered.ready svg.space-time");
         LocatorBoundingBoxResult box = (await picture.BoundingBoxAsync())!;
         string grid = await Page.Locator(".span-width").InnerTextAsync();
         await Page.Mouse.MoveAsync(box.X + 500, box.Y + 60);
