@@ -1,4 +1,4 @@
-# A silo as an image. compose.yaml runs three of them with PostgreSQL; docs/laboratory/host.md says how.
+# A silo as an image. compose.yaml runs three of them; docs/library/deployment.md says how.
 FROM mcr.microsoft.com/dotnet/sdk:10.0 AS build
 WORKDIR /source
 COPY . .
@@ -7,6 +7,8 @@ RUN dotnet publish src/RaftOrleans.Silo --configuration Release --output /app -p
 FROM mcr.microsoft.com/dotnet/aspnet:10.0
 WORKDIR /app
 COPY --from=build /app .
+# A new volume takes the owner of the directory that it covers.
+RUN mkdir /data && chown $APP_UID /data
 USER $APP_UID
-EXPOSE 8080 11111 30000
+EXPOSE 8080 11110 11111 30000
 ENTRYPOINT ["dotnet", "RaftOrleans.Silo.dll"]

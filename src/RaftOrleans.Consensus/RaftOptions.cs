@@ -122,6 +122,12 @@ public sealed record RaftOptions
     /// </summary>
     public bool StopWhenCopiesDiffer { get; init; }
 
+    /// <summary>
+    /// Size of a typed state from which on each node keeps a second instance of it, so that calls do not wait for snapshots and digests. The state
+    /// then needs twice the memory, and each command is applied twice. 0 for never, default 4 MiB.
+    /// </summary>
+    public long StandbyBytes { get; init; } = 4 << 20;
+
     /// <summary>The options of running nodes after a change to the given ones: the promise that leases rely on stays as it was.</summary>
     public RaftOptions GoingOnWith(RaftOptions options)
     {
@@ -187,6 +193,7 @@ public sealed record RaftOptions
         Check(SnapshotTrailing >= 0, SnapshotTrailing, $"0 or more");
         Check(SnapshotTrailingBytes >= 0, SnapshotTrailingBytes, $"0 bytes or more");
         Check(SnapshotBytesPerSecond >= 0, SnapshotBytesPerSecond, $"0 bytes or more");
+        Check(StandbyBytes >= 0, StandbyBytes, $"0 bytes or more");
         CheckTime(LeasePromise, TimeSpan.Zero, hour, $"0 to 1 h");
         CheckTime(SleepAfter, TimeSpan.Zero, TimeSpan.MaxValue, $"0 or more");
         CheckTime(CompareInterval, TimeSpan.Zero, hour, $"0 to 1 h");

@@ -60,6 +60,7 @@ public static class RaftApiExtensions
         HealthRoutes.Map(new ApiRoutes(routes, "Health"));
         GroupRoutes.Map(new ApiRoutes(routes, "Groups"));
         StateMachineRoutes.MapList(new ApiRoutes(routes, "State machines"));
+        ClusterRoutes.Map(new ApiRoutes(routes, "Cluster"));
         WorldRoutes.Map(new ApiRoutes(routes, "World"));
         SteppingRoutes.Map(new ApiRoutes(routes, "World"));
         MapGroup(routes.MapGroup("/api").WithMetadata(NumberedCalls.Mark), "");

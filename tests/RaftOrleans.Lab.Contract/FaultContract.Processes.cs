@@ -153,12 +153,14 @@ public abstract partial class FaultContract
         RequestVoteReply old = Assert.IsType<RequestVoteReply>(await group.Group.SendRawAsync(
             new RequestVote(NodeId.Outside(1), follower, 0, leader.Id, LogPosition.Start, isPreVote: false, isForced: true)));
         Assert.False(old.IsGranted);
-        Assert.Equal(leader.Term, old.Term);
+
+        // A busy machine may have caused an election since.
+        Assert.InRange(old.Term, leader.Term, await HighestTermAsync());
 
         AppendEntriesReply stale = Assert.IsType<AppendEntriesReply>(await group.Group.SendRawAsync(
             new AppendEntries(NodeId.Outside(1), follower, 0, leader.Id, LogPosition.Start, default, 0, 0)));
         Assert.False(stale.IsSuccess);
-        Assert.Equal(leader.Term, stale.Term);
+        Assert.InRange(stale.Term, leader.Term, await HighestTermAsync());
 
         RequestVoteReply behind = Assert.IsType<RequestVoteReply>(await group.Group.SendRawAsync(
             new RequestVote(NodeId.Outside(1), follower, leader.Term + 5, leader.Id, LogPosition.Start, isPreVote: false, isForced: true)));
@@ -166,5 +168,7 @@ public abstract partial class FaultContract
         Assert.Equal(leader.Term + 5, behind.Term);
         await AssertFailsAsync(LabFailure.Invalid, () => group.Group.SendRawAsync(behind));
         await group.WaitAsync("a leader above the forged term", status => !status.Leader.IsNone && status.Node(status.Leader).Term > leader.Term + 5);
+
+        async Task<long> HighestTermAsync() => (await group.Group.GetStatusAsync()).Nodes.Max(static node => node.Term);
     });
 }

@@ -23,6 +23,9 @@ internal sealed record ClientOptions
     /// <summary>Explains why the group does not exist.</summary>
     public string WhyMissing { get; init; } = GroupTrouble.Missing;
 
+    /// <summary>Whether writes start activities. The periodic writes that keep a cluster alive do not.</summary>
+    public bool IsTraced { get; init; } = true;
+
     public ClientDuties Duties { get; init; } = ClientDuties.Standard;
 }
 
@@ -59,5 +62,8 @@ internal static class LibraryDefaults
         ElectionTimeoutMin = TimeSpan.FromMilliseconds(500),
         ElectionTimeoutMax = TimeSpan.FromSeconds(1),
         HeartbeatInterval = TimeSpan.FromMilliseconds(100),
+
+        // A write that begins a new file of the log waits for about ten syncs. The followers commit without the leader's disk meanwhile.
+        DiskStallTimeout = TimeSpan.FromSeconds(15),
     };
 }

@@ -4,9 +4,12 @@ using System.Runtime.CompilerServices;
 namespace RaftOrleans;
 
 /// <summary>The client of a group that replicates a <see cref="DocumentStore"/>. The versions that it writes rise across a restore, too.</summary>
+/// <param name="quota">The quota that the settings of this process give the group, or null.</param>
 [SuppressMessage("Design", "MA0053", Justification = "Grains derives the adapter for IDocuments from it.")]
-internal class DocumentClient(GroupClient client)
+internal class DocumentClient(GroupClient client, long? quota = null)
 {
+    private readonly QuotaAnnouncement? _announcement = quota is { } bytes ? new(client, DocumentQuota.Encode(new LoggedQuota(bytes, 0))) : null;
+
     public GroupClient Client => client;
 
     /// <returns>A document with version 0 if there is none.</returns>
@@ -14,12 +17,16 @@ internal class DocumentClient(GroupClient client)
         (await AskAsync(DocumentCommand.Read(name), cancellationToken)).Documents is [var document] ? document : new Document(name, 0, default);
 
     /// <inheritdoc cref="DocumentCommand.Write"/>
-    public Task<DocumentOutcome> PutAsync(string name, long expected, ReadOnlyMemory<byte> content, CancellationToken cancellationToken = default) =>
-        SendAsync(DocumentCommand.WriteAbove(client.Floor.Current, name, expected, content), cancellationToken);
+    /// <exception cref="RaftQuotaExceededException">The store would grow beyond its quota.</exception>
+    public Task<DocumentOutcome> PutAsync(string name, long expected, ReadOnlyMemory<byte> content, CancellationToken cancellationToken = default)
+    {
+        long floor = client.Floor.Current;
+        return SendAsync(DocumentCommand.WriteAbove(floor, name, expected, content), floor, cancellationToken);
+    }
 
     /// <inheritdoc cref="DocumentCommand.Remove"/>
     public Task<DocumentOutcome> DeleteAsync(string name, long expected, CancellationToken cancellationToken = default) =>
-        SendAsync(DocumentCommand.Remove(name, expected), cancellationToken);
+        SendAsync(DocumentCommand.Remove(name, expected), floor: null, cancellationToken);
 
     /// <summary>Reads documents in the order of their names, a page at a time.</summary>
     /// <param name="before">The name before which the range ends; empty for no end.</param>
@@ -38,9 +45,17 @@ internal class DocumentClient(GroupClient client)
         }
     }
 
-    private async Task<DocumentOutcome> SendAsync(ReadOnlyMemory<byte> command, CancellationToken cancellationToken)
+    private async Task<DocumentOutcome> SendAsync(ReadOnlyMemory<byte> command, long? floor, CancellationToken cancellationToken)
     {
-        DocumentOutcome outcome = DocumentAnswer.ReadOutcome(await client.SendAsync(command, cancellationToken));
+        if (_announcement is not null)
+        {
+            await _announcement.EnsureAsync(cancellationToken);
+        }
+
+        ReadOnlyMemory<byte> answer = await client.SendAsync(command, cancellationToken, floor: floor);
+        DocumentOutcome outcome = DocumentAnswer.ReadFull(answer) is var (bytes, limit)
+            ? throw new RaftQuotaExceededException(client.Name, bytes, limit)
+            : DocumentAnswer.ReadOutcome(answer);
         client.Floor.Saw(outcome.Version);
         return outcome;
     }

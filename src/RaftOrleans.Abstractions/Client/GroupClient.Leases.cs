@@ -20,7 +20,7 @@ internal sealed partial class GroupClient
         lock (_lock)
         {
             TimeSpan since = Now - within;
-            return _heardAt.Count(heard => heard >= since) > _shape?.Nodes / 2;
+            return _heardAt.Count(heard => heard >= since) > _shape?.Count / 2;
         }
     }
 

@@ -41,15 +41,17 @@ internal sealed partial class GroupClient
     /// <exception cref="LabException">There is no such group or node, or the command is too large.</exception>
     public async ValueTask<NodeId> CheckAsync(NodeId node, int commandBytes, CancellationToken cancellationToken)
     {
-        if (_shape is not { } shape || node.Number > shape.Nodes || commandBytes > shape.MaxCommandBytes)
+        if (_shape is not { } shape || !shape.Has(node.Number) || commandBytes > shape.MaxCommandBytes)
         {
             // Another client may have added the node or raised the limit.
             _shape = shape = await _transport.DescribeAsync().WaitAsync(cancellationToken);
         }
 
         return commandBytes > shape.MaxCommandBytes ? throw TooLarge(commandBytes, shape)
-            : node.IsMember && node.Number <= shape.Nodes ? node
-            : throw new LabException(LabFailure.NotFound, $"group '{Name}' has no node {node}, it has n1 to n{shape.Nodes}");
+            : node.IsMember && shape.Has(node.Number) ? node
+            : throw new LabException(
+                LabFailure.NotFound,
+                $"group '{Name}' has no node {node}, it has n1 to n{shape.Nodes}{string.Concat(shape.Vacant.Select(static number => $", without n{number}"))}");
     }
 
     /// <summary>The group's size or limits may have changed.</summary>

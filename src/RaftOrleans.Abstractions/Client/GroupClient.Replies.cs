@@ -137,7 +137,9 @@ internal sealed partial class GroupClient
     private bool IsAnswered(PendingCall call, ProposalAnswer? given)
     {
         ProposalAnswer answer = call.Answer = given ?? ProposalAnswer.Unknown(NodeId.None);
-        call.Unanswered -= answer.Outcome == ProposalOutcome.Unknown ? 0 : 1;
+
+        // A dropped entry was on a disk, so a restore can bring it back. An application must then not have been told otherwise.
+        call.Unanswered -= answer.Outcome == ProposalOutcome.Unknown || (answer.Outcome == ProposalOutcome.Dropped && call.UsesOwnSession) ? 0 : 1;
         return answer.Outcome switch
         {
             ProposalOutcome.Applied or ProposalOutcome.Refused => true,

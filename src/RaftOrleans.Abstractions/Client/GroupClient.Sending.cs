@@ -74,7 +74,7 @@ internal sealed partial class GroupClient
     }
 
     private Task<ProposalAnswer> WriteAsync(PendingCall call, CancellationToken cancellationToken) =>
-        RaftActivities.AreListenedTo ? FollowAsync(call, cancellationToken) : Submit(call, cancellationToken);
+        RaftActivities.AreListenedTo && _options.IsTraced ? FollowAsync(call, cancellationToken) : Submit(call, cancellationToken);
 
     private Task<ProposalAnswer> FollowAsync(PendingCall call, CancellationToken cancellationToken) => RaftActivities.FollowAsync(Name, () =>
     {
@@ -191,7 +191,7 @@ internal sealed partial class GroupClient
         }
 
         int maxCalls = leader is null ? 1 : lane.MaxCallsPerAttempt;
-        long room = Math.Min(RoomIn(lane), Lane.MaxBytesPerAttempt);
+        long room = Math.Min(RoomIn(lane), lane.BytesPerAttempt);
         List<PendingCall> calls = new(Math.Min(lane.Queued, maxCalls));
         long bytes = 0;
         while (calls.Count < maxCalls && lane.Peek() is { } call)
@@ -213,7 +213,7 @@ internal sealed partial class GroupClient
             }
         }
 
-        return calls.Count == 0 ? null : Begin(lane, leader ?? new Route(_tracker.Next(shape.Nodes, now)), calls, bytes, now);
+        return calls.Count == 0 ? null : Begin(lane, leader ?? new Route(_tracker.Next(shape, now)), calls, bytes, now);
     }
 
     private Attempt Begin(Lane lane, Route route, List<PendingCall> calls, long bytes, TimeSpan now)
@@ -244,7 +244,7 @@ internal sealed partial class GroupClient
     private static bool IsHopeless(PendingCall call, Lane lane, TimeSpan now) =>
         lane.InFlight.Count > 0 && call.Deadline - now is var left && left < lane.Latency * 1.25 && left < now - call.Arrived;
 
-    /// <summary>Checks a command's size and gives it its number in its session. It fails one that is too large.</summary>
+    /// <summary>Checks a command's size, and gives it a current floor and its number in its session. It fails one that is too large.</summary>
     /// <returns>False if it has to wait, and with it the commands behind it.</returns>
     private bool TryPrepare(PendingCall call, GroupShape shape, TimeSpan now)
     {
@@ -259,6 +259,13 @@ internal sealed partial class GroupClient
 
             Fail(call, TooLarge(call.Command.Length, shape));
             return true;
+        }
+
+        if (call.Floor is { } named && Floor.Clock > named)
+        {
+            // The group may have been restored while the call waited, and its versions must pass those that were given until then.
+            call.Floor = Floor.Current;
+            call.Command = (DocumentChange.Decode(call.Command) with { Floor = call.Floor.Value }).Encode();
         }
 
         if (!call.Header.IsPlain || (call.Session is null && !call.UsesOwnSession))

@@ -152,7 +152,7 @@ internal sealed partial class GroupClient
             Describe(now);
         }
 
-        NodeId[] others = [.. Enumerable.Range(0, Math.Min(shape.Nodes, ProbedPerRound)).Select(_ => _tracker.Next(shape.Nodes, now))];
+        NodeId[] others = [.. Enumerable.Range(0, Math.Min(shape.Count, ProbedPerRound)).Select(_ => _tracker.Next(shape, now))];
         IEnumerable<NodeId> called = _lanes.Select(static lane => lane.InFlight.First?.Value.Route.Node ?? NodeId.None);
         foreach (NodeId node in called.Append(_tracker.Doubted).Concat(others).Where(static node => node.IsMember).Distinct())
         {

@@ -90,19 +90,20 @@ internal sealed partial class GroupClient : IThreadPoolWorkItem
 
     /// <summary>Has a command applied once, in the session that all callers share.</summary>
     /// <param name="deadline">When to give up, by <see cref="Now"/>; null for <see cref="Timeout"/> from now.</param>
+    /// <param name="floor">See <see cref="PendingCall.Floor"/>.</param>
     /// <returns>The answer of the state machine.</returns>
     /// <exception cref="TimeoutException">The time is up; the message says whether the command may still be applied.</exception>
     /// <exception cref="RaftException">The client is overloaded, the group rejects the command, or the outcome cannot be found out.</exception>
-    public async Task<ReadOnlyMemory<byte>> SendAsync(ReadOnlyMemory<byte> command, CancellationToken cancellationToken, TimeSpan? deadline = null)
+    public async Task<ReadOnlyMemory<byte>> SendAsync(ReadOnlyMemory<byte> command, CancellationToken cancellationToken, TimeSpan? deadline = null, long? floor = null)
     {
-        PendingCall call = new(this) { Command = command, UsesOwnSession = true, IsPatient = true, Deadline = deadline ?? Now + Timeout };
+        PendingCall call = new(this) { Command = command, Floor = floor, UsesOwnSession = true, IsPatient = true, Deadline = deadline ?? Now + Timeout };
         ProposalAnswer answer = await WriteAsync(call, cancellationToken);
         return answer.Outcome == ProposalOutcome.Applied ? answer.Result : throw await FailureAsync(call);
     }
 
     /// <summary>Has a command applied once in a session of the caller, which is never replaced.</summary>
     /// <returns>The answer; null if the session has ended, and with it all that this command may have done in its name.</returns>
-    /// <inheritdoc cref="SendAsync(ReadOnlyMemory{byte}, CancellationToken, TimeSpan?)"/>
+    /// <inheritdoc cref="SendAsync(ReadOnlyMemory{byte}, CancellationToken, TimeSpan?, long?)"/>
     public async Task<ReadOnlyMemory<byte>?> SendAsync(
         SharedSession session, ReadOnlyMemory<byte> command, CancellationToken cancellationToken, TimeSpan? deadline = null)
     {

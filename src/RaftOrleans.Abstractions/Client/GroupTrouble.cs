@@ -5,15 +5,21 @@ namespace RaftOrleans;
 /// <summary>Explains why a group does not answer, for timeouts and health checks.</summary>
 internal static class GroupTrouble
 {
-    public const string Missing = "it does not exist yet; it is made when enough silos are there";
+    public const string Missing = "it does not exist; the silos make it at their start, once enough of them are there";
 
     /// <param name="withLeader">What to say after the leader's name if the group has a leader and a majority.</param>
     public static string Explain(GroupStatus status, string withLeader) => string.Join(
         "; ",
-        status.Nodes.Where(static node => node.Failure is not null).Select(Describe).Prepend(GroupMembers.WhyNoMajority(status)
+        status.Nodes.Where(static node => node.Failure is not null).Select(Describe).Prepend(WhyNoMajority(status)
             ?? (status.Leader.IsNone ? "its nodes are electing a leader" : $"{status.Leader} leads, {withLeader}")));
 
     public static string Describe(NodeStatus node) =>
         $"{node.Id}{(node.Silo is { } silo ? $" on silo '{silo}'" : "")} is {node.Health.ToString().ToLowerInvariant()}"
         + (node.Failure is { } failure ? $" ({failure})" : "");
+
+    /// <summary>A node that has not answered may run all the same.</summary>
+    private static string? WhyNoMajority(GroupStatus status) => GroupMembers.WhyNoMajority(status) is not { } why ? null
+        : status.Nodes.Where(static node => node.Health == NodeHealth.Unreachable).Select(static node => node.Id).ToList() is [_, ..] silent
+            ? $"{why}, as far as this process can tell without an answer from {string.Join(", ", silent)}"
+            : why;
 }

@@ -32,7 +32,15 @@ internal interface INodeTransport
 }
 
 /// <param name="Nodes">The highest number of a node.</param>
-internal sealed record GroupShape(int Nodes, int MaxCommandBytes);
+internal sealed record GroupShape(int Nodes, int MaxCommandBytes)
+{
+    /// <summary>The numbers below <see cref="Nodes"/> whose nodes have moved away.</summary>
+    public IReadOnlyList<int> Vacant { get; init; } = [];
+
+    public int Count => Nodes - Vacant.Count;
+
+    public bool Has(int number) => number <= Nodes && !Vacant.Contains(number);
+}
 
 /// <param name="Via">The node that passes the call on, or none for a direct call.</param>
 internal readonly record struct Route(NodeId Node, NodeId Via = default);

@@ -27,6 +27,12 @@ internal sealed class Lane(int maxAttempts, int maxCallsPerAttempt)
     /// <summary>Lower than the lane's limit after a busy leader has taken only a part of a batch.</summary>
     public int MaxCallsPerAttempt => Math.Min(maxCallsPerAttempt, _accepted);
 
+    /// <summary>
+    /// An equal share of the window. A batch is replicated only when all of it has reached the leader, so one that filled the window would leave
+    /// each link idle while the other carries it.
+    /// </summary>
+    public long BytesPerAttempt => Math.Min(MaxBytesPerAttempt, _window / maxAttempts);
+
     public bool IsForReads { get; init; }
 
     public LinkedList<Attempt> InFlight { get; } = [];

@@ -25,11 +25,16 @@ internal sealed class LeaderTracker(Func<NodeId, bool> isAbsent)
     public Route? Leader => _leader.Node.IsMember && !isAbsent(_leader.Via.IsMember ? _leader.Via : _leader.Node) ? _leader : null;
 
     /// <summary>The next node in turn that is not suspect, or any if all are.</summary>
-    public NodeId Next(int nodes, TimeSpan now)
+    public NodeId Next(GroupShape shape, TimeSpan now)
     {
-        for (int tried = 0; tried <= nodes; tried++)
+        for (int tried = 0; tried <= shape.Count; tried++)
         {
-            _last = (_last % nodes) + 1;
+            do
+            {
+                _last = (_last % shape.Nodes) + 1;
+            }
+            while (!shape.Has(_last));
+
             if (!IsSuspect(NodeId.Of(_last), now))
             {
                 break;

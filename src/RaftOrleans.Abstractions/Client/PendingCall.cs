@@ -6,7 +6,10 @@ namespace RaftOrleans;
 /// <remarks>The caller's continuation may run inside <see cref="Deliver"/>, so that must be the last thing on a thread.</remarks>
 internal sealed class PendingCall(GroupClient client) : TaskCompletionSource<ProposalAnswer>, IThreadPoolWorkItem
 {
-    public ReadOnlyMemory<byte> Command { get; init; }
+    public ReadOnlyMemory<byte> Command { get; set; }
+
+    /// <summary>The <see cref="VersionFloor"/> that the command names if it writes a document; otherwise null.</summary>
+    public long? Floor { get; set; }
 
     /// <summary>A request other than a command, or null.</summary>
     public LeaderRequest? Request { get; init; }

@@ -31,3 +31,20 @@ public sealed class RaftOverloadedException(string group, int limit)
     /// <summary>How many calls may wait.</summary>
     public int Limit { get; } = limit;
 }
+
+/// <summary>A change would let the state of a group grow beyond its quota. It was not applied. Reading, deleting and shrinking continue.</summary>
+/// <param name="group">The group.</param>
+/// <param name="stateBytes">The size of its state.</param>
+/// <param name="quotaBytes">Its quota.</param>
+public sealed class RaftQuotaExceededException(string group, long stateBytes, long quotaBytes) : RaftException(FormattableString.Invariant(
+    $"group '{group}' has {stateBytes} bytes and a quota of {quotaBytes}, so a change that lets it grow was not applied; delete data, or raise the quota"))
+{
+    /// <summary>The group.</summary>
+    public string Group { get; } = group;
+
+    /// <summary>The size of its state, in bytes.</summary>
+    public long StateBytes { get; } = stateBytes;
+
+    /// <summary>Its quota, in bytes. Each group of a grain storage has an equal share of the storage's quota.</summary>
+    public long QuotaBytes { get; } = quotaBytes;
+}

@@ -3,166 +3,280 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans;
 
-/// <content>Rules 5 and 6: the place of this founder in the group, and its membership.</content>
+/// <content>Rules 5 to 7, 9 and 10: what a silo does by itself to keep its seat, to get it back, or to leave it.</content>
 internal sealed partial class Founding
 {
-    /// <summary>A request of a process that has ended reaches the leader within this time. A later one costs the vote until the next start.</summary>
-    private static readonly TimeSpan LastRequestWithin = TimeSpan.FromSeconds(5);
+    /// <summary>The document with the first table of seats. A claim reads it, so that it cannot miss that a seat has moved.</summary>
+    private const string FirstTableName = "founder/seats";
 
-    private string PlaceName => $"founder/{NodeId.Of(self)}";
+    /// <summary>A removed node gets no message about that, so a founder has to look.</summary>
+    private static readonly TimeSpan LookAgainAfter = TimeSpan.FromSeconds(5);
 
-    /// <summary>Completes when the group counts on this founder as the member that it is. Waits for a majority.</summary>
+    /// <summary>A shorter time without a leader is an election.</summary>
+    private static readonly TimeSpan ReportLossAfter = TimeSpan.FromSeconds(5);
+
+    private long? _leaderlessSince;
+    private NodeId _handedOverFor;
+    private volatile bool _isConfirmed;
+
+    /// <summary>Whether the group has committed this silo's node as a voter, as far as the silo has seen.</summary>
+    public bool IsVoter => _isConfirmed;
+
+    /// <summary>Keeps the node of this silo in step with the membership, until it is cancelled.</summary>
     public async Task KeepPlaceAsync(CancellationToken cancellationToken)
     {
-        int incarnation = Rules.ChecksPlace() ? await ClaimAsync(_record!.Logs, cancellationToken) : _record!.Incarnation;
-        if (incarnation != _record.Incarnation)
+        while (true)
         {
-            process.Report(FoundingNotice.OldDisk);
-            await RecordAsync(_record with { Incarnation = incarnation });
-            await process.StartNodeAsync(_record);
-        }
-
-        while (!await IsMemberAsync(new NodeId(self, incarnation), cancellationToken))
-        {
+            SeatTable known = seats.Table;
+            bool isSettled = await LookAloneAsync(cancellationToken);
             await Task.Delay(AskAgainAfter, process.Time, cancellationToken);
+            if (isSettled)
+            {
+                await seats.WaitForChangeAsync(known, LookAgainAfter, cancellationToken);
+            }
         }
     }
 
-    /// <summary>
-    /// Replaces a node that has stopped because its copy differs. It restarts as the old member if the others have no majority without it.
-    /// </summary>
-    public async Task ReplaceAsync(NodeId stopped, CancellationToken cancellationToken)
+    private static string PlaceName(int number) => $"founder/{NodeId.Of(number)}";
+
+    private async Task<bool> LookAloneAsync(CancellationToken cancellationToken)
     {
-        bool isGivenUp = false;
+        bool isSettled = false;
+        await AloneAsync(async () => isSettled = await TryLookAsync(cancellationToken), cancellationToken);
+        return isSettled;
+    }
+
+    /// <summary>Takes the next step.</summary>
+    /// <returns>Whether nothing is left to do.</returns>
+    private async Task<bool> TryLookAsync(CancellationToken cancellationToken)
+    {
         try
         {
-            if (CopyRepair.Next(await process.Shared.Client.GetStatusAsync(cancellationToken), stopped) == RepairStep.Replace)
-            {
-                await GiveUpAsync(stopped.Incarnation);
-                isGivenUp = true;
-            }
+            return await (_record is { } record ? LookAsync(record, cancellationToken) : ReturnAsync(cancellationToken));
         }
         catch (Exception failure) when (failure is IOException or OutcomeUnknownException)
         {
-            process.Report(FoundingNotice.NotReplaced, failure.Message);
-        }
-
-        if (!isGivenUp)
-        {
-            await process.StartNodeAsync(_record!);
-        }
-
-        await KeepPlaceAsync(cancellationToken);
-    }
-
-    /// <summary>Makes sure that the place of this founder in the group belongs to its log. Waits for a majority.</summary>
-    /// <returns>Its incarnation.</returns>
-    private async Task<int> ClaimAsync(IReadOnlyList<Guid> logs, CancellationToken cancellationToken)
-    {
-        while (true)
-        {
-            cancellationToken.ThrowIfCancellationRequested();
-            try
-            {
-                (long version, FounderPlace place) = await ReadPlaceAsync(logs);
-                if (place.Log == process.Log)
-                {
-                    return place.Incarnation;
-                }
-
-                if (_record is { } record && await KeepsVoteAsync(new NodeId(self, record.Incarnation), cancellationToken))
-                {
-                    return record.Incarnation;
-                }
-
-                if (await TakePlaceAsync(version, place))
-                {
-                    return place.Incarnation + 1;
-                }
-            }
-            catch (Exception failure) when (failure is IOException or OutcomeUnknownException)
-            {
-                await ReportLossAsync(cancellationToken);
-            }
+            return false;
         }
     }
 
-    /// <summary>Whether the disk that has claimed this founder's place has gone again before it replaced the node.</summary>
-    private async Task<bool> KeepsVoteAsync(NodeId node, CancellationToken cancellationToken)
+    private async Task<bool> LookAsync(FoundingRecord record, CancellationToken cancellationToken)
     {
-        if (!(await FindLeaderAsync(cancellationToken)).Members.IsVoter(node))
+        Seat? listed = seats.Table.Find(record.Number);
+        if (listed?.Incarnation > record.Incarnation && !Rules.MayReturn(IsOwn(listed)))
         {
+            await LeaveAsync(record);
             return false;
         }
 
-        await Task.Delay(LastRequestWithin, process.Time, cancellationToken);
-        return (await FindLeaderAsync(cancellationToken)).Members.IsVoter(node);
+        // A founder with a new address must not wait for a leader, whose election may need it. The entry may still be that of its last disk.
+        if (listed?.Incarnation == record.Incarnation
+            || (listed?.Incarnation < record.Incarnation && (IsOwn(listed) || listed.Address == record.Address)))
+        {
+            await AnnounceAsync(new NodeId(listed.Number, listed.Incarnation));
+        }
+
+        FoundingView view = await ViewAsync(cancellationToken);
+        if (!view.IsCommitted)
+        {
+            return _isConfirmed;
+        }
+
+        NodeId member = view.MemberOf(record.Number);
+        if (Rules.MayAnnounce(isCommittedMember: member == record.Id))
+        {
+            await AnnounceAsync(record.Id);
+        }
+
+        if (member == record.Id)
+        {
+            return _isConfirmed = view.Members.IsVoter(member);
+        }
+
+        _isConfirmed = false;
+        if (Rules.MayReplace(record, member))
+        {
+            await AskToReplaceAsync(view, record.Id, cancellationToken);
+        }
+        else if (member.Incarnation > (record.Replaces ?? record.Incarnation))
+        {
+            // Incarnations only rise, so this node can never be a member again. An earlier one would show a deposed leader.
+            await (await MayReturnAsync(view, record.Number, cancellationToken)
+                ? RestartAsync(member, record.Number, FoundingNotice.OldDisk, cancellationToken)
+                : LeaveAsync(record));
+        }
+
+        return false;
     }
 
-    /// <summary>Waits until the group has a leader.</summary>
-    private async Task<(NodeStatus Leader, Membership Members)> FindLeaderAsync(CancellationToken cancellationToken)
+    /// <summary>Claims the seat of a silo that has lost its disk, or that was added to the settings.</summary>
+    private async Task<bool> ReturnAsync(CancellationToken cancellationToken)
     {
-        while (true)
+        SeatTable table = seats.Table;
+        Seat? own = table.Seats.FirstOrDefault(IsOwn);
+        int number = own?.Number ?? (table.Find(_position) is null ? _position : 0);
+        FoundingView? view = number == 0 ? null : await ViewAsync(cancellationToken);
+        if (view is null || (view.IsCommitted && !await MayReturnAsync(view, number, cancellationToken)))
         {
-            GroupStatus status = await process.Shared.Client.GetStatusAsync(cancellationToken);
-            if (status.Leader.IsMember && status.Node(status.Leader) is { Membership: { } membership } leader)
+            _isLost = false;
+            await process.StopListeningAsync();
+            return true;
+        }
+
+        await process.ListenAsync(own?.Address, cancellationToken);
+        if (!_isLost)
+        {
+            _isLost = true;
+            process.Report(FoundingNotice.NewMember);
+        }
+
+        if (view.IsCommitted)
+        {
+            await RestartAsync(view.MemberOf(number), number, notice: null, cancellationToken);
+        }
+        else
+        {
+            await ReportLossAsync(cancellationToken);
+        }
+
+        return false;
+    }
+
+    /// <summary>Rule 10: whether a seat whose member is not this silo's node belongs to this silo all the same.</summary>
+    private async Task<bool> MayReturnAsync(FoundingView view, int number, CancellationToken cancellationToken)
+    {
+        await ReadFirstTableAsync(cancellationToken);
+        NodeId member = view.MemberOf(number);
+        if (seats.Table.IsEmpty || member.IsNone)
+        {
+            return number == _position;
+        }
+
+        // The member may not have entered itself in the table.
+        (_, FounderPlace place) = await ReadPlaceAsync(number, cancellationToken);
+        seats.Learn(seats.Table with { Seats = [.. place.Claims.Where(claim => claim.Incarnation == member.Incarnation)] });
+        return Rules.MayReturn(
+            seats.Table.Find(number) is { } seat && seat.Incarnation == member.Incarnation && IsOwn(seat) && !view.IsRunning(member));
+    }
+
+    private bool IsOwn(Seat seat) => seat.Address == process.Address || (seat.Silo is not null && seat.Silo == process.Name);
+
+    /// <summary>Claims a seat and starts its next incarnation with an empty disk, unless another claim comes between.</summary>
+    private async Task RestartAsync(NodeId member, int number, FoundingNotice? notice, CancellationToken cancellationToken)
+    {
+        if (await ClaimAsync(member, number, cancellationToken) is not { } next)
+        {
+            return;
+        }
+
+        if (notice is { } news)
+        {
+            process.Report(news, $"{member}");
+        }
+
+        await RecordAsync(next);
+        await process.StartNodeAsync(next);
+    }
+
+    /// <summary>Rule 5: reserves the next incarnation of a number. That does not change the group yet.</summary>
+    /// <param name="member">The member to replace; none if the seat is new.</param>
+    /// <returns>Null if another claim came between.</returns>
+    private async Task<FoundingRecord?> ClaimAsync(NodeId member, int number, CancellationToken cancellationToken)
+    {
+        // Even a claim of this log is not used again: the disk may be an older copy, and the member of that claim may have voted.
+        (long version, FounderPlace earlier) = await ReadPlaceAsync(number, cancellationToken);
+        FounderPlace place = earlier.Next(number, member, process.Log, process.Address!, process.Name);
+        byte[] content = JsonSerializer.SerializeToUtf8Bytes(place);
+        return (await process.Shared.PutAsync(PlaceName(number), version, content, cancellationToken)).IsDone
+            ? new FoundingRecord(number, place.Incarnation, KnownLogs()!)
             {
-                return (leader, membership);
+                Replaces = member.IsNone ? null : member.Incarnation,
+                Address = process.Address,
             }
-
-            await Task.Delay(AskAgainAfter, process.Time, cancellationToken);
-        }
+            : null;
     }
 
-    /// <summary>Gives the place of this founder to its next incarnation, which begins with an empty disk.</summary>
-    /// <exception cref="IOException">No majority has answered; the place may have been given all the same.</exception>
-    private async Task GiveUpAsync(int incarnation)
+    /// <summary>Rule 8: asks the leader to take a node in place of the member with its number. A leader hands over first.</summary>
+    private async Task AskToReplaceAsync(FoundingView view, NodeId node, CancellationToken cancellationToken)
     {
-        (long version, FounderPlace place) = await ReadPlaceAsync(_record!.Logs);
-        if (place.Incarnation == incarnation || place.Log != process.Log)
+        if (!Rules.MayRemove(view.HasMajorityWithout(node.Number)))
         {
-            await TakePlaceAsync(version, place);
-        }
-    }
-
-    private async Task<(long Version, FounderPlace Place)> ReadPlaceAsync(IReadOnlyList<Guid> logs)
-    {
-        Document found = await process.Shared.FindAsync(PlaceName);
-        return (found.Version, found.Version == 0 ? new FounderPlace(0, FirstLog(logs)) : JsonSerializer.Deserialize<FounderPlace>(found.Content.Span)!);
-    }
-
-    private async Task<bool> TakePlaceAsync(long version, FounderPlace earlier)
-    {
-        byte[] next = JsonSerializer.SerializeToUtf8Bytes(new FounderPlace(earlier.Incarnation + 1, process.Log));
-        return (await process.Shared.PutAsync(PlaceName, version, next)).IsDone;
-    }
-
-    /// <returns>Whether this founder belongs to the group; if not, it has asked the leader to take it in place of its earlier incarnation.</returns>
-    private async Task<bool> IsMemberAsync(NodeId node, CancellationToken cancellationToken)
-    {
-        (NodeStatus leader, Membership membership) = await FindLeaderAsync(cancellationToken);
-        if (membership.Contains(node))
-        {
-            // The next leader may remove an entry that is not committed.
-            return leader.MembershipIndex <= leader.CommitIndex;
+            return;
         }
 
-        MembershipChange change = new()
+        NodeStatus leader = view.Leader!;
+        LeaderRequest request = new MembershipRequest(new MembershipChange
         {
-            Removed = [.. membership.All.Where(member => member.Number == node.Number)],
+            Removed = [.. view.Members.All.Where(member => member.Number == node.Number)],
             Voters = [node],
             ExpectedIndex = leader.MembershipIndex,
-        };
-        await process.Shared.Client.RequestAsync(new MembershipRequest(change), via: null, AskTimeout, cancellationToken);
-        return false;
+        });
+
+        // Only once, or two members that are being replaced could pass the leadership back and forth. A leader can remove itself, too.
+        if (leader.Id.Number == node.Number && _handedOverFor != node
+            && view.OtherVoters(node.Number).MaxBy(static voter => voter.LastIndex) is { } heir)
+        {
+            (request, _handedOverFor) = (new TransferRequest(heir.Id), node);
+        }
+
+        await process.Shared.Client.RequestAsync(request, via: null, AskTimeout, cancellationToken);
+    }
+
+    /// <summary>Rule 9: enters this founder in the table, if there is one, or corrects its address there.</summary>
+    private async Task AnnounceAsync(NodeId node)
+    {
+        SeatTable table = seats.Table;
+        Seat? listed = table.Find(node.Number);
+        Seat own = new(node.Number, node.Incarnation, process.Address!, process.Name, listed?.Stamp ?? 0);
+        if (!table.IsEmpty && own != listed && !(listed?.Incarnation > own.Incarnation))
+        {
+            await seats.StoreAsync(table with { Seats = [own with { Stamp = own.Stamp + 1 }] });
+        }
+    }
+
+    private async Task LeaveAsync(FoundingRecord record)
+    {
+        await RecordAsync(null);
+        await process.RemoveNodeAsync(record.Id);
+        await process.StopListeningAsync();
+        process.Report(FoundingNotice.LeftSeat, $"{record.Id}");
+    }
+
+    private async Task<FoundingView> ViewAsync(CancellationToken cancellationToken)
+    {
+        FoundingView view = new(await process.Shared.Client.GetStatusAsync(cancellationToken));
+        _leaderlessSince = view.IsCommitted ? null : _leaderlessSince ?? process.Time.GetTimestamp();
+        return view;
+    }
+
+    private async Task<(long Version, FounderPlace Place)> ReadPlaceAsync(int number, CancellationToken cancellationToken)
+    {
+        Document found = await process.Shared.FindAsync(PlaceName(number), cancellationToken);
+        return found.Version == 0
+            ? (0, new FounderPlace(0, Guid.Empty))
+            : (found.Version, JsonSerializer.Deserialize<FounderPlace>(found.Content.Span)!);
+    }
+
+    private async Task ReadFirstTableAsync(CancellationToken cancellationToken)
+    {
+        if (seats.Table.IsEmpty && await process.Shared.FindAsync(FirstTableName, cancellationToken) is { Version: not 0 } found)
+        {
+            seats.Learn(JsonSerializer.Deserialize<SeatTable>(found.Content.Span)!);
+        }
     }
 
     /// <summary>Tells the user whether waiting can help.</summary>
     private async Task ReportLossAsync(CancellationToken cancellationToken)
     {
-        string[] lost =
-            [.. (await AskAllAsync(cancellationToken)).Index().Where(static one => one.Item.Identity is { IsLost: true }).Select(one => members[one.Index])];
-        bool isHopeless = lost.Length > (members.Count - 1) / 2;
+        if (process.Time.GetElapsedTime(_leaderlessSince!.Value) < ReportLossAfter)
+        {
+            return;
+        }
+
+        _leaderlessSince = null;
+        Reply[] all = await AskAllAsync(cancellationToken);
+        string[] lost = [.. all.Where(static one => one.Identity is { IsLost: true }).Select(static one => one.Address!)];
+        bool isHopeless = lost.Length > (all.Length - 1) / 2;
         process.Report(isHopeless ? FoundingNotice.LostMajority : FoundingNotice.WaitsForMajority, string.Join(", ", lost));
     }
 }

@@ -75,10 +75,12 @@ public static class ReplacedNode
     public static async Task<NodeId> ReplaceAsync(
         ILab lab, ILabGroup group, NodeId node, TimeSpan within, CancellationToken cancellation = default)
     {
-        Membership membership = Check(await group.GetStatusAsync(cancellation), node);
+        Check(await group.GetStatusAsync(cancellation), node);
         NodeId next = await (group is IRepairableGroup repairable ? repairable.WipeToReplaceAsync(node, cancellation) : group.WipeAsync(node, cancellation));
         await group.RestartAsync(next, cancellation);
-        MembershipChange change = ChangeFor(membership, next);
+
+        // Until the wipe, the cluster may have been replacing the same node by itself.
+        MembershipChange change = ChangeFor(GroupMembers.Of((await group.GetStatusAsync(cancellation)).Nodes), next);
         bool votes = !change.Voters.IsEmpty;
         await ChangeAsync(lab, group, change, within, cancellation);
         bool isThere = await lab.WaitUntilAsync(
@@ -126,8 +128,8 @@ public static class ReplacedNode
         }
     }
 
-    /// <summary>The membership that counts, where the others can go on without the node.</summary>
-    private static Membership Check(GroupStatus status, NodeId node)
+    /// <exception cref="LabException">The node is no member, or the others cannot continue without it.</exception>
+    private static void Check(GroupStatus status, NodeId node)
     {
         NodeStatus? informed = status.Nodes
             .Where(other => other.Id.Number != node.Number && other.Health == NodeHealth.Running && other.Membership is { IsEmpty: false })
@@ -145,11 +147,12 @@ public static class ReplacedNode
         NodeId fullest = status.Nodes.Where(static other => other.Health == NodeHealth.Running).MaxBy(static other => other.LastApplied)!.Id;
         int others = membership.Voters.Count(
             voter => voter.Number != node.Number && status.Nodes.Any(other => other.Id == voter && other.Health == NodeHealth.Running));
-        return others > membership.Voters.Length / 2
-            ? membership
-            : throw Refusal(
+        if (others <= membership.Voters.Length / 2)
+        {
+            throw Refusal(
                 $"only {others} of the other voters run, and {(membership.Voters.Length / 2) + 1} of {membership.Voters.Length} have to. "
                 + $"If the others are lost for good, save what {fullest} holds with 'raft state --node {fullest} --json', delete the group, and make it anew");
+        }
 
         LabException Refusal(string why) => new(LabFailure.Conflict, $"{node} cannot be replaced, and its disk stays as it is: {why}");
     }

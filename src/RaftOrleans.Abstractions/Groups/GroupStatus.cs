@@ -123,6 +123,15 @@ public sealed record NodeStatus
     /// <summary>On a leader: what it knows of every other node. Empty elsewhere.</summary>
     public IReadOnlyList<PeerStatus> Peers { get; init; } = [];
 
+    /// <summary>Whether the node itself knows that it is no current copy: see <see cref="RaftNode.IsDiskBehind"/> and <see cref="RaftNode.HasMatched"/>.</summary>
+    internal bool IsBehind { get; init; }
+
+    /// <summary>See <see cref="RaftNode.EarlierMembership"/>. Like <see cref="IsBehind"/>, it does not leave the node's silo.</summary>
+    internal Membership? EarlierMembership { get; init; }
+
+    /// <summary>Whether its membership is committed and not joint.</summary>
+    internal bool HasSettledMembership => Membership is { IsJoint: false } && MembershipIndex <= CommitIndex;
+
     /// <summary>How long ago it was last heard of; null where that is not known.</summary>
     public TimeSpan? Age(TimeSpan now) => Health == NodeHealth.Unreachable && LastSeen == TimeSpan.Zero ? null
         : LastSeen < now ? now - LastSeen
@@ -145,7 +154,7 @@ public enum NodeHealth
     Unreachable,
 }
 
-/// <summary>Why a node has stopped by itself although its disk is sound.</summary>
+/// <summary>Why a node has stopped by itself, where its group or an operator must act on that.</summary>
 public enum NodeStop
 {
     /// <summary>It runs, or has stopped for another reason.</summary>
@@ -159,6 +168,9 @@ public enum NodeStop
 
     /// <summary>The copies of its group differ, and <see cref="RaftOptions.StopWhenCopiesDiffer"/> is set.</summary>
     GroupDiffers,
+
+    /// <summary>Its disk is empty or damaged, so a new member takes its place.</summary>
+    DiskLost,
 }
 
 /// <summary>A leader's knowledge of a follower.</summary>
@@ -167,7 +179,16 @@ public enum NodeStop
 /// <param name="NextIndex">The next entry it will be sent.</param>
 /// <param name="State"><c>probe</c> or <c>replicate</c>.</param>
 /// <param name="Inflight">Messages with entries that it has not acknowledged.</param>
-public sealed record PeerStatus(NodeId Id, long MatchIndex, long NextIndex, string State, int Inflight);
+public sealed record PeerStatus(NodeId Id, long MatchIndex, long NextIndex, string State, int Inflight)
+{
+    /// <summary>Whether it lacks committed entries that are several seconds old, or has not answered for that long.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsBehind { get; init; }
+
+    /// <summary>Whether it has refused an entry that it had acknowledged before, as after a restore of older files.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool HasForgotten { get; init; }
+}
 
 /// <summary>Makes a status of a node, the same in every world.</summary>
 public static class NodeStatuses
@@ -196,7 +217,9 @@ public static class NodeStatuses
             ComparedIndex = core.ComparedIndex,
             SnapshotFailure = core.SnapshotFailure,
             Votes = core.Votes,
-            Peers = core.Role == Role.Leader ? [.. core.Followers.Select(PeerStatusOf)] : [],
+            Peers = core.Role == Role.Leader ? [.. core.Followers.Select(follower => PeerStatusOf(follower, core))] : [],
+            IsBehind = core.IsDiskBehind || !core.HasMatched,
+            EarlierMembership = core.Role == Role.Leader ? core.EarlierMembership : null,
         };
 
     /// <summary>The kind of the failure that has ended a node.</summary>
@@ -207,6 +230,10 @@ public static class NodeStatuses
         _ => NodeStop.None,
     };
 
-    private static PeerStatus PeerStatusOf(FollowerProgress progress) => new(
-        progress.Id, progress.MatchIndex, progress.NextIndex, progress.State.ToString().ToLowerInvariant(), progress.Inflight);
+    private static PeerStatus PeerStatusOf(FollowerProgress progress, RaftNode leader) => new(
+        progress.Id, progress.MatchIndex, progress.NextIndex, progress.State.ToString().ToLowerInvariant(), progress.Inflight)
+    {
+        IsBehind = leader.IsBehind(progress.Id),
+        HasForgotten = leader.HasForgotten(progress.Id),
+    };
 }

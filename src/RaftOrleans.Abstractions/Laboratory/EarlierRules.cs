@@ -28,4 +28,6 @@ internal sealed class EarlierRules : StampsOwnClock
     internal override bool SendsHeartbeatsBesidePieces() => false;
 
     internal override bool WaitsForSlowVotes() => false;
+
+    internal override bool HurriesWithoutLeader() => false;
 }

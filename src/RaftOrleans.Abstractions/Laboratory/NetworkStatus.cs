@@ -85,11 +85,13 @@ public static class RandomLinks
     public static async Task<IReadOnlyList<(NodeId From, NodeId To)>> ReleaseSomeAsync(
         this ILabGroup group, int? count, Random random, CancellationToken cancellation = default)
     {
-        NodeId[] nodes = [.. (await group.GetStatusAsync(cancellation)).Nodes.Select(node => node.Id)];
+        // The numbers have gaps after a move, and a link may still name the node that has left.
+        Dictionary<int, NodeId> nodes = (await group.GetStatusAsync(cancellation)).Nodes.ToDictionary(node => node.Id.Number, node => node.Id);
         List<(NodeId From, NodeId To)> links = await CloggedAsync(group, cancellation);
+        links.RemoveAll(link => !nodes.ContainsKey(link.From.Number) || !nodes.ContainsKey(link.To.Number));
         List<(NodeId From, NodeId To)> drawn =
         [
-            .. Draw(links, count ?? links.Count, random).Select(link => (nodes[link.From.Number - 1], nodes[link.To.Number - 1])),
+            .. Draw(links, count ?? links.Count, random).Select(link => (nodes[link.From.Number], nodes[link.To.Number])),
         ];
         foreach ((NodeId from, NodeId to) in drawn)
         {

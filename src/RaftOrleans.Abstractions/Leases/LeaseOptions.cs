@@ -20,7 +20,7 @@ internal sealed record LeaseOptions
     public ClientOptions ForEntries => Client with { MaxCommandsPerBatch = RegistrationsPerBatch };
 
     /// <summary>No renewal is given up, and the limit for the application's calls does not apply.</summary>
-    public ClientOptions ForLeases => Client with { Timeout = ClientOptions.NoTimeout, MaxWaitingCalls = ClientOptions.DefaultMaxWaitingCalls };
+    public ClientOptions ForLeases => Client with { Timeout = ClientOptions.NoTimeout, MaxWaitingCalls = ClientOptions.DefaultMaxWaitingCalls, IsTraced = false };
 }
 
 /// <summary>Why a silo has lost its lease.</summary>

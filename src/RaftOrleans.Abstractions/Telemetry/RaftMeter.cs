@@ -67,6 +67,9 @@ public static class RaftMeter
         tags: null,
         Times);
 
+    internal static readonly Counter<long> DamagedFiles = Meter.CreateCounter<long>(
+        "raft.storage.damaged", "{file}", "Damaged files that the verification has found, by kind: repaired or unrepaired");
+
     /// <summary>Snapshots by what was done with them.</summary>
     internal static readonly Counter<long> Snapshots = Meter.CreateCounter<long>(
         "raft.snapshots", "{snapshot}", "Snapshots that the node has taken, begun to send, installed, or failed to write or read");
@@ -86,6 +89,7 @@ public static class RaftMeter
         AppendEntries,
         Applied,
         SyncDuration,
+        DamagedFiles,
         Meter.CreateObservableUpDownCounter(
             "raft.inflight.messages",
             () => OfNodes(static node => node.Inflight),

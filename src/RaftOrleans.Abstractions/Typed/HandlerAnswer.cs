@@ -12,6 +12,11 @@ internal static class HandlerAnswer
         {"ok":false,"error":"some node may not know this command or a part of it yet; update the application on all silos first","agreed":false}
         """u8.ToArray();
 
+    /// <summary>The answer to a command while the quota is used up. The sender asks its <see cref="QuotaGate"/>.</summary>
+    public static ReadOnlyMemory<byte> Full { get; } = """
+        {"ok":false,"error":"the state has reached its quota, or must be measured first; only IRaftGroup<T> can still shrink it","full":true}
+        """u8.ToArray();
+
     /// <summary>An answer of the library itself.</summary>
     public static byte[] Of<TResult>(TResult result) => JsonSerializer.SerializeToUtf8Bytes(new Success<TResult>(true, result), MessageJson.Options);
 

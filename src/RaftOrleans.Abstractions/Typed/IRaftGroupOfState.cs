@@ -21,6 +21,7 @@ public interface IRaftGroup<TState>
     /// <exception cref="TimeoutException">The group did not answer in time. The message says whether the command may still be applied.</exception>
     /// <exception cref="OutcomeUnknownException">The group cannot tell any more whether the command was applied.</exception>
     /// <exception cref="RaftOverloadedException">Too many calls wait; nothing was sent.</exception>
+    /// <exception cref="RaftQuotaExceededException">The state has reached its quota, and the command would let it grow; it was not applied.</exception>
     /// <exception cref="Lab.LabException">The command is larger than the group allows; nothing was sent.</exception>
     /// <exception cref="OperationCanceledException">The token was cancelled.</exception>
     Task<TResult> SendAsync<TResult>(ICommand<TResult> command, CancellationToken cancellation = default);

@@ -3,30 +3,39 @@ using System.Globalization;
 namespace RaftOrleans;
 
 /// <summary>Lets code of the application parse, format and word its exceptions in the same way on every machine.</summary>
-internal readonly ref struct InvariantCulture(CultureInfo? culture, CultureInfo? language)
+/// <remarks>Setting a culture allocates a new execution context. So each thread keeps the last one that it has made, and uses it again.</remarks>
+/// <param name="before">Null while the flow of the context is suppressed.</param>
+internal readonly ref struct InvariantCulture(ExecutionContext? before, CultureInfo culture, CultureInfo language)
 {
+    [ThreadStatic]
+    private static (ExecutionContext? Before, ExecutionContext? Invariant) _last;
+
     public static InvariantCulture Enter()
     {
-        // Setting a culture allocates, so it is left alone where it is right.
-        CultureInfo invariant = CultureInfo.InvariantCulture;
-        (CultureInfo culture, CultureInfo language) = (CultureInfo.CurrentCulture, CultureInfo.CurrentUICulture);
-        InvariantCulture entered = new(ReferenceEquals(culture, invariant) ? null : culture, ReferenceEquals(language, invariant) ? null : language);
-        entered.Set(invariant, invariant);
+        ExecutionContext? before = ExecutionContext.Capture();
+        InvariantCulture entered = new(before, CultureInfo.CurrentCulture, CultureInfo.CurrentUICulture);
+        if (before is not null && before == _last.Before)
+        {
+            ExecutionContext.Restore(_last.Invariant!);
+        }
+        else
+        {
+            CultureInfo.CurrentCulture = CultureInfo.CurrentUICulture = CultureInfo.InvariantCulture;
+            _last = (before, ExecutionContext.Capture());
+        }
+
         return entered;
     }
 
-    public void Dispose() => Set(culture, language);
-
-    private void Set(CultureInfo? newCulture, CultureInfo? newLanguage)
+    public void Dispose()
     {
-        if (culture is not null)
+        if (before is null)
         {
-            CultureInfo.CurrentCulture = newCulture!;
+            (CultureInfo.CurrentCulture, CultureInfo.CurrentUICulture) = (culture, language);
         }
-
-        if (language is not null)
+        else
         {
-            CultureInfo.CurrentUICulture = newLanguage!;
+            ExecutionContext.Restore(before);
         }
     }
 }

@@ -20,6 +20,9 @@ internal enum MessageForm : byte
 
     /// <summary>The nodes refuse the command until they have agreed on the words that all of them know.</summary>
     AfterAgreement = 8,
+
+    /// <summary>A trial has shown that the command does not let the state grow, so the nodes apply it whatever their quota says.</summary>
+    Admitted = 16,
 }
 
 /// <summary>A message as it was read from its bytes.</summary>
@@ -31,7 +34,7 @@ internal readonly record struct TypedMessage(MessageForm Form, string Name, Read
 /// </remarks>
 internal static class MessageBytes
 {
-    private const MessageForm Wishes = MessageForm.Checked | MessageForm.AfterAgreement;
+    private const MessageForm Wishes = MessageForm.Checked | MessageForm.AfterAgreement | MessageForm.Admitted;
     private const byte Space = (byte)' ';
     private const int HeaderSize = 1 + Checksum.Size;
 

@@ -4,7 +4,8 @@ namespace RaftOrleans;
 
 /// <summary>Translates the messages of an application for a <see cref="GroupClient"/>, in silos and in the simulator alike.</summary>
 /// <param name="onCall">Runs at the start of each call, or null.</param>
-internal sealed class TypedGroup<TState>(GroupClient client, Action? onCall = null) : IRaftGroup<TState>
+/// <param name="quota">The quota that the settings of this process give the group, or null.</param>
+internal sealed class TypedGroup<TState>(GroupClient client, Action? onCall = null, long? quota = null) : IRaftGroup<TState>
     where TState : class, new()
 {
     /// <summary>How often a command is sent that the nodes refuse although its words were agreed on just before.</summary>
@@ -14,6 +15,8 @@ internal sealed class TypedGroup<TState>(GroupClient client, Action? onCall = nu
     private static readonly TypedModel<TState> Model = TypedModel<TState>.Instance;
 
     private readonly CheckBudget _budget = new(client.Time);
+    private readonly QuotaGate _quotaGate = new(client);
+    private readonly QuotaAnnouncement? _announcement = quota is { } bytes ? new(client, new QuotaNote(new LoggedQuota(bytes, 0), null).ToCommand()) : null;
     private TaskCompletionSource? _first;
     private int _behindFirst;
 
@@ -110,16 +113,46 @@ internal sealed class TypedGroup<TState>(GroupClient client, Action? onCall = nu
             form |= _budget.TrySpend(handler.Name, json.Length) ? MessageForm.Checked : MessageForm.None;
         }
 
-        ReadOnlyMemory<byte> bytes = MessageBytes.Write(handler.Name, json.Span, form);
-        for (int attempt = 1; ; attempt++)
+        if (_announcement is not null)
         {
+            await _announcement.EnsureAsync(cancellation);
+        }
+
+        ReadOnlyMemory<byte> bytes = MessageBytes.Write(handler.Name, json.Span, form);
+        for (int attempt = 1; ;)
+        {
+            long round = _quotaGate.Round;
             ReadOnlyMemory<byte> answer = await client.SendAsync(bytes, cancellation, deadline);
-            if (attempt == MaxAttempts || !answer.Span.SequenceEqual(HandlerAnswer.NotAgreed.Span))
+            if (answer.Span.SequenceEqual(HandlerAnswer.Full.Span))
+            {
+                bytes = await AdmitAsync(handler.Name, bytes, round, deadline, cancellation) ? MessageBytes.Write(handler.Name, json.Span, form | MessageForm.Admitted) : bytes;
+            }
+            else if (attempt++ < MaxAttempts && answer.Span.SequenceEqual(HandlerAnswer.NotAgreed.Span))
+            {
+                await AgreeAsync(handler, json, deadline, cancellation);
+            }
+            else
             {
                 return answer;
             }
+        }
+    }
 
-            await AgreeAsync(handler, json, deadline, cancellation);
+    private Task<bool> AdmitAsync(string name, ReadOnlyMemory<byte> command, long round, TimeSpan deadline, CancellationToken cancellation) =>
+        BeforeDeadlineAsync(stop => _quotaGate.AdmitAsync(name, command, round, stop), deadline, cancellation);
+
+    /// <summary>Does work for a command that the nodes have refused.</summary>
+    private async Task<T> BeforeDeadlineAsync<T>(Func<CancellationToken, Task<T>> work, TimeSpan deadline, CancellationToken cancellation)
+    {
+        using CancellationTokenSource late = new(TimeSpan.FromTicks(Math.Max(1, (deadline - client.Now).Ticks)), client.Time);
+        using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation, late.Token);
+        try
+        {
+            return await work(stop.Token);
+        }
+        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
+        {
+            throw await client.LateAsync("; the command was not applied");
         }
     }
 
@@ -127,18 +160,7 @@ internal sealed class TypedGroup<TState>(GroupClient client, Action? onCall = nu
     /// <exception cref="RaftCommandException">A node may not know the command or a part of it.</exception>
     private async Task AgreeAsync(MessageHandler<TState> handler, ReadOnlyMemory<byte> json, TimeSpan deadline, CancellationToken cancellation)
     {
-        VersionSurvey survey;
-        using CancellationTokenSource late = new(TimeSpan.FromTicks(Math.Max(1, (deadline - client.Now).Ticks)), client.Time);
-        using CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation, late.Token);
-        try
-        {
-            survey = await Versions.UpdateAsync(mayBegin: true, stop.Token);
-        }
-        catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
-        {
-            throw await client.LateAsync("; the command was not applied");
-        }
-
+        VersionSurvey survey = await BeforeDeadlineAsync(stop => Versions.UpdateAsync(mayBegin: true, stop), deadline, cancellation);
         if (WordsOf(handler, json).FirstOrDefault(word => !survey.Agreed!.Has(word)) is { } lacking)
         {
             throw new RaftCommandException(survey.Explain(lacking, Name));

@@ -8,19 +8,21 @@ internal sealed partial class TypedMachine<TState>
     public void WriteSnapshot(Stream output)
     {
         using InvariantCulture culture = InvariantCulture.Enter();
-        object state = _state;
-        ReadOnlyMemory<byte> json = ValueJson.Write(Model.Values.State, ref state, new WriteMode(ListsDefaults: true));
-        _stateBytes = json.Length;
-        new TypedSnapshot(Model.Name, json.Length, _isOrdinal, _agreed).Write(output, json.Span);
+        ReadOnlyMemory<byte> json = WriteState();
+        new TypedSnapshot(Model.Name, json.Length, _isOrdinal, _agreed) { Quota = Duties.KeepsQuotaInSnapshots() ? Quota : null }.Write(output, json.Span);
     }
 
     public void WriteParts(Func<string, Stream> part)
     {
         using InvariantCulture culture = InvariantCulture.Enter();
+        long bytes = 0;
         foreach (StatePart one in new ValueWriter(Model.Values.State, default).WriteParts(StateShape, _state))
         {
             part(one.Name).Write(one.Json.Written);
+            bytes += one.Json.Length;
         }
+
+        _gauge.SetAtLeast(SizeOf(bytes));
     }
 
     public void ReadSnapshot(Stream input)
@@ -31,7 +33,8 @@ internal sealed partial class TypedMachine<TState>
         ReadOnlyMemory<byte> bytes = all.GetBuffer().AsMemory(0, (int)all.Length);
         TypedSnapshot? head = TypedSnapshot.Read(bytes, Model.Name);
         _state = head is null ? ReadReleased(bytes) : ReadState(TypedSnapshot.StateOf(bytes));
-        (_isOrdinal, _checked, _stateBytes) = (head?.IsOrdinal == true, null, bytes.Length);
+        (_isOrdinal, _checked, _exactBytes, Quota) = (head?.IsOrdinal == true, null, null, head?.Quota);
+        _gauge.Set(SizeOf(head?.Bytes ?? bytes.Length));
         Use(head?.Agreed);
     }
 
@@ -55,6 +58,14 @@ internal sealed partial class TypedMachine<TState>
             $"the snapshot of the state machine '{Model.Name}' {why} here, so a newer version of the application has written it; update this silo{RemovalAdvice(reader)}");
     }
 
+    private ReadOnlyMemory<byte> WriteState()
+    {
+        object state = _state;
+        ReadOnlyMemory<byte> json = ValueJson.Write(Model.Values.State, ref state, new WriteMode(ListsDefaults: true));
+        Measured(json.Length);
+        return json;
+    }
+
     /// <summary>Old entries replay with the order that they were applied in. The first new entry is the same one on every node.</summary>
     private void UseOrdinalOrder()
     {
@@ -66,7 +77,7 @@ internal sealed partial class TypedMachine<TState>
     }
 
     /// <summary>Calls a handler, and takes its changes back if no snapshot could keep them.</summary>
-    private ReadOnlyMemory<byte> CallChecked(MessageHandler<TState> handler, object command, long index)
+    private ReadOnlyMemory<byte> CallChecked(MessageHandler<TState> handler, object command, long index, int commandBytes)
     {
         if (_checked is null)
         {
@@ -74,6 +85,7 @@ internal sealed partial class TypedMachine<TState>
         }
 
         ReadOnlyMemory<byte>? before = _checked;
+        Count(commandBytes);
         ReadOnlyMemory<byte> answer = Call(handler, command, index);
 
         // If an earlier command has caused the failure, this one may be the repair. The failed snapshots report it meanwhile.
@@ -95,7 +107,8 @@ internal sealed partial class TypedMachine<TState>
         {
             object state = _state;
             ReadOnlyMemory<byte> json = ValueJson.Write(Model.Values.State, ref state, new WriteMode(IsOrdinal: true));
-            (_state, _stateBytes) = ((TState)state, json.Length);
+            (_state, _exactBytes) = ((TState)state, null);
+            _gauge.Set(SizeOf(json.Length));
             if (Model.NeedsChecks)
             {
                 _checked = json;

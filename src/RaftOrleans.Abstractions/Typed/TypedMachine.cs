@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using RaftOrleans.Lab;
 
 namespace RaftOrleans;
@@ -15,7 +16,7 @@ public static class TypedMachine
 }
 
 /// <summary>Replicates an object of the application: its handlers apply commands, and its fields are the snapshot.</summary>
-internal sealed partial class TypedMachine<TState> : IComparableStateMachine, IDescribesWhileLent
+internal sealed partial class TypedMachine<TState> : IComparableStateMachine, IDescribesWhileLent, IHasStandby, IHasQuota
     where TState : class, new()
 {
     private static readonly TypedModel<TState> Model = TypedModel<TState>.Instance;
@@ -24,14 +25,24 @@ internal sealed partial class TypedMachine<TState> : IComparableStateMachine, ID
     private TState _state;
     private bool _isOrdinal; // false until the first entry that no released version has written
     private AgreedWords? _agreed;
+    private volatile StrongBox<TypedQuota>? _quota;
+    private long _sent; // see TypedQuota.Sent
 
     // ---- Derived ----------------------------------------------------------------------------------------------------
     private bool _knowsOnlyAgreedWords;
     private ReadOnlyMemory<byte>? _checked; // the JSON of the state, while no command has followed its last check
-    private int _stateBytes; // its length when it was last written or read
+    private int? _exactBytes; // its length, while no command has followed since it was written
+    private long _lastIndex; // of the last command
+    private readonly SizeGauge _gauge;
 
     public TypedMachine()
+        : this(new SizeGauge())
     {
+    }
+
+    public TypedMachine(SizeGauge gauge)
+    {
+        _gauge = gauge;
         using InvariantCulture culture = InvariantCulture.Enter();
         _state = new TState();
     }
@@ -52,9 +63,16 @@ internal sealed partial class TypedMachine<TState> : IComparableStateMachine, ID
             return Agree(message.Json);
         }
 
+        if (message.Name == TypedWords.Quota)
+        {
+            return Note(message.Json);
+        }
+
+        _lastIndex = index;
         if (message.Form == MessageForm.Released)
         {
             _checked = null;
+            Count(command.Length);
             return CallReleased(Model.Handlers.Find(message.Name, isQuery: false) ?? throw Unknown(message.Name, "is not known"), message.Json, index);
         }
 
@@ -64,13 +82,22 @@ internal sealed partial class TypedMachine<TState> : IComparableStateMachine, ID
             return HandlerAnswer.NotAgreed;
         }
 
+        if (Quota?.IsUsedUp() == true && !message.Form.HasFlag(MessageForm.Admitted))
+        {
+            return HandlerAnswer.Full;
+        }
+
         if (message.Form.HasFlag(MessageForm.Checked))
         {
-            return CallChecked(handler, value, index);
+            return CallChecked(handler, value, index, command.Length);
         }
 
         _checked = null;
-        return Call(handler, value, index);
+        Count(command.Length);
+        long allocated = GC.GetAllocatedBytesForCurrentThread();
+        ReadOnlyMemory<byte> answer = Call(handler, value, index);
+        _gauge.CountAllocation(GC.GetAllocatedBytesForCurrentThread() - allocated);
+        return answer;
     }
 
     public ReadOnlyMemory<byte> Query(ReadOnlyMemory<byte> query)
@@ -88,7 +115,8 @@ internal sealed partial class TypedMachine<TState> : IComparableStateMachine, ID
                 TypedWords.WholeState => new ValueWriter(Model.Values.State, default).WriteRoot(StateShape, _state),
                 TypedWords.KnownCommands => HandlerAnswer.Of(Model.Handlers.Commands),
                 TypedWords.Vocabulary => HandlerAnswer.Of(new NodeWords([.. Model.KnownWords.Order(StringComparer.Ordinal)], _agreed)),
-                TypedWords.StateBytes => HandlerAnswer.Of(_stateBytes),
+                TypedWords.StateBytes => HandlerAnswer.Of(_gauge.Size.Bytes),
+                TypedWords.Trial => HandlerAnswer.Of(Try(message.Json)),
                 _ => Answer(Model.Handlers.Find(message.Name, isQuery: true) ?? throw Unknown(message.Name, "is not known"), message),
             };
         }
@@ -98,6 +126,8 @@ internal sealed partial class TypedMachine<TState> : IComparableStateMachine, ID
             return HandlerAnswer.Refuse(ApplicationFailures.MessageOf(failure));
         }
     }
+
+    public IStateMachine CreateStandby() => new TypedMachine<TState>(_gauge) { Duties = Duties };
 
     public string Describe(ReadOnlyMemory<byte> command) => MessageBytes.Describe(command);
 

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 
 namespace RaftOrleans;
 
@@ -9,6 +10,9 @@ namespace RaftOrleans;
 /// <param name="Agreed">The words that all nodes know; null before the first agreement.</param>
 internal sealed record TypedSnapshot(string Machine, int Bytes, bool IsOrdinal, AgreedWords? Agreed)
 {
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public TypedQuota? Quota { get; init; }
+
     /// <summary>Names the format. No JSON begins so, which keeps released versions from reading a part of the state.</summary>
     private static ReadOnlySpan<byte> Format => "typed 2 "u8;
 

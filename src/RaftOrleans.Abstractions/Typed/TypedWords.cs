@@ -22,6 +22,12 @@ internal static class TypedWords
     /// <summary>The command that sets the <see cref="AgreedWords"/>.</summary>
     public const string Agree = "$agree";
 
+    /// <summary>The command that is a <see cref="QuotaNote"/>.</summary>
+    public const string Quota = "$quota";
+
+    /// <summary>The query for a <see cref="QuotaTrial"/>. A whole command follows it in place of JSON.</summary>
+    public const string Trial = "$try";
+
     /// <summary>Deeper than any value is written.</summary>
     private const int MaxDepth = 2_000;
 

@@ -141,9 +141,10 @@ internal sealed class JsonOutput
     {
         if (_bytes.Length - Length < count)
         {
+            // A long text is followed by a few more bytes, which must not double the buffer.
             long needed = (long)Length + count;
             Array.Resize(ref _bytes, needed <= Array.MaxLength
-                ? (int)Math.Min(Math.Max(needed, 2L * _bytes.Length), Array.MaxLength)
+                ? (int)Math.Min(Math.Max(needed + 64, 2L * _bytes.Length), Array.MaxLength)
                 : throw new ValueException("makes the JSON larger than 2 GB; keep less"));
         }
 

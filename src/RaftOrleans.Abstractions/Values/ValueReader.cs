@@ -211,19 +211,21 @@ internal sealed partial class ValueReader(ShapeCatalog catalog, ReadOnlyMemory<b
 
     private void Finish()
     {
-        Stack<int> rounds = new([0]);
+        Stack<int>? rounds = null;
         while (_unread?.TryDequeue(out (object Target, Shape Shape, int Offset, Place Place) next) == true)
         {
-            rounds.Push(Postponed);
+            (rounds ??= []).Push(Postponed);
             _place = next.Place;
             ReadAt(next.Offset, next.Shape, next.Target);
         }
 
         // An object that was read later lies deeper.
-        foreach (int count in rounds)
+        while (rounds?.TryPop(out int count) == true)
         {
             FinishSince(count);
         }
+
+        FinishSince(0);
     }
 
     private object? ReadAt(int offset, Shape shape, object? target)

@@ -84,6 +84,7 @@ internal static class CommandGroups
         new LogCommands(),
         new EventCommands(),
         new GroupCommands(),
+        new ClusterCommands(),
         new OptionCommands(),
         new WorldCommands(),
         new SteppingCommands(),

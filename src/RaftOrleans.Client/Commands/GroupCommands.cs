@@ -5,7 +5,7 @@ using Spectre.Console;
 
 namespace RaftOrleans.Client;
 
-/// <summary>Groups and silos: <c>groups</c>, <c>groups create</c>, <c>groups delete</c>, <c>groups machines</c>, <c>silos</c>.</summary>
+/// <summary>Groups: <c>groups</c>, <c>groups create</c>, <c>groups delete</c>, <c>groups machines</c>.</summary>
 internal sealed class GroupCommands : ICommandGroup
 {
     private const int MostRows = 1_000;
@@ -40,7 +40,6 @@ internal sealed class GroupCommands : ICommandGroup
         groups.Add(scope.Handle(new Command("delete", "Delete a group and all it stored") { _name }, DeleteAsync));
         groups.Add(scope.Handle(new Command("machines", "List what groups can replicate, and the words for call and ask"), MachinesAsync));
         yield return scope.Handle(groups, ListAsync);
-        yield return scope.Handle(new Command("silos", "Orleans world: list the silos and the nodes on each"), SilosAsync);
     }
 
     private async Task<int> ListAsync(Invocation run, CancellationToken cancellation)
@@ -78,22 +77,6 @@ internal sealed class GroupCommands : ICommandGroup
         {
             terminal.Line($"{Words.Count(silo.Leaders, "leader")}{(silo.Silo is null ? "" : $" on {Terminal.Clean(silo.Silo)}")}, {silo.Asleep:N0} asleep");
         }
-    }
-
-    private static async Task<int> SilosAsync(Invocation run, CancellationToken cancellation)
-    {
-        RaftConnection connection = await run.ConnectAsync(cancellation);
-        return run.Show(await connection.GetAsync<SilosAnswer>("/api/silos", cancellation), answer =>
-        {
-            Table table = run.Terminal.NewTable().AddColumns("silo", "address", "status", "nodes");
-            foreach (LabSilo silo in answer.Silos)
-            {
-                string more = silo.Nodes.Count > MostRows ? $" and {silo.Nodes.Count - MostRows:N0} more" : "";
-                AddRow(table, silo.Name, silo.Address, silo.Status, silo.Nodes.Count == 0 ? "-" : string.Join(' ', silo.Nodes.Take(MostRows)) + more);
-            }
-
-            run.Terminal.Write(table);
-        });
     }
 
     private static void AddRow(Table table, params string[] cells) =>

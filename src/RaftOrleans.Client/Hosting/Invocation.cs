@@ -126,11 +126,14 @@ internal sealed class Invocation : IAsyncDisposable
             ? value
             : throw CommandException.Usage($"{option.Name} is {value}, allowed is {least} {(most == T.MaxValue ? "or more" : $"to {most}")}");
 
-    public async ValueTask DisposeAsync()
+    /// <summary>Closes the connection. The next use opens a new one.</summary>
+    public async ValueTask DisconnectAsync()
     {
-        if (_connection is not null)
+        if (Interlocked.Exchange(ref _connection, null) is { } connection)
         {
-            await _connection.DisposeAsync();
+            await connection.DisposeAsync();
         }
     }
+
+    public ValueTask DisposeAsync() => DisconnectAsync();
 }

@@ -284,7 +284,7 @@ internal sealed class LineEditor(ConsoleHost host, LineHistory history, Func<str
     }
 }
 
-/// <summary>The lines of a session, the newest last. Lines with a token are not kept.</summary>
+/// <summary>The lines of a session, the newest last. Lines with a token or a secret are not kept.</summary>
 internal sealed class LineHistory
 {
     private const int MaxLines = 1_000;
@@ -297,7 +297,8 @@ internal sealed class LineHistory
     public void Add(string line)
     {
         string trimmed = line.Trim();
-        if (trimmed.Length == 0 || trimmed.Contains("--token", StringComparison.Ordinal) || (_lines.Count > 0 && _lines[^1] == trimmed))
+        bool isConfidential = trimmed.Contains("--token", StringComparison.Ordinal) || trimmed.Contains("--secret", StringComparison.Ordinal);
+        if (trimmed.Length == 0 || isConfidential || (_lines.Count > 0 && _lines[^1] == trimmed))
         {
             return;
         }

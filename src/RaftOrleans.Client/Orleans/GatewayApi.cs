@@ -33,17 +33,19 @@ internal sealed class GatewayApi : IAsyncDisposable
     private string SocketPath => Path.Combine(_directory, "api");
 
     /// <summary>Connects to the gateway and starts the API.</summary>
-    /// <exception cref="RequestException">No silo answers there in time (<see cref="RequestFailure.NoServer"/>).</exception>
+    /// <exception cref="RequestException">No silo answers there in time (<see cref="RequestFailure.NoServer"/>), or the handshake fails.</exception>
+    /// <exception cref="CommandException">A secret or certificate cannot be read.</exception>
     public static async Task<GatewayApi> StartAsync(ConnectionSettings settings, TimeProvider time, CancellationToken cancellation)
     {
         OrleansAssemblies.Require("--gateway");
+        GatewayCredentials credentials = GatewayCredentials.Load(settings.Security);
         TimeSpan within = settings.Timeout < MaxConnectTime ? settings.Timeout : MaxConnectTime;
         using CancellationTokenSource limit = new(within, time);
         using var both = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellation);
         GatewayApi api = new(settings, time);
         try
         {
-            api._app = api.Build(await EndpointAsync(settings.Gateway!, both.Token));
+            api._app = api.Build(await EndpointAsync(settings.Gateway!, both.Token), credentials);
 
             // Orleans looks at the token only between its attempts, and one attempt can hang on a port that never answers.
             await api._app.StartAsync(both.Token).WaitAsync(both.Token);
@@ -53,7 +55,12 @@ internal sealed class GatewayApi : IAsyncDisposable
         {
             api.Abandon();
             cancellation.ThrowIfCancellationRequested();
-            string why = limit.IsCancellationRequested ? $"no answer within {DurationArgument.Format(within)}" : Why(error);
+            if (credentials.Explain(error) is var (cause, advice))
+            {
+                throw new RequestException(RequestFailure.Unauthorized, $"cannot connect to gateway {settings.Gateway}: {cause}", advice, error);
+            }
+
+            string why = limit.IsCancellationRequested ? $"no answer within {DurationArgument.Format(within)}" : Why(error, credentials);
             throw new RequestException(
                 RequestFailure.NoServer,
                 $"no silo of cluster '{settings.ClusterId}', service '{settings.ServiceId}' answers at gateway {settings.Gateway} ({why})",
@@ -95,7 +102,7 @@ internal sealed class GatewayApi : IAsyncDisposable
         }
     }
 
-    private WebApplication Build(IPEndPoint gateway)
+    private WebApplication Build(IPEndPoint gateway, GatewayCredentials credentials)
     {
         // The empty builder reads no settings of the directory that the user happens to be in, and logs nothing.
         WebApplicationBuilder builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions { ApplicationName = "raft" });
@@ -108,7 +115,9 @@ internal sealed class GatewayApi : IAsyncDisposable
             // Without this Orleans tries for seconds where no silo listens.
             client.UseConnectionRetryFilter(static (_, _) => Task.FromResult(false));
             client.Configure<ClusterOptions>(cluster => (cluster.ClusterId, cluster.ServiceId) = (_settings.ClusterId, _settings.ServiceId));
+            client.Configure<ConnectionOptions>(static connections => connections.OpenConnectionTimeout = MaxConnectTime);
             client.AddRaftGrains();
+            credentials.ApplyTo(client, HostOf(_settings.Gateway!));
         });
         builder.Services.AddSingleton<ILab>(static services => services.GetRequiredService<OrleansLab>());
 
@@ -132,12 +141,13 @@ internal sealed class GatewayApi : IAsyncDisposable
         return app;
     }
 
+    // The command line has checked that it is host:port.
+    private static string HostOf(string gateway) => gateway[..gateway.LastIndexOf(':')].Trim('[', ']');
+
     private static async Task<IPEndPoint> EndpointAsync(string gateway, CancellationToken cancellation)
     {
-        // The command line has checked that it is host:port.
-        int colon = gateway.LastIndexOf(':');
-        string name = gateway[..colon].Trim('[', ']');
-        int port = ushort.Parse(gateway.AsSpan(colon + 1), CultureInfo.InvariantCulture);
+        string name = HostOf(gateway);
+        int port = ushort.Parse(gateway.AsSpan(gateway.LastIndexOf(':') + 1), CultureInfo.InvariantCulture);
         if (IPAddress.TryParse(name, out IPAddress? address))
         {
             return new IPEndPoint(address, port);
@@ -148,7 +158,7 @@ internal sealed class GatewayApi : IAsyncDisposable
         return new IPEndPoint(addresses.OrderBy(found => found.AddressFamily != AddressFamily.InterNetwork).First(), port);
     }
 
-    private static string Why(Exception error)
+    private static string Why(Exception error, GatewayCredentials credentials)
     {
         if (error is SocketException { SocketErrorCode: SocketError.HostNotFound })
         {
@@ -160,7 +170,7 @@ internal sealed class GatewayApi : IAsyncDisposable
         string words = error.GetBaseException().Message.Split('\n', 2)[0].Trim();
         return words.Contains(nameof(SocketError.ConnectionRefused), StringComparison.Ordinal)
             ? "connection refused"
-            : $"another cluster, or no silo: {words}";
+            : $"another cluster, {credentials.Suspicion}, or no silo: {words}";
     }
 
     // Disposing may take as long as the attempt that hangs, so nothing waits for it.

@@ -56,6 +56,8 @@ internal sealed class GlobalOptions
         Recursive = true,
     };
 
+    public GatewaySecurityOptions Security { get; } = new();
+
     public Option<bool> Json { get; } = new("--json")
     {
         Description = "Print one JSON document (streams: one per line)",
@@ -63,7 +65,7 @@ internal sealed class GlobalOptions
     };
 
     /// <summary>All of them, in the order of the help.</summary>
-    public IEnumerable<Option> All => [Server, Group, Timeout, Token, Gateway, ClusterId, ServiceId, Json];
+    public IEnumerable<Option> All => [Server, Group, Timeout, Token, Gateway, ClusterId, ServiceId, .. Security.All, Json];
 
     /// <summary>Reads the host's address and how to talk to it.</summary>
     /// <param name="parsed">The command line.</param>
@@ -90,6 +92,7 @@ internal sealed class GlobalOptions
                 ?? NullIfEmpty(variable("RAFT_CLUSTER_ID")) ?? ConnectionSettings.DefaultClusterId,
             ServiceId = NullIfEmpty(parsed.GetValue(ServiceId)) ?? defaults?.ServiceId
                 ?? NullIfEmpty(variable("RAFT_SERVICE_ID")) ?? ConnectionSettings.DefaultServiceId,
+            Security = Security.Read(parsed, variable, defaults?.Security),
         };
     }
 

@@ -13,11 +13,12 @@ internal sealed class HelpPrinter(CommandScope scope) : SynchronousCommandLineAc
     /// <summary>The headings are those of docs/laboratory/console.md.</summary>
     private static readonly (string Title, string Commands)[] Tasks =
     [
-        ("See what happens", "status watch events log silos"),
+        ("See what happens", "status watch events log"),
         ("Read and write", "set get delete cas append state call ask session"),
         ("Break nodes and disks", "crash restart pause resume wipe disk clock slow"),
         ("Break the network", "partition isolate cut link clog release mend heal"),
         ("Elect leaders and change the group", "force transfer members replace snapshot options groups"),
+        ("Operate a cluster of silos", "cluster silos"),
         ("Control time in the simulated world", "world speed pause-world resume-world step seek rewind pending deliver drop hold duplicate fire record"),
         (WithoutHost, "menu scenario fuzz fuzz-library replay shrink kills explore open figure course node maelstrom check diagram"),
         ("Demonstrate and measure", "demo bench"),

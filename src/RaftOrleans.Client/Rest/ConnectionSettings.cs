@@ -24,6 +24,8 @@ public sealed record ConnectionSettings(Uri Server, string? Gateway, string Grou
 
     public string Target => Gateway is null ? Server.GetLeftPart(UriPartial.Authority) : $"gateway {Gateway}";
 
-    /// <summary>Everything but the token.</summary>
+    internal GatewaySecurity Security { get; init; } = new();
+
+    /// <summary>Everything but the token and the secret.</summary>
     public override string ToString() => $"{Target} group {Group}";
 }

@@ -28,10 +28,15 @@ internal sealed class ChecksumWriter(Stream output, long size = long.MaxValue)
         _used += bytes.Length;
     }
 
+    public void Count(int count)
+    {
+        Span<byte> number = stackalloc byte[Varint.MaxSize];
+        Bytes(number[..Varint.Write(number, (ulong)count)]);
+    }
+
     public void Counted(ReadOnlySpan<byte> bytes)
     {
-        Span<byte> length = stackalloc byte[Varint.MaxSize];
-        Bytes(length[..Varint.Write(length, (ulong)bytes.Length)]);
+        Count(bytes.Length);
         Bytes(bytes);
     }
 

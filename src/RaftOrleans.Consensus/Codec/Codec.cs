@@ -164,6 +164,9 @@ internal ref struct CodecReader(ReadOnlyMemory<byte> input)
         return slice;
     }
 
+    /// <summary>Reads what <see cref="CodecWriter.Counted"/> wrote, as a slice of the input.</summary>
+    public ReadOnlyMemory<byte> Counted(string expected) => Slice((int)Unsigned(expected, 0, Remaining), expected);
+
     public readonly void End()
     {
         if (Remaining != 0)

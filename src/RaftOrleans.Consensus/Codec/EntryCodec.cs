@@ -1,11 +1,12 @@
 using System.Buffers;
+using System.Runtime.InteropServices;
 
 namespace RaftOrleans.Consensus;
 
 /// <summary>Log entries as bytes: a single one, or a run of neighbours in which only the first one carries its index.</summary>
 /// <remarks>
-/// An entry is its term, timestamp in ticks of 100 ns, kind, and command with its length. Decoded commands are slices of the input: it must
-/// not change afterwards, and it stays in memory as long as one of its entries does.
+/// An entry is its term, timestamp in ticks of 100 ns, kind, and command with its length. Decoded commands may be slices of the input: it must
+/// not change afterwards, and it stays in memory as long as one of these entries does.
 /// </remarks>
 public static class EntryCodec
 {
@@ -13,6 +14,9 @@ public static class EntryCodec
     internal const int MinBodySize = 4;
 
     private const int MaxBodyOverhead = (2 * Varint.MaxSize) + 1 + 5;
+
+    /// <summary>From this size on, in bytes, a decoded command has a buffer to itself, which a <see cref="DocumentItem"/> can keep.</summary>
+    private const int OwnBufferBytes = 320;
 
     /// <summary>Writes one entry.</summary>
     /// <exception cref="ArgumentException">The entry is beyond <see cref="CodecLimits"/>. Nothing was written.</exception>
@@ -67,6 +71,9 @@ public static class EntryCodec
         }
     }
 
+    /// <summary>Whether so many bytes may keep a buffer in memory: they are at least seven eighths of it.</summary>
+    internal static bool FillsBuffer(int bytes, byte[] buffer) => bytes >= buffer.Length - (buffer.Length / 8);
+
     /// <summary>Limits a size to that of the largest buffer.</summary>
     internal static int Clamp(long size) => (int)Math.Min(size, Array.MaxLength);
 
@@ -119,11 +126,14 @@ public static class EntryCodec
 
             int length = (int)reader.Unsigned("the length of a command", 0, CodecLimits.MaxEntryBytes);
             ReadOnlyMemory<byte> command = length == 0 ? default : reader.Slice(length, "a command as long as its length says");
-            entries[i] = new LogEntry(previousIndex + 1 + i, term, timestamp, kind, command);
+            entries[i] = new LogEntry(previousIndex + 1 + i, term, timestamp, kind, length < OwnBufferBytes ? command : InOwnBuffer(command));
         }
 
         return entries;
     }
+
+    private static ReadOnlyMemory<byte> InOwnBuffer(ReadOnlyMemory<byte> command) =>
+        MemoryMarshal.TryGetArray(command, out ArraySegment<byte> slice) && FillsBuffer(slice.Count, slice.Array!) ? command : command.ToArray();
 
     private static void WriteRun(ref CodecWriter writer, ReadOnlySpan<LogEntry> entries)
     {

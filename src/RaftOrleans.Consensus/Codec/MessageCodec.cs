@@ -7,7 +7,7 @@ namespace RaftOrleans.Consensus;
 /// <summary>Messages between nodes as bytes.</summary>
 /// <remarks>
 /// A message is its type, sender, receiver and term, then its own fields in the order of its constructor. The entries of an
-/// <see cref="AppendEntries"/> carry no index, because they follow the previous entry one by one. Decoded commands are slices of the
+/// <see cref="AppendEntries"/> carry no index, because they follow the previous entry one by one. Decoded commands may be slices of the
 /// input: it must not change afterwards, and it stays in memory as long as one of its entries does. Encoding and decoding reject negative
 /// terms, indexes, rounds and request numbers, so a node never receives one.
 /// </remarks>
@@ -309,7 +309,7 @@ public static class MessageBatch
         return EntryCodec.Clamp(size);
     }
 
-    private static void Write(ref CodecWriter writer, ReadOnlySpan<Message> messages)
+    internal static void Write(ref CodecWriter writer, ReadOnlySpan<Message> messages)
     {
         int notes = 0;
         foreach (Message message in messages)
@@ -330,7 +330,7 @@ public static class MessageBatch
         }
     }
 
-    private static Message[] Read(ref CodecReader reader)
+    internal static Message[] Read(ref CodecReader reader)
     {
         Message[] messages = new Message[reader.Count("the number of messages", CodecLimits.MaxMessagesPerBatch, MessageCodec.MinBodySize)];
         int count = 0;

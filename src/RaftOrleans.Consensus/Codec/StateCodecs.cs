@@ -192,7 +192,7 @@ internal static class SessionsCodec
             writer.Signed(session.LastActive.Ticks);
             writer.Unsigned(session.FirstOutstanding);
             writer.Unsigned(session.Answers.Count);
-            foreach ((long sequence, ReadOnlyMemory<byte> answer) in session.Answers)
+            foreach ((long sequence, ReadOnlyMemory<byte> answer) in session.Answers.InOrder)
             {
                 writer.Unsigned(sequence);
                 writer.Counted(answer.Span);

@@ -88,14 +88,17 @@ internal sealed class OwnCopy(ReplicatedState state, long applied)
         state.Answers?.Clear();
         (_answersAfter, LastTaken, _hashing) = (last.Index, last.Index, last.Index);
         Forget(last.Index);
-        if (state.Machine is IComparableStateMachine comparable)
+
+        // The node may serve from another instance by the time that the work runs.
+        IStateMachine machine = state.Machine;
+        if (machine is IComparableStateMachine comparable)
         {
             return OfUnfrozen(() => StateDigests.Of(comparable));
         }
 
-        if (state.Machine is not IFreezableStateMachine freezable)
+        if (machine is not IFreezableStateMachine freezable)
         {
-            return OfUnfrozen(() => StateDigests.Of(state.Machine.WriteSnapshot));
+            return OfUnfrozen(() => StateDigests.Of(machine.WriteSnapshot));
         }
 
         try

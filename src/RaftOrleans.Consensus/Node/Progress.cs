@@ -5,7 +5,7 @@ internal sealed class Progress(NodeId id)
 {
     // ---- The log (paper, figure 2, 'volatile state on leaders') -----------------------------------------------------
     public NodeId Id { get; } = id;
-    public long MatchIndex { get; private set; } // up to here the follower's durable log equals the leader's; never goes back
+    public long MatchIndex { get; private set; } // up to here the follower's durable log equals the leader's; goes back only if it forgets
     public long NextIndex { get; private set; } = 1; // the next entry to send; always above MatchIndex
     public ProgressState State { get; private set; }
     public bool IsProbing { get; private set; } // in the state Probe: whether the one allowed message is under way
@@ -25,6 +25,10 @@ internal sealed class Progress(NodeId id)
     public long SentCommit { get; private set; }
     public long WantedCommit { get; set; } // the commit index that a read on the follower waits for; 0 for none
 
+    // ---- Its memory -------------------------------------------------------------------------------------------------
+    public (long Round, long Acknowledged) Suspicion { get; set; } // from this round on, the follower must hold this index
+    public bool HasForgotten { get; private set; }
+
     /// <summary>Forgets everything at the start of a leadership.</summary>
     public void Reset(long nextIndex, TimeSpan now)
     {
@@ -37,6 +41,15 @@ internal sealed class Progress(NodeId id)
         WantedCommit = 0;
         CatchUp = null;
         Retries = default;
+        Suspicion = default;
+        HasForgotten = false;
+        Probe();
+    }
+
+    /// <summary>Takes back all acknowledgements of a follower that has lost an entry.</summary>
+    public void Forgot(long missing)
+    {
+        (HasForgotten, Suspicion, MatchIndex, NextIndex) = (true, default, 0, missing);
         Probe();
     }
 

@@ -64,6 +64,13 @@ public partial class RaftNode
             return;
         }
 
+        if (_standby is not null)
+        {
+            _taking = new SnapshotToTake(SnapshotAt(LastApplied, _standby.State!.Unfrozen()), _bytesSinceSnapshot, trailing);
+            BeginStandbyWork(_taking);
+            return;
+        }
+
         if (_lends && !_state.IsFreezable)
         {
             _taking = new SnapshotToTake(SnapshotAt(LastApplied, _state.Unfrozen()), _bytesSinceSnapshot, trailing);
@@ -123,7 +130,7 @@ public partial class RaftNode
     /// <param name="coveredBytes">Bytes of the commands between the last snapshot and this one.</param>
     private void UseSnapshot(Snapshot snapshot, long coveredBytes, long trailing)
     {
-        _snapshot = snapshot;
+        (_snapshot, _stateBytes) = (snapshot, snapshot.EstimatedBytes);
         _writing = default;
         _bytesSinceSnapshot -= coveredBytes;
         _storage.SnapshotTaken(snapshot);

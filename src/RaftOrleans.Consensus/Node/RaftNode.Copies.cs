@@ -25,7 +25,10 @@ public partial class RaftNode
     private TimeSpan DigestDeadline => _now + Slowed(DigestTimeout) + (_copy!.LastCost / 4);
 
     /// <summary>A sleeping leader wakes once more if it has not compared its last state, because that would have cost too much.</summary>
-    private TimeSpan WakeToCompareAt => Role == Role.Leader && Compares && _copy!.LastTaken != LastApplied ? _copy.PaidAt : TimeSpan.MaxValue;
+    private TimeSpan WakeToCompareAt => Role != Role.Leader || !Compares || _copy!.LastTaken == LastApplied ? TimeSpan.MaxValue
+        : _copy.PaidAt > StandbyReadyAt ? _copy.PaidAt : StandbyReadyAt;
+
+    private bool MayCompareNow => _copy!.HasBudget(_now) && IsStandbyReady;
 
     /// <summary>A sleeping leader needs a timer for missing digests only if those that it has differ.</summary>
     private TimeSpan ComparisonDeadline => Role == Role.Leader && _rounds is { Open: [var first, ..] open }
@@ -41,7 +44,7 @@ public partial class RaftNode
         _rounds = new CopyRounds();
     }
 
-    /// <summary>The applied state as a snapshot, to keep as evidence; null if it cannot be written. The node and its last loan must have ended.</summary>
+    /// <summary>The applied state as a snapshot, to keep as evidence; null if it cannot be written. The node and all its work must have ended.</summary>
     internal Snapshot? TryWriteState()
     {
         if (_loan is { HasFailed: true } or WholeStateLoan { Job: SnapshotToInstall })
@@ -51,7 +54,9 @@ public partial class RaftNode
 
         try
         {
-            Snapshot frozen = SnapshotAt(LastApplied + (_loan is HandlerLoan handlers ? handlers.Results.Count : 0), _state.Freeze());
+            Snapshot frozen = _standby is { WasCompared: true, Work: not { Failure: not null } }
+                ? SnapshotAt(_standby.Applied, _standby.State!.Freeze())
+                : SnapshotAt(LastApplied + (_loan is HandlerLoan handlers ? handlers.Results.Count : 0), _state.Freeze());
             return _state.IsBuiltIn ? frozen : frozen.With(frozen.ToBytes());
         }
         catch (Exception)
@@ -68,7 +73,7 @@ public partial class RaftNode
             return;
         }
 
-        for (long index = Math.Max(_describedIndex, AppliedAtMost) + 1; index <= CommitIndex && _rounds!.HasRoom && _copy!.HasBudget(_now); index++)
+        for (long index = Math.Max(_describedIndex, AppliedAtMost) + 1; index <= CommitIndex && _rounds!.HasRoom && MayCompareNow; index++)
         {
             if (_rounds.IsNewKind(_state.Machine, _log[index]))
             {
@@ -88,7 +93,7 @@ public partial class RaftNode
         }
 
         if (_isHeartbeatDue && Compares && HasCommittedInTerm
-            && (_sleepRound > 0 || _now >= _rounds!.DueAt) && (_copy.LastTaken == CommitIndex || _copy.HasBudget(_now)))
+            && (_sleepRound > 0 || _now >= _rounds!.DueAt) && (_copy.LastTaken == CommitIndex || MayCompareNow))
         {
             _rounds!.Postpone(_now + _options.CompareInterval);
             OpenComparison(CommitIndex);
@@ -206,12 +211,17 @@ public partial class RaftNode
 
     private void TakeDigestIfAsked()
     {
-        if (_copy is null || _copy.NextAsked != LastApplied || _loan is not null)
+        if (_copy is null || _copy.NextAsked != LastApplied || _loan is not null || IsWaitingForStandby)
         {
             return;
         }
 
         StateToHash work = _copy.Take(new LogPosition(LastApplied, _log.TermAt(LastApplied)), _now);
+        if (TryHashAsStandby(work))
+        {
+            return;
+        }
+
         if (!work.IsFrozen && _lends)
         {
             Lend(work);
@@ -230,6 +240,7 @@ public partial class RaftNode
     /// <param name="took">How long the work has had the state.</param>
     private void OnHashed(StateToHash work, TimeSpan took)
     {
+        _stateBytes = Math.Max(_stateBytes, work.Bytes);
         PassOn(_copy!.Keep(work, took, _now));
         if (IsAsleep && Role != Role.Leader)
         {

@@ -37,8 +37,10 @@ public partial class RaftNode
             return;
         }
 
+        HasMatched = true;
         long verified = append.Previous.Index + append.Entries.Length;
         CommitUpTo(_rules.FollowerCommit(append.LeaderCommit, verified, _log.LastIndex));
+        _commitAtHeartbeat = append.Entries.IsEmpty ? CommitIndex : _commitAtHeartbeat;
         AcknowledgeAppend(append, verified);
         if (append.IsLast)
         {

@@ -70,7 +70,7 @@ public partial class RaftNode
         NodeId[] voters = [.. Membership.All.Where(Membership.IsVoter)];
         SetRole(Role.Leader, $"{voters.Count(voter => _ballot.VotesOf(voter) > 0)} of {voters.Length} voted for it");
         SetLeader(Id);
-        _ledTerm = Term;
+        (_ledTerm, HasMatched) = (Term, true);
         ContinueLogTime();
         foreach (Progress peer in _peers)
         {
@@ -269,6 +269,7 @@ public partial class RaftNode
         OnContact(peer, reply.Round);
         if (!reply.IsSuccess)
         {
+            CheckMemory(peer, reply);
             bool wasReplicating = peer.State == ProgressState.Replicate;
             peer.Rejected(reply.Index, NextToTry(reply.Conflict));
             if (wasReplicating && peer.State == ProgressState.Probe)

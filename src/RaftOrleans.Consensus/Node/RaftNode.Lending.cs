@@ -16,11 +16,22 @@ public partial class RaftNode
     /// <summary>After a snapshot the next one waits this many times as long as it took, so commands have the state most of the time.</summary>
     private const int RestPerSnapshot = 3;
 
+    /// <summary>A follower applies its entries when so many, or so many bytes, have gathered.</summary>
+    private const int EntriesWorthALoan = 256;
+    private const int BytesWorthALoan = 256 << 10;
+
     /// <summary>Whether another thread may be using the state machine.</summary>
     internal bool IsStateLent => _loan is not null;
 
     /// <summary>The last entry that the state may have reached when it comes back.</summary>
     private long AppliedAtMost => LastApplied + (_loan is HandlerLoan handlers ? handlers.Entries.Length : 0);
+
+    /// <summary>
+    /// Whether committed entries may wait for more. A loan costs two changes of threads, and no caller waits for a follower that has no queries.
+    /// The next heartbeat ends the wait.
+    /// </summary>
+    private bool MayGatherEntries => Role == Role.Follower && _queries.Count == 0 && LastApplied >= _commitAtHeartbeat
+        && CommitIndex - LastApplied < EntriesWorthALoan && _unappliedBytes < BytesWorthALoan;
 
     /// <summary>
     /// Leaves all work on the state to the host, which must then run each <see cref="NodeOutput.Loan"/> and call <see cref="ReturnState"/>. The built-in
@@ -86,6 +97,7 @@ public partial class RaftNode
             OnApplied(entry, loan.Results[i], output);
         }
 
+        _standby?.Backlog += loan.Results.Count > 0 ? loan.Took : TimeSpan.Zero;
         foreach (QueryResult answer in loan.Answers)
         {
             AnswerRead(_queries.Dequeue().Read, answer);
@@ -104,18 +116,20 @@ public partial class RaftNode
             return;
         }
 
+        KeepStandbyIfLarge();
         TakeDigestIfAsked();
         if (_loan is null && _installing is { } received && !_state.IsFreezable)
         {
             LendToInstall(received);
         }
 
-        if (_loan is null)
+        if (_standby is null ? _loan is null : !IsStandbyTaken)
         {
             TakeSnapshotIfDue();
         }
 
-        if (_loan is null && (LastApplied < CommitIndex || _queries.Count > 0))
+        LetStandbyCatchUp();
+        if (_loan is null && !IsWaitingForStandby && !MayGatherEntries && (LastApplied < CommitIndex || _queries.Count > 0))
         {
             LendToHandlers();
         }

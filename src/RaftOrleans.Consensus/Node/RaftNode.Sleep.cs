@@ -59,6 +59,11 @@ public partial class RaftNode
             _doubt = (Term, _lastReadRequest);
         }
 
+        if (!IsAsleep && PresenceOf(Leader) == ServerPresence.Absent && LaterRules.HurriesWithoutLeader())
+        {
+            _electionDeadline = Earlier(_electionDeadline, EarliestElection());
+        }
+
         if (Leader.IsNone ? CanReachQuorum : PresenceOf(Leader) != ServerPresence.Present)
         {
             Wake();
@@ -67,6 +72,19 @@ public partial class RaftNode
 
     private static ServerPresence Find(IReadOnlyList<ServerPresence>? servers, NodeId server) =>
         server.IsMember && server.Number <= servers?.Count ? servers[server.Number - 1] : ServerPresence.Unknown;
+
+    /// <summary>
+    /// When a follower stands whose leader is known to be gone. Voters listen after the shortest timeout, and the followers take turns from then on,
+    /// which avoids a split vote sooner than random timeouts do.
+    /// </summary>
+    private TimeSpan EarliestElection()
+    {
+        int ahead = _peers.Count(peer => peer.Id.Number < Id.Number && Membership.IsVoter(peer.Id) && PresenceOf(peer.Id) == ServerPresence.Present);
+        TimeSpan heard = _leaderContact + Slowed(_options.ElectionTimeoutMin);
+
+        // The others may have heard the leader a little later.
+        return (heard > _now ? heard : _now) + Slowed(_options.HeartbeatInterval * (ahead + 0.05));
+    }
 
     private ServerPresence PresenceOf(NodeId server) => Find(_presence, server);
 

@@ -50,6 +50,10 @@ public partial class RaftNode
         {
             OnHashed(hashed, TimeSpan.Zero);
         }
+        else if (work is StandbyWork ofStandby)
+        {
+            OnStandbyWorked(ofStandby);
+        }
     }
 
     /// <summary>Starts with the snapshot of the disk and the memberships of the log.</summary>
@@ -77,7 +81,7 @@ public partial class RaftNode
     private void TakeOver(Snapshot snapshot)
     {
         long committed = CommitIndex;
-        _snapshot = snapshot;
+        (_snapshot, _stateBytes, _standby) = (snapshot, snapshot.EstimatedBytes, null);
         _bytesSinceSnapshot = 0;
         (_unappliedBytes, _countedIndex) = (0, 0);
         CommitIndex = Math.Max(committed, snapshot.Last.Index);

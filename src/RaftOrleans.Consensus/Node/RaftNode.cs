@@ -115,9 +115,14 @@ public partial class RaftNode
     private bool _isLoanOver; // whether the host has reported its end
     private TimeSpan _restUntil; // no snapshot is due before
     private long _unappliedBytes; // of committed commands up to _countedIndex that wait for the state machine
+    private long _commitAtHeartbeat; // the commit index after the last message without entries
     private long _countedIndex;
     private readonly Queue<HeldProposal> _possibleRepetitions = new(); // they wait until the sessions can be read
     private readonly Queue<WaitingQuery> _queries = new(); // they wait for the state machine, in order
+
+    // ---- The standby ------------------------------------------------------------------------------------------------
+    private Standby? _standby; // the second instance of a large state; no snapshot is ahead of it, so the log has its next entries
+    private long _stateBytes; // the size of the state at its last snapshot, or a larger one that a digest has shown since
 
     // ---- Waiting callers --------------------------------------------------------------------------------------------
     private readonly PendingProposals _proposals = new();

@@ -3,19 +3,26 @@ using System.Buffers.Binary;
 namespace RaftOrleans.Consensus;
 
 /// <summary>The target of committed entries: the state machine, and the client sessions that let each command through once.</summary>
-internal sealed class ReplicatedState(IStateMachine machine, SafetyRules rules)
+internal sealed class ReplicatedState
 {
-    private readonly ISessionStateMachine? _sessionMachine = machine as ISessionStateMachine;
-    private readonly IFreezableStateMachine? _freezable = machine as IFreezableStateMachine;
-    private readonly ClientSessions _sessions = new(rules) { Ended = machine is ISessionStateMachine told ? told.EndSession : null };
+    private readonly SafetyRules _rules;
+    private readonly IFreezableStateMachine? _freezable;
+    private readonly ClientSessions _sessions;
 
     /// <summary>What the node may know of the sessions while another thread applies entries; otherwise null.</summary>
     private (int Sessions, TimeSpan Clock)? _beforeChanges;
 
-    public IStateMachine Machine { get; } = machine;
+    public ReplicatedState(IStateMachine machine, SafetyRules rules)
+    {
+        (Machine, _rules, _freezable) = (machine, rules, machine as IFreezableStateMachine);
+        IsBuiltIn = machine.GetType().Assembly == typeof(ReplicatedState).Assembly;
+        _sessions = new ClientSessions(rules) { Ended = machine is ISessionStateMachine ? session => ((ISessionStateMachine)Machine).EndSession(session) : null };
+    }
+
+    public IStateMachine Machine { get; private set; }
 
     /// <summary>Whether the state machine is one of this library. It does not throw, and all versions write the same snapshots.</summary>
-    public bool IsBuiltIn { get; } = machine.GetType().Assembly == typeof(ReplicatedState).Assembly;
+    public bool IsBuiltIn { get; }
 
     /// <summary>The hash of the state machine's answers since it was last cleared; null where they are not compared.</summary>
     public CopyHash? Answers { get; private set; }
@@ -108,6 +115,9 @@ internal sealed class ReplicatedState(IStateMachine machine, SafetyRules rules)
         }
     }
 
+    /// <summary>Both states must have applied the same entries, so that their sessions are equal. Neither may be freezable.</summary>
+    public void ExchangeMachines(ReplicatedState other) => (Machine, other.Machine) = (other.Machine, Machine);
+
     public void HashAnswers() => Answers = IsBuiltIn ? null : new CopyHash();
 
     public void Use(ReadState state)
@@ -140,7 +150,7 @@ internal sealed class ReplicatedState(IStateMachine machine, SafetyRules rules)
         }
     }
 
-    private ReadOnlyMemory<byte> WriteSessions() => Codec.Encode(rules.SnapshotHoldsSessions() ? _sessions : new ClientSessions(rules), SessionsCodec.Write);
+    private ReadOnlyMemory<byte> WriteSessions() => Codec.Encode(_rules.SnapshotHoldsSessions() ? _sessions : new ClientSessions(_rules), SessionsCodec.Write);
 
     private SnapshotBytes Write()
     {
@@ -179,7 +189,7 @@ internal sealed class ReplicatedState(IStateMachine machine, SafetyRules rules)
     {
         if (options.Yields && _sessions.IsFull)
         {
-            return AppliedResult.Refused($"the group has {rules.MaxSessions()} sessions, which is the maximum");
+            return AppliedResult.Refused($"the group has {_rules.MaxSessions()} sessions, which is the maximum");
         }
 
         _sessions.Open(options.NumberAt(index), options.Timeout);
@@ -200,7 +210,7 @@ internal sealed class ReplicatedState(IStateMachine machine, SafetyRules rules)
         }
 
         session.Forget(command.FirstOutstanding);
-        if (session.Answers.TryGetValue(command.Sequence, out ReadOnlyMemory<byte> answer) && rules.IsDuplicate(isAnswerKnown: true))
+        if (session.Answers.TryGetValue(command.Sequence, out ReadOnlyMemory<byte> answer) && _rules.IsDuplicate(isAnswerKnown: true))
         {
             return ClientSession.IsOmitted(answer)
                 ? AppliedResult.Forgotten("the command was applied, and its answer was too large to be kept")
@@ -212,9 +222,13 @@ internal sealed class ReplicatedState(IStateMachine machine, SafetyRules rules)
             return AppliedResult.Forgotten("the session has said that it does not wait for this answer any more, so it is not kept");
         }
 
-        answer = Noted(_sessionMachine is null
-            ? Machine.Apply(entry.Index, command.Command)
-            : _sessionMachine.Apply(entry.Index, session.Number, command.Command));
+        answer = Noted(Machine switch
+        {
+            // The bytes of a session's entry were written by a node, so no caller can change them.
+            DocumentStore documents => documents.Apply(entry.Index, command.Command, mayKeep: true),
+            ISessionStateMachine sessions => sessions.Apply(entry.Index, session.Number, command.Command),
+            _ => Machine.Apply(entry.Index, command.Command),
+        });
         _sessions.Remember(session, command.Sequence, answer);
         return AppliedResult.Of(answer);
     }
@@ -225,7 +239,7 @@ internal sealed class ReplicatedState(IStateMachine machine, SafetyRules rules)
         ClientSession common = _sessions.Common();
         Span<byte> owner = stackalloc byte[sizeof(long)];
         BinaryPrimitives.WriteInt64BigEndian(owner, id.Random);
-        if (common.Answers.TryGetValue(id.Time, out ReadOnlyMemory<byte> kept) && rules.IsDuplicate(isAnswerKnown: true))
+        if (common.Answers.TryGetValue(id.Time, out ReadOnlyMemory<byte> kept) && _rules.IsDuplicate(isAnswerKnown: true))
         {
             return ClientSession.IsOmitted(kept) ? AppliedResult.Forgotten("the answer for this id was too large to be kept")
                 : kept.Span.StartsWith(owner) ? AppliedResult.Of(kept[owner.Length..])

@@ -311,6 +311,9 @@ public class SafetyRules
     /// <summary>Whether an election gets more time while the disk is too slow to store the votes within an election timeout.</summary>
     internal virtual bool WaitsForSlowVotes() => true;
 
+    /// <summary>Whether a follower stands as soon as voters listen, if its host knows that the leader is gone.</summary>
+    internal virtual bool HurriesWithoutLeader() => true;
+
     /// <summary>
     /// Whether answering a candidate restarts the voter's own election timer: only if the vote is given (paper, section 5.2, figure 2,
     /// 'Rules for Servers'). Otherwise a candidate that cannot win would keep others from standing.

@@ -199,8 +199,6 @@ internal sealed class ClientSession(long number, TimeSpan timeout)
     /// </summary>
     private static readonly ReadOnlyMemory<byte> Omitted = (byte[])[0xFF, .. "omitted"u8];
 
-    private readonly SortedDictionary<long, ReadOnlyMemory<byte>> _answers = [];
-
     public long Number { get; } = number;
 
     public TimeSpan Timeout { get; } = timeout;
@@ -214,8 +212,7 @@ internal sealed class ClientSession(long number, TimeSpan timeout)
     /// <summary>Answers to commands with lower numbers are forgotten.</summary>
     public long FirstOutstanding { get; set; } = 1;
 
-    /// <summary>The answers by the numbers of their commands, in order.</summary>
-    public IReadOnlyDictionary<long, ReadOnlyMemory<byte>> Answers => _answers;
+    public KeptAnswers Answers { get; } = new();
 
     /// <summary>Bytes of the answers that would be smaller if they were omitted.</summary>
     public long AnswerBytes { get; private set; }
@@ -225,11 +222,10 @@ internal sealed class ClientSession(long number, TimeSpan timeout)
 
     public void Remember(long sequence, ReadOnlyMemory<byte> answer)
     {
-        AnswerBytes += SizeOf(answer) - SizeOf(_answers.GetValueOrDefault(sequence));
-        _answers[sequence] = answer;
-        if (_answers.Count > (SessionOptions.IsKeyed(Number) ? MaxKeyedAnswers : MaxAnswers))
+        AnswerBytes += SizeOf(answer) - SizeOf(Answers.Set(sequence, answer));
+        if (Answers.Count > (SessionOptions.IsKeyed(Number) ? MaxKeyedAnswers : MaxAnswers))
         {
-            Forget(_answers.First().Key + 1);
+            Forget(Answers.InOrder[0].Sequence + 1);
         }
     }
 
@@ -242,28 +238,23 @@ internal sealed class ClientSession(long number, TimeSpan timeout)
         }
 
         FirstOutstanding = before;
-        while (_answers.Count > 0 && _answers.First().Key is var first && first < before)
+        while (Answers.InOrder is [var first, ..] && first.Sequence < before)
         {
-            AnswerBytes -= SizeOf(_answers[first]);
-            _answers.Remove(first);
+            AnswerBytes -= SizeOf(first.Answer);
+            Answers.RemoveFirst();
         }
     }
 
     /// <summary>Omits the oldest answers until the others fit. The answer to the command <c>kept</c> stays and does not count.</summary>
     public void OmitAnswers(long bytes, long kept)
     {
-        long most = bytes + SizeOf(_answers.GetValueOrDefault(kept));
-        foreach (long sequence in _answers.Keys.ToArray())
+        long most = bytes + (Answers.TryGetValue(kept, out ReadOnlyMemory<byte> latest) ? SizeOf(latest) : 0);
+        for (int place = 0; place < Answers.Count && AnswerBytes > most; place++)
         {
-            if (AnswerBytes <= most)
+            (long sequence, ReadOnlyMemory<byte> answer) = Answers.InOrder[place];
+            if (sequence != kept && SizeOf(answer) > 0)
             {
-                return;
-            }
-
-            if (sequence != kept && SizeOf(_answers[sequence]) is > 0 and var size)
-            {
-                AnswerBytes -= size;
-                _answers[sequence] = Omitted;
+                AnswerBytes -= SizeOf(Answers.Set(sequence, Omitted));
             }
         }
     }

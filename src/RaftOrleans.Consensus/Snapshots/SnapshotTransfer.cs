@@ -105,6 +105,9 @@ public abstract class SnapshotWork
     /// <summary>Whether the node will write this snapshot after the work. A host that has already stored it saves time then.</summary>
     public abstract bool WillBeWritten { get; }
 
+    /// <summary>About how many bytes the work handles; 0 if that is unknown.</summary>
+    internal virtual long EstimatedBytes => Snapshot.EstimatedBytes;
+
     /// <summary>Does the work. Any thread may call it, once.</summary>
     public abstract void Run();
 }

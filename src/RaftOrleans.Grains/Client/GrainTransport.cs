@@ -12,7 +12,7 @@ internal sealed class GrainTransport(string group, IGrainFactory grains, SiloNod
     /// <summary>Told when the group turns out to exist, or null.</summary>
     public Action<GroupSpecification>? Found { get; init; }
 
-    /// <summary>Carries large calls from a silo; null in a client.</summary>
+    /// <summary>Carries calls from a silo; null in a client.</summary>
     public GroupLinks? Links { get; init; }
 
     private string Control => $"the control of group '{group}'";
@@ -20,9 +20,10 @@ internal sealed class GrainTransport(string group, IGrainFactory grains, SiloNod
     public async Task<GroupShape> DescribeAsync()
     {
         await Ready;
-        GroupSpecification found = await GrainCall.Run(grains.GetControl(group).GetSpecification, Control, CancellationToken.None) ?? throw NotFound();
+        (GroupSpecification? specification, NodePlaces places) = await GrainCall.Run(grains.GetControl(group).Describe, Control, CancellationToken.None);
+        GroupSpecification found = specification ?? throw NotFound();
         Found?.Invoke(found);
-        return new GroupShape(found.Nodes, found.Options.MaxCommandBytes);
+        return new GroupShape(places.Homes.Length, found.Options.MaxCommandBytes) { Vacant = places.Vacant };
     }
 
     public async Task<NodeReply> ProposeAsync(Route route, CommandBatch batch)
@@ -38,8 +39,8 @@ internal sealed class GrainTransport(string group, IGrainFactory grains, SiloNod
     public async Task<NodeReply> RequestAsync(Route route, LeaderRequest request, string? parent) =>
         NodeReplies.Of([await (route.Via.IsMember ? Grain(route.Via).Relay(request, route.Node) : Nearest(route.Node).Request(request, parent))]);
 
-    public async Task<NodeReply> ReadAsync(NodeId node, ReadRequest request) => NodeReplies.Of(
-        await (Links?.ReadAsync(node, Nearest(node), request) ?? Nearest(node).Read(request.Query, request.Consistency, request.MaxAge, request.MinIndex)));
+    public async Task<NodeReply> ReadAsync(NodeId node, ReadRequest request) =>
+        NodeReplies.Of(await (Links?.ReadAsync(node, Nearest(node), request) ?? Nearest(node).Read(request)));
 
     public async Task<LeaderView?> ProbeAsync(Route route) =>
         (await (route.Via.IsMember ? Grain(route.Via).Probe(route.Node) : Nearest(route.Node).Probe(NodeId.None)))?.ToView();

@@ -4,6 +4,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace RaftOrleans.Grains;
 
 /// <summary>Decides which calls of a group's client travel as <see cref="LinkCalls"/>, and finds the link to the silo of their node.</summary>
+/// <remarks>A silo with a node of the group knows the links, and uses direct ones for all calls. Another silo looks them up, and only for large calls.</remarks>
 internal sealed class GroupLinks(string group, IServiceProvider services)
 {
     /// <summary>After a large answer, so many reads use the link. The size of an answer is not known before it comes.</summary>
@@ -25,27 +26,24 @@ internal sealed class GroupLinks(string group, IServiceProvider services)
     /// <summary>Null in an Orleans client, which has no links.</summary>
     public static GroupLinks? Of(string group, IServiceProvider services) => services.GetService<LinkCalls>() is null ? null : new GroupLinks(group, services);
 
-    public Task<ProposalReplies> ProposeAsync(NodeId node, IRaftNodeGrain grain, ProposalBatch batch) =>
-        batch.Commands.Sum(static command => (long)command.Length) <= LinkEnd.DefaultUnit ? grain.Propose(batch) : ProposeLargeAsync(node, grain, batch);
-
     /// <inheritdoc cref="INodeTransport.IsSending"/>
     public bool IsSending(CommandBatch batch) => _proposals.TryGetValue(batch.Commands, out LinkCall? call) && call.IsWaiting;
 
     public async Task<ReadReply> ReadAsync(NodeId node, IRaftNodeGrain grain, ReadRequest read)
     {
         bool mayBeLarge = _linkedReadsLeft > 0 || read.Query.Length > LinkEnd.DefaultUnit;
-        ReadReply reply = mayBeLarge && await FindAsync(node, grain) is { } link
-            ? await _calls.AnswerAsync<ReadReply>(_calls.TryRead(link, GrainKeys.Of(group, node), read) ?? throw new OrleansException(LinkCalls.Full))
-            : await grain.Read(read.Query, read.Consistency, read.MaxAge, read.MinIndex);
+        ReadReply reply = await FindAsync(node, grain, mayBeLarge) is { } link
+            ? CallCodec.DecodeReadReply(await (_calls.TryRead(link, GrainKeys.Of(group, node), read) ?? throw new OrleansException(LinkCalls.Full)).Task)
+            : await grain.Read(read);
 
         // A lost update only changes how long the link is used.
         _linkedReadsLeft = reply.Result.Length > LargeAnswerBytes ? ReadsAfterLargeAnswer : Math.Max(0, _linkedReadsLeft - 1);
         return reply;
     }
 
-    private async Task<ProposalReplies> ProposeLargeAsync(NodeId node, IRaftNodeGrain grain, ProposalBatch batch)
+    public async Task<ProposalReplies> ProposeAsync(NodeId node, IRaftNodeGrain grain, ProposalBatch batch)
     {
-        if (await FindAsync(node, grain) is not { } link)
+        if (await FindAsync(node, grain, isLarge: batch.Commands.Sum(static command => (long)command.Length) > LinkEnd.DefaultUnit) is not { } link)
         {
             return await grain.Propose(batch);
         }
@@ -58,7 +56,7 @@ internal sealed class GroupLinks(string group, IServiceProvider services)
         _proposals[batch.Commands] = call;
         try
         {
-            return await _calls.AnswerAsync<ProposalReplies>(call);
+            return CallCodec.DecodeProposalReplies(await call.Task);
         }
         finally
         {
@@ -67,7 +65,7 @@ internal sealed class GroupLinks(string group, IServiceProvider services)
     }
 
     /// <returns>Null if the node is on this silo, or no link to its silo is known to work.</returns>
-    private async ValueTask<SiloLink?> FindAsync(NodeId node, IRaftNodeGrain grain)
+    private async ValueTask<SiloLink?> FindAsync(NodeId node, IRaftNodeGrain grain, bool isLarge)
     {
         if (_nodes.Find(group, node) is not null)
         {
@@ -75,7 +73,7 @@ internal sealed class GroupLinks(string group, IServiceProvider services)
         }
 
         SiloLink? link = _nodes.FindLink(group, node);
-        if (link is null)
+        if (link is null && isLarge)
         {
             if (!_lookUps.TryGetValue(node.Number, out LookUp? known) || TimeProvider.System.GetElapsedTime(known.At) > LookUpAfter)
             {
@@ -86,7 +84,8 @@ internal sealed class GroupLinks(string group, IServiceProvider services)
             link = await (known.Latest.IsCompleted ? known.Latest : known.Earlier ?? known.Latest);
         }
 
-        return link is { IsPresent: true, Traffic.TakesFrames: true } ? link : null;
+        // Without a direct connection, a grain call is as fast, and fails at once if the other process has ended.
+        return link is { IsPresent: true } && (isLarge || link.Route.IsDirect) ? link : null;
     }
 
     /// <summary>Asks Orleans, on a silo that has no node of the group.</summary>

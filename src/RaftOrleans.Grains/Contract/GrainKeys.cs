@@ -11,6 +11,8 @@ internal static class GrainKeys
     /// <summary>Whose the records of the list of groups are.</summary>
     public static GrainId RecordsOfDirectory { get; } = GrainId.Create("groupdirectory", IGroupDirectoryGrain.Key);
 
+    public static GrainId RecordsOfKeeper { get; } = GrainId.Create("keeper", IKeeperGrain.Key);
+
     /// <summary>The owner of a control's records. Some providers parse keys as numbers, and confuse <c>ab</c> and <c>AB</c>.</summary>
     public static GrainId RecordsOfControl(string group) => GrainId.Create("control", $"group/{group}");
 
@@ -48,6 +50,8 @@ internal static class GrainKeys
     public static IEventFeedGrain GetEventFeed(this IGrainFactory grains, string group) => References<IEventFeedGrain>.Get(grains, group);
 
     public static IGroupDirectoryGrain GetDirectory(this IGrainFactory grains) => References<IGroupDirectoryGrain>.Get(grains, IGroupDirectoryGrain.Key);
+
+    public static IKeeperGrain GetKeeper(this IGrainFactory grains) => References<IKeeperGrain>.Get(grains, IKeeperGrain.Key);
 
     /// <summary>Remembers the types of a grain interface. Orleans finds them by reflection for each reference, a tenth of the cost of a new group.</summary>
     private static class References<T>

@@ -35,6 +35,11 @@ internal interface IControlGrain : IGrainWithStringKey
     [Alias("GetSpecification")]
     Task<GroupSpecification?> GetSpecification();
 
+    /// <summary>The same with the numbers of its nodes.</summary>
+    [AlwaysInterleave]
+    [Alias("Describe")]
+    Task<(GroupSpecification? Group, NodePlaces Places)> Describe();
+
     /// <summary>The settings of a node, or null if there is no such node.</summary>
     [AlwaysInterleave]
     [Alias("GetConfiguration")]
@@ -77,6 +82,20 @@ internal interface IControlGrain : IGrainWithStringKey
     /// <summary>Has a node replaced that has stopped because its copy differs. Completes when the request is stored.</summary>
     [Alias("Replace")]
     Task Replace(NodeId node);
+
+    /// <summary>Begins a repair unless one is in progress, and waits some seconds for its end.</summary>
+    [AlwaysInterleave]
+    [Alias("Repair")]
+    Task<RepairOutcome> Repair(NodeRepair repair);
+
+    /// <summary>The first part of <see cref="Repair"/>. It is a call of its own because it changes the stored state.</summary>
+    /// <returns>Whether a replacement is in progress now.</returns>
+    [Alias("BeginReplacement")]
+    Task<bool> BeginReplacement(NodeRepair repair);
+
+    /// <summary>The last part; see <see cref="ReplacementStep.End"/>.</summary>
+    [Alias("EndReplacement")]
+    Task EndReplacement(Replacement replacement, NodeId retired);
 
     /// <summary>Changes the options of the nodes if the current ones are the expected ones; null expects none in particular.</summary>
     [Alias("ChangeOptions")]
@@ -122,7 +141,8 @@ internal interface IControlGrain : IGrainWithStringKey
 /// <param name="Plan">The faults of network, disks and clocks.</param>
 /// <param name="Incarnation">How often the node has lost its disk.</param>
 /// <param name="Home">The silo where it belongs; null where any will do.</param>
-/// <param name="Homes">The same of all nodes of the group, in order.</param>
+/// <param name="Places">The same of all nodes of the group.</param>
+/// <param name="Identity">See <see cref="ControlState.Identity"/>.</param>
 [GenerateSerializer]
 [Immutable]
 [Alias("RaftOrleans.NodeConfiguration")]
@@ -132,7 +152,29 @@ internal sealed record NodeConfiguration(
     [property: Id(2)] FaultPlan Plan,
     [property: Id(3)] int Incarnation,
     [property: Id(4)] string? Home,
-    [property: Id(5)] string?[]? Homes = null);
+    [property: Id(5)] NodePlaces? Places = null,
+    [property: Id(6)] long Identity = 0);
+
+/// <summary>The numbers of a group's nodes, and their silos.</summary>
+/// <param name="Homes">The home of each number from 1 to the highest; null where any silo will do.</param>
+/// <param name="Vacant">The numbers whose nodes have moved away.</param>
+[GenerateSerializer]
+[Immutable]
+[Alias("RaftOrleans.NodePlaces")]
+internal sealed record NodePlaces([property: Id(0)] string?[] Homes, [property: Id(1)] int[] Vacant);
+
+internal enum RepairOutcome
+{
+    /// <summary>The plan is out of date, or the repair is not safe now.</summary>
+    Refused,
+
+    InProgress,
+
+    Ended,
+
+    /// <summary>The new member has failed, and the old one stays.</summary>
+    Abandoned,
+}
 
 /// <summary>A user's action on a node's process. It outlives the node's activation.</summary>
 internal enum NodeCondition

@@ -12,6 +12,11 @@ internal interface IGroupDirectoryGrain : IGrainWithStringKey
     [Alias("GetGroups")]
     Task<IReadOnlyList<string>> GetGroups();
 
+    /// <summary>The groups that are neither being created nor deleted.</summary>
+    [AlwaysInterleave]
+    [Alias("GetLastingGroups")]
+    Task<IReadOnlyList<string>> GetLastingGroups();
+
     [AlwaysInterleave]
     [Alias("CountGroups")]
     Task<int> CountGroups();

@@ -67,9 +67,10 @@ internal interface IRaftNodeGrain : IGrainWithStringKey
     Task Crash();
 
     /// <summary>Starts the process of a new node, unless its activation has done so. Completes when it runs.</summary>
+    /// <param name="identity">That of a new group. A node that has outlived a control in memory would otherwise keep the earlier one.</param>
     [AlwaysInterleave]
     [Alias("Start")]
-    Task Start();
+    Task Start(long? identity = null);
 
     /// <summary>Starts the process from its disk; one that runs is ended first. Completes when it runs.</summary>
     [AlwaysInterleave]
@@ -126,7 +127,12 @@ internal interface IRaftNodeGrain : IGrainWithStringKey
     /// <summary>Activates the node, and lets it ask for the faults of the network where it has older ones. Completes when it has started.</summary>
     [AlwaysInterleave]
     [Alias("Wake")]
-    Task Wake(long planVersion);
+    Task Wake(long planVersion, NodePlaces? places = null);
+
+    /// <summary>Starts the process as the incarnation that the control has stored, unless it is at least this one. So the call may be repeated.</summary>
+    [AlwaysInterleave]
+    [Alias("Renew")]
+    Task Renew(int incarnation);
 
     /// <summary>A peer says that its process runs, and learns the same of this node.</summary>
     [AlwaysInterleave]
@@ -148,6 +154,11 @@ internal interface IRaftNodeGrain : IGrainWithStringKey
     [ResponseTimeout(LongTimeout.Text)]
     [Alias("Delete")]
     Task Delete();
+}
+
+internal static class NodeGrainExtensions
+{
+    public static Task<ReadReply> Read(this IRaftNodeGrain node, ReadRequest read) => node.Read(read.Query, read.Consistency, read.MaxAge, read.MinIndex);
 }
 
 internal enum NodeState

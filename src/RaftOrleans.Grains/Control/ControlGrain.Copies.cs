@@ -5,18 +5,23 @@ namespace RaftOrleans.Grains;
 /// <content>Replacing nodes that have stopped because their copies differ.</content>
 internal sealed partial class ControlGrain
 {
+    private static readonly TimeSpan CatchUpTimeout = TimeSpan.FromMinutes(1);
+
     private bool _isRepairing;
+
+    /// <summary>A lasting reason is logged once.</summary>
+    private string? _lastRefusal;
 
     public async Task Replace(NodeId node)
     {
         Check(node);
         State.Differing[node.Number] = node.Incarnation;
         await _state.SaveAsync();
-        RepairAsync().Ignore();
+        RepairCopiesAsync().Ignore();
     }
 
     /// <summary>Replaces one node after the other. Each wake calls it again until none is left.</summary>
-    private async Task RepairAsync()
+    private async Task RepairCopiesAsync()
     {
         if (_isRepairing)
         {
@@ -56,7 +61,7 @@ internal sealed partial class ControlGrain
             }
             else if (step == RepairStep.Replace)
             {
-                await Task.Run(() => ReplacedNode.ReplaceAsync(lab, lab.Group(_name), node, MovePatience));
+                await Task.Run(() => ReplacedNode.ReplaceAsync(lab, lab.Group(_name), node, CatchUpTimeout));
             }
 
             // After a restart the node may have stopped again already, so the next wake decides.

@@ -23,18 +23,22 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
     private readonly FileDisks? _disks;
     private readonly SiloControls _controls;
     private readonly SiloNodes _nodes;
+    private readonly SiloHosts _hosts;
     private readonly ILogger _logger;
     private readonly string _name;
     private readonly Dictionary<NodeId, NodeStatus> _lastKnown = [];
     private Task<bool> _waking = Task.FromResult(true);
     private NodeClock _clock = null!;
     private List<NodeId> _members = [];
+    private bool _isCreating;
+    private bool _hasLeft;
 
     public ControlGrain(IServiceProvider services, IOptions<RaftGrainsOptions> options, StepTraces traces, ILogger<ControlGrain> logger)
     {
         _disks = services.GetService<FileDisks>();
         _controls = services.GetRequiredService<SiloControls>();
         _nodes = services.GetRequiredService<SiloNodes>();
+        _hosts = services.GetRequiredService<SiloHosts>();
         _logger = new GuardedLogger(logger);
         _options = options.Value;
         _traces = traces;
@@ -51,8 +55,6 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
     private ControlState State => _state.Value;
 
     private bool Exists => State is { Group: not null, IsDeleting: false };
-
-    private string?[] Homes => [.. _members.Select(node => HasHomes ? State.Homes.GetValueOrDefault(node.Number) : null)];
 
     private FaultPlan Plan => new(State.PlanVersion, [.. State.Links], [.. State.Faults.Values]);
 
@@ -71,6 +73,7 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
         }
 
         ListMembers();
+        ContinueEarlierMove();
         _controls.Add(_name, this);
         _waking = WakeNodesAsync();
     }
@@ -78,6 +81,7 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
     public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken)
     {
         _controls.Remove(_name, this);
+        _hasLeft = true;
         return Task.CompletedTask;
     }
 
@@ -88,7 +92,10 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
             throw new LabException(LabFailure.Conflict, $"there is a group '{_name}' already");
         }
 
-        State.Group = specification;
+        _isCreating = true;
+        await _hosts.RefreshAsync();
+        _isCreating = false;
+        (State.Group, State.Identity) = (specification, Random.Shared.NextInt64(1, long.MaxValue));
         GiveHomes();
         await _state.SaveAsync();
         ListMembers();
@@ -98,7 +105,8 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
             await ReportAsync();
         }
 
-        await Task.WhenAll(_members.Select(node => AskAsync(node, grain => grain.Start())));
+        // An early caller may have activated a node, which then has learned that its group does not exist, or is on the wrong silo.
+        await Task.WhenAll(_members.Select(node => AskAsync(node, grain => GrainCall.InsistAsync(() => grain.Start(State.Identity), isRepeatable: true))));
     }
 
     public async Task Delete()
@@ -113,6 +121,7 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
 
         // All that ever existed, because an earlier deletion may have been interrupted and has left this activation without members.
         await Task.WhenAll(AllNodes().Select(node => AskAsync(node, grain => grain.Delete(), LongTimeout.Time)));
+        await SweepAsync();
         await ReportAsync(LabEvents.Group(_clock.Now, EventFeedGrain.Deleted, "the group is gone"));
         await GrainFactory.GetEventFeed(_name).Close();
         await _state.ClearAsync();
@@ -124,22 +133,13 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
     {
         // The call that activates the control finds it at work.
         bool haveAnswered = await (_waking.IsCompleted ? WakeNodesAsync() : _waking);
-        if (Exists && State.Differing.Count > 0)
+        if (Exists && (State.Replacement is not null || State.Differing.Count > 0))
         {
-            RepairAsync().Ignore();
+            (State.Replacement is null ? RepairCopiesAsync() : ContinueReplacementAsync()).Ignore();
             return false;
         }
 
-        if (HasHomes)
-        {
-            SettleAsync().Ignore();
-        }
-        else
-        {
-            await SpreadAsync();
-        }
-
-        return haveAnswered && IsSettled(ActiveSilos());
+        return await (HasHomes ? SweepAsync() : SpreadAsync()) && haveAnswered;
     }
 
     public async Task StayAwake()
@@ -157,12 +157,14 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
         return Task.FromResult(Exists && _members.Count > 0 ? State.Group! with { Nodes = _members.Count } : null);
     }
 
+    public async Task<(GroupSpecification? Group, NodePlaces Places)> Describe() => (await GetSpecification(), Places);
+
     public async Task<NodeConfiguration?> GetConfiguration(NodeId node)
     {
         LeaveUnlessNeeded();
         string? home = HasHomes ? await FindHomeAsync(node.Number, ActiveSilos()) : null;
         return Exists && _members.Contains(node.WithoutIncarnation())
-            ? new NodeConfiguration(State.Group!, ConditionOf(node), Plan, State.Incarnations.GetValueOrDefault(node.Number), home, Homes)
+            ? new NodeConfiguration(State.Group!, ConditionOf(node), Plan, State.Incarnations.GetValueOrDefault(node.Number), home, Places, State.Identity)
             : null;
     }
 
@@ -200,11 +202,12 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
     public async Task<NodeId> AddNode()
     {
         CheckExists();
-        if (_members.Count >= GroupSpecification.MaxNodes)
+        if (HighestNumber >= GroupSpecification.MaxNodes)
         {
             throw new LabException(LabFailure.Conflict, $"a group may have {GroupSpecification.MaxNodes} nodes");
         }
 
+        await _hosts.RefreshAsync();
         State.AddedNodes++;
         GiveHomes();
         await _state.SaveAsync();
@@ -218,6 +221,8 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
     public async Task<NodeId> Wipe(NodeId node)
     {
         Check(node);
+        await _hosts.RefreshAsync();
+        GiveWayTo(node);
         State.Conditions[node.Number] = NodeCondition.Crashed;
         State.Incarnations[node.Number] = State.Incarnations.GetValueOrDefault(node.Number) + 1;
         bool isMoved = HasHomes && GiveBetterHome(node.Number);
@@ -272,7 +277,7 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
         await AskAsync(node, command);
     }
 
-    private Task<bool> WakeNodesAsync() => TellNodesAsync(grain => grain.Wake(State.PlanVersion));
+    private Task<bool> WakeNodesAsync() => TellNodesAsync(grain => grain.Wake(State.PlanVersion, HasHomes ? Places : null));
 
     /// <summary>Calls all nodes whose silos are there.</summary>
     /// <returns>Whether these have answered.</returns>
@@ -314,7 +319,9 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
         {
             NodeStatus status = await (await ReachAsync(node)).GetStatus().WaitAsync(_options.StatusTimeout);
             _lastKnown[node] = status;
-            return WithFaults(status);
+
+            // A node that waits to be placed again answers from the silo that it is leaving.
+            return WithFaults(status.Health == NodeHealth.Unreachable ? status with { Silo = State.Homes.GetValueOrDefault(node.Number, status.Silo!) } : status);
         }
         catch (Exception error) when (error is TimeoutException or OrleansException or LabException)
         {
@@ -330,12 +337,12 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
 
     private void ListMembers() => _members = Exists ? AllNodes() : [];
 
-    private List<NodeId> AllNodes() => [.. Enumerable.Range(1, State.Group!.Nodes + State.AddedNodes).Select(NodeId.Of)];
+    private List<NodeId> AllNodes() => [.. Enumerable.Range(1, HighestNumber).Except(State.Vacant).Select(NodeId.Of)];
 
     /// <summary>Callers can ask for a group of any name, and a grain with KeepAlive would stay for ever.</summary>
     private void LeaveUnlessNeeded()
     {
-        if (State.Group is null)
+        if (State.Group is null && !_isCreating)
         {
             Leave();
         }
@@ -345,6 +352,7 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
     private void Leave()
     {
         _controls.Remove(_name, this);
+        _hasLeft = true;
         DeactivateOnIdle();
     }
 

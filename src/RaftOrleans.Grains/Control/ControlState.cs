@@ -4,6 +4,9 @@ internal sealed class ControlState
 {
     public GroupSpecification? Group { get; set; }
 
+    /// <summary>A random number that tells the group from an earlier one with its name; 0 if an earlier version has created it.</summary>
+    public long Identity { get; set; }
+
     public int AddedNodes { get; set; }
 
     /// <summary>How often nodes have lost their disks, by the number of the node; 0 where one is not named.</summary>
@@ -12,8 +15,17 @@ internal sealed class ControlState
     /// <summary>Names of the silos where nodes are at home, by the number of the node; empty where nodes are spread.</summary>
     public SortedDictionary<int, string> Homes { get; set; } = [];
 
-    /// <summary>Numbers of the nodes that got another home, where they begin as new members.</summary>
+    /// <summary>Stored by earlier versions in place of <see cref="Replacement"/>: the numbers of the nodes that got another home.</summary>
     public SortedSet<int> Moved { get; set; } = [];
+
+    /// <summary>The numbers whose nodes have moved away. The next move uses one of them again, with its next incarnation.</summary>
+    public SortedSet<int> Vacant { get; set; } = [];
+
+    /// <summary>The replacement in progress, or null.</summary>
+    public Replacement? Replacement { get; set; }
+
+    /// <summary>Former members whose disks may still be on their silos.</summary>
+    public List<FormerMember> Leftovers { get; set; } = [];
 
     /// <summary>The incarnations that have stopped because their copies differ and are being replaced, by the number of the node.</summary>
     public SortedDictionary<int, int> Differing { get; set; } = [];
@@ -32,6 +44,8 @@ internal sealed class ControlState
     /// <summary>Every directed link that is cut or has faults.</summary>
     public List<LinkStatus> Links { get; set; } = [];
 }
+
+internal sealed record FormerMember(NodeId Node, string Silo);
 
 /// <summary>The links of a group that are not well, and what a person can do to links.</summary>
 internal sealed class LinkTable(IReadOnlyList<NodeId> members, IEnumerable<LinkStatus> links)

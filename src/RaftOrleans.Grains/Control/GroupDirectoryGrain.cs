@@ -40,6 +40,8 @@ internal sealed class GroupDirectoryGrain : Grain, IGroupDirectoryGrain
 
     public Task<IReadOnlyList<string>> GetGroups() => Task.FromResult<IReadOnlyList<string>>([.. _names.All]);
 
+    public Task<IReadOnlyList<string>> GetLastingGroups() => Task.FromResult<IReadOnlyList<string>>([.. _names.All.Where(name => !_changing.ContainsKey(name))]);
+
     public Task<int> CountGroups() => Task.FromResult(_names.All.Count);
 
     public async Task<IReadOnlyList<LeaderCount>> CountLeaders()
@@ -55,14 +57,11 @@ internal sealed class GroupDirectoryGrain : Grain, IGroupDirectoryGrain
         return ChangeAsync(specification.Name, async control =>
         {
             bool isListed = _names.All.Contains(specification.Name);
-            if (isListed && await control.GetSpecification() is not null)
-            {
-                throw new LabException(LabFailure.Conflict, $"there is a group '{specification.Name}' already");
-            }
 
-            // The name first: a group that is not listed could not be deleted. One that is listed and not there was not made to its end.
+            // The name first: a group that is not listed could not be deleted. One that is listed may not have been made to its end, so its control
+            // decides whether it exists.
             await (isListed ? _names.WhenSavedAsync() : _names.AddAsync(specification.Name));
-            await control.Create(specification);
+            await GrainCall.InsistAsync(() => control.Create(specification));
         });
     }
 
@@ -70,7 +69,7 @@ internal sealed class GroupDirectoryGrain : Grain, IGroupDirectoryGrain
     {
         try
         {
-            await control.Delete();
+            await GrainCall.InsistAsync(control.Delete);
         }
         catch (LabException error) when (error.Reason == LabFailure.NotFound && _names.All.Contains(group))
         {

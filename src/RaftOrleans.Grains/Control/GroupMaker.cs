@@ -10,32 +10,36 @@ internal sealed partial class GroupMaker(
     IRaftGroups groups,
     ISiloStatusOracle silos,
     IEnumerable<GroupSpecification> specifications,
+    GroupFit fit,
     IOptions<RaftGrainsOptions> options,
     ILogger<GroupMaker> logger)
     : SiloWorker
 {
+    /// <summary>A creation mostly waits for disks, and the silo is not ready until it has found all its groups.</summary>
+    private const int AtOnce = 16;
+
     private static readonly TimeSpan Period = TimeSpan.FromMilliseconds(200);
 
     private readonly ConcurrentDictionary<string, TaskCompletionSource> _made = new(StringComparer.Ordinal);
     private readonly ILogger _logger = new GuardedLogger(logger);
-    private List<GroupSpecification>? _failed;
+    private readonly ConcurrentQueue<GroupSpecification> _failed = new();
 
     /// <summary>Completes when the group is there.</summary>
     public Task WhenMade(string group) => MadeOf(group).Task;
 
     protected override async Task RunAsync(CancellationToken stop)
     {
-        for (List<GroupSpecification>? open = [.. specifications]; open is not null && !stop.IsCancellationRequested; (open, _failed) = (_failed, null))
+        for (GroupSpecification[] open = [.. specifications]; open.Length > 0 && !stop.IsCancellationRequested; open = [.. _failed])
         {
-            foreach (GroupSpecification group in open)
+            _failed.Clear();
+            await Parallel.ForEachAsync(open, new ParallelOptions { MaxDegreeOfParallelism = AtOnce }, async (group, _) =>
             {
                 while (!stop.IsCancellationRequested && !await TryMakeAsync(group, stop))
                 {
                     await DelayAsync(Period, stop);
                 }
-            }
-
-            await DelayAsync(_failed is null ? TimeSpan.Zero : options.Value.WakeInterval, stop);
+            });
+            await DelayAsync(_failed.IsEmpty ? TimeSpan.Zero : options.Value.WakeInterval, stop);
         }
     }
 
@@ -45,7 +49,7 @@ internal sealed partial class GroupMaker(
         {
             if (!await ExistsAsync(group.Name, stop))
             {
-                if (silos.GetApproximateSiloStatuses(onlyActive: true).Count < options.Value.Silos)
+                if (silos.GetApproximateSiloStatuses(onlyActive: true).Count < options.Value.Silos || !await fit.MayCreateAsync(group.Name, stop))
                 {
                     return false;
                 }
@@ -71,7 +75,7 @@ internal sealed partial class GroupMaker(
         {
             // The application's factory of the state machine has failed. The other groups must not wait for this one.
             LogInvalid(group.Name, failure.Message);
-            (_failed ??= []).Add(group);
+            _failed.Enqueue(group);
             return true;
         }
     }

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Grains;
 
 /// <summary>The documents of a Raft group, for code that also works with documents in files or in memory.</summary>
-internal sealed class GroupDocuments(GroupClient client) : DocumentClient(client), IDocuments
+internal sealed class GroupDocuments(GroupClient client, long? quota = null) : DocumentClient(client, quota), IDocuments
 {
     public Task<DocumentVersion> ReadAsync(string name) => ReadAsync(name, default);
 

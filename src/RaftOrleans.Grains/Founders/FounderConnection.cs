@@ -200,4 +200,7 @@ internal enum FrameKind : byte
 
     /// <summary>A <see cref="FounderAnswer"/>.</summary>
     Answer,
+
+    /// <summary>A <see cref="SeatTable"/>. A founder sends it to each new connection, and to all when it changes.</summary>
+    Seats,
 }

@@ -1,17 +1,17 @@
 namespace RaftOrleans.Grains;
 
 /// <summary>The founding group as an <see cref="IRaftGroup"/>, for the health check and for the hand-over of its leadership.</summary>
-internal sealed class FounderGroup(IReadOnlyList<IFounder> founders, FoundingMembers members) : IClientGroup
+internal sealed class FounderGroup(FounderLinks founders, FoundingMembers members) : GroupCalls(DefaultWithin), IClientGroup
 {
     /// <summary>No group that users make can have this name.</summary>
-    public const string GroupName = "@founders";
+    public const string GroupName = ClusterView.Founders;
 
     private static readonly TimeSpan DefaultWithin = TimeSpan.FromSeconds(2);
 
     public string Name => GroupName;
 
     /// <summary>A call whose time is up throws an <see cref="IOException"/>, as other <see cref="IDocuments"/> do.</summary>
-    public GroupClient Client { get; } = NewClient(
+    public override GroupClient Client { get; } = NewClient(
         founders, members, new ClientOptions { Timeout = members.Patience, Late = static message => new IOException(message) });
 
     public GroupClient NewClient(ClientOptions options) => NewClient(founders, members, options);
@@ -19,24 +19,6 @@ internal sealed class FounderGroup(IReadOnlyList<IFounder> founders, FoundingMem
     public Task<string> GetStateMachineAsync(CancellationToken cancellation = default) => Task.FromResult(StateMachineRegistry.Documents);
 
     public Task<GroupStatus> GetStatusAsync(CancellationToken cancellation = default) => Client.GetStatusAsync(cancellation);
-
-    public Task<ProposalAnswer> ProposeAsync(
-        ReadOnlyMemory<byte> command, NodeId? via = null, TimeSpan? within = null, CancellationToken cancellation = default) =>
-        Client.ProposeAsync(command, via, within ?? DefaultWithin, cancellation);
-
-    public Task<ProposalAnswer> RequestAsync(
-        LeaderRequest request, NodeId? via = null, TimeSpan? within = null, CancellationToken cancellation = default) =>
-        Client.RequestAsync(request, via, within ?? DefaultWithin, cancellation);
-
-    public Task<ReadAnswer> ReadAsync(
-        ReadOnlyMemory<byte> query,
-        ReadConsistency consistency = ReadConsistency.Linearizable,
-        NodeId? via = null,
-        TimeSpan? within = null,
-        CancellationToken cancellation = default) => ReadAsync(new ReadRequest(query, consistency), via, within, cancellation);
-
-    public Task<ReadAnswer> ReadAsync(ReadRequest request, NodeId? via = null, TimeSpan? within = null, CancellationToken cancellation = default) =>
-        Client.ReadAsync(request, via, within ?? DefaultWithin, cancellation);
 
     public Task TakeSnapshotAsync(NodeId node, CancellationToken cancellation = default) => throw Unsupported();
 
@@ -55,6 +37,12 @@ internal sealed class FounderGroup(IReadOnlyList<IFounder> founders, FoundingMem
 
     private static LabException Unsupported() => new(LabFailure.Unsupported, "the founding silos look after their group themselves");
 
-    private static GroupClient NewClient(IReadOnlyList<IFounder> founders, FoundingMembers members, ClientOptions options) =>
-        new(GroupName, new FounderTransport(founders, members), ClientRuntime.Of(TimeProvider.System), options);
+    private static GroupClient NewClient(FounderLinks founders, FoundingMembers members, ClientOptions options)
+    {
+        GroupClient client = new(GroupName, new FounderTransport(founders, members), ClientRuntime.Of(TimeProvider.System), options with { IsTraced = false });
+
+        // The settings may list fewer founders than the table has. A connection that ends makes up for a description that came too early.
+        founders.Changed += (_, _) => client.Forget();
+        return client;
+    }
 }

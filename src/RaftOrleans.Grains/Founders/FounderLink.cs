@@ -7,7 +7,7 @@ namespace RaftOrleans.Grains;
 /// The way from this process to a founder on another machine. The connection is made when it is needed, and after a failure again when a
 /// pause is over, which grows.
 /// </summary>
-internal sealed class FounderLink(FoundingMembers members, int number, CancellationToken stop) : IFounder
+internal sealed class FounderLink(FoundingMembers members, FounderAddress address, SeatDirectory seats, CancellationToken stop) : IFounder
 {
     private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan LongestPause = TimeSpan.FromSeconds(2);
@@ -17,10 +17,15 @@ internal sealed class FounderLink(FoundingMembers members, int number, Cancellat
     private TimeSpan _pause = FirstPause;
     private long _failedAt;
 
-    public FounderAddress Address { get; } = members.Addresses[number - 1];
+    public FounderAddress Address => address;
 
     /// <summary>Why the last attempt to connect has failed; null if it has not.</summary>
     public string? Problem { get; private set; }
+
+    public bool IsConnected => _connection is { IsCompletedSuccessfully: true, Result.Ended.IsCompleted: false };
+
+    /// <summary>Told when a connection has begun or ended.</summary>
+    public Action? Changed { get; set; }
 
     /// <summary>Sends messages to the founder's node. Without a connection they are lost, as on any network.</summary>
     /// <param name="group">See <see cref="FoundingRecord.Group"/>.</param>
@@ -55,11 +60,19 @@ internal sealed class FounderLink(FoundingMembers members, int number, Cancellat
             {
                 // Not on the turns of the node that sends.
                 _connection = Task.Run(ConnectAsync, CancellationToken.None);
-                _connection.Ignore();
+                TellChangesAsync(_connection).Ignore();
             }
 
             return _connection!;
         }
+    }
+
+    private async Task TellChangesAsync(Task<FounderConnection> connecting)
+    {
+        FounderConnection connection = await connecting;
+        Changed?.Invoke();
+        await connection.Ended;
+        Changed?.Invoke();
     }
 
     private async Task<FounderConnection> ConnectAsync()
@@ -74,7 +87,7 @@ internal sealed class FounderLink(FoundingMembers members, int number, Cancellat
             await client.ConnectAsync(found.Length > 0 ? found : throw new IOException("its name does not resolve"), Address.Port, limit.Token);
             QuickRetransmission.ApplyTo(client.Client);
             Stream stream = await members.Secret.ConnectAsync(client.GetStream(), limit.Token);
-            connection = new FounderConnection(stream, static (_, _) => throw new InvalidDataException("a listener asks nothing"), stop);
+            connection = new FounderConnection(stream, OnReceived, stop);
             if (Address.IsName)
             {
                 await RequireFounderAsync(connection, limit.Token);
@@ -94,11 +107,20 @@ internal sealed class FounderLink(FoundingMembers members, int number, Cancellat
         }
     }
 
+    private void OnReceived(FounderConnection connection, Frame frame) => seats.Learn(frame.Kind == FrameKind.Seats
+        ? FounderQuestion.Read<SeatTable>(frame.Bytes)
+        : throw new InvalidDataException("a listener asks nothing"));
+
     /// <summary>Another founder may have got the old address of a name. The connection to it would last after the name is corrected.</summary>
     private async Task RequireFounderAsync(FounderConnection connection, CancellationToken cancellation)
     {
         ReadOnlyMemory<byte> answer = await connection.AskAsync(FounderQuestion.ToBytes<FounderQuestion>(new StatusQuestion()), cancellation);
-        if (FounderQuestion.Read<FounderAnswer>(answer).Status!.Id.Number is var other && other != number)
+        int other = FounderQuestion.Read<FounderAnswer>(answer).Status!.Id.Number;
+
+        // The founder's table has arrived before its answer. A name that has no seat is only asked for the table.
+        IReadOnlyList<string?> addresses = seats.Addresses;
+        int number = addresses.ToList().IndexOf(Address.ToString()) + 1;
+        if (number > 0 && addresses.ElementAtOrDefault(other - 1) != Address.ToString())
         {
             throw new IOException($"its name resolves to founding silo number {other}, not {number}");
         }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Security;
 using System.Net.Sockets;
@@ -7,14 +8,16 @@ using Microsoft.Extensions.Logging;
 namespace RaftOrleans.Grains;
 
 /// <summary>Where a founder hears other founders, silos and clients.</summary>
-internal sealed partial class FounderListener(FoundingMembers members, Action<FounderConnection, Frame> received, ILogger logger)
+internal sealed partial class FounderListener(
+    FoundingMembers members, FounderAddress address, SeatDirectory seats, Action<FounderConnection, Frame> received, ILogger logger)
 {
     private const int MaxConnections = 10_000;
 
     /// <summary>Most connections at a time that have not proved yet to know the secret.</summary>
     private const int MaxStrangers = 100;
 
-    private readonly FounderAddress _address = members.Addresses[members.Self - 1];
+    private readonly FounderAddress _address = address;
+    private readonly ConcurrentDictionary<FounderConnection, bool> _admitted = new();
     private readonly ILogger _logger = logger;
     private readonly SslStreamCertificateContext _certificate = SharedSecret.NewCertificate();
     private int _connections;
@@ -68,6 +71,23 @@ internal sealed partial class FounderListener(FoundingMembers members, Action<Fo
         return AcceptAsync(listener, stop);
     }
 
+    /// <summary>Sends the table of seats to all callers. They may have no time to ask before the last founder that they know stops.</summary>
+    public void TellSeats()
+    {
+        foreach (FounderConnection connection in _admitted.Keys)
+        {
+            TellSeats(connection);
+        }
+    }
+
+    private void TellSeats(FounderConnection connection)
+    {
+        if (seats.Table is { IsEmpty: false } table)
+        {
+            connection.Send(FrameKind.Seats, FounderQuestion.ToBytes(table));
+        }
+    }
+
     private async Task AcceptAsync(TcpListener listener, CancellationToken stop)
     {
         using (listener)
@@ -99,7 +119,10 @@ internal sealed partial class FounderListener(FoundingMembers members, Action<Fo
             if (isAdmitted && await AdmitAsync(socket, stop) is { } stream)
             {
                 using FounderConnection connection = new(stream, received, stop);
+                _admitted[connection] = true;
+                TellSeats(connection);
                 await connection.Ended;
+                _admitted.TryRemove(connection, out _);
             }
         }
         finally

@@ -15,10 +15,11 @@ internal sealed partial class FounderNode(
     private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(1);
 
     private readonly ILogger _logger = logger;
-    private readonly NodeTurns _turns = new(error => LogFailed(logger, NodeId.Of(members.Self), error));
+    private readonly NodeTurns _turns = new(error => LogTurnFailed(logger, error));
     private readonly NodeClock _clock = new(TimeProvider.System);
     private NodeEnvironment? _environment;
     private NodeProcess? _process;
+    private ServerPresence[]? _peers;
     private Exception? _failure;
     private Task _storageIdle = Task.CompletedTask;
 
@@ -50,7 +51,10 @@ internal sealed partial class FounderNode(
             new NodeNetwork(id.WithoutIncarnation(), linkTo, seed),
             new NodeDisk(_clock),
             this,
-            new StepTrace());
+            new StepTrace())
+        {
+            ChecksMemory = true,
+        };
         await StartProcessAsync();
     }
 
@@ -62,10 +66,34 @@ internal sealed partial class FounderNode(
         await _storageIdle;
     }
 
+    /// <summary>Ends the node, and deletes its disk.</summary>
+    public async Task RemoveAsync(NodeId id)
+    {
+        await StopAsync();
+        await DiskOf(FounderGroup.GroupName, id).ClearAsync();
+    }
+
     public void Receive(Message[] messages) => _turns.Post(_ => _process?.Receive(messages), null);
+
+    /// <summary>Lets the group sleep while its founders are connected. See <see cref="RaftNode.Watch"/>.</summary>
+    public void WatchPeers(Func<ServerPresence[]> look) => _turns.Post(
+        _ =>
+        {
+            _peers = look();
+            _process?.WatchPeers(_peers);
+        },
+        null);
 
     public Task<FounderAnswer> AskAsync(FounderQuestion question, CancellationToken cancellation) =>
         AnswerInTurnAsync(question, cancellation).WaitAsync(cancellation);
+
+    /// <param name="seats">It knows the silo of a member that has just taken a seat, which the keeper may not have noted yet.</param>
+    public async Task<NodeReport?> ReportAsync(SeatTable seats)
+    {
+        await _turns;
+        return _environment is null ? null : NodeReport.Of(
+            FounderGroup.GroupName, Status(), peer => seats.Find(peer.Number) is { } seat && seat.Incarnation == peer.Incarnation ? seat.Silo : null);
+    }
 
     void INodeReporter.Report(List<TraceEvent> trace, TimeSpan now)
     {
@@ -103,12 +131,13 @@ internal sealed partial class FounderNode(
         _ => throw new NotSupportedException($"a node has no answer to {question.GetType().Name}"),
     };
 
-    private Task StartProcessAsync()
+    private async Task StartProcessAsync()
     {
         NodeEnvironment environment = _environment!;
         _failure = null;
         _process = new NodeProcess(environment, DiskOf(FounderGroup.GroupName, environment.Id), OnFailed);
-        return _process.StartAsync(_storageIdle);
+        await _process.StartAsync(_storageIdle);
+        _process?.WatchPeers(_peers);
     }
 
     private INodeStorage DiskOf(string group, NodeId node) =>
@@ -179,11 +208,11 @@ internal sealed partial class FounderNode(
     {
         NodeStatus status = new()
         {
-            Id = _environment?.Id ?? NodeId.Of(members.Self),
+            Id = _environment?.Id ?? new NodeId(members.Self),
             Health = _process?.Core is null ? NodeHealth.Crashed : NodeHealth.Running,
             LastSeen = _clock.Now,
             Failure = _failure?.Message,
-            Stop = _failure is null ? NodeStop.None : NodeStatuses.StopOf(_failure),
+            Stop = _failure is null ? NodeStop.None : _failure is StorageDamagedException { IsNewerFormat: false } ? NodeStop.DiskLost : NodeStatuses.StopOf(_failure),
         };
         return _process is { Core: { } core } process ? status.With(core, process.ElectionTime) with { SyncTime = process.SyncTime } : status;
     }
@@ -193,6 +222,9 @@ internal sealed partial class FounderNode(
 
     [LoggerMessage(Level = LogLevel.Error, Message = "The node of the founding silo {Node} has failed")]
     private static partial void LogFailed(ILogger logger, NodeId node, Exception error);
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "The node of this founding silo has failed")]
+    private static partial void LogTurnFailed(ILogger logger, Exception error);
 
     /// <summary>A disk that keeps nothing.</summary>
     private sealed class ForgetfulDisk : INodeStorage

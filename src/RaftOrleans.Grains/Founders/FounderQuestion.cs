@@ -19,6 +19,7 @@ internal interface IFounder
 [JsonDerivedType(typeof(LeaderQuestion), "leader")]
 [JsonDerivedType(typeof(ReadQuestion), "read")]
 [JsonDerivedType(typeof(StatusQuestion), "status")]
+[JsonDerivedType(typeof(SeatsQuestion), "seats")]
 internal abstract record FounderQuestion
 {
     /// <remarks>The records are rare in messages and often grow a field, so they are JSON.</remarks>
@@ -37,6 +38,9 @@ internal abstract record FounderQuestion
 /// <summary>Asks a founder who it is, and tells it who asks. See <see cref="Founding"/>.</summary>
 internal sealed record WhoQuestion(FounderIdentity Asker) : FounderQuestion;
 
+/// <summary>Asks a founder for its table of seats. See <see cref="SeatDirectory"/>.</summary>
+internal sealed record SeatsQuestion(SeatTable Told) : FounderQuestion;
+
 /// <summary>Proposes commands; see <see cref="CommandBatch"/>.</summary>
 internal sealed record CommandsQuestion(ReadOnlyMemory<byte>[] Commands, CommandHeader[]? Headers) : FounderQuestion;
 
@@ -54,6 +58,8 @@ internal sealed record StatusQuestion : FounderQuestion;
 internal sealed record FounderAnswer
 {
     public FounderIdentity? Who { get; init; }
+
+    public SeatTable? Seats { get; init; }
 
     public ProposalReply[]? Proposals { get; init; }
 

@@ -1,14 +1,14 @@
 namespace RaftOrleans.Grains;
 
 /// <summary>Reaches the nodes of the founding group over the founders' own connections. Founders pass no calls on.</summary>
-internal sealed class FounderTransport(IReadOnlyList<IFounder> founders, FoundingMembers members) : INodeTransport
+internal sealed class FounderTransport(FounderLinks founders, FoundingMembers members) : INodeTransport
 {
     private static readonly TimeSpan StatusWithin = TimeSpan.FromSeconds(1);
 
     /// <summary>A connection remembers each question until it is answered or given up.</summary>
     private static readonly TimeSpan GiveUpAfter = TimeSpan.FromSeconds(30);
 
-    public Task<GroupShape> DescribeAsync() => Task.FromResult(new GroupShape(founders.Count, members.Options.MaxCommandBytes));
+    public Task<GroupShape> DescribeAsync() => Task.FromResult(new GroupShape(founders.BySeat.Count, members.Options.MaxCommandBytes));
 
     public async Task<NodeReply> ProposeAsync(Route route, CommandBatch batch) =>
         ReplyOf(await AskAsync(route.Node, new CommandsQuestion(batch.Commands, batch.Headers), GiveUpAfter));
@@ -25,7 +25,11 @@ internal sealed class FounderTransport(IReadOnlyList<IFounder> founders, Foundin
 
     public async Task<GroupStatus> GetStatusAsync(CancellationToken cancellationToken)
     {
-        NodeStatus[] nodes = await Task.WhenAll(Enumerable.Range(1, founders.Count).Select(number => StatusOfAsync(NodeId.Of(number)))).WaitAsync(cancellationToken);
+        IEnumerable<Task<NodeStatus>> answers =
+            from seat in founders.BySeat.Index()
+            where seat.Item is not null
+            select StatusOfAsync(NodeId.Of(seat.Index + 1), seat.Item.Address);
+        NodeStatus[] nodes = await Task.WhenAll(answers).WaitAsync(cancellationToken);
 
         // Of a founder that does not answer, the others know which incarnation it is.
         NodeId[] known = [.. GroupMembers.Of(nodes).All];
@@ -41,7 +45,7 @@ internal sealed class FounderTransport(IReadOnlyList<IFounder> founders, Foundin
     private static NodeReply ReplyOf(FounderAnswer? answer) =>
         answer is null ? NodeReply.Of(NodeReach.Down) : answer.Read is { } read ? NodeReplies.Of(read) : NodeReplies.Of(answer.Proposals!);
 
-    private async Task<NodeStatus> StatusOfAsync(NodeId founder)
+    private async Task<NodeStatus> StatusOfAsync(NodeId founder, FounderAddress address)
     {
         NodeStatus? status = null;
         try
@@ -53,7 +57,9 @@ internal sealed class FounderTransport(IReadOnlyList<IFounder> founders, Foundin
             // It counts as unreachable.
         }
 
-        return (status ?? new NodeStatus { Id = founder, Health = NodeHealth.Unreachable }) with { Silo = members.Addresses[founder.Number - 1].ToString() };
+        // The silo at an old address may have another seat by now.
+        status = status?.Id.Number == founder.Number ? status : new NodeStatus { Id = founder, Health = NodeHealth.Unreachable };
+        return status with { Silo = address.ToString() };
     }
 
     /// <returns>Null if the founder has certainly not received the question.</returns>
@@ -62,8 +68,8 @@ internal sealed class FounderTransport(IReadOnlyList<IFounder> founders, Foundin
         using CancellationTokenSource limit = new(within);
         try
         {
-            // The leader may be a founder that was added after these settings were written.
-            return founder.Number > founders.Count ? null : await founders[founder.Number - 1].AskAsync(question, limit.Token);
+            founders.Start();
+            return founders.ToSeat(founder.Number) is { } seat ? await seat.AskAsync(question, limit.Token) : null;
         }
         catch (FounderAwayException)
         {

@@ -8,31 +8,26 @@ internal sealed partial class FoundingGroup : IAsyncDisposable
     private static readonly TimeSpan HandOverWithin = TimeSpan.FromSeconds(1);
 
     private readonly FoundingMembers _members;
-    private readonly WriteAheadLog? _log;
+    private readonly FounderFiles _files;
     private readonly ILogger _logger;
     private readonly CancellationTokenSource _stop = new();
-    private readonly FounderLink[] _links;
-    private readonly IFounder[] _founders;
+    private readonly FounderLinks _links;
     private readonly StartingDocuments _starting;
-    private volatile LocalFounder? _founder;
+    private readonly LocalFounder _founder;
     private Task _watching = Task.CompletedTask;
 
-    /// <param name="log">Holds the disk of a founder. A single founder needs none.</param>
+    /// <param name="log">Holds the disk of a founder, and the table of seats. A client and a single founder need none.</param>
     /// <exception cref="OrleansConfigurationException">A founder has no files.</exception>
     public FoundingGroup(FoundingMembers members, WriteAheadLog? log, ILogger<FoundingGroup> logger)
     {
-        (_members, _log, _logger) = (members, log, new GuardedLogger(logger));
+        (_members, _files, _logger) = (members, new FounderFiles(log), new GuardedLogger(logger));
         Progress = new StartProgress(_logger, TimeProvider.System);
-        _links = [.. Enumerable.Range(1, members.Addresses.Count).Select(number => new FounderLink(members, number, _stop.Token))];
-        _founders = [.. _links];
-        Group = new FounderGroup(_founders, members);
+        _links = new FounderLinks(members, _files, _stop.Token);
+        Group = new FounderGroup(_links, members);
         Documents = new GroupDocuments(Group.Client);
         GroupDocuments unlimited = new(Group.NewClient(new ClientOptions { Timeout = ClientOptions.NoTimeout }));
         _starting = new StartingDocuments(Documents, unlimited, members.Patience, ReportNoAnswer);
-        if (members.Self > 0)
-        {
-            BecomeFounder(members.Self);
-        }
+        _founder = new LocalFounder(members, log, this, _links, _logger, _stop.Token);
     }
 
     public IClientGroup Group { get; }
@@ -45,19 +40,38 @@ internal sealed partial class FoundingGroup : IAsyncDisposable
 
     public StartProgress Progress { get; }
 
+    /// <summary>This silo's node of the group; null if it has no seat.</summary>
+    public FounderNode? Node => _founder.Node;
+
+    /// <summary>Whether this silo has files, no seat, and an address for one.</summary>
+    public bool CanTakeSeat => _founder.CanTakeSeat;
+
+    /// <returns>Null if this silo has no seat.</returns>
+    public Task<NodeReport?> ReportAsync() => Node?.ReportAsync(_links.Seats.Table) ?? Task.FromResult<NodeReport?>(null);
+
+    /// <inheritdoc cref="Founding.TakeSeatAsync"/>
+    public async Task TakeSeatAsync(NodeId holder, CancellationToken cancellationToken)
+    {
+        using CancellationTokenSource limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, _stop.Token);
+        await Task.Run(() => _founder.TakeSeatAsync(holder, limit.Token), limit.Token);
+    }
+
+    /// <inheritdoc cref="Founding.RenewAsync"/>
+    public async Task RenewAsync(NodeId member, CancellationToken cancellationToken)
+    {
+        using CancellationTokenSource limit = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, _stop.Token);
+        await Task.Run(() => _founder.Founding.RenewAsync(member, limit.Token), limit.Token);
+    }
+
     /// <summary>Takes part in the group, where this process is a founder. Completes when the group answers.</summary>
     /// <param name="cancellation">Cancels the whole start of the silo.</param>
     /// <exception cref="OrleansConfigurationException">Its port is taken, or the settings do not fit its disk.</exception>
     public async Task StartAsync(CancellationToken cancellation)
     {
         CancellationToken end = _starting.Begin(cancellation, _stop.Token);
-        if (_founder is { } founder)
-        {
-            await founder.StartAsync(_stop.Token, end);
-        }
-
+        await _founder.StartAsync(end);
         Task answering = _starting.ReadAsync("founder");
-        if (_members.MayBeFounder)
+        if (_members.MayBeFounder && Node is null)
         {
             // Before the first start the group cannot answer without this silo, so its failure as a founder must end the start.
             _watching = WatchNamesAsync();
@@ -65,15 +79,19 @@ internal sealed partial class FoundingGroup : IAsyncDisposable
         }
 
         await answering;
-        await (_founder?.HandOverEarlierGroupsAsync(_starting) ?? Task.CompletedTask);
+        await (_founder.IsListed ? _files.HandOverEarlierGroupsAsync(_starting) : Task.CompletedTask);
     }
 
     /// <summary>From now on calls have their time limit: Orleans must not hang where a running silo is cut off.</summary>
     public void OnStarted() => _starting.End();
 
-    public void ReportNoAnswer() => Progress.Waits(
-        $"until {_members.Addresses.Count - _members.Spare} of the founding silos run and answer: "
-        + string.Join("; ", _links.Select(static link => link.Problem ?? link.Address.ToString())));
+    public void ReportNoAnswer()
+    {
+        FounderLink[] seats = [.. _links.BySeat.OfType<FounderLink>()];
+        Progress.Waits(
+            $"until {(seats.Length / 2) + 1} of the founding silos run and answer: "
+            + string.Join("; ", seats.Select(static link => link.Problem ?? link.Address.ToString())));
+    }
 
     /// <summary>Leaves the group until the next start.</summary>
     public async Task StopAsync()
@@ -86,7 +104,8 @@ internal sealed partial class FoundingGroup : IAsyncDisposable
         await HandOverAsync();
         await _stop.CancelAsync();
         await _watching.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        await (_founder?.StopAsync() ?? Task.CompletedTask);
+        await _founder.StopAsync();
+        await _links.StopAsync();
     }
 
     public async ValueTask DisposeAsync()
@@ -96,26 +115,19 @@ internal sealed partial class FoundingGroup : IAsyncDisposable
         _stop.Dispose();
     }
 
-    private LocalFounder BecomeFounder(int number)
-    {
-        LocalFounder founder = new(_members with { Self = number }, _log, this, _links, _logger);
-        _founders[number - 1] = founder.Node;
-        return _founder = founder;
-    }
-
     /// <summary>Starts the founder whose name comes to resolve to this machine. Ends when each founder has answered from elsewhere.</summary>
     private async Task WatchNamesAsync()
     {
         try
         {
-            HashSet<int> unheard = [.. Enumerable.Range(1, _links.Length)];
-            while (unheard.Count > 0)
+            HashSet<int> unheard = [.. Enumerable.Range(1, _members.Addresses.Count)];
+            while (unheard.Count > 0 && Node is null)
             {
                 int[] here = [.. (await _members.FindNamesHereAsync(_stop.Token)).Where(unheard.Contains)];
                 if (here is [int self])
                 {
                     LogFoundByName(_members.Addresses[self - 1]);
-                    await BecomeFounder(self).StartAsync(_stop.Token, _stop.Token);
+                    await _founder.JoinLateAsync(self);
                     return;
                 }
 
@@ -126,7 +138,7 @@ internal sealed partial class FoundingGroup : IAsyncDisposable
                 }
 
                 GroupStatus status = await Group.GetStatusAsync(_stop.Token);
-                unheard.ExceptWith(status.Nodes.Where(static node => node.Health != NodeHealth.Unreachable).Select(static node => node.Id.Number));
+                unheard.RemoveWhere(position => IsElsewhere(position, status));
                 await Task.Delay(FoundingMembers.ResolveAgainAfter, _stop.Token);
             }
         }
@@ -137,10 +149,19 @@ internal sealed partial class FoundingGroup : IAsyncDisposable
         }
     }
 
+    /// <summary>Whether a member of the settings has answered from another machine, or its seat has moved.</summary>
+    private bool IsElsewhere(int position, GroupStatus status)
+    {
+        string address = _members.Addresses[position - 1].ToString();
+        return status.Nodes.FirstOrDefault(node => node.Silo == address) is { } seat
+            ? seat.Health != NodeHealth.Unreachable
+            : _links.Seats.Table.Find(position) is not null;
+    }
+
     /// <summary>Hands the leadership over before this founder stops, which saves the others an election.</summary>
     private async Task HandOverAsync()
     {
-        if (_founder is not { } founder || _members.Addresses.Count == 1)
+        if (Node is null || _founder.Address is not { } address || _links.BySeat.Count == 1)
         {
             return;
         }
@@ -149,7 +170,7 @@ internal sealed partial class FoundingGroup : IAsyncDisposable
         using CancellationTokenSource limit = new(HandOverWithin * 2);
         try
         {
-            await Handover.RunAsync(Group, founder.Address.ToString(), HandOverWithin, limit.Token);
+            await Handover.RunAsync(Group, address, HandOverWithin, limit.Token);
         }
         catch (Exception failure) when (failure is LabException or OperationCanceledException)
         {

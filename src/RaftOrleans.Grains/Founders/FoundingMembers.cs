@@ -3,8 +3,8 @@ using System.Net;
 namespace RaftOrleans.Grains;
 
 /// <summary>The founders of a cluster as this process knows them from its settings.</summary>
-/// <param name="Addresses">Where they listen. The founder <c>n1</c> is the first.</param>
-/// <param name="Self">Number of the founder in this process, 1 or more; 0 where it is none.</param>
+/// <param name="Addresses">Where they listen, <c>n1</c> first. Once a seat has moved, they are only where a process asks first.</param>
+/// <param name="Self">The position of this silo among them, 1 or more; 0 if it has none.</param>
 internal sealed record FoundingMembers(IReadOnlyList<FounderAddress> Addresses, int Self, SharedSecret Secret)
 {
     /// <summary>The value of <see cref="RaftClusteringOptions.Self"/> for silos that are no founders.</summary>
@@ -12,11 +12,14 @@ internal sealed record FoundingMembers(IReadOnlyList<FounderAddress> Addresses, 
 
     public static readonly TimeSpan ResolveAgainAfter = TimeSpan.FromMilliseconds(500);
 
+    /// <summary>Each silo uses the list of silos every few seconds, so the group must fall asleep soon to sleep at all.</summary>
+    public static readonly TimeSpan SleepAfter = TimeSpan.FromMilliseconds(50);
+
     private const int MaxMembers = 9;
-    private const int MinSecret = 16;
+    private const int MinSecret = SharedSecret.MinLength;
 
     /// <summary>How the nodes behave. A lost leader must be replaced before the others want to write that its silo is dead.</summary>
-    public RaftOptions Options { get; init; } = RaftGroupExtensions.PatientOptions;
+    public RaftOptions Options { get; init; } = RaftGroupExtensions.PatientOptions with { SleepAfter = SleepAfter };
 
     /// <summary>How long a question may take. Orleans tries again, and must not hang where a silo is cut off.</summary>
     public TimeSpan Patience { get; init; } = TimeSpan.FromSeconds(5);
@@ -29,17 +32,32 @@ internal sealed record FoundingMembers(IReadOnlyList<FounderAddress> Addresses, 
     /// <summary>The address of this silo for other silos; null in a client.</summary>
     public IPAddress? SiloAddress { get; init; }
 
+    /// <summary>The port of this silo for other silos.</summary>
+    public int SiloPort { get; init; }
+
+    /// <summary>Null in a client.</summary>
+    public string? SiloName { get; init; }
+
+    /// <summary>The address that the settings give a seat that this silo takes; null to choose one.</summary>
+    public FounderAddress? Seat { get; private init; }
+
+    /// <summary>Whether other machines may reach a seat, which needs a secret.</summary>
+    public bool HasSecret { get; private init; }
+
+    /// <summary>The record in this silo's files at its start; null if it has none.</summary>
+    public FoundingRecord? Record { get; private init; }
+
+    /// <summary>The table in this silo's files at its start.</summary>
+    public SeatTable Seats { get; private init; } = SeatTable.Empty;
+
     /// <summary>Whether this silo is no founder so far, but a name may still come to resolve to its machine.</summary>
     public bool MayBeFounder { get; private init; }
 
-    /// <summary>Most founders that may be away.</summary>
-    public int Spare => (Addresses.Count - 1) / 2;
-
     /// <summary>Reads and checks the settings.</summary>
     /// <param name="isSilo">Whether this process can be a founder.</param>
-    /// <param name="recorded">The number of the founder whose files this silo has; 0 for none.</param>
+    /// <param name="files">The files of the silo; null if it has none.</param>
     /// <exception cref="OrleansConfigurationException">One is wrong.</exception>
-    public static FoundingMembers Of(RaftClusteringOptions options, bool isSilo, MachineNetwork? network = null, int recorded = 0)
+    public static FoundingMembers Of(RaftClusteringOptions options, bool isSilo, MachineNetwork? network = null, WriteAheadLog? files = null)
     {
         string section = options.Section;
         if (options.Members.Count is 0 or > MaxMembers)
@@ -53,7 +71,17 @@ internal sealed record FoundingMembers(IReadOnlyList<FounderAddress> Addresses, 
             throw Wrong(section, nameof(options.Members), $"names {twice.Key} twice");
         }
 
-        FoundingMembers members = new(addresses, 0, SecretOf(addresses, options)) { Network = network ?? MachineNetwork.Real, Section = section };
+        FounderAddress? seat = isSilo && options.Seat is { Length: > 0 } own ? Parse(own, section, nameof(options.Seat)) : null;
+        (FoundingRecord? record, SeatTable seats) = new FounderFiles(isSilo ? files : null).Read();
+        FoundingMembers members = new(addresses, 0, SecretOf(seat is null ? addresses : [.. addresses, seat], options))
+        {
+            Network = network ?? MachineNetwork.Real,
+            Section = section,
+            Seat = seat,
+            HasSecret = options.Secret is { Length: > 0 },
+            Record = record,
+            Seats = seats,
+        };
         if (!isSilo || options.Self is NoFounder)
         {
             return members;
@@ -67,6 +95,9 @@ internal sealed record FoundingMembers(IReadOnlyList<FounderAddress> Addresses, 
                 : throw Wrong(section, nameof(options.Self), $"is '{named}', allowed is '{NoFounder}' or one of {string.Join(", ", addresses)}");
         }
 
+        int recorded = record is null ? 0
+            : seats.IsEmpty ? record.Number
+            : addresses.FindIndex(address => address.ToString() == record.AddressIn(seats)) + 1;
         int self = members.FindSelf(recorded);
         return members with { Self = self, MayBeFounder = self == 0 && addresses.Exists(static address => address.IsName) };
     }
@@ -75,10 +106,11 @@ internal sealed record FoundingMembers(IReadOnlyList<FounderAddress> Addresses, 
     public async Task<int[]> FindNamesHereAsync(CancellationToken cancellation) =>
         NumbersOf(await Network.ResolveAsync(Addresses, cancellation).ConfigureAwait(false), Network.IsLocal);
 
+    /// <summary>Checks the record of a founder against its position, which counts until a seat has moved.</summary>
     /// <exception cref="OrleansConfigurationException">The members are not those with which the cluster was founded.</exception>
     public void RequireFit(FoundingRecord? record)
     {
-        if (record is not null && (record.Number != Self || record.Logs.Count > Addresses.Count))
+        if (record is not null && Self > 0 && Seats.IsEmpty && (record.Number != Self || record.Logs.Count > Addresses.Count))
         {
             throw Wrong(
                 Section,
@@ -92,6 +124,7 @@ internal sealed record FoundingMembers(IReadOnlyList<FounderAddress> Addresses, 
         [.. Enumerable.Range(1, hosts.Length).Where(number => hosts[number - 1].Any(matches))];
 
     /// <summary>Trusts the files of a founder more than a name, which may be unknown yet or have an old address.</summary>
+    /// <param name="recorded">The position that the files give this silo; 0 for none.</param>
     private int FindSelf(int recorded)
     {
         if (Addresses.ElementAtOrDefault(recorded - 1) is { IsName: true })

@@ -1,105 +1,181 @@
-using System.Text.Json;
+using System.Net;
 using System.Threading.Channels;
 using Microsoft.Extensions.Logging;
 
 namespace RaftOrleans.Grains;
 
-/// <summary>The founder in this process: its listener, its node and its files. <see cref="Founding"/> makes its decisions.</summary>
-internal sealed partial class LocalFounder : IFounderProcess
+/// <summary>This silo's part in the founding group: a listener and a node while it has a seat. <see cref="Founding"/> decides.</summary>
+internal sealed partial class LocalFounder : IFounderProcess, IFounder
 {
-    private const string RecordName = "founders";
-
     private readonly FoundingMembers _members;
+    private readonly WriteAheadLog? _log;
+    private readonly FounderFiles _files;
     private readonly FoundingGroup _cluster;
-    private readonly IReadOnlyList<FounderLink> _links;
+    private readonly FounderLinks _links;
     private readonly ILogger _logger;
-    private readonly LogDocuments? _own;
+    private readonly CancellationToken _stop;
+    private readonly FounderNode _node;
 
     /// <summary>The incarnations of this founder that have stopped because their copies differ.</summary>
     private readonly Channel<NodeId> _differing = Channel.CreateUnbounded<NodeId>();
-    private Founding? _founding;
+    private volatile Listening? _listening;
     private Task _work = Task.CompletedTask;
-    private NodeId _id;
+    private volatile bool _hasJoined;
+    private int _position;
     private long _group;
     private bool _hasMetStranger;
     private string _lost = "";
 
     /// <param name="log">Holds its disk. A single founder needs none.</param>
-    /// <exception cref="OrleansConfigurationException">It has no files.</exception>
-    public LocalFounder(FoundingMembers members, WriteAheadLog? log, FoundingGroup cluster, IReadOnlyList<FounderLink> links, ILogger logger)
+    /// <param name="stop">Stops the founder.</param>
+    /// <exception cref="OrleansConfigurationException">It is one of several founders, and has no files.</exception>
+    public LocalFounder(FoundingMembers members, WriteAheadLog? log, FoundingGroup cluster, FounderLinks links, ILogger logger, CancellationToken stop)
     {
-        (_members, _cluster, _links, _logger) = (members, cluster, links, logger);
-        if (log is null && links.Count > 1)
-        {
-            throw new OrleansConfigurationException(
-                $"{Address} is one of {links.Count} founding silos and has no files: set Raft:Data, or call"
-                + " AddRaftFiles. Without them it would forget at each start what it has promised to the others");
-        }
-
-        (Log, _own) = log is null ? (Guid.Empty, null) : (log.Id, new LogDocuments(log));
+        (_members, _log, _files, _cluster, _links, _logger, _stop) = (members, log, new FounderFiles(log), cluster, links, logger, stop);
+        TakePosition(members.Self);
+        Founding = new Founding(links.Seats, members.Record, this);
 
         // A founder may have been added that the settings of this one do not have yet.
-        Node = new FounderNode(members, log, peer => envelope => links.ElementAtOrDefault(peer.Number - 1)?.Send(envelope, _group), logger)
+        _node = new FounderNode(members, log, peer => envelope => links.BySeat.ElementAtOrDefault(peer.Number - 1)?.Send(envelope, _group), logger)
         {
             Differs = node => _differing.Writer.TryWrite(node),
         };
+        links.Moved += (_, _) => _listening?.Listener.TellSeats();
+        links.Changed += (_, _) => WatchPeers();
     }
 
-    public FounderNode Node { get; }
+    public Founding Founding { get; }
 
-    public FounderAddress Address => _members.Addresses[_members.Self - 1];
+    /// <summary>Null without a seat.</summary>
+    public FounderNode? Node => Founding.Member.IsNone ? null : _node;
 
-    public Guid Log { get; }
+    /// <summary>Whether it is a founder by its settings.</summary>
+    public bool IsListed => _position > 0 && Node is not null;
+
+    public bool CanTakeSeat => Founding.IsFree && WhyNoSeat() is null;
+
+    public Guid Log => _log?.Id ?? Guid.Empty;
+
+    public bool HasDamagedLog => _log is not null && Directory.Exists(Path.Combine(_log.Path, DamagedLog.DirectoryName));
+
+    public string? Name => _members.SiloName;
+
+    public string? Address => (_listening?.Address ?? ConfiguredAddress)?.ToString();
 
     public TimeProvider Time => TimeProvider.System;
 
     public DocumentClient Shared => _cluster.Documents;
 
-    /// <returns>What the files say about the founding; null if they are not those of a founder.</returns>
-    public static async Task<FoundingRecord?> ReadRecordAsync(IDocuments own) =>
-        await own.ReadAsync(RecordName) is { Version: not 0 } found ? JsonSerializer.Deserialize<FoundingRecord>(found.Bytes.Span) : null;
+    private FounderAddress? ConfiguredAddress => _position > 0 ? _members.Addresses[_position - 1] : _members.Seat;
 
-    /// <summary>Listens, and completes when the node runs.</summary>
-    /// <param name="stop">Stops the founder.</param>
+    /// <summary>Completes when the node runs, or when the silo knows that it has no seat.</summary>
     /// <exception cref="OrleansConfigurationException">Its port is taken, or the settings do not fit its disk.</exception>
-    public async Task StartAsync(CancellationToken stop, CancellationToken cancellation)
+    public async Task StartAsync(CancellationToken cancellation)
     {
-        FoundingRecord? record = _own is null ? null : await ReadRecordAsync(_own);
-        _members.RequireFit(record);
-        _founding = new Founding(_members.Self, [.. _members.Addresses.Select(static address => address.ToString())], record, this);
-        FounderListener listener = new(_members, (connection, frame) => OnReceived(connection, frame, stop), _logger);
-        Task listening = _work = listener.Start(await listener.ChooseAddressAsync(cancellation), stop);
-        await _founding.JoinAsync(cancellation);
-        _work = Task.WhenAll(listening, KeepPlaceAsync(_founding, stop));
+        _members.RequireFit(_members.Record);
+        _links.Start();
+        await Founding.JoinAsync(_position, cancellation);
+        _work = Task.WhenAll(GuardAsync(() => Founding.KeepPlaceAsync(_stop)), GuardAsync(ReplaceDifferingAsync));
+        _hasJoined = true;
     }
 
-    /// <summary>Hands over what this silo has stored about groups while it was alone.</summary>
-    public Task HandOverEarlierGroupsAsync(IDocuments shared) => _own is null ? Task.CompletedTask : EarlierGroups.HandOverAsync(_own, shared);
-
-    /// <summary>Completes when nothing of the founder runs. The token of <see cref="StartAsync"/> must be cancelled.</summary>
-    public async Task StopAsync()
+    /// <summary>Joins as the member whose name has come to resolve to this machine.</summary>
+    /// <inheritdoc cref="StartAsync" path="/exception"/>
+    public Task JoinLateAsync(int position)
     {
-        await _work.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        await Node.StopAsync();
+        (_members with { Self = position }).RequireFit(_members.Record);
+        TakePosition(position);
+        return Founding.JoinAsync(position, _stop);
     }
 
-    public async Task<FounderIdentity?> AskAsync(int number, FounderIdentity asker, CancellationToken cancellationToken) =>
-        (await _links[number - 1].AskAsync(new WhoQuestion(asker), cancellationToken)).Who;
-
-    public async Task WriteRecordAsync(FoundingRecord record)
+    /// <inheritdoc cref="Founding.TakeSeatAsync"/>
+    public async Task TakeSeatAsync(NodeId holder, CancellationToken cancellation)
     {
-        if (_own is not null
-            && await _own.WriteAsync(RecordName, (await _own.ReadAsync(RecordName)).Version, JsonSerializer.SerializeToUtf8Bytes(record)) is null)
+        if (Founding.Member.IsNone && WhyNoSeat() is { } reason)
         {
-            throw new InvalidOperationException("two founders write to the same files");
+            throw new LabException(LabFailure.Conflict, $"this silo cannot take the seat of the founding silo {holder}: {reason}");
+        }
+
+        try
+        {
+            await Founding.TakeSeatAsync(holder, cancellation);
+        }
+        catch (OrleansConfigurationException failure)
+        {
+            throw new LabException(LabFailure.Conflict, failure.Message, failure);
         }
     }
 
+    /// <summary>Completes when nothing of the founder runs. The token of the constructor must be cancelled.</summary>
+    public async Task StopAsync()
+    {
+        await _work.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await Founding.EndAsync();
+        await StopListeningAsync();
+        await _node.StopAsync();
+    }
+
+    public async Task ListenAsync(string? earlier, CancellationToken cancellationToken)
+    {
+        if (_listening is not null)
+        {
+            return;
+        }
+
+        IEnumerable<FounderAddress> seats = _links.BySeat.OfType<FounderLink>().Select(static link => link.Address);
+        IReadOnlyList<FounderAddress> choices = ConfiguredAddress is { } configured
+            ? [configured]
+            : await SeatAddresses.ChooseAsync(_members, FounderAddress.TryParse(earlier ?? ""), seats, cancellationToken);
+        for (int tried = 1; _listening is null; tried++)
+        {
+            try
+            {
+                await ListenOnAsync(choices[tried - 1], cancellationToken);
+            }
+            catch (OrleansConfigurationException) when (tried < choices.Count)
+            {
+                // Another program has that port.
+            }
+        }
+    }
+
+    public async Task StopListeningAsync()
+    {
+        if (_listening is not { } listening)
+        {
+            return;
+        }
+
+        _listening = null;
+        _links.AnswerHere(null, this);
+        using (listening.Stop)
+        {
+            await listening.Stop.CancelAsync();
+            await listening.Ended;
+        }
+    }
+
+    public Task<FounderAnswer> AskAsync(FounderQuestion question, CancellationToken cancellation) => question switch
+    {
+        WhoQuestion who => Task.FromResult(new FounderAnswer { Who = Founding.Answer(who.Asker) }),
+        SeatsQuestion seats => Task.FromResult(new FounderAnswer { Seats = _links.Seats.Answer(seats.Told) }),
+        StatusQuestion when Founding.Member.IsNone => Task.FromResult(new FounderAnswer { Status = StatusWithoutNode() }),
+        _ => _node.AskAsync(question, cancellation),
+    };
+
+    public async Task<FounderIdentity?> AskAsync(string address, FounderIdentity asker, CancellationToken cancellationToken) =>
+        (await _links.To(address).AskAsync(new WhoQuestion(asker), cancellationToken)).Who;
+
+    public Task WriteRecordAsync(FoundingRecord? record) => _files.WriteRecordAsync(record);
+
     public Task StartNodeAsync(FoundingRecord record)
     {
-        (_group, _id) = (record.Group, new NodeId(record.Number, record.Incarnation));
-        return Node.StartAsync(_id, record.Logs.Count);
+        _group = record.Group;
+        WatchPeers();
+        return _node.StartAsync(record.Id, record.Logs.Count);
     }
+
+    public Task RemoveNodeAsync(NodeId node) => _node.RemoveAsync(node);
 
     public void Report(FoundingNotice notice, string detail = "")
     {
@@ -121,35 +197,89 @@ internal sealed partial class LocalFounder : IFounderProcess
                 LogReplaced(Address);
                 break;
             case FoundingNotice.NotReplaced:
-                _logger.LogNotReplaced(FounderGroup.GroupName, _id, detail);
+                _logger.LogNotReplaced(FounderGroup.GroupName, Founding.Member, detail);
+                break;
+            case FoundingNotice.TakesSeat:
+                LogTakesSeat(detail, Address);
+                break;
+            case FoundingNotice.LeftSeat:
+                LogLeftSeat(detail);
                 break;
         }
     }
 
-    private async Task KeepPlaceAsync(Founding founding, CancellationToken stop)
+    private void TakePosition(int position)
+    {
+        _position = position;
+        if (position > 0 && _log is null && _members.Addresses.Count > 1)
+        {
+            throw new OrleansConfigurationException(
+                $"{Address} is one of {_members.Addresses.Count} founding silos and has no files: set Raft:Data, or call"
+                + " AddRaftFiles. Without them it would forget at each start what it has promised to the others");
+        }
+    }
+
+    private string? WhyNoSeat() =>
+        _log is null ? "it has no files"
+        : !_hasJoined ? "it has not started"
+        : ConfiguredAddress is not null ? null
+        : _members.SiloAddress is not { } address ? "it has no address"
+        : !_members.HasSecret && !IPAddress.IsLoopback(address) ? $"other machines can reach it, and {_members.Section}:Secret is missing"
+        : null;
+
+    private async Task ListenOnAsync(FounderAddress address, CancellationToken cancellation)
+    {
+        FounderListener listener = new(_members, address, _links.Seats, OnReceived, _logger);
+        IPAddress local = await listener.ChooseAddressAsync(cancellation);
+        CancellationTokenSource stop = CancellationTokenSource.CreateLinkedTokenSource(_stop);
+        try
+        {
+            _listening = new Listening(address, listener, stop, listener.Start(local, stop.Token));
+            _links.AnswerHere(address, this);
+        }
+        catch
+        {
+            stop.Dispose();
+            throw;
+        }
+    }
+
+    /// <summary>The status of the seat that this address has, while the silo waits to become its member.</summary>
+    private NodeStatus StatusWithoutNode() =>
+        new() { Id = new NodeId(_links.Seats.Addresses.ToList().IndexOf(Address) + 1), Health = NodeHealth.Crashed };
+
+    /// <summary>Connections are made on demand, so a missing one does not show that its founder is absent.</summary>
+    private void WatchPeers() => _node.WatchPeers(
+        () => [.. _links.BySeat.Select(static link => link is { IsConnected: true } ? ServerPresence.Present : ServerPresence.Unknown)]);
+
+    private async Task ReplaceDifferingAsync()
+    {
+        await foreach (NodeId stopped in _differing.Reader.ReadAllAsync(_stop))
+        {
+            await Founding.ReplaceAsync(stopped, _stop);
+        }
+    }
+
+    private async Task GuardAsync(Func<Task> work)
     {
         try
         {
-            await founding.KeepPlaceAsync(stop);
-            await foreach (NodeId stopped in _differing.Reader.ReadAllAsync(stop))
-            {
-                await founding.ReplaceAsync(stopped, stop);
-            }
+            await Task.Run(work, _stop);
         }
-        catch (Exception failure) when (!stop.IsCancellationRequested)
+        catch (Exception failure) when (!_stop.IsCancellationRequested)
         {
             LogNoMember(Address, failure);
         }
     }
 
-    private void OnReceived(FounderConnection connection, Frame frame, CancellationToken stop)
+    private void OnReceived(FounderConnection connection, Frame frame)
     {
         if (frame.Kind == FrameKind.Messages)
         {
             Message[] messages = MessageBatch.Decode(frame.Bytes);
             if (frame.Number == _group)
             {
-                Node.Receive(messages);
+                _node.Receive(messages);
             }
             else if (_group != 0 && !_hasMetStranger)
             {
@@ -159,27 +289,31 @@ internal sealed partial class LocalFounder : IFounderProcess
         }
         else
         {
-            AnswerAsync(connection, frame.Number, FounderQuestion.Read<FounderQuestion>(frame.Bytes), stop).Ignore();
+            AnswerAsync(connection, frame.Number, FounderQuestion.Read<FounderQuestion>(frame.Bytes)).Ignore();
         }
     }
 
-    private async Task AnswerAsync(FounderConnection connection, long number, FounderQuestion question, CancellationToken stop)
+    private async Task AnswerAsync(FounderConnection connection, long number, FounderQuestion question)
     {
-        FounderAnswer answer = question is WhoQuestion who
-            ? new FounderAnswer { Who = _founding!.Answer(who.Asker) }
-            : await Node.AskAsync(question, stop);
+        FounderAnswer answer = await AskAsync(question, _stop);
         connection.Send(FrameKind.Answer, FounderQuestion.ToBytes(answer), number);
     }
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "This silo takes the seat of the founding silo {Holder}, and listens on {Address}")]
+    private partial void LogTakesSeat(string holder, string? address);
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "The seat of the founding silo {Member} has moved, so this silo has none now")]
+    private partial void LogLeftSeat(string member);
 
     [LoggerMessage(
         Level = LogLevel.Warning,
         Message = "The founding silo {Address} is new, or has lost its disk. It becomes a new member as soon as a majority of the others has agreed")]
-    private partial void LogNewMember(FounderAddress address);
+    private partial void LogNewMember(string? address);
 
     [LoggerMessage(
         Level = LogLevel.Error,
         Message = "The founding silos {Lost} have lost their disks, and the others are no majority. Stop them and bring back the files of"
-            + " enough of them; or stop all founding silos and delete the files of all, which begins a new cluster without the old groups")]
+            + " enough of them; or stop all silos and delete the files of all, which begins a new cluster without the old groups")]
     private partial void LogLostMajority(string lost);
 
     [LoggerMessage(
@@ -189,9 +323,11 @@ internal sealed partial class LocalFounder : IFounderProcess
 
     [LoggerMessage(
         Level = LogLevel.Error, Message = "The founding silo {Address} could not make sure that it belongs to the group. Start it again")]
-    private partial void LogNoMember(FounderAddress address, Exception failure);
+    private partial void LogNoMember(string? address, Exception failure);
 
     [LoggerMessage(
         Level = LogLevel.Warning, Message = "The founding silo {Address} has an old disk, whose place in the group was taken. It comes back as a new member")]
-    private partial void LogReplaced(FounderAddress address);
+    private partial void LogReplaced(string? address);
+
+    private sealed record Listening(FounderAddress Address, FounderListener Listener, CancellationTokenSource Stop, Task Ended);
 }

@@ -9,6 +9,8 @@ internal class MachineNetwork
 {
     public static readonly MachineNetwork Real = new();
 
+    public virtual string MachineName => Environment.MachineName;
+
     /// <summary>Resolves the host of a founder anew, because its address may have changed.</summary>
     /// <returns>Its addresses, IPv4 first; none while the name is unknown.</returns>
     public async Task<IPAddress[]> ResolveAsync(FounderAddress founder, CancellationToken cancellation)

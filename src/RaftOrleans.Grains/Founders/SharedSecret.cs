@@ -13,11 +13,14 @@ namespace RaftOrleans.Grains;
 /// <para>3. The caller, and then the listener, sends an HMAC with the secret over its role, the certificate and both random numbers.</para>
 /// <para>An attacker in between shows the caller another certificate than the listener has, so neither end accepts a proof that the attacker
 /// forwards (channel binding, RFC 5929, 'tls-server-end-point').</para>
+/// <para>The listener proves nothing to a caller that has failed, so a stranger who connects learns nothing that depends on the secret.</para>
 /// </remarks>
 internal sealed class SharedSecret
 {
     /// <summary>How long a caller may take to prove that it knows the secret.</summary>
     public static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+
+    public const int MinLength = 16;
 
     private const int Size = 32;
 
@@ -44,33 +47,25 @@ internal sealed class SharedSecret
             X509CertificateLoader.LoadPkcs12(certificate.Export(X509ContentType.Pkcs12), password: null), additionalCertificates: null, offline: true);
     }
 
+    /// <summary>Sets up TLS for a caller. Nothing is fetched that a stranger's certificate names, and each connection shows the certificate anew.</summary>
+    public static void Prepare(SslClientAuthenticationOptions options)
+    {
+        options.TargetHost = "";
+        options.AllowTlsResume = false;
+        options.CertificateChainPolicy = new X509ChainPolicy { DisableCertificateDownloads = true, RevocationMode = X509RevocationMode.NoCheck };
+    }
+
     /// <exception cref="AuthenticationException">The listener does not know the secret, or this is no founder.</exception>
     public async Task<Stream> ConnectAsync(Stream stream, CancellationToken cancellation)
     {
         SslStream secure = new(stream);
-        await secure.AuthenticateAsClientAsync(
-            new SslClientAuthenticationOptions
-            {
-                TargetHost = "",
-                AllowTlsResume = false,
 
-                // The secret proves who it is. Nothing is fetched that a stranger's certificate names.
-                RemoteCertificateValidationCallback = static (_, certificate, _, _) => certificate is not null,
-                CertificateChainPolicy = new X509ChainPolicy
-                {
-                    DisableCertificateDownloads = true,
-                    RevocationMode = X509RevocationMode.NoCheck,
-                },
-            },
-            cancellation);
-        byte[] certificate = secure.RemoteCertificate!.GetRawCertData();
-        byte[] mine = RandomNumberGenerator.GetBytes(Size);
-        await secure.WriteAsync(mine, cancellation);
-        byte[] theirs = await ReadAsync(secure, cancellation);
-        await secure.WriteAsync(Prove(isCaller: true, certificate, mine, theirs), cancellation);
-        return CryptographicOperations.FixedTimeEquals(await ReadAsync(secure, cancellation), Prove(isCaller: false, certificate, mine, theirs))
-            ? secure
-            : throw Unknown();
+        // The secret proves who it is.
+        SslClientAuthenticationOptions options = new() { RemoteCertificateValidationCallback = static (_, certificate, _, _) => certificate is not null };
+        Prepare(options);
+        await secure.AuthenticateAsClientAsync(options, cancellation);
+        await ProveAsCallerAsync(secure, secure, secure.RemoteCertificate!.GetRawCertData(), cancellation);
+        return secure;
     }
 
     /// <exception cref="AuthenticationException">The caller does not know the secret.</exception>
@@ -79,35 +74,55 @@ internal sealed class SharedSecret
         SslStream secure = new(stream);
         await secure.AuthenticateAsServerAsync(
             new SslServerAuthenticationOptions { ServerCertificateContext = certificate, AllowTlsResume = false }, cancellation);
-        byte[] shown = certificate.TargetCertificate.RawData;
-        byte[] theirs = await ReadAsync(secure, cancellation);
-        byte[] mine = RandomNumberGenerator.GetBytes(Size);
-        await secure.WriteAsync(mine, cancellation);
-        if (!CryptographicOperations.FixedTimeEquals(await ReadAsync(secure, cancellation), Prove(isCaller: true, shown, theirs, mine)))
-        {
-            throw Unknown();
-        }
-
-        await secure.WriteAsync(Prove(isCaller: false, shown, theirs, mine), cancellation);
+        await ProveAsListenerAsync(secure, secure, certificate.TargetCertificate.RawData, cancellation);
         return secure;
     }
 
-    private static async Task<byte[]> ReadAsync(SslStream stream, CancellationToken cancellation)
+    /// <summary>Steps 2 and 3 for the caller, on a connection that has TLS.</summary>
+    /// <param name="certificate">The certificate that the listener has shown.</param>
+    /// <exception cref="AuthenticationException">The listener has another secret.</exception>
+    /// <exception cref="IOException">The connection has ended.</exception>
+    public async Task ProveAsCallerAsync(Stream input, Stream output, byte[] certificate, CancellationToken cancellation)
     {
-        byte[] bytes = new byte[Size];
-        try
+        byte[] mine = RandomNumberGenerator.GetBytes(Size);
+        await output.WriteAsync(mine, cancellation);
+        byte[] theirs = await ReadAsync(input, cancellation);
+        await output.WriteAsync(Prove(isCaller: true, certificate, mine, theirs), cancellation);
+        if (!CryptographicOperations.FixedTimeEquals(await ReadAsync(input, cancellation), Prove(isCaller: false, certificate, mine, theirs)))
         {
-            await stream.ReadExactlyAsync(bytes, cancellation);
-            return bytes;
-        }
-        catch (EndOfStreamException)
-        {
-            throw Unknown();
+            throw Mismatch();
         }
     }
 
-    private static AuthenticationException Unknown() =>
-        new($"the other end has another secret: Orleans:Clustering:{nameof(RaftClusteringOptions.Secret)} must be the same for all silos and clients");
+    /// <summary>Steps 2 and 3 for the listener, on a connection that has TLS.</summary>
+    /// <param name="certificate">The listener's own certificate.</param>
+    /// <exception cref="AuthenticationException">The caller has another secret.</exception>
+    /// <exception cref="IOException">The connection has ended.</exception>
+    public async Task ProveAsListenerAsync(Stream input, Stream output, byte[] certificate, CancellationToken cancellation)
+    {
+        byte[] theirs = await ReadAsync(input, cancellation);
+        byte[] mine = RandomNumberGenerator.GetBytes(Size);
+        await output.WriteAsync(mine, cancellation);
+        bool isProven = CryptographicOperations.FixedTimeEquals(await ReadAsync(input, cancellation), Prove(isCaller: true, certificate, theirs, mine));
+
+        // Zeros let the caller tell a wrong secret from a listener that has stopped.
+        await output.WriteAsync(isProven ? Prove(isCaller: false, certificate, theirs, mine) : new byte[Size], cancellation);
+        if (!isProven)
+        {
+            throw Mismatch();
+        }
+    }
+
+    private static async Task<byte[]> ReadAsync(Stream input, CancellationToken cancellation)
+    {
+        byte[] bytes = new byte[Size];
+        return await input.ReadAtLeastAsync(bytes, Size, throwOnEndOfStream: false, cancellation) == Size
+            ? bytes
+            : throw new IOException("the other end closed the connection during the handshake");
+    }
+
+    private static AuthenticationException Mismatch() =>
+        new($"the other end has another secret: {PortProtection.SecretSetting} must be the same for all silos and clients");
 
     private byte[] Prove(bool isCaller, byte[] certificate, byte[] caller, byte[] listener)
     {

@@ -21,8 +21,8 @@ internal static class ProviderSilo
         // Orleans reads its own section. Only the kind of clustering matters here.
         IConfiguration own = new ConfigurationBuilder().AddInMemoryCollection(silo.Configuration.GetSection(RaftSiloSettings.Section).AsEnumerable()).Build();
         RaftSiloExtensions.RequireNoMembers(own);
-        bool isClustered = silo.Configuration.GetSection(RaftSiloSettings.OrleansClustering).Exists();
-        (RaftSiloOptions options, RaftSiloSettings settings, WriteAheadLog? log) = RaftSiloExtensions.Read(own, configure: null, new OwnClustering(isClustered));
+        OwnClustering clustering = new(silo.Configuration.GetSection(RaftSiloSettings.OrleansClustering));
+        (RaftSiloOptions options, RaftSiloSettings settings, WriteAheadLog? log) = RaftSiloExtensions.Read(own, configure: null, clustering);
         silo.Services.AddSingleton(settings);
         Func<bool> isAlone = LoneClustering.AddTo(silo);
         silo.Services.AddTransient<IConfigurationValidator>(
@@ -45,7 +45,7 @@ internal static class ProviderSilo
 
         silo.PassToFounders(options);
         DirectoryClustering.KeepEarlierName(silo);
-        silo.AddNodesAndDisks(options, isClustered, log);
+        silo.AddNodesAndDisks(options, clustering.IsConfigured, log);
     }
 
     /// <summary>Nodes with files are at home on the silo of a name, and Orleans would choose another name at each start.</summary>
@@ -76,5 +76,9 @@ internal static class ProviderSilo
 }
 
 /// <summary>Says that the application chooses the clustering, possibly in code that has not run yet.</summary>
-/// <param name="IsConfigured">Whether the section <c>Orleans</c> names it.</param>
-internal sealed record OwnClustering(bool IsConfigured);
+/// <param name="Section">The section <c>Orleans:Clustering</c>.</param>
+internal sealed record OwnClustering(IConfigurationSection Section)
+{
+    /// <summary>Whether the section names the clustering.</summary>
+    public bool IsConfigured => Section.Exists();
+}

@@ -41,6 +41,7 @@ public static class RaftGrainsExtensions
         services.AddTransient<IConfigurationValidator, RaftGrainsOptionsValidator>();
         MessageSize.FitRegisteredGroups(services);
         FaultGate.AddTo(silo);
+        QuietCalls.AddTo(services);
         services.TryAddSingleton<StateMachineRegistry>();
         services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, StateMachineCollector>();
         services.TryAddSingleton<StepTraces>();
@@ -48,17 +49,29 @@ public static class RaftGrainsExtensions
         services.TryAddSingleton<IRaftGroups>(static provider => provider.GetRequiredService<SiloLab>().Lab);
         SiloWorker.Add<WakeUpService>(services);
         SiloWorker.Add<GroupMaker>(services);
+        services.AddSingleton<GroupFit>().AddFromExisting<ILifecycleParticipant<ISiloLifecycle>, GroupFit>();
         services.AddSingleton<SiloNodes>();
         services.AddHealthChecks().AddCheck<NodesHealthCheck>(NodesHealthCheck.Name);
+        services.AddSingleton<LocalSilo>();
+        services.AddSingleton<SiloHosts>();
+        services.AddSingleton<ClusterWatch>();
+        services.TryAddSingleton<IRaftCluster, RaftCluster>();
+        ClusterChecks.AddTo(services);
         services.AddSingleton<SiloControls>();
         services.AddSingleton<FeedPlaces>();
         silo.AddGrainService<SiloPost>();
         services.AddSingleton<SiloPosts>();
         services.AddSingleton<SiloInbox>();
         services.AddSingleton<LinkCalls>();
+        services.AddSingleton<DirectDialer>();
+        PortProtection.AddTo(silo);
+        DirectListener.AddTo(services);
         SiloWorker.Add<SiloLinks>(services);
         SiloWorker.Add<LeaderBalancer>(services);
         SiloWorker.Add<LogTrimmer>(services);
+        SiloWorker.Add<QuotaWatch>(services);
+        services.AddFromExisting<ISiloWarnings, QuotaWatch>();
+        ClusterSampler.AddTo(services);
         services.AddSingleton<HandoverService>();
         services.AddFromExisting<ILifecycleParticipant<ISiloLifecycle>, HandoverService>();
         services.AddPlacementDirector<NodePlacementStrategy, NodePlacementDirector>();
@@ -124,6 +137,9 @@ public static class RaftGrainsExtensions
             services.GetRequiredService<ClusterDocuments>().Documents,
             services.GetRequiredService<ILocalSiloDetails>(),
             services.GetRequiredService<ClusterDocuments>().HasAllDisks));
+        silo.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, DataDirectory>();
+        SiloWorker.Add<FileWatch>(silo.Services);
+        silo.Services.AddFromExisting<ISiloWarnings, FileWatch>();
         silo.Services.AddSingleton<LoneSiloGuard>();
         silo.Services.AddFromExisting<ILifecycleParticipant<ISiloLifecycle>, LoneSiloGuard>();
         silo.Services.AddKeyedSingleton<IGrainStorage>(RaftGrainsOptions.FileProvider, static (services, name) => new DocumentGrainStorage(
@@ -140,7 +156,10 @@ public static class RaftGrainsExtensions
     {
         client.Services.TryAddSingleton<OrleansLab>();
         client.Services.TryAddSingleton<IRaftGroups>(static provider => provider.GetRequiredService<OrleansLab>());
+        client.Services.TryAddSingleton<IRaftCluster, RaftCluster>();
         client.Services.AddSerializer(AddLabTypes);
+        QuietCalls.AddTo(client.Services);
+        PortProtection.AddTo(client);
         return client;
     }
 

@@ -12,6 +12,11 @@ public sealed class RaftGrainsOptions
     /// <summary>Name of the provider that is added with a write-ahead log; see <see cref="RaftGrainsExtensions.AddRaftFiles(ISiloBuilder, WriteAheadLog)"/>.</summary>
     public const string FileProvider = "raft-files";
 
+    internal const string QuotaRange = "65536 bytes or more";
+    internal const string VerifyIntervals = "100 ms to 30 days, or 0 for never";
+
+    internal static readonly TimeSpan DefaultVerifyInterval = TimeSpan.FromHours(1);
+
     private readonly ulong _randomSeed = (ulong)Random.Shared.NextInt64();
 
     /// <summary>Name of the grain storage provider that holds the nodes' disks; default <see cref="MemoryProvider"/>.</summary>
@@ -42,15 +47,42 @@ public sealed class RaftGrainsOptions
     /// <summary>How many silos must be there before registered groups are made; 1 to 1,000, default 1.</summary>
     public int Silos { get; set; } = 1;
 
+    /// <inheritdoc cref="RaftSiloOptions.Zone"/>
+    public string? Zone { get; set; }
+
+    /// <inheritdoc cref="RaftSiloOptions.HoldsNodes"/>
+    public bool HoldsNodes { get; set; } = true;
+
+    /// <inheritdoc cref="RaftSiloOptions.ReplaceAfter"/>
+    public TimeSpan ReplaceAfter { get; set; } = new KeeperOptions().ReplaceAfter;
+
     /// <summary>Seed of election timeouts and network faults, or null for a new one with each start. Default null.</summary>
     public long? Seed { get; set; }
 
+    /// <inheritdoc cref="RaftSiloOptions.VerifyInterval"/>
+    public TimeSpan VerifyInterval { get; set; } = DefaultVerifyInterval;
+
+    /// <inheritdoc cref="RaftSiloOptions.Quotas"/>
+    public IDictionary<string, long> Quotas { get; } = new Dictionary<string, long>(StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>The memory that default quotas follow; null for all that the process may use.</summary>
+    internal long? MemoryBytes { get; set; }
+
     internal GroupKeys GroupKeys { get; set; } = GroupKeys.None;
+
+    /// <summary>A moved node gets another number, so the few groups of a laboratory stay where their users know them.</summary>
+    internal KeeperOptions Keeper { get; set; } = new() { Tolerance = LeaderBalancer.Tolerance };
 
     internal ulong SeedOrRandom => Seed is { } seed ? (ulong)seed : _randomSeed;
 
     internal SegmentLimits SegmentLimits =>
         new(SegmentEntries, SegmentBytes) { EnoughBytes = StorageProvider == MemoryProvider ? 1 << 10 : int.MaxValue };
+
+    internal static bool IsZone(string? zone) => zone is null or { Length: > 0 and <= 100 };
+
+    internal static bool IsAbsence(TimeSpan time) => time >= TimeSpan.FromSeconds(1) && time <= TimeSpan.FromDays(30);
+
+    internal static bool IsVerifyInterval(TimeSpan time) => time == TimeSpan.Zero || (time >= TimeSpan.FromMilliseconds(100) && time <= TimeSpan.FromDays(30));
 
     /// <summary>Replaces <see cref="NodePlacement.Automatic"/> by what fits the disks.</summary>
     internal void ChoosePlacement(bool areDisksInFiles)
@@ -73,6 +105,14 @@ public sealed class RaftGrainsOptions
         errors.Require(Silos is >= 1 and <= 1_000, Silos, "1 to 1000");
         errors.Require(Enum.IsDefined(Placement), Placement, string.Join(", ", Enum.GetNames<NodePlacement>()));
         errors.Require(WakeInterval >= TimeSpan.FromMilliseconds(100) && WakeInterval <= TimeSpan.FromHours(1), WakeInterval, "100 ms to 1 h");
+        errors.Require(IsZone(Zone), $"'{Zone}'", "1 to 100 characters", nameof(Zone));
+        errors.Require(IsAbsence(ReplaceAfter), ReplaceAfter, "1 s to 30 days");
+        errors.Require(IsVerifyInterval(VerifyInterval), VerifyInterval, VerifyIntervals);
+        foreach ((string group, long bytes) in Quotas)
+        {
+            errors.Require(bytes >= QuotaPolicy.MinBytes, bytes, QuotaRange, $"{nameof(Quotas)}:{group}");
+        }
+
         return errors;
 
         static bool IsTimeout(TimeSpan time) => time >= TimeSpan.FromMilliseconds(10) && time <= TimeSpan.FromMinutes(1);
@@ -98,6 +138,9 @@ internal sealed class RaftGrainsOptionsValidator(IOptions<RaftGrainsOptions> opt
                 + $" other silos do not find them; allowed is {NodePlacement.Home}, which is the default with files");
         }
 
+        IEnumerable<string> typed = services.GetServices<LimitedGroup>().Where(static group => group.IsTyped).Select(static group => group.Name);
+        errors.AddRange(options.Value.Quotas.Keys.Except(typed, StringComparer.OrdinalIgnoreCase).Select(static group =>
+            $"{nameof(RaftGrainsOptions.Quotas)} names '{group}', which is not a registered typed group; a grain storage has the option {nameof(RaftGrainStorageOptions.QuotaBytes)}"));
         if (errors.Count > 0)
         {
             throw new OrleansConfigurationException($"{nameof(RaftGrainsOptions)}: {string.Join("; ", errors)}");

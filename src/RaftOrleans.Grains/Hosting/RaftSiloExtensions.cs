@@ -87,24 +87,32 @@ public static class RaftSiloExtensions
         }
     }
 
-    /// <summary>Lets <c>Raft:Self</c> and <c>Raft:Secret</c> count for founding silos that are named elsewhere.</summary>
+    /// <summary>Lets <c>Raft:Self</c>, <c>Raft:Seat</c> and <c>Raft:Secret</c> count for founding silos that are named elsewhere.</summary>
     internal static void PassToFounders(this ISiloBuilder silo, RaftSiloOptions options) => silo.Services.PostConfigure<RaftClusteringOptions>(
-        founders => (founders.Self, founders.Secret) = (options.Self ?? founders.Self, options.Secret ?? founders.Secret));
+        founders => (founders.Self, founders.Seat, founders.Secret) =
+            (options.Self ?? founders.Self, options.Seat ?? founders.Seat, options.Secret ?? founders.Secret));
 
     internal static void DeclareLostAfter(this ISiloBuilder silo, RaftSiloOptions options) => silo.Configure<ClusterMembershipOptions>(membership =>
     {
         membership.NumMissedProbesLimit = options.MissedProbes;
         membership.ProbeTimeout = options.ProbeTimeout;
-        membership.MaxProbeTimeout = membership.ProbeTimeout;
+
+        // Orleans would shorten it to a half between fast silos, and so probe twice as often and give a silo up in half the time.
+        membership.MinProbeTimeout = membership.MaxProbeTimeout = membership.ProbeTimeout;
     });
 
     internal static void AddNodesAndDisks(this ISiloBuilder silo, RaftSiloOptions options, bool isClustered, WriteAheadLog? log)
     {
         silo.AddRaftNodes();
+        silo.Services.Configure<PortProtection>(ports => (ports.IsOn, ports.Secret) = (options.ProtectPorts, options.Secret));
         silo.Services.AddOptions<RaftGrainsOptions>().Configure<IEnumerable<GroupSpecification>>((grains, groups) =>
         {
             grains.Silos = options.Silos ?? SilosFor(options, isClustered, groups);
             grains.GroupKeys = options.Groups;
+            (grains.Zone, grains.HoldsNodes, grains.ReplaceAfter) = (options.Zone, options.HoldsNodes, options.ReplaceAfter);
+            grains.Keeper = options.IsLaboratory ? grains.Keeper : new KeeperOptions();
+            options.Quotas.ToList().ForEach(quota => grains.Quotas[quota.Key] = quota.Value);
+            grains.VerifyInterval = options.VerifyInterval;
             grains.Placement = options.HasHomes ? NodePlacement.Home : grains.Placement;
             grains.StorageProvider = options.GrainStorage ?? grains.StorageProvider;
         });
@@ -126,7 +134,8 @@ public static class RaftSiloExtensions
         RaftSiloOptions options = new RaftSiloKeys(configuration, errors).Read();
         configure?.Invoke(options);
         RaftSiloSettings settings = RaftSiloSettings.Make(options, configuration, errors, own);
-        WriteAheadLog? log = errors.Count == 0 && options.Data is { } data ? options.OpenData?.Invoke() ?? Open(data, options.Files, errors) : null;
+        IConfiguration clustering = own?.Section ?? configuration.GetSection(RaftSiloSettings.OrleansClustering);
+        WriteAheadLog? log = errors.Count == 0 && options.Data is not null ? Open(options, clustering, errors) : null;
         RequireNone(errors);
         return (options, settings, log);
     }
@@ -149,15 +158,15 @@ public static class RaftSiloExtensions
         return builder;
     }
 
-    private static WriteAheadLog? Open(string path, WriteAheadLogOptions? files, List<string> errors)
+    private static WriteAheadLog? Open(RaftSiloOptions options, IConfiguration clustering, List<string> errors)
     {
         try
         {
-            return WriteAheadLog.Open(path, files);
+            return options.OpenData(() => DataDirectory.Open(options, clustering));
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or StorageDamagedException)
         {
-            errors.Add($"{RaftSiloSettings.Section}:{nameof(RaftSiloOptions.Data)} is '{path}', which cannot be used: {failure.Message}");
+            errors.Add($"{RaftSiloSettings.Section}:{nameof(RaftSiloOptions.Data)} is '{options.Data}', which cannot be used: {failure.Message}");
             return null;
         }
     }
@@ -176,6 +185,7 @@ public static class RaftSiloExtensions
         {
             keys[$"{section}:ProviderType"] = RaftClustering.Type;
             keys[$"{section}:{nameof(options.Self)}"] = options.Self;
+            keys[$"{section}:{nameof(options.Seat)}"] = options.Seat;
             keys[$"{section}:{nameof(options.Secret)}"] = options.Secret;
             keys[$"{section}:{nameof(options.Members)}"] = string.Join(',', options.Members);
         }

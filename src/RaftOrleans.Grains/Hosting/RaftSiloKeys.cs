@@ -28,14 +28,18 @@ internal sealed class RaftSiloKeys(IConfiguration configuration, List<string> er
             Cluster = section[nameof(options.Cluster)],
             Members = RaftClustering.ListOf(section.GetSection(nameof(options.Members))),
             Self = section[nameof(options.Self)],
+            Seat = section[nameof(options.Seat)],
             Secret = section[nameof(options.Secret)],
+            ProtectPorts = Value<bool>(PortProtection.Setting, static text => bool.TryParse(text, out bool isOn) ? isOn : null, "true or false") ?? false,
             AllowFaults = Value<bool>(FaultGate.Setting, static text => bool.TryParse(text, out bool allows) ? allows : null, "true or false"),
             HasHomes = nameof(NodePlacement.Home).Equals(configuration["Cluster:Placement"], StringComparison.OrdinalIgnoreCase),
             Groups = GroupKeys.Read(section, errors),
         };
+        ReadPlacement(options);
         ReadFounders(options);
         ReadProbes(options);
         ReadStorage(options);
+        ReadQuotas(section.GetSection(nameof(options.Quotas)), options);
         return options;
     }
 
@@ -49,6 +53,13 @@ internal sealed class RaftSiloKeys(IConfiguration configuration, List<string> er
         }
     }
 
+    private void ReadPlacement(RaftSiloOptions options)
+    {
+        options.Zone = configuration[$"{Section}:{nameof(options.Zone)}"]?.Trim() is { Length: > 0 } zone ? zone : null;
+        options.HoldsNodes = Value<bool>($"{Section}:{nameof(options.HoldsNodes)}", static text => bool.TryParse(text, out bool holds) ? holds : null, "true or false") ?? true;
+        options.ReplaceAfter = Value($"{Section}:{nameof(options.ReplaceAfter)}", Time, "a time such as 5m or 00:05:00") ?? options.ReplaceAfter;
+    }
+
     private void ReadFounders(RaftSiloOptions options)
     {
         IConfigurationSection clustering = configuration.GetSection(RaftSiloSettings.OrleansClustering);
@@ -57,6 +68,7 @@ internal sealed class RaftSiloKeys(IConfiguration configuration, List<string> er
             RaftClusteringOptions founders = new();
             RaftClustering.Read(clustering, founders);
             (options.Members, options.Self, options.Secret) = (founders.Members, options.Self ?? founders.Self, options.Secret ?? founders.Secret);
+            options.Seat ??= founders.Seat;
         }
     }
 
@@ -79,6 +91,7 @@ internal sealed class RaftSiloKeys(IConfiguration configuration, List<string> er
     /// <summary>An application may have a section <c>Storage</c> of its own, so only the providers of <c>raft-silo</c> make it count.</summary>
     private void ReadStorage(RaftSiloOptions options)
     {
+        options.VerifyInterval = Value($"{Section}:{nameof(options.VerifyInterval)}", Time, "a time such as 1h or 01:00:00") ?? options.VerifyInterval;
         string provider = configuration["Storage:Provider"] ?? "";
         if (provider.Equals("File", StringComparison.OrdinalIgnoreCase))
         {
@@ -95,6 +108,22 @@ internal sealed class RaftSiloKeys(IConfiguration configuration, List<string> er
             if (options.Files is null)
             {
                 errors.Add($"Storage:Fsync is '{text}', allowed is {FsyncText.Allowed}");
+            }
+        }
+    }
+
+    private void ReadQuotas(IConfigurationSection quotas, RaftSiloOptions options)
+    {
+        if (quotas.Value is { Length: > 0 } text)
+        {
+            errors.Add($"{quotas.Path} is '{text}'; it must be a section with a number of bytes for each group, such as {quotas.Path}:name");
+        }
+
+        foreach (IConfigurationSection quota in quotas.GetChildren())
+        {
+            if (Value<long>(quota.Path, static text => long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out long bytes) ? bytes : null, "a number of bytes") is { } size)
+            {
+                options.Quotas[quota.Key] = size;
             }
         }
     }

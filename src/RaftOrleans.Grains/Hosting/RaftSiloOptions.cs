@@ -48,6 +48,18 @@ public sealed class RaftSiloOptions
         set => (_lostAfter, _probeTimeout) = (value, null);
     }
 
+    /// <summary>
+    /// The name of what may fail together with this silo, such as a rack. The nodes of a group are in different zones if there are enough. Default: none; the
+    /// silo is a zone of its own.
+    /// </summary>
+    public string? Zone { get; set; }
+
+    /// <summary>Whether nodes may live on this silo. Set it to false on silos that are stopped without a drain. Default: true.</summary>
+    public bool HoldsNodes { get; set; } = true;
+
+    /// <summary>How long a silo may stay away before other silos take its nodes; 1 s to 30 days, the same on all silos. Default: 5 min.</summary>
+    public TimeSpan ReplaceAfter { get; set; } = new KeeperOptions().ReplaceAfter;
+
     /// <summary>A directory that all silos of the cluster share, by which they find each other.</summary>
     public string? Cluster { get; set; }
 
@@ -57,14 +69,32 @@ public sealed class RaftSiloOptions
     /// <summary>Which of the <see cref="Members"/> this silo is, or <c>none</c>. Default: the one that its files or its addresses show.</summary>
     public string? Self { get; set; }
 
+    /// <inheritdoc cref="RaftClusteringOptions.Seat"/>
+    public string? Seat { get; set; }
+
     /// <summary>A secret that all silos share. Members on other machines need it.</summary>
     public string? Secret { get; set; }
+
+    /// <summary>
+    /// Whether <see cref="Secret"/> also encrypts and authenticates <see cref="Port"/> and <see cref="GatewayPort"/>. All silos and clients must
+    /// agree on it. Default: false; a silo that listens beyond loopback then logs a warning.
+    /// </summary>
+    public bool ProtectPorts { get; set; }
 
     /// <summary>
     /// Whether the silo accepts the faults of the laboratory, such as crashes and partitions, from clients and from the console. Default: only in
     /// the environment Development.
     /// </summary>
     public bool? AllowFaults { get; set; }
+
+    /// <summary>The pause between two verifications of the silo's files; 100 ms to 30 days, or 0 for never. Default: 1 h.</summary>
+    public TimeSpan VerifyInterval { get; set; } = RaftGrainsOptions.DefaultVerifyInterval;
+
+    /// <summary>
+    /// The maximum size of typed groups by their names, in bytes of JSON; 65,536 or more. Beyond it, a command that lets the state grow fails with a
+    /// <see cref="RaftQuotaExceededException"/>. Default: the states of all groups on a silo may take 34 % to 45 % of its memory.
+    /// </summary>
+    public IDictionary<string, long> Quotas { get; } = new Dictionary<string, long>(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>A silo is lost when it has missed so many answers in a row.</summary>
     internal int MissedProbes { get; set; } = 3;
@@ -86,8 +116,8 @@ public sealed class RaftSiloOptions
 
     internal GroupKeys Groups { get; set; } = GroupKeys.None;
 
-    /// <summary>Opens <see cref="Data"/> for a program that treats failures itself.</summary>
-    internal Func<WriteAheadLog>? OpenData { get; set; }
+    /// <summary>Surrounds the opening of <see cref="Data"/>, for a program that has its own checks and messages.</summary>
+    internal Func<Func<WriteAheadLog>, WriteAheadLog> OpenData { get; set; } = static open => open();
 
     /// <summary>Whether this is <c>raft-silo</c>. It may keep the disks of a cluster in memory, and its code never adds clustering.</summary>
     internal bool IsLaboratory { get; set; }

@@ -24,6 +24,7 @@ internal sealed record RaftSiloSettings(string Name, IPAddress? Address, int Por
     {
         FounderAddress[] members = [.. options.Members.Select(member => ParseMember(KeyOf(nameof(options.Members), member), member, errors)).OfType<FounderAddress>()];
         FounderAddress? self = options.Self is { } named and not FoundingMembers.NoFounder ? ParseMember(KeyOf(nameof(options.Self), named), named, errors) : null;
+        FounderAddress? seat = options.Seat is { Length: > 0 } text ? ParseMember(KeyOf(nameof(options.Seat), text), text, errors) : null;
         bool hasNeighbours = self is not null && members.Count(member => member.Host == self.Host) > 1;
         bool isClustered = own?.IsConfigured
             ?? (members.Length > 0 || options.Cluster is not null || configuration.GetSection(OrleansClustering).GetChildren().Any());
@@ -35,10 +36,14 @@ internal sealed record RaftSiloSettings(string Name, IPAddress? Address, int Por
         Require(port is > 0 and <= LastPort, nameof(Port), port, "1 to 65535");
         Require(gatewayPort is >= 0 and <= LastPort, nameof(GatewayPort), gatewayPort, "1 to 65535, 0 for none");
         Require(port != gatewayPort && port != self?.Port, nameof(Port), port, "a port that neither the gateway nor the member has");
+        Require(seat?.Port != port && seat?.Port != gatewayPort, nameof(options.Seat), options.Seat, "a port that neither the silo nor its gateway has");
         Require(options.Silos is null or (>= 1 and <= 1_000), nameof(options.Silos), options.Silos, "1 to 1000");
         Require(
             options.LostAfter >= TimeSpan.FromSeconds(1) && options.LostAfter <= TimeSpan.FromMinutes(5), nameof(options.LostAfter), options.LostAfter,
             "1s to 5m");
+        Require(RaftGrainsOptions.IsZone(options.Zone), nameof(options.Zone), options.Zone, "1 to 100 characters");
+        Require(RaftGrainsOptions.IsAbsence(options.ReplaceAfter), nameof(options.ReplaceAfter), options.ReplaceAfter, "1s to 30 days");
+        Require(options.HoldsNodes || isClustered || own is not null, nameof(options.HoldsNodes), false, "true, because the silo is alone");
         Require(members.Length == 0 || options.Cluster is null, nameof(options.Cluster), options.Cluster, "either a directory or Members, not both");
         Require(
             self is null || members.Contains(self), nameof(options.Self), options.Self, $"one of the members {string.Join(", ", options.Members)}");
@@ -48,6 +53,7 @@ internal sealed record RaftSiloSettings(string Name, IPAddress? Address, int Por
         Require(
             options.Data is { Length: > 0 } || (options.Data is null && (!isClustered || options.GrainStorage is not null || options.IsLaboratory)),
             nameof(options.Data), options.Data, "the directory for the disks of the silo's nodes; only a lone silo can keep them in memory");
+        Require(RaftGrainsOptions.IsVerifyInterval(options.VerifyInterval), nameof(options.VerifyInterval), options.VerifyInterval, RaftGrainsOptions.VerifyIntervals);
         errors.AddRange(options.Groups.Validate());
         bool isShared = hasNeighbours || (isClustered && address is not null && IPAddress.IsLoopback(address));
         return new RaftSiloSettings(

@@ -25,7 +25,7 @@ internal sealed class SiloAddressFinder(
 
         // Before Orleans' own step, which takes any address of the machine.
         services.Insert(0, ServiceDescriptor.Singleton<IPostConfigureOptions<EndpointOptions>>(provider => new SiloAddressFinder(
-            members,
+            [.. members.Union(StoredSeats(provider))],
             self,
             provider.GetService<MachineNetwork>() ?? MachineNetwork.Real,
             new GuardedLogger(provider.GetRequiredService<ILogger<SiloAddressFinder>>()),
@@ -55,6 +55,10 @@ internal sealed class SiloAddressFinder(
             stopping.ThrowIfCancellationRequested();
         }
     }
+
+    /// <summary>The names in the settings may all be gone since the seats have moved.</summary>
+    private static IEnumerable<FounderAddress> StoredSeats(IServiceProvider services) =>
+        new FounderFiles(services.GetService<WriteAheadLog>()).Read().Seats.Seats.Select(static seat => FounderAddress.TryParse(seat.Address)!);
 
     private IPAddress? Choose(IPAddress[] found)
     {

@@ -12,6 +12,7 @@ internal abstract partial class SiloWorker : ILifecycleParticipant<ISiloLifecycl
     private readonly CancellationTokenSource _stop = new();
     private Task _work = Task.CompletedTask;
     private ILogger _failures = NullLogger.Instance;
+    private volatile bool _isLeaving;
 
     /// <summary>Registers a worker as a service and with the silo's lifecycle.</summary>
     public static void Add<TWorker>(IServiceCollection services)
@@ -23,8 +24,17 @@ internal abstract partial class SiloWorker : ILifecycleParticipant<ISiloLifecycl
             return worker;
         });
 
-    public void Participate(ISiloLifecycle lifecycle) =>
-        lifecycle.Subscribe(GetType().Name, ServiceLifecycleStage.Active, StartAsync, StopAsync);
+    /// <summary>Whether the silo has begun to stop.</summary>
+    protected bool IsLeaving => _isLeaving;
+
+    /// <summary>The stage of the silo's stop at which the work ends.</summary>
+    protected virtual int LastStage => ServiceLifecycleStage.Active;
+
+    public void Participate(ISiloLifecycle lifecycle)
+    {
+        lifecycle.Subscribe(GetType().Name, ServiceLifecycleStage.Active, StartAsync, _ => Task.FromResult(_isLeaving = true));
+        lifecycle.Subscribe(GetType().Name, LastStage, static _ => Task.CompletedTask, StopAsync);
+    }
 
     public void Dispose() => _stop.Dispose();
 

@@ -4,13 +4,14 @@ using Microsoft.Extensions.Options;
 
 namespace RaftOrleans.Grains;
 
-/// <summary>Wakes the groups when a silo starts or is lost, and regularly in between: a grain exists only while it is called.</summary>
+/// <summary>Wakes the groups and the keeper when a silo starts or is lost, and regularly in between: a grain exists only while it is called.</summary>
 internal sealed partial class WakeUpService(
     IGrainFactory grains, IOptions<RaftGrainsOptions> options, ILogger<WakeUpService> logger, IServiceProvider services)
     : SiloWorker
 {
     private readonly FileDisks? _disks = services.GetService<FileDisks>();
     private readonly SiloLinks _links = services.GetRequiredService<SiloLinks>();
+    private readonly SiloNodes _nodes = services.GetRequiredService<SiloNodes>();
     private readonly ILogger _logger = new GuardedLogger(logger);
 
     protected override async Task RunAsync(CancellationToken stop)
@@ -18,7 +19,7 @@ internal sealed partial class WakeUpService(
         bool isAnnounced = _disks is null;
         while (!stop.IsCancellationRequested)
         {
-            int silos = _links.Version;
+            Task changed = _links.Changed;
             try
             {
                 if (!isAnnounced)
@@ -28,16 +29,15 @@ internal sealed partial class WakeUpService(
                 }
 
                 await grains.GetDirectory().Wake();
+                await (options.Value.Placement == NodePlacement.Home || _nodes.ActiveSilos.Count > 1 ? grains.GetKeeper().Wake() : Task.CompletedTask);
             }
             catch (Exception error)
             {
                 LogNotWoken(error);
             }
 
-            for (TimeSpan waited = TimeSpan.Zero; waited < options.Value.WakeInterval && silos == _links.Version; waited += SiloLinks.BeatPeriod)
-            {
-                await DelayAsync(SiloLinks.BeatPeriod, stop);
-            }
+            await changed.WaitAsync(options.Value.WakeInterval, stop).ConfigureAwait(
+                ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
         }
     }
 

@@ -5,6 +5,8 @@ namespace RaftOrleans.Grains;
 /// <summary>Turns what can go wrong with a grain call into what a person understands.</summary>
 internal static class GrainCall
 {
+    private const int MaxRejections = 20;
+
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan FirstPatience = TimeSpan.FromSeconds(1);
 
@@ -20,7 +22,8 @@ internal static class GrainCall
         }
         catch (OrleansException error)
         {
-            throw new LabException(LabFailure.Unavailable, $"{whom} cannot be reached: {error.Message}", error);
+            // Orleans puts the stack trace of the cause into some messages.
+            throw new LabException(LabFailure.Unavailable, $"{whom} cannot be reached: {error.Message.Split('\n')[0].TrimEnd()}", error);
         }
     }
 
@@ -50,6 +53,28 @@ internal static class GrainCall
             {
                 // The next one has more time.
                 asked.RemoveAll(static call => call.IsFaulted);
+            }
+        }
+    }
+
+    /// <summary>
+    /// Calls a grain of a group that may not exist. Each question of another caller ends its activation, and Orleans rejects a call that has met
+    /// three such ends in a row. A rejected call has not run.
+    /// </summary>
+    /// <param name="isRepeatable">Whether to repeat it also if the grain itself says that it is unavailable.</param>
+    public static async Task InsistAsync(Func<Task> call, bool isRepeatable = false)
+    {
+        for (int attempt = 1; ; attempt++)
+        {
+            try
+            {
+                await call();
+                return;
+            }
+            catch (Exception failure) when (attempt < MaxRejections
+                && (failure is OrleansMessageRejectionException || (isRepeatable && failure is LabException { Reason: LabFailure.Unavailable })))
+            {
+                // The next attempt finds another activation.
             }
         }
     }

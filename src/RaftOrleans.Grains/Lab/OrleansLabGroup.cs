@@ -4,7 +4,7 @@ using System.Runtime.CompilerServices;
 namespace RaftOrleans.Grains;
 
 /// <summary>The controls of one group, over its grains.</summary>
-internal sealed class OrleansLabGroup : ILabGroup, IClientGroup, IRepairableGroup, INodeNaming
+internal sealed class OrleansLabGroup : GroupCalls, ILabGroup, IClientGroup, IRepairableGroup, INodeNaming
 {
     private static readonly TimeSpan DefaultWithin = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan RawWithin = TimeSpan.FromSeconds(1);
@@ -21,9 +21,10 @@ internal sealed class OrleansLabGroup : ILabGroup, IClientGroup, IRepairableGrou
 
     /// <param name="found">Told when the group turns out to exist.</param>
     /// <param name="local">The nodes of this silo; null in a client.</param>
-    /// <param name="links">Carries large calls; null in a client.</param>
+    /// <param name="links">Carries calls from a silo; null in a client.</param>
     public OrleansLabGroup(
         string name, IGrainFactory grains, NodeClock clock, Action<OrleansLabGroup> found, SiloNodes? local = null, GroupLinks? links = null)
+        : base(DefaultWithin)
     {
         _found = found;
         Name = name;
@@ -36,27 +37,9 @@ internal sealed class OrleansLabGroup : ILabGroup, IClientGroup, IRepairableGrou
 
     public string Name { get; }
 
-    public GroupClient Client { get; }
+    public override GroupClient Client { get; }
 
     public GroupClient NewClient(ClientOptions options) => new(Name, _transport, ClientRuntime.Of(_clock.Provider), options);
-
-    public Task<ProposalAnswer> ProposeAsync(
-        ReadOnlyMemory<byte> command, NodeId? via = null, TimeSpan? within = null, CancellationToken cancellation = default) =>
-        Client.ProposeAsync(command, via, within ?? DefaultWithin, cancellation);
-
-    public Task<ProposalAnswer> RequestAsync(
-        LeaderRequest request, NodeId? via = null, TimeSpan? within = null, CancellationToken cancellation = default) =>
-        Client.RequestAsync(request, via, within ?? DefaultWithin, cancellation);
-
-    public Task<ReadAnswer> ReadAsync(
-        ReadOnlyMemory<byte> query,
-        ReadConsistency consistency = ReadConsistency.Linearizable,
-        NodeId? via = null,
-        TimeSpan? within = null,
-        CancellationToken cancellation = default) => ReadAsync(new ReadRequest(query, consistency), via, within, cancellation);
-
-    public Task<ReadAnswer> ReadAsync(ReadRequest request, NodeId? via = null, TimeSpan? within = null, CancellationToken cancellation = default) =>
-        Client.ReadAsync(request, via, within ?? DefaultWithin, cancellation);
 
     public async Task<GroupStatus> GetStatusAsync(CancellationToken cancellation = default)
     {

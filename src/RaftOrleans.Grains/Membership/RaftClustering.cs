@@ -38,6 +38,7 @@ internal sealed class RaftClustering : IProviderBuilder<ISiloBuilder>, IProvider
     {
         options.Members = ListOf(section.GetSection(nameof(options.Members)));
         options.Self = section[nameof(options.Self)];
+        options.Seat = section[nameof(options.Seat)];
         options.Secret = section[nameof(options.Secret)];
     }
 

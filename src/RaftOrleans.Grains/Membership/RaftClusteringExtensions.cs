@@ -1,4 +1,3 @@
-using System.Net;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
@@ -35,6 +34,7 @@ public static class RaftClusteringExtensions
     {
         AddFounders(client.Services, configure, isSilo: false);
         client.Services.AddSingleton<IGatewayListProvider, FounderGateways>();
+        PortProtection.AddTo(client);
         return client;
     }
 
@@ -56,10 +56,18 @@ public static class RaftClusteringExtensions
     private static FoundingMembers MembersOf(IServiceProvider services, bool isSilo)
     {
         RaftClusteringOptions options = services.GetRequiredService<IOptions<RaftClusteringOptions>>().Value;
-        IPAddress? address = isSilo ? services.GetRequiredService<IOptions<EndpointOptions>>().Value.AdvertisedIPAddress : null;
-        FoundingRecord? record = services.GetService<WriteAheadLog>() is { } log
-            ? Task.Run(() => LocalFounder.ReadRecordAsync(new LogDocuments(log))).GetAwaiter().GetResult()
-            : null;
-        return FoundingMembers.Of(options, isSilo, services.GetService<MachineNetwork>(), record?.Number ?? 0) with { SiloAddress = address };
+        FoundingMembers members = FoundingMembers.Of(options, isSilo, services.GetService<MachineNetwork>(), services.GetService<WriteAheadLog>());
+        if (!isSilo)
+        {
+            return members;
+        }
+
+        EndpointOptions endpoints = services.GetRequiredService<IOptions<EndpointOptions>>().Value;
+        return members with
+        {
+            SiloAddress = endpoints.AdvertisedIPAddress,
+            SiloPort = endpoints.SiloPort,
+            SiloName = services.GetRequiredService<IOptions<SiloOptions>>().Value.SiloName,
+        };
     }
 }

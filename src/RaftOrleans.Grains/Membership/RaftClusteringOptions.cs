@@ -16,6 +16,12 @@ public sealed class RaftClusteringOptions
     public string? Self { get; set; }
 
     /// <summary>
+    /// Where this silo listens, as <c>host:port</c>, if it takes the seat of a founding silo. By default that is its own address with the
+    /// port of the members, or with its silo port + 300 where silos share a machine.
+    /// </summary>
+    public string? Seat { get; set; }
+
+    /// <summary>
     /// What silos and clients prove to know to each other; at least 16 characters. Who knows it can read and change the list of silos. It can
     /// be left out where all founding silos have loopback addresses.
     /// </summary>

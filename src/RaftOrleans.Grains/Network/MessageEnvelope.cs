@@ -1,9 +1,6 @@
 using System.Buffers;
-using System.Diagnostics.CodeAnalysis;
-using Orleans.Serialization.Buffers;
+using System.Buffers.Binary;
 using Orleans.Serialization.Cloning;
-using Orleans.Serialization.Codecs;
-using Orleans.Serialization.WireProtocol;
 
 namespace RaftOrleans.Grains;
 
@@ -12,51 +9,32 @@ namespace RaftOrleans.Grains;
 /// <see cref="MessageEnvelopeCodec"/> encodes them.
 /// </summary>
 /// <param name="messages">One message or more. Must not change any more.</param>
+/// <param name="identity">That of the sender's group; see <see cref="ControlState.Identity"/>.</param>
 [Immutable]
-internal sealed class MessageEnvelope(Message[] messages)
+internal sealed class MessageEnvelope(Message[] messages, long identity = 0)
 {
     /// <summary>The messages, in the order in which they were sent.</summary>
     public Message[] Messages { get; } = messages;
+
+    public long Identity { get; } = identity;
 
     public NodeId From => Messages[0].From;
 }
 
 /// <summary>Encodes messages between silos in the node's own binary format, so that Consensus needs no reference to Orleans.</summary>
 [RegisterSerializer]
-internal sealed class MessageEnvelopeCodec : IFieldCodec<MessageEnvelope>
+internal sealed class MessageEnvelopeCodec : BlockCodec<MessageEnvelope>
 {
-    public void WriteField<TBufferWriter>(
-        ref Writer<TBufferWriter> writer, uint fieldIdDelta, [AllowNull] Type expectedType, [AllowNull] MessageEnvelope value)
-        where TBufferWriter : IBufferWriter<byte>
+    protected override ReadOnlyMemory<byte> Encode(MessageEnvelope value)
     {
-        if (ReferenceCodec.TryWriteReferenceField(ref writer, fieldIdDelta, expectedType, value))
-        {
-            return;
-        }
-
-        ArrayBufferWriter<byte> buffer = new(MessageBatch.EstimateSize(value.Messages));
+        ArrayBufferWriter<byte> buffer = new(sizeof(long) + MessageBatch.EstimateSize(value.Messages));
+        BinaryPrimitives.WriteInt64LittleEndian(buffer.GetSpan(sizeof(long)), value.Identity);
+        buffer.Advance(sizeof(long));
         MessageBatch.Encode(value.Messages, buffer);
-        writer.WriteFieldHeader(fieldIdDelta, expectedType, typeof(MessageEnvelope), WireType.LengthPrefixed);
-        writer.WriteVarUInt32((uint)buffer.WrittenCount);
-        writer.Write(buffer.WrittenSpan);
+        return buffer.WrittenMemory;
     }
 
-    [return: MaybeNull]
-    public MessageEnvelope ReadValue<TInput>(ref Reader<TInput> reader, Field field)
-    {
-        if (field.WireType == WireType.Reference)
-        {
-            return ReferenceCodec.ReadReference<MessageEnvelope, TInput>(ref reader, field);
-        }
-
-        field.EnsureWireType(WireType.LengthPrefixed);
-
-        // The entries keep slices of this array, so it must be one of its own and not a pooled one.
-        byte[] bytes = reader.ReadBytes(reader.ReadVarUInt32());
-        MessageEnvelope envelope = new(MessageBatch.Decode(bytes));
-        ReferenceCodec.RecordObject(reader.Session, envelope);
-        return envelope;
-    }
+    protected override MessageEnvelope Decode(byte[] bytes) => new(MessageBatch.Decode(bytes.AsMemory(sizeof(long))), BinaryPrimitives.ReadInt64LittleEndian(bytes));
 }
 
 /// <summary>Messages never change, so inside a silo they are not copied.</summary>

@@ -5,6 +5,7 @@ namespace RaftOrleans.Grains;
 internal sealed class Peer(string key, IRaftNodeGrain grain, SiloNodes nodes)
 {
     private NodeServer? _local;
+    private (long Identity, string Name) _lane;
 
     public IRaftNodeGrain Grain => grain;
 
@@ -49,21 +50,23 @@ internal sealed class Peer(string key, IRaftNodeGrain grain, SiloNodes nodes)
         return isNews;
     }
 
-    public void Send(MessageEnvelope envelope)
+    /// <param name="identity">That of the sender's group.</param>
+    public void Send(Message[] messages, long identity)
     {
         // A call to the grain finds a peer that has stopped and moved, but bulk data must not bypass the link's flow control.
         if (Link is { IsDead: false } link
-            && (Greeting is { IsRunning: true } || (link.IsPresent && MessageBatch.EstimateSize(envelope.Messages) > LinkEnd.DefaultUnit)))
+            && (Greeting is { IsRunning: true } || (link.IsPresent && MessageBatch.EstimateSize(messages) > LinkEnd.DefaultUnit)))
         {
-            link.Send(new Parcel(key, envelope));
+            _lane = _lane.Name is not null && _lane.Identity == identity ? _lane : (identity, NodeLane.Of(identity, key));
+            link.Traffic.Send(_lane.Name, messages);
         }
         else if (Greeting is { IsRunning: true } && Local is { } local)
         {
-            local.Post(envelope);
+            local.Post(new MessageEnvelope(messages, identity));
         }
         else if (!IsAway)
         {
-            grain.Deliver(envelope).Ignore();
+            grain.Deliver(new MessageEnvelope(messages, identity)).Ignore();
         }
     }
 

@@ -23,6 +23,9 @@ internal sealed record NodeEnvironment(
     /// <summary>Returns a task that completes if the node still gets calls. Null where nothing takes a node away.</summary>
     public Func<Task>? Probe { get; init; }
 
+    /// <summary>See <see cref="RaftNode.ChecksMemory"/>.</summary>
+    public bool ChecksMemory { get; init; }
+
     /// <summary>Makes the steps of a trace, or null without a reader.</summary>
     public StepRecorder? Steps => Trace.Recorder;
 

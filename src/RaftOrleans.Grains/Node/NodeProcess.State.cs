@@ -10,6 +10,7 @@ internal sealed partial class NodeProcess
 
     private bool _isLoanRunning;
     private TaskCompletionSource? _loanEnded;
+    private Task _standbyWork = Task.CompletedTask;
 
     protected override bool LendsState => true;
 
@@ -32,6 +33,7 @@ internal sealed partial class NodeProcess
             await Task.Yield();
         }
 
+        await _standbyWork;
         return await BackgroundWork.StartAsync(BackgroundWork.LargeBytes, core.TryWriteState);
     }
 
@@ -62,11 +64,13 @@ internal sealed partial class NodeProcess
     {
         try
         {
-            await BackgroundWork.StartAsync(work.Snapshot.EstimatedBytes, () =>
+            Task running = BackgroundWork.StartAsync(work.EstimatedBytes, () =>
             {
                 work.Run();
                 return true;
             });
+            _standbyWork = work is StandbyWork ? running : _standbyWork;
+            await running;
         }
         catch (Exception error)
         {

@@ -38,6 +38,7 @@ internal sealed partial class NodeProcess
             }
 
             _environment.Disk.Check(null);
+            (_storage as FileNodeStorage ?? (_storage as RememberedDisk)?.File)?.LatestSnapshot = () => Core?.Snapshot;
             PersistentState state = await _storage.OpenAsync();
             if (HasEnded)
             {
@@ -48,7 +49,11 @@ internal sealed partial class NodeProcess
             IStateMachine machine = environment.Machines.Create(environment.Group.StateMachine);
             ulong seed = DeterministicRandom.Derive(environment.Seed, (ulong)_storage.Incarnation);
             TimeSpan now = environment.LocalClock.Now;
-            RaftNode Build() => new(environment.Id, environment.Founders, environment.Group.Options, state, machine, seed, now) { IsTracing = true };
+            RaftNode Build() => new(environment.Id, environment.Founders, environment.Group.Options, state, machine, seed, now)
+            {
+                IsTracing = true,
+                ChecksMemory = environment.ChecksMemory,
+            };
             RaftNode core = state is { Snapshot: null, Entries.Count: 0 } ? Build() : await BackgroundWork.StartAsync(state.Snapshot?.EstimatedBytes ?? 0, Build);
             if (HasEnded)
             {

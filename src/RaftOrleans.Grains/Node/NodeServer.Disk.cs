@@ -9,6 +9,19 @@ internal sealed partial class NodeServer
     /// <summary>Whether the node sleeps and has at least so many entries. May be asked from any thread, and may be out of date.</summary>
     public bool SleepsWith(int entries) => _process is { Core: { IsAsleep: true, Log: var log } } && log.LastIndex - log.Base.Index >= entries;
 
+    /// <summary>The node while it runs. Other threads may read only single fields of it.</summary>
+    public RaftNode? Core => _process?.Core;
+
+    /// <summary>Whether the node is reading its disk. May be asked from any thread.</summary>
+    public bool IsLoading => _process is { Core: null, HasEnded: false };
+
+    /// <summary>May be called from any thread.</summary>
+    public async Task<Membership> GetMembershipAsync()
+    {
+        await _turns;
+        return Core?.Membership ?? Membership.None;
+    }
+
     /// <summary>See <see cref="RaftNode.TrimLog"/>. May be called from any thread.</summary>
     public async Task<bool> TrimLogAsync(int leastEntries)
     {

@@ -96,13 +96,18 @@ internal sealed partial class NodeServer
         return peer;
     }
 
-    private void SetHomes(string?[] homes)
+    private void SetPlaces(NodePlaces? places)
     {
-        for (int server = homes.Length; server >= 1; server--)
+        for (int server = places?.Homes.Length ?? 0; server >= 1; server--)
         {
-            if (server != _server.Number)
+            if (server != _server.Number && !places!.Vacant.Contains(server))
             {
-                PeerOf(server).Home = homes[server - 1];
+                PeerOf(server).Home = places.Homes[server - 1];
+            }
+            else if (server <= _peers.Length && _process?.Core?.Membership.All.Any(member => member.Number == server) != true)
+            {
+                // Each greeting would activate the grain of a node that no longer exists.
+                _peers[server - 1] = null;
             }
         }
     }
@@ -113,6 +118,7 @@ internal sealed partial class NodeServer
     private void Arrive()
     {
         _greeting = NewGreeting(isRunning: _process is { IsRunning: true });
+        _neighbours.Prefer(this);
         GreetPeers();
         WatchPeers();
     }
@@ -200,6 +206,7 @@ internal sealed partial class NodeServer
             return;
         }
 
+        peer.Home ??= HasHome && greeting.IsRunning ? peer.Link?.Name : null;
         if (before is { IsRunning: true } && greeting.IsRunning)
         {
             WatchPeers(restarted: peer);

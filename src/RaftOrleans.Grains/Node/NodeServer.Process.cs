@@ -30,7 +30,11 @@ internal sealed partial class NodeServer
         }
     }
 
-    public Task Start() => RunAsync(mustEnd: false);
+    public Task Start(long? identity)
+    {
+        _identity = identity ?? _identity;
+        return RunAsync(mustEnd: false);
+    }
 
     public Task Restart() => RunAsync(mustEnd: _environment is not null);
 
@@ -135,96 +139,6 @@ internal sealed partial class NodeServer
         _grain.Leave();
     }
 
-    /// <summary>Asks the control what this node is, and starts its process unless it is crashed. The task never fails.</summary>
-    private Task ConfigureAsync() => _configuring = TryConfigureAsync();
-
-    private async Task TryConfigureAsync()
-    {
-        try
-        {
-            if (await AskControlAsync() is not { } configuration)
-            {
-                _state = NodeState.Absent;
-                _grain.Leave();
-                return;
-            }
-
-            if (configuration.Home is { } home && home != _silo.Name)
-            {
-                // The runtime makes an activation wherever a message arrives. Its sender did not know yet that the node's own silo was lost.
-                _grain.Leave();
-                return;
-            }
-
-            SetHomes(configuration.Homes ?? []);
-            ulong seed = DeterministicRandom.Derive(_options.SeedOrRandom, GrainKeys.StableHash(_group), (ulong)_id.Number);
-            NodeNetwork network = new(
-                _server,
-                peer => PeerOf(peer.Number).Send,
-                DeterministicRandom.Derive(seed, 1),
-                peer => PeerOf(peer.Number).Presence != ServerPresence.Present && _neighbours.IsKnownToBeAway(_group, peer));
-            _id = new NodeId(_server.Number, configuration.Incarnation);
-            GroupSpecification group = configuration.Group with { Options = _newestOptions ?? configuration.Group.Options };
-            NodeEnvironment environment = new(
-                _id, group, _machines, seed, _clock, new LocalClock(() => _clock.Now), _turns, _timer, network, new NodeDisk(_clock), _reporter, _trace)
-            {
-                Probe = ProbeAsync,
-            };
-            network.Disturbed = (message, happened, why) =>
-                _trace.Recorder?.Disturbed(_clock.Now, _id, _process?.Core, happened, message, why);
-
-            environment.Apply(configuration.Plan);
-            environment.Apply(_newestPlan);
-            _environment = environment;
-
-            // A user's command since then is newer than the control grain's answer.
-            _condition ??= configuration.Condition;
-            if (_condition == NodeCondition.Crashed)
-            {
-                _state = NodeState.Crashed;
-                _lastStatus = await PeekAsync();
-            }
-            else
-            {
-                await StartAsync();
-            }
-        }
-        catch (Exception error)
-        {
-            LogNotConfigured(_group, _id, error);
-            RetryLater();
-        }
-    }
-
-    /// <summary>The control grain's answer is out of date if the node was wiped or changed meanwhile.</summary>
-    private async Task<NodeConfiguration?> AskControlAsync()
-    {
-        NodeConfiguration? configuration;
-        int wipes;
-        do
-        {
-            wipes = _wipes;
-            _newestOptions = null;
-            configuration = await _controls.AskAsync(_group, control => control.GetConfiguration(_server));
-        }
-        while (wipes != _wipes);
-        return configuration;
-    }
-
-    private async Task ConfiguredAsync()
-    {
-        if (_environment is null)
-        {
-            await (_configuring is { IsCompleted: false } configuring ? configuring : ConfigureAsync());
-        }
-
-        if (_environment is null)
-        {
-            throw new LabException(
-                LabFailure.Unavailable, $"node {_id} of group '{_group}' could not ask its control what it is; try again");
-        }
-    }
-
     private async Task StartAsync()
     {
         EndProcess(NodeState.Starting);
@@ -289,7 +203,9 @@ internal sealed partial class NodeServer
             return;
         }
 
-        _stop = NodeStatuses.StopOf(error);
+        _stop = error is StorageDamagedException { IsForeign: false, IsNewerFormat: false } && _environment is { Disk.IsCorrupt: false }
+            ? NodeStop.DiskLost
+            : NodeStatuses.StopOf(error);
         Task<Snapshot?>? evidence = _stop == NodeStop.CopyDiffers ? process.WriteLastStateAsync() : null;
         EndProcess(NodeState.Failed);
         _failure = error is StorageDamagedException ? $"its disk is damaged: {error.Message}" : error.Message;
@@ -310,7 +226,11 @@ internal sealed partial class NodeServer
         }
 
         // A disk that cannot be reached may come back. What is damaged, and a state machine that fails, would fail again.
-        if (error is not IOException)
+        if (_stop == NodeStop.DiskLost && HasHome)
+        {
+            LogDiskLost(_group, _id, error.Message);
+        }
+        else if (error is not IOException)
         {
             LogFailed(_group, _id, error);
         }

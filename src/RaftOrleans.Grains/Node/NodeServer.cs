@@ -33,6 +33,7 @@ internal sealed partial class NodeServer
     private readonly EventReporter _reporter;
     private readonly StepTrace _trace;
     private NodeId _id;
+    private long _identity; // of its group
     private NodeEnvironment? _environment;
     private NodeProcess? _process;
     private NodeStatus? _lastStatus;
@@ -129,6 +130,12 @@ internal sealed partial class NodeServer
 
     private void Deliver(MessageEnvelope envelope)
     {
+        if (_environment is not null && envelope.Identity != _identity)
+        {
+            // It has waited in a link while its group was deleted and created again. Its entries would count as committed here.
+            return;
+        }
+
         WatchSilos();
         bool isAdmitted = _environment is { } environment && environment.Network.Admits(envelope.From);
         if (_process is { } process && isAdmitted)
@@ -261,9 +268,10 @@ internal sealed partial class NodeServer
         PutIntoForce(plan);
     }
 
-    public async Task Wake(long planVersion)
+    public async Task Wake(long planVersion, NodePlaces? places)
     {
         await (_configuring ?? Task.CompletedTask);
+        SetPlaces(_environment is null ? null : places);
         AskMissingPeers();
         if (_environment is { } environment && environment.Network.PlanVersion < planVersion
             && await _grains.GetControl(_group).GetConfiguration(_server) is { } configuration)

@@ -4,12 +4,13 @@ using System.Runtime.CompilerServices;
 namespace RaftOrleans.Grains;
 
 /// <summary>
-/// Runs the work of one node on the thread pool, one piece at a time and in the order of arrival. Code continues here after each <c>await</c>, and
+/// Runs the work of one node, one piece at a time and in the order of arrival. Code continues here after each <c>await</c>, and
 /// <c>await turns</c> moves a method here. Thread-safe.
 /// </summary>
 /// <remarks>
 /// A change of threads costs more than most inputs do. So a thread that has run one node also runs the nodes that this one has woken, and a write
-/// passes through a group of one silo on its caller's thread. Nodes whose work takes long get threads of their own, and run in parallel.
+/// passes through a group of one silo on its caller's thread. The threads of the log and of connections do the same (<see cref="FollowUps"/>).
+/// Nodes whose work takes long get threads of the pool, and run in parallel.
 /// </remarks>
 /// <param name="failed">Receives the exceptions of posted work.</param>
 internal sealed class NodeTurns(Action<Exception> failed) : SynchronizationContext, IThreadPoolWorkItem, ICriticalNotifyCompletion
@@ -116,13 +117,17 @@ internal sealed class NodeTurns(Action<Exception> failed) : SynchronizationConte
 
     private void Schedule()
     {
-        if (!_isHeavy && Current is NodeTurns { _isHeavy: false })
+        if (_isHeavy)
+        {
+            ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: true);
+        }
+        else if (Current is NodeTurns { _isHeavy: false })
         {
             _woken!.Enqueue(this);
         }
         else
         {
-            ThreadPool.UnsafeQueueUserWorkItem(this, preferLocal: true);
+            FollowUps.Queue(this, preferLocal: true);
         }
     }
 

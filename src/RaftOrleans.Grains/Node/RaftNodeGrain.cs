@@ -62,7 +62,7 @@ internal sealed class RaftNodeGrain : Grain, IRaftNodeGrain, IDisposable
 
     public Task Crash() => InTurnAsync(static server => server.Crash());
 
-    public Task Start() => InTurnAsync(static server => server.Start());
+    public Task Start(long? identity = null) => InTurnAsync(server => server.Start(identity));
 
     public Task Restart() => InTurnAsync(static server => server.Restart());
 
@@ -86,7 +86,9 @@ internal sealed class RaftNodeGrain : Grain, IRaftNodeGrain, IDisposable
 
     public Task Apply(FaultPlan plan) => InTurnAsync(server => server.Apply(plan));
 
-    public Task Wake(long planVersion) => InTurnAsync(server => server.Wake(planVersion));
+    public Task Wake(long planVersion, NodePlaces? places = null) => InTurnAsync(server => server.Wake(planVersion, places));
+
+    public Task Renew(int incarnation) => InTurnAsync(server => server.Renew(incarnation));
 
     public Task<Greeting> Greet(Greeting greeting) => InTurnAsync(server => server.Greet(greeting));
 

@@ -10,8 +10,8 @@ public enum NodePlacement
     Automatic,
 
     /// <summary>
-    /// Each node belongs to one silo, and is down with it, as storage on the silo itself requires. If a group was made before its silos,
-    /// new members on the others replace some of its nodes.
+    /// Each node belongs to one silo, and is down with it, as storage on the silo itself requires. New members replace the nodes that have lost
+    /// their disks, whose silo stays away, or that are spread unevenly.
     /// </summary>
     Home,
 

@@ -20,21 +20,22 @@ internal sealed class OwnGrains(IServiceProvider services) : IGrainDirectoryReso
     public const string Directory = "raft-nodes";
 
     /// <summary>The grains in which Orleans' memory provider keeps records; an application may put the disks of nodes there.</summary>
-    private const string MemoryStorage = "memorystorage";
+    private static readonly GrainType MemoryStorage = GrainType.Create("memorystorage");
 
     /// <summary>The grains of this library. An application may begin the names of its own with the same word.</summary>
     private static readonly HashSet<GrainType> Types =
     [
         .. typeof(OwnGrains).Assembly.GetTypes().SelectMany(
             static type => type.GetCustomAttributes<GrainTypeAttribute>().Select(name => name.GetGrainType(null!, type))),
-        GrainType.Create(MemoryStorage),
     ];
+
+    public static bool Has(GrainType type) => Types.Contains(type);
 
     /// <remarks>Orleans understands a resolved directory that is null as its built-in one.</remarks>
     public bool TryResolveGrainDirectory(
         GrainType grainType, GrainProperties? properties, [NotNullWhen(true)] out IGrainDirectory? grainDirectory)
     {
-        bool isOwn = Types.Contains(grainType);
+        bool isOwn = Has(grainType) || grainType == MemoryStorage;
         grainDirectory = isOwn ? services.GetKeyedService<IGrainDirectory>(Directory) : null;
 #pragma warning disable CS8762 // The interface does not foresee a null here, see the remark.
         return isOwn;

@@ -28,14 +28,16 @@ public static class RaftProviderExtensions
     {
         RaftGrainStorageOptions options = new();
         configure?.Invoke(options);
-        string[] groups = [.. Enumerable.Range(1, Math.Clamp(options.Groups, 1, 64)).Select(number => $"{Prefix}storage-{name}-{number}")];
-        silo.AddProviderGroups($"grain storage '{name}'", options, groups);
+        StorageLayout layout = new(name, $"{Prefix}storage-{name}-", Math.Clamp(options.Groups, 1, 64));
+        silo.AddProviderGroups($"grain storage '{name}'", options, [.. layout.InOrderOfCreation]);
+        silo.Services.AddSingleton(layout);
+        Array.ForEach(layout.Groups, group => silo.Services.AddSingleton(new LimitedGroup(group, IsTyped: false, options.QuotaOfGroup)));
         silo.Services.AddTransient<IConfigurationValidator>(services => new StorageCircleValidator(
             name, services.GetRequiredService<IOptions<RaftGrainsOptions>>()));
         silo.Services.TryAddEnumerable(ServiceDescriptor.Singleton<ILifecycleParticipant<ISiloLifecycle>, SerializerWarmUp>());
         silo.Services.AddGrainStorage(name, (services, _) => new DocumentGrainStorage(
             new StorageGroups(
-                name, [.. groups.Select(group => options.Open(group, services))], options.Raft.MaxCommandBytes - CommandOverhead),
+                name, [.. layout.Groups.Select(group => options.Open(group, services, options.QuotaOfGroup))], options.Raft.MaxCommandBytes - CommandOverhead),
             options.GrainStorageSerializer ?? services.GetRequiredKeyedService<IGrainStorageSerializer>(name),
             services.GetRequiredService<IActivatorProvider>(),
             StorageGroups.NameOf)
@@ -115,7 +117,7 @@ public static class RaftProviderExtensions
         ]);
         foreach (string group in groups)
         {
-            silo.Services.AddRaftGroup(options.Describe(group));
+            silo.Services.AddRaftGroup(options.Describe(group)).AddSingleton(new RequiredMachine(group, StateMachineRegistry.Documents));
         }
     }
 }

@@ -30,7 +30,7 @@ public class RaftProviderOptions
 
     internal ClientOptions Client => new() { Timeout = Timeout, MaxWaitingCalls = MaxWaitingCalls };
 
-    internal GroupDocuments Open(string group, IServiceProvider services) => new(GroupClients.ForProvider(services, group, Client));
+    internal GroupDocuments Open(string group, IServiceProvider services, long? quota = null) => new(GroupClients.ForProvider(services, group, Client), quota);
 
     /// <returns>One line per option that is out of its range; empty if all are valid.</returns>
     internal virtual List<string> Validate()
@@ -46,8 +46,8 @@ public class RaftProviderOptions
 public sealed class RaftGrainStorageOptions : RaftProviderOptions
 {
     /// <summary>
-    /// Over how many groups the states are spread; 1 to 64, default 4. More groups write more at the same time. The number is fixed by the
-    /// first call: with another one, states would not be found, so every call is refused.
+    /// Over how many groups the states are spread; 1 to 64, default 4. More groups write more at the same time. The number is fixed when
+    /// the groups are created: with another one, states would not be found, so the silo does not start.
     /// </summary>
     public int Groups { get; set; } = 4;
 
@@ -59,10 +59,19 @@ public sealed class RaftGrainStorageOptions : RaftProviderOptions
     /// <summary>Serializes the states; null for the serializer with the storage's name, else Orleans' default. Default null.</summary>
     public IGrainStorageSerializer? GrainStorageSerializer { get; set; }
 
+    /// <summary>
+    /// The maximum size of all states, in bytes; 65,536 or more. Each group gets an equal share, beyond which a write that lets it grow fails with a
+    /// <see cref="RaftQuotaExceededException"/>. Default null: the states of all groups on a silo may take 34 % to 45 % of its memory.
+    /// </summary>
+    public long? QuotaBytes { get; set; }
+
+    internal long? QuotaOfGroup => QuotaBytes / Groups;
+
     internal override List<string> Validate()
     {
         List<string> errors = base.Validate();
         errors.Require(Groups is >= 1 and <= 64, Groups, "1 to 64");
+        errors.Require(QuotaBytes is not < QuotaPolicy.MinBytes, QuotaBytes ?? 0, RaftGrainsOptions.QuotaRange, nameof(QuotaBytes));
         errors.Require(Raft.MaxCommandBytes >= 64 << 10, Raft.MaxCommandBytes, "65536 bytes or more, for the states and their names");
         return errors;
     }

@@ -16,12 +16,19 @@ internal sealed partial class SiloLeases : ILifecycleParticipant<ISiloLifecycle>
         _contexts = services.GetRequiredService<IGrainContextAccessor>();
         _logger = new GuardedLogger(services.GetRequiredService<ILogger<SiloLeases>>());
         Silos = new OrleansSiloList(services.GetRequiredService<ILocalSiloDetails>().SiloAddress, services.GetRequiredService<IClusterMembershipService>());
+        ClusterMetrics? metrics = services.GetService<ClusterMetrics>();
         Directory = new LeasedDirectory(
             client => GroupClients.ForProvider(services, group, client),
             Silos,
             GroupGrainDirectory.SiloOf,
             services.GetRequiredService<TimeProvider>(),
-            new LeaseOptions { Length = options.Lease, Client = options.Client, Ended = (reason, count) => LogOver(group, Explain(reason), count) });
+            new LeaseOptions { Length = options.Lease, Client = options.Client, Ended = ReportEnd });
+
+        void ReportEnd(LeaseEnd reason, int activations)
+        {
+            metrics?.CountLostLease(reason);
+            LogOver(group, Explain(reason), activations);
+        }
     }
 
     public LeasedDirectory Directory { get; }

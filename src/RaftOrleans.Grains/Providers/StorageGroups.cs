@@ -8,9 +8,6 @@ namespace RaftOrleans.Grains;
 /// <param name="maxBytes">Most bytes of a document.</param>
 internal sealed class StorageGroups(string storage, IReadOnlyList<IDocuments> groups, int maxBytes) : IDocuments
 {
-    /// <summary>The document that records the number of groups, in the first group. The names of states contain a slash.</summary>
-    private const string CountName = "groups";
-
     /// <summary>The document that each group has from before its first write with exact names.</summary>
     private const string MarkName = "exact-names";
 
@@ -68,20 +65,18 @@ internal sealed class StorageGroups(string storage, IReadOnlyList<IDocuments> gr
     private async Task CheckCountAsync()
     {
         string wanted = groups.Count.ToString(CultureInfo.InvariantCulture);
-        DocumentVersion found = await groups[0].ReadAsync(CountName);
+        DocumentVersion found = await groups[0].ReadAsync(StorageLayout.CountName);
         if (found.Version == 0)
         {
             // Another silo may do the same; the first one counts.
-            await groups[0].WriteAsync(CountName, 0, Encoding.UTF8.GetBytes(wanted));
-            found = await groups[0].ReadAsync(CountName);
+            await groups[0].WriteAsync(StorageLayout.CountName, 0, Encoding.UTF8.GetBytes(wanted));
+            found = await groups[0].ReadAsync(StorageLayout.CountName);
         }
 
         string made = Encoding.UTF8.GetString(found.Bytes.Span);
         if (made != wanted)
         {
-            throw new OrleansConfigurationException(
-                $"{nameof(RaftGrainStorageOptions.Groups)} of grain storage '{storage}' is {wanted}, but its states are spread over {made} groups,"
-                + $" where they would not be found; allowed is {made}");
+            throw new OrleansConfigurationException(StorageLayout.Explain(storage, groups.Count, made));
         }
     }
 }

@@ -81,7 +81,7 @@ public static class RaftRecipes
         new GuardedOptions(values).AddTo(builder.Services);
         bool startsAfterOrleans = builder.Services.Any(static service => service.ServiceType == typeof(IClusterClient));
         builder.Services.AddSingleton(provider => new ConfigurationWatcher(
-            provider.GetRequiredService<IRaftGroups>().Group(ConfigurationGroup),
+            provider.GetRequiredService<IRaftGroups>(),
             provider.GetRequiredKeyedService<GroupClient>(ConfigurationGroup),
             values,
             provider.GetRequiredService<GuardedOptions>(),

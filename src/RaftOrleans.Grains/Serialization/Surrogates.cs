@@ -47,6 +47,19 @@ internal sealed class CommandExceptionConverter : IConverter<RaftCommandExceptio
 
 [GenerateSerializer]
 [Immutable]
+[Alias("RaftOrleans.QuotaExceeded")]
+internal readonly record struct QuotaExceededSurrogate([property: Id(0)] string Group, [property: Id(1)] long StateBytes, [property: Id(2)] long QuotaBytes);
+
+[RegisterConverter]
+internal sealed class QuotaExceededConverter : IConverter<RaftQuotaExceededException, QuotaExceededSurrogate>
+{
+    public RaftQuotaExceededException ConvertFromSurrogate(in QuotaExceededSurrogate surrogate) => new(surrogate.Group, surrogate.StateBytes, surrogate.QuotaBytes);
+
+    public QuotaExceededSurrogate ConvertToSurrogate(in RaftQuotaExceededException value) => new(value.Group, value.StateBytes, value.QuotaBytes);
+}
+
+[GenerateSerializer]
+[Immutable]
 [Alias("RaftOrleans.NodeId")]
 internal readonly record struct NodeIdSurrogate([property: Id(0)] int Number, [property: Id(1)] int Incarnation);
 

@@ -52,7 +52,17 @@ internal sealed class SiloNodes(ISiloStatusOracle silos, TimeProvider? time = nu
             HaveBeenMany = true;
         }
 
-        _nodes[node.Key] = _oneOfGroup[node.Group] = node;
+        _nodes[node.Key] = node;
+        _oneOfGroup.TryAdd(node.Group, node);
+    }
+
+    /// <summary>A node that runs speaks for its group. The grain of a node that has moved away may be activated here for a moment.</summary>
+    public void Prefer(NodeServer node)
+    {
+        if (node.IsOn)
+        {
+            _oneOfGroup[node.Group] = node;
+        }
     }
 
     public void Remove(NodeServer node)

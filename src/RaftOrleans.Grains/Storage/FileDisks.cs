@@ -22,6 +22,19 @@ internal sealed class FileDisks(WriteAheadLog log, IDocuments shared, ILocalSilo
     /// <summary>A disk of which the other silos know nothing.</summary>
     public INodeStorage Plain(string node, int member) => new FileNodeStorage(log, node, member);
 
+    /// <summary>Deletes the disk that a former member has left in this silo's files.</summary>
+    public Task DropAsync(string node, int member) => new FileNodeStorage(log, node, member).ClearAsync(lastOwner: member);
+
+    /// <summary>Deletes the note of a former member's disk. A later group with the same name would miss that disk.</summary>
+    public async Task ForgetAsync(string node, int member)
+    {
+        DocumentVersion found = await shared.ReadAsync(DiskNote.NameOf(node));
+        if (DiskNote.Parse(found)?.Member <= member)
+        {
+            await shared.RemoveAsync(DiskNote.NameOf(node), found.Version);
+        }
+    }
+
     /// <summary>Says which silo has this log. A silo may have another name than when the disks of its nodes were made.</summary>
     public async Task AnnounceAsync()
     {
@@ -65,6 +78,8 @@ internal sealed class RememberedDisk(FileNodeStorage disk, IDocuments shared, st
 {
     public long Incarnation => disk.Incarnation;
 
+    public FileNodeStorage File => disk;
+
     public async Task<PersistentState> OpenAsync()
     {
         await openings.WaitAsync();
@@ -90,8 +105,8 @@ internal sealed class RememberedDisk(FileNodeStorage disk, IDocuments shared, st
         {
             // The local log may be an old copy from an earlier stay of the node on this silo.
             throw new StorageDamagedException(
-                "it had one, and the files of this silo know nothing of it. Start the silo with the right files, or let the node come back"
-                + " as a new member that gets everything from the others (raft replace)");
+                "it had one, and the files of this silo know nothing of it. A new member replaces it if the other nodes are a majority (raft replace does"
+                + " that during maintenance). Otherwise start the silo with the right files");
         }
 
         // A group that is new to the silos must not begin on the disks of another one: other nodes of it may be on empty disks.
@@ -99,7 +114,10 @@ internal sealed class RememberedDisk(FileNodeStorage disk, IDocuments shared, st
         {
             throw new StorageDamagedException(
                 "the files of this silo hold a disk of it that the cluster does not know: from a deleted group of this name, or from before the silos"
-                + " kept the list of groups where they keep it now. Go back to the clustering that they had, or give the group another name");
+                + " kept the list of groups where they keep it now. Go back to the clustering that they had, or give the group another name")
+            {
+                IsForeign = true,
+            };
         }
 
         // The disk first: a note without a disk would be a disk that was lost.
@@ -113,6 +131,8 @@ internal sealed class RememberedDisk(FileNodeStorage disk, IDocuments shared, st
     }
 
     public Task WriteAsync(StorageBatch batch) => disk.WriteAsync(batch);
+
+    public Task PrepareAsync(Snapshot snapshot) => disk.PrepareAsync(snapshot);
 
     public Task<(HardState HardState, long LastIndex)> PeekAsync() => disk.PeekAsync();
 

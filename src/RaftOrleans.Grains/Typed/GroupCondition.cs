@@ -7,6 +7,8 @@ internal sealed record GroupCondition(HealthStatus Status, string Reason)
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(2);
 
+    public static GroupCondition Healthy(NodeId leader) => new(HealthStatus.Healthy, $"{leader} leads, and all nodes run");
+
     /// <summary>Asks the group. This takes a few seconds at most.</summary>
     public static Task<GroupCondition> FindAsync(IRaftGroup group, CancellationToken cancellation) => FindAsync(group, null, cancellation);
 
@@ -62,7 +64,7 @@ internal sealed record GroupCondition(HealthStatus Status, string Reason)
         // A rollout continues past a degraded silo, and the next outdated node would end the group.
         bool isOutdated = silo is not null && Array.Exists(missing, node => node.Stop == NodeStop.NewerVersion && node.Silo == silo);
         return troubles.Length == 0
-            ? new GroupCondition(HealthStatus.Healthy, $"{leader} leads, and all nodes run")
+            ? Healthy(leader)
             : new GroupCondition(isOutdated ? HealthStatus.Unhealthy : HealthStatus.Degraded, $"{leader} leads; {string.Join("; ", troubles)}");
     }
 
@@ -71,11 +73,18 @@ internal sealed record GroupCondition(HealthStatus Status, string Reason)
 
 /// <summary>The health check of a group: healthy when it serves and all its nodes run, degraded when it serves without some or reports a problem.</summary>
 /// <param name="silo">The name of this silo, which is unhealthy if its own node has stopped for its version; null on a client.</param>
-internal sealed class GroupHealthCheck(IRaftGroup group, string? silo = null) : IHealthCheck
+/// <param name="watch">The survey that all checks of a silo share; null on a client.</param>
+internal sealed class GroupHealthCheck(IRaftGroup group, string? silo = null, ClusterWatch? watch = null) : IHealthCheck
 {
     public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
     {
-        GroupCondition condition = await GroupCondition.FindAsync(group, silo, cancellationToken);
+        ClusterView? cluster = watch is null ? null : await watch.SurveyAsync().WaitAsync(cancellationToken);
+        SurveyedGroup? surveyed = cluster?.Find(group.Name);
+
+        // A query would wake each of a thousand idle groups at each check.
+        GroupCondition condition = surveyed is { IsAsleep: true } && cluster!.TroubleOf(surveyed) is null
+            ? GroupCondition.Healthy(surveyed.Leader)
+            : await GroupCondition.FindAsync(group, silo, cancellationToken);
         return new HealthCheckResult(
             condition.Status == HealthStatus.Unhealthy ? context.Registration.FailureStatus : condition.Status, condition.Reason);
     }

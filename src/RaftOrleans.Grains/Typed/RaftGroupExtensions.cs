@@ -1,6 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Microsoft.Extensions.Options;
 using RaftOrleans.Grains;
 
 namespace RaftOrleans;
@@ -34,7 +35,10 @@ public static class RaftGroupExtensions
         ArgumentNullException.ThrowIfNull(group);
         StateMachineDefinition machine = TypedMachine.Define<TState>();
         services.AddRaftStateMachine(machine).AddServedGroup(group with { StateMachine = machine.Name });
-        services.AddKeyedSingleton(group.Name, (provider, _) => new TypedGroup<TState>(provider.GetRequiredKeyedService<GroupClient>(group.Name)));
+        services.AddKeyedSingleton(group.Name, (provider, _) => new TypedGroup<TState>(
+            provider.GetRequiredKeyedService<GroupClient>(group.Name),
+            quota: provider.GetRequiredService<IOptions<RaftGrainsOptions>>().Value.Quotas.TryGetValue(group.Name, out long bytes) ? bytes : null));
+        services.AddSingleton(new LimitedGroup(group.Name, IsTyped: true));
         services.AddKeyedSingleton<IRaftGroup<TState>>(group.Name, (provider, _) => provider.GetRequiredKeyedService<TypedGroup<TState>>(group.Name));
         services.AddSingleton(new VersionedGroup(group.Name, provider => provider.GetRequiredKeyedService<TypedGroup<TState>>(group.Name).Versions));
         services.TryAddEnumerable(ServiceDescriptor.Singleton<ILifecycleParticipant<ISiloLifecycle>, VersionAnnouncer>());
@@ -79,9 +83,11 @@ public static class RaftGroupExtensions
                 static options => options.MaxWaitingCalls is >= 1 and <= RaftGroupOptions.MaxWaitingCallsLimit,
                 $"{nameof(RaftGroupOptions)}.{nameof(RaftGroupOptions.MaxWaitingCalls)} must be 1 to 10000000");
         services.AddKeyedSingleton(group.Name, (provider, _) => GroupClients.Create(provider, group.Name));
+        services.AddSingleton(new RequiredMachine(group.Name, group.StateMachine));
         services.AddHealthChecks().Add(new HealthCheckRegistration(
             $"raft {group.Name}",
-            provider => new GroupHealthCheck(provider.GetRequiredService<IRaftGroups>().Group(group.Name), provider.GetService<ILocalSiloDetails>()?.Name),
+            provider => new GroupHealthCheck(
+                provider.GetRequiredService<IRaftGroups>().Group(group.Name), provider.GetService<ILocalSiloDetails>()?.Name, provider.GetService<ClusterWatch>()),
             failureStatus: null,
             tags: null));
         return RaftGrainsExtensions.AddRaftGroup(services, group);

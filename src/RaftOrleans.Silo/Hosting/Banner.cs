@@ -20,7 +20,8 @@ internal static class Banner
         foreach (GroupSpecification group in settings.Groups)
         {
             GroupStatus? earlier = kept.GetValueOrDefault(group.Name);
-            string nodes = Nodes(group.Name, earlier?.Nodes.Count ?? group.Nodes, listeners);
+            int[] numbers = [.. earlier?.Nodes.Select(static node => node.Id.Number) ?? Enumerable.Range(1, group.Nodes)];
+            string nodes = Nodes(group.Name, numbers, listeners);
             Line("Group", $"{group.Name}: {(earlier?.NumberedNodes ?? group.NumberedNodes ? NumberedNodes.InSentence(nodes) : nodes)}");
         }
 
@@ -58,13 +59,13 @@ internal static class Banner
     private static void WriteLine(TextWriter output, string label, string text) =>
         output.WriteLine($"{(label.Length == 0 ? "" : label + ":").PadRight(Label)} {text}");
 
-    private static string Nodes(string group, int nodes, Listeners listeners)
+    private static string Nodes(string group, int[] numbers, Listeners listeners)
     {
         string[] urls =
-            [.. listeners.Nodes.Where(node => node.Group == group && node.Node.Number <= nodes).Select(node => $"{node.Node} {node.Url}")];
-        string count = string.Create(CultureInfo.InvariantCulture, $"{nodes} nodes");
+            [.. listeners.Nodes.Where(node => node.Group == group && numbers.Contains(node.Node.Number)).Select(node => $"{node.Node} {node.Url}")];
+        string count = string.Create(CultureInfo.InvariantCulture, $"{numbers.Length} nodes");
         return urls.Length == 0 ? $"{count}, without ports of their own"
-            : urls.Length < nodes ? $"{count}, with ports of their own: {string.Join(", ", urls)}"
+            : urls.Length < numbers.Length ? $"{count}, with ports of their own: {string.Join(", ", urls)}"
             : string.Join(", ", urls);
     }
 }

@@ -91,6 +91,7 @@ internal sealed class SiloWorld(SiloSettings settings) : IWorld
         // The host gives these options to the groups that it creates itself, with other defaults than the library's.
         silo.Groups = GroupKeys.None;
         silo.Data = settings.Storage.IsFile ? settings.Storage.Path : null;
-        silo.OpenData = () => DataDirectory.Open(settings.Storage, _orleans, Console.Error);
+        silo.Files = settings.Storage.Fsync;
+        silo.OpenData = open => OwnedDirectory.Open(open, settings.Storage, _orleans, Console.Error);
     }
 }

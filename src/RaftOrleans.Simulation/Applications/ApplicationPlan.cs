@@ -89,6 +89,8 @@ internal abstract class ApplicationWorkload
         new FullDiskWorkload(),
         new FoundingWorkload(),
         new LocksWorkload(),
+        new RepairWorkload(),
+        new QuotaWorkload(),
     ];
 
     /// <summary>Its name on the command line.</summary>

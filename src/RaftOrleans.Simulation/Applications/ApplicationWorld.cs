@@ -87,6 +87,7 @@ internal sealed class ApplicationWorld
             Nodes = Plan.Nodes.Nodes,
             Options = Plan.Nodes.Options,
             StateMachine = machine,
+            StateTime = Plan.Nodes.StateTime,
             Rules = Duties(rules ?? SafetyRules.Standard),
             Host = Duties(HostDuties.Standard),
         });

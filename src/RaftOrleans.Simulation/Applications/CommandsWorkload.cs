@@ -12,6 +12,10 @@ internal sealed class CommandsWorkload : ApplicationWorkload
         new("watch-waits-for-index", "a watch waits for a higher index after its group was restored or recreated", "watch", new IgnoresNewHistory()),
     ];
 
+    /// <summary>In every fourth seed, the ledger counts as a large state.</summary>
+    public override ApplicationPlan Adapt(ApplicationPlan plan, DeterministicRandom random) =>
+        plan.Seed % 4 == 2 ? plan with { Nodes = plan.Nodes.WithStandby() } : plan;
+
     public override Task RunAsync(ApplicationWorld world) => new Run(world).RunAsync();
 
     /// <summary>Remembers which commands it has applied.</summary>

@@ -16,6 +16,7 @@ internal sealed class NarrowWire
     private readonly (NodeId From, NodeId To) _ends;
     private readonly LinkEnd _end;
     private readonly Dictionary<string, SimulatedLink> _lanes = new(StringComparer.Ordinal);
+    private readonly Dictionary<SimulatedGroup, string> _names = [];
     private readonly Dictionary<long, Action> _uploads = [];
     private long _lastUpload;
     private TimeSpan _freeAt;
@@ -41,7 +42,8 @@ internal sealed class NarrowWire
             return;
         }
 
-        string lane = FormattableString.Invariant($"{group.Number}");
+        // As in a silo, the lane has the group's identity, so what still waits never reaches a group that was created again.
+        string lane = _names.GetValueOrDefault(group) ?? (_names[group] = FormattableString.Invariant($"{_names.Count}"));
         _lanes[lane] = link;
         _end.Sender.Send(lane, [message]);
         Flush();

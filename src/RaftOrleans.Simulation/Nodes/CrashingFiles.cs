@@ -43,6 +43,8 @@ internal sealed class CrashingFiles : IStorageFiles
     /// <summary>The number of changing calls so far.</summary>
     public int Calls { get; private set; }
 
+    public long WrittenBytes { get; private set; }
+
     public string Path => "crashing";
 
     /// <summary>The disk after a loss of power.</summary>
@@ -251,6 +253,7 @@ internal sealed class CrashingFiles : IStorageFiles
     {
         public void Write(long offset, ReadOnlySpan<byte> bytes)
         {
+            files.WrittenBytes += bytes.Length;
             byte[] copy = [.. bytes];
             files.Call(() => content.Write(offset, copy));
         }

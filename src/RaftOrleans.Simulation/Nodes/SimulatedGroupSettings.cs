@@ -36,6 +36,9 @@ public sealed record SimulatedGroupSettings
     /// <summary>Whether a state that takes time may be frozen, if its state machine can do that.</summary>
     internal bool MayFreeze { get; init; } = true;
 
+    /// <summary>See <see cref="RaftNode.ChecksMemory"/>.</summary>
+    internal bool ChecksMemory { get; init; }
+
     /// <summary>Makes a disk of a silo.</summary>
     internal Func<ISiloDisk> NewDisk { get; init; } = static () => new SimulatedLog();
 

@@ -13,7 +13,27 @@ public sealed partial class SimulatedNode
 
         private bool IsStalled => _stalledUntil > server._world.Now;
 
-        protected override void Begin(SnapshotWork work) => InThisLife(() =>
+        protected override void Begin(SnapshotWork work)
+        {
+            if (work is not StandbyWork ofStandby)
+            {
+                InThisLife(() => Run(work));
+                return;
+            }
+
+            TimeSpan began = server._stateWork!.Clock;
+            work.Run();
+            Lend(ofStandby.Standby.State?.Machine, server._stateWork.Clock - began, () => WorkDone(work));
+        }
+
+        protected override void Begin(StateLoan loan)
+        {
+            StateWork time = server._stateWork!;
+            loan.Run(() => time.Clock);
+            Lend(Core!.StateMachine, loan.Took, () => LoanDone(loan));
+        }
+
+        private void Run(SnapshotWork work)
         {
             TimeSpan began = server._stateWork?.Clock ?? TimeSpan.Zero;
             try
@@ -34,17 +54,17 @@ public sealed partial class SimulatedNode
             {
                 WorkDone(work);
             }
-        });
+        }
 
-        protected override void Begin(StateLoan loan)
+        /// <summary>Makes any use of a state machine fail until the time of the work on it has passed.</summary>
+        private void Lend(IStateMachine? machine, TimeSpan took, Action end)
         {
-            StateWork time = server._stateWork!;
-            loan.Run(() => time.Clock);
-            time.IsLent = true;
-            EndAfter(loan.Took, () =>
+            TimedMachine? timed = machine as TimedMachine;
+            timed?.IsLent = true;
+            EndAfter(took, () =>
             {
-                time.IsLent = false;
-                LoanDone(loan);
+                timed?.IsLent = false;
+                end();
             });
         }
 

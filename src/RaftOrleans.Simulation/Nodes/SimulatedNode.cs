@@ -97,14 +97,14 @@ public sealed partial class SimulatedNode
         IStateMachine machine = settings.StateMachine();
         _stateWork = settings.StateTime <= TimeSpan.Zero || settings.Guest is not null ? null : new StateWork(
             _world.RandomFor(RandomPurpose.StateWork, _group.Number, (Lives << 16) + Id.Number), settings.StateTime, settings.Options.HeartbeatInterval / 2);
-        machine = _stateWork is null ? machine : TimedMachine.Of(machine, _stateWork, settings.MayFreeze);
+        machine = _stateWork is null ? machine : TimedMachine.Of(machine, _stateWork, settings.MayFreeze, settings.StateMachine);
         RaftNode core;
         try
         {
             core = settings.Guest is { } guest
                 ? new GuestNode(guest(Id), _world, settings.GuestCommands, Id, _founders, settings.Options, _disk.Durable, machine, seed, _clock.Now)
                 : new RaftNode(Id, _founders, settings.Options, _disk.Durable, machine, seed, _clock.Now, settings.Rules);
-            core.IsTracing = _group.IsTracing;
+            (core.IsTracing, core.ChecksMemory) = (_group.IsTracing, settings.ChecksMemory);
             core.LaterRules = _world.Options.Revision == 0 ? EarlierRules.Instance : core.LaterRules;
             if (_disk.IsLog || _stateWork is not null)
             {

@@ -10,9 +10,6 @@ internal sealed class StateWork(DeterministicRandom random, TimeSpan wholeState,
     /// <summary>The time of all work so far.</summary>
     public TimeSpan Clock { get; private set; }
 
-    /// <summary>Whether the time of a loan is still passing. In a silo, another thread would be using the state.</summary>
-    public bool IsLent { get; set; }
-
     public void SpendOnWholeState() => Clock += random.NextTime(wholeState / 2, wholeState);
 
     public void SpendOnHandler() => Clock += random.Chance(SlowHandlers) ? random.NextTime(TimeSpan.Zero, handler) : TimeSpan.Zero;
@@ -23,11 +20,17 @@ internal class TimedMachine(IStateMachine inner, StateWork work) : ISessionState
 {
     public IStateMachine Inner => inner;
 
+    /// <summary>Whether the time of work on it is still passing. In a silo, another thread would be using the state.</summary>
+    public bool IsLent { get; set; }
+
     protected StateWork Work => work;
 
     /// <param name="mayFreeze">False hides that the state machine can be frozen.</param>
-    public static TimedMachine Of(IStateMachine inner, StateWork work, bool mayFreeze) =>
-        mayFreeze && inner is IFreezableStateMachine freezable ? new Freezable(freezable, work) : new TimedMachine(inner, work);
+    /// <param name="create">Creates its standby, unless it does that itself.</param>
+    public static TimedMachine Of(IStateMachine inner, StateWork work, bool mayFreeze, Func<IStateMachine> create) =>
+        mayFreeze && inner is IFreezableStateMachine freezable
+            ? new Freezable(freezable, work)
+            : new WithStandby(inner, work, inner is IHasStandby own ? own.CreateStandby : create);
 
     public ReadOnlyMemory<byte> Apply(long index, ReadOnlyMemory<byte> command) => ForHandler().Apply(index, command);
 
@@ -44,7 +47,7 @@ internal class TimedMachine(IStateMachine inner, StateWork work) : ISessionState
 
     public void ReadSnapshot(Stream input) => ForWholeState().ReadSnapshot(input);
 
-    protected IStateMachine Exclusive() => work.IsLent ? throw new InvalidOperationException("the node uses a state that it has lent") : inner;
+    protected IStateMachine Exclusive() => IsLent ? throw new InvalidOperationException("the node uses a state that it has lent") : inner;
 
     private IStateMachine ForHandler()
     {
@@ -56,6 +59,11 @@ internal class TimedMachine(IStateMachine inner, StateWork work) : ISessionState
     {
         work.SpendOnWholeState();
         return Exclusive();
+    }
+
+    private sealed class WithStandby(IStateMachine inner, StateWork work, Func<IStateMachine> create) : TimedMachine(inner, work), IHasStandby
+    {
+        public IStateMachine CreateStandby() => new WithStandby(create(), Work, create);
     }
 
     private sealed class Freezable(IFreezableStateMachine freezable, StateWork work) : TimedMachine(freezable, work), IFreezableStateMachine

@@ -135,6 +135,17 @@ public sealed record SearchPlan
     internal SearchPlan WithDrawnStateTime() =>
         Seed % 8 == 6 ? this with { StateTime = Options.ElectionTimeoutMax * (2 + (2 * RandomFor(Seed, Part.StateTime).NextDouble())) } : this;
 
+    /// <summary>The same run with a standby on every node. Its state is quick enough, and is compared often enough, for many changes of places.</summary>
+    internal SearchPlan WithStandby()
+    {
+        DeterministicRandom random = RandomFor(Seed, Part.Standby);
+        return this with
+        {
+            StateTime = Options.ElectionTimeoutMax * Pick(random, 1, 2, 10, 100) / 50,
+            Options = Options with { StandbyBytes = Pick(random, 1, 1, 100), CompareInterval = Options.HeartbeatInterval * Pick(random, 1, 4, 16) },
+        };
+    }
+
     /// <summary>The same run with other kinds of faults.</summary>
     /// <param name="faults">The kinds, within Raft's model or beyond it.</param>
     public SearchPlan WithFaults(FaultKinds faults)
@@ -273,5 +284,6 @@ public sealed record SearchPlan
         Sleep = 16,
         MaySleep = 17,
         StateTime = 30,
+        Standby = 31,
     }
 }

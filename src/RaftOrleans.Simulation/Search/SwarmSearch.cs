@@ -204,6 +204,9 @@ public sealed record SwarmSearchOptions
         SearchPlan plan = SearchPlan.Draw(seed);
         plan = Broken is null ? plan.WithDrawnDisks() : plan;
         plan = Broken is null || !Broken.Host.KeepsStateWorkOutOfTurns() ? plan.WithDrawnStateTime() : plan;
+
+        // One in four of the seeds whose state takes time.
+        plan = Broken is null && seed % 32 == 14 ? plan.WithStandby() : plan;
         return Faults is { } faults ? plan.WithFaults(faults | (DrawsFaultsToo ? plan.Faults : FaultKinds.None)) : plan;
     }
 }

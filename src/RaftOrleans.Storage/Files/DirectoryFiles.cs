@@ -24,6 +24,23 @@ public sealed class DirectoryFiles : IStorageFiles
     /// <summary>Whether the lock keeps other processes out. Some file systems have no locks, and .NET then continues without.</summary>
     internal bool IsLocked { get; private init; }
 
+    (long Free, long Total)? IStorageFiles.Space
+    {
+        get
+        {
+            try
+            {
+                DriveInfo disk = new(Path);
+                return disk.TotalSize is > 0 and long total ? (disk.AvailableFreeSpace, total) : null;
+            }
+            catch (Exception unknown) when (unknown is IOException or UnauthorizedAccessException or ArgumentException)
+            {
+                // A network share on Windows has no drive.
+                return null;
+            }
+        }
+    }
+
     /// <summary>Takes possession of a directory and creates it if it is missing.</summary>
     /// <exception cref="StorageInUseException">A process has the directory already.</exception>
     /// <exception cref="IOException">The directory cannot be created or written to.</exception>
@@ -125,6 +142,22 @@ public sealed class DirectoryFiles : IStorageFiles
 
     /// <inheritdoc/>
     public void Dispose() => _lock?.Dispose();
+
+    void IStorageFiles.DropCache(string name, long length)
+    {
+        using SafeFileHandle handle = File.OpenHandle(At(name), FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+        DiskSync.DropCache(handle, length);
+    }
+
+    void IStorageFiles.CreateDirectory(string name) => Directory.CreateDirectory(Writable(name));
+
+    void IStorageFiles.DeleteDirectory(string name)
+    {
+        if (Directory.Exists(At(name)))
+        {
+            Directory.Delete(Writable(name), recursive: true);
+        }
+    }
 
     private string At(string name) => System.IO.Path.Combine(Path, name);
 

@@ -10,6 +10,7 @@ internal static partial class DiskSync
 {
     private const int ReadOnly = 0;
     private const int Interrupted = 4;
+    private const int DontNeed = 4;
 
     /// <summary>The command of <c>fcntl</c> on macOS that also empties the cache of the drive.</summary>
     private const int FullSync = 51;
@@ -57,6 +58,16 @@ internal static partial class DiskSync
         finally
         {
             _ = Close(file);
+        }
+    }
+
+    /// <summary>Drops the cached pages at the start of a file that are on the disk. Only Linux offers that.</summary>
+    public static void DropCache(SafeFileHandle file, long length)
+    {
+        // In a process of 32 bits, the size of the offsets depends on the C library.
+        if (OperatingSystem.IsLinux() && Environment.Is64BitProcess)
+        {
+            _ = Advise(file, 0, length, DontNeed);
         }
     }
 
@@ -116,6 +127,9 @@ internal static partial class DiskSync
 
     [LibraryImport("libc", EntryPoint = "fdatasync", SetLastError = true)]
     private static partial int SynchronizeData(SafeFileHandle file);
+
+    [LibraryImport("libc", EntryPoint = "posix_fadvise")]
+    private static partial int Advise(SafeFileHandle file, long offset, long length, int advice);
 
     [LibraryImport("libc", EntryPoint = "fcntl", SetLastError = true)]
     private static partial int Control(int file, int command);

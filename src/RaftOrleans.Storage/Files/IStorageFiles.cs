@@ -9,6 +9,9 @@ public interface IStorageFiles : IDisposable
     /// <summary>The path, for messages.</summary>
     string Path { get; }
 
+    /// <summary>The bytes of the disk; null if they are unknown.</summary>
+    internal (long Free, long Total)? Space => null;
+
     /// <summary>The names of all files in ordinal order.</summary>
     IReadOnlyList<string> List();
 
@@ -34,6 +37,21 @@ public interface IStorageFiles : IDisposable
 
     /// <summary>Makes the names of all files survive a crash.</summary>
     void SyncNames();
+
+    /// <summary>Asks the operating system to forget the first bytes of a file, so that the next read comes from the disk.</summary>
+    internal void DropCache(string name, long length)
+    {
+    }
+
+    /// <summary>Creates a subdirectory unless it exists, so that files can be renamed into it. Files in memory need none.</summary>
+    internal void CreateDirectory(string name)
+    {
+    }
+
+    /// <summary>Deletes a subdirectory with its content, if it exists.</summary>
+    internal void DeleteDirectory(string name)
+    {
+    }
 
     /// <summary>Replaces a file so that a crash leaves the old or the new one: the new one gets its name once it is complete.</summary>
     internal void Replace(string name, string temporaryName, Action<IStorageFile> write)

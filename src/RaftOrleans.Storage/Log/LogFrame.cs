@@ -182,7 +182,10 @@ internal readonly record struct SegmentStart(Guid Log, int Number, long Previous
                 BinaryPrimitives.ReadInt64LittleEndian(content[8..]),
                 format == Format ? BinaryPrimitives.ReadInt64LittleEndian(content[32..]) : 0)
             : throw new StorageDamagedException(
-                $"{name} is of format {format}, which this version does not know; it knows {FormatWithoutLength} and {Format}");
+                $"{name} is of format {format}, which this version does not know; it knows {FormatWithoutLength} and {Format}")
+            {
+                IsNewerFormat = true,
+            };
     }
 }
 

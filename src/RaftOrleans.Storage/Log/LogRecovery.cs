@@ -75,6 +75,7 @@ internal sealed class LogRecovery
         damage = null;
         try
         {
+            DamagedLog.RequireNoMark(files);
             List<int> numbers = [.. files.List().Select(SegmentStart.NumberOf).OfType<int>().Order()];
             recovery.FindFirstSegment(numbers);
             numbers.RemoveAll(number => number < recovery.FirstSegment);
@@ -209,7 +210,8 @@ internal sealed class LogRecovery
             case FrameKind.Mark when content.IsEmpty:
                 break;
             default:
-                throw Damaged(number, offset, $"a frame of kind {(int)header.Kind}, which this version does not know");
+                string reason = $"a frame of kind {(int)header.Kind}, which this version does not know";
+                throw new StorageDamagedException(Damaged(number, offset, reason).Message) { IsNewerFormat = true };
         }
     }
 

@@ -16,18 +16,30 @@ internal sealed partial class SegmentedLog
     {
         if (old is { } abandoned && abandoned != current)
         {
-            _stagedAbandoned.Add(abandoned.Number);
+            _stagedAbandoned.Add(abandoned);
         }
     }
 
     private void DeleteAbandoned()
     {
-        foreach (long number in _abandoned)
+        foreach (SnapshotReference snapshot in _abandoned)
         {
-            _files.Delete(SnapshotFile.NameOf(number));
+            Delete(SnapshotFile.NameOf(snapshot.Number), snapshot.Length);
         }
 
         _abandoned.Clear();
+    }
+
+    private void Delete(string name, long bytes)
+    {
+        if (Remover is null)
+        {
+            _files.Delete(name);
+        }
+        else
+        {
+            Remover.Delete(name, bytes);
+        }
     }
 
     /// <summary>Deletes files without live data from the front of the log, after a new file was begun.</summary>
@@ -52,7 +64,7 @@ internal sealed partial class SegmentedLog
             Sync();
             foreach (int number in _closed.Keys.TakeWhile(number => number < _firstSegment).ToList())
             {
-                _files.Delete(SegmentStart.NameOf(number));
+                Delete(SegmentStart.NameOf(number), _closed[number]);
                 _closed.Remove(number);
             }
         }

@@ -6,13 +6,19 @@ internal sealed partial class SegmentedLog
     private const string NextName = "next.tmp";
     private const int FillStep = 256 << 10;
     private const int StartFrameSize = FrameHeader.Size + SegmentStart.Size;
+
+    /// <summary>From this mean size of frames on, in bytes, writing a file twice costs more than the file system's records do.</summary>
+    private const int LargeFrames = 64 << 10;
+
     private static readonly byte[] Zeros = new byte[FillStep];
+
+    private bool HasLargeFrames => _changeFrames > 0 && _offset / _changeFrames >= LargeFrames;
 
     /// <summary>Fills the next file with zeros, twice as far as the current one is used. Called when no write waits.</summary>
     public void Prepare()
     {
         long target = Math.Min(_options.SegmentBytes, 2 * _offset);
-        if (target - _nextLength >= Math.Min(FillStep, _options.SegmentBytes - _nextLength) && _nextLength < _options.SegmentBytes)
+        if (!HasLargeFrames && target - _nextLength >= Math.Min(FillStep, _options.SegmentBytes - _nextLength) && _nextLength < _options.SegmentBytes)
         {
             try
             {
@@ -110,6 +116,7 @@ internal sealed partial class SegmentedLog
 
         Write(_frame, FrameKind.Changes);
         _lastChange = _sequence;
+        _changeFrames++;
         _abandoned.AddRange(_stagedAbandoned);
         _stagedAbandoned.Clear();
     }
@@ -126,15 +133,20 @@ internal sealed partial class SegmentedLog
     /// <summary>Closes the current file, which makes it durable, and starts the next one with room for a frame of this size.</summary>
     private void Roll(int frame)
     {
-        Sync();
-        _file.Dispose();
         (int closed, long length) = (_segment, _offset);
-        _closed[closed] = length;
-        Begin(length, frame);
+        CloseAndBegin(frame);
 
         // Only now, because the last file must keep its original length: a shorter one was cut, or is not the last.
         _files.Truncate(SegmentStart.NameOf(closed), length);
         _hasBegun = true;
+    }
+
+    private void CloseAndBegin(int frame)
+    {
+        Sync();
+        _file.Dispose();
+        _closed[_segment] = _offset;
+        Begin(_offset, frame);
     }
 
     private void Begin(long previousLength, int frame)
@@ -149,7 +161,7 @@ internal sealed partial class SegmentedLog
 
         // The file is opened again, so that errors contain its current name.
         _file = _files.Open(SegmentStart.NameOf(_segment));
-        _offset = 0;
+        (_offset, _changeFrames) = (0, 0);
         new SegmentStart(_log, _segment, previousLength, _length).Write(_small);
         Write(_small, FrameKind.Start);
     }
@@ -169,6 +181,8 @@ internal sealed partial class SegmentedLog
             return;
         }
 
+        // The file needs its whole length in any case. What is skipped reads as zeros.
+        _nextLength = HasLargeFrames ? target - 1 : _nextLength;
         while (_nextLength < target)
         {
             int length = (int)Math.Min(FillStep, target - _nextLength);

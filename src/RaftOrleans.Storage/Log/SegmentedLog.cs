@@ -7,7 +7,7 @@ namespace RaftOrleans.Storage;
 /// <remarks>
 /// <para>Every opening starts a new file, so the remains of a crash at the end of the last one are never overwritten. A file is filled with
 /// zeros before it is used: overwriting a block changes no records of the file system, so it is synchronised faster. The next file is
-/// filled little by little while the current one fills up.</para>
+/// filled little by little while the current one fills up, unless the frames are large.</para>
 /// <para>Files are deleted from the front. If a few idle streams keep the first file while the log has grown to several times the live
 /// data, these streams are written again as a whole.</para>
 /// </remarks>
@@ -23,6 +23,7 @@ internal sealed partial class SegmentedLog : IDisposable
     private int _segment; // its number
     private long _offset; // of the next frame
     private long _length; // as it was created
+    private long _changeFrames; // how many of its frames have changes
 
     // ---- The other files --------------------------------------------------------------------------------------------
     private readonly SortedDictionary<int, long> _closed = []; // length of each closed file, by number
@@ -41,8 +42,8 @@ internal sealed partial class SegmentedLog : IDisposable
     private long _end; // this one must exist when the log is opened next
 
     // ---- Snapshots that a newer one replaces ------------------------------------------------------------------------
-    private readonly List<long> _stagedAbandoned = []; // once the staged frame is durable
-    private readonly List<long> _abandoned = []; // once everything written is durable
+    private readonly List<SnapshotReference> _stagedAbandoned = []; // once the staged frame is durable
+    private readonly List<SnapshotReference> _abandoned = []; // once everything written is durable
 
     private SegmentedLog(IStorageFiles files, WriteAheadLogOptions options, LogRecovery recovery)
     {
@@ -61,6 +62,9 @@ internal sealed partial class SegmentedLog : IDisposable
     public bool IsVouched => _vouched >= Math.Min(_durable, _lastChange) || _offset + FrameHeader.Size > _length;
 
     public LogRecovery Recovery { get; }
+
+    /// <summary>Deletes the files that count no more; null to do it on this thread.</summary>
+    public FileRemover? Remover { get; set; }
 
     public Guid Id => _log;
 
@@ -166,6 +170,7 @@ internal sealed partial class SegmentedLog : IDisposable
     /// <inheritdoc/>
     public void Dispose()
     {
+        Remover?.Wait();
         _file?.Dispose();
         _next?.Dispose();
     }

@@ -51,6 +51,36 @@ internal static class SnapshotFile
     /// <exception cref="StorageDamagedException">The file is missing or damaged.</exception>
     public static Snapshot Read(IStorageFiles files, SnapshotReference reference)
     {
+        SnapshotBytes content = new();
+        foreach (byte[] chunk in ReadChunks(files, reference, areKept: true))
+        {
+            content.Add(chunk);
+        }
+
+        try
+        {
+            return SnapshotCodec.Decode(content);
+        }
+        catch (CodecException error)
+        {
+            throw new StorageDamagedException($"{Path.Combine(files.Path, NameOf(reference.Number))} cannot be read: {error.Message}", error);
+        }
+    }
+
+    /// <summary>Reads a snapshot without keeping it, and yields the number of bytes of each step.</summary>
+    /// <exception cref="StorageDamagedException">The file is missing or damaged.</exception>
+    public static IEnumerable<int> Verify(IStorageFiles files, SnapshotReference reference)
+    {
+        files.DropCache(NameOf(reference.Number), reference.Length);
+        foreach (byte[] chunk in ReadChunks(files, reference, areKept: false))
+        {
+            yield return chunk.Length;
+        }
+    }
+
+    /// <param name="areKept">Whether each chunk needs an array of its own.</param>
+    private static IEnumerable<byte[]> ReadChunks(IStorageFiles files, SnapshotReference reference, bool areKept)
+    {
         string name = NameOf(reference.Number);
         using Stream file = Open(files, name);
         if (file.Length != reference.Length)
@@ -64,10 +94,11 @@ internal static class SnapshotFile
             throw Damaged(files, name, 0, "its header is not what was written");
         }
 
-        SnapshotBytes content = new();
+        byte[] chunk = [];
         for (long offset = header.Length, piece = 0; offset < file.Length;)
         {
-            byte[] chunk = GC.AllocateUninitializedArray<byte>((int)Math.Min(ChunkSize, file.Length - offset));
+            int length = (int)Math.Min(ChunkSize, file.Length - offset);
+            chunk = areKept || length != chunk.Length ? GC.AllocateUninitializedArray<byte>(length) : chunk;
             file.ReadExactly(chunk);
             for (int start = 0; start < chunk.Length; start += PieceSize, piece++)
             {
@@ -78,17 +109,8 @@ internal static class SnapshotFile
                 }
             }
 
-            content.Add(chunk);
+            yield return chunk;
             offset += chunk.Length;
-        }
-
-        try
-        {
-            return SnapshotCodec.Decode(content);
-        }
-        catch (CodecException error)
-        {
-            throw new StorageDamagedException($"{Path.Combine(files.Path, name)} cannot be read: {error.Message}", error);
         }
     }
 

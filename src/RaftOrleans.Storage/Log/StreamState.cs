@@ -15,6 +15,9 @@ internal sealed class StreamState(string name)
     /// <summary>The last opening of the stream in this process; 0 for none. Only its owner may change the stream.</summary>
     public long Claim { get; set; }
 
+    /// <summary>The owner of that opening.</summary>
+    public FileNodeStorage? Owner { get; set; }
+
     public StreamHead Head { get; private set; }
 
     public RaftLog Log { get; } = new();

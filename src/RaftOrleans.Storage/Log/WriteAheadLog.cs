@@ -8,7 +8,7 @@ namespace RaftOrleans.Storage;
 /// disk together, with one synchronisation for all (group commit).
 /// </summary>
 /// <remarks>After a failure the disk's content is unknown: owners lose their streams, and the next opening reads the files again.</remarks>
-public sealed class WriteAheadLog : IDisposable
+public sealed partial class WriteAheadLog : IDisposable
 {
     /// <summary>After this time without a write the log protects the last one.</summary>
     private static readonly TimeSpan Idle = TimeSpan.FromMilliseconds(20);
@@ -34,17 +34,27 @@ public sealed class WriteAheadLog : IDisposable
     private long _syncedAt = Stopwatch.GetTimestamp();
     private long _lastSnapshot;
     private long _lastClaim;
+    private long _largestSnapshot;
     private bool _isClosing;
 
-    private WriteAheadLog(IStorageFiles files, WriteAheadLogOptions options)
+    private WriteAheadLog(IStorageFiles files, WriteAheadLogOptions options, bool replacesDamaged)
     {
         _files = files;
         _options = options;
         _countWaiting = () => Volatile.Read(ref _waitingCount);
-        _log = Read();
+        try
+        {
+            _log = Read();
+        }
+        catch (StorageDamagedException damage) when (replacesDamaged && !damage.IsNewerFormat)
+        {
+            DamagedLog.SetAside(files);
+            (_log, EarlierDamage) = (Read(), damage.Message);
+        }
+
         Id = _log.Id;
         _writer = new Thread(Write) { Name = "raft write-ahead log", IsBackground = true };
-        _writer.Start();
+        _writer.UnsafeStart();
     }
 
     /// <summary>The path of the directory.</summary>
@@ -59,23 +69,34 @@ public sealed class WriteAheadLog : IDisposable
     /// <summary>The options of the log.</summary>
     public WriteAheadLogOptions Options => _options;
 
+    internal IStorageFiles Files => _files;
+
+    /// <summary>The size of the largest file that this process has written or read.</summary>
+    internal long LargestFileBytes => Math.Max(_options.SegmentBytes, Volatile.Read(ref _largestSnapshot));
+
+    /// <summary>The damage of the log that this one has replaced when it was opened, or null.</summary>
+    internal string? EarlierDamage { get; }
+
     /// <summary>Takes possession of a directory, creates it if it is missing, and reads its content.</summary>
     /// <exception cref="StorageInUseException">Another process owns the directory.</exception>
     /// <exception cref="StorageDamagedException">The log is damaged; the message says where.</exception>
     /// <exception cref="IOException">The directory cannot be read or written.</exception>
     /// <exception cref="ArgumentException">An option is out of its range.</exception>
-    public static WriteAheadLog Open(string directory, WriteAheadLogOptions? options = null)
+    public static WriteAheadLog Open(string directory, WriteAheadLogOptions? options = null) => Open(directory, options, replacesDamaged: false);
+
+    /// <param name="replacesDamaged">Whether a damaged log is set aside, and an empty one begins.</param>
+    internal static WriteAheadLog Open(string directory, WriteAheadLogOptions? options, bool replacesDamaged)
     {
         DirectoryFiles files = DirectoryFiles.Take(directory);
-        return Open(files, options, files.IsLocked);
+        return Open(files, options, files.IsLocked, replacesDamaged);
     }
 
     /// <summary>Opens a log in any files, which are disposed with it.</summary>
-    internal static WriteAheadLog Open(IStorageFiles files, WriteAheadLogOptions? options = null, bool isLocked = true)
+    internal static WriteAheadLog Open(IStorageFiles files, WriteAheadLogOptions? options = null, bool isLocked = true, bool replacesDamaged = false)
     {
         try
         {
-            return new WriteAheadLog(files, options ?? new WriteAheadLogOptions()) { IsLocked = isLocked };
+            return new WriteAheadLog(files, options ?? new WriteAheadLogOptions(), replacesDamaged) { IsLocked = isLocked };
         }
         catch
         {
@@ -137,69 +158,10 @@ public sealed class WriteAheadLog : IDisposable
     /// <summary>A number for the opening of a stream.</summary>
     internal long NewClaim() => Interlocked.Increment(ref _lastClaim);
 
-    /// <summary>
-    /// Writes a snapshot to a file beside all other work. It counts once a change refers to it. Large ones are written one at a time: the
-    /// nodes of a process take their snapshots at the same entries, and together they would block processor and disk.
-    /// </summary>
-    /// <exception cref="IOException">The write failed.</exception>
-    internal Task<SnapshotReference> WriteSnapshotAsync(string stream, long claim, Snapshot snapshot) => AsideAsync(snapshot.EstimatedBytes, () =>
-    {
-        if (snapshot.EstimatedBytes < LargeSnapshot)
-        {
-            return WriteSnapshot(stream, claim, snapshot);
-        }
-
-        lock (_snapshotGate)
-        {
-            return WriteSnapshot(stream, claim, snapshot);
-        }
-    });
-
-    /// <summary>Notes that a change refers to a snapshot from now on, unless it fails.</summary>
-    internal void ClaimSnapshot(SnapshotReference reference) => _unclaimedSnapshots.TryRemove(reference.Number, out _);
-
-    /// <summary>Deletes the snapshots that no change will refer to, from the first to the last of these openings of a stream.</summary>
-    internal Task DeleteUnclaimedSnapshotsAsync(string stream, long firstClaim, long lastClaim)
-    {
-        List<string> names = [];
-        foreach ((long number, (string owner, long claim)) in _unclaimedSnapshots)
-        {
-            if (owner == stream && claim >= firstClaim && claim <= lastClaim && _unclaimedSnapshots.TryRemove(number, out _))
-            {
-                names.Add(SnapshotFile.NameOf(number));
-            }
-        }
-
-        // Deleting a large file takes long, and the caller is a node.
-        return names.Count == 0 ? Task.CompletedTask : AsideAsync(LargeSnapshot, () =>
-        {
-            names.ForEach(_files.Delete);
-            return true;
-        });
-    }
-
-    /// <summary>Reads a snapshot beside all other work.</summary>
-    /// <exception cref="StorageDamagedException">The snapshot is damaged.</exception>
-    internal Task<Snapshot> ReadSnapshotAsync(SnapshotReference reference) =>
-        AsideAsync(reference.Length, () => SnapshotFile.Read(_files, reference));
-
-    /// <summary>Runs long work on its own thread, so that it does not take one of the few that all others share.</summary>
-    private static Task<T> AsideAsync<T>(long bytes, Func<T> work) => Task.Factory.StartNew(
-        work,
-        CancellationToken.None,
-        bytes < LargeSnapshot ? TaskCreationOptions.DenyChildAttach : TaskCreationOptions.LongRunning,
-        TaskScheduler.Default);
-
-    private SnapshotReference WriteSnapshot(string stream, long claim, Snapshot snapshot)
-    {
-        SnapshotReference reference = SnapshotFile.Write(_files, Interlocked.Increment(ref _lastSnapshot), snapshot);
-        _unclaimedSnapshots[reference.Number] = (stream, claim);
-        return reference;
-    }
-
     private SegmentedLog Read()
     {
         SegmentedLog log = SegmentedLog.Open(_files, _options);
+        log.Remover = new FileRemover(_files);
 
         // A snapshot may be written while the log is read again. Its number is taken.
         _lastSnapshot = Math.Max(_lastSnapshot, log.LastSnapshot);
@@ -288,10 +250,13 @@ public sealed class WriteAheadLog : IDisposable
         });
         _companions.Learn(requests.Count, _countWaiting(), Stopwatch.GetElapsedTime(start));
 
-        // The last requests came from followers, for which the leader waits.
-        for (int i = requests.Count - 1; i >= 0; i--)
+        using (FollowUps.Gather())
         {
-            requests[i].Complete(failure);
+            // The last requests came from followers, for which the leader waits.
+            for (int i = requests.Count - 1; i >= 0; i--)
+            {
+                requests[i].Complete(failure);
+            }
         }
 
         SyncWhereDue();

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace RaftOrleans.Storage;
 
 /// <summary>A node's disk as a stream of a write-ahead log.</summary>
@@ -8,11 +10,17 @@ public sealed class FileNodeStorage(WriteAheadLog log, string stream, int owner 
     private long _claim;
     private bool _isUncertain;
 
+    /// <summary>The last entry of the snapshot that the stream refers to.</summary>
+    private volatile StrongBox<LogPosition>? _stored;
+
     /// <summary>Snapshots that are written, or being written, and that no change refers to yet.</summary>
     private readonly List<(Snapshot Snapshot, Task<SnapshotReference> Reference)> _prepared = [];
 
     /// <inheritdoc/>
     public long Incarnation { get; private set; }
+
+    /// <summary>Gives the node's latest snapshot on any thread, so that a damaged file can be written anew.</summary>
+    internal Func<Snapshot?>? LatestSnapshot { get; set; }
 
     /// <inheritdoc/>
     public async Task<PersistentState> OpenAsync()
@@ -23,7 +31,9 @@ public sealed class FileNodeStorage(WriteAheadLog log, string stream, int owner 
         _claim = claim;
         _isUncertain = false;
         Incarnation = head.Incarnation;
-        return new PersistentState(head.HardState, await SnapshotOf(head), head.LogBase, entries);
+        Snapshot? snapshot = await SnapshotOf(head);
+        _stored = snapshot is null ? null : new(snapshot.Last);
+        return new PersistentState(head.HardState, snapshot, head.LogBase, entries);
     }
 
     /// <inheritdoc/>
@@ -47,6 +57,7 @@ public sealed class FileNodeStorage(WriteAheadLog log, string stream, int owner 
         await log.AskAsync(files =>
         {
             files.Stage(StreamChange.Of(stream, MineOf(files).Head, batch, written));
+            _stored = snapshot is null ? _stored : new(snapshot.Last);
             return true;
         });
         if (snapshot is not null && _prepared.RemoveAll(one => one.Snapshot.Last.Index <= snapshot.Last.Index) > 0 && _prepared.Count == 0)
@@ -77,15 +88,21 @@ public sealed class FileNodeStorage(WriteAheadLog log, string stream, int owner 
     }
 
     /// <inheritdoc/>
-    public Task ClearAsync() => log.AskAsync(files =>
+    public Task ClearAsync() => ClearAsync(int.MaxValue);
+
+    /// <summary>Removes the stream, unless a later member than <paramref name="lastOwner"/> has taken it.</summary>
+    internal Task ClearAsync(int lastOwner) => log.AskAsync(files =>
     {
-        if (files.Find(stream) is { } state)
+        if (files.Find(stream) is { } state && state.Head.Owner <= lastOwner)
         {
             files.Stage(new StreamChange(stream, state.Head) { IsRemoval = true });
         }
 
         return true;
     });
+
+    /// <summary>The stored snapshot from the node's memory; null if the node does not run or has a newer one, which it is about to store.</summary>
+    internal Snapshot? CopyOfStoredSnapshot() => LatestSnapshot?.Invoke() is { } latest && latest.Last == _stored?.Value ? latest : null;
 
     /// <summary>The stream; null if only an earlier member has used it.</summary>
     private StreamState? Find(SegmentedLog files) => files.Find(stream) is { } state && state.Head.Owner >= owner ? state : null;
@@ -123,7 +140,7 @@ public sealed class FileNodeStorage(WriteAheadLog log, string stream, int owner 
             state = files.Find(stream)!;
         }
 
-        state.Claim = claim;
+        (state.Claim, state.Owner) = (claim, this);
         return (state.Head, state.Entries());
     }
 

@@ -6,6 +6,12 @@ namespace RaftOrleans.Storage;
 /// </summary>
 public sealed class StorageDamagedException(string message, Exception? inner = null) : Exception(message, inner)
 {
+    /// <summary>Whether the files may be intact, and of a newer version. After a rollback, all silos would set such files aside.</summary>
+    internal bool IsNewerFormat { get; init; }
+
+    /// <summary>Whether the disk is sound, but belongs to another group. No repair may overwrite it.</summary>
+    internal bool IsForeign { get; init; }
+
     internal static StorageDamagedException At(string file, long offset, string reason) => new($"{file} is damaged at byte {offset}: {reason}");
 }
 

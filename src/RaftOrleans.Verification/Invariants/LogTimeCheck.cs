@@ -29,7 +29,10 @@ internal sealed class LogTimeCheck
 
         (LogEntry previous, LogEntry entry) = (log[first - 1], log[first]);
         TimeSpan behind = previous.Timestamp - entry.Timestamp;
-        TimeSpan ahead = entry.Timestamp - before.Stamp - (now - before.At);
+
+        // A leader that appends and steps down in one step is not seen here, and its clock may have jumped before.
+        TimeSpan known = previous.Timestamp > before.Stamp ? previous.Timestamp : before.Stamp;
+        TimeSpan ahead = entry.Timestamp - known - (now - before.At);
         return behind <= TimeSpan.Zero && ahead <= TimeSpan.Zero ? null : (
             FormattableString.Invariant($"sessions are open, and entry {previous.Position} has the time {previous.Timestamp.TotalSeconds:0.000000} s"),
             FormattableString.Invariant($"{leader.Id} gives entry {entry.Position} the time {entry.Timestamp.TotalSeconds:0.000000} s, so they end ")

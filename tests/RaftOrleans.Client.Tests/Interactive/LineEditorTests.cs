@@ -99,9 +99,10 @@ public sealed class LineEditorTests : IDisposable
     }
 
     [Fact]
-    public void Lines_with_a_token_are_not_kept()
+    public void Lines_with_a_token_or_a_secret_are_not_kept()
     {
         _history.Add("status --token secret");
+        _history.Add("status --secret=secret");
         _history.Add("status");
         _history.Add(" status ");
 

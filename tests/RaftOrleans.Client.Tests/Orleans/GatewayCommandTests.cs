@@ -27,6 +27,21 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
     }
 
     [GatewayFact]
+    public async Task The_cluster_is_shown_and_its_silo_is_drained_and_resumed()
+    {
+        string group = await silo.NewGroupAsync();
+        string name = (await silo.Lab.GetSilosAsync()).Single().Name;
+
+        (await silo.RaftAsync(group, "silos", "drain", "unknown")).EndsWith(2).Says("no silo 'unknown'");
+        (await silo.RaftAsync(group, "silos", "drain", name, "--no-wait")).Succeeds();
+        JsonElement drained = (await silo.RaftAsync(group, "cluster", "--json")).Json.GetProperty("silos")[0];
+        (await silo.RaftAsync(group, "silos", "resume", name)).Succeeds();
+
+        Assert.Equal((name, "drained"), (drained.GetProperty("name").GetString(), drained.GetProperty("mark").GetString()));
+        Assert.False(drained.GetProperty("may_go").GetBoolean());
+    }
+
+    [GatewayFact]
     public async Task Keys_are_written_and_read()
     {
         string group = await silo.NewGroupAsync();

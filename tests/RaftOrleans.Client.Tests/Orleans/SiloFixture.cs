@@ -29,6 +29,8 @@ public sealed class SiloFixture : IAsyncLifetime
     /// <summary>The gateway's address.</summary>
     public string Gateway { get; private set; } = "";
 
+    internal Action<ISiloBuilder>? Configure { get; init; }
+
     /// <summary>The lab inside the silo.</summary>
     public OrleansLab Lab => _host!.Services.GetRequiredService<OrleansLab>();
 
@@ -78,7 +80,7 @@ public sealed class SiloFixture : IAsyncLifetime
     public async Task UntilAsync(string what, Func<Task<bool>> condition) =>
         Assert.True(await Lab.WaitUntilAsync(condition, Deadline), $"not within {Deadline.TotalSeconds} s: {what}");
 
-    private static IHost Build(int siloPort, int gatewayPort)
+    private IHost Build(int siloPort, int gatewayPort)
     {
         var builder = new HostApplicationBuilder(new HostApplicationBuilderSettings { DisableDefaults = true });
         builder.Logging.ClearProviders();
@@ -87,6 +89,7 @@ public sealed class SiloFixture : IAsyncLifetime
             silo.UseLocalhostClustering(siloPort, gatewayPort, serviceId: ServiceId, clusterId: ClusterId);
             silo.Configure<EndpointOptions>(endpoints => endpoints.AdvertisedIPAddress = IPAddress.Loopback);
             silo.AddRaftGrains();
+            Configure?.Invoke(silo);
         });
         return builder.Build();
     }

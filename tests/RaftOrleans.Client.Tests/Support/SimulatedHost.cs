@@ -15,7 +15,7 @@ internal sealed class SimulatedHost(SimulatedLab lab, WebApplication app) : IAsy
     public RunOptions Options => new(app.Urls.Single());
 
     /// <summary>Starts a host with the group <c>default</c>, and waits for its leader.</summary>
-    public static async Task<SimulatedHost> StartAsync(int nodes = 3, long seed = 1)
+    public static async Task<SimulatedHost> StartAsync(int nodes = 3, long seed = 1, IRaftCluster? cluster = null)
     {
         SimulatedLab lab = SimulatedLab.Start(new SimulatedLabOptions { Seed = seed });
         await lab.Clock.SetSpeedAsync(10);
@@ -23,6 +23,11 @@ internal sealed class SimulatedHost(SimulatedLab lab, WebApplication app) : IAsy
         WebApplicationBuilder builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.WebHost.UseKestrelCore().ConfigureKestrel(static kestrel => kestrel.Listen(IPAddress.Loopback, 0));
         builder.Services.AddSingleton<ILab>(lab).AddRaftApi();
+        if (cluster is not null)
+        {
+            builder.Services.AddSingleton(cluster);
+        }
+
         WebApplication app = builder.Build();
         app.UseRaftApi();
         app.MapRaftApi();

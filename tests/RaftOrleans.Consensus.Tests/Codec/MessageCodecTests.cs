@@ -59,7 +59,7 @@ public class MessageCodecTests
     }
 
     [Fact]
-    public void Decoded_commands_are_slices_of_the_input()
+    public void Small_decoded_commands_are_slices_of_the_input()
     {
         byte[] bytes = Encode(Samples.AppendEntries);
         AppendEntries decoded = Assert.IsType<AppendEntries>(MessageCodec.Decode(bytes));

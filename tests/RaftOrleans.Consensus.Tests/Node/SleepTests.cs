@@ -57,6 +57,27 @@ public class SleepTests
         AssertAsleep(cluster);
     }
 
+    [Theory]
+    [InlineData(false, 2, 0)]
+    [InlineData(true, 3, 1)]
+    public void Followers_of_a_leader_that_is_gone_stand_in_turn_as_soon_as_voters_listen(bool isFirstBehind, int winner, int turns)
+    {
+        RaftOptions options = RaftOptions.Default with { ElectionTimeoutMax = Second * 100 };
+        Cluster cluster = Cluster.Of(3, options);
+        cluster.Elect(N1).Propose("a");
+        cluster.DeliverAll(message => !isFirstBehind || message.To != N2);
+        cluster.Isolate(N1);
+        cluster.Drop();
+        Tell(cluster[N2], Absent, Present, Present);
+        Tell(cluster[N3], Absent, Present, Present);
+
+        cluster.Elapse(options.ElectionTimeoutMin + (options.HeartbeatInterval * turns));
+        Assert.DoesNotContain(cluster.Leaders, static leader => leader.Id != N1);
+        cluster.Elapse(options.HeartbeatInterval / 10);
+
+        Assert.Equal((Role.Leader, 2), (cluster[NodeId.Of(winner)].Role, cluster[NodeId.Of(winner)].Term));
+    }
+
     [Fact]
     public void A_last_heartbeat_from_before_the_restart_of_the_leader_puts_no_follower_to_sleep()
     {

@@ -70,7 +70,7 @@ public class SessionTests
         }
 
         Assert.Equal((ClientSession.MaxAnswers, 6), (session.Answers.Count, session.FirstOutstanding));
-        Assert.Equal(6, session.Answers.Keys.First());
+        Assert.Equal(6, session.Answers.InOrder[0].Sequence);
     }
 
     [Fact]

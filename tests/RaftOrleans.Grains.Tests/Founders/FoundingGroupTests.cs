@@ -7,7 +7,7 @@ namespace RaftOrleans.Grains.Tests.Founders;
 public class FoundingGroupTests
 {
     [Fact]
-    public async Task Founders_keep_documents_while_one_of_three_is_away()
+    public async Task Founders_sleep_when_idle_and_keep_documents_while_one_of_three_is_away()
     {
         await using TestFounders founders = new(3);
         await founders.StartAsync(1, 2, 3);
@@ -15,6 +15,12 @@ public class FoundingGroupTests
         long? first = await client.Documents.WriteAsync("list", 0, "one"u8.ToArray());
         Assert.NotNull(first);
         Assert.Null(await founders[2].Documents.WriteAsync("list", 0, "late"u8.ToArray()));
+
+        using CancellationTokenSource deadline = new(TestFounders.Patience);
+        while (!(await client.Group.GetStatusAsync(deadline.Token)).Nodes.All(static node => node.IsAsleep))
+        {
+            deadline.Token.ThrowIfCancellationRequested();
+        }
 
         await founders.StopAsync(1);
         long? second = await client.Documents.WriteAsync("list", first.Value, "two"u8.ToArray());

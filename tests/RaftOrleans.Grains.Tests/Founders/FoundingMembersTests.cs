@@ -10,7 +10,6 @@ public class FoundingMembersTests
         FoundingMembers members = Of(["192.0.2.1:11110", "127.0.0.1:11110", "192.0.2.3:11110"], null, Secret);
 
         Assert.Equal(2, members.Self);
-        Assert.Equal(1, members.Spare);
         Assert.Equal(0, Of(["192.0.2.1:11110"], null, Secret).Self);
         Assert.Equal(0, Of(["127.0.0.1:11110", "127.0.0.1:11111"], "none").Self);
         Assert.Equal(2, Of(["127.0.0.1:11110", "[::1]:11111"], "[::1]:11111").Self);

@@ -15,23 +15,23 @@ public sealed class FoundingTests
     public async Task The_first_founder_makes_the_list_when_all_have_answered()
     {
         Guid second = Guid.NewGuid();
-        Task<FoundingRecord> joining = JoinAsync(New(1));
+        Task<FoundingRecord> joining = JoinAsync(New(), 1);
         await _other.AnswerAsync(new FounderIdentity(2, second, null, false, Addresses));
 
         Assert.Equal([Own, second], (await joining).Logs);
 
         // The next start asks no one.
-        Founding next = New(1);
+        Founding next = New();
         Assert.Equal([Own, second], next.Answer(new FounderIdentity(2, second, null, false, Addresses)).Logs);
-        FoundingRecord again = await JoinAsync(next);
+        FoundingRecord again = await JoinAsync(next, 1);
         Assert.Equal((1, 0), (again.Number, again.Incarnation));
     }
 
     [Fact]
     public async Task An_answer_from_before_the_first_founder_lost_its_disk_does_not_count()
     {
-        Founding founding = New(2);
-        Task<FoundingRecord> joining = JoinAsync(founding);
+        Founding founding = New();
+        Task<FoundingRecord> joining = JoinAsync(founding, 2);
         Question question = await _other.NextAsync();
 
         // The first founder has come back with an empty disk, and learns that there is no list. So it makes another one.
@@ -47,7 +47,7 @@ public sealed class FoundingTests
     public async Task A_founder_with_other_members_in_its_settings_is_waited_for()
     {
         using CancellationTokenSource stop = new();
-        Task<FoundingRecord> joining = JoinAsync(New(1), stop.Token);
+        Task<FoundingRecord> joining = JoinAsync(New(), 1, stop.Token);
         await _other.AnswerAsync(new FounderIdentity(2, Guid.NewGuid(), null, false, ["127.0.0.1:1", "127.0.0.1:3"]));
         await _other.NextAsync();
 
@@ -57,13 +57,27 @@ public sealed class FoundingTests
     }
 
     [Fact]
+    public async Task No_new_cluster_begins_while_a_founder_has_a_damaged_log()
+    {
+        FounderIdentity second = new(2, Guid.NewGuid(), null, false, Addresses);
+        Task<FoundingRecord> joining = JoinAsync(New(), 1);
+        await _other.AnswerAsync(second with { HasDamagedLog = true });
+        Question again = await _other.NextAsync();
+        Assert.False(joining.IsCompleted);
+
+        again.Answer(second);
+
+        Assert.Equal([Own, second.Log], (await joining).Logs);
+    }
+
+    [Fact]
     public async Task The_first_founder_shows_its_list_only_when_that_is_on_its_disk()
     {
         FounderIdentity second = new(2, Guid.NewGuid(), null, false, Addresses);
-        Founding founding = New(1);
+        Founding founding = New();
         FounderIdentity? whileWriting = null;
         _other.Writes = () => whileWriting = founding.Answer(second);
-        Task joining = JoinAsync(founding);
+        Task joining = JoinAsync(founding, 1);
         await _other.AnswerAsync(second);
         await joining;
 
@@ -82,26 +96,37 @@ public sealed class FoundingTests
         _other.Answers = number => new FounderIdentity(number, logs[number - 1], holders.Contains(number) ? logs : null, false, five);
         using CancellationTokenSource stop = new();
 
-        Task joining = new Founding(2, five, null, _other).JoinAsync(stop.Token);
+        Task joining = JoinAsync(New(five), 2, stop.Token);
 
         Assert.Equal(isTaken, joining.IsCompletedSuccessfully);
         await stop.CancelAsync();
     }
 
-    private Founding New(int self) => new(self, Addresses, _other.Record, _other);
-
-    private async Task<FoundingRecord> JoinAsync(Founding founding, CancellationToken cancellation = default)
+    private Founding New(string[]? members = null)
     {
-        await founding.JoinAsync(cancellation);
+        _other.Members = members ?? Addresses;
+        return new Founding(new SeatDirectory(_other.Members, SeatTable.Empty, _other), _other.Record, _other);
+    }
+
+    private async Task<FoundingRecord> JoinAsync(Founding founding, int position, CancellationToken cancellation = default)
+    {
+        _other.Address = _other.Members[position - 1];
+        await founding.JoinAsync(position, cancellation);
         return _other.Started!;
     }
 
     /// <summary>A process in which the test gives the answers of the other founder. The first start needs no group.</summary>
-    private sealed class PlayedProcess : IFounderProcess
+    private sealed class PlayedProcess : IFounderProcess, ISeatProcess
     {
         private readonly Channel<Question> _questions = Channel.CreateUnbounded<Question>();
 
         public Guid Log => Own;
+
+        public string[] Members { get; set; } = [];
+
+        public string? Name => null;
+
+        public string? Address { get; set; }
 
         public TimeProvider Time => TimeProvider.System;
 
@@ -116,11 +141,22 @@ public sealed class FoundingTests
         /// <summary>Answers at once in place of the test.</summary>
         public Func<int, FounderIdentity>? Answers { get; set; }
 
-        public Task<FounderIdentity?> AskAsync(int number, FounderIdentity asker, CancellationToken cancellationToken)
+        public Task ListenAsync(string? earlier, CancellationToken cancellationToken) => Task.CompletedTask;
+
+        public Task StopListeningAsync() => throw new NotSupportedException();
+
+        public Task RemoveNodeAsync(Consensus.NodeId node) => throw new NotSupportedException();
+
+        public Task WriteSeatsAsync(SeatTable table) => throw new NotSupportedException();
+
+        public Task<SeatTable> ExchangeSeatsAsync(string address, SeatTable told, CancellationToken cancellationToken) =>
+            throw new NotSupportedException();
+
+        public Task<FounderIdentity?> AskAsync(string address, FounderIdentity asker, CancellationToken cancellationToken)
         {
             if (Answers is not null)
             {
-                return Task.FromResult<FounderIdentity?>(Answers(number));
+                return Task.FromResult<FounderIdentity?>(Answers(Array.IndexOf(Members, address) + 1));
             }
 
             Question asked = new(cancellationToken);
@@ -128,7 +164,7 @@ public sealed class FoundingTests
             return asked.Task.WaitAsync(cancellationToken);
         }
 
-        public Task WriteRecordAsync(FoundingRecord record)
+        public Task WriteRecordAsync(FoundingRecord? record)
         {
             Writes?.Invoke();
             return Task.FromResult(Record = record);

@@ -30,11 +30,13 @@ public sealed class MemberNamesTests : IDisposable
     [InlineData("a=192.0.2.9 b=192.0.2.9", 0, 0, true)]
     [InlineData("", 2, 2, false)]
     [InlineData("a=192.0.2.9 b=192.0.2.2", 2, 2, false)]
-    public void The_files_tell_which_founder_a_silo_is_and_otherwise_the_names(string names, int recorded, int self, bool keepsLooking)
+    public async Task The_files_tell_which_founder_a_silo_is_and_otherwise_the_names(string names, int recorded, int self, bool keepsLooking)
     {
         RaftClusteringOptions options = new() { Members = Members.Split(',', StringSplitOptions.TrimEntries), Secret = TestFounders.Secret };
+        using WriteAheadLog files = WriteAheadLog.Open(_directory.At("data"));
+        await new FounderFiles(files).WriteRecordAsync(recorded == 0 ? null : new FoundingRecord(recorded, 0, [files.Id]));
 
-        FoundingMembers members = FoundingMembers.Of(options, isSilo: true, new TestNetwork(names) { Own = Own }, recorded);
+        FoundingMembers members = FoundingMembers.Of(options, isSilo: true, new TestNetwork(names) { Own = Own }, files);
 
         Assert.Equal((self, keepsLooking), (members.Self, members.MayBeFounder));
     }
@@ -59,6 +61,36 @@ public sealed class MemberNamesTests : IDisposable
         using IHost silo = Build(new TestNetwork { Own = Own }, "192.0.2.1:5001,192.0.2.1:5002");
 
         Assert.Equal((Own, Environment.MachineName), (AddressOf(silo), silo.Get<ILocalSiloDetails>().Name));
+    }
+
+    [Theory]
+    [InlineData("192.0.2.1:5001", "", null, "192.0.2.9:5001")]
+    [InlineData("192.0.2.1:5001,192.0.2.9:5002", "", null, "192.0.2.9:11411")]
+    [InlineData("192.0.2.9:11411", "", null, "192.0.2.9:11412")]
+    [InlineData("shop-0.shop:5001", "shop-3.shop=192.0.2.9", null, "shop-3.shop:5001")]
+    [InlineData("shop-0.shop:5001", "shop-3.shop=192.0.2.8", null, "192.0.2.9:5001")]
+    [InlineData("192.0.2.1:5001", "", "192.0.2.8:5003", "192.0.2.9:5003")]
+    [InlineData("192.0.2.1:5001", "", "late:5003", "late:5003")]
+    public async Task A_seat_gets_an_address_of_its_silo(string members, string names, string? earlier, string address)
+    {
+        FoundingMembers silo = MembersOf(new TestNetwork(names) { Own = Own }, members, "none") with { SiloAddress = Own, SiloPort = 11_111 };
+
+        IReadOnlyList<FounderAddress> choices = await SeatAddresses.ChooseAsync(silo, FounderAddress.TryParse(earlier ?? ""), [], default);
+
+        Assert.Equal(address, choices[0].ToString());
+    }
+
+    [Fact]
+    public async Task A_silo_finds_its_address_by_the_stored_seats_when_the_names_of_the_members_are_gone()
+    {
+        using (WriteAheadLog files = WriteAheadLog.Open(_directory.At("data")))
+        {
+            await new FounderFiles(files).WriteSeatsAsync(new SeatTable([files.Id], [new Seat(1, 1, "d:5001")]));
+        }
+
+        using IHost silo = Build(new TestNetwork("d=192.0.2.4") { Own = Own }, Members);
+
+        Assert.Equal(Own, await Task.Run(() => AddressOf(silo)).WaitAsync(TestGroup.Patience));
     }
 
     [Fact]
@@ -120,7 +152,7 @@ public sealed class MemberNamesTests : IDisposable
         await using FoundingGroup founder = new(MembersOf(network, $"a:{port}", $"a:{port}"), null, _log);
         await founder.StartAsync(CancellationToken.None);
         using CancellationTokenSource stop = new();
-        FounderLink link = new(MembersOf(network, $"a:{port},b:{port}", "none"), 2, stop.Token);
+        IFounder link = new FounderLinks(MembersOf(network, $"a:{port},b:{port}", "none"), new FounderFiles(null), stop.Token).ToSeat(2)!;
 
         FounderAwayException refusal = await Assert.ThrowsAsync<FounderAwayException>(() => link.AskAsync(new StatusQuestion(), stop.Token));
 

@@ -1,3 +1,4 @@
+using System.Net;
 using Microsoft.Extensions.Logging;
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
@@ -16,6 +17,7 @@ internal sealed class TestFounders : IAsyncDisposable, ILogger<FoundingGroup>
         ElectionTimeoutMin = TimeSpan.FromMilliseconds(400),
         ElectionTimeoutMax = TimeSpan.FromMilliseconds(800),
         HeartbeatInterval = TimeSpan.FromMilliseconds(100),
+        SleepAfter = FoundingMembers.SleepAfter,
     };
 
     private readonly TemporaryDirectory _directory = new();
@@ -30,11 +32,16 @@ internal sealed class TestFounders : IAsyncDisposable, ILogger<FoundingGroup>
         Count = count;
     }
 
-    /// <summary>How many of them the settings name, from the first on.</summary>
+    /// <summary>How many of them the settings name, from the first on. The others are silos without a seat.</summary>
     public int Count { get; set; }
+
+    /// <summary>The silos that the settings name instead, in this order.</summary>
+    public int[]? Listed { get; set; }
 
     /// <summary>How long a call may take; null for as long as usual.</summary>
     public TimeSpan? CallPatience { get; init; } = Patience;
+
+    public long SnapshotEntries { get; init; } = Options.SnapshotEntries;
 
     /// <summary>What they have written to the log.</summary>
     public IReadOnlyList<string> Logged
@@ -57,7 +64,7 @@ internal sealed class TestFounders : IAsyncDisposable, ILogger<FoundingGroup>
     public Task StartAsync(params int[] numbers) => Task.WhenAll(numbers.Select(number =>
     {
         WriteAheadLog log = WriteAheadLog.Open(PathOf(number));
-        FoundingGroup group = new(MembersOf(number, Secret), log, this);
+        FoundingGroup group = new(MembersOf(number, Secret, log), log, this);
         _running[number - 1] = (group, log);
         return group.StartAsync(CancellationToken.None);
     })).WaitAsync(Patience);
@@ -82,6 +89,11 @@ internal sealed class TestFounders : IAsyncDisposable, ILogger<FoundingGroup>
         return lost;
     }
 
+    /// <summary>Gives a stopped silo another address.</summary>
+    public void Relocate(int number) => _members[number - 1] = $"127.0.0.1:{TestPorts.Take(1)[0]}";
+
+    public string[] SnapshotsOf(int number) => Directory.GetFiles(PathOf(number), "*.snapshot", SearchOption.AllDirectories);
+
     /// <summary>Gives a stopped founder files that it had before.</summary>
     public void BringBack(int number, string files)
     {
@@ -90,11 +102,12 @@ internal sealed class TestFounders : IAsyncDisposable, ILogger<FoundingGroup>
     }
 
     /// <summary>Waits until the leader's membership is this one.</summary>
-    public async Task UntilMembersAreAsync(string members)
+    public async Task UntilMembersAreAsync(string members, FoundingGroup? asked = null)
     {
         using CancellationTokenSource deadline = new(Patience);
         string last = "";
-        await using FoundingGroup client = NewClient();
+        await using FoundingGroup own = NewClient();
+        FoundingGroup client = asked ?? own;
         while (last != members)
         {
             Assert.False(deadline.IsCancellationRequested, $"members are {last}, not {members}\n{string.Join('\n', Logged)}");
@@ -130,10 +143,17 @@ internal sealed class TestFounders : IAsyncDisposable, ILogger<FoundingGroup>
 
     private string PathOf(int number) => _directory.At($"founder-{number}");
 
-    public FoundingMembers MembersOf(int number, string secret = Secret)
+    public FoundingMembers MembersOf(int number, string secret = Secret, WriteAheadLog? files = null)
     {
-        RaftClusteringOptions options = new() { Members = _members[..Count], Secret = secret, Self = number == 0 ? "none" : _members[number - 1] };
-        FoundingMembers members = FoundingMembers.Of(options, isSilo: true);
-        return members with { Options = Options, Patience = CallPatience ?? members.Patience };
+        string[] listed = Listed is null ? _members[..Count] : [.. Listed.Select(silo => _members[silo - 1])];
+        string? own = _members.ElementAtOrDefault(number - 1);
+        RaftClusteringOptions options = new() { Members = listed, Secret = secret, Self = listed.Contains(own) ? own : "none", Seat = own };
+        FoundingMembers members = FoundingMembers.Of(options, isSilo: true, files: files);
+        return members with
+        {
+            Options = Options with { SnapshotEntries = SnapshotEntries },
+            Patience = CallPatience ?? members.Patience,
+            SiloAddress = IPAddress.Loopback,
+        };
     }
 }

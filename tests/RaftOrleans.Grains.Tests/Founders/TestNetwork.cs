@@ -21,6 +21,8 @@ internal sealed class TestNetwork : MachineNetwork
     /// <summary>The address from which it reaches other machines.</summary>
     public IPAddress Own { get; init; } = IPAddress.Loopback;
 
+    public override string MachineName => "shop-3";
+
     public void Name(string name, IPAddress address) => _names[name] = address;
 
     public override bool IsLocal(IPAddress address) => IPAddress.IsLoopback(address) || address.Equals(Own);

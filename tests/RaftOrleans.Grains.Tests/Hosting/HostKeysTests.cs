@@ -23,6 +23,7 @@ public sealed class HostKeysTests
 
         ClusterMembershipOptions membership = host.Get<IOptions<ClusterMembershipOptions>>().Value;
         Assert.Equal((TimeSpan.FromMilliseconds(milliseconds), missed), (membership.ProbeTimeout, membership.NumMissedProbesLimit));
+        Assert.Equal((membership.ProbeTimeout, membership.ProbeTimeout), (membership.MinProbeTimeout, membership.MaxProbeTimeout));
     }
 
     [Theory]

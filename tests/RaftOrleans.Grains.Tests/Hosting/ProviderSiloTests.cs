@@ -97,7 +97,7 @@ public sealed class ProviderSiloTests
             .. Of<ClusterOptions>(), .. Of<EndpointOptions>(), .. Of<ClusterMembershipOptions>(), .. Of<GrainDirectoryOptions>(),
             .. Of<SiloMessagingOptions>(), .. Of<DevelopmentClusterMembershipOptions>(),
             $"log filters = {host.Get<IOptions<LoggerFilterOptions>>().Value.Rules.Count}",
-            $"connection settings = {host.Services.GetServices<IConfigureOptions<SiloConnectionOptions>>().Count()}",
+            $"connection settings = {host.Services.GetServices<IConfigureOptions<SiloConnectionOptions>>().Count(static one => one is not DirectListener.FirstMiddleware)}",
             $"distributed directories = {builder.Services.Count(static service => service.ServiceType.IsClass && service.ServiceType.IsAssignableTo(typeof(IGrainDirectory)))}",
         ];
 

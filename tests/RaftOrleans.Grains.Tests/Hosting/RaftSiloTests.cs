@@ -46,7 +46,8 @@ public sealed class RaftSiloTests
         foreach (string error in new[]
         {
             "Raft:Port is 'many', allowed is a whole number",
-            "Raft:Prot is no setting, allowed are Name, Data, Address, Port, GatewayPort, Silos, LostAfter, Cluster, Members, Self, Secret, AllowFaults",
+            "Raft:Prot is no setting, allowed are Name, Data, Address, Port, GatewayPort, Silos, LostAfter, ",
+            "Cluster, Members, Self, Seat, Secret, ProtectPorts, AllowFaults",
             "Raft:Members has 'a', allowed is host:port with a port from 1 to 65535",
             "Raft:Cluster is 'shared', allowed is either a directory or Members, not both",
             "Raft:Silos is '0', allowed is 1 to 1000",

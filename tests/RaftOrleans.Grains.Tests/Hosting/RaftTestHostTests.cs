@@ -1,4 +1,6 @@
+using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Primitives;
 using Orleans.TestingHost;
 using RaftOrleans.Grains.Tests.Typed;
 
@@ -19,10 +21,18 @@ public sealed class RaftTestHostTests
             host.Configuration["Raft:SnapshotEntries"] = "77";
             host.AddRaftSilo(static silo => silo.Members = ["127.0.0.1:1"]);
             host.Services.AddRaftGroup<Hall>("opera", nodes: 1);
+            host.AddRaftConfiguration(nodes: 1);
+            host.Services.AddRaftLocks(nodes: 1).AddRaftCounter("visits", nodes: 1);
         });
         await using InProcessTestCluster cluster = builder.Build();
         await cluster.DeployAsync();
         Assert.True((await cluster.Client.ServiceProvider.GetRequiredService<IRaftGroup<Hall>>().SendAsync(new Reserve("A1", "eve"))).IsNew);
+        IServiceProvider client = cluster.Client.ServiceProvider;
+        TaskCompletionSource changed = new();
+        using IDisposable watch = ChangeToken.OnChange(client.GetRequiredService<IConfiguration>().GetReloadToken, () => changed.TrySetResult());
+        await client.GetRequiredService<IRaftConfiguration>().SetAsync("Seats", 5);
+        await changed.Task.WaitAsync(TestGroup.Patience);
+        Assert.Equal("5", client.GetRequiredService<IConfiguration>()["Seats"]);
 
         await cluster.StopAllSilosAsync();
         IServiceProvider silo = (await cluster.StartAdditionalSiloAsync()).ServiceProvider;

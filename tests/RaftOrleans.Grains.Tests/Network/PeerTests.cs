@@ -43,7 +43,7 @@ public class PeerTests
     }
 
     private static SiloLink LinkTo(string name, int port) =>
-        new(SiloAddress.New(IPAddress.Loopback, port, 1), name, Fake.Of<ISiloPost>(static (_, _) => Task.CompletedTask), SiloAddress.Zero);
+        new(SiloAddress.New(IPAddress.Loopback, port, 1), name, new SiloRoute(Fake.Of<ISiloPost>(static (_, _) => Task.CompletedTask), SiloAddress.Zero));
 
     private void Hear(SiloLink silo, long stamp, bool isRunning) => _peer.Note(new Greeting(2, silo.Address, stamp, isRunning), silo);
 }

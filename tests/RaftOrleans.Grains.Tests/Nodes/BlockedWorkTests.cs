@@ -20,6 +20,7 @@ public sealed class BlockedWorkTests(SiloWithManualTime silo) : IAsyncLifetime
     public async Task DisposeAsync()
     {
         silo.Storing = null;
+        BlockedCount.Writing = null;
         _released.TrySetResult();
         await _group.DisposeAsync();
     }
@@ -46,6 +47,26 @@ public sealed class BlockedWorkTests(SiloWithManualTime silo) : IAsyncLifetime
         _released.SetResult();
         Assert.Equal(ProposalOutcome.Applied, await waiting);
         await begun;
+    }
+
+    [Fact]
+    public async Task Commands_are_answered_while_the_standby_of_a_typed_state_writes_its_snapshot()
+    {
+        await StartAsync(SiloWithManualTime.Options with { StandbyBytes = 1 }, TypedMachine.Define<BlockedCount>().Name);
+        ReadOnlyMemory<byte> bump = MessageBytes.Write(nameof(BlockedCount.Bump), "{}"u8);
+        await ProposeAsync(bump);
+        await SnapshotAsync();
+        await ProposeAsync(bump);
+        long last = (await _group.StatusAsync())[0].LastIndex;
+        await _group.UntilAsync(nodes => nodes.All(node => node.LastApplied == last), TimeSpan.FromMilliseconds(10));
+        BlockedCount.Writing = Block;
+
+        await _group[1].TakeSnapshot();
+        await UntilBlockedAsync();
+
+        Assert.Equal(ProposalOutcome.Applied, await ProposeAsync(bump).WaitAsync(TestGroup.Patience));
+        _released.SetResult();
+        await _group.UntilAsync(nodes => nodes[0].SnapshotIndex == last, TimeSpan.Zero);
     }
 
     [Fact]
@@ -105,6 +126,7 @@ public sealed class BlockedWorkTests(SiloWithManualTime silo) : IAsyncLifetime
         Task<ProposalReplies> written = _group[1].Propose(new ProposalBatch([large, large, large]));
         await UntilBlockedAsync();
         silo.Storing = null;
+        BlockedCount.Writing = null;
         await _group[2].Resume();
         await _group[3].Resume();
 

@@ -1,3 +1,4 @@
+using System.Diagnostics.Metrics;
 using System.Net;
 using Microsoft.Extensions.DependencyInjection;
 using RaftOrleans.Consensus;
@@ -50,6 +51,13 @@ public class SiloLeasesTests
         await Assert.ThrowsAsync<SiloUnavailableException>(() => answer);
         await ApplicationCluster.UntilAsync(() => Notebook.Ends.ContainsKey(notebook.GetPrimaryKeyString()), "the activation has ended");
         Assert.Equal(["one"], await notebook.ReadAsync());
+
+        long lost = 0;
+        using MeterListener listener = new();
+        listener.SetMeasurementEventCallback<long>((_, count, _, _) => lost += count);
+        listener.EnableMeasurementEvents(cluster.Service<ClusterMetrics>().Instruments.Single(static instrument => instrument.Name == "raft.leases.lost"));
+        listener.RecordObservableInstruments();
+        Assert.NotEqual(0, lost);
     }
 
     [LongFact]

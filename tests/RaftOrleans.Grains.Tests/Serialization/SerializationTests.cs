@@ -2,6 +2,7 @@ using Microsoft.Extensions.DependencyInjection;
 using Orleans.Serialization;
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
+using RaftOrleans.Simulation;
 
 namespace RaftOrleans.Grains.Tests.Serialization;
 
@@ -15,6 +16,32 @@ public sealed class SerializationTests : IDisposable
         new ServiceCollection().AddSerializer(RaftGrainsExtensions.AddLabTypes).BuildServiceProvider();
 
     public void Dispose() => _services.Dispose();
+
+    [Fact]
+    public void A_frame_comes_back_as_it_was()
+    {
+        Message vote = new RequestVoteReply(N1, N2, 3, true, true);
+        LinkItem piece = new("pgrüppe/n1", null, new byte[] { 1, 2 }, Offset: 5, Total: 7, Upload: 9);
+
+        LinkFrame copy = RoundTrip(new LinkFrame(4, 3, WantsAnswer: true, [new LinkItem("g/n2", [vote]), piece]));
+
+        Assert.Equal((4, 3, true), (copy.Number, copy.Received, copy.WantsAnswer));
+        Assert.Equal(("g/n2", vote.ToString()), (copy.Items[0].Lane, Assert.Single(copy.Items[0].Messages!).ToString()));
+        Assert.Equal(piece, copy.Items[1] with { Bytes = piece.Bytes });
+        Assert.Equal([1, 2], copy.Items[1].Bytes.ToArray());
+    }
+
+    [Fact]
+    public void A_command_of_a_session_travels_as_its_bytes()
+    {
+        SessionCommandRequest request = new(long.MaxValue, 9, -1, new byte[3_000]);
+
+        SessionCommandRequest copy = Assert.IsType<SessionCommandRequest>(RoundTrip<LeaderRequest>(request));
+
+        Assert.Equal(request, copy with { Command = request.Command });
+        Assert.Equal(request.Command.ToArray(), copy.Command.ToArray());
+        Assert.InRange(_services.GetRequiredService<Serializer>().SerializeToArray<LeaderRequest>(request).Length, 3_000, 3_200);
+    }
 
     [Fact]
     public void Messages_come_back_as_they_were()
@@ -34,8 +61,9 @@ public sealed class SerializationTests : IDisposable
             new ReadIndexReply(N1, N2, 3, 4, true, 6),
         ];
 
-        MessageEnvelope copy = RoundTrip(new MessageEnvelope(messages));
+        MessageEnvelope copy = RoundTrip(new MessageEnvelope(messages, identity: 77));
 
+        Assert.Equal(77, copy.Identity);
         Assert.Equal(messages.Select(message => message.ToString()), copy.Messages.Select(message => message.ToString()));
         Assert.Equal([1, 2, 3], Assert.IsType<AppendEntries>(copy.Messages[0]).Entries.Span[1].Command.ToArray());
     }

@@ -18,6 +18,22 @@ public sealed class FileDisksTests : IDisposable
         _directory.Dispose();
     }
 
+    [Fact]
+    public async Task A_snapshot_is_written_before_its_batch_so_that_no_entry_waits_for_it()
+    {
+        INodeStorage disk = Silo("one", Shared("storage")).Of(Node, 0);
+        await disk.OpenAsync();
+        await disk.WriteAsync(Batch(Write(1, Entries(1, 3, term: 1))));
+        StorageBatch batch = Batch(SnapshotTo(2));
+
+        await disk.PrepareAsync(batch.Snapshot!);
+        string prepared = Assert.Single(Directory.GetFiles(_logs[0].Path, "*.snapshot"));
+        await disk.WriteAsync(batch);
+
+        Assert.Equal([prepared], Directory.GetFiles(_logs[0].Path, "*.snapshot"));
+        Assert.Equal(2, (await disk.ReadAsync()).Snapshot!.Last.Index);
+    }
+
     [Theory]
     [InlineData("directory")]
     [InlineData("log")]

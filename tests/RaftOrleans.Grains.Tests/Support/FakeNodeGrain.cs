@@ -33,7 +33,7 @@ internal sealed class FakeNodeGrain : IRaftNodeGrain
 
     public Task StayAwake(TimeSpan time) => throw new NotSupportedException();
 
-    public Task Start() => throw new NotSupportedException();
+    public Task Start(long? identity = null) => throw new NotSupportedException();
 
     public Task<EventBatch> TakeEvents() => throw new NotSupportedException();
 
@@ -67,7 +67,9 @@ internal sealed class FakeNodeGrain : IRaftNodeGrain
 
     public Task Apply(FaultPlan plan) => throw new NotSupportedException();
 
-    public Task Wake(long planVersion) => throw new NotSupportedException();
+    public Task Wake(long planVersion, NodePlaces? places = null) => throw new NotSupportedException();
+
+    public Task Renew(int incarnation) => throw new NotSupportedException();
 
     public Task Move() => throw new NotSupportedException();
 

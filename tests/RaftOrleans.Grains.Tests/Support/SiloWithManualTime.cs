@@ -44,7 +44,7 @@ public sealed class SiloWithManualTime : IAsyncLifetime, IIncomingGrainCallFilte
         1,
         static options => options.StorageProvider = Provider,
         silo => silo.Services
-            .AddSingleton(new StateMachineRegistry().Register(TallyName, () => new Tally(Faults)))
+            .AddSingleton(new StateMachineRegistry().Register(TallyName, () => new Tally(Faults)).Register(TypedMachine.Define<BlockedCount>()))
             .AddSingleton<IIncomingGrainCallFilter>(this)
             .AddKeyedSingleton<TimeProvider>(TimeProviderNames.Grains, Time)
             .AddKeyedSingleton<IGrainStorage>(

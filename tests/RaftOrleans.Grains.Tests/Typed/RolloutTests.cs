@@ -49,7 +49,11 @@ public sealed class RolloutTests : IAsyncLifetime, IDisposable
         ReadOnlyMemory<byte> query = TypedMachine.Define<V2.Ledger>().EncodeQuery(["whole-state"]);
         foreach (NodeStatus node in (await Raw.GetStatusAsync()).Nodes)
         {
-            ReadAnswer answer = await Raw.ReadAsync(query, ReadConsistency.Linearizable, node.Id, TestGroup.Patience);
+            // A read that names its node is sent once, and a node refuses it until it has heard of the leader.
+            ReadAnswer answer = default;
+            await UntilAsync(
+                async () => (answer = await Raw.ReadAsync(query, ReadConsistency.Linearizable, node.Id, TestGroup.Patience)).Outcome == ReadOutcome.Answered,
+                $"{node.Id} answers");
             Assert.Equal("""{"fees":14,"sum":10586}""", System.Text.Encoding.UTF8.GetString(answer.Result.Span));
         }
 

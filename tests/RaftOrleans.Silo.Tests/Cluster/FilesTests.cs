@@ -46,29 +46,16 @@ public sealed class FilesTests : IDisposable
         await File.WriteAllBytesAsync(log, bytes);
         await cluster.StartMissingAsync();
 
-        JsonElement lost = default;
+        string? name = null;
         await cluster.UntilAsync(
-            async () =>
-            {
-                JsonElement status = await cluster.GetAsync(0, "/api/status");
-                lost = status.GetProperty("nodes").EnumerateArray().Single(node => node.GetProperty("silo").GetString() == "silo-2");
-                return lost.GetProperty("failure").ValueKind == JsonValueKind.String;
-            },
-            "the node without its disk says so");
-        Assert.Contains("the files of this silo know nothing of it", lost.GetProperty("failure").GetString(), StringComparison.Ordinal);
-        Assert.False(lost.GetProperty("is_alive").GetBoolean());
-        Assert.Contains(cluster.Errors, line => line.StartsWith($"{log} is damaged at byte 0", StringComparison.Ordinal));
-        string aside = Assert.Single(Directory.GetDirectories(_directory, "*.damaged-*"));
-        Assert.Equal(bytes, await File.ReadAllBytesAsync(Path.Combine(aside, "00000001.log")));
+            async () => (name = (await cluster.GetAsync(0, "/api/members")).GetProperty("voters").EnumerateArray()
+                .Select(voter => voter.GetString()!).SingleOrDefault(voter => voter.Contains('.'))) is not null,
+            "a new member replaces the node without its disk");
+        Assert.Contains(cluster.Errors, line => line.Contains($"{log} is damaged at byte 0", StringComparison.Ordinal));
+        Assert.Equal(bytes, await File.ReadAllBytesAsync(Path.Combine(_directory, "silo-2", "damaged", "00000001.log")));
 
         await PostAsync(http, "/api/set", new { key = "k", value = 2 });
-        string name = lost.GetProperty("node_id").GetString()!;
-        await PostAsync(http, "/api/control/replace", new { node = name });
-
-        JsonElement members = await cluster.GetAsync(2, "/api/members");
-        Assert.Contains($"{name}.1", members.GetProperty("voters").EnumerateArray().Select(voter => voter.GetString()));
-        JsonElement found = await cluster.GetAsync(1, $"/api/nodes/{name}.1/status");
-        Assert.Equal(2, found.GetProperty("state_machine").GetProperty("k").GetInt32());
+        Assert.Equal(2, (await cluster.GetAsync(1, $"/api/nodes/{name}/get/k")).GetProperty("value").GetInt32());
     }
 
     private async Task AssertRefusesFilesOfAnotherAsync()

@@ -67,6 +67,14 @@ internal sealed partial class SiloProcess : IAsyncDisposable
     public static SiloProcess StartRegisters(IReadOnlyList<string> within, string arguments) =>
         Start(within, "RaftOrleans.RegisterSilo.dll", "appsettings.json", arguments, null, []);
 
+    /// <summary>Starts a program as a container does, with all settings in the environment.</summary>
+    public static SiloProcess StartContainer(IReadOnlyList<string> within, string program, IReadOnlyDictionary<string, string> environment)
+    {
+        SiloProcess silo = Start(within, program, "", "", null, [.. environment.Select(static variable => (variable.Key, variable.Value))]);
+        silo._patience = Deadline * 3;
+        return silo;
+    }
+
     private static SiloProcess Start(
         IReadOnlyList<string> within, string program, string fileName, string arguments, string? file, (string Name, string Value)[] environment)
     {

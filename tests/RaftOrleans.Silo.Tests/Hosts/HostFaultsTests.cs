@@ -7,6 +7,7 @@ namespace RaftOrleans.Silo.Tests;
 /// <summary>
 /// Silos on three hosts are killed, frozen and cut off while clients on each host use ordinary grains and a group.
 /// </summary>
+[Collection(nameof(TestHosts))]
 public sealed class HostFaultsTests(ITestOutputHelper output)
 {
     private static readonly string[] Kinds = ["group", "grain"];

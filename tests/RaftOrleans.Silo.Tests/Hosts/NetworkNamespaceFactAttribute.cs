@@ -6,10 +6,13 @@ namespace RaftOrleans.Silo.Tests;
 [AttributeUsage(AttributeTargets.Method)]
 internal sealed class NetworkNamespaceFactAttribute : FactAttribute
 {
+    /// <summary>Tests are discovered in parallel, and two trials at once would use the same name.</summary>
+    private static readonly Lazy<bool> AreAvailable = new(CanMake);
+
     public NetworkNamespaceFactAttribute() => Skip = LongTests.Reason
         ?? (!OperatingSystem.IsLinux() ? "only Linux has network namespaces"
             : !Environment.IsPrivilegedProcess ? "only root can make network namespaces"
-            : !CanMake() ? "this machine cannot make network namespaces, or has no iproute2"
+            : !AreAvailable.Value ? "this machine cannot make network namespaces, or has no iproute2"
             : null);
 
     private static bool CanMake()

@@ -123,7 +123,7 @@ internal sealed class RegisterCluster : IAsyncDisposable
         _silos[host] = SiloProcess.StartRegisters(
             TestHosts.Enter(host),
             $"--urls http://unix:{SocketOf(host)} --Raft:Name=host-{host + 1} --Raft:Data={Path.Combine(_directory, $"host-{host + 1}")} {members}"
-            + " --Raft:Secret=a-secret-for-three-hosts --Logging:LogLevel:Default=Warning"
+            + " --Raft:Secret=a-secret-for-three-hosts --Raft:ProtectPorts=true --Logging:LogLevel:Default=Warning"
             + " --Orleans:GrainStorage:Default:ProviderType=Raft --Orleans:GrainDirectory:Default:ProviderType=Raft");
     }
 }

@@ -3,6 +3,7 @@ using System.Diagnostics;
 namespace RaftOrleans.Silo.Tests;
 
 /// <summary>Three hosts on this machine: network namespaces with an address each, which a switch in a fourth one joins.</summary>
+/// <remarks>A process has one set of them, so their tests share a collection.</remarks>
 internal sealed class TestHosts : IDisposable
 {
     public const int Count = 3;
@@ -33,6 +34,16 @@ internal sealed class TestHosts : IDisposable
 
     /// <summary>Pulls out the cable of a host, or plugs it in again.</summary>
     public static void SetLink(int host, bool isUp) => On(Switch, $"link set port{host} {(isUp ? "up" : "down")}");
+
+    /// <summary>Replaces the address of a host, or leaves it without one.</summary>
+    public static void SetAddress(int host, string? address)
+    {
+        On(NameOf(host), "addr flush dev eth0");
+        if (address is not null)
+        {
+            On(NameOf(host), $"addr add {address}/24 dev eth0");
+        }
+    }
 
     /// <summary>Two hosts lose each other, and the third reaches both; or they find each other again.</summary>
     public static void SetRoute(int one, int other, bool isOpen)

@@ -17,7 +17,7 @@ public sealed class SettingsEnvironmentTests
 
     [Fact]
     public void Variables_of_other_programs_are_left_alone() =>
-        Assert.Empty(Read(("RAFT_SERVER", "x"), ("RAFT_HOME", "x"), ("RAFT_", "x")).All());
+        Assert.Empty(Read(("RAFT_SERVER", "x"), ("RAFT_SECRET", "x"), ("RAFT_TLS_CA", "x"), ("RAFT_HOME", "x"), ("RAFT_", "x")).All());
 
     private static IConfigurationRoot Read(params (string Name, string Value)[] variables)
     {

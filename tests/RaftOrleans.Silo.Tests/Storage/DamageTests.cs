@@ -32,15 +32,10 @@ public sealed class DamageTests : IDisposable
         Flip(Directory.GetFiles(_directory, "*.snapshot").Order(StringComparer.Ordinal).Last(), offset: 30);
         await using SiloProcess again = Start();
         await again.ReadyAsync();
-        JsonElement lost = await FailedNodeAsync(again);
-        Assert.Contains(".snapshot is damaged", lost.GetProperty("failure").GetString(), StringComparison.Ordinal);
-
-        string name = lost.GetProperty("node_id").GetString()!;
+        string name = await ReplacementAsync(again);
         await PostAsync(again, "/api/set", new { key = "k", value = 42 });
-        await PostAsync(again, "/api/control/replace", new { node = name });
 
-        JsonElement state = (await again.GetAsync($"/api/nodes/{name}.1/status")).GetProperty("state_machine");
-        Assert.Equal(42, state.GetProperty("k").GetInt32());
+        Assert.Equal(42, (await again.GetAsync($"/api/nodes/{name}/get/k")).GetProperty("value").GetInt32());
     }
 
     [LongFact]
@@ -70,23 +65,19 @@ public sealed class DamageTests : IDisposable
         File.WriteAllBytes(file, bytes);
     }
 
-    private static async Task<JsonElement> FailedNodeAsync(SiloProcess silo)
+    private static async Task<string> ReplacementAsync(SiloProcess silo)
     {
         long start = Environment.TickCount64;
         while (true)
         {
-            JsonElement status = await silo.GetAsync("/api/status");
-            JsonElement[] failed =
-            [
-                .. status.GetProperty("nodes").EnumerateArray()
-                    .Where(node => node.GetProperty("failure").ValueKind == JsonValueKind.String),
-            ];
-            if (failed.Length > 0)
+            JsonElement members = await silo.GetAsync("/api/members");
+            string[] replaced = [.. members.GetProperty("voters").EnumerateArray().Select(voter => voter.GetString()!).Where(name => name.Contains('.'))];
+            if (replaced.Length > 0)
             {
-                return Assert.Single(failed);
+                return Assert.Single(replaced);
             }
 
-            Assert.True(Environment.TickCount64 - start < SiloProcess.Deadline.TotalMilliseconds, $"no node complains of its disk: {status}");
+            Assert.True(Environment.TickCount64 - start < SiloProcess.Deadline.TotalMilliseconds, $"no node is replaced: {members}");
             await Task.Delay(50);
         }
     }

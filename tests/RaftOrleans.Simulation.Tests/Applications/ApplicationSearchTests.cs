@@ -19,6 +19,36 @@ public sealed class ApplicationSearchTests
         Assert.True(report.Committed > report.Totals.Runs);
     }
 
+    /// <summary>In these runs a snapshot waits in a narrow link while its group is deleted and created again.</summary>
+    [Theory]
+    [InlineData(11_670, "directory")]
+    [InlineData(24_469, "locks")]
+    public void What_waits_in_a_link_does_not_reach_a_new_group(long seed, string workload)
+    {
+        ApplicationPlan plan = ApplicationPlan.Draw(seed, ApplicationWorkload.All.Single(one => one.Name == workload));
+
+        Assert.True(plan.Has(ApplicationFaults.NarrowLinks) && plan.Has(ApplicationFaults.Recreation));
+        Assert.Empty(ApplicationWorld.Execute(plan, bug: null).Violations);
+    }
+
+    [Theory]
+    [InlineData(70_237, "documents")] // a write begins in the second in which its group goes down, and is applied after the restore
+    [InlineData(361_826, "commands")] // the backup has an entry that a later leader dropped
+    public void Versions_and_reasons_stay_true_across_a_restore(long seed, string workload)
+    {
+        ApplicationPlan plan = ApplicationPlan.Draw(seed, ApplicationWorkload.All.Single(one => one.Name == workload));
+
+        Assert.True(plan.Has(ApplicationFaults.Restore));
+        Assert.Empty(ApplicationWorld.Execute(plan, bug: null).Violations);
+    }
+
+    [Theory]
+    [InlineData(1_833)] // a survey meets a node with an older disk before its leader has noticed that
+    [InlineData(12_854)] // a control that has missed the end of its move meets a later node with the old number
+    [InlineData(13_368)] // the new member of a move gets an older disk
+    public void Health_and_moves_survive_rare_orders_of_events(long seed) =>
+        Assert.Empty(ApplicationWorld.Execute(ApplicationPlan.Draw(seed, new RepairWorkload()), bug: null).Violations);
+
     [Theory]
     [Trait("Long", "true")]
     [MemberData(nameof(Bugs))]

@@ -15,6 +15,13 @@ public sealed class FoundingTests
         Assert.Empty(ApplicationWorld.Execute(plan, bug: null).Violations);
     }
 
+    [Theory]
+    [InlineData(3_771)] // two founders that are renewed hand the leadership to each other
+    [InlineData(12_283)] // a claim is abandoned after a renewal that no table knows of
+    [InlineData(45_773)] // a new voter gets another address before it has entered itself in the table
+    public void Seats_settle_after_rare_moves(long seed) =>
+        Assert.Empty(ApplicationWorld.Execute(ApplicationPlan.Draw(seed, new FoundingWorkload()), bug: null).Violations);
+
     private sealed class AbandonedClaim : ApplicationWorkload
     {
         public override string Name => "abandoned claim";
@@ -32,8 +39,7 @@ public sealed class FoundingTests
             cluster.Machines[2].Disk = cluster.NewDisk();
             foreach (FounderMachine machine in cluster.Machines[1..])
             {
-                machine.Founder!.Crash();
-                machine.Founder = null;
+                cluster.Stop(machine);
                 cluster.Start(machine);
             }
 

@@ -154,7 +154,10 @@ public sealed class AsyncRunTests : IDisposable
         RaftSimulationException failure = Assert.Throws<RaftSimulationException>(() => RaftSimulation.Run(1, traces: _traces, test: async world =>
         {
             IRaftGroup<Hall> hall = world.Group<Hall>();
-            await Task.Delay(10).ConfigureAwait(!isOnOtherThread);
+
+            // A delay that is over before it is awaited would not leave the world.
+            await Task.Delay(10).ConfigureAwait(
+                ConfigureAwaitOptions.ForceYielding | (isOnOtherThread ? ConfigureAwaitOptions.None : ConfigureAwaitOptions.ContinueOnCapturedContext));
             await hall.AskAsync(new WhatIsSold());
         }));
 

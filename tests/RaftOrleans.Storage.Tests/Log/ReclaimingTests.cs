@@ -82,6 +82,31 @@ public sealed class ReclaimingTests
         Assert.Equal(7, LogRecovery.Run(files).Streams["one"].Log.LastIndex);
     }
 
+    [Theory]
+    [InlineData(100_000, 1.0, 1.3)]
+    [InlineData(10_000, 2.0, 2.4)]
+    public void Only_the_files_of_small_frames_are_filled_first_and_all_survive_a_loss_of_power(int bytes, double minWrites, double maxWrites)
+    {
+        const int total = 2_000_000;
+        CrashingFiles files = new();
+        using SegmentedLog log = SegmentedLog.Open(files, new WriteAheadLogOptions { SegmentBytes = 256 << 10 });
+        for (int index = 1; index <= total / bytes; index++)
+        {
+            log.Stage(new StreamChange("one", new StreamHead(1, 0, default, default, index, null))
+            {
+                Entries = [new LogEntry[] { new(index, 1, default, EntryKind.Command, new byte[bytes]) }],
+            });
+            log.Commit();
+            log.Prepare();
+            if (index % (total / bytes / 10) == 0)
+            {
+                Assert.Equal(index, LogRecovery.Run(files.AfterPowerLoss(new DeterministicRandom((ulong)index))).Streams["one"].Log.LastIndex);
+            }
+        }
+
+        Assert.InRange((double)files.WrittenBytes / total, minWrites, maxWrites);
+    }
+
     private static StreamChange Appended(string stream, long from, int count, long baseIndex)
     {
         LogEntry[] entries = [.. Enumerable.Range(0, count).Select(i =>

@@ -42,6 +42,9 @@ internal sealed class FakeGroup : ILabGroup
     /// <summary>What the status shows; tests replace nodes.</summary>
     public List<NodeStatus> Nodes { get; }
 
+    public IReadOnlyList<LinkStatus> Links { get; set; } =
+        [new LinkStatus(NodeId.Of(1), NodeId.Of(2), IsCut: true, new LinkFaults(Drop: 0.25, Delay: TimeSpan.FromMilliseconds(40)))];
+
     /// <summary>The calls, one line each, in order.</summary>
     public ConcurrentQueue<string> Calls { get; } = new();
 
@@ -199,8 +202,7 @@ internal sealed class FakeGroup : ILabGroup
     }
 
     public Task<NetworkStatus> GetNetworkAsync(CancellationToken cancellation = default) => Failure is null
-        ? Task.FromResult(new NetworkStatus(
-            [new LinkStatus(NodeId.Of(1), NodeId.Of(2), IsCut: true, new LinkFaults(Drop: 0.25, Delay: TimeSpan.FromMilliseconds(40)))]))
+        ? Task.FromResult(new NetworkStatus(Links))
         : throw Failure;
 
     public Task PartitionAsync(IReadOnlyList<IReadOnlyList<NodeId>> sides, CancellationToken cancellation = default) =>

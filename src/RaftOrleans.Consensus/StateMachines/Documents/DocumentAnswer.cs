@@ -21,6 +21,7 @@ public sealed record DocumentAnswer(IReadOnlyList<Document> Documents, bool HasM
     private const byte ChangeKind = 0;
     private const byte PageKind = 1;
     private const byte MalformedKind = 2;
+    private const byte FullKind = 3;
 
     /// <summary>Where the next page begins, for <see cref="DocumentCommand.List"/>; null if this is the last one.</summary>
     public string? Next => HasMore ? Documents[^1].Name + '\0' : null;
@@ -29,7 +30,7 @@ public sealed record DocumentAnswer(IReadOnlyList<Document> Documents, bool HasM
     public static bool IsOutcome(ReadOnlyMemory<byte> answer) => answer.Span is [CodecLimits.Version, ChangeKind, ..];
 
     /// <summary>Reads the answer to a write or removal.</summary>
-    /// <exception cref="FormatException">It is another answer, or the store rejected the command as malformed.</exception>
+    /// <exception cref="FormatException">It is another answer, or the store rejected the command as malformed or for its quota.</exception>
     public static DocumentOutcome ReadOutcome(ReadOnlyMemory<byte> answer) => Codec.Decode(answer, static (ref CodecReader reader) =>
     {
         Expect(ref reader, ChangeKind);
@@ -64,6 +65,22 @@ public sealed record DocumentAnswer(IReadOnlyList<Document> Documents, bool HasM
         },
         capacity: 16);
 
+    internal static ReadOnlyMemory<byte> Full(long bytes, long quota) => Codec.Encode((bytes, quota), static (ref CodecWriter writer, (long Bytes, long Quota) answer) =>
+    {
+        writer.Byte(FullKind);
+        writer.Unsigned(answer.Bytes);
+        writer.Unsigned(answer.Quota);
+    });
+
+    /// <summary>The size of the store and its quota, if the answer rejects a write for the quota; otherwise null.</summary>
+    internal static (long Bytes, long Quota)? ReadFull(ReadOnlyMemory<byte> answer) => answer.Span is [CodecLimits.Version, FullKind, ..]
+        ? Codec.Decode(answer, static (ref CodecReader reader) =>
+        {
+            _ = reader.Byte("the kind of the answer");
+            return (reader.Unsigned("the size"), reader.Unsigned("the quota"));
+        })
+        : null;
+
     internal static ReadOnlyMemory<byte> Malformed(CodecException error) => Codec.Encode(error.Message, static (ref CodecWriter writer, string message) =>
     {
         writer.Byte(MalformedKind);
@@ -76,6 +93,11 @@ public sealed record DocumentAnswer(IReadOnlyList<Document> Documents, bool HasM
         if (kind == MalformedKind)
         {
             throw new FormatException($"the document store rejected the request: {Encoding.UTF8.GetString(reader.Slice(reader.Remaining, "").Span)}");
+        }
+
+        if (kind == FullKind)
+        {
+            throw new FormatException("the document store rejected the write, because it has reached its quota");
         }
 
         if (kind != expected)

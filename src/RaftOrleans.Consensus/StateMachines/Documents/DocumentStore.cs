@@ -1,4 +1,3 @@
-using System.Buffers.Binary;
 using System.Runtime.CompilerServices;
 
 namespace RaftOrleans.Consensus;
@@ -9,55 +8,29 @@ namespace RaftOrleans.Consensus;
 /// </summary>
 /// <remarks>
 /// A version is the index of the entry that wrote the document, plus an offset that only rises. So it is never used again, even after a
-/// removal. The library's clients raise the offset, so that versions also rise across a restore. It is stored under the empty name.
+/// removal. The library's clients raise the offset, so that versions also rise across a restore. It is stored under the empty name, with the quota.
 /// </remarks>
-public sealed class DocumentStore : IFreezableStateMachine
+public sealed class DocumentStore : IFreezableStateMachine, IHasQuota
 {
     /// <summary>Most bytes of contents in one answer, but one document always fits.</summary>
     private const int MaxPageBytes = 4 << 20;
 
-    private KeyValueTree _documents = new();
+    /// <summary>The bytes of memory for a document beside its name and content. The quota counts them.</summary>
+    private const int DocumentOverhead = 64;
+
+    private KeyValueTree<DocumentItem> _documents = new();
     private long _offset;
+    private LoggedQuota? _quota;
 
     /// <summary>The number of documents.</summary>
-    public int Count => _documents.Count - (_offset > 0 ? 1 : 0);
+    public int Count => _documents.Count - (_offset > 0 || _quota is not null ? 1 : 0);
+
+    StateUse IHasQuota.Use => new(Bytes, _quota);
+
+    private long Bytes => _documents.Bytes + ((long)_documents.Count * DocumentOverhead);
 
     /// <inheritdoc/>
-    public ReadOnlyMemory<byte> Apply(long index, ReadOnlyMemory<byte> command)
-    {
-        DocumentChange change;
-        try
-        {
-            change = DocumentChange.Decode(command);
-        }
-        catch (CodecException error)
-        {
-            return DocumentAnswer.Malformed(error);
-        }
-
-        ReadOnlySpan<byte> name = change.Name.Span;
-        ref readonly KeyValueItem found = ref _documents.Find(name);
-        long version = Unsafe.IsNullRef(in found) ? 0 : VersionOf(found.Value.Span);
-        if (change.Expected != DocumentCommand.AnyVersion && change.Expected != version)
-        {
-            return DocumentAnswer.Changed(isDone: false, version);
-        }
-
-        if (change.IsRemoval)
-        {
-            _documents.Remove(name);
-            return DocumentAnswer.Changed(isDone: true, 0);
-        }
-
-        if (index + _offset <= change.Floor)
-        {
-            _offset = change.Floor + 1 - index;
-            Set([], _offset, []);
-        }
-
-        Set(name, index + _offset, change.Content.Span);
-        return DocumentAnswer.Changed(isDone: true, index + _offset);
-    }
+    public ReadOnlyMemory<byte> Apply(long index, ReadOnlyMemory<byte> command) => Apply(index, command, mayKeep: false);
 
     /// <inheritdoc/>
     public ReadOnlyMemory<byte> Query(ReadOnlyMemory<byte> query)
@@ -73,16 +46,16 @@ public sealed class DocumentStore : IFreezableStateMachine
         }
 
         DocumentAnswer.Writer page = new();
-        KeyValueCursor cursor = _documents.From(range.From.Span, isAfter: range.From.IsEmpty);
+        KeyValueCursor<DocumentItem> cursor = _documents.From(range.From.Span, isAfter: range.From.IsEmpty);
         while (cursor.MoveNext() && (range.Before.IsEmpty || KeyComparer.Compare(cursor.Current.Key, range.Before.Span) < 0))
         {
-            ReadOnlySpan<byte> value = cursor.Current.Value.Span;
-            if (page.Count == range.Limit || (page.Count > 0 && page.Bytes + value.Length > MaxPageBytes))
+            ref readonly DocumentItem document = ref cursor.Current;
+            if (page.Count == range.Limit || (page.Count > 0 && page.Bytes + document.ValueLength > MaxPageBytes))
             {
                 return page.End(hasMore: true);
             }
 
-            page.Add(cursor.Current.Key, VersionOf(value), value[sizeof(long)..]);
+            page.Add(document.Key, document.Version, document.Content);
         }
 
         return page.End(hasMore: false);
@@ -93,7 +66,9 @@ public sealed class DocumentStore : IFreezableStateMachine
     {
         try
         {
-            return DocumentChange.Decode(command).ToString();
+            return DocumentQuota.IsOne(command)
+                ? FormattableString.Invariant($"set the quota to {DocumentQuota.Decode(command).Bytes} bytes")
+                : DocumentChange.Decode(command).ToString();
         }
         catch (CodecException error)
         {
@@ -111,23 +86,70 @@ public sealed class DocumentStore : IFreezableStateMachine
     public IStateView Freeze() => _documents.Freeze();
 
     /// <inheritdoc/>
-    public IStateView Read(Stream input) => KeyValueSnapshot.Read(input, CodecLimits.MaxCommandBytes + sizeof(long), minKeyBytes: 0);
+    public IStateView Read(Stream input) => KeyValueSnapshot.Read<DocumentItem>(input);
 
     /// <inheritdoc/>
     public void Use(IStateView state)
     {
-        _documents = KeyValueTree.From(state as KeyValueTreeView ?? throw new ArgumentException("this is not a state of a document store", nameof(state)));
-        ref readonly KeyValueItem offset = ref _documents.Find([]);
-        _offset = Unsafe.IsNullRef(in offset) ? 0 : VersionOf(offset.Value.Span);
+        _documents = new KeyValueTree<DocumentItem>(
+            state as KeyValueTreeView<DocumentItem> ?? throw new ArgumentException("this is not a state of a document store", nameof(state)));
+        ref readonly DocumentItem offset = ref _documents.Find([]);
+        _offset = Unsafe.IsNullRef(in offset) ? 0 : offset.Version;
+        _quota = Unsafe.IsNullRef(in offset) || offset.Content.IsEmpty ? null : DocumentQuota.Decode(offset.Content.ToArray());
     }
 
-    private void Set(ReadOnlySpan<byte> name, long version, ReadOnlySpan<byte> content)
+    /// <param name="mayKeep">Whether the bytes of the command never change, so that the document needs no copy of them.</param>
+    internal ReadOnlyMemory<byte> Apply(long index, ReadOnlyMemory<byte> command, bool mayKeep)
     {
-        byte[] value = new byte[sizeof(long) + content.Length];
-        BinaryPrimitives.WriteInt64LittleEndian(value, version);
-        content.CopyTo(value.AsSpan(sizeof(long)));
-        _documents.Set(name, value);
+        DocumentChange change;
+        try
+        {
+            if (DocumentQuota.IsOne(command))
+            {
+                _quota = DocumentQuota.Decode(command);
+                PutSettings();
+                return DocumentAnswer.Changed(isDone: true, 0);
+            }
+
+            change = DocumentChange.Decode(command);
+        }
+        catch (CodecException error)
+        {
+            return DocumentAnswer.Malformed(error);
+        }
+
+        ReadOnlySpan<byte> name = change.Name.Span;
+        ref readonly DocumentItem found = ref _documents.Find(name);
+        long version = Unsafe.IsNullRef(in found) ? 0 : found.Version;
+        if (change.Expected != DocumentCommand.AnyVersion && change.Expected != version)
+        {
+            return DocumentAnswer.Changed(isDone: false, version);
+        }
+
+        if (change.IsRemoval)
+        {
+            _documents.Remove(name);
+            return DocumentAnswer.Changed(isDone: true, 0);
+        }
+
+        // Orleans clears a state by writing an empty document, even where there was none.
+        int length = change.Content.Length;
+        long growth = Unsafe.IsNullRef(in found) ? name.Length + length + DocumentOverhead : length - found.Content.Length;
+        if (_quota is { } quota && growth > 0 && length > 0 && Bytes + growth > quota.Bytes)
+        {
+            return DocumentAnswer.Full(Bytes, quota.Bytes);
+        }
+
+        if (index + _offset <= change.Floor)
+        {
+            _offset = change.Floor + 1 - index;
+            PutSettings();
+        }
+
+        version = index + _offset;
+        _documents.Put(mayKeep ? DocumentItem.Share(change.Name, version, change.Content) : DocumentItem.Copy(name, version, change.Content.Span));
+        return DocumentAnswer.Changed(isDone: true, version);
     }
 
-    private static long VersionOf(ReadOnlySpan<byte> value) => BinaryPrimitives.ReadInt64LittleEndian(value);
+    private void PutSettings() => _documents.Put(DocumentItem.Copy([], _offset, _quota is null ? [] : DocumentQuota.Encode(_quota).Span));
 }

@@ -16,7 +16,8 @@ internal static class KeyValueSnapshot
 
     private static ReadOnlySpan<byte> Mark => "RKVS"u8;
 
-    public static void Write(KeyValueTreeView items, Stream output)
+    public static void Write<TItem>(KeyValueTreeView<TItem> items, Stream output)
+        where TItem : struct, ITreeItem<TItem>
     {
         Span<byte> header = stackalloc byte[HeaderSize];
         Mark.CopyTo(header);
@@ -25,19 +26,19 @@ internal static class KeyValueSnapshot
         BinaryPrimitives.WriteInt64LittleEndian(header[LengthOffset..], items.Bytes);
         ChecksumWriter writer = new(output, HeaderSize + items.Bytes);
         writer.Bytes(header);
-        for (KeyValueCursor cursor = items.Items(); cursor.MoveNext();)
+        for (KeyValueCursor<TItem> cursor = items.Items(); cursor.MoveNext();)
         {
             writer.Counted(cursor.Current.Key);
-            writer.Counted(cursor.Current.Value.Span);
+            cursor.Current.WriteValue(writer);
         }
 
         writer.End();
     }
 
     /// <summary>Reads what <see cref="Write"/> wrote, and nothing after it.</summary>
-    /// <param name="maxValueBytes">The largest value that the state machine allows.</param>
     /// <exception cref="InvalidDataException">The input is something else.</exception>
-    public static KeyValueTreeView Read(Stream input, int maxValueBytes = KeyValueCommand.MaxValueBytes, int minKeyBytes = 1)
+    public static KeyValueTreeView<TItem> Read<TItem>(Stream input)
+        where TItem : struct, ITreeItem<TItem>
     {
         ChecksumReader reader = new(input);
         Span<byte> header = stackalloc byte[HeaderSize];
@@ -54,7 +55,7 @@ internal static class KeyValueSnapshot
 
         long count = BinaryPrimitives.ReadInt64LittleEndian(header[CountOffset..]);
         long length = BinaryPrimitives.ReadInt64LittleEndian(header[LengthOffset..]);
-        KeyValueTreeBuilder items = ReadItems(reader, count, length, maxValueBytes, minKeyBytes);
+        KeyValueTreeBuilder<TItem> items = ReadItems<TItem>(reader, count, length);
         long read = reader.Offset - HeaderSize;
         if (read != length || items.Count != count)
         {
@@ -67,9 +68,11 @@ internal static class KeyValueSnapshot
     }
 
     /// <summary>Allocates memory for one item at a time, because the header's count is not verified before the checksum.</summary>
-    private static KeyValueTreeBuilder ReadItems(ChecksumReader reader, long count, long length, int maxValueBytes, int minKeyBytes)
+    private static KeyValueTreeBuilder<TItem> ReadItems<TItem>(ChecksumReader reader, long count, long length)
+        where TItem : struct, ITreeItem<TItem>
     {
-        KeyValueTreeBuilder items = new();
+        (int minValueBytes, int maxValueBytes) = TItem.ValueBytes;
+        KeyValueTreeBuilder<TItem> items = new();
         byte[] keyBuffer = new byte[KeyValueCommand.MaxKeyBytes];
         byte[] valueBuffer = [];
         for (long i = 0; i < count; i++)
@@ -79,14 +82,14 @@ internal static class KeyValueSnapshot
                 throw new InvalidDataException($"the snapshot ends after {i} of {count} keys");
             }
 
-            Span<byte> key = keyBuffer.AsSpan(0, reader.Count("key", KeyValueCommand.MaxKeyBytes, minKeyBytes));
+            Span<byte> key = keyBuffer.AsSpan(0, reader.Count("key", KeyValueCommand.MaxKeyBytes, TItem.MinKeyBytes));
             reader.Bytes(key);
             if (!items.IsNext(key) || !Utf8.IsValid(key))
             {
                 throw new InvalidDataException($"the snapshot's key number {i + 1} is not text, or not after the one before");
             }
 
-            int size = reader.Count("value", maxValueBytes);
+            int size = reader.Count("value", maxValueBytes, minValueBytes);
             if (size > valueBuffer.Length)
             {
                 valueBuffer = new byte[Math.Max(size, Math.Min(2 * valueBuffer.Length, maxValueBytes))];

@@ -14,7 +14,7 @@ namespace RaftOrleans.Consensus;
 /// </remarks>
 public sealed class KeyValueStore : IFreezableStateMachine
 {
-    private KeyValueTree _tree = new();
+    private KeyValueItems _tree = new();
 
     /// <summary>The number of keys.</summary>
     public int Count => _tree.Count;
@@ -76,11 +76,11 @@ public sealed class KeyValueStore : IFreezableStateMachine
     public IStateView Freeze() => _tree.Freeze();
 
     /// <inheritdoc/>
-    public IStateView Read(Stream input) => KeyValueSnapshot.Read(input);
+    public IStateView Read(Stream input) => KeyValueSnapshot.Read<KeyValueItem>(input);
 
     /// <inheritdoc/>
-    public void Use(IStateView state) => _tree = KeyValueTree.From(
-        state as KeyValueTreeView ?? throw new ArgumentException("this is not a state of a key-value store", nameof(state)));
+    public void Use(IStateView state) => _tree = new KeyValueItems(
+        state as KeyValueTreeView<KeyValueItem> ?? throw new ArgumentException("this is not a state of a key-value store", nameof(state)));
 
     /// <returns>Null if the command is not a batch.</returns>
     private ReadOnlyMemory<byte>? ApplyBatch(long index, ReadOnlyMemory<byte> command)
@@ -133,7 +133,7 @@ public sealed class KeyValueStore : IFreezableStateMachine
     private ReadOnlyMemory<byte> List(in KeyValueQueryView view)
     {
         bool isWhole = KeyComparer.Compare(view.After.Span, view.Key.Span) < 0;
-        KeyValueCursor cursor = isWhole ? _tree.From(view.Key.Span, isAfter: false) : _tree.From(view.After.Span, isAfter: true);
+        KeyValueCursor<KeyValueItem> cursor = isWhole ? _tree.From(view.Key.Span, isAfter: false) : _tree.From(view.After.Span, isAfter: true);
         List<KeyValueItem> page = [];
         int bytes = 0;
         while (cursor.MoveNext() && cursor.Current.Key.StartsWith(view.Key.Span))

@@ -6,94 +6,71 @@ namespace RaftOrleans.Consensus;
 /// Keys with their values, in order: a B+ tree that can be frozen at once. A view shares all nodes with the tree, and the tree copies each
 /// node when it first changes it afterwards. So no operation sorts, copies or moves all keys; more keys only cost a few more comparisons.
 /// </summary>
-internal sealed class KeyValueTree
+internal class KeyValueTree<TItem>
+    where TItem : struct, ITreeItem<TItem>
 {
-    private const int MinCount = KeyValueTreeNode.MaxCount / 4;
+    private const int MinCount = KeyValueTreeNode<TItem>.MaxCount / 4;
 
-    private KeyValueTreeNode _root;
+    private KeyValueTreeNode<TItem> _root;
 
-    /// <summary>Rises with every view. Nodes and buffers of earlier generations also belong to views.</summary>
-    private int _generation;
+    public KeyValueTree() => _root = new KeyValueTreeNode<TItem>(0, isLeaf: true, capacity: 4);
 
-    public KeyValueTree() => _root = new KeyValueTreeNode(0, isLeaf: true, capacity: 4);
-
-    private KeyValueTree(KeyValueTreeView view)
+    /// <summary>Starts with the items of a view.</summary>
+    public KeyValueTree(KeyValueTreeView<TItem> view)
     {
         // Other trees may use the same view.
-        _generation = view.Root.Generation + 1;
+        Generation = view.Root.Generation + 1;
         (_root, Count, Bytes) = (view.Root, view.Count, view.Bytes);
     }
 
     public int Count { get; private set; }
 
     /// <summary>Bytes of all items in a snapshot.</summary>
-    public long Bytes { get; private set; }
+    public long Bytes { get; protected set; }
 
-    /// <summary>A tree that starts with the items of a view.</summary>
-    public static KeyValueTree From(KeyValueTreeView view) => new(view);
+    /// <summary>Rises with every view. Nodes and buffers of earlier generations also belong to views.</summary>
+    protected int Generation { get; private set; }
 
     /// <summary>The current items. Other threads may read them while the tree changes.</summary>
-    public KeyValueTreeView Freeze()
+    public KeyValueTreeView<TItem> Freeze()
     {
-        _generation++;
-        return new KeyValueTreeView(_root, Count, Bytes);
+        Generation++;
+        return new KeyValueTreeView<TItem>(_root, Count, Bytes);
     }
 
     /// <summary>The items from a key on. The cursor is valid until the tree changes. <c>isAfter</c> leaves out the key itself.</summary>
-    public KeyValueCursor From(ReadOnlySpan<byte> key, bool isAfter) => new(_root, key, isAfter);
+    public KeyValueCursor<TItem> From(ReadOnlySpan<byte> key, bool isAfter) => new(_root, key, isAfter);
 
     /// <summary>Finds an item to read it. Returns a null reference if it does not exist.</summary>
-    public ref readonly KeyValueItem Find(ReadOnlySpan<byte> key)
+    public ref readonly TItem Find(ReadOnlySpan<byte> key)
     {
-        KeyValueTreeNode node = _root;
+        KeyValueTreeNode<TItem> node = _root;
         while (!node.IsLeaf)
         {
             node = node.Children[node.FindChild(key)].Node;
         }
 
         int place = node.FindItem(key);
-        return ref place >= 0 ? ref node.Items[place] : ref Unsafe.NullRef<KeyValueItem>();
+        return ref place >= 0 ? ref node.Items[place] : ref Unsafe.NullRef<TItem>();
     }
 
-    public void Set(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
+    /// <summary>Adds an item, or replaces the one with its key.</summary>
+    public void Put(TItem item)
     {
-        ref KeyValueItem item = ref FindOwn(key);
-        if (Unsafe.IsNullRef(ref item))
+        ref TItem old = ref FindOwn(item.Key);
+        if (Unsafe.IsNullRef(ref old))
         {
-            Add(new KeyValueItem(key, value, _generation));
+            Add(item);
             return;
         }
 
-        Bytes -= item.Size;
-        item.Set(value, _generation);
-        Bytes += item.Size;
-    }
-
-    /// <summary>Adds an element to the array of a key, which may be missing. Returns false if the array would be too large.</summary>
-    public bool TryAppend(ReadOnlySpan<byte> key, ReadOnlySpan<byte> element)
-    {
-        ref KeyValueItem item = ref FindOwn(key);
-        if (Unsafe.IsNullRef(ref item))
-        {
-            KeyValueItem added = new(key, "[]"u8, _generation);
-            bool isAdded = added.TryAppend(element, _generation);
-            if (isAdded)
-            {
-                Add(added);
-            }
-
-            return isAdded;
-        }
-
-        int before = item.Size;
-        bool isAppended = item.TryAppend(element, _generation);
-        Bytes += item.Size - before;
-        return isAppended;
+        Bytes += item.Size - old.Size;
+        old = item;
     }
 
     public bool Remove(ReadOnlySpan<byte> key)
     {
-        ref readonly KeyValueItem item = ref Find(key);
+        ref readonly TItem item = ref Find(key);
         if (Unsafe.IsNullRef(in item))
         {
             return false;
@@ -111,34 +88,34 @@ internal sealed class KeyValueTree
         return true;
     }
 
-    private KeyValueTreeNode Own(KeyValueTreeNode node) => node.Generation == _generation ? node : node.Copy(_generation);
+    private KeyValueTreeNode<TItem> Own(KeyValueTreeNode<TItem> node) => node.Generation == Generation ? node : node.Copy(Generation);
 
-    private KeyValueTreeNode OwnChild(KeyValueTreeNode parent, int place)
+    private KeyValueTreeNode<TItem> OwnChild(KeyValueTreeNode<TItem> parent, int place)
     {
-        ref KeyValueTreeNode child = ref parent.Children[place].Node;
-        return child.Generation == _generation ? child : child = child.Copy(_generation);
+        ref KeyValueTreeNode<TItem> child = ref parent.Children[place].Node;
+        return child.Generation == Generation ? child : child = child.Copy(Generation);
     }
 
-    private ref KeyValueItem FindOwn(ReadOnlySpan<byte> key)
+    protected ref TItem FindOwn(ReadOnlySpan<byte> key)
     {
-        KeyValueTreeNode node = _root = Own(_root);
+        KeyValueTreeNode<TItem> node = _root = Own(_root);
         while (!node.IsLeaf)
         {
             node = OwnChild(node, node.FindChild(key));
         }
 
         int place = node.FindItem(key);
-        return ref place >= 0 ? ref node.Items[place] : ref Unsafe.NullRef<KeyValueItem>();
+        return ref place >= 0 ? ref node.Items[place] : ref Unsafe.NullRef<TItem>();
     }
 
     /// <summary>Adds an item with a new key. Full nodes are split on the way down, so there is always room above.</summary>
-    private void Add(KeyValueItem item)
+    protected void Add(TItem item)
     {
         ReadOnlySpan<byte> key = item.Key;
-        KeyValueTreeNode node = _root = Own(_root);
+        KeyValueTreeNode<TItem> node = _root = Own(_root);
         if (node.IsFull)
         {
-            _root = new KeyValueTreeNode(_generation, isLeaf: false, capacity: 4);
+            _root = new KeyValueTreeNode<TItem>(Generation, isLeaf: false, capacity: 4);
             _root.Insert(0, node, []);
             node = _root;
         }
@@ -146,7 +123,7 @@ internal sealed class KeyValueTree
         while (!node.IsLeaf)
         {
             int place = node.FindChild(key);
-            KeyValueTreeNode child = OwnChild(node, place);
+            KeyValueTreeNode<TItem> child = OwnChild(node, place);
             if (child.IsFull)
             {
                 // With rising keys, splitting in the middle would leave only half-full nodes.
@@ -163,7 +140,7 @@ internal sealed class KeyValueTree
         Bytes += item.Size;
     }
 
-    private void Remove(KeyValueTreeNode node, ReadOnlySpan<byte> key)
+    private void Remove(KeyValueTreeNode<TItem> node, ReadOnlySpan<byte> key)
     {
         if (node.IsLeaf)
         {
@@ -172,7 +149,7 @@ internal sealed class KeyValueTree
         }
 
         int place = node.FindChild(key);
-        KeyValueTreeNode child = OwnChild(node, place);
+        KeyValueTreeNode<TItem> child = OwnChild(node, place);
         Remove(child, key);
         if (child.Count == 0)
         {
@@ -182,7 +159,7 @@ internal sealed class KeyValueTree
         {
             // Merges with the previous node, or the first with the next one. If both do not fit into one, each has enough.
             int right = Math.Max(1, place);
-            if (node.Children[right - 1].Node.Count + node.Children[right].Node.Count <= KeyValueTreeNode.MaxCount / 2)
+            if (node.Children[right - 1].Node.Count + node.Children[right].Node.Count <= KeyValueTreeNode<TItem>.MaxCount / 2)
             {
                 OwnChild(node, right - 1).Merge(node.Children[right].Node, node.Children[right].Bound);
                 node.RemoveAt(right);
@@ -191,10 +168,11 @@ internal sealed class KeyValueTree
     }
 }
 
-/// <summary>The items of a <see cref="KeyValueTree"/> at one moment. It never changes, so any thread may read it.</summary>
-internal sealed class KeyValueTreeView(KeyValueTreeNode root, int count, long bytes) : IStateView
+/// <summary>The items of a <see cref="KeyValueTree{TItem}"/> at one moment. It never changes, so any thread may read it.</summary>
+internal sealed class KeyValueTreeView<TItem>(KeyValueTreeNode<TItem> root, int count, long bytes) : IStateView
+    where TItem : struct, ITreeItem<TItem>
 {
-    public KeyValueTreeNode Root { get; } = root;
+    public KeyValueTreeNode<TItem> Root { get; } = root;
 
     public int Count { get; } = count;
 
@@ -203,18 +181,19 @@ internal sealed class KeyValueTreeView(KeyValueTreeNode root, int count, long by
 
     public long EstimatedBytes => Bytes;
 
-    public KeyValueCursor Items() => new(Root, default, isAfter: false);
+    public KeyValueCursor<TItem> Items() => new(Root, default, isAfter: false);
 
     public void Write(Stream output) => KeyValueSnapshot.Write(this, output);
 }
 
-internal sealed class KeyValueCursor
+internal sealed class KeyValueCursor<TItem>
+    where TItem : struct, ITreeItem<TItem>
 {
-    private readonly Stack<(KeyValueTreeNode Node, int Next)> _parents = new();
-    private KeyValueTreeNode _leaf;
+    private readonly Stack<(KeyValueTreeNode<TItem> Node, int Next)> _parents = new();
+    private KeyValueTreeNode<TItem> _leaf;
     private int _place;
 
-    public KeyValueCursor(KeyValueTreeNode root, ReadOnlySpan<byte> key, bool isAfter)
+    public KeyValueCursor(KeyValueTreeNode<TItem> root, ReadOnlySpan<byte> key, bool isAfter)
     {
         _leaf = root;
         while (!_leaf.IsLeaf)
@@ -228,7 +207,7 @@ internal sealed class KeyValueCursor
         _place = place < 0 ? ~place - 1 : isAfter ? place : place - 1;
     }
 
-    public ref readonly KeyValueItem Current => ref _leaf.Items[_place];
+    public ref readonly TItem Current => ref _leaf.Items[_place];
 
     public bool MoveNext()
     {
@@ -237,7 +216,7 @@ internal sealed class KeyValueCursor
             return true;
         }
 
-        while (_parents.TryPop(out (KeyValueTreeNode Node, int Next) parent))
+        while (_parents.TryPop(out (KeyValueTreeNode<TItem> Node, int Next) parent))
         {
             if (parent.Next < parent.Node.Count)
             {
@@ -259,13 +238,14 @@ internal sealed class KeyValueCursor
 }
 
 /// <summary>Builds a tree from items in the order of their keys, without searching a place for each.</summary>
-internal sealed class KeyValueTreeBuilder
+internal sealed class KeyValueTreeBuilder<TItem>
+    where TItem : struct, ITreeItem<TItem>
 {
     /// <summary>Leaves some room, so that the first new keys split nothing.</summary>
-    private const int Filled = KeyValueTreeNode.MaxCount * 3 / 4;
+    private const int Filled = KeyValueTreeNode<TItem>.MaxCount * 3 / 4;
 
-    private readonly List<(KeyValueTreeNode Node, byte[] Bound)> _leaves = [];
-    private KeyValueTreeNode? _leaf;
+    private readonly List<(KeyValueTreeNode<TItem> Node, byte[] Bound)> _leaves = [];
+    private KeyValueTreeNode<TItem>? _leaf;
     private long _bytes;
 
     public int Count { get; private set; }
@@ -276,10 +256,10 @@ internal sealed class KeyValueTreeBuilder
     /// <summary>Adds an item whose key comes after all others.</summary>
     public void Add(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)
     {
-        KeyValueItem item = new(key, value, generation: 0);
+        TItem item = TItem.Read(key, value);
         if (_leaf is null or { Count: Filled })
         {
-            _leaf = new KeyValueTreeNode(0, isLeaf: true, capacity: Count == 0 ? 4 : Filled);
+            _leaf = new KeyValueTreeNode<TItem>(0, isLeaf: true, capacity: Count == 0 ? 4 : Filled);
             _leaves.Add((_leaf, key.ToArray()));
         }
 
@@ -288,21 +268,21 @@ internal sealed class KeyValueTreeBuilder
         _bytes += item.Size;
     }
 
-    public KeyValueTreeView Build()
+    public KeyValueTreeView<TItem> Build()
     {
-        List<(KeyValueTreeNode Node, byte[] Bound)> level = _leaves;
+        List<(KeyValueTreeNode<TItem> Node, byte[] Bound)> level = _leaves;
         while (level.Count > 1)
         {
             level = [.. level.Chunk(Filled).Select(Parent)];
         }
 
-        return new KeyValueTreeView(level.Count == 0 ? new KeyValueTreeNode(0, isLeaf: true, capacity: 4) : level[0].Node, Count, _bytes);
+        return new KeyValueTreeView<TItem>(level.Count == 0 ? new KeyValueTreeNode<TItem>(0, isLeaf: true, capacity: 4) : level[0].Node, Count, _bytes);
     }
 
-    private static (KeyValueTreeNode Node, byte[] Bound) Parent((KeyValueTreeNode Node, byte[] Bound)[] children)
+    private static (KeyValueTreeNode<TItem> Node, byte[] Bound) Parent((KeyValueTreeNode<TItem> Node, byte[] Bound)[] children)
     {
-        KeyValueTreeNode parent = new(0, isLeaf: false, children.Length);
-        foreach ((KeyValueTreeNode child, byte[] bound) in children)
+        KeyValueTreeNode<TItem> parent = new(0, isLeaf: false, children.Length);
+        foreach ((KeyValueTreeNode<TItem> child, byte[] bound) in children)
         {
             parent.Insert(parent.Count, child, bound);
         }

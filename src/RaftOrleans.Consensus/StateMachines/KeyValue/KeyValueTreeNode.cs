@@ -1,31 +1,32 @@
 namespace RaftOrleans.Consensus;
 
-/// <summary>A node of a <see cref="KeyValueTree"/>: a leaf with items, or one with children. Only its generation may change it.</summary>
-internal sealed class KeyValueTreeNode(int generation, bool isLeaf, int capacity)
+/// <summary>A node of a <see cref="KeyValueTree{TItem}"/>: a leaf with items, or one with children. Only its generation may change it.</summary>
+internal sealed class KeyValueTreeNode<TItem>(int generation, bool isLeaf, int capacity)
+    where TItem : struct, ITreeItem<TItem>
 {
     public const int MaxCount = 64;
 
-    private KeyValueItem[] _items = isLeaf ? new KeyValueItem[capacity] : [];
-    private (KeyValueTreeNode Node, byte[] Bound)[] _children = isLeaf ? [] : new (KeyValueTreeNode, byte[])[capacity];
+    private TItem[] _items = isLeaf ? new TItem[capacity] : [];
+    private (KeyValueTreeNode<TItem> Node, byte[] Bound)[] _children = isLeaf ? [] : new (KeyValueTreeNode<TItem>, byte[])[capacity];
 
     public int Generation { get; } = generation;
 
     public int Count { get; private set; }
 
     /// <summary>The items of a leaf; otherwise empty.</summary>
-    public KeyValueItem[] Items => _items;
+    public TItem[] Items => _items;
 
     /// <summary>The children. The bound of each is after all keys of the child before, and not after its own (the first: unused).</summary>
-    public (KeyValueTreeNode Node, byte[] Bound)[] Children => _children;
+    public (KeyValueTreeNode<TItem> Node, byte[] Bound)[] Children => _children;
 
     public bool IsLeaf => Children.Length == 0;
 
     public bool IsFull => Count == MaxCount;
 
     /// <summary>A copy for a later generation to change.</summary>
-    public KeyValueTreeNode Copy(int generation)
+    public KeyValueTreeNode<TItem> Copy(int generation)
     {
-        KeyValueTreeNode copy = new(generation, IsLeaf, Math.Max(1, Count));
+        KeyValueTreeNode<TItem> copy = new(generation, IsLeaf, Math.Max(1, Count));
         copy.AddRange(this, 0, Count);
         return copy;
     }
@@ -63,16 +64,16 @@ internal sealed class KeyValueTreeNode(int generation, bool isLeaf, int capacity
         return low - 1;
     }
 
-    public void Insert(int place, KeyValueItem item) => Insert(ref _items, place, item);
+    public void Insert(int place, TItem item) => Insert(ref _items, place, item);
 
-    public void Insert(int place, KeyValueTreeNode child, byte[] bound) => Insert(ref _children, place, (child, bound));
+    public void Insert(int place, KeyValueTreeNode<TItem> child, byte[] bound) => Insert(ref _children, place, (child, bound));
 
     public void RemoveAt(int place) => RemoveRange(place, 1);
 
     /// <summary>Moves everything from a place on into a new node, with a bound for its keys.</summary>
-    public KeyValueTreeNode Split(int place, out byte[] bound)
+    public KeyValueTreeNode<TItem> Split(int place, out byte[] bound)
     {
-        KeyValueTreeNode right = new(Generation, IsLeaf, MaxCount);
+        KeyValueTreeNode<TItem> right = new(Generation, IsLeaf, MaxCount);
         right.AddRange(this, place, Count - place);
         bound = IsLeaf ? _items[place].Key.ToArray() : _children[place].Bound;
         RemoveRange(place, Count - place);
@@ -80,7 +81,7 @@ internal sealed class KeyValueTreeNode(int generation, bool isLeaf, int capacity
     }
 
     /// <summary>Adds the content of the next node, which has this bound, to this one.</summary>
-    public void Merge(KeyValueTreeNode right, byte[] bound)
+    public void Merge(KeyValueTreeNode<TItem> right, byte[] bound)
     {
         int first = Count;
         AddRange(right, 0, right.Count);
@@ -126,7 +127,7 @@ internal sealed class KeyValueTreeNode(int generation, bool isLeaf, int capacity
         Count -= count;
     }
 
-    private void AddRange(KeyValueTreeNode other, int from, int count)
+    private void AddRange(KeyValueTreeNode<TItem> other, int from, int count)
     {
         if (IsLeaf)
         {
@@ -143,88 +144,26 @@ internal sealed class KeyValueTreeNode(int generation, bool isLeaf, int capacity
     }
 }
 
-/// <summary>
-/// A key and its value in a buffer of their own, because a command is a slice of a larger buffer that a small value would keep in memory.
-/// So ten million keys are ten million objects for the garbage collector, not thirty million.
-/// </summary>
-/// <remarks>
-/// The buffer is reused when the value changes, and doubles when an append needs more room, so that n appends cost n, not n squared. A
-/// buffer of an earlier generation also belongs to a view (<see cref="KeyValueTree"/>) and is never written again.
-/// </remarks>
-internal struct KeyValueItem
+/// <summary>A key with its value, as a <see cref="KeyValueTree{TItem}"/> and its snapshot need it.</summary>
+internal interface ITreeItem<TItem>
+    where TItem : struct, ITreeItem<TItem>
 {
-    /// <summary>Buffers up to this size are never replaced by smaller ones.</summary>
-    private const int SmallBuffer = 64;
+    /// <summary>The shortest key that a snapshot may contain, in bytes.</summary>
+    static abstract int MinKeyBytes { get; }
 
-    private byte[] _buffer;
-    private int _keyLength;
-    private int _length;
-    private int _generation;
+    /// <summary>The lengths of the values that a snapshot may contain.</summary>
+    static abstract (int Min, int Max) ValueBytes { get; }
 
-    public KeyValueItem(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value, int generation)
-    {
-        _buffer = GC.AllocateUninitializedArray<byte>(key.Length + value.Length);
-        _keyLength = key.Length;
-        _length = _buffer.Length;
-        _generation = generation;
-        key.CopyTo(_buffer);
-        value.CopyTo(_buffer.AsSpan(key.Length));
-    }
-
-    public readonly ReadOnlySpan<byte> Key => _buffer.AsSpan(0, _keyLength);
-
-    public readonly ReadOnlyMemory<byte> Value => _buffer.AsMemory(_keyLength, _length - _keyLength);
-
-    public readonly bool IsArray => Value.Span is [(byte)'[', .., (byte)']'];
+    ReadOnlySpan<byte> Key { get; }
 
     /// <summary>Bytes of the item in a snapshot.</summary>
-    public readonly int Size => KeyValueFormat.CountedSize(_keyLength) + KeyValueFormat.CountedSize(_length - _keyLength);
+    int Size { get; }
 
-    public readonly int Capacity => _buffer.Length;
+    /// <summary>Copies an item from a snapshot.</summary>
+    static abstract TItem Read(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value);
 
-    public void Set(ReadOnlySpan<byte> json, int generation)
-    {
-        int size = _keyLength + json.Length;
-        bool isWasteful = _buffer.Length > SmallBuffer && _buffer.Length / 4 > size;
-        if (_generation != generation || _buffer.Length < size || isWasteful)
-        {
-            this = new KeyValueItem(Key, json, generation);
-            return;
-        }
-
-        json.CopyTo(_buffer.AsSpan(_keyLength));
-        _length = size;
-    }
-
-    /// <summary>Adds an element to the value, which is an array. Returns false if the array would be too large.</summary>
-    public bool TryAppend(ReadOnlySpan<byte> element, int generation)
-    {
-        bool isEmpty = _length - _keyLength == 2;
-        int size = _length + element.Length + (isEmpty ? 0 : 1);
-        if (size - _keyLength > KeyValueCommand.MaxValueBytes)
-        {
-            return false;
-        }
-
-        if (_generation != generation || size > _buffer.Length)
-        {
-            byte[] larger = new byte[Math.Max(size, size > _buffer.Length ? 2 * _buffer.Length : _buffer.Length)];
-            _buffer.AsSpan(0, _length).CopyTo(larger);
-            _buffer = larger;
-            _generation = generation;
-        }
-
-        int end = _length - 1;
-        if (!isEmpty)
-        {
-            _buffer[end++] = (byte)',';
-        }
-
-        element.CopyTo(_buffer.AsSpan(end));
-        _buffer[size - 1] = (byte)']';
-        _length = size;
-        return true;
-    }
+    /// <summary>Writes the value after its length.</summary>
+    void WriteValue(ChecksumWriter writer);
 }
 
 /// <summary>Compares keys in UTF-8.</summary>

@@ -9,7 +9,7 @@ namespace RaftOrleans.Grains;
 /// <param name="timeout">How long the start waits.</param>
 /// <param name="startsAfterOrleans">Whether Orleans' hosted service was registered first.</param>
 internal sealed partial class ConfigurationWatcher(
-    IRaftGroup group, GroupClient client, GroupConfigurationProvider provider, GuardedOptions options, TimeSpan timeout, bool startsAfterOrleans, ILogger logger)
+    IRaftGroups groups, GroupClient client, GroupConfigurationProvider provider, GuardedOptions options, TimeSpan timeout, bool startsAfterOrleans, ILogger logger)
     : IHostedLifecycleService, ILifecycleParticipant<ISiloLifecycle>, IHealthCheck, IDisposable
 {
     private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(1);
@@ -105,7 +105,8 @@ internal sealed partial class ConfigurationWatcher(
     {
         try
         {
-            await group.GetStateMachineAsync(stop);
+            // An Orleans client cannot refer to a grain before it has connected.
+            await groups.Group(client.Name).GetStateMachineAsync(stop);
         }
         catch (LabException failure) when (failure.Reason == LabFailure.NotFound)
         {

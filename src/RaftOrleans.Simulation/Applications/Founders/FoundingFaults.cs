@@ -8,13 +8,13 @@ namespace RaftOrleans.Simulation;
 internal sealed class FoundingFaults(FounderCluster cluster)
 {
     /// <summary>Longer than a founder waits for an answer.</summary>
-    private static readonly TimeSpan MaxDelay = TimeSpan.FromSeconds(2.5);
+    public static readonly TimeSpan MaxDelay = TimeSpan.FromSeconds(2.5);
 
     private readonly ApplicationWorld _run = cluster.Run;
     private readonly DeterministicRandom _random = cluster.Run.World.RandomFor(RandomPurpose.Faults);
 
-    /// <summary>The founders whose disk was changed, until they are members again.</summary>
-    private readonly SortedSet<int> _changed = [];
+    /// <summary>The founders whose disk was changed, until they are members again, and when the last request of the old disk has arrived.</summary>
+    private readonly SortedDictionary<int, TimeSpan> _changed = [];
 
     /// <summary>The share of late messages, by sender and receiver.</summary>
     private readonly double[] _late = new double[cluster.Machines.Length * cluster.Machines.Length];
@@ -23,12 +23,16 @@ internal sealed class FoundingFaults(FounderCluster cluster)
     private double _diskChanges;
     private bool _isOver;
 
-    private int Spare => (cluster.Machines.Length - 1) / 2;
+    /// <summary>Decides about the disk of a machine that has just crashed, once seats may move.</summary>
+    public Action<FounderMachine>? ChangesDisk { get; set; }
+
+    /// <summary>Most seats that may be without their disks.</summary>
+    public int Spare => (cluster.Seats - 1) / 2;
 
     /// <summary>Starts the founders, and completes when all faults are healed.</summary>
     public async Task RunAsync()
     {
-        TimeSpan time = _run.Plan.Nodes.FaultTime;
+        (TimeSpan time, _isOver) = (_run.Plan.Nodes.FaultTime, false);
         (_loss, _strikes, _diskChanges) = (Sometimes(0.3, 0.3), Sometimes(0.85, 0.3), Sometimes(0.9, 1));
         double slowLinks = Sometimes(0.8, 0.5);
         for (int link = 0; link < _late.Length; link++)
@@ -43,7 +47,12 @@ internal sealed class FoundingFaults(FounderCluster cluster)
 
         for (int crashes = _random.NextInt32(8); crashes > 0; crashes--)
         {
-            _run.World.At(time * _random.NextDouble(), () => Crash(cluster.Machines[_random.NextInt32(cluster.Machines.Length)]));
+            _run.World.After(time * _random.NextDouble(), () => Crash(cluster.Machines[_random.NextInt32(cluster.Machines.Length)]));
+        }
+
+        if (_random.Chance(0.3))
+        {
+            _run.World.After(time * _random.NextDouble(), () => Array.ForEach(cluster.Machines, Crash));
         }
 
         await _run.DelayAsync(time);
@@ -73,11 +82,12 @@ internal sealed class FoundingFaults(FounderCluster cluster)
     /// <summary>Gives empty disks to a majority of the founders, but not to all.</summary>
     public void LoseMajority()
     {
-        int first = _random.NextInt32(cluster.Machines.Length);
-        FounderMachine[] victims = [.. Enumerable.Range(first, Spare + 1).Select(place => cluster.Machines[place % cluster.Machines.Length])];
+        FounderMachine[] holders = cluster.Holders;
+        int first = _random.NextInt32(holders.Length);
+        FounderMachine[] victims = [.. Enumerable.Range(first, Spare + 1).Select(place => holders[place % holders.Length])];
         foreach (FounderMachine machine in victims)
         {
-            Stop(machine);
+            cluster.Stop(machine);
             machine.Disk = cluster.NewDisk();
             _run.World.After(Pause(), () => cluster.Start(machine));
         }
@@ -87,13 +97,6 @@ internal sealed class FoundingFaults(FounderCluster cluster)
 
     private TimeSpan Pause() => _random.NextTime(TimeSpan.Zero, TimeSpan.FromMilliseconds(_random.Chance(0.7) ? 50 : 3_000));
 
-    private void Stop(FounderMachine machine)
-    {
-        _run.Note($"founder {machine.Number} crashes");
-        machine.Founder?.Crash();
-        machine.Founder = null;
-    }
-
     private void Crash(FounderMachine machine)
     {
         if (_isOver || machine.Founder is null)
@@ -101,11 +104,18 @@ internal sealed class FoundingFaults(FounderCluster cluster)
             return;
         }
 
-        _changed.RemoveWhere(number => cluster.Checks.IsMember(cluster.Machines[number - 1]));
-        Stop(machine);
-        if (_random.Chance(_diskChanges) && (_changed.Contains(machine.Number) || _changed.Count < Spare))
+        foreach (FounderMachine holder in cluster.Holders)
         {
-            ChangeDisk(machine);
+            if (_changed.GetValueOrDefault(holder.Number) <= _run.Now && !cluster.Checks.HasOpenChange)
+            {
+                _changed.Remove(holder.Number);
+            }
+        }
+
+        cluster.Stop(machine);
+        if (_random.Chance(_diskChanges))
+        {
+            (ChangesDisk ?? ChangeDisk)(machine);
         }
 
         _run.World.After(Pause(), () => cluster.Start(machine));
@@ -113,12 +123,17 @@ internal sealed class FoundingFaults(FounderCluster cluster)
 
     private void ChangeDisk(FounderMachine machine)
     {
+        if (!_changed.ContainsKey(machine.Number) && _changed.Count >= Spare)
+        {
+            return;
+        }
+
         // The promise excludes a disk with a list that no other founder has. The others may have founded their cluster without it.
         FounderDisk[] old = [.. machine.OldDisks.Where(disk => disk.Record is not { } record || cluster.Machines.Any(
             other => other != machine && other.Disk.Record?.Logs.SequenceEqual(record.Logs) == true))];
+        _changed[machine.Number] = _run.Now + (machine.Disk.Record is { Incarnation: > 0 } ? MaxDelay : TimeSpan.Zero);
         machine.OldDisks.Add(machine.Disk);
         machine.Disk = old.Length > 0 && _random.Chance(0.4) ? old[_random.NextInt32(old.Length)] : cluster.NewDisk();
         machine.OldDisks.Remove(machine.Disk);
-        _changed.Add(machine.Number);
     }
 }

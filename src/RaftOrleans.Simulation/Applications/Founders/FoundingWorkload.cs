@@ -1,8 +1,8 @@
 namespace RaftOrleans.Simulation;
 
 /// <summary>
-/// Founding silos start in any order, crash, lose disks and get old ones back, while questions and answers are lost or late. Each runs
-/// <see cref="Founding"/>, the library's client and a real node.
+/// Founding silos start in any order, crash, lose disks and get old ones back, while questions and answers are lost or late. Then their seats
+/// move under the same faults. Each silo runs <see cref="Founding"/>, the library's client and a real node.
 /// </summary>
 internal sealed class FoundingWorkload : ApplicationWorkload
 {
@@ -16,6 +16,9 @@ internal sealed class FoundingWorkload : ApplicationWorkload
         new("late-list-counts", "a founder takes a list from a late answer after it has denied having one", FoundingChecks.OneCluster, new CountsLateAnswer()),
         new("lost-disk-unnoticed", "a founder with an empty disk returns as the member that it was", FoundingChecks.NewMember, new IgnoresLostDisk()),
         new("old-disk-unnoticed", "a founder does not check whether another disk has taken its place", FoundingChecks.NewMember, new IgnoresOldDisk()),
+        new("seat-moves-without-majority", "a founder is removed while another one lacks its disk", FoundingChecks.AllMembers, new RemovesAnyTime()),
+        new("seat-announced-early", "a silo enters itself in the table of seats before it is a member", FoundingChecks.SeatKept, new AnnouncesEarly()),
+        new("moved-seat-claimed", "a former founder claims the seat that has moved away from it", FoundingChecks.SeatStays, new ReturnsToAnySeat()),
     ];
 
     /// <summary>The founders have faults of their own, because their group does not exist at first.</summary>
@@ -33,15 +36,15 @@ internal sealed class FoundingWorkload : ApplicationWorkload
 
     public override async Task RunAsync(ApplicationWorld world)
     {
-        FounderCluster cluster = new(world);
+        bool movesSeats = world.Random.Chance(0.5);
+        FounderCluster cluster = new(world, others: movesSeats ? 1 + world.Random.NextInt32(4) : 0);
         await cluster.Faults.RunAsync();
-        for (TimeSpan end = world.Now + TimeSpan.FromMinutes(1); !Array.TrueForAll(cluster.Machines, cluster.Checks.IsMember);)
+        await cluster.UntilAsync(() => cluster.Holders.Length == cluster.Seats, FoundingChecks.AllMembers, "the last fault");
+        if (movesSeats)
         {
-            world.Require(world.Now < end, FoundingChecks.AllMembers, () => $"a minute after the last fault: {string.Join("; ", cluster.Machines.AsEnumerable())}");
-            await world.DelayAsync(TimeSpan.FromMilliseconds(200));
+            await new SeatMoves(cluster).RunAsync();
         }
-
-        if (cluster.Machines.Length > 1 && world.Random.Chance(0.1))
+        else if (cluster.Seats > 1 && world.Random.Chance(0.2))
         {
             // The founders cannot recover from this. They must not begin a new cluster or return as their old members.
             cluster.Faults.LoseMajority();
@@ -66,6 +69,21 @@ internal sealed class FoundingWorkload : ApplicationWorkload
 
     private sealed class IgnoresOldDisk : FoundingRules
     {
-        public override bool ChecksPlace() => false;
+        public override bool MayReplace(FoundingRecord record, NodeId member) => true;
+    }
+
+    private sealed class RemovesAnyTime : FoundingRules
+    {
+        public override bool MayRemove(bool othersHaveMajority) => true;
+    }
+
+    private sealed class AnnouncesEarly : FoundingRules
+    {
+        public override bool MayAnnounce(bool isCommittedMember) => true;
+    }
+
+    private sealed class ReturnsToAnySeat : FoundingRules
+    {
+        public override bool MayReturn(bool isOwnSeat) => true;
     }
 }

@@ -1,35 +1,46 @@
 namespace RaftOrleans.Simulation;
 
-/// <summary>One life of the process of a founder. It gives <see cref="Founding"/> a disk, a network, a node and a client.</summary>
-internal sealed class SimulatedFounder : IFounderProcess
+/// <summary>One life of the process of a silo. It gives <see cref="Founding"/> a disk, a network, a node and a client.</summary>
+internal sealed class SimulatedFounder : IFounderProcess, ISeatProcess
 {
     private readonly FounderCluster _cluster;
     private readonly FounderMachine _machine;
     private readonly FounderDisk _disk;
-    private readonly Founding _founding;
+    private readonly int _position;
 
-    /// <summary>The record on its way to the disk, which a crash may or may not lose.</summary>
-    private FoundingRecord? _writing;
+    /// <summary>The writes on their way to the disk, which a crash may or may not lose.</summary>
+    private readonly List<Action> _writing = [];
+    private bool _isListening;
 
     public SimulatedFounder(FounderCluster cluster, FounderMachine machine, SimulatedProcess process)
     {
         (_cluster, _machine, _disk, Process) = (cluster, machine, machine.Disk, process);
+        _position = Array.IndexOf(machine.Members, machine.Address) + 1;
         ClientOptions options = new() { Timeout = TimeSpan.FromSeconds(5), Late = static message => new IOException(message) };
-        Shared = new DocumentClient(new GroupClient("founders", new SimulatedFounderTransport(this, cluster.Machines.Length), process, options));
-        _founding = new Founding(machine.Number, [.. cluster.Machines.Select(static one => $"founder {one.Number}")], _disk.Record, this)
-        {
-            Rules = cluster.Run.Duties(FoundingRules.Correct),
-        };
+        Shared = new DocumentClient(new GroupClient("founders", new SimulatedFounderTransport(this), process, options));
+        Seats = new SeatDirectory(machine.Members, _disk.Seats, this) { SeatedIn = _disk.Record?.Logs, Changed = Shared.Client.Forget };
+        Founding = new Founding(Seats, _disk.Record, this) { Rules = cluster.Run.Duties(FoundingRules.Correct) };
     }
 
     public SimulatedProcess Process { get; }
 
+    public Founding Founding { get; }
+
+    public SeatDirectory Seats { get; }
+
     public SimulatedFounderNode? Node { get; private set; }
 
+    /// <summary>Whether its start is over, with or without a seat.</summary>
+    public bool HasStarted { get; private set; }
+
     /// <summary>Whether it believes that it is a member, and has stopped working on that.</summary>
-    public bool HasJoined { get; private set; }
+    public bool HasJoined => Founding.IsVoter;
 
     public Guid Log => _disk.Log;
+
+    public string Name => $"silo {_machine.Number}";
+
+    public string? Address => _isListening || _position > 0 ? _machine.Address : null;
 
     public TimeProvider Time => Process.Time;
 
@@ -37,38 +48,48 @@ internal sealed class SimulatedFounder : IFounderProcess
 
     public async Task RunAsync()
     {
-        await _founding.JoinAsync(CancellationToken.None);
-        await _founding.KeepPlaceAsync(CancellationToken.None);
-        HasJoined = true;
+        _cluster.Run.Spawn(() => Seats.RefreshAsync(CancellationToken.None));
+        await Founding.JoinAsync(_position, CancellationToken.None);
+        HasStarted = true;
+        await Founding.KeepPlaceAsync(CancellationToken.None);
     }
 
     public void Crash()
     {
-        if (_writing is { } record && Process.Random.Chance(0.5))
+        foreach (Action write in _writing.TakeWhile(_ => Process.Random.Chance(0.5)))
         {
-            Store(record);
+            write();
         }
 
         Process.Kill();
         Node?.End();
     }
 
-    /// <summary>Asks the process of a machine. Without an answer the task never completes.</summary>
+    /// <summary>Where this process believes a seat to be; null if it knows no such seat.</summary>
+    public string? AddressOf(int seat) => Seats.Addresses.ElementAtOrDefault(seat - 1);
+
+    /// <summary>Asks the process at an address. Without an answer the task never completes.</summary>
     /// <param name="refusal">The answer where the port is closed.</param>
     /// <param name="ask">Runs in the other process, which may answer once.</param>
-    public Task<T> CallAsync<T>(int number, T refusal, Action<SimulatedFounder, Action<T>> ask)
+    public Task<T> CallAsync<T>(string? address, T refusal, Action<SimulatedFounder, Action<T>> ask)
     {
         TaskCompletionSource<T> done = new();
-        Send(number, other =>
+        if (MachineAt(address) is not { } machine)
+        {
+            Receive(refusal);
+            return done.Task;
+        }
+
+        Send(address, other =>
         {
             if (other is not null)
             {
-                ask(other, answer => other.Send(_machine.Number, _ => Receive(answer)));
+                ask(other, answer => other.Send(_machine, _ => Receive(answer)));
             }
             else if (Process.Random.Chance(0.8))
             {
                 // Otherwise the whole machine is gone, and nothing answers.
-                _cluster.Send(number, _machine.Number, _ => Receive(refusal));
+                _cluster.Send(machine, _machine, _ => Receive(refusal));
             }
         });
         return done.Task;
@@ -76,36 +97,59 @@ internal sealed class SimulatedFounder : IFounderProcess
         void Receive(T answer) => Process.After(TimeSpan.Zero, () => done.TrySetResult(answer));
     }
 
-    /// <inheritdoc cref="FounderCluster.Send"/>
-    public void Send(int number, Action<SimulatedFounder?> arrive)
+    /// <summary>Sends something to the process that listens at an address. See <see cref="FounderCluster.Send"/>.</summary>
+    public void Send(string? address, Action<SimulatedFounder?> arrive)
     {
-        if (!Process.IsDead)
+        if (MachineAt(address) is { } machine)
         {
-            _cluster.Send(_machine.Number, number, arrive);
+            Send(machine, other => arrive(other is { _isListening: true } ? other : null));
         }
     }
 
-    public async Task<FounderIdentity?> AskAsync(int number, FounderIdentity asker, CancellationToken cancellationToken)
+    public Task ListenAsync(string? earlier, CancellationToken cancellationToken) => Task.FromResult(_isListening = true);
+
+    public Task StopListeningAsync() => Task.FromResult(_isListening = false);
+
+    public async Task<FounderIdentity?> AskAsync(string address, FounderIdentity asker, CancellationToken cancellationToken)
     {
-        Task<FounderIdentity?> call = CallAsync<FounderIdentity?>(number, null, (other, reply) => reply(other.Answer(asker)));
-        return await call.WaitAsync(cancellationToken) ?? throw new IOException($"founder {number} cannot be reached");
+        Task<FounderIdentity?> call = CallAsync<FounderIdentity?>(address, null, (other, reply) => reply(other.Answer(asker)));
+        return await call.WaitAsync(cancellationToken) ?? throw new IOException($"{address} cannot be reached");
     }
 
-    public async Task WriteRecordAsync(FoundingRecord record)
+    public async Task<SeatTable> ExchangeSeatsAsync(string address, SeatTable told, CancellationToken cancellationToken)
     {
-        _writing = record;
-        _cluster.Faults.AfterStep(_machine);
-        await Process.DelayAsync(_cluster.Faults.SyncTime());
-        Store(record);
+        Task<SeatTable?> call = CallAsync<SeatTable?>(address, null, (other, reply) => reply(other.Seats.Answer(told)));
+        return await call.WaitAsync(cancellationToken) ?? throw new IOException($"{address} cannot be reached");
     }
+
+    public Task WriteRecordAsync(FoundingRecord? record) => WriteAsync(() => Store(record));
+
+    public Task WriteSeatsAsync(SeatTable table) => WriteAsync(() =>
+    {
+        _cluster.Run.Note($"{Name} stores the seats {string.Join(", ", table.Seats.Select(Describe))}");
+        _disk.Seats = table;
+    });
 
     public Task StartNodeAsync(FoundingRecord record)
     {
         if (!Process.IsDead)
         {
             Node?.End();
-            Node = new SimulatedFounderNode(_cluster, _machine, this, record);
-            Node.Begin();
+            Node = _disk.Damaged == record.Id ? null : new SimulatedFounderNode(_cluster, _machine, this, record);
+            Node?.Begin();
+        }
+
+        return Task.CompletedTask;
+    }
+
+    public Task RemoveNodeAsync(NodeId node)
+    {
+        if (!Process.IsDead)
+        {
+            _cluster.Checks.Removed(node);
+            Node?.End();
+            Node = null;
+            _disk.Open(NodeId.None);
         }
 
         return Task.CompletedTask;
@@ -115,26 +159,51 @@ internal sealed class SimulatedFounder : IFounderProcess
     {
         if (notice is not (FoundingNotice.WaitsForOthers or FoundingNotice.WaitsForMajority))
         {
-            _cluster.Run.Note($"founder {_machine.Number} reports {notice} {detail}");
+            _cluster.Run.Note($"{Name} reports {notice} {detail}");
         }
+    }
+
+    private static string Describe(Seat seat) => $"{new NodeId(seat.Number, seat.Incarnation)} at {seat.Address}";
+
+    private FounderMachine? MachineAt(string? address) => Array.Find(_cluster.Machines, machine => machine.Address == address);
+
+    private void Send(FounderMachine machine, Action<SimulatedFounder?> arrive)
+    {
+        if (!Process.IsDead)
+        {
+            _cluster.Send(_machine, machine, arrive);
+        }
+    }
+
+    private async Task WriteAsync(Action write)
+    {
+        _writing.Add(write);
+        _cluster.Faults.AfterStep(_machine);
+        await Process.DelayAsync(_cluster.Faults.SyncTime());
+        _writing.Remove(write);
+        write();
     }
 
     private FounderIdentity Answer(FounderIdentity asker)
     {
-        FounderIdentity identity = _founding.Answer(asker);
+        FounderIdentity identity = Founding.Answer(asker);
         if (identity.Logs is not null || asker.Number == 1)
         {
-            _cluster.Run.Note($"founder {_machine.Number} tells founder {asker.Number} that it has {(identity.Logs is null ? "no" : "a")} list");
+            _cluster.Run.Note($"{Name} tells founder {asker.Number} that it has {(identity.Logs is null ? "no" : "a")} list");
             _cluster.Faults.AfterStep(_machine);
         }
 
         return identity;
     }
 
-    private void Store(FoundingRecord record)
+    private void Store(FoundingRecord? record)
     {
-        _cluster.Run.Note($"founder {_machine.Number} stores that it is {new NodeId(record.Number, record.Incarnation)}");
-        _cluster.Checks.Recorded(_machine, record);
-        (_disk.Record, _writing) = (record, null);
+        _cluster.Run.Note($"{Name} stores that it is {record?.Id.ToString() ?? "no founder"}");
+        if (record is not null)
+        {
+            _cluster.Checks.Recorded(_machine, record);
+        }
+
+        _disk.Record = record;
     }
 }

@@ -4,9 +4,9 @@ namespace RaftOrleans.Simulation;
 internal sealed class SimulatedFounderNode(FounderCluster cluster, FounderMachine machine, SimulatedFounder founder, FoundingRecord record)
     : NodeHost(new LocalClock(() => cluster.Run.Now), HostDuties.Standard)
 {
-    private readonly NodeId _id = new(record.Number, record.Incarnation);
+    private readonly NodeId _id = record.Id;
     private readonly long _group = record.Group;
-    private readonly DiskContent _content = machine.Disk.Open(record.Incarnation);
+    private readonly DiskContent _content = machine.Disk.Open(record.Id);
     private readonly Queue<StorageWrite> _unsynced = new();
     private TimeSpan _timer = TimeSpan.MaxValue;
     private (Role Role, long Term, long Membership) _noted;
@@ -21,7 +21,7 @@ internal sealed class SimulatedFounderNode(FounderCluster cluster, FounderMachin
 
     public void Begin()
     {
-        cluster.Checks.Started(_id, machine.Disk);
+        cluster.Checks.Started(_id, machine.Disk, _content);
         Membership first = _id.Incarnation == 0 ? Membership.Of(Enumerable.Range(1, record.Logs.Count).Select(NodeId.Of)) : Membership.None;
         ulong seed = (ulong)founder.Process.NextRandom(long.MaxValue);
         Start(new RaftNode(_id, first, cluster.Run.Plan.Nodes.Options, _content.State, new DocumentStore(), seed, cluster.Run.Now));
@@ -63,7 +63,7 @@ internal sealed class SimulatedFounderNode(FounderCluster cluster, FounderMachin
     {
         foreach (Message message in messages)
         {
-            founder.Send(message.To.Number, other =>
+            founder.Send(founder.AddressOf(message.To.Number), other =>
             {
                 if (other?.Node is { } node && node._group == _group)
                 {

@@ -1,11 +1,11 @@
 namespace RaftOrleans.Simulation;
 
 /// <summary>Carries the calls of a founder's client to the nodes of the founders. As in a silo, founders pass no calls on.</summary>
-internal sealed class SimulatedFounderTransport(SimulatedFounder caller, int founders) : INodeTransport
+internal sealed class SimulatedFounderTransport(SimulatedFounder caller) : INodeTransport
 {
     private static readonly TimeSpan StatusWithin = TimeSpan.FromSeconds(1);
 
-    public Task<GroupShape> DescribeAsync() => Task.FromResult(new GroupShape(founders, LibraryDefaults.Options.MaxCommandBytes));
+    public Task<GroupShape> DescribeAsync() => Task.FromResult(new GroupShape(caller.Seats.Addresses.Count, LibraryDefaults.Options.MaxCommandBytes));
 
     public Task<NodeReply> ProposeAsync(Route route, CommandBatch batch) => CallAsync(
         route.Node, (node, reply) => node.Propose(new Replies(batch.Commands.Length, reply), batch.Commands, int.MaxValue, batch.Headers));
@@ -17,24 +17,26 @@ internal sealed class SimulatedFounderTransport(SimulatedFounder caller, int fou
 
     public Task<LeaderView?> ProbeAsync(Route route) => route.Via.IsMember
         ? Task.FromResult<LeaderView?>(null)
-        : caller.CallAsync<LeaderView?>(route.Node.Number, null, static (other, reply) => reply(other.Node?.View));
+        : caller.CallAsync<LeaderView?>(caller.AddressOf(route.Node.Number), null, static (other, reply) => reply(other.Node?.View));
 
     public bool IsAbsent(NodeId node) => false;
 
     public async Task<GroupStatus> GetStatusAsync(CancellationToken cancellationToken) =>
-        new("founders", caller.Process.World.Now, await Task.WhenAll(Enumerable.Range(1, founders).Select(StatusOfAsync)));
+        new("founders", caller.Process.World.Now, await Task.WhenAll(Enumerable.Range(1, caller.Seats.Addresses.Count).Select(StatusOfAsync)));
 
     private async Task<NodeStatus> StatusOfAsync(int number)
     {
         NodeStatus unreachable = new() { Id = NodeId.Of(number), Health = NodeHealth.Unreachable };
-        Task<NodeStatus> call = caller.CallAsync(number, unreachable, (other, reply) => reply(other.Node?.Core is { } core
+        Task<NodeStatus> call = caller.CallAsync(caller.AddressOf(number), unreachable, (other, reply) => reply(other.Node?.Core is { } core
             ? new NodeStatus { Id = core.Id, Health = NodeHealth.Running }.With(core, TimeSpan.MaxValue)
             : unreachable with { Health = NodeHealth.Crashed }));
-        return await Task.WhenAny(call, caller.Process.DelayAsync(StatusWithin)) == call ? await call : unreachable;
+        return await Task.WhenAny(call, caller.Process.DelayAsync(StatusWithin)) == call && await call is var status && status.Id.Number == number
+            ? status
+            : unreachable;
     }
 
     private Task<NodeReply> CallAsync(NodeId founder, Action<SimulatedFounderNode, Action<NodeReply>> ask) =>
-        caller.CallAsync(founder.Number, NodeReply.Of(NodeReach.Down), (other, reply) =>
+        caller.CallAsync(caller.AddressOf(founder.Number), NodeReply.Of(NodeReach.Down), (other, reply) =>
         {
             if (other.Node is { } node)
             {

@@ -13,8 +13,8 @@ public class KeyValueTreeTests
     {
         DeterministicRandom random = new(seed);
         SortedDictionary<string, string> model = new(StringComparer.Ordinal);
-        KeyValueTree tree = new();
-        List<(KeyValueTreeView View, string[] Expected)> views = [];
+        KeyValueItems tree = new();
+        List<(KeyValueTreeView<KeyValueItem> View, string[] Expected)> views = [];
         for (int i = 0; i < 60_000; i++)
         {
             // In some phases the tree mostly grows, in others it shrinks to almost nothing.
@@ -36,7 +36,7 @@ public class KeyValueTreeTests
             }
             else if (i % 25_000 == 0)
             {
-                tree = KeyValueTree.From(tree.Freeze());
+                tree = new KeyValueItems(tree.Freeze());
             }
         }
 
@@ -57,16 +57,16 @@ public class KeyValueTreeTests
     [InlineData(5_000)]
     public void A_restored_tree_behaves_like_one_that_grew(int count)
     {
-        KeyValueTreeBuilder builder = new();
-        KeyValueTree grown = new();
+        KeyValueTreeBuilder<KeyValueItem> builder = new();
+        KeyValueItems grown = new();
         for (int i = 0; i < count; i++)
         {
             builder.Add(Bytes($"{i:D5}"), Bytes($"{i}"));
             grown.Set(Bytes($"{i:D5}"), Bytes($"{i}"));
         }
 
-        KeyValueTreeView view = builder.Build();
-        KeyValueTree built = KeyValueTree.From(view);
+        KeyValueTreeView<KeyValueItem> view = builder.Build();
+        KeyValueItems built = new KeyValueItems(view);
         Assert.Equal((grown.Count, grown.Bytes), (built.Count, built.Bytes));
         string[] before = Texts(view);
         for (int i = 0; i < 5_000; i += 3)
@@ -84,10 +84,10 @@ public class KeyValueTreeTests
     [Fact]
     public void Changes_of_a_present_key_do_not_appear_in_a_view()
     {
-        KeyValueTree tree = new();
+        KeyValueItems tree = new();
         Assert.True(tree.TryAppend("list"u8, "1"u8));
         tree.Set("x"u8, "1"u8);
-        KeyValueTreeView view = tree.Freeze();
+        KeyValueTreeView<KeyValueItem> view = tree.Freeze();
         Assert.True(tree.TryAppend("list"u8, "2"u8));
         tree.Set("x"u8, "2"u8);
         Assert.Equal(["list=[1]", "x=1"], Texts(view));
@@ -98,10 +98,10 @@ public class KeyValueTreeTests
 
     private static string[] Texts(SortedDictionary<string, string> model) => [.. model.Select(pair => $"{pair.Key}={pair.Value}")];
 
-    private static string[] Texts(KeyValueTreeView view)
+    private static string[] Texts(KeyValueTreeView<KeyValueItem> view)
     {
         List<string> texts = [];
-        for (KeyValueCursor cursor = view.Items(); cursor.MoveNext();)
+        for (KeyValueCursor<KeyValueItem> cursor = view.Items(); cursor.MoveNext();)
         {
             texts.Add($"{Encoding.UTF8.GetString(cursor.Current.Key)}={Encoding.UTF8.GetString(cursor.Current.Value.Span)}");
         }

@@ -1,0 +1,161 @@
+namespace RaftOrleans.Lab;
+
+/// <summary>The state of all silos and groups at one moment.</summary>
+public sealed record ClusterReport
+{
+    /// <summary>The maximum length of <see cref="Troubles"/>.</summary>
+    public const int MaxTroubles = 100;
+
+    /// <summary>The verdict of the health check <see cref="RaftHealthChecks.Cluster"/>.</summary>
+    public required ClusterHealth Health { get; init; }
+
+    /// <summary>The verdict in words, with its first reasons.</summary>
+    public required string Summary { get; init; }
+
+    /// <summary>How many more silos can be lost, whichever they are, before a group stops.</summary>
+    public int LossesSurvived { get; init; }
+
+    /// <summary>Whether a rollout may stop the next silo: all groups survive that, or are complete and too small ever to survive it.</summary>
+    public bool MayStopSilo { get; init; }
+
+    /// <summary>Whether automatic repairs and moves are switched off.</summary>
+    public bool IsInMaintenance { get; init; }
+
+    /// <summary>The number of groups, including that of the founding silos.</summary>
+    public int Groups { get; init; }
+
+    /// <summary>The number of groups that lack something.</summary>
+    public int GroupsInTrouble { get; init; }
+
+    /// <summary>The number of groups without a leader.</summary>
+    public int GroupsWithoutLeader { get; init; }
+
+    /// <summary>The number of groups that report a difference between their copies.</summary>
+    public int GroupsThatDiffer { get; init; }
+
+    /// <summary>The number of voters that do not run, whatever the reason.</summary>
+    public int NodesDown { get; init; }
+
+    /// <summary>The number of voters that run, but are catching up or have forgotten entries.</summary>
+    public int NodesBehind { get; init; }
+
+    /// <summary>The silos that run, have nodes, or are marked, in the order of their names.</summary>
+    public IReadOnlyList<ClusterSilo> Silos { get; init; } = [];
+
+    /// <summary>The groups that lack something, worst first, up to <see cref="MaxTroubles"/>.</summary>
+    public IReadOnlyList<TroubledGroup> Troubles { get; init; } = [];
+
+    /// <summary>The repairs and moves in progress.</summary>
+    public IReadOnlyList<NodeRepair> Repairs { get; init; } = [];
+
+    /// <summary>How many more repairs and moves are planned.</summary>
+    public int RepairsWaiting { get; init; }
+
+    /// <summary>Problems that belong to no group, such as a nearly full disk.</summary>
+    public IReadOnlyList<string> Warnings { get; init; } = [];
+}
+
+/// <summary>Whether a cluster keeps its promises.</summary>
+public enum ClusterHealth
+{
+    /// <summary>All groups have all their nodes. With three or more silos, they survive the loss of one.</summary>
+    Healthy,
+
+    /// <summary>All groups have a majority, but something is missing or near a limit.</summary>
+    Degraded,
+
+    /// <summary>A group has no majority.</summary>
+    Unhealthy,
+}
+
+/// <summary>One silo of a cluster.</summary>
+/// <param name="Name">The silo's name.</param>
+public sealed record ClusterSilo(string Name)
+{
+    /// <summary>Its zone; null if it has none or does not answer.</summary>
+    public string? Zone { get; init; }
+
+    /// <summary>Whether it has answered.</summary>
+    public bool IsRunning { get; init; }
+
+    /// <summary>How long it has not answered; null if it runs, or that is unknown.</summary>
+    public TimeSpan? AwayFor { get; init; }
+
+    /// <summary>Whether it takes nodes.</summary>
+    public SiloMark Mark { get; init; }
+
+    /// <summary>The members of groups that live on it, including a founding seat.</summary>
+    public int Nodes { get; init; }
+
+    /// <summary>How many of them lead.</summary>
+    public int Leaders { get; init; }
+
+    /// <summary>Whether it is a founding silo.</summary>
+    public bool HasSeat { get; init; }
+
+    /// <summary>Whether it takes no nodes and no group needs it any more, so that its process may stop for good.</summary>
+    public bool MayGo { get; init; }
+
+    /// <summary>Why nodes that should leave it cannot; null if nothing is in their way.</summary>
+    public string? Obstacle { get; init; }
+}
+
+/// <summary>Whether a silo takes nodes.</summary>
+public enum SiloMark
+{
+    /// <summary>It gets its share.</summary>
+    None,
+
+    /// <summary>Its settings say that it holds none.</summary>
+    HoldsNone,
+
+    /// <summary>An operator has drained it.</summary>
+    Drained,
+
+    /// <summary>An operator has removed it.</summary>
+    Removed,
+}
+
+/// <summary>A group that lacks something.</summary>
+/// <param name="Name">The group.</param>
+/// <param name="HasMajority">Whether a majority of its voters runs.</param>
+/// <param name="LossesSurvived">How many more silos it can lose.</param>
+/// <param name="Reason">What it lacks.</param>
+public sealed record TroubledGroup(string Name, bool HasMajority, int LossesSurvived, string Reason);
+
+/// <summary>A node that a new member replaces.</summary>
+/// <param name="Group">The node's group.</param>
+/// <param name="Node">The member that leaves.</param>
+/// <param name="From">Its silo.</param>
+/// <param name="To">The silo of the new member, which may be the same.</param>
+/// <param name="Reason">Why it leaves.</param>
+public sealed record NodeRepair(string Group, NodeId Node, string From, string To, RepairReason Reason)
+{
+    /// <summary>The index of the membership on which the decision rests. It is void under any other.</summary>
+    public long MembershipIndex { get; init; }
+}
+
+/// <summary>Why a node is replaced, the most urgent first.</summary>
+public enum RepairReason
+{
+    /// <summary>Its disk is empty or damaged.</summary>
+    DiskLost,
+
+    /// <summary>It has forgotten entries that it had acknowledged, as after a restore of older files.</summary>
+    Forgot,
+
+    /// <summary>Its silo has stayed away for too long.</summary>
+    SiloAway,
+
+    /// <summary>Its silo takes no nodes.</summary>
+    Drain,
+
+    /// <summary>It shares its silo with another node of the group.</summary>
+    SharedSilo,
+
+    /// <summary>It shares its zone with another node of the group.</summary>
+    SharedZone,
+
+    /// <summary>Another silo has fewer nodes.</summary>
+    Balance,
+}

@@ -1,0 +1,149 @@
+namespace RaftOrleans.Lab;
+
+/// <summary>The cluster, put together from one report of each silo that answers. Health and the <see cref="Lab.Keeper"/> decide by it.</summary>
+/// <remarks>A group is well only if reports prove it, so a report that is lost or late can only make the view worse than the truth.</remarks>
+internal sealed class ClusterView
+{
+    /// <summary>The name of the founding silos' group. No group of a user can have it.</summary>
+    public const string Founders = "@founders";
+
+    private const int MaxReasons = 3;
+
+    private readonly SortedDictionary<string, SiloReport> _reports = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, SurveyedGroup> _byName = new(StringComparer.Ordinal);
+    private readonly IReadOnlyList<string> _active;
+    private ClusterReport? _report;
+
+    /// <param name="groups">The groups that exist.</param>
+    /// <param name="active">The silos that Orleans counts as active, whether or not they have answered.</param>
+    public ClusterView(IReadOnlyList<string> groups, IReadOnlyList<string> active, IEnumerable<SiloReport> reports, KeeperReport keeper, KeeperRules? rules = null)
+    {
+        (_active, Keeper, Rules) = (active, keeper, rules ?? KeeperRules.Correct);
+        foreach (SiloReport report in reports)
+        {
+            _reports[report.Silo.Name] = report;
+        }
+
+        ILookup<string, (string Silo, NodeReport Node)> nodes = _reports.Values
+            .SelectMany(static report => report.Nodes, static (report, node) => (Silo: report.Silo.Name, Node: node))
+            .ToLookup(static one => one.Node.Group, StringComparer.Ordinal);
+        Groups = [.. groups.Select(name => _byName[name] = new SurveyedGroup(name, [.. nodes[name]], this))];
+        Silos = [.. Groups.SelectMany(static group => group.Members, static (_, member) => member.Silo).OfType<string>()
+            .Union(active, StringComparer.Ordinal).Union(_reports.Keys, StringComparer.Ordinal).Order(StringComparer.Ordinal)];
+    }
+
+    public KeeperReport Keeper { get; }
+
+    public KeeperRules Rules { get; }
+
+    public IReadOnlyList<SurveyedGroup> Groups { get; }
+
+    /// <summary>The silos that are active or have members, in order.</summary>
+    public IReadOnlyList<string> Silos { get; }
+
+    /// <summary>The reports, in the order of their silos.</summary>
+    public IEnumerable<SiloReport> Reports => _reports.Values;
+
+    /// <summary>Why the list of groups or the keeper's report may be out of date; null if both are current.</summary>
+    public string? Doubt { get; init; }
+
+    public ClusterReport Report => _report ??= Judge();
+
+    /// <summary>Whether the guarantee applies that all data survives the loss of a silo.</summary>
+    private bool MustSurviveLoss => Silos.Count >= 3;
+
+    public SurveyedGroup? Find(string group) => _byName.GetValueOrDefault(group);
+
+    /// <inheritdoc cref="SurveyedGroup.Trouble"/>
+    public string? TroubleOf(SurveyedGroup group) => group.Trouble(MustSurviveLoss);
+
+    public bool HasAnswered(string silo) => _reports.ContainsKey(silo);
+
+    public bool IsActive(string silo) => HasAnswered(silo) || _active.Contains(silo, StringComparer.Ordinal);
+
+    public bool CannotReach(string silo, string other) => _reports[silo].Unheard.Contains(other, StringComparer.Ordinal);
+
+    public SiloMark MarkOf(string silo) => Keeper.Roster.Marks.TryGetValue(silo, out SiloMark mark) ? mark
+        : _reports.GetValueOrDefault(silo) is { Silo.HoldsNodes: false } ? SiloMark.HoldsNone
+        : SiloMark.None;
+
+    /// <summary>See <see cref="ClusterSilo.MayGo"/>.</summary>
+    public bool MayGo(string silo) => MarkOf(silo) != SiloMark.None && Doubt is null
+        && !Keeper.Repairs.Any(repair => repair.To == silo)
+        && Rules.MayGo(
+            isNeeded: Groups.Any(group => group.MayNeed(silo)),
+            hasLeaders: Groups.Any(group => group.Members.Any(member => member.Silo == silo && member.Id == group.Leader)));
+
+    private ClusterReport Judge()
+    {
+        List<TroubledGroup> troubles =
+        [
+            .. from view in Groups
+               let trouble = TroubleOf(view)
+               where trouble is not null
+               orderby view.HasMajority, view.LossesSurvived
+               select new TroubledGroup(view.Name, view.HasMajority, view.LossesSurvived, trouble),
+        ];
+        List<string> warnings =
+        [
+            .. Doubt is null ? [] : new[] { Doubt },
+            .. Reports.SelectMany(static report => report.Warnings, static (report, warning) => $"silo '{report.Silo.Name}': {warning}"),
+        ];
+        MemberView[] voters = [.. Groups.SelectMany(static group => group.Members).Where(static member => member.Votes)];
+        int losses = Doubt is not null ? 0 : Groups.Select(static group => group.LossesSurvived).DefaultIfEmpty(Math.Max(0, _reports.Count - 1)).Min();
+        return new ClusterReport
+        {
+            Health = troubles.Exists(static group => !group.HasMajority) ? ClusterHealth.Unhealthy
+                : troubles.Count + warnings.Count > 0 ? ClusterHealth.Degraded
+                : ClusterHealth.Healthy,
+            Summary = Summarize(losses, troubles, warnings),
+            LossesSurvived = losses,
+            MayStopSilo = Doubt is null && Groups.All(AllowsStop),
+            IsInMaintenance = Keeper.Roster.IsInMaintenance,
+            Groups = Groups.Count,
+            GroupsInTrouble = troubles.Count,
+            GroupsWithoutLeader = Groups.Count(static group => group.Leader.IsNone),
+            GroupsThatDiffer = Groups.Count(static group => group.CopiesDiffer),
+            NodesDown = voters.Count(static member => !member.Runs),
+            NodesBehind = voters.Count(static member => member.State is MemberState.Behind or MemberState.Forgot),
+            Silos = [.. Silos.Union(Keeper.Roster.Marks.Keys, StringComparer.Ordinal).Order(StringComparer.Ordinal).Select(Describe)],
+            Troubles = [.. troubles.Take(ClusterReport.MaxTroubles)],
+            Repairs = Keeper.Repairs,
+            RepairsWaiting = Keeper.Waiting,
+            Warnings = warnings,
+        };
+    }
+
+    /// <summary>A rollout must not wait for a redundancy that a group can never have.</summary>
+    private bool AllowsStop(SurveyedGroup group) => group.LossesSurvived > 0 || (group.IsComplete && group.IsSettled
+        && (group.Members.Count(static member => member.Votes) < 3 || Silos.Count(silo => MarkOf(silo) == SiloMark.None) < 3));
+
+    private string Summarize(int losses, List<TroubledGroup> troubles, List<string> warnings)
+    {
+        string survival = troubles.Count(static group => !group.HasMajority) is var stopped and > 0 ? $"no majority in {Plural.Of(stopped, "group")}"
+            : losses > 0 ? $"all data survives the loss of {Plural.Of(losses, "more silo")}"
+            : "the loss of one more silo can stop a group";
+        IEnumerable<string> parts =
+        [
+            $"{Plural.Of(Groups.Count, "group")} on {Plural.Of(Silos.Count, "silo")}, {survival}",
+            .. troubles.Take(MaxReasons).Select(static group => $"group '{group.Name}': {group.Reason}"),
+            .. troubles.Count > MaxReasons ? new[] { $"and {Plural.Of(troubles.Count - MaxReasons, "more group")}" } : [],
+            .. warnings.Take(MaxReasons),
+            .. Keeper.Roster.IsInMaintenance ? new[] { "maintenance is on, so nothing is repaired" } : [],
+        ];
+        return string.Join("; ", parts);
+    }
+
+    private ClusterSilo Describe(string silo) => new(silo)
+    {
+        Zone = _reports.GetValueOrDefault(silo)?.Silo.Zone,
+        IsRunning = HasAnswered(silo),
+        AwayFor = !HasAnswered(silo) && Keeper.AwayFor.TryGetValue(silo, out TimeSpan time) ? time : null,
+        Mark = MarkOf(silo),
+        Nodes = Groups.Sum(group => group.Members.Count(member => member.Silo == silo)),
+        Leaders = Groups.Count(group => group.Members.Any(member => member.Silo == silo && member.Id == group.Leader)),
+        HasSeat = Find(Founders)?.Members.Any(member => member.Silo == silo) == true,
+        MayGo = MayGo(silo),
+        Obstacle = Keeper.Obstacles.GetValueOrDefault(silo),
+    };
+}

@@ -1,0 +1,25 @@
+namespace RaftOrleans.Lab;
+
+/// <summary>The decisions on which the safety of health, repair and drain rests. The search overrides one at a time to plant a bug.</summary>
+internal class KeeperRules
+{
+    public static readonly KeeperRules Correct = new();
+
+    /// <summary>Only a member that has the recent entries can stand in for a lost one.</summary>
+    public virtual bool CountsAsCopy(MemberState state) => state == MemberState.Current;
+
+    /// <summary>The members on one silo are lost together.</summary>
+    public virtual bool AreLostTogether(MemberView one, MemberView other) => one.Silo == other.Silo;
+
+    /// <summary>A member that has forgotten what it acknowledged may also have forgotten a vote, so it needs a new identity.</summary>
+    public virtual bool MustBeReplaced(MemberState state) => state is MemberState.DiskLost or MemberState.Forgot;
+
+    /// <summary>A member gives up its disk only while the others are a majority that has the recent entries.</summary>
+    public virtual bool MayGiveUpDisk(bool othersAreMajority) => othersAreMajority;
+
+    /// <summary>A membership that is not committed may be rolled back, and a joint one still needs its old voters.</summary>
+    public virtual bool IsFinal(NodeStatus leader) => leader.HasSettledMembership;
+
+    /// <summary>A drained silo may go when no group needs it.</summary>
+    public virtual bool MayGo(bool isNeeded, bool hasLeaders) => !isNeeded;
+}

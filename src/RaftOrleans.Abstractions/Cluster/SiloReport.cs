@@ -1,0 +1,103 @@
+namespace RaftOrleans.Lab;
+
+/// <summary>What a silo says about itself and its nodes, from its memory alone.</summary>
+internal sealed record SiloReport(SiloTraits Silo, IReadOnlyList<NodeReport> Nodes)
+{
+    /// <summary>The active silos that it cannot reach.</summary>
+    public IReadOnlyList<string> Unheard { get; init; } = [];
+
+    /// <summary>See <see cref="ISiloWarnings"/>.</summary>
+    public IReadOnlyList<string> Warnings { get; init; } = [];
+
+    /// <summary>Whether it could become a founding silo.</summary>
+    public bool CanTakeSeat { get; init; }
+}
+
+/// <summary>The settings of a silo that decide where nodes go.</summary>
+/// <param name="Zone">Null for a silo that is a zone of its own.</param>
+internal sealed record SiloTraits(string Name, string? Zone = null, bool HoldsNodes = true);
+
+/// <summary>A part of a silo that knows of problems outside the nodes. Each warning degrades the health of the cluster.</summary>
+internal interface ISiloWarnings
+{
+    /// <summary>Sentences without the silo's name, such as <c>its disk is 95 % full</c>. Every survey asks, so this must be cheap.</summary>
+    IEnumerable<string> Warnings { get; }
+}
+
+/// <summary>The part of a <see cref="NodeStatus"/> that health and repair need.</summary>
+internal sealed record NodeReport(string Group, NodeId Id, bool IsRunning, long Term)
+{
+    public NodeStop Stop { get; init; }
+
+    /// <summary>Why it does not run, or what is wrong although it runs; or null.</summary>
+    public string? Problem { get; init; }
+
+    public bool CopiesDiffer { get; init; }
+
+    /// <summary>Whether a user has injected faults into its group.</summary>
+    public bool HasFaults { get; init; }
+
+    public bool IsAsleep { get; init; }
+
+    /// <summary>The size of its state; 0 if that is unknown.</summary>
+    public long StateBytes { get; init; }
+
+    /// <summary>The limit of <see cref="StateBytes"/>; 0 for none.</summary>
+    public long QuotaBytes { get; init; }
+
+    public Membership? Membership { get; init; }
+
+    public long MembershipIndex { get; init; }
+
+    /// <summary>On a leader whose membership is not committed: the one before. It counts again if the leader is lost now.</summary>
+    public Membership? EarlierMembership { get; init; }
+
+    /// <summary>Whether <see cref="Membership"/> is committed and not joint.</summary>
+    public bool IsSettled { get; init; }
+
+    /// <summary>See <see cref="NodeStatus.IsBehind"/>.</summary>
+    public bool IsBehind { get; init; }
+
+    /// <summary>What a leader knows of the other members; null on other nodes.</summary>
+    public IReadOnlyList<FollowerReport>? Followers { get; init; }
+
+    /// <param name="siloOf">The silo where the node believes another one to be, or null.</param>
+    public static NodeReport Of(string group, NodeStatus node, Func<NodeId, string?> siloOf)
+    {
+        bool isRunning = node is { Health: NodeHealth.Running, Membership: not null };
+        return new NodeReport(group, node.Id, isRunning, node.Term)
+        {
+            Stop = node.Stop,
+            Problem = node.Failure ?? node.CopyDifference ?? node.SnapshotFailure,
+            CopiesDiffer = node.CopyDifference is not null || node.Stop is NodeStop.CopyDiffers or NodeStop.GroupDiffers,
+            IsAsleep = node.IsAsleep,
+            Membership = node.Membership,
+            MembershipIndex = node.MembershipIndex,
+            EarlierMembership = node.EarlierMembership,
+            IsSettled = node.HasSettledMembership,
+            IsBehind = node.IsBehind,
+            Followers = isRunning && node.Role == Role.Leader
+                ? [.. node.Peers.Select(peer => new FollowerReport(peer.Id, siloOf(peer.Id), peer.IsBehind, peer.HasForgotten))]
+                : null,
+        };
+    }
+}
+
+/// <summary>See <see cref="PeerStatus"/>.</summary>
+/// <param name="Silo">Where the leader has last known it to be. It counts only if no silo reports the node.</param>
+internal sealed record FollowerReport(NodeId Id, string? Silo, bool IsBehind, bool HasForgotten);
+
+/// <summary>What operators have decided, and what the keeper is doing.</summary>
+internal sealed record KeeperReport(Roster Roster)
+{
+    public static KeeperReport None { get; } = new(new Roster());
+
+    public IReadOnlyList<NodeRepair> Repairs { get; init; } = [];
+
+    public int Waiting { get; init; }
+
+    public IReadOnlyDictionary<string, TimeSpan> AwayFor { get; init; } = new Dictionary<string, TimeSpan>(StringComparer.Ordinal);
+
+    /// <summary>See <see cref="ClusterSilo.Obstacle"/>.</summary>
+    public IReadOnlyDictionary<string, string> Obstacles { get; init; } = new Dictionary<string, string>(StringComparer.Ordinal);
+}

@@ -1,0 +1,175 @@
+namespace RaftOrleans.Lab;
+
+/// <summary>One group, put together from what the silos report about its nodes.</summary>
+internal sealed class SurveyedGroup
+{
+    private readonly List<(string Silo, NodeReport Node)> _nodes;
+    private readonly NodeReport? _leader;
+    private readonly KeeperRules _rules;
+
+    /// <summary>The memberships that may count after the loss of the leader.</summary>
+    private readonly Membership[] _possible;
+    private readonly bool _isConnected;
+    private readonly List<string> _problems = [];
+
+    /// <param name="nodes">The reports of its nodes, members or not.</param>
+    public SurveyedGroup(string name, List<(string Silo, NodeReport Node)> nodes, ClusterView cluster)
+    {
+        (Name, _nodes, _rules) = (name, nodes, cluster.Rules);
+        NodeReport[] running = [.. nodes.Select(static one => one.Node).Where(static node => node is { IsRunning: true, Membership.IsEmpty: false })];
+        NodeReport? leader = running.Where(static node => node.Followers is not null).MaxBy(static node => node.Term);
+
+        // A leader that is cut off does not know of the later term yet.
+        _leader = leader is null || running.Any(node => node.Term > leader.Term && leader.Membership!.IsVoter(node.Id)) ? null : leader;
+        NodeReport? informed = _leader ?? running.MaxBy(static node => node.MembershipIndex);
+        (Membership, MembershipIndex) = (informed?.Membership ?? Membership.None, informed?.MembershipIndex ?? 0);
+        _possible = _leader?.EarlierMembership is { IsEmpty: false } earlier ? [Membership, earlier] : [Membership];
+        Members = [.. _possible.SelectMany(static members => members.All).Distinct().Select(member => Describe(member, cluster))];
+        HasMajority = GroupMembers.IsMajority(Membership, Members.Where(static member => member.Runs).Select(static member => member.Id));
+        _isConnected = FindProblems(cluster);
+        LossesSurvived = _leader is not null && _isConnected ? LossesWith(Members) : 0;
+    }
+
+    public string Name { get; }
+
+    /// <summary>None if no node runs.</summary>
+    public Membership Membership { get; }
+
+    public long MembershipIndex { get; }
+
+    public IReadOnlyList<MemberView> Members { get; }
+
+    public NodeId Leader => _leader?.Id ?? NodeId.None;
+
+    public bool IsAsleep => _leader is { IsAsleep: true };
+
+    public bool HasMajority { get; }
+
+    public int LossesSurvived { get; }
+
+    /// <summary>Whether it has a leader that can change the membership.</summary>
+    public bool IsSettled => _leader is { IsSettled: true };
+
+    /// <summary>Whether it has a leader, and all its voters are current and reach each other.</summary>
+    public bool IsComplete => _leader is not null && _isConnected && Members.All(member => !member.Votes || _rules.CountsAsCopy(member.State));
+
+    public bool CopiesDiffer => _nodes.Exists(static one => one.Node.CopiesDiffer);
+
+    /// <summary>The silos that have a node of it, member or not.</summary>
+    public IEnumerable<string> Reporters => _nodes.Select(static one => one.Silo);
+
+    /// <summary>What it lacks; null if nothing.</summary>
+    /// <param name="mustSurviveLoss">Whether the cluster has three or more silos.</param>
+    public string? Trouble(bool mustSurviveLoss) => _problems.Count > 0 ? string.Join("; ", _problems.Distinct(StringComparer.Ordinal))
+        : LossesSurvived > 0 || !mustSurviveLoss ? null
+        : !IsSettled ? "its members are changing"
+        : Members.Count(static member => member.Votes) is var voters and < 3 ? $"it has {Plural.Of(voters, "voter")}, and needs 3 to survive the loss of a silo"
+        : $"it does not survive the loss of silo '{Members.Where(static member => member.Votes).CountBy(static member => member.Silo ?? "").MaxBy(static silo => silo.Value).Key}',"
+            + " which has several of its nodes";
+
+    /// <summary>Whether the group has a member on a silo, may have one there, or has not finished removing it.</summary>
+    public bool MayNeed(string silo) =>
+        Members.Count == 0 || Members.Any(member => member.Silo is null || member.Silo == silo) || (!IsSettled && Reporters.Contains(silo, StringComparer.Ordinal));
+
+    /// <summary>How many silos can be lost, the fullest first, with a majority of copies left in each set of voters.</summary>
+    public int LossesWith(IReadOnlyList<MemberView> members) => _possible.SelectMany(SafetyRules.Standard.DecidingSets).Min(voters =>
+    {
+        List<MemberView> copies = [.. members.Where(member => voters.Contains(member.Id) && _rules.CountsAsCopy(member.State))];
+        int losses = -1;
+        for (; copies.Count >= SafetyRules.Standard.Quorum(voters.Length); losses++)
+        {
+            MemberView fullest = copies.MaxBy(one => copies.Count(other => _rules.AreLostTogether(one, other)))!;
+            copies.RemoveAll(other => _rules.AreLostTogether(fullest, other));
+        }
+
+        return Math.Max(losses, 0);
+    });
+
+    private MemberView Describe(NodeId id, ClusterView cluster)
+    {
+        bool votes = Array.Exists(_possible, members => members.IsVoter(id) || members.Joining.Contains(id));
+        FollowerReport? known = _leader?.Followers!.FirstOrDefault(follower => follower.Id == id);
+
+        // A silo that the number has left may still report an earlier incarnation. A later one is about to replace this member.
+        (string? silo, NodeReport? node) = _nodes.Where(one => one.Node.Id.Number == id.Number && one.Node.Id.Incarnation >= id.Incarnation)
+            .OrderByDescending(one => (one.Node.Id == id, one.Node.Id.Incarnation, one.Node.IsRunning))
+            .FirstOrDefault();
+        silo ??= known?.Silo ?? (Name == ClusterView.Founders ? cluster.Keeper.Roster.Seats.GetValueOrDefault(id.ToString()) : null);
+        MemberState state = node switch
+        {
+            null => silo is not null && !cluster.HasAnswered(silo) ? MemberState.Away : MemberState.Down,
+            { Stop: NodeStop.DiskLost } => MemberState.DiskLost,
+            _ when !node.IsRunning || node.Id != id => MemberState.Down,
+            _ when known is { HasForgotten: true } => MemberState.Forgot,
+            _ => (node.IsBehind && _leader is not null) || known is { IsBehind: true } || Membership.Joining.Contains(id) ? MemberState.Behind : MemberState.Current,
+        };
+        return new MemberView(id, silo, votes, state) { Problem = node?.Problem };
+    }
+
+    /// <returns>Whether the voters reach each other.</returns>
+    private bool FindProblems(ClusterView cluster)
+    {
+        if (_leader is null)
+        {
+            _problems.Add(HasMajority ? "its nodes are electing a leader" : Members.Count == 0 ? "none of its nodes runs" : "it has no majority");
+        }
+
+        _problems.AddRange(Members.Where(static member => member.Votes).Select(static member => member.Trouble).OfType<string>());
+        if (Members.Count == 0)
+        {
+            _problems.AddRange(_nodes.Where(static one => one.Node.Problem is not null).Select(static one => $"{one.Node.Id} on silo '{one.Silo}': {one.Node.Problem}"));
+        }
+
+        int before = _problems.Count;
+        if (_nodes.Exists(static one => one.Node.HasFaults))
+        {
+            _problems.Add("faults are injected into it");
+        }
+
+        string[] silos = [.. Members.Where(static member => member is { Votes: true, Runs: true }).Select(static member => member.Silo!)];
+        _problems.AddRange(from one in silos from other in silos where cluster.CannotReach(one, other) select $"silo '{one}' cannot reach silo '{other}'");
+        return _problems.Count == before;
+    }
+}
+
+/// <summary>One member of a group.</summary>
+/// <param name="Silo">Null if that is unknown.</param>
+/// <param name="Votes">Whether it votes, or will once it has caught up.</param>
+internal sealed record MemberView(NodeId Id, string? Silo, bool Votes, MemberState State)
+{
+    /// <summary>See <see cref="NodeReport.Problem"/>.</summary>
+    public string? Problem { get; init; }
+
+    public bool Runs => State is MemberState.Current or MemberState.Behind or MemberState.Forgot;
+
+    /// <summary>What is wrong with it, in words; null if nothing.</summary>
+    public string? Trouble => State == MemberState.Current && Problem is null ? null : $"{Id}{(Silo is null ? "" : $" on silo '{Silo}'")} " + State switch
+    {
+        MemberState.Current => $"reports: {Problem}",
+        MemberState.Behind => "is catching up",
+        MemberState.Forgot => "has forgotten entries that it had acknowledged",
+        MemberState.DiskLost => "has lost its disk",
+        MemberState.Away => "is away with its silo",
+        _ => Problem is null ? "does not run" : $"does not run: {Problem}",
+    };
+}
+
+internal enum MemberState
+{
+    /// <summary>It runs and has the recent entries.</summary>
+    Current,
+
+    Behind,
+
+    /// <summary>See <see cref="PeerStatus.HasForgotten"/>.</summary>
+    Forgot,
+
+    /// <summary>See <see cref="NodeStop.DiskLost"/>.</summary>
+    DiskLost,
+
+    /// <summary>It is starting, or has stopped for another reason.</summary>
+    Down,
+
+    /// <summary>Its silo does not answer.</summary>
+    Away,
+}

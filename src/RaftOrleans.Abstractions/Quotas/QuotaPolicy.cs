@@ -1,0 +1,73 @@
+namespace RaftOrleans;
+
+/// <summary>A group with a quota, as a silo with a node of it sees it.</summary>
+/// <param name="Nodes">Its running nodes on the silo. <paramref name="Use"/> comes from the first.</param>
+/// <param name="Setting">The quota that the silo's settings give it; null for the default.</param>
+internal sealed record LocalGroup(IReadOnlyList<NodeId> Nodes, bool IsTyped, StateUse Use, long? Setting)
+{
+    public bool IsAsleep { get; init; }
+
+    /// <summary>Needed only while the log has a quota.</summary>
+    public Membership Members { get; init; } = Membership.None;
+
+    /// <summary>The bytes of memory on this silo for one byte of the state.</summary>
+    public long Weight => Nodes.Count * QuotaPolicy.WeightOf(IsTyped);
+}
+
+/// <summary>Decides which quota a silo writes into the log of a group. The lowest wish among the silos of a group prevails.</summary>
+/// <param name="Budget">The bytes of memory for the states of all nodes of the silo.</param>
+/// <param name="Used">How many of them the states take.</param>
+internal readonly record struct QuotaPolicy(long Budget, long Used)
+{
+    /// <summary>The lowest quota, in bytes. Small groups continue while large ones have used up the budget.</summary>
+    public const long MinBytes = 64 << 10;
+
+    /// <summary>The JSON of a typed state must fit into an array, also when it has passed its quota.</summary>
+    public const long MaxTypedBytes = 1_500L << 20;
+
+    /// <summary>A default quota follows the memory in so many steps, because each step is an entry in every group.</summary>
+    private const int Steps = 64;
+
+    /// <summary>The memory that the logs of a storage's four groups take until their next snapshots, however small the states are.</summary>
+    private const long LogBytes = 256 << 20;
+
+    /// <summary>Whether nodes of the silo may still be loading their states, so that <see cref="Used"/> is too low.</summary>
+    public bool IsLoading { get; init; }
+
+    /// <summary>A silo that starts holds each state twice, as a snapshot and as its content, and a log of up to a quarter of it.</summary>
+    public static long BudgetOf(long memory) => (long)((memory - Math.Min(LogBytes, memory / 4)) * 0.45);
+
+    /// <summary>A typed state is measured as JSON, and lives as objects, in two instances and in its snapshot.</summary>
+    public static int WeightOf(bool isTyped) => isTyped ? 5 : 1;
+
+    public static bool IsNear(long bytes, long limit) => bytes >= limit - (limit / 10);
+
+    /// <summary>By default, a group may grow into all memory that the other groups leave.</summary>
+    public long WishFor(LocalGroup group) =>
+        group.Setting ?? Math.Clamp(group.Use.Bytes + ((Budget - Used) / group.Weight), MinBytes, group.IsTyped ? MaxTypedBytes : long.MaxValue);
+
+    /// <summary>The quota to write; null to leave the log as it is.</summary>
+    public LoggedQuota? Decide(LocalGroup group)
+    {
+        long wish = WishFor(group);
+        long tolerance = group.Setting is null ? Budget / Steps / group.Weight : 0;
+
+        // A sleeping group does not grow, and a default that is far away is not worth an entry.
+        bool mayLower = group.Setting is not null || !group.IsAsleep;
+        bool isDue = group.Use.Quota is not { } logged ? mayLower && (group.Setting is not null || IsPressed(group))
+            : wish < logged.Bytes ? mayLower && logged.Bytes - wish > tolerance
+            : wish - logged.Bytes > tolerance && !(IsLoading && group.Setting is null) && MayRaise(group, logged.Setter);
+        return isDue ? new LoggedQuota(wish, group.Nodes[0].Number) : null;
+    }
+
+    /// <summary>Whether a typed state has changed, and its size matters now.</summary>
+    public bool NeedsMeasurement(LocalGroup group) => group.Use is { Unmeasured: > 0, Quota: { } quota } use
+        && (IsNear(use.Bytes + use.Unmeasured, quota.Bytes) || IsNear(Used, Budget));
+
+    /// <summary>Only the silo that has set a quota raises it, or else silos with different memory would take turns.</summary>
+    private static bool MayRaise(LocalGroup group, int setter) =>
+        group.Nodes.Any(node => node.Number == setter) || group.Members.All.All(node => node.Number != setter);
+
+    private bool IsPressed(LocalGroup group) =>
+        Used + (group.Use.Unmeasured * group.Weight) >= Budget / 4 || (group.IsTyped && group.Use.Bytes + group.Use.Unmeasured >= MaxTypedBytes / 4);
+}

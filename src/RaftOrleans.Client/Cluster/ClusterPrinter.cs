@@ -1,0 +1,65 @@
+using Spectre.Console;
+
+namespace RaftOrleans.Client;
+
+/// <summary>Prints the report of a cluster so that it fits one screen.</summary>
+internal static class ClusterPrinter
+{
+    private const int MaxRows = 10;
+
+    public static void Print(Terminal terminal, ClusterAnswer cluster)
+    {
+        terminal.Wrapped(Terminal.Clean($"{cluster.Health}: {cluster.Summary}"));
+        terminal.Line(cluster.MayStopSilo ? "a rollout may stop the next silo" : "a rollout must wait");
+        Write(terminal, ["silo", "state", "zone", "nodes", "leaders", "founder"], cluster.Silos.Select(static silo =>
+            new[] { silo.Name, silo.State, silo.Zone ?? "-", $"{silo.Nodes}", $"{silo.Leaders}", silo.HasSeat ? "yes" : "no" }));
+
+        Write(terminal, ["group in trouble", "survives", "reason"], cluster.Troubles.Take(MaxRows).Select(static group =>
+            new[] { group.Name, group.HasMajority ? Words.Count(group.LossesSurvived, "lost silo") : "no majority", group.Reason }));
+        WriteRest(terminal, cluster.GroupsInTrouble - Math.Min(cluster.Troubles.Count, MaxRows), "more group", "in trouble");
+
+        Write(terminal, ["repair in group", "node", "from", "to", "reason"], cluster.Repairs.Select(static repair =>
+            new[] { repair.Group, repair.Node, repair.From, repair.To, repair.Why }));
+        WriteRest(terminal, cluster.RepairsWaiting, "more repair", "waiting");
+
+        string[] notes =
+        [
+            .. cluster.Silos.Where(static silo => silo.Obstacle is not null).Select(static silo => $"silo '{silo.Name}': {silo.Obstacle}"),
+            .. cluster.Warnings,
+        ];
+        if (notes.Length > 0)
+        {
+            terminal.Line();
+        }
+
+        foreach (string note in notes.Take(MaxRows))
+        {
+            terminal.Wrapped(Terminal.Clean(note), "warning: ");
+        }
+
+        WriteRest(terminal, notes.Length - MaxRows, "more warning", "in --json");
+    }
+
+    private static void Write(Terminal terminal, string[] columns, IEnumerable<string[]> rows)
+    {
+        Table table = terminal.NewTable().AddColumns(columns);
+        foreach (string[] row in rows)
+        {
+            table.AddRow([.. row.Select(static cell => new Text(Terminal.Clean(cell)))]);
+        }
+
+        if (table.Rows.Count > 0)
+        {
+            terminal.Line();
+            terminal.Write(table);
+        }
+    }
+
+    private static void WriteRest(Terminal terminal, int count, string noun, string state)
+    {
+        if (count > 0)
+        {
+            terminal.Line($"{Words.Count(count, noun)} {state}");
+        }
+    }
+}

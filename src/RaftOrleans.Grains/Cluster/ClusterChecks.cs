@@ -1,0 +1,67 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+
+namespace RaftOrleans.Grains;
+
+/// <summary>The health checks of <see cref="RaftHealthChecks"/>.</summary>
+internal static class ClusterChecks
+{
+    public static void AddTo(IServiceCollection services) => services.AddHealthChecks()
+        .AddCheck<ClusterCheck>(RaftHealthChecks.Cluster, tags: [RaftHealthChecks.Cluster])
+        .AddCheck<ReadyCheck>(RaftHealthChecks.Ready, tags: [RaftHealthChecks.Ready])
+        .AddCheck<RolloutCheck>(RaftHealthChecks.Rollout, tags: [RaftHealthChecks.Rollout]);
+
+    private sealed class ClusterCheck(IRaftCluster cluster) : IHealthCheck
+    {
+        public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
+        {
+            ClusterReport report = await cluster.GetReportAsync(cancellationToken);
+            HealthStatus status = report.Health switch
+            {
+                ClusterHealth.Healthy => HealthStatus.Healthy,
+                ClusterHealth.Degraded => HealthStatus.Degraded,
+                _ => context.Registration.FailureStatus,
+            };
+            return new HealthCheckResult(status, report.Summary, data: new Dictionary<string, object>(StringComparer.Ordinal)
+            {
+                [nameof(report.LossesSurvived)] = report.LossesSurvived,
+                [nameof(report.GroupsInTrouble)] = report.GroupsInTrouble,
+            });
+        }
+    }
+
+    /// <summary>It is never unhealthy, because an endpoint with all checks would then take the other silos out of service while one restarts.</summary>
+    private sealed class RolloutCheck(IRaftCluster cluster) : IHealthCheck
+    {
+        public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default) =>
+            await cluster.GetReportAsync(cancellationToken) is { MayStopSilo: false } report
+                ? HealthCheckResult.Degraded($"no silo may be stopped now: {report.Summary}")
+                : HealthCheckResult.Healthy("the next silo may be stopped");
+    }
+
+    /// <summary>It asks no other silo. A group without a majority does not count while others have one, because no other silo would serve better.</summary>
+    private sealed class ReadyCheck(ClusterWatch watch, SiloNodes nodes) : IHealthCheck
+    {
+        private static readonly TimeSpan ElectionTime = TimeSpan.FromSeconds(2);
+        private static readonly TimeSpan LookAgainAfter = TimeSpan.FromMilliseconds(50);
+
+        private bool IsCutOff => nodes.All.Max(static node => node.KnowsLeader) == false;
+
+        public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
+        {
+            for (TimeSpan waited = TimeSpan.Zero; watch.IsActive && IsCutOff && waited < ElectionTime; waited += LookAgainAfter)
+            {
+                await Task.Delay(LookAgainAfter, cancellationToken);
+            }
+
+            string? reason = !watch.IsActive ? "it is starting or stopping"
+                : watch.Missing.FirstOrDefault() is { } missing ? $"group '{missing}' does not exist yet"
+                : nodes.All.FirstOrDefault(static node => node.Trouble.Stop == NodeStop.NewerVersion) is { } outdated ? $"it is too old for the data of group '{outdated.Group}'"
+                : IsCutOff ? "none of its groups has a leader that it can reach"
+                : null;
+            return reason is null
+                ? HealthCheckResult.Healthy("this silo may get traffic")
+                : new HealthCheckResult(context.Registration.FailureStatus, $"this silo cannot serve: {reason}");
+        }
+    }
+}

@@ -1,0 +1,43 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
+
+namespace RaftOrleans.Grains;
+
+/// <summary>What this silo contributes to the health and repair of the cluster.</summary>
+internal sealed class LocalSilo(SiloNodes nodes, SiloLinks links, ILocalSiloDetails silo, IOptions<RaftGrainsOptions> options, IServiceProvider services)
+{
+    public SiloTraits Traits { get; } = new(silo.Name, options.Value.Zone, options.Value.HoldsNodes);
+
+    public SiloHosts Hosts => services.GetRequiredService<SiloHosts>();
+
+    /// <summary>Null with another kind of clustering.</summary>
+    public FoundingGroup? Founders => services.GetService<FoundingGroup>();
+
+    public async Task<SiloReport> ReportAsync()
+    {
+        Task<NodeReport?> seat = Founders?.ReportAsync() ?? Task.FromResult<NodeReport?>(null);
+        NodeReport?[] reports = await Task.WhenAll(nodes.All.Select(static node => node.ReportAsync()).Append(seat));
+        return new SiloReport(Traits, [.. reports.OfType<NodeReport>()])
+        {
+            // The link to an earlier process of a silo says nothing about the one that runs now.
+            Unheard = [.. links.Absent.Select(static link => link.Name).OfType<string>().Where(name => !links.Present.Any(link => link.Name == name))],
+            Warnings = [.. services.GetServices<ISiloWarnings>().SelectMany(static source => source.Warnings)],
+            CanTakeSeat = Founders is { CanTakeSeat: true },
+        };
+    }
+
+    /// <inheritdoc cref="ISiloPost.DropNode"/>
+    public async Task DropAsync(string group, NodeId node)
+    {
+        string key = GrainKeys.Of(group, node);
+        await (nodes.Find(key)?.RetireAsync(node.Incarnation) ?? Task.CompletedTask);
+        await (services.GetService<FileDisks>()?.DropAsync(key, node.Incarnation) ?? Task.CompletedTask);
+    }
+
+    /// <inheritdoc cref="ISiloPost.RepairSeat"/>
+    public async Task RepairSeatAsync(NodeRepair repair)
+    {
+        using CancellationTokenSource limit = new(LongTimeout.Time / 2);
+        await (repair.From == repair.To ? Founders!.RenewAsync(repair.Node, limit.Token) : Founders!.TakeSeatAsync(repair.Node, limit.Token));
+    }
+}

@@ -1,0 +1,34 @@
+using Microsoft.Extensions.DependencyInjection;
+using Orleans.Concurrency;
+
+namespace RaftOrleans.Grains;
+
+/// <summary>The cluster as a silo or an Orleans client sees it.</summary>
+internal sealed class RaftCluster(IGrainFactory grains, IServiceProvider services) : IRaftCluster
+{
+    public async Task<ClusterReport> GetReportAsync(CancellationToken cancellationToken = default) => services.GetService<ClusterWatch>() is { } watch
+        ? (await watch.SurveyAsync().WaitAsync(cancellationToken)).Report
+        : await GrainCall.Run(grains.GetGrain<ISurveyGrain>(0).GetReport(), "the cluster", cancellationToken);
+
+    public Task DrainAsync(string silo, CancellationToken cancellationToken = default) => MarkAsync(silo, SiloMark.Drained, cancellationToken);
+
+    public Task RemoveAsync(string silo, CancellationToken cancellationToken = default) => MarkAsync(silo, SiloMark.Removed, cancellationToken);
+
+    public Task ResumeAsync(string silo, CancellationToken cancellationToken = default) => MarkAsync(silo, SiloMark.None, cancellationToken);
+
+    public Task SetMaintenanceAsync(bool isOn, CancellationToken cancellationToken = default) =>
+        GrainCall.Run(grains.GetKeeper().SetMaintenance(isOn), "the keeper of the cluster", cancellationToken);
+
+    private Task MarkAsync(string silo, SiloMark mark, CancellationToken cancellationToken)
+    {
+        ArgumentNullException.ThrowIfNull(silo);
+        return GrainCall.Run(grains.GetKeeper().Mark(silo, mark), "the keeper of the cluster", cancellationToken);
+    }
+}
+
+[StatelessWorker(1)]
+[GrainType("raft.survey")]
+internal sealed class SurveyGrain(ClusterWatch watch) : Grain, ISurveyGrain
+{
+    public async Task<ClusterReport> GetReport() => (await watch.SurveyAsync()).Report;
+}

@@ -1,0 +1,67 @@
+namespace RaftOrleans.Grains;
+
+/// <summary>Carries out the repairs of a plan, a few at a time. It runs on the turns of one grain.</summary>
+/// <param name="repair">Must not throw.</param>
+/// <param name="done">Called when the plan is used up and one of its repairs has ended, so that the next plan may be better.</param>
+internal sealed class RepairQueue(Func<NodeRepair, Task<RepairOutcome>> repair, Action done, TimeProvider time)
+{
+    /// <summary>A repair that is still in progress after so many answers continues without its place, so that it does not hold up the others.</summary>
+    private const int MaxAnswers = 30;
+
+    /// <summary>How long a group does not try a silo again on which a new member has failed. Each attempt sends the whole state.</summary>
+    public static readonly TimeSpan RestAfterFailure = TimeSpan.FromSeconds(30);
+
+    private readonly List<NodeRepair> _running = [];
+    private readonly List<(string Group, string Silo, long At)> _failed = [];
+    private Queue<NodeRepair> _waiting = new();
+    private bool _hasSucceeded;
+
+    public IReadOnlyList<NodeRepair> Running => [.. _running];
+
+    public int Waiting => _waiting.Count;
+
+    /// <summary>Replaces the repairs that have not begun.</summary>
+    public void Replace(IReadOnlyList<NodeRepair> plan)
+    {
+        _failed.RemoveAll(one => time.GetElapsedTime(one.At) >= RestAfterFailure);
+        HashSet<(string, string)> resting = [.. _failed.Select(static one => (one.Group, one.Silo))];
+        _waiting = new Queue<NodeRepair>(plan.Where(one => !resting.Contains((one.Group, one.To))));
+        StartMore();
+    }
+
+    private void StartMore()
+    {
+        while (_running.Count < KeeperOptions.AtOnce && _waiting.TryDequeue(out NodeRepair? next))
+        {
+            if (!_running.Exists(other => other.Group == next.Group))
+            {
+                _running.Add(next);
+                RunAsync(next).Ignore();
+            }
+        }
+    }
+
+    private async Task RunAsync(NodeRepair one)
+    {
+        await Task.Yield();
+        RepairOutcome outcome = RepairOutcome.InProgress;
+        for (int answers = 0; outcome == RepairOutcome.InProgress && answers < MaxAnswers; answers++)
+        {
+            outcome = await repair(one);
+        }
+
+        if (outcome == RepairOutcome.Abandoned)
+        {
+            _failed.Add((one.Group, one.To, time.GetTimestamp()));
+        }
+
+        _running.Remove(one);
+        _hasSucceeded |= outcome == RepairOutcome.Ended;
+        StartMore();
+        if (_running.Count == 0 && _hasSucceeded)
+        {
+            _hasSucceeded = false;
+            done();
+        }
+    }
+}

@@ -1,0 +1,109 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+
+namespace RaftOrleans.Grains;
+
+/// <summary>A group whose callers work only with this state machine.</summary>
+internal sealed record RequiredMachine(string Group, string Machine);
+
+/// <summary>Stops a silo whose settings do not fit the groups that the cluster has.</summary>
+/// <remarks>The start waits only a short time for the cluster, which may need this silo to recover. A later finding stops the application.</remarks>
+internal sealed partial class GroupFit(
+    IRaftGroups groups, IEnumerable<StorageLayout> storages, IEnumerable<RequiredMachine> machines, IServiceProvider services, ILogger<GroupFit> logger)
+    : ILifecycleParticipant<ISiloLifecycle>, IDisposable
+{
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(200);
+
+    private readonly ILogger _logger = new GuardedLogger(logger);
+    private readonly CancellationTokenSource _stop = new();
+    private readonly TaskCompletionSource<string> _misfit = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    public void Participate(ISiloLifecycle lifecycle) => lifecycle.Subscribe(nameof(GroupFit), ServiceLifecycleStage.Active, StartAsync, _ => _stop.CancelAsync());
+
+    public void Dispose() => _stop.Dispose();
+
+    /// <summary>Whether a missing group may be created. Another silo may have created a storage since this one started.</summary>
+    public async Task<bool> MayCreateAsync(string group, CancellationToken stop)
+    {
+        if (_misfit.Task.IsCompleted || storages.FirstOrDefault(storage => storage.Groups.Contains(group)) is not { } layout)
+        {
+            return !_misfit.Task.IsCompleted;
+        }
+
+        IReadOnlyList<string> existing = await groups.GetGroupsAsync(stop);
+        Note(await layout.FindMisfitAsync(groups, existing, stop));
+        return !_misfit.Task.IsCompleted && layout.IsDue(group, existing);
+    }
+
+    private async Task StartAsync(CancellationToken cancellation)
+    {
+        if (!storages.Any() && !machines.Any())
+        {
+            return;
+        }
+
+        CancellationToken stop = _stop.Token;
+        Task check = Task.Run(() => CheckAsync(stop), CancellationToken.None);
+        await check.WaitAsync(StartTimeout, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (_misfit.Task.IsCompleted)
+        {
+            throw new OrleansConfigurationException($"the silo cannot start: {await _misfit.Task}");
+        }
+
+        StopLaterAsync().Ignore();
+    }
+
+    private async Task StopLaterAsync()
+    {
+        string reason = await _misfit.Task;
+        LogMisfit(reason);
+        services.GetService<IHostApplicationLifetime>()?.StopApplication();
+    }
+
+    private async Task CheckAsync(CancellationToken stop)
+    {
+        while (true)
+        {
+            try
+            {
+                HashSet<string> existing = [.. await groups.GetGroupsAsync(stop)];
+                await Task.WhenAll(
+                    Task.WhenAll(storages.Select(async storage => Note(await storage.FindMisfitAsync(groups, existing, stop)))),
+                    Parallel.ForEachAsync(machines.Where(required => existing.Contains(required.Group)), stop, CheckAsync));
+                return;
+            }
+            catch (Exception failure) when (failure is LabException or OrleansException or TimeoutException)
+            {
+                await Task.Delay(RetryAfter, stop);
+            }
+        }
+    }
+
+    private async ValueTask CheckAsync(RequiredMachine required, CancellationToken stop)
+    {
+        try
+        {
+            string machine = await groups.Group(required.Group).GetStateMachineAsync(stop);
+            Note(machine == required.Machine ? null
+                : $"group '{required.Group}' is registered with the state machine '{required.Machine}', but was created with '{machine}';"
+                    + $" give the group another name, or give a renamed class [Alias(\"{machine}\")]");
+        }
+        catch (LabException failure) when (failure.Reason == LabFailure.NotFound)
+        {
+            // It is listed before it is created.
+        }
+    }
+
+    private void Note(string? misfit)
+    {
+        if (misfit is not null)
+        {
+            _misfit.TrySetResult(misfit);
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Critical, Message = "The application stops, because its settings do not fit the cluster: {Reason}")]
+    private partial void LogMisfit(string reason);
+}

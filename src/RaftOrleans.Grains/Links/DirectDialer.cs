@@ -1,0 +1,138 @@
+using System.Buffers;
+using System.Collections.Concurrent;
+using System.Diagnostics.CodeAnalysis;
+using System.IO.Pipelines;
+using Microsoft.AspNetCore.Connections;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+using Orleans.Configuration;
+
+namespace RaftOrleans.Grains;
+
+/// <summary>
+/// Keeps a connection to each silo that is present, and receives what that silo sends on it. It connects as Orleans does: to the silo port, and
+/// through the application's middleware, such as TLS.
+/// </summary>
+/// <remarks>The receiver dials because only the dialer owns its socket, which a <see cref="ReceivingSocket"/> needs.</remarks>
+internal sealed partial class DirectDialer(
+    IServiceProvider services, ILocalSiloDetails self, SiloInbox inbox, IOptions<SiloConnectionOptions> options, IOptions<SiloMessagingOptions> messaging, ILogger<DirectDialer> logger)
+{
+    /// <summary>A connection is stuck or lost if it brings nothing for so many beats, although its silo is present.</summary>
+    public const int MaxSilentBeats = 50;
+
+    private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(2);
+
+    private readonly IConnectionFactory? _transport = services.GetKeyedServices<IConnectionFactory>(KeyedService.AnyKey).LastOrDefault();
+    private readonly ConcurrentDictionary<SiloLink, Line> _lines = new();
+    private readonly ILogger _logger = new GuardedLogger(logger);
+
+    /// <summary>Called with each beat. A connection that is stuck makes its silo absent, and so gives way to calls.</summary>
+    /// <param name="stop">Closes the connection.</param>
+    public void Maintain(SiloLink link, CancellationToken stop)
+    {
+        if (!link.IsPresent)
+        {
+            link.Route.Use(null);
+        }
+        else if (_lines.TryGetValue(link, out Line? line))
+        {
+            line.CloseIfSilent();
+        }
+        else if (_transport is { } transport)
+        {
+            RunAsync(transport, link, _lines[link] = new Line(), stop).Ignore();
+        }
+    }
+
+    public void Forget(SiloLink link)
+    {
+        link.Route.Use(null);
+        _lines.GetValueOrDefault(link)?.Close();
+    }
+
+    private static void Take(SiloLink link, DirectRecords.Kind kind, byte[] content, List<LinkItem> arrived)
+    {
+        if (kind == DirectRecords.Kind.Frame)
+        {
+            link.Traffic.Receive(LinkFrameCodec.Decode(content), arrived);
+        }
+        else if (kind == DirectRecords.Kind.Beat && content is [var hears, >= 1 and <= SiloLoad.MostSlowdown and var slowdown])
+        {
+            link.Heard(hears != 0, slowdown);
+        }
+        else if (kind != DirectRecords.Kind.Hello)
+        {
+            throw new InvalidDataException($"silo {link.Address} has sent an unknown record");
+        }
+    }
+
+    private async Task RunAsync(IConnectionFactory transport, SiloLink link, Line line, CancellationToken stop)
+    {
+        try
+        {
+            using CancellationTokenSource end = CancellationTokenSource.CreateLinkedTokenSource(stop, line.Closed);
+
+            // Other transports, such as the one in memory of Orleans' TestingHost, have no socket.
+            await using ConnectionContext connection = transport.GetType().Name == "SocketConnectionFactory"
+                ? await ReceivingSocket.ConnectAsync(link.Address.Endpoint, end.Token)
+                : await transport.ConnectAsync(link.Address.Endpoint, end.Token);
+            await using CancellationTokenRegistration abort = end.Token.Register(connection.Abort);
+            ConnectionBuilder builder = new(services);
+            ((SiloConnectionOptions.ISiloConnectionBuilderOptions)options.Value).ConfigureSiloOutboundBuilder(builder);
+            await builder.Run(secured => ReceiveAsync(secured.Transport, link, line, end.Token)).Build()(connection);
+        }
+        catch (Exception failure)
+        {
+            LogFailed(_logger, link.Address, failure);
+        }
+
+        await Task.Delay(RetryAfter, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _lines.TryRemove(link, out _);
+    }
+
+    private async Task ReceiveAsync(IDuplexPipe transport, SiloLink link, Line line, CancellationToken end)
+    {
+        await transport.Output.WriteAsync(DirectRecords.Hello(DirectRecords.Greeting(self.ClusterId, self.SiloAddress, link.Address)), end);
+        List<LinkItem> arrived = [];
+        for (ReadResult read = default; read is { IsCanceled: false, IsCompleted: false };)
+        {
+            read = await transport.Input.ReadAsync(CancellationToken.None);
+            line.Heard();
+            ReadOnlySequence<byte> rest = read.Buffer;
+            while (DirectRecords.TryTake(ref rest, messaging.Value.MaxMessageBodySize, out DirectRecords.Kind kind, out byte[] content))
+            {
+                Take(link, kind, content, arrived);
+            }
+
+            transport.Input.AdvanceTo(rest.Start, rest.End);
+            inbox.Deliver(link, arrived);
+            arrived.Clear();
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Debug, Message = "No direct connection from silo {Silo}; its messages travel as calls")]
+    private static partial void LogFailed(ILogger logger, SiloAddress silo, Exception failure);
+
+    /// <summary>A connection, from the attempt to make it until the pause after its end is over.</summary>
+    [SuppressMessage("Design", "CA1001", Justification = "A source without a timer holds nothing to release.")]
+    private sealed class Line
+    {
+        private readonly CancellationTokenSource _closing = new();
+        private int _silentBeats;
+
+        public CancellationToken Closed => _closing.Token;
+
+        public void Heard() => Volatile.Write(ref _silentBeats, 0);
+
+        public void Close() => _closing.CancelAsync().Ignore();
+
+        public void CloseIfSilent()
+        {
+            if (Interlocked.Increment(ref _silentBeats) == MaxSilentBeats)
+            {
+                Close();
+            }
+        }
+    }
+}

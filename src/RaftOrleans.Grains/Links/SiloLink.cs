@@ -1,0 +1,63 @@
+using System.Collections.Concurrent;
+
+namespace RaftOrleans.Grains;
+
+/// <summary>The way from this silo to another: whether that one is there, and the messages of all groups for it. Thread-safe.</summary>
+/// <param name="name">The name of the other silo, if it is known.</param>
+internal sealed class SiloLink(SiloAddress address, string? name, SiloRoute route)
+{
+    /// <summary>Beats without a sign of life, after which the silo is absent. A pause of this silo counts as one beat, however long it is.</summary>
+    public const int MissedBeats = 5;
+
+    private int _sinceHeard;
+    private int _sinceAnswered;
+
+    public SiloAddress Address => address;
+
+    public string? Name => name;
+
+    public SiloRoute Route => route;
+
+    public ISiloPost Post => route.Post;
+
+    public SiloTraffic Traffic { get; } = new(route);
+
+    /// <summary>The calls of this silo that wait for an answer on the link, by number.</summary>
+    public ConcurrentDictionary<long, LinkCall> OpenCalls { get; } = new();
+
+    /// <summary>Whether signs of life pass in both directions.</summary>
+    public bool IsPresent { get; private set; } = true;
+
+    /// <summary>Whether Orleans has declared the silo dead, which is final.</summary>
+    public bool IsDead { get; private set; }
+
+    /// <summary>What the load of the other silo asks for.</summary>
+    public int Slowdown { get; private set; } = 1;
+
+    public void Heard(bool hearsThisSilo, int slowdown)
+    {
+        Slowdown = slowdown;
+        Volatile.Write(ref _sinceHeard, 0);
+        if (hearsThisSilo)
+        {
+            Volatile.Write(ref _sinceAnswered, 0);
+        }
+    }
+
+    /// <summary>The other process has probably ended. Unless it is heard before, the next beat finds it absent.</summary>
+    public void Doubt() => Volatile.Write(ref _sinceAnswered, MissedBeats * SiloLoad.MostSlowdown);
+
+    /// <summary>Sends a sign of life.</summary>
+    /// <returns>Whether <see cref="IsPresent"/> has changed.</returns>
+    public bool Beat(int slowdown)
+    {
+        // An absent silo must not seem to be back only because the limit has risen.
+        int limit = MissedBeats * (IsPresent ? Math.Max(slowdown, Slowdown) : 1);
+        route.Beat(Interlocked.Increment(ref _sinceHeard) <= limit, slowdown);
+        bool wasPresent = IsPresent;
+        IsPresent = Interlocked.Increment(ref _sinceAnswered) <= limit;
+        return IsPresent != wasPresent;
+    }
+
+    public void End() => (IsPresent, IsDead) = (false, true);
+}

@@ -1,0 +1,48 @@
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.Logging;
+
+namespace RaftOrleans.Grains;
+
+/// <summary>Opens the directory with the disks of a silo's nodes, and reports what it did with a damaged log.</summary>
+internal sealed partial class DataDirectory(WriteAheadLog log, ILogger<DataDirectory> logger) : ILifecycleParticipant<ISiloLifecycle>
+{
+    private readonly ILogger _logger = logger;
+
+    /// <param name="clustering">The section <c>Orleans:Clustering</c>.</param>
+    /// <exception cref="StorageDamagedException">The log is damaged, and the silo must not start without it. The message has the remedy.</exception>
+    /// <exception cref="IOException">The directory cannot be used.</exception>
+    public static WriteAheadLog Open(RaftSiloOptions options, IConfiguration clustering)
+    {
+        try
+        {
+            return WriteAheadLog.Open(options.Data!, options.Files, replacesDamaged: IsRememberedElsewhere(options, clustering));
+        }
+        catch (StorageDamagedException damage) when (!damage.IsNewerFormat)
+        {
+            throw new StorageDamagedException(
+                $"{damage.Message}. No other silo is known to have the data, so no node starts. Restore a backup of the directory, or move all its files"
+                + " away to start without them",
+                damage);
+        }
+    }
+
+    public void Participate(ISiloLifecycle lifecycle)
+    {
+        if (log.EarlierDamage is { } damage)
+        {
+            LogSetAside(damage, Path.Combine(log.Path, DamagedLog.DirectoryName));
+        }
+    }
+
+    /// <summary>Whether the cluster knows without these files that their nodes had disks, so that none of the nodes starts as a new one.</summary>
+    private static bool IsRememberedElsewhere(RaftSiloOptions options, IConfiguration clustering) =>
+        options.Members.Count > 1
+        || (options.Members.Count == 1 && options.Self == FoundingMembers.NoFounder)
+        || options.Cluster is not null
+        || DirectoryClustering.Type.Equals(clustering["ProviderType"], StringComparison.OrdinalIgnoreCase);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "{Damage}. The damaged log is now in {Directory}, which can be deleted. This silo starts without it, and gets its data from the other silos")]
+    private partial void LogSetAside(string damage, string directory);
+}

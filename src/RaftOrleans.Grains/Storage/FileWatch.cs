@@ -1,0 +1,111 @@
+using System.Diagnostics;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+
+namespace RaftOrleans.Grains;
+
+/// <summary>Verifies the files of a silo in the background and when it stops, and warns of a disk that is nearly full.</summary>
+internal sealed partial class FileWatch(WriteAheadLog log, IOptions<RaftGrainsOptions> options, ILogger<FileWatch> logger) : SiloWorker, ISiloWarnings
+{
+    private const int BytesPerSecond = 16 << 20;
+    private const int BytesBetweenPauses = 1 << 20;
+
+    /// <summary>A disk needs a tenth of its size free, but no more than this.</summary>
+    private const long EnoughFreeBytes = 2L << 30;
+
+    private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan TimeAtStop = TimeSpan.FromSeconds(2);
+
+    private readonly ILogger _logger = new GuardedLogger(logger);
+    private volatile DamagedFile[] _unrepaired = [];
+
+    public IEnumerable<string> Warnings => _unrepaired.Take(1)
+        .Select(static file => $"a damaged file cannot be repaired, because {file.Obstacle}: {file.Damage}")
+        .Append(log.Files.Space is { } space ? WarningOf(space.Free, space.Total, log.LargestFileBytes) : null)
+        .OfType<string>();
+
+    /// <summary>A file is replaced by one that is written beside it, and may have grown.</summary>
+    public static string? WarningOf(long free, long total, long largestFile) => free >= Math.Max(Math.Min(total / 10, EnoughFreeBytes), 2 * largestFile)
+        ? null
+        : FormattableString.Invariant($"its disk is nearly full: {free >> 20} MiB of {total >> 20} MiB are free");
+
+    protected override Task RunAsync(CancellationToken stop) => options.Value.VerifyInterval == TimeSpan.Zero
+        ? Task.CompletedTask
+        : Task.Run(() => WatchAsync(options.Value.VerifyInterval, stop), CancellationToken.None);
+
+    private async Task WatchAsync(TimeSpan interval, CancellationToken stop)
+    {
+        long unpaused = 0;
+        for (long last = Stopwatch.GetTimestamp(); !stop.IsCancellationRequested;)
+        {
+            bool isRetry = _unrepaired.Length > 0 && Stopwatch.GetElapsedTime(last) < interval;
+            await DelayAsync(_unrepaired.Length > 0 && RetryAfter < interval ? RetryAfter : interval, stop);
+            await VerifyAsync(name => !isRetry || Array.Exists(_unrepaired, file => file.Name == name), PaceAsync, stop);
+            last = isRetry ? last : Stopwatch.GetTimestamp();
+        }
+
+        // The last moment at which the data is still in memory.
+        using CancellationTokenSource late = new(TimeAtStop);
+        await VerifyAsync(static _ => true, static _ => ValueTask.CompletedTask, late.Token);
+
+        async ValueTask PaceAsync(int bytes)
+        {
+            if ((unpaused += bytes) >= BytesBetweenPauses)
+            {
+                await Task.Delay(TimeSpan.FromSeconds((double)unpaused / BytesPerSecond), stop);
+                unpaused = 0;
+            }
+        }
+    }
+
+    private async Task VerifyAsync(Func<string, bool> isWanted, Func<int, ValueTask> pace, CancellationToken stop)
+    {
+        LogVerifier verifier = new(log, log.Files, bytes => stop.IsCancellationRequested ? ValueTask.FromCanceled(stop) : pace(bytes));
+        List<DamagedFile> unrepaired = [];
+        try
+        {
+            await foreach (DamagedFile file in verifier.VerifyAsync(isWanted))
+            {
+                Report(file);
+                unrepaired.AddRange(file.Obstacle is null ? [] : [file]);
+            }
+
+            _unrepaired = [.. unrepaired];
+        }
+        catch (OperationCanceledException) when (stop.IsCancellationRequested)
+        {
+            // The next start verifies all files.
+        }
+        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or StorageDamagedException)
+        {
+            // The nodes report a log that has failed.
+            LogNotVerified(failure.Message);
+        }
+    }
+
+    private void Report(DamagedFile file)
+    {
+        if (file.Obstacle is null)
+        {
+            LogRepaired(file.Damage);
+            Count("repaired");
+        }
+        else if (!Array.Exists(_unrepaired, known => known.Name == file.Name))
+        {
+            _unrepaired = [.. _unrepaired, file];
+            LogUnrepaired(file.Damage, file.Obstacle);
+            Count("unrepaired");
+        }
+
+        static void Count(string kind) => Listeners.Call(kind, static kind => RaftMeter.DamagedFiles.Add(1, new KeyValuePair<string, object?>(RaftMeter.Kind, kind)));
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "A damaged file was written anew from memory; check the disk. {Damage}")]
+    private partial void LogRepaired(string damage);
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "A damaged file cannot be repaired, because {Obstacle}. {Damage}")]
+    private partial void LogUnrepaired(string damage, string obstacle);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "The verification of the files has failed: {Reason}")]
+    private partial void LogNotVerified(string reason);
+}

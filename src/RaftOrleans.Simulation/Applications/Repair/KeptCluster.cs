@@ -1,0 +1,145 @@
+namespace RaftOrleans.Simulation;
+
+/// <summary>The silos and groups of one run of <see cref="RepairWorkload"/>, with the keeper and the surveys of the library.</summary>
+internal sealed class KeptCluster(ApplicationWorld run, KeeperOptions options)
+{
+    /// <summary>The longest time that a call between silos takes.</summary>
+    public static readonly TimeSpan MaxLatency = TimeSpan.FromMilliseconds(400);
+
+    private readonly SortedSet<(int, int)> _cuts = [];
+    private readonly List<NodeRepair> _running = [];
+    private int _keepers;
+
+    public ApplicationWorld Run => run;
+
+    public KeeperOptions Options => options;
+
+    public KeeperRules Rules { get; } = run.Duties(KeeperRules.Correct);
+
+    public List<KeptSilo> Silos { get; } = [];
+
+    public List<KeptGroup> Groups { get; } = [];
+
+    public Roster Roster { get; set; } = new();
+
+    /// <summary>The faults of all links that are not cut.</summary>
+    public LinkFaults Noise { get; set; } = LinkFaults.None;
+
+    /// <summary>The share of calls between silos that are late or lost.</summary>
+    public double Lateness { get; set; }
+
+    /// <summary>The latest plan of the keeper; null after a survey that it could not use.</summary>
+    public KeeperPlan? Plan { get; private set; }
+
+    public bool IsIdle => Plan is { IsCalm: true, Repairs.Count: 0 } && _running.Count == 0 && Groups.TrueForAll(static group => group.Replacement is null);
+
+    /// <summary>The silos that run and take nodes.</summary>
+    public IEnumerable<KeptSilo> Hosts => Silos.Where(silo => silo.IsUp && !Roster.Marks.ContainsKey(silo.Name));
+
+    public KeptSilo AddSilo(string? zone)
+    {
+        Silos.Add(new KeptSilo(Silos.Count + 1, zone));
+        run.Note($"{Silos[^1]} starts in zone {zone}");
+        return Silos[^1];
+    }
+
+    public bool IsCut(KeptSilo one, KeptSilo other) => _cuts.Contains((one.Number, other.Number)) || _cuts.Contains((other.Number, one.Number));
+
+    public void SetCut(KeptSilo one, KeptSilo other, bool isCut)
+    {
+        _ = isCut ? _cuts.Add((one.Number, other.Number)) : _cuts.Remove((one.Number, other.Number));
+        Apply();
+    }
+
+    /// <summary>Makes the nodes and links follow the state of their silos.</summary>
+    public void Apply() => Groups.ForEach(static group => group.Apply());
+
+    /// <summary>Waits as long as a call between silos takes.</summary>
+    /// <returns>False if the call is lost.</returns>
+    public async Task<bool> TravelAsync()
+    {
+        bool isLate = run.Random.Chance(Lateness);
+        await run.DelayAsync(run.Random.NextTime(TimeSpan.Zero, isLate ? MaxLatency : TimeSpan.FromMilliseconds(3)));
+        return !isLate || run.Random.Chance(0.8);
+    }
+
+    /// <summary>Asks each silo, at a moment of its own.</summary>
+    public async Task<ClusterView> SurveyAsync()
+    {
+        KeeperReport keeper = new(Roster) { Repairs = [.. _running] };
+        SiloReport?[] reports = await Task.WhenAll(Silos.Where(static silo => silo.IsUp).ToArray().Select(ReportAsync));
+        string[] active = [.. Silos.Where(silo => silo.IsActive(run.Now)).Select(static silo => silo.Name)];
+        return new ClusterView([.. Groups.Select(static group => group.Name)], active, reports.OfType<SiloReport>(), keeper, Rules);
+    }
+
+    /// <summary>Starts a keeper that knows nothing. The repairs that the one before has handed out continue.</summary>
+    public void StartKeeper()
+    {
+        _running.Clear();
+        int number = ++_keepers;
+        run.Spawn(async () =>
+        {
+            Keeper keeper = new(options);
+            while (number == _keepers)
+            {
+                ClusterView view = await SurveyAsync();
+                Plan = view.Keeper.Roster == Roster ? keeper.Plan(view, run.Now) : null;
+                Roster = Plan is null ? Roster : Roster.After(view);
+                foreach (NodeRepair repair in Plan?.Repairs ?? [])
+                {
+                    run.Spawn(() => RepairAsync(repair));
+                }
+
+                await run.DelayAsync(run.Random.NextTime(TimeSpan.FromMilliseconds(300), TimeSpan.FromSeconds(1.5)));
+            }
+        });
+    }
+
+    private async Task RepairAsync(NodeRepair repair)
+    {
+        _running.Add(repair);
+        if (await TravelAsync())
+        {
+            await Task.WhenAny(Groups.Find(group => group.Name == repair.Group)!.RepairAsync(repair), run.DelayAsync(TimeSpan.FromSeconds(10)));
+        }
+
+        _running.Remove(repair);
+    }
+
+    private async Task<SiloReport?> ReportAsync(KeptSilo silo) => !await TravelAsync() || !silo.Answers ? null
+        : new SiloReport(new SiloTraits(silo.Name, silo.Zone), [.. Groups.SelectMany(group => group.ReportsOf(silo))])
+        {
+            Unheard = [.. Silos.Where(other => IsCut(silo, other)).Select(static other => other.Name)],
+        };
+}
+
+/// <summary>A simulated silo. All its nodes share its fate.</summary>
+internal sealed class KeptSilo(int number, string? zone)
+{
+    /// <summary>Orleans counts a silo as active for so long after its end.</summary>
+    private static readonly TimeSpan LostAfter = TimeSpan.FromSeconds(1.5);
+
+    public int Number => number;
+
+    public string Name { get; } = FormattableString.Invariant($"silo-{number}");
+
+    public string? Zone => zone;
+
+    /// <summary>When its process ended; null while it runs.</summary>
+    public TimeSpan? DownSince { get; set; }
+
+    /// <summary>Whether it never starts again.</summary>
+    public bool IsGone { get; set; }
+
+    public bool IsFrozen { get; set; }
+
+    public bool IsDiskStalled { get; set; }
+
+    public bool IsUp => DownSince is null;
+
+    public bool Answers => IsUp && !IsFrozen;
+
+    public bool IsActive(TimeSpan now) => IsUp || now - DownSince < LostAfter;
+
+    public override string ToString() => Name;
+}

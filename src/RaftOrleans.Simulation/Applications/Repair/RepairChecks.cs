@@ -1,0 +1,105 @@
+namespace RaftOrleans.Simulation;
+
+/// <summary>The promises of health, repair and drain. The checks see all nodes and disks at once, which no silo does.</summary>
+internal sealed class RepairChecks(KeptCluster cluster)
+{
+    public const string TrueHealth = "true health";
+    public const string MemberKept = "member kept";
+    public const string Drained = "drained";
+    public const string Repaired = "repaired";
+    public const string Proof = "proof";
+    private const string Spread = "spread";
+
+    private static readonly TimeSpan Period = TimeSpan.FromMilliseconds(250);
+
+    /// <summary>How long health may overlook a fault: the time of a survey, and that in which silos notice each other's silence.</summary>
+    private static readonly TimeSpan Delay = TimeSpan.FromSeconds(1.5);
+
+    /// <summary>A copy may lack the entries of so many periods.</summary>
+    private static readonly int LagPeriods = (int)(RaftNode.MaxLag / Period) + 1;
+
+    private readonly ApplicationWorld _run = cluster.Run;
+    private readonly Queue<long[]> _commits = new();
+    private TimeSpan _safeAt;
+    private string _danger = "";
+
+    /// <summary>Notes for the rest of the run when the cluster last would have survived the loss of any silo.</summary>
+    public async Task WatchAsync()
+    {
+        while (true)
+        {
+            _commits.Enqueue([.. cluster.Groups.Select(static group => group.Group.CommittedIndex)]);
+            _ = _commits.Count > LagPeriods && _commits.TryDequeue(out _);
+            Look();
+            await _run.DelayAsync(Period);
+        }
+    }
+
+    public void Surveyed(ClusterView view)
+    {
+        Look();
+        _run.Require(
+            view.Report is { LossesSurvived: 0, Health: not ClusterHealth.Healthy } || view.Silos.Count < 3 || _run.Now - _safeAt <= Delay,
+            TrueHealth,
+            () => $"health is {view.Report.Health} ({view.Report.Summary}), and for {(_run.Now - _safeAt).TotalSeconds:0.0} s {_danger}");
+    }
+
+    /// <summary>The operator was told that a silo may go, and stops it for good.</summary>
+    public void Stopped(KeptSilo silo)
+    {
+        foreach (KeptGroup group in cluster.Groups)
+        {
+            _run.Require(
+                !group.Committed.All.Any(member => group.Committed.IsVoter(member) && group.HomeOf(member) == silo),
+                Drained,
+                () => $"{silo} may go, and has one of the members {group.Committed} of group '{group.Name}'");
+        }
+    }
+
+    /// <summary>All faults are healed, and the keeper has nothing left to do.</summary>
+    public void Settled()
+    {
+        KeptSilo[] hosts = [.. cluster.Hosts];
+        foreach (KeptGroup group in cluster.Groups)
+        {
+            KeptSilo[] homes = [.. group.Committed.All.Select(member => group.HomeOf(member)!)];
+            _run.Require(
+                group.Committed.Voters.Length == group.Group.Founders.Voters.Length && homes.Length == group.Committed.Voters.Length && homes.All(hosts.Contains)
+                    && homes.Distinct().Count() == Math.Min(homes.Length, hosts.Length) && Zones(homes) == Math.Min(homes.Length, Zones(hosts)),
+                Spread,
+                () => $"group '{group.Name}' has {group.Committed} on {Describe(homes)}, and the silos are {Describe(hosts)}");
+        }
+
+        int[] loads = [.. hosts.Select(silo => cluster.Groups.Sum(group => group.Committed.All.Count(member => group.HomeOf(member) == silo)))];
+        _run.Require(hosts[0].Zone is not null || loads.Max() - loads.Min() <= 1, Spread, () => $"the silos have {string.Join(", ", loads)} nodes");
+
+        static int Zones(KeptSilo[] silos) => silos.DistinctBy(static silo => silo.Zone ?? silo.Name).Count();
+
+        static string Describe(KeptSilo[] silos) => string.Join(", ", silos.Select(static silo => $"{silo} {silo.Zone}"));
+    }
+
+    private void Look()
+    {
+        long[] old = _commits.Peek();
+        for (int place = 0; place < cluster.Groups.Count; place++)
+        {
+            KeptGroup kept = cluster.Groups[place];
+            (NodeId Id, KeptSilo Home)[] copies =
+            [
+                .. from id in kept.Committed.All
+                   where kept.Group.Node(id) is { Process: ProcessState.Running } node && node.Id == id && node.Core!.DurableIndex >= old[place]
+                   select (id, kept.HomeOf(id)!),
+            ];
+            if (cluster.Silos.Find(lost => !CanElect(kept.Committed, [.. copies.Where(copy => copy.Home != lost)])) is { } silo)
+            {
+                _danger = $"the loss of {silo} has been able to stop group '{kept.Name}' with the members {kept.Committed}";
+                return;
+            }
+        }
+
+        _safeAt = _run.Now;
+    }
+
+    private bool CanElect(Membership members, (NodeId Id, KeptSilo Home)[] copies) => copies.Any(candidate => members.IsVoter(candidate.Id)
+        && GroupMembers.IsMajority(members, copies.Where(voter => !cluster.IsCut(candidate.Home, voter.Home)).Select(static voter => voter.Id)));
+}

@@ -1,0 +1,190 @@
+namespace RaftOrleans.Simulation;
+
+/// <summary>The faults and the operator of a run of <see cref="RepairWorkload"/>. Each seed draws its own mix.</summary>
+/// <remarks>
+/// Faults that pass come at any time. A disk or a silo is lost for good only right after health has said <c>Healthy</c>, which is all that the
+/// guarantee asks for. An older copy returns only while nothing else is wrong: until a leader notices it, a second fault can lose entries.
+/// </remarks>
+internal sealed class RepairFaults(KeptCluster cluster, RepairChecks checks, int zones)
+{
+    private const int MaxSilos = 8;
+
+    private readonly ApplicationWorld _run = cluster.Run;
+    private readonly DeterministicRandom _random = cluster.Run.World.RandomFor(RandomPurpose.Faults);
+    private (KeptSilo Silo, List<(NodeId, PersistentState)>[] Groups)? _backup;
+    private TimeSpan _lostAt;
+    private double _losses;
+    private int _passing;
+    private bool _isOlderCopyOpen;
+    private bool _isOver;
+
+    public string? NextZone() => zones == 0 ? null : FormattableString.Invariant($"zone-{_random.NextInt32(zones)}");
+
+    /// <summary>Completes when all faults are healed, and enough silos run.</summary>
+    public async Task RunAsync()
+    {
+        Action[] kinds = [.. new[] { Crash, Freeze, Cut, StallDisk, Disturb, Delay, RestartKeeper, AddSilo, Drain, Maintain, BackUp }.Where(_ => _random.Chance(0.5))];
+        _losses = _random.Chance(0.8) ? _random.NextDouble() : 0;
+        TimeSpan interval = _random.NextTime(TimeSpan.FromMilliseconds(500), TimeSpan.FromSeconds(12));
+        for (TimeSpan end = _run.Now + _run.Plan.Nodes.FaultTime; _run.Now < end; await _run.DelayAsync(_random.NextTime(TimeSpan.Zero, interval)))
+        {
+            if (kinds.Length > 0 && !_isOlderCopyOpen)
+            {
+                kinds[_random.NextInt32(kinds.Length)]();
+            }
+        }
+
+        _isOver = true;
+        while (_passing > 0)
+        {
+            await _run.DelayAsync(TimeSpan.FromMilliseconds(500));
+        }
+
+        _run.Note("all faults are healed");
+        while (cluster.Hosts.Count() < 3)
+        {
+            cluster.AddSilo(NextZone());
+        }
+    }
+
+    /// <summary>The operator reads a survey, and acts on it alone.</summary>
+    public void Surveyed(ClusterView view)
+    {
+        foreach (KeptSilo silo in cluster.Silos.Where(silo => !silo.IsGone && view.Report.Silos.Any(one => one.Name == silo.Name && one.MayGo)))
+        {
+            checks.Stopped(silo);
+            Stop(silo, isGone: true);
+        }
+
+        if (view.Report is not { Health: ClusterHealth.Healthy, LossesSurvived: > 0 })
+        {
+            return;
+        }
+
+        _isOlderCopyOpen &= _passing > 0;
+        if (!_isOver && !_isOlderCopyOpen && _run.Now - _lostAt > TimeSpan.FromSeconds(1) && _random.Chance(_losses / 2))
+        {
+            Lose();
+        }
+    }
+
+    private void Lose()
+    {
+        _lostAt = _run.Now;
+        if (_backup is { Silo.IsUp: true } backup && _passing == 0 && _random.Chance(0.7))
+        {
+            _run.Note($"{backup.Silo} gets an older copy of its files");
+            (_isOlderCopyOpen, _backup) = (true, null);
+            Stop(backup.Silo);
+            cluster.Groups.Zip(backup.Groups).ToList().ForEach(one => one.First.Restore(backup.Silo, one.Second));
+            Later(TimeSpan.FromSeconds(3), () => Start(backup.Silo));
+            Later(TimeSpan.FromSeconds(5), static () => { }, min: TimeSpan.FromSeconds(5));
+        }
+        else if (AnyRunning() is { } silo)
+        {
+            _run.Note($"{silo} loses its disk");
+            Stop(silo, isGone: _random.Chance(0.3));
+            cluster.Groups.ForEach(group => group.Restore(silo, []));
+            Later(TimeSpan.FromSeconds(3), () => Start(silo));
+        }
+    }
+
+    private KeptSilo? AnyRunning() => cluster.Silos.FindAll(static silo => silo.IsUp) is [_, ..] silos ? silos[_random.NextInt32(silos.Count)] : null;
+
+    private void Stop(KeptSilo silo, bool isGone = false)
+    {
+        _run.Note($"{silo} stops{(isGone ? " for good" : "")}");
+        (silo.DownSince, silo.IsGone, silo.IsFrozen) = (silo.DownSince ?? _run.Now, isGone, false);
+        cluster.Apply();
+    }
+
+    private void Start(KeptSilo silo)
+    {
+        if (!silo.IsGone)
+        {
+            _run.Note($"{silo} starts");
+            silo.DownSince = null;
+            cluster.Apply();
+        }
+    }
+
+    /// <summary>Ends a fault that passes.</summary>
+    private void Later(TimeSpan max, Action end, TimeSpan min = default)
+    {
+        _passing++;
+        _run.World.After(_random.NextTime(min, max), () =>
+        {
+            _passing--;
+            end();
+        });
+    }
+
+    /// <summary>Switches a fault on, and off again after a time that may exceed the keeper's patience.</summary>
+    private void Switch(string what, Action<bool> set)
+    {
+        _run.Note($"fault: {what}");
+        set(true);
+        cluster.Apply();
+        Later(_random.Chance(0.6) ? TimeSpan.FromSeconds(2) : cluster.Options.ReplaceAfter * 2.5, () =>
+        {
+            _run.Note($"over: {what}");
+            set(false);
+            cluster.Apply();
+        });
+    }
+
+    private void OfSilo(string what, Action<KeptSilo, bool> set)
+    {
+        if (AnyRunning() is { } silo)
+        {
+            Switch($"{what} {silo}", isOn => set(silo, isOn));
+        }
+    }
+
+    private void Crash() => OfSilo("crash of", (silo, isOn) => (isOn ? () => Stop(silo) : (Action)(() => Start(silo)))());
+
+    private void Freeze() => OfSilo("pause of", static (silo, isOn) => silo.IsFrozen = isOn);
+
+    private void StallDisk() => OfSilo("stalled disk of", static (silo, isOn) => silo.IsDiskStalled = isOn);
+
+    private void Cut()
+    {
+        KeptSilo[] others = [.. cluster.Silos.Where(_ => _random.Chance(0.6))];
+        OfSilo($"cut between {string.Join(", ", others.AsEnumerable())} and", (silo, isOn) => Array.ForEach(others, other => cluster.SetCut(silo, other, isOn && other != silo)));
+    }
+
+    private void Disturb()
+    {
+        LinkFaults noise = new(Drop: 0.2 * _random.NextDouble(), Duplicate: 0.3 * _random.NextDouble(), Reorder: 0.5 * _random.NextDouble());
+        Switch("noise on all links", isOn => cluster.Noise = isOn ? noise : LinkFaults.None);
+    }
+
+    private void Delay() => Switch("late calls", isOn => cluster.Lateness = isOn ? 0.5 * _random.NextDouble() : 0);
+
+    private void Maintain() => Switch("maintenance", isOn => cluster.Roster = cluster.Roster with { IsInMaintenance = isOn });
+
+    private void RestartKeeper()
+    {
+        _run.Note("the keeper and the controls are activated again");
+        cluster.StartKeeper();
+        cluster.Groups.ForEach(static group => group.DuplicateControl());
+    }
+
+    private void AddSilo()
+    {
+        if (cluster.Silos.Count < MaxSilos)
+        {
+            cluster.AddSilo(NextZone());
+        }
+    }
+
+    private void Drain()
+    {
+        KeptSilo silo = cluster.Silos[_random.NextInt32(cluster.Silos.Count)];
+        SiloMark mark = _random.Chance(0.5) ? SiloMark.Drained : SiloMark.Removed;
+        _run.Note($"{silo} is {mark}");
+        cluster.Roster = cluster.Roster.With(silo.Name, mark);
+    }
+
+    private void BackUp() => _backup = AnyRunning() is { } silo ? (silo, [.. cluster.Groups.Select(group => group.CopyOf(silo))]) : null;
+}

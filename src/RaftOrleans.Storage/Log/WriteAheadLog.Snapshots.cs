@@ -1,0 +1,72 @@
+namespace RaftOrleans.Storage;
+
+/// <content>The files of snapshots, which are written and read beside the log.</content>
+public sealed partial class WriteAheadLog
+{
+    /// <summary>
+    /// Writes a snapshot to a file beside all other work. It counts once a change refers to it. Large ones are written one at a time: the
+    /// nodes of a process take their snapshots at the same entries, and together they would block processor and disk.
+    /// </summary>
+    /// <exception cref="IOException">The write failed.</exception>
+    internal Task<SnapshotReference> WriteSnapshotAsync(string stream, long claim, Snapshot snapshot) => AsideAsync(snapshot.EstimatedBytes, () =>
+    {
+        if (snapshot.EstimatedBytes < LargeSnapshot)
+        {
+            return WriteSnapshot(stream, claim, snapshot);
+        }
+
+        lock (_snapshotGate)
+        {
+            return WriteSnapshot(stream, claim, snapshot);
+        }
+    });
+
+    /// <summary>Notes that a change refers to a snapshot from now on, unless it fails.</summary>
+    internal void ClaimSnapshot(SnapshotReference reference) => _unclaimedSnapshots.TryRemove(reference.Number, out _);
+
+    /// <summary>Deletes the snapshots that no change will refer to, from the first to the last of these openings of a stream.</summary>
+    internal Task DeleteUnclaimedSnapshotsAsync(string stream, long firstClaim, long lastClaim)
+    {
+        List<string> names = [];
+        foreach ((long number, (string owner, long claim)) in _unclaimedSnapshots)
+        {
+            if (owner == stream && claim >= firstClaim && claim <= lastClaim && _unclaimedSnapshots.TryRemove(number, out _))
+            {
+                names.Add(SnapshotFile.NameOf(number));
+            }
+        }
+
+        // Deleting a large file takes long, and the caller is a node.
+        return names.Count == 0 ? Task.CompletedTask : AsideAsync(LargeSnapshot, () =>
+        {
+            names.ForEach(_files.Delete);
+            return true;
+        });
+    }
+
+    /// <summary>Reads a snapshot beside all other work.</summary>
+    /// <exception cref="StorageDamagedException">The snapshot is damaged.</exception>
+    internal Task<Snapshot> ReadSnapshotAsync(SnapshotReference reference) =>
+        AsideAsync(reference.Length, () => SnapshotFile.Read(_files, Noted(reference)));
+
+    /// <summary>Runs long work on its own thread, so that it does not take one of the few that all others share.</summary>
+    private static Task<T> AsideAsync<T>(long bytes, Func<T> work) => Task.Factory.StartNew(
+        work,
+        CancellationToken.None,
+        bytes < LargeSnapshot ? TaskCreationOptions.DenyChildAttach : TaskCreationOptions.LongRunning,
+        TaskScheduler.Default);
+
+    private SnapshotReference WriteSnapshot(string stream, long claim, Snapshot snapshot)
+    {
+        SnapshotReference reference = SnapshotFile.Write(_files, Interlocked.Increment(ref _lastSnapshot), snapshot);
+        _unclaimedSnapshots[reference.Number] = (stream, claim);
+        return Noted(reference);
+    }
+
+    /// <summary>A size that a race loses is noted again with the next snapshot.</summary>
+    private SnapshotReference Noted(SnapshotReference reference)
+    {
+        Volatile.Write(ref _largestSnapshot, Math.Max(reference.Length, Volatile.Read(ref _largestSnapshot)));
+        return reference;
+    }
+}

@@ -1,0 +1,66 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+using Orleans.Storage;
+using RaftOrleans.Grains.Tests.Typed;
+
+namespace RaftOrleans.Grains.Tests.Hosting;
+
+public sealed class GroupFitTests
+{
+    [LongFact]
+    public async Task Settings_that_do_not_fit_the_existing_groups_stop_the_start_and_create_no_group()
+    {
+        using TemporaryDirectory directory = new();
+        using (IHost first = Build(directory, groups: 2, static services => services.AddRaftGroup<Hall>("opera", nodes: 1)))
+        {
+            await first.StartAsync();
+            await first.Get<IRaftGroup<Hall>>().SendAsync(new Reserve("A1", "eve"));
+            await first.Services.GetRequiredKeyedService<IGrainStorage>("Default").ReadStateAsync("s", GrainId.Create("t", "k"), new GrainState<int>());
+            await first.StopAsync();
+        }
+
+        Assert.Contains("Groups of grain storage 'Default' is 3, but its states are spread over 2", await RefusalAsync(3), StringComparison.Ordinal);
+        Assert.Contains("Groups of grain storage 'Default' is 1, but its states are spread over 2", await RefusalAsync(1), StringComparison.Ordinal);
+        Assert.Contains(
+            "group 'opera' is registered with the state machine 'counter', but was created with 'Hall'",
+            await RefusalAsync(2, static services => services.AddRaftCounter("opera")),
+            StringComparison.Ordinal);
+
+        using IHost last = Build(directory, groups: 2);
+        await last.StartAsync();
+        Assert.Equal(["opera", "orleans-storage-Default-1", "orleans-storage-Default-2"], await last.Get<IRaftGroups>().GetGroupsAsync());
+        await last.StopAsync();
+
+        async Task<string> RefusalAsync(int groups, Action<IServiceCollection>? register = null)
+        {
+            WatchedLog log = new();
+            using IHost host = Build(directory, groups, register, log);
+
+            // On a machine that stalls, the start does not wait for the finding.
+            Exception? refusal = await Record.ExceptionAsync(() => host.StartAsync());
+            string reason = refusal?.Message ?? await log.UntilAsync("do not fit the cluster");
+            await host.StopAsync();
+            return reason;
+        }
+    }
+
+    [Fact]
+    public void The_last_group_of_a_storage_is_created_before_the_others()
+    {
+        StorageLayout layout = new("Default", "s-", count: 3);
+
+        Assert.Equal(["s-3"], layout.Groups.Where(group => layout.IsDue(group, [])));
+        Assert.Equal(layout.Groups, layout.Groups.Where(group => layout.IsDue(group, ["s-3"])));
+    }
+
+    private static IHost Build(TemporaryDirectory directory, int groups, Action<IServiceCollection>? register = null, WatchedLog? log = null)
+    {
+        HostApplicationBuilder builder = TestApplication.Lone(("Raft:Name", "alone"), ("Raft:Data", directory.Path));
+        builder.AddRaftSilo();
+        builder.UseOrleans(silo => silo.AddRaftGrainStorageAsDefault(storage => (storage.Groups, storage.Nodes) = (groups, 1)));
+        register?.Invoke(builder.Services);
+        builder.Logging.AddProvider(log ?? new WatchedLog());
+        return builder.Build();
+    }
+}

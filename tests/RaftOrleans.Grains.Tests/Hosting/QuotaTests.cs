@@ -1,0 +1,152 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Orleans.Serialization;
+using Orleans.Storage;
+using RaftOrleans.Consensus;
+using RaftOrleans.Lab;
+
+namespace RaftOrleans.Grains.Tests.Hosting;
+
+public sealed class QuotaTests
+{
+    private const int Value = 20_000;
+
+    [LongFact]
+    public async Task A_quota_rejects_growth_only_and_a_setting_changes_it()
+    {
+        using TemporaryDirectory directory = new();
+        using (IHost host = await StartAsync(directory, quota: 70_000))
+        {
+            (IGrainStorage storage, IRaftGroup<Heap> heap) = (StorageOf(host), host.Get<IRaftGroup<Heap>>());
+            List<GrainState<List<string>>> states = await FillAsync(storage, 0);
+            Assert.Equal((3, 4), (states.Count, await FillAsync(heap)));
+            await WarnsAsync(host, "group 'heap' is near its quota");
+            Assert.All((await host.Get<LocalSilo>().ReportAsync()).Nodes, static node => Assert.True(node is { QuotaBytes: 70_000, StateBytes: > 3 * Value }, $"{node}"));
+
+            await storage.ReadStateAsync("s", Key(0), states[0]);
+            states[0].State![0] = states[0].State![0][1..];
+            await storage.WriteStateAsync("s", Key(0), states[0]);
+            await storage.ClearStateAsync("s", Key(1), states[1]);
+            Assert.Single(await FillAsync(storage, 100));
+            Assert.Equal(3, await heap.SendAsync(new Pop()));
+            Assert.Equal(4, await FillAsync(heap));
+
+            // A grain passes the exception on to its caller.
+            Serializer serializer = host.Get<Serializer>();
+            Exception sent = new OrleansException("write failed", new RaftQuotaExceededException("g", 2, 1));
+            Assert.Equal(1, Assert.IsType<RaftQuotaExceededException>(serializer.Deserialize<Exception>(serializer.SerializeToArray(sent))!.InnerException).QuotaBytes);
+            await host.StopAsync();
+        }
+
+        using IHost raised = await StartAsync(directory, quota: 110_000);
+        Assert.Equal((2, 6), ((await FillAsync(StorageOf(raised), 200)).Count, await FillAsync(raised.Get<IRaftGroup<Heap>>())));
+        await raised.StopAsync();
+    }
+
+    [LongFact]
+    public async Task Without_a_setting_the_groups_share_a_part_of_the_memory()
+    {
+        using TemporaryDirectory directory = new();
+        using IHost host = await StartAsync(directory, quota: null, memory: 1_480_000);
+        IGrainStorage storage = StorageOf(host);
+        for (int i = 0; i < 15; i++)
+        {
+            await storage.WriteStateAsync("s", Key(i), new GrainState<List<string>>([new string('x', Value)]));
+        }
+
+        OrleansLab lab = host.Get<SiloLab>().Lab;
+        Assert.True(await lab.WaitUntilAsync(
+            async () => (await lab.Group("orleans-storage-Default-1").ReadLogAsync(NodeId.Of(1), 1, 1_000)).Any(static line => $"{line}".Contains("set the quota", StringComparison.Ordinal)),
+            TestGroup.Patience));
+
+        Assert.InRange(15 + (await FillAsync(storage, 100)).Count, 23, 24);
+        await WarnsAsync(host, "its states are near their default quota");
+        await host.StopAsync();
+    }
+
+    [Theory]
+    [InlineData("Raft:Quotas:heap", "1000", "Quotas:heap is 1000, allowed is 65536 bytes or more")]
+    [InlineData("Raft:Quotas:heap", "1GB", "Raft:Quotas:heap is '1GB', allowed is a number of bytes")]
+    [InlineData("Raft:Quotas:haep", "100000", "Quotas names 'haep', which is not a registered typed group")]
+    public async Task A_quota_that_cannot_work_stops_the_start(string key, string value, string reason)
+    {
+        OrleansConfigurationException refusal = await Assert.ThrowsAsync<OrleansConfigurationException>(async () =>
+        {
+            HostApplicationBuilder builder = TestApplication.Lone((key, value));
+            builder.AddRaftSilo().Services.AddRaftGroup<Heap>("heap");
+            using IHost host = builder.Build();
+            await host.StartAsync();
+        });
+
+        Assert.Contains(reason, refusal.Message, StringComparison.Ordinal);
+    }
+
+    private static GrainId Key(int number) => GrainId.Create("t", $"{number}");
+
+    private static IGrainStorage StorageOf(IHost host) => host.Services.GetRequiredKeyedService<IGrainStorage>("Default");
+
+    private static Task WarnsAsync(IHost host, string text) => Providers.ApplicationCluster.UntilAsync(
+        () => host.Services.GetServices<ISiloWarnings>().SelectMany(static part => part.Warnings).Any(warning => warning.StartsWith(text, StringComparison.Ordinal)), text);
+
+    private static async Task<List<GrainState<List<string>>>> FillAsync(IGrainStorage storage, int firstKey)
+    {
+        List<GrainState<List<string>>> states = [];
+        await Assert.ThrowsAsync<RaftQuotaExceededException>(async () =>
+        {
+            for (GrainState<List<string>> state; states.Count < 50; states.Add(state))
+            {
+                await storage.WriteStateAsync("s", Key(firstKey + states.Count), state = new([new string('x', Value)]));
+            }
+        });
+        return states;
+    }
+
+    /// <returns>How many values it has then.</returns>
+    private static async Task<int> FillAsync(IRaftGroup<Heap> heap)
+    {
+        await Assert.ThrowsAsync<RaftQuotaExceededException>(async () =>
+        {
+            for (int i = 0; i < 50; i++)
+            {
+                await heap.SendAsync(new Push(new string('x', Value)));
+            }
+        });
+        return await heap.AskAsync(new Height());
+    }
+
+    private static async Task<IHost> StartAsync(TemporaryDirectory directory, long? quota, long? memory = null)
+    {
+        HostApplicationBuilder builder = TestApplication.Lone(("Raft:Name", "alone"), ("Raft:Data", directory.Path), ("Raft:Quotas:heap", $"{quota}"));
+        builder.AddRaftSilo();
+        builder.UseOrleans(silo => silo.AddRaftGrainStorageAsDefault(storage => (storage.Groups, storage.Nodes, storage.QuotaBytes) = (1, 1, quota)));
+        builder.Services.AddRaftGroup<Heap>("heap", nodes: 1).Configure<RaftGrainsOptions>(options => options.MemoryBytes = memory);
+        IHost host = builder.Build();
+        await host.StartAsync();
+        return host;
+    }
+
+    internal sealed record Push(string Value) : ICommand<int>;
+
+    internal sealed record Pop : ICommand<int>;
+
+    internal sealed record Height : IQuery<int>;
+
+    internal sealed class Heap : IApply<Push, int>, IApply<Pop, int>, IAnswer<Height, int>
+    {
+        private readonly List<string> _values = [];
+
+        public int Apply(Push command, long index)
+        {
+            _values.Add(command.Value);
+            return _values.Count;
+        }
+
+        public int Apply(Pop command, long index)
+        {
+            _values.RemoveAt(0);
+            return _values.Count;
+        }
+
+        public int Answer(Height query) => _values.Count;
+    }
+}

@@ -1,0 +1,72 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
+using Orleans.Configuration;
+using RaftOrleans.Consensus;
+
+namespace RaftOrleans.Grains.Tests.Links;
+
+[Collection(nameof(ThreeSilos))]
+public class LinkCallsTests(ThreeSilos silos)
+{
+    [Fact]
+    public async Task Large_commands_answers_and_failures_travel_on_the_link()
+    {
+        await using TestGroup group = await TestGroup.CreateAsync(silos.Cluster.Lab, nodes: 1);
+        NodeId leader = await group.LeaderAsync();
+        IServiceProvider[] others = [.. silos.Cluster.Host.Silos.Select(static silo => silo.ServiceProvider)
+            .Where(services => services.GetRequiredService<SiloNodes>().Find(group.Name, leader) is null)];
+        IServiceProvider home = silos.Cluster.Host.Silos.Select(static silo => silo.ServiceProvider).Except(others).Single();
+        SiloLink link = others[0].GetRequiredService<SiloLinks>().To(home.GetRequiredService<ILocalSiloDetails>().SiloAddress);
+        await group.UntilAsync(_ => link.IsPresent, "the silos know each other");
+
+        GroupLinks links = new(group.Name, others[0]);
+        string value = new('x', 400_000);
+        IRaftNodeGrain grain = others[0].GetRequiredService<IGrainFactory>().GetNode(group.Name, leader);
+        ProposalReplies replies = await links.ProposeAsync(leader, grain, new ProposalBatch([KeyValueCommand.Set("large", $"\"{value}\"")]));
+        Assert.Equal(ProposalOutcome.Applied, Assert.Single(replies.Replies).ToAnswer().Outcome);
+
+        LinkCalls calls = others[0].GetRequiredService<LinkCalls>();
+        ReadRequest read = new(KeyValueQuery.Get("large"), ReadConsistency.Linearizable);
+        ReadReply reply = CallCodec.DecodeReadReply(await calls.TryRead(link, GrainKeys.Of(group.Name, leader), read)!.Task);
+        Assert.Equal((await grain.Read(read)).Result.ToArray(), reply.Result.ToArray());
+        Assert.True(reply.Result.Length > value.Length);
+
+        OrleansException failure = await Assert.ThrowsAsync<OrleansException>(() => calls.TryRead(link, "not the key of a node", read)!.Task);
+        Assert.StartsWith("node not the key of a node: ", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_call_without_an_answer_ends_at_the_timeout_or_with_its_silo()
+    {
+        SiloLink link = new(SiloAddress.Zero, "other", new SiloRoute(Fake.Of<ISiloPost>(static (_, _) => Task.CompletedTask), SiloAddress.Zero));
+        ReadRequest read = new(default, ReadConsistency.Stale);
+        LinkCalls hasty = new(null!, null!, Options.Create(new SiloMessagingOptions { ResponseTimeout = TimeSpan.FromTicks(-1) }));
+        LinkCall late = hasty.TryRead(link, "g/n1", read)!;
+        new LinkCalls(null!, null!, Options.Create(new SiloMessagingOptions())).Expire(link);
+        Assert.False(late.Task.IsCompleted);
+        hasty.Expire(link);
+        LinkCall lost = hasty.TryRead(link, "g/n1", read)!;
+        LinkCalls.Abandon(link);
+
+        await Assert.ThrowsAsync<TimeoutException>(() => late.Task);
+        await Assert.ThrowsAsync<SiloUnavailableException>(() => lost.Task);
+        Assert.Empty(link.OpenCalls);
+    }
+
+    [Fact]
+    public void Reads_and_answers_come_back_as_they_were()
+    {
+        byte[] bytes = [1, 2, 3];
+        ReadRequest read = new(bytes, ReadConsistency.Bounded) { MaxAge = TimeSpan.MaxValue, MinIndex = 7 };
+        ReadReply answer = new(ReadOutcome.Failed, 8, bytes, NodeId.Of(2).Pack(), NodeState.Paused);
+        ProposalReply[] replies = [new(ProposalOutcome.Refused, 9, bytes, NodeId.Of(3).Pack(), NodeState.Running, "ü"), ProposalReply.Refused(NodeState.Absent)];
+
+        ReadRequest readCopy = CallCodec.DecodeRead(CallCodec.Encode(read));
+        ReadReply answerCopy = CallCodec.DecodeReadReply(CallCodec.Encode(answer));
+        ProposalReply[] copies = CallCodec.DecodeProposalReplies(CallCodec.Encode(new ProposalReplies(replies))).Replies;
+
+        Assert.Equal((read, answer), (readCopy with { Query = bytes }, answerCopy with { Result = bytes }));
+        Assert.Equal((replies[0], replies[1]), (copies[0] with { Result = bytes }, copies[1] with { Result = default }));
+        Assert.All([readCopy.Query, answerCopy.Result, copies[0].Result], copy => Assert.Equal(bytes, copy.ToArray()));
+    }
+}

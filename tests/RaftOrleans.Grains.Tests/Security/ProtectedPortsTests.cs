@@ -1,0 +1,141 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Security.Authentication;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+using Orleans.Configuration;
+using RaftOrleans.Grains.Tests.Typed;
+
+namespace RaftOrleans.Grains.Tests.Security;
+
+public sealed class ProtectedPortsTests : IDisposable
+{
+    private const string Secret = "the secret of this cluster";
+
+    private readonly WatchedLog _log = new();
+
+    public void Dispose() => _log.Dispose();
+
+    [LongFact]
+    public async Task One_setting_protects_silos_their_direct_connections_and_clients()
+    {
+        using TemporaryDirectory directory = new();
+        int[] ports = TestPorts.Take(5);
+        string founder = $"127.0.0.1:{ports[0]}";
+        using IHost first = Silo("first", founder, ports[1], ports[2]);
+        using IHost second = Silo("second", "none", ports[3], ports[4]);
+        await first.StartAsync();
+        await second.StartAsync();
+        using IHost client = Client(("Raft:Secret", Secret), ("Raft:ProtectPorts", "true"));
+        using IHost unprotected = Client(("Orleans:Clustering:Secret", Secret));
+
+        await client.StartAsync();
+        Assert.True((await client.Get<IRaftGroup<Hall>>().SendAsync(new Reserve("A1", "eve"))).IsNew);
+        SiloLink[] links = [LinkOf(first, second), LinkOf(second, first)];
+        Assert.True(await first.Get<SiloLab>().Lab.WaitUntilAsync(() => Task.FromResult(links.All(static link => link.Route.IsDirect)), TestGroup.Patience));
+        Assert.False((await second.Get<IRaftGroup<Hall>>().SendAsync(new Reserve("A1", "bob"))).IsNew);
+
+        Exception refusal = await Assert.ThrowsAnyAsync<Exception>(() => unprotected.StartAsync());
+        Assert.StartsWith("the silo requires the secret", Assert.IsType<AuthenticationException>(refusal.GetBaseException()).Message, StringComparison.Ordinal);
+        await _log.UntilAsync("was rejected: it does not use the secret");
+        Assert.Equal(PortGreeting.Protected.ToArray(), await AnswerAsync(ports[1], DirectRecords.Hello("a direct connection")));
+
+        await client.StopAsync();
+        await second.StopAsync();
+        await first.StopAsync();
+
+        static SiloLink LinkOf(IHost from, IHost to) => from.Get<SiloLinks>().To(to.Get<ILocalSiloDetails>().SiloAddress);
+
+        IHost Silo(string name, string self, int port, int gateway)
+        {
+            HostApplicationBuilder builder = TestApplication.Builder(
+                ("Raft:Members", founder), ("Raft:Self", self), ("Raft:Name", name), ("Raft:Data", directory.At(name)), ("Raft:Port", $"{port}"),
+                ("Raft:GatewayPort", $"{gateway}"), ("Raft:Silos", "2"), ("Raft:LostAfter", "1m"), ("Raft:Secret", Secret), ("Raft:ProtectPorts", "true"));
+            builder.AddRaftSilo().Services.AddRaftGroup<Hall>("opera", nodes: 2);
+            builder.Logging.AddProvider(_log).SetMinimumLevel(LogLevel.Warning);
+            return builder.Build();
+        }
+
+        IHost Client(params (string Key, string Value)[] settings)
+        {
+            HostApplicationBuilder builder = TestApplication.Builder(
+                [("Orleans:Clustering:ProviderType", "Raft"), ("Orleans:Clustering:Members", founder), .. settings]);
+            int attempts = 0;
+            builder.UseOrleansClient(orleans => orleans.AddRaftGrains().UseConnectionRetryFilter(
+                (failure, _) => Task.FromResult(failure.GetBaseException() is not AuthenticationException && ++attempts < 20)));
+            builder.Services.AddRaftGroup<Hall>("opera", nodes: 2);
+            return builder.Build();
+        }
+    }
+
+    [Theory]
+    [Trait("Long", "true")]
+    [InlineData("true", "", "Raft:Secret is not set; to protect the ports it must have at least 16 characters")]
+    [InlineData("true", "short", "Raft:Secret has 5 characters")]
+    [InlineData("yes", Secret, "Raft:ProtectPorts is 'yes'")]
+    public async Task A_silo_or_client_whose_ports_cannot_be_protected_does_not_start(string protect, string secret, string message)
+    {
+        Action<HostApplicationBuilder>[] setups =
+        [
+            static builder => builder.AddRaftSilo(),
+            static builder => builder.UseOrleans(static silo => silo.UseLocalhostClustering(TestPorts.Take(1)[0], gatewayPort: 0).AddRaftGrains()),
+            static builder => builder.UseOrleansClient(static client => client.UseLocalhostClustering(TestPorts.Take(1)[0]).AddRaftGrains()),
+        ];
+        foreach (Action<HostApplicationBuilder> setUp in setups)
+        {
+            OrleansConfigurationException refusal = await Assert.ThrowsAsync<OrleansConfigurationException>(async () =>
+            {
+                HostApplicationBuilder builder = TestApplication.Lone(("Raft:ProtectPorts", protect), ("Raft:Secret", secret));
+                setUp(builder);
+                using IHost host = builder.Build();
+                await host.StartAsync();
+            });
+            Assert.Contains(message, refusal.Message, StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
+    public void A_silo_warns_once_about_the_unprotected_ports_that_other_machines_reach()
+    {
+        Assert.StartsWith(
+            "Warning: This silo listens on 192.0.2.1:11111 and 192.0.2.1:30000 without protection",
+            Assert.Single(Warnings("192.0.2.1", static _ => { })),
+            StringComparison.Ordinal);
+        Assert.Contains(
+            "listens on 0.0.0.0:5 without",
+            Assert.Single(Warnings("127.0.0.1", static silo => silo.Configure<EndpointOptions>(
+                static ports => ports.GatewayListeningEndpoint = new IPEndPoint(IPAddress.Any, 5)))),
+            StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_silo_on_loopback_with_the_secret_or_with_its_own_TLS_does_not_warn()
+    {
+        Assert.Empty(Warnings("127.0.0.1", static _ => { }));
+        Assert.Empty(Warnings("192.0.2.1", static silo => silo.UseRaftSecret(Secret)));
+        Assert.Empty(Warnings("192.0.2.1", static silo => silo.UseTls(SharedSecret.NewCertificate().TargetCertificate)));
+    }
+
+    private static async Task<byte[]> AnswerAsync(int port, byte[] sent)
+    {
+        using TcpClient caller = new();
+        await caller.ConnectAsync(IPAddress.Loopback, port);
+        NetworkStream stream = caller.GetStream();
+        await stream.WriteAsync(sent);
+        byte[] answer = new byte[PortGreeting.Size];
+        await stream.ReadExactlyAsync(answer);
+        return answer;
+    }
+
+    /// <summary>The silo is not started, so nothing listens on the address.</summary>
+    private List<string> Warnings(string address, Action<ISiloBuilder> configure)
+    {
+        HostApplicationBuilder builder = TestApplication.Builder();
+        builder.Logging.AddProvider(_log).SetMinimumLevel(LogLevel.Warning);
+        builder.UseOrleans(silo => configure(silo.AddRaftGrains().Configure<EndpointOptions>(ports => ports.AdvertisedIPAddress = IPAddress.Parse(address))));
+        using IHost host = builder.Build();
+        ActivatorUtilities.CreateInstance<OpenPortWarning>(host.Services).Warn();
+        return _log.Take();
+    }
+}

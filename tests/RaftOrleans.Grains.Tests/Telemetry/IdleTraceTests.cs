@@ -1,0 +1,130 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Microsoft.Extensions.Hosting;
+using RaftOrleans.Grains.Tests.Providers;
+using RaftOrleans.Lab;
+
+namespace RaftOrleans.Grains.Tests.Telemetry;
+
+/// <summary>A listener hears the whole process, so no other test may run meanwhile.</summary>
+[CollectionDefinition(nameof(IdleTraceTests), DisableParallelization = true)]
+[Collection(nameof(IdleTraceTests))]
+public sealed class IdleTraceTests : IDisposable
+{
+    private static readonly ActivitySource Requests = new(nameof(IdleTraceTests));
+
+    private readonly TemporaryDirectory _directory = new();
+    private readonly ConcurrentQueue<Activity> _started = new();
+
+    public void Dispose() => _directory.Dispose();
+
+    [Fact]
+    public Task An_idle_silo_starts_no_span_and_follows_a_request() => CheckAsync(silos: 1, quietFor: TimeSpan.FromMilliseconds(700));
+
+    /// <remarks>The time covers a period of the keeper, of the metrics, and of Orleans' probes.</remarks>
+    [Fact]
+    [Trait("Long", "all")]
+    public Task An_idle_cluster_starts_no_span_and_follows_a_request() => CheckAsync(silos: 3, quietFor: TimeSpan.FromSeconds(35));
+
+    [Fact]
+    public async Task The_filters_of_the_application_keep_their_order_and_their_lifetime()
+    {
+        Filter given = new(), made = new();
+        IServiceCollection services = new ServiceCollection().AddSingleton<IIncomingGrainCallFilter>(given);
+        QuietCalls.AddTo(services);
+        services.AddSingleton<IIncomingGrainCallFilter>(_ => made).AddSingleton<IIncomingGrainCallFilter, Filter>();
+        QuietCalls.AddTo(services);
+
+        Filter[] filters;
+        await using (ServiceProvider provider = services.BuildServiceProvider(new ServiceProviderOptions { ValidateOnBuild = true, ValidateScopes = true }))
+        {
+            filters = [.. provider.GetServices<IIncomingGrainCallFilter>().Cast<Filter>()];
+        }
+
+        Assert.Equal([given, made], filters[..2]);
+        Assert.Equal([false, true, true], filters.Select(static filter => filter.IsDisposed));
+    }
+
+    private async Task CheckAsync(int silos, TimeSpan quietFor)
+    {
+        using ActivityListener listener = new()
+        {
+            // The runtime reports new connections, and silos on a stalled machine connect again.
+            ShouldListenTo = static source => !source.Name.StartsWith("Experimental.System.Net.", StringComparison.Ordinal),
+            Sample = static (ref ActivityCreationOptions<ActivityContext> _) => ActivitySamplingResult.AllDataAndRecorded,
+            ActivityStarted = _started.Enqueue,
+        };
+        ActivitySource.AddActivityListener(listener);
+        int[] ports = TestPorts.Take(2 * silos);
+        IHost[] hosts = [.. Enumerable.Range(0, silos).Select(silo => Build(silo, silos, ports))];
+        try
+        {
+            await Task.WhenAll(hosts.Select(static host => host.StartAsync()));
+
+            // The first request starts timers and loops, which must not continue its trace.
+            await FollowRequestAsync(hosts[0]);
+            await UntilQuietAsync(hosts, quietFor);
+            await FollowRequestAsync(hosts[^1]);
+        }
+        finally
+        {
+            await Task.WhenAll(hosts.Select(static host => host.StopAsync()));
+            Array.ForEach(hosts, static host => host.Dispose());
+        }
+    }
+
+    private async Task FollowRequestAsync(IHost host)
+    {
+        using Activity request = Requests.StartActivity("request")!;
+        await host.Get<IGrainFactory>().GetGrain<INotebook>("traced").WriteAsync("line");
+
+        Activity[] trace = [.. _started.Where(activity => activity.TraceId == request.TraceId)];
+        Assert.Contains(trace, static activity => activity.Kind == ActivityKind.Server && activity.OperationName.Contains("Notebook", StringComparison.Ordinal));
+        Assert.Contains(trace, static activity => activity.OperationName == RaftActivities.Commit);
+    }
+
+    /// <summary>The start of a cluster has spans, and its end is not known. Periodic spans never leave a gap.</summary>
+    private async Task UntilQuietAsync(IHost[] hosts, TimeSpan quietFor)
+    {
+        using CancellationTokenSource late = new(TestGroup.Patience + (3 * quietFor));
+        string[] last = [];
+        for (long since = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(since) < quietFor;)
+        {
+            Assert.False(late.IsCancellationRequested, $"the cluster keeps starting spans, lately {string.Join(", ", last)}");
+            _started.Clear();
+            await Task.WhenAll(hosts.Select(static host => host.Get<HealthCheckService>().CheckHealthAsync()).Append(Task.Delay(100)));
+            if (!_started.IsEmpty)
+            {
+                since = Stopwatch.GetTimestamp();
+                last = [.. _started.Select(static activity => $"{activity.Source.Name} {activity.OperationName}").Concat(last).Distinct().Take(10)];
+            }
+        }
+    }
+
+    private IHost Build(int silo, int silos, int[] ports)
+    {
+        HostApplicationBuilder builder = TestApplication.Builder(
+        [
+            ("Raft:Name", $"silo-{silo}"), ("Raft:Data", _directory.At($"silo-{silo}")), ("Raft:Self", $"127.0.0.1:{ports[silo]}"),
+            ("Raft:Port", $"{ports[silos + silo]}"), ("Raft:GatewayPort", "0"), ("Raft:LostAfter", "30s"),
+            .. ports[..silos].Select(static (port, place) => ($"Raft:Members:{place}", $"127.0.0.1:{port}")),
+            ("Orleans:GrainStorage:Default:ProviderType", "Raft"), ("Orleans:GrainStorage:Default:Groups", "1"),
+            ("Orleans:GrainDirectory:Default:ProviderType", "Raft"), ("Orleans:GrainDirectory:Default:Lease", "00:00:10"),
+            ("Orleans:Reminders:ProviderType", "Raft"),
+        ]);
+        builder.AddRaftSilo();
+        builder.UseOrleans(static orleans => orleans.AddActivityPropagation());
+        return builder.Build();
+    }
+
+    private sealed class Filter : IIncomingGrainCallFilter, IDisposable
+    {
+        public bool IsDisposed { get; private set; }
+
+        public Task Invoke(IIncomingGrainCallContext context) => context.Invoke();
+
+        public void Dispose() => IsDisposed = true;
+    }
+}

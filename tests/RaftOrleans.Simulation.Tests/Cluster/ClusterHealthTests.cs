@@ -1,0 +1,112 @@
+using RaftOrleans.Consensus;
+using RaftOrleans.Lab;
+
+namespace RaftOrleans.Simulation.Tests.Cluster;
+
+public sealed class ClusterHealthTests
+{
+    [Theory]
+    [InlineData("ABC", "ABC", ClusterHealth.Healthy, 1, true)]
+    [InlineData("ABCDE", "ABCDE", ClusterHealth.Healthy, 2, true)]
+    [InlineData("ABC", "AABBC", ClusterHealth.Healthy, 1, true)]
+    [InlineData("ABC", "AAB", ClusterHealth.Degraded, 0, false)]
+    [InlineData("ABC", "A", ClusterHealth.Degraded, 0, true)]
+    [InlineData("A", "AAA", ClusterHealth.Healthy, 0, true)]
+    [InlineData("AB", "AAB", ClusterHealth.Healthy, 0, true)]
+    public void Health_counts_the_silos_that_a_group_can_lose(string silos, string homes, ClusterHealth health, int losses, bool mayStop)
+    {
+        ClusterReport report = new Reported(silos, homes).View.Report;
+
+        Assert.Equal((health, losses, mayStop), (report.Health, report.LossesSurvived, report.MayStopSilo));
+    }
+
+    [Theory]
+    [InlineData("C", "", "", "", "n3 on silo 'C' is away with its silo")]
+    [InlineData("", "C", "", "", "n3 on silo 'C' is catching up")]
+    [InlineData("", "", "C", "", "n3 on silo 'C' has lost its disk")]
+    [InlineData("", "", "", "BC", "silo 'B' cannot reach silo 'C'")]
+    [InlineData("A", "", "", "", "its nodes are electing a leader")]
+    public void A_group_that_cannot_lose_a_silo_degrades_the_cluster_and_holds_a_rollout(string away, string behind, string wiped, string cut, string reason)
+    {
+        ClusterReport report = new Reported("ABC", "ABC") { Away = away, Behind = behind, Wiped = wiped, Cut = cut }.View.Report;
+
+        Assert.Equal((ClusterHealth.Degraded, 0, false), (report.Health, report.LossesSurvived, report.MayStopSilo));
+        Assert.Contains($"group 'group-0': {reason}", report.Summary, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void One_group_without_a_majority_makes_the_cluster_unhealthy_and_is_named_first()
+    {
+        ClusterReport report = new Reported("ABCDE", "ABD", "CDE", "ABC") { Away = "DE" }.View.Report;
+
+        Assert.Equal(ClusterHealth.Unhealthy, report.Health);
+        Assert.Equal([("group-1", false), ("group-0", true)], report.Troubles.Select(static group => (group.Name, group.HasMajority)));
+    }
+
+    /// <summary>A silo is gone, and only the leader has the entry that ends the joint membership with its node.</summary>
+    [Fact]
+    public void A_membership_counts_only_once_it_is_committed()
+    {
+        (NodeId a, NodeId b, NodeId gone, NodeId d) = (NodeId.Of(1), NodeId.Of(2), NodeId.Of(3), NodeId.Of(4));
+        Membership next = Membership.Of(a, b, d);
+        NodeReport follower = new("g", b, IsRunning: true, Term: 1) { Membership = next with { Outgoing = [a, b, gone] } };
+        NodeReport leader = follower with
+        {
+            Id = a,
+            Membership = next,
+            EarlierMembership = follower.Membership,
+            Followers = [new(b, "B", false, false), new(d, "D", false, false)],
+        };
+        SiloReport[] reports = [new(new("A"), [leader]), new(new("B"), [follower]), new(new("D"), [follower with { Id = d }])];
+
+        ClusterReport report = new ClusterView(["g"], ["A", "B", "D"], reports, KeeperReport.None).Report;
+
+        Assert.Equal((ClusterHealth.Degraded, 0), (report.Health, report.LossesSurvived));
+    }
+
+    [Fact]
+    public void A_group_that_promotes_its_third_voter_is_not_said_to_share_a_silo()
+    {
+        (NodeId a, NodeId b, NodeId c) = (NodeId.Of(1), NodeId.Of(2), NodeId.Of(3));
+        NodeReport follower = new("g", b, IsRunning: true, Term: 1) { Membership = Membership.Of(a, b, c) };
+        NodeReport leader = follower with
+        {
+            Id = a,
+            EarlierMembership = Membership.Of(a, b) with { Joining = [c] },
+            Followers = [new(b, "B", false, false), new(c, "C", false, false)],
+        };
+        SiloReport[] reports = [new(new("A"), [leader]), new(new("B"), [follower]), new(new("C"), [follower with { Id = c }])];
+
+        Assert.Equal("its members are changing", Assert.Single(new ClusterView(["g"], ["A", "B", "C"], reports, KeeperReport.None).Report.Troubles).Reason);
+    }
+
+    [Fact]
+    public void A_founder_that_does_not_answer_is_not_looked_for_on_the_silo_of_its_predecessor()
+    {
+        (NodeId a, NodeId before, NodeId c) = (NodeId.Of(1), NodeId.Of(2), NodeId.Of(3));
+        NodeReport follower = new(ClusterView.Founders, c, IsRunning: true, Term: 1) { Membership = Membership.Of(a, before.NextIncarnation(), c), IsSettled = true };
+        NodeReport leader = follower with { Id = a, Followers = [new(before.NextIncarnation(), null, true, false), new(c, null, false, false)] };
+        SiloReport[] reports = [new(new("A"), [leader]), new(new("B"), [follower with { Id = before }]), new(new("C"), [follower])];
+        Roster roster = new Roster { Seats = new Roster().Seats.Add("n2", "B") }.With("D", SiloMark.Removed);
+
+        ClusterView view = new([ClusterView.Founders], ["A", "B", "C"], reports, new KeeperReport(roster));
+
+        Assert.Equal(["A", null, "C"], view.Groups[0].Members.Select(static member => member.Silo));
+        Assert.False(view.MayGo("D"));
+    }
+
+    [Fact]
+    public void Five_nodes_allow_a_stop_while_one_is_away()
+    {
+        ClusterReport report = new Reported("ABCDE", "ABCDE") { Away = "E" }.View.Report;
+
+        Assert.Equal((ClusterHealth.Degraded, 1, true), (report.Health, report.LossesSurvived, report.MayStopSilo));
+    }
+
+    [Theory]
+    [InlineData("ABD", "", false)]
+    [InlineData("ABC", "", true)]
+    [InlineData("ABC", "ABC", false)] // No silo can tell where the nodes of the group are.
+    public void A_drained_silo_may_go_only_if_no_group_can_need_it(string homes, string away, bool mayGo) =>
+        Assert.Equal(mayGo, new Reported("ABCD", homes) { Away = away, Roster = new Roster().With("D", SiloMark.Drained) }.View.MayGo("D"));
+}

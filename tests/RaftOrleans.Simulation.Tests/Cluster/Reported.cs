@@ -1,0 +1,53 @@
+using RaftOrleans.Consensus;
+using RaftOrleans.Lab;
+
+namespace RaftOrleans.Simulation.Tests.Cluster;
+
+/// <summary>Builds the reports of a cluster whose silos are letters. A group is the silos of its nodes, such as <c>AAB</c>; its first node leads.</summary>
+internal sealed class Reported(string silos, params string[] groups)
+{
+    /// <summary>The zone of each silo, as a letter; empty for none.</summary>
+    public string Zones { get; init; } = "";
+
+    /// <summary>The silos that do not answer.</summary>
+    public string Away { get; init; } = "";
+
+    /// <summary>The silos whose nodes lag.</summary>
+    public string Behind { get; init; } = "";
+
+    /// <summary>The silos whose nodes have lost their disks.</summary>
+    public string Wiped { get; init; } = "";
+
+    /// <summary>Two silos that cannot reach each other.</summary>
+    public string Cut { get; init; } = "";
+
+    public Roster Roster { get; init; } = new();
+
+    public ClusterView View => new(
+        [.. groups.Select(static (_, place) => NameOf(place))], [.. silos.Except(Away).Select(static silo => $"{silo}")], silos.Except(Away).Select(ReportOf), new KeeperReport(Roster));
+
+    /// <summary>The plan of a keeper that has seen this for a time, as <c>n3 C>D</c>.</summary>
+    public string[] PlanAfter(TimeSpan time)
+    {
+        Keeper keeper = new(new KeeperOptions());
+        keeper.Plan(View, TimeSpan.Zero);
+        return [.. keeper.Plan(View, time).Repairs.Select(static repair => $"{repair.Node} {repair.From}>{repair.To} {repair.Reason}")];
+    }
+
+    private static string NameOf(int place) => $"group-{place}";
+
+    private SiloReport ReportOf(char silo) => new(
+        new SiloTraits($"{silo}", Zones.Length == 0 ? null : $"{Zones[silos.IndexOf(silo)]}"),
+        [.. groups.SelectMany((homes, group) => homes.Index().Where(home => home.Item == silo).Select(home => ReportOf(NameOf(group), homes, home.Index)))])
+    {
+        Unheard = Cut.Contains(silo) ? [.. Cut.Where(other => other != silo).Select(static other => $"{other}")] : [],
+    };
+
+    private NodeReport ReportOf(string group, string homes, int place) => new(group, NodeId.Of(place + 1), IsRunning: !Wiped.Contains(homes[place]), Term: 1)
+    {
+        Stop = Wiped.Contains(homes[place]) ? NodeStop.DiskLost : NodeStop.None,
+        Membership = Membership.Of(Enumerable.Range(1, homes.Length).Select(NodeId.Of)),
+        IsSettled = true,
+        Followers = place > 0 ? null : [.. homes.Index().Skip(1).Select(home => new FollowerReport(NodeId.Of(home.Index + 1), $"{home.Item}", Behind.Contains(home.Item), false))],
+    };
+}
