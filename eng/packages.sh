@@ -60,7 +60,7 @@ fi
 [[ $steps == *try ]] || exit 0
 
 version=$(<"$feed/version")
-for package in RaftOrleans RaftOrleans.{Abstractions,Consensus,Simulation,Storage,Verification,Host,Tool}; do
+for package in RaftOrleans RaftOrleans.{Abstractions,Consensus,Dashboard,Simulation,Storage,Verification,Host,Tool}; do
   [ -f "$feed/$package.$version.nupkg" ] || fail "there is no package $package"
 done
 
@@ -91,7 +91,7 @@ silo_port=$(raft silos | grep -o 'silo-[0-9]*' | head -1 | cut -d - -f 2)
 stop
 unset RAFT_SERVER
 
-# project <sdk> <package>: a program that references the package. What this machine already has of other packages is used.
+# project <sdk> <package...>: a program that references the packages. What this machine already has of other packages is used.
 project() {
   cat >app.csproj <<XML
 <Project Sdk="$1">
@@ -107,7 +107,7 @@ project() {
     <RestorePackagesPath>$work/packages</RestorePackagesPath>
   </PropertyGroup>
   <ItemGroup>
-    <PackageReference Include="$2" Version="$version" />
+$(for package in "${@:2}"; do echo "    <PackageReference Include=\"$package\" Version=\"$version\" />"; done)
   </ItemGroup>
 </Project>
 XML
@@ -143,14 +143,17 @@ run=$(dotnet out/app.dll | sed -n 's/^failed //p')
 expect 'Take {"count":' bash -c "raft replay '$run' || true"
 expect 'Take {"count":' raft open "$run" --do "log n1"
 
-# A sample with the package in place of the project. The silo before has left its port.
+# A sample with the package in place of the project, and with the dashboard. The silo before has left its port.
 cd "$work/app"
 cp "$top"/samples/Tickets/*.cs .
-project Microsoft.NET.Sdk.Web RaftOrleans
+sed 's/^app\.Run();/app.MapRaftDashboard().AllowAnonymous();\n&/' "$top"/samples/Tickets/Program.cs >Program.cs
+project Microsoft.NET.Sdk.Web RaftOrleans RaftOrleans.Dashboard
 quietly dotnet build --output "$work/app/out"
+[ ! -e out/RaftOrleans.Lab.dll ] || fail "the dashboard brings the laboratory into an application"
 start "Application started" dotnet out/app.dll --urls http://127.0.0.1:0 --Raft:Port="$silo_port" --Raft:GatewayPort=0
 address=$(grep -o 'http://127.0.0.1:[0-9]*' <<<"$printed" | head -1)
 expect '"ok":true' curl --silent --show-error --max-time 60 --request POST "$address/A1/eve"
 expect '"ok":false' curl --silent --show-error --max-time 60 --request POST "$address/A1/bob"
+expect '<h2>Silos</h2>' curl --silent --show-error --max-time 60 "$address/raft"
 stop
 echo "packages: all installed and used"

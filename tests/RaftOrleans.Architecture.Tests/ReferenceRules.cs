@@ -18,6 +18,9 @@ internal static class ReferenceRules
 
         // The search runs the write-ahead log itself.
         ["Simulation"] = ["Abstractions", "Storage"],
+
+        // An application that shows its cluster must not get the laboratory.
+        ["ClusterDashboard"] = ["Abstractions"],
         ["Lab"] = ["Simulation"],
         ["Dashboard"] = ["Lab"],
 

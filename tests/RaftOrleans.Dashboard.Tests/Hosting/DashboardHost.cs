@@ -48,7 +48,7 @@ internal sealed class DashboardHost : IAsyncDisposable
         WebApplication app = builder.Build();
         app.UseRaftApi();
         app.MapRaftApi();
-        app.MapRaftDashboard();
+        DashboardExtensions.MapRaftDashboard(app);
         await app.StartAsync();
         return new DashboardHost(app, lab, $"http://127.0.0.1:{listener!.IPEndPoint!.Port}{basePath}/");
     }
