@@ -1,6 +1,4 @@
 using System.Diagnostics;
-using System.Net;
-using System.Net.Sockets;
 using System.Text.Json;
 
 namespace RaftOrleans.Benchmarks;
@@ -12,8 +10,7 @@ internal sealed class HostProcess(string program, params string[] arguments) : I
 {
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(3);
 
-    /// <summary>Below the ports of outgoing connections, which could take the port of a host that is down.</summary>
-    private static int _lastPort = 9_000;
+    private static readonly LoopbackPorts Ports = new(first: 9_001);
 
     private readonly int _siloPort = FreePort();
     private Process? _process;
@@ -33,22 +30,7 @@ internal sealed class HostProcess(string program, params string[] arguments) : I
         }
     }
 
-    public static int FreePort()
-    {
-        while (true)
-        {
-            try
-            {
-                using TcpListener listener = new(IPAddress.Loopback, ++_lastPort);
-                listener.Start();
-                return _lastPort;
-            }
-            catch (SocketException)
-            {
-                // Another program has it.
-            }
-        }
-    }
+    public static int FreePort() => Ports.Next();
 
     public static string GroupName(int group) => $"g{group:00000}";
 

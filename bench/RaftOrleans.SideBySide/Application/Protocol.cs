@@ -1,0 +1,84 @@
+using System.Diagnostics;
+using System.Text.Json;
+
+namespace RaftOrleans.SideBySide;
+
+/// <summary>What a worker process is.</summary>
+internal enum Role { RaftStorage, TypedGroup, PostgreSql, Redis, EtcdClient, FloorLeader, FloorFollower }
+
+internal enum Call
+{
+    /// <summary>A grain call that ends in <c>WriteStateAsync</c>.</summary>
+    WriteState,
+
+    /// <summary>Stores the state of a grain without activating the grain.</summary>
+    StoreState,
+
+    /// <summary>Sets a key: <c>SendAsync</c>, or <c>Put</c> in etcd.</summary>
+    Put,
+
+    /// <summary>Reads a key linearizably: <c>AskAsync</c>, or <c>Range</c> in etcd.</summary>
+    Get,
+
+    /// <summary>Adds <see cref="Fill.Rows"/> rows to the typed state.</summary>
+    Fill,
+}
+
+internal enum Question
+{
+    /// <summary>Runs callers that each wait for one call before they make the next. The answer is a <see cref="Tally"/>.</summary>
+    Run,
+
+    /// <summary>Starts calls at a fixed rate, whatever became of the earlier ones. The answer is a list of <see cref="PacedCall"/>.</summary>
+    Pace,
+
+    CompiledMethods,
+
+    /// <summary>The bytes of the heap after a full collection.</summary>
+    LiveHeap,
+
+    /// <summary>The answer is a list of <see cref="GroupState"/>.</summary>
+    Groups,
+}
+
+/// <summary>A line on a worker's standard input.</summary>
+internal sealed record Request(int Id, Question Question, Job? Job);
+
+/// <summary>A line on a worker's standard output.</summary>
+internal sealed record Reply(int Id, JsonElement? Answer, string? Error);
+
+/// <param name="Call">The call to make.</param>
+/// <param name="Bytes">The length of a value.</param>
+/// <param name="Keys">The number of keys. No two callers share a key.</param>
+internal sealed record Job(Call Call, int Bytes, int Keys)
+{
+    public long FirstKey { get; init; }
+
+    public int Callers { get; init; } = 1;
+
+    /// <summary>Without a length, the job uses each key once.</summary>
+    public double? Seconds { get; init; }
+
+    public double CallsPerSecond { get; init; }
+
+    /// <summary>The server to call, for a worker that is only a client.</summary>
+    public int Member { get; init; }
+}
+
+/// <param name="Seconds">The time until the last call ended.</param>
+/// <param name="Latencies">The milliseconds of each successful call, as the bytes of floats, which are cheap to send.</param>
+/// <param name="Failed">The number of calls that threw an exception.</param>
+/// <param name="Failure">The first of these exceptions.</param>
+internal sealed record Tally(double Seconds, byte[] Latencies, long Failed, string? Failure);
+
+/// <summary>The times of a call, in milliseconds of <see cref="Now"/>. A call begins late if its own process stalls.</summary>
+internal sealed record PacedCall(double Due, double Began, double Ended, string? Failure)
+{
+    /// <summary>The monotonic clock, which all processes of a machine share.</summary>
+    public static double Now => Stopwatch.GetTimestamp() * 1000.0 / Stopwatch.Frequency;
+}
+
+/// <param name="Leader">The number of the process that leads, from 0.</param>
+/// <param name="Term">The highest term of a node.</param>
+/// <param name="Snapshots">The index of each node's latest snapshot.</param>
+internal sealed record GroupState(int? Leader, long Term, long[] Snapshots);

@@ -1,0 +1,42 @@
+namespace RaftOrleans.SideBySide;
+
+/// <summary>The systems by their names on the command line.</summary>
+internal static class Catalog
+{
+    public const string Raft = "raft";
+    public const string PostgreSql = "postgresql";
+    public const string Standbys = "standbys";
+    public const string Redis = "redis";
+    public const string Typed = "typed";
+    public const string Etcd = "etcd";
+    public const string Floor = "floor";
+
+    /// <summary>Raft grain storage, and the systems that it is compared with.</summary>
+    public static readonly string[] Storages = [Raft, PostgreSql, Standbys, Redis];
+
+    /// <summary>A typed group, and the systems that it is compared with.</summary>
+    public static readonly string[] Groups = [Typed, Etcd, Floor];
+
+    /// <param name="workspace">Where the system runs.</param>
+    /// <param name="name">One of the names above.</param>
+    /// <param name="election">Replaces the defaults of a typed group and of etcd.</param>
+    public static Contender Create(Workspace workspace, string name, ElectionTimes? election = null) => name switch
+    {
+        Raft => new RaftSilos(workspace, name, Role.RaftStorage, election),
+        Typed => new RaftSilos(workspace, name, Role.TypedGroup, election),
+        PostgreSql => new PostgreSqlSilos(workspace, name, standbys: 0),
+        Standbys => new PostgreSqlSilos(workspace, name, standbys: 2),
+        Redis => new RedisSilos(workspace),
+        Etcd => new EtcdMembers(workspace, election),
+        Floor => new FloorProcesses(workspace),
+        _ => throw new ArgumentOutOfRangeException(nameof(name), name, "There is no such system."),
+    };
+}
+
+/// <summary>Times in milliseconds that both RaftOrleans and etcd can have. Etcd fixes the maximum, and accepts no slower heartbeat.</summary>
+internal sealed record ElectionTimes(int Min)
+{
+    public int Max => 2 * Min;
+
+    public int Heartbeat => Min / 5;
+}

@@ -1,0 +1,29 @@
+namespace RaftOrleans.SideBySide;
+
+/// <summary>Three founding silos with files, and either grain storage or a typed group.</summary>
+internal sealed class RaftSilos(Workspace workspace, string name, Role role, ElectionTimes? election) : Contender(workspace, name)
+{
+    public override string Title => role is Role.TypedGroup ? "typed group" : "Raft grain storage";
+
+    protected override async Task StartAsync()
+    {
+        string[] founders = Array.ConvertAll(NextPorts(Three), static port => $"127.0.0.1:{port}");
+        string[] times = election is null ? [] :
+        [
+            $"--Raft:ElectionTimeoutMin={election.Min}ms",
+            $"--Raft:ElectionTimeoutMax={election.Max}ms",
+            $"--Raft:HeartbeatInterval={election.Heartbeat}ms",
+        ];
+        await StartSilosAsync(role, silo =>
+        [
+            $"--Raft:Name={SiloTarget.NamePrefix}{silo}",
+            $"--Raft:Data={Home}/data{silo}",
+            $"--Raft:Members={string.Join(',', founders)}",
+            $"--Raft:Self={founders[silo]}",
+            $"--Raft:Port={Workspace.Ports.Next()}",
+            "--Raft:GatewayPort=0",
+            .. times,
+        ]);
+        await UntilLedAsync();
+    }
+}

@@ -1,0 +1,160 @@
+using RaftOrleans.Peers;
+using static RaftOrleans.SideBySide.Markdown;
+
+namespace RaftOrleans.SideBySide;
+
+internal sealed record Timing(double Seconds, int Rounds, double WarmUpSeconds, double IdleSeconds);
+
+/// <summary>The calls of applications, side by side: one table for grain storage and one for a typed group.</summary>
+internal sealed class CallsTable(Workspace workspace, string[] systemNames, string[] rowNames, Timing timing)
+{
+    /// <summary>Rounds that differ by this factor get a note.</summary>
+    private const double Unsteady = 1.5;
+
+    private readonly IdleTable? _idle = rowNames.Contains(IdleTable.RowName) ? new IdleTable(timing) : null;
+
+    public async Task WriteAsync()
+    {
+        if (!systemNames.Any(HasWork))
+        {
+            throw new BenchmarkException("None of these systems takes part in these rows.");
+        }
+
+        // Only systems that are compared run together, because idle systems take processor time too.
+        await CompareAsync(Catalog.Storages, Row.SmallState);
+        await CompareAsync(Catalog.Groups, Row.Command);
+        _idle?.Write();
+    }
+
+    private static (string Ratio, string Goal) Compare(Row row, Cell? ours, Cell other)
+    {
+        if (ours is null || ours == other)
+        {
+            return ("", "");
+        }
+
+        // The floor is a limit for the latency; all other systems are compared by their rates.
+        bool isFloor = other.System is FloorProcesses;
+        string ratio = isFloor
+            ? $"p50: {Figure(ours.Median(static round => round.P50) / other.Median(static round => round.P50), 2)}"
+            : Figure(ours.Median(static round => round.Rate) / other.Median(static round => round.Rate), 2);
+        return (ratio, row.Goals.Where(goal => goal.System == other.System.Name)
+            .Select(goal => $"{goal.Ratio}{(isFloor ? " at most" : "")}")
+            .FirstOrDefault(""));
+    }
+
+    private static IEnumerable<string> NotesOn(Cell cell)
+    {
+        Sample rates = new(cell.Rounds.Select(static round => round.Rate));
+        if (rates.Max >= Unsteady * rates.Min)
+        {
+            yield return $"{cell}: the rounds differ by {Figure(rates.Max / rates.Min, 1)} times.";
+        }
+
+        if (cell.Rounds.Find(static round => round.Failure is not null) is { } failed)
+        {
+            yield return $"{cell}: {failed.Failure}";
+        }
+    }
+
+    private Row[] RowsOf(string system) => [.. Row.All.Where(row => rowNames.Contains(row.Name) && row.Systems.Contains(system))];
+
+    private bool HasWork(string system) => RowsOf(system).Length > 0 || (_idle is not null && system != Catalog.Floor);
+
+    private async Task CompareAsync(string[] names, Job usualJob)
+    {
+        Contender[] wanted = [.. names.Intersect(systemNames).Where(HasWork).Select(name => Catalog.Create(workspace, name))];
+        List<Contender> systems = [];
+        foreach (Contender system in wanted)
+        {
+            if (await system.TryStartAsync())
+            {
+                systems.Add(system);
+            }
+        }
+
+        foreach (Contender system in systems)
+        {
+            Job[] jobs = [.. RowsOf(system.Name).Select(static row => row.Job).DefaultIfEmpty(usualJob)];
+            await system.WarmUpAsync(jobs, timing.WarmUpSeconds);
+        }
+
+        Cell[][] rows =
+        [
+            .. Row.All
+                .Select(row => systems.Where(system => RowsOf(system.Name).Contains(row)).Select(system => new Cell(row, system)).ToArray())
+                .Where(static cells => cells.Length > 0),
+        ];
+        await MeasureAsync(rows);
+        Write(rows);
+        await (_idle?.MeasureAsync([.. systems.Where(static system => system is not FloorProcesses)]) ?? Task.CompletedTask);
+
+        // After a failure, the workspace stops them.
+        Array.ForEach(wanted, static system => system.Dispose());
+    }
+
+    /// <summary>The systems take turns, each round in another order, so that a slow moment of the machine hits all of them.</summary>
+    private async Task MeasureAsync(Cell[][] rows)
+    {
+        for (int number = 0; number < timing.Rounds; number++)
+        {
+            foreach (Cell[] cells in rows)
+            {
+                for (int turn = 0; turn < cells.Length; turn++)
+                {
+                    Cell cell = cells[(number + turn) % cells.Length];
+                    Round round = await Round.MeasureAsync(workspace.Machine, cell.System, cell.Row.Job with { Seconds = timing.Seconds });
+                    cell.Rounds.Add(round);
+                    await Console.Error.WriteLineAsync($"round {number + 1}, {cell.Row.Name}, {cell.System.Name}: {round.Rate:N0} calls/s");
+                }
+            }
+        }
+    }
+
+    private void Write(Cell[][] rows)
+    {
+        if (rows.Length == 0)
+        {
+            return;
+        }
+
+        Head(
+            $"Calls of applications; {Rounds(timing.Rounds)} of {timing.Seconds} s. The ratio is RaftOrleans to the system of that line.",
+            ["call", "system"],
+            "calls/s (range)", "p50, ms", "p99, ms", "CPU, us/call", "to disk, KB/call", "failed",
+            "other load, % of a core", "ratio", "goal");
+        foreach (Cell[] cells in rows)
+        {
+            Cell? ours = Array.Find(cells, static cell => cell.System is RaftSilos);
+            foreach (Cell cell in cells)
+            {
+                Throughput rates = new();
+                cell.Rounds.ForEach(round => rates.Add((round.Rate, round.Failed)));
+                (string ratio, string goal) = Compare(cell.Row, ours, cell);
+                Line(
+                    cell.Row.Title,
+                    cell.System.Title,
+                    $"{rates}",
+                    Figure(cell.Median(static round => round.P50), 2),
+                    Figure(cell.Median(static round => round.P99), 1),
+                    Figure(cell.Median(static round => round.ProcessorMicroseconds), 0),
+                    Figure(cell.Median(static round => round.DiskKilobytes), 1),
+                    $"{rates.Failed:N0}",
+                    Figure(cell.Median(static round => round.OthersPercent), 0),
+                    ratio,
+                    goal);
+            }
+        }
+
+        Notes([.. rows.SelectMany(static cells => cells).SelectMany(NotesOn)]);
+    }
+
+    private sealed record Cell(Row Row, Contender System)
+    {
+        public List<Round> Rounds { get; } = [];
+
+        public double Median(Func<Round, double> figure) => new Sample(Rounds.Select(figure)).Median;
+
+        public override string ToString() => $"{Row.Title}, {System.Title}";
+    }
+}
