@@ -10,6 +10,9 @@ public sealed class ElectionReplay
     private const double Waiting = 9;
     private const double Voting = 7;
 
+    /// <summary>For how many election timeouts the fault that began an election is looked for.</summary>
+    private const int MostRounds = 10;
+
     /// <summary>Time between two rounds of votes.</summary>
     private static readonly TimeSpan Gap = TimeSpan.FromMilliseconds(15);
 
@@ -46,19 +49,22 @@ public sealed class ElectionReplay
         }
 
         (NodeId Node, long Term) leader = LeaderOf(samples[elected]);
-        GroupSample? before = samples.Take(elected).LastOrDefault(sample => !sample.Status.Leader.IsNone && LeaderOf(sample) != leader);
-        GroupSample after = samples.First(sample => sample.Time >= (before?.Time ?? TimeSpan.Zero) && LeaderOf(sample) == leader);
-        if (before is null)
+        GroupSample? last = samples.Take(elected).LastOrDefault(sample => !sample.Status.Leader.IsNone && LeaderOf(sample) != leader);
+        if (last is null)
         {
             return null;
         }
 
-        SpaceTimeWindow window = steps.Show(before.Time - after.Options.ElectionTimeoutMax, after.Time, most: StepHistory.FlightLimit);
-        TimeSpan? won = window.Happenings
-            .LastOrDefault(one => one.Class == "leads" && one.Step.Node.Number == leader.Node.Number)?.Step.Time;
-        TimeSpan? timeout = window.Happenings.FirstOrDefault(one => one.Class == "timeout" && one.Step.Time > before.Time)?.Step.Time;
-        TimeSpan? lost = window.Happenings.LastOrDefault(one => one.Class is "bad" or "fault" && one.Step.Time < timeout)?.Step.Time;
-        return won is null || lost is null || won <= timeout
+        // A leader that is cut off leads on during the election, so the last look at it can be many timeouts after its loss.
+        GroupSample after = samples.First(sample => sample.Time >= last.Time && LeaderOf(sample) == leader);
+        SpaceTimeWindow window = steps.Show(last.Time - (after.Options.ElectionTimeoutMax * MostRounds), after.Time, most: StepHistory.FlightLimit);
+        TraceStep[] Steps(params string[] classes) => [.. window.Happenings.Where(one => classes.Contains(one.Class)).Select(static one => one.Step)];
+        TimeSpan? won = Steps("leads").LastOrDefault(step => step.Node.Number == leader.Node.Number)?.Time;
+        TimeSpan? lastTimeout = Steps("timeout").LastOrDefault(step => step.Node.Number == leader.Node.Number && step.Time < won)?.Time;
+        TimeSpan? lost = Steps("bad", "fault").LastOrDefault(step => step.Time < lastTimeout)?.Time;
+        TimeSpan? firstTimeout = Steps("timeout").FirstOrDefault(step => step.Time > lost)?.Time;
+        GroupSample? before = samples.LastOrDefault(sample => sample.Time < firstTimeout && LeaderOf(sample) == LeaderOf(last));
+        return won is null || lost is null || before is null
             ? null
             : new ElectionReplay(before, after, new ReplayedNodes(window, samples), PartsOf(window, lost.Value, won.Value));
     }

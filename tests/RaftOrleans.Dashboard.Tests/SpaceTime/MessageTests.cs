@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 using RaftOrleans.Consensus;
+using RaftOrleans.Lab;
 
 namespace RaftOrleans.Dashboard.Tests;
 
@@ -78,10 +79,10 @@ public sealed class MessageTests : DashboardTest
         await ClickAsync("More time");
         await Assertions.Expect(Page.GetByRole(AriaRole.Button, new() { Name = "Now", Exact = true })).ToBeEnabledAsync();
         await Group.CrashAsync(leader);
-        await Host.GroupAsync("another leader", status => !status.Leader.IsNone);
+        GroupStatus after = await Host.GroupAsync("another leader", status => !status.Leader.IsNone);
         await Host.Lab.Clock.PauseAsync();
         await Assertions.Expect(Page.Locator(".happening.bad title").First).ToContainTextAsync($"{leader} crashed");
         await Assertions.Expect(Page.Locator(".span.crashed")).ToHaveCountAsync(1);
-        await Assertions.Expect(Page.Locator(".happening.leads title").Last).ToContainTextAsync("leads term 2");
+        await Assertions.Expect(Page.Locator(".happening.leads title").Last).ToContainTextAsync($"leads term {after.Node(after.Leader).Term}");
     }
 }

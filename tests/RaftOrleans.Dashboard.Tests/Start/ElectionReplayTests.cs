@@ -24,6 +24,39 @@ public sealed class ElectionReplayTests
         }
     }
 
+    /// <summary>A leader that is cut off is still seen as the leader while the others time out and vote.</summary>
+    [Theory]
+    [InlineData(1, true)]
+    [InlineData(125, true)]
+    [InlineData(125, false)]
+    public void An_election_after_a_cut_is_played_from_the_cut_whenever_the_group_was_seen(int period, bool checkQuorum)
+    {
+        for (int seed = 1; seed <= LongTests.Count(usual: 10, whenLong: 40, whenAll: 1_000); seed++)
+        {
+            SimulatedLab.Run(new SimulatedLabOptions { Seed = seed }, async lab =>
+            {
+                await lab.CreateGroupAsync(new GroupSpecification { Name = "default", Options = RaftOptions.Default with { CheckQuorum = checkQuorum } });
+                ILabGroup group = lab.Group("default");
+                await lab.WaitUntilAsync(async () => (await group.GetStatusAsync()).Nodes.All(static node => node.CommitIndex > 0), TimeSpan.FromSeconds(5));
+                StepHistory steps = new();
+                using IDisposable following = await lab.FollowAsync("default", steps.Take);
+                List<GroupSample> seen = [await SampleAsync(lab, 1)];
+                GroupStatus before = seen[0].Status;
+                await group.PartitionAsync([[before.Leader], [.. before.Nodes.Select(static node => node.Id).Except([before.Leader])]]);
+                while (!ElectionReplay.IsOver(seen[0], seen[^1]))
+                {
+                    await lab.DelayAsync(TimeSpan.FromMilliseconds(period));
+                    seen.Add(await SampleAsync(lab, seen.Count + 1));
+                }
+
+                ElectionReplay? replay = ElectionReplay.Latest(steps, seen);
+                Assert.True(replay is not null, $"seed {seed} has no replay");
+                Assert.Equal((before.Time, before.Leader), (replay.At(TimeSpan.Zero).Time, replay.At(TimeSpan.Zero).Status.Leader));
+                Assert.Equal(seen[^1].Status.Leader, replay.At(replay.Length).Status.Leader);
+            });
+        }
+    }
+
     [Fact]
     public void Without_an_election_there_is_no_replay()
     {

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 using RaftOrleans.Lab;
 using RaftOrleans.Web.Dashboard;
@@ -24,8 +25,10 @@ public sealed class ReplayPageTests : DashboardTest
         Assert.False(after.Leader.IsNone);
         await Assertions.Expect(Page.Locator("g.node.leader")).ToHaveCountAsync(0);
         await Page.Locator(".telling .buttons button").First.ClickAsync();
-        await Assertions.Expect(Sentence).ToContainTextAsync("asks for votes and needs 2 of 3");
-        await Assertions.Expect(Sentence).ToContainTextAsync($"{after.Leader} leads term 2: it got 2 of 3 votes.");
+
+        // The moment of the click decides whether both nodes ask at once, which costs another term.
+        await Assertions.Expect(Sentence).ToContainTextAsync(new Regex("for votes.* needs 2 of 3", default, TimeSpan.FromSeconds(1)));
+        await Assertions.Expect(Sentence).ToContainTextAsync($"{after.Leader} leads term {after.Node(after.Leader).Term}: it got 2 of 3 votes.");
         await Assertions.Expect(Sentence).ToContainTextAsync("ran out first");
         await Assertions.Expect(Page.Locator(".telling")).Not.ToContainTextAsync("played back slowly");
     }
@@ -66,7 +69,8 @@ public sealed class ReplayPageTests : DashboardTest
         await offer.ClickAsync();
         await Assertions.Expect(Sentence).ToContainTextAsync("has crashed: no more heartbeats.");
         await ClickAsync(StartTexts.Skip);
-        await Assertions.Expect(Sentence).ToContainTextAsync("leads term 2");
-        await Assertions.Expect(Page).Not.ToHaveURLAsync(new System.Text.RegularExpressions.Regex("replay", default, TimeSpan.FromSeconds(1)));
+        GroupStatus after = await Group.GetStatusAsync();
+        await Assertions.Expect(Sentence).ToContainTextAsync($"{after.Leader} leads term {after.Node(after.Leader).Term}");
+        await Assertions.Expect(Page).Not.ToHaveURLAsync(new Regex("replay", default, TimeSpan.FromSeconds(1)));
     }
 }
