@@ -13,21 +13,23 @@ internal sealed record Replacement(NodeRepair Repair, NodeId New)
     public bool IsInPlace => Repair.Node.Number == New.Number;
 
     /// <summary>Checks a planned repair against the group as it is now.</summary>
-    /// <param name="spare">An unused name for the new member, in case that the node moves.</param>
+    /// <param name="numbers">The numbers that the group has ever used, from 1 on.</param>
     /// <param name="refusal">Why the repair must not begin; empty if it may.</param>
-    public static Replacement? Begin(NodeRepair repair, GroupStatus status, NodeId spare, KeeperRules rules, out string refusal)
+    public static Replacement? Begin(NodeRepair repair, GroupStatus status, IReadOnlyList<NodeNumber> numbers, KeeperRules rules, out string refusal)
     {
         NodeStatus? leader = status.Leader.IsNone ? null : status.Node(status.Leader);
         NodeStatus? old = status.Nodes.FirstOrDefault(node => node.Id.Number == repair.Node.Number);
         bool isInPlace = repair.Reason is RepairReason.DiskLost or RepairReason.Forgot || (repair.Reason == RepairReason.SharedSilo && leader?.Membership is { } all
             && !GroupMembers.IsMajority(all, status.Nodes.Where(node => node.Silo != repair.From).Select(static node => node.Id)));
+        NodeId fresh = isInPlace ? NextWith(numbers, repair.Node.Number) : Spare(numbers);
         refusal = leader is not { HasSettledMembership: true, Membership: { } members } ? "it has no leader, or its members are changing"
             : leader.MembershipIndex != repair.MembershipIndex || old is null || old.Silo != repair.From ? "its members have changed"
             : !IsProven(repair, old, leader) ? $"{repair.Node} is in another state by now"
             : isInPlace && !rules.MayGiveUpDisk(GroupMembers.IsMajority(members, Copies(status, leader).Where(node => node != repair.Node)))
                 ? $"the other nodes are no majority without {repair.Node}"
+            : (isInPlace ? fresh != old.Id.NextIncarnation() : fresh.Number > GroupSpecification.MaxNodes) ? "the name of the new member is not free"
             : "";
-        return refusal.Length > 0 ? null : new Replacement(repair, isInPlace ? old!.Id.NextIncarnation() : spare);
+        return refusal.Length > 0 ? null : new Replacement(repair, fresh);
     }
 
     /// <summary>The next step, from the status of the group.</summary>
@@ -46,6 +48,11 @@ internal sealed record Replacement(NodeRepair Repair, NodeId New)
             : IsInPlace ? NextInPlace(leader, hasFailed)
             : NextOfMove(status, leader, hasFailed);
     }
+
+    private static NodeId NextWith(IReadOnlyList<NodeNumber> numbers, int number) =>
+        number <= numbers.Count ? new NodeId(number, numbers[number - 1].Incarnation + 1) : NodeId.Of(number);
+
+    private static NodeId Spare(IReadOnlyList<NodeNumber> numbers) => NextWith(numbers, numbers.TakeWhile(static number => !number.IsVacant).Count() + 1);
 
     private static bool IsProven(NodeRepair repair, NodeStatus old, NodeStatus leader) => repair.Reason switch
     {
@@ -105,6 +112,10 @@ internal sealed record Replacement(NodeRepair Repair, NodeId New)
             : Change(swap, leader);
     }
 }
+
+/// <summary>What a control has stored about a number of its group.</summary>
+/// <param name="Incarnation">The latest that it has given out.</param>
+internal readonly record struct NodeNumber(int Incarnation, bool IsVacant);
 
 /// <summary>What a control does next for a <see cref="Replacement"/>.</summary>
 internal abstract record ReplacementStep

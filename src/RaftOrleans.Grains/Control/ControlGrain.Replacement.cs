@@ -42,12 +42,10 @@ internal sealed partial class ControlGrain
             return State.Replacement is not null;
         }
 
-        NodeId spare = State.Vacant.Count > 0 ? new NodeId(State.Vacant.Min, State.Incarnations.GetValueOrDefault(State.Vacant.Min) + 1) : NodeId.Of(HighestNumber + 1);
-        if (Replacement.Begin(repair, await GetStatus(), spare, KeeperRules.Correct, out string refusal) is not { New: var fresh } replacement
-            || fresh.Number > GroupSpecification.MaxNodes || !MayHost(replacement)
-            || (replacement.IsInPlace && fresh.Incarnation != State.Incarnations.GetValueOrDefault(fresh.Number) + 1))
+        NodeNumber[] numbers = [.. Enumerable.Range(1, HighestNumber).Select(number => new NodeNumber(State.Incarnations.GetValueOrDefault(number), State.Vacant.Contains(number)))];
+        if (Replacement.Begin(repair, await GetStatus(), numbers, KeeperRules.Correct, out string refusal) is not { New: var fresh } replacement || !MayHost(replacement))
         {
-            LogNotBegun(_name, repair.Node, refusal.Length > 0 ? refusal : $"silo '{repair.To}' or the name of the new member is not free");
+            LogNotBegun(_name, repair.Node, refusal.Length > 0 ? refusal : $"silo '{repair.To}' takes no nodes");
             return false;
         }
 

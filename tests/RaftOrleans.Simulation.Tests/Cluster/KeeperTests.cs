@@ -72,7 +72,7 @@ public sealed class KeeperTests
         };
         GroupStatus status = new("g", TimeSpan.Zero, [leader, new() { Id = second, Health = health }, new() { Id = third, Health = NodeHealth.Running, Silo = "C" }]);
 
-        Replacement? replacement = Replacement.Begin(new NodeRepair("g", third, "C", "C", RepairReason.Forgot), status, NodeId.Of(4), KeeperRules.Correct, out _);
+        Replacement? replacement = Replacement.Begin(new NodeRepair("g", third, "C", "C", RepairReason.Forgot), status, new NodeNumber[3], KeeperRules.Correct, out _);
 
         Assert.Equal(begins ? third.NextIncarnation() : null, replacement?.New);
     }

@@ -84,21 +84,20 @@ internal sealed class KeptGroup
     /// <summary>Begins a repair unless one is in progress, and completes when that has ended.</summary>
     public async Task RepairAsync(NodeRepair repair)
     {
-        int vacant = _seats.FindIndex(static seat => seat.Home is null);
-        NodeId spare = vacant < 0 ? NodeId.Of(_seats.Count + 1) : new NodeId(vacant + 1, _seats[vacant].Incarnation + 1);
-        (Replacement? before, int[] incarnations) = (Replacement, [.. _seats.Select(static seat => seat.Incarnation)]);
+        (Replacement? before, NodeNumber[] numbers) = (Replacement, Numbers());
         GroupStatus status = await GetStatusAsync();
 
         // A control takes one call at a time.
-        if (before is null && Replacement is null && incarnations.SequenceEqual(_seats.Select(static seat => seat.Incarnation))
-            && Lab.Replacement.Begin(repair, status, spare, _cluster.Rules, out _) is { } replacement && MayHost(replacement)
-            && (!replacement.IsInPlace || replacement.New.Incarnation == incarnations[replacement.New.Number - 1] + 1))
+        if (before is null && Replacement is null && numbers.SequenceEqual(Numbers())
+            && Lab.Replacement.Begin(repair, status, numbers, _cluster.Rules, out _) is { } replacement && MayHost(replacement))
         {
             Begin(replacement);
             _replacing = ReplaceAsync(replacement);
         }
 
         await _replacing;
+
+        NodeNumber[] Numbers() => [.. _seats.Select(static seat => new NodeNumber(seat.Incarnation, IsVacant: seat.Home is null))];
     }
 
     /// <summary>Activates the control a second time, while the first activation still takes steps.</summary>
