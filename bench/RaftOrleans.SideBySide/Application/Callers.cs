@@ -13,8 +13,6 @@ internal static class Callers
     public static string Value(int length) =>
         Random.Shared.GetString("0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz", length);
 
-    public static string Describe(Exception error) => $"{error.GetType().Name}: {error.Message.ReplaceLineEndings(" ")}";
-
     public static async Task<Tally> RunAsync(Job job, Func<long, Task> call)
     {
         long failed = 0;
@@ -41,7 +39,7 @@ internal static class Callers
                 catch (Exception error) when (job.Seconds is not null)
                 {
                     Interlocked.Increment(ref failed);
-                    failure ??= Describe(error);
+                    failure ??= WorkerPipes.Describe(error);
                     await Task.Delay(PauseAfterFailure);
                 }
             }
@@ -77,7 +75,7 @@ internal static class Callers
             }
             catch (Exception error)
             {
-                return new PacedCall(due, began, PacedCall.Now, Describe(error));
+                return new PacedCall(due, began, PacedCall.Now, WorkerPipes.Describe(error));
             }
         }
     }

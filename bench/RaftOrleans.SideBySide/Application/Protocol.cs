@@ -1,6 +1,3 @@
-using System.Diagnostics;
-using System.Text.Json;
-
 namespace RaftOrleans.SideBySide;
 
 /// <summary>What a worker process is.</summary>
@@ -41,11 +38,13 @@ internal enum Question
     Groups,
 }
 
-/// <summary>A line on a worker's standard input.</summary>
-internal sealed record Request(int Id, Question Question, Job? Job);
+internal sealed record Order(Question Question, Job? Job);
 
-/// <summary>A line on a worker's standard output.</summary>
-internal sealed record Reply(int Id, JsonElement? Answer, string? Error);
+internal static class Orders
+{
+    public static Task<T> AskAsync<T>(this Worker worker, Question question, Job? job = null) =>
+        worker.SendAsync<T>(new Order(question, job), TimeSpan.FromSeconds(job?.Seconds ?? 0));
+}
 
 /// <param name="Call">The call to make.</param>
 /// <param name="Bytes">The length of a value.</param>
@@ -74,8 +73,7 @@ internal sealed record Tally(double Seconds, byte[] Latencies, long Failed, stri
 /// <summary>The times of a call, in milliseconds of <see cref="Now"/>. A call begins late if its own process stalls.</summary>
 internal sealed record PacedCall(double Due, double Began, double Ended, string? Failure)
 {
-    /// <summary>The monotonic clock, which all processes of a machine share.</summary>
-    public static double Now => Stopwatch.GetTimestamp() * 1000.0 / Stopwatch.Frequency;
+    public static double Now => Machine.Seconds * 1000;
 }
 
 /// <param name="Leader">The number of the process that leads, from 0.</param>

@@ -1,5 +1,4 @@
 using System.Runtime;
-using System.Text.Json;
 
 namespace RaftOrleans.SideBySide;
 
@@ -19,9 +18,7 @@ internal static class WorkerProgram
 
     public static async Task<int> RunAsync(Role role, string[] settings)
     {
-        // Standard output carries the replies, so logs must go elsewhere.
-        TextWriter replies = Console.Out;
-        Console.SetOut(Console.Error);
+        WorkerPipes pipes = new();
         ITarget target = role switch
         {
             Role.EtcdClient => new EtcdTarget(settings),
@@ -30,38 +27,17 @@ internal static class WorkerProgram
             _ => await SiloTarget.StartAsync(role, settings),
         };
 
-        // Reading blocks, and must not take a thread of the pool from the calls.
-        await Task.Factory.StartNew(Serve, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        await pipes.ServeAsync<Order>(order => AnswerAsync(target, order));
         return 0;
-
-        void Serve()
-        {
-            while (Console.ReadLine() is { } line)
-            {
-                Request request = JsonSerializer.Deserialize<Request>(line)!;
-                _ = Task.Run(async () => await replies.WriteLineAsync(JsonSerializer.Serialize(await ReplyAsync(target, request))));
-            }
-        }
     }
 
-    private static async Task<Reply> ReplyAsync(ITarget target, Request request)
+    private static async Task<object> AnswerAsync(ITarget target, Order order) => order switch
     {
-        try
-        {
-            object answer = request switch
-            {
-                { Question: Question.Run, Job: { } job } => await Callers.RunAsync(job, target.CallOf(job)),
-                { Question: Question.Pace, Job: { } job } => await Callers.PaceAsync(job, target.CallOf(job)),
-                { Question: Question.CompiledMethods } => JitInfo.GetCompiledMethodCount(),
-                { Question: Question.LiveHeap } => GC.GetTotalMemory(forceFullCollection: true),
-                { Question: Question.Groups } => await target.GetGroupsAsync(),
-                _ => throw new ArgumentException($"{request.Question} needs a job", nameof(request)),
-            };
-            return new Reply(request.Id, JsonSerializer.SerializeToElement(answer), null);
-        }
-        catch (Exception error)
-        {
-            return new Reply(request.Id, null, Callers.Describe(error));
-        }
-    }
+        { Question: Question.Run, Job: { } job } => await Callers.RunAsync(job, target.CallOf(job)),
+        { Question: Question.Pace, Job: { } job } => await Callers.PaceAsync(job, target.CallOf(job)),
+        { Question: Question.CompiledMethods } => JitInfo.GetCompiledMethodCount(),
+        { Question: Question.LiveHeap } => GC.GetTotalMemory(forceFullCollection: true),
+        { Question: Question.Groups } => await target.GetGroupsAsync(),
+        _ => throw new ArgumentException($"{order.Question} needs a job", nameof(order)),
+    };
 }

@@ -22,4 +22,7 @@ internal sealed class Sample(IEnumerable<double> values)
 
     public double Percentile(double percent) =>
         Count == 0 ? double.NaN : _values[Math.Max(0, (int)Math.Ceiling(Count * percent / 100) - 1)];
+
+    public string MedianAndRange(int decimals) =>
+        $"{Markdown.Figure(Median, decimals)} ({Markdown.Figure(Min, decimals)} to {Markdown.Figure(Max, decimals)})";
 }

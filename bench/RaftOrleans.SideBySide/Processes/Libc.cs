@@ -3,7 +3,7 @@ using Microsoft.Win32.SafeHandles;
 
 namespace RaftOrleans.SideBySide;
 
-internal enum Signal { Quit = 3, Kill = 9 }
+internal enum Signal { Quit = 3, Kill = 9, Terminate = 15 }
 
 /// <summary>The calls of Linux that .NET does not offer.</summary>
 internal static partial class Libc

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Runtime;
 using System.Runtime.InteropServices;
 using Microsoft.Win32.SafeHandles;
@@ -26,11 +27,14 @@ internal sealed class Machine
         _deviceCounters = $"/sys/dev/block/{mount[2]}/stat";
     }
 
+    /// <summary>The monotonic clock, which all processes of a machine share.</summary>
+    public static double Seconds => (double)Stopwatch.GetTimestamp() / Stopwatch.Frequency;
+
     /// <summary>A counter of the time in which cores were not idle, whether a process, the kernel or a hypervisor took it.</summary>
     public static double BusySeconds()
     {
         // The kernel measures idle time, but only samples busy time. Waiting for the disk is the second kind of idle time.
-        double now = PacedCall.Now / 1000;
+        double now = Seconds;
         return File.ReadLines("/proc/stat")
             .Select(static line => line.Split(' '))
             .Where(static fields => fields[0] is ['c', 'p', 'u', _, ..])

@@ -3,7 +3,7 @@ using System.Text.Json;
 
 namespace RaftOrleans.SideBySide;
 
-/// <summary>The benchmark's end of the pipes to a <see cref="WorkerProgram"/>.</summary>
+/// <summary>The benchmark's end of the pipes to a <see cref="WorkerPipes"/>.</summary>
 internal sealed class Worker
 {
     /// <summary>How long an answer may take beyond the length of its job. The first answer includes the start of a silo.</summary>
@@ -23,14 +23,14 @@ internal sealed class Worker
 
     public Child Child { get; }
 
-    public async Task<T> AskAsync<T>(Question question, Job? job = null)
+    public async Task<T> SendAsync<T>(object order, TimeSpan length = default)
     {
         int id = Interlocked.Increment(ref _lastId);
         Task<Reply> replied = (_waiting[id] = new(TaskCreationOptions.RunContinuationsAsynchronously)).Task;
         try
         {
-            await _requests.WriteLineAsync(JsonSerializer.Serialize(new Request(id, question, job)));
-            await Task.WhenAny(replied, _reading).WaitAsync(Timeout + TimeSpan.FromSeconds(job?.Seconds ?? 0));
+            await _requests.WriteLineAsync(JsonSerializer.Serialize(new Request<object>(id, order)));
+            await Task.WhenAny(replied, _reading).WaitAsync(Timeout + length);
         }
         catch (Exception error) when (error is IOException or TimeoutException)
         {

@@ -50,7 +50,7 @@ internal sealed class Workspace : IDisposable
     /// <summary>Is canceled by Ctrl+C, which also makes the processes exit.</summary>
     public CancellationToken Interruption { get; }
 
-    /// <summary>Whether a system that is installed has failed to start.</summary>
+    /// <summary>Whether the run ends with exit code 1, as after a system that is installed has failed to start.</summary>
     public bool HasFailures { get; set; }
 
     /// <summary>Looks for a program on the PATH, and then in other directories.</summary>

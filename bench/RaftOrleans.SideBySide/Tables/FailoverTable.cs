@@ -82,7 +82,7 @@ internal sealed class FailoverTable(Workspace workspace, int electionTimeout, do
             bool isCompared = system.First().System is RaftSilos && double.IsFinite(etcd);
             Line(
                 system.Key,
-                MedianAndRange(first, 0),
+                first.MedianAndRange(0),
                 Figure(new Sample(system.Select(static one => one.NextSecond).Where(double.IsFinite)).Median, 2),
                 Figure(new Sample(system.Select(static one => one.Calls.Max(static call => call.Ended - call.Due))).Median, 0),
                 $"{failures.Length:N0}",

@@ -44,7 +44,7 @@ internal sealed class IdleTable(Timing timing)
         foreach ((Contender system, Sample percent) in _lines)
         {
             string ratio = etcd is null || system is EtcdMembers ? "" : Figure(percent.Median / etcd.Median, 2);
-            Line(system.Title, MedianAndRange(percent, 1), ratio, system is RaftSilos && etcd is not null ? "1 at most" : "");
+            Line(system.Title, percent.MedianAndRange(1), ratio, system is RaftSilos && etcd is not null ? "1 at most" : "");
         }
     }
 

@@ -25,7 +25,4 @@ internal static class Markdown
     public static string Figure(double value, int decimals) => double.IsFinite(value) ? value.ToString($"N{decimals}") : "-";
 
     public static string Rounds(int count) => count == 1 ? "one round" : $"medians of {count} rounds";
-
-    public static string MedianAndRange(Sample sample, int decimals) =>
-        $"{Figure(sample.Median, decimals)} ({Figure(sample.Min, decimals)} to {Figure(sample.Max, decimals)})";
 }
