@@ -1,0 +1,39 @@
+using System.CommandLine;
+using static RaftOrleans.SideBySide.WorkspaceCommands;
+
+namespace RaftOrleans.Rehearsal;
+
+/// <summary>One command for each scenario. Tables go to standard output, progress to standard error.</summary>
+internal static class CommandLine
+{
+    public static Task<int> RunAsync(string[] args)
+    {
+        Option<int> rounds = Number("--rounds", "How often each silo restarts", 5, 1, 99);
+        return InvokeAsync(
+            new RootCommand("Operates an application under load as its manual says, and exits with 1 if a promise is broken.")
+            {
+                Scenario("repair", "Damages each disk in turn, and then goes from three silos to five and to another three.", groups: 1_000, rate: 30, [],
+                    static (_, workspace, setup) => RepairScenario.RunAsync(workspace, setup)),
+                Scenario("rollout", "Restarts three silos in turn, on Raft providers and on PostgreSQL.", groups: 10, rate: 200, [rounds],
+                    (parsed, workspace, setup) => RolloutScenario.RunAsync(workspace, setup, parsed.GetValue(rounds))),
+            },
+            args);
+    }
+
+    private static Command Scenario(
+        string name, string description, int groups, int rate, Option[] own, Func<ParseResult, Workspace, Setup, Task> run)
+    {
+        Command command = new(name, description);
+        Option<int> typed = Number("--groups", "The number of typed groups", groups, 1, 10_000);
+        Option<int> calls = Number("--rate", "The typed commands, and also the grain calls, of each silo in a second", rate, 1, 10_000);
+        Option<string[]> settings = new("--set") { Description = "A setting for all silos, such as Raft:LostAfter=10s.", DefaultValueFactory = _ => [] };
+        Option<DirectoryInfo> binaries = new Option<DirectoryInfo>("--binaries")
+        {
+            Description = "The build of this program that the silos run.",
+            DefaultValueFactory = _ => new DirectoryInfo(AppContext.BaseDirectory),
+        }.AcceptExistingOnly();
+        Define(command, [typed, calls, settings, binaries, .. own], (parsed, workspace) => run(parsed, workspace, new Setup(
+            parsed.GetValue(typed), parsed.GetValue(calls), parsed.GetRequiredValue(settings), parsed.GetRequiredValue(binaries).FullName)));
+        return command;
+    }
+}

@@ -1,0 +1,10 @@
+// dotnet run -c Release --project bench/RaftOrleans.Rehearsal -- repair | rollout [--help]
+using RaftOrleans.Rehearsal;
+
+// The driver starts this program again for each of its own processes.
+return args switch
+{
+    [Janitor.Verb, string directory] => Janitor.Run(directory),
+    [SiloProgram.Verb, .. string[] settings] => await SiloProgram.RunAsync(settings),
+    _ => await CommandLine.RunAsync(args),
+};
