@@ -116,7 +116,7 @@ tests:
           - { labels: '{alertname="RaftRepairsSlow"}', value: 1 }
           - { labels: '{alertname="RaftMaintenanceLeftOn"}', value: 1 }
 
-  - name: The limits of one silo, and its first lost lease
+  - name: The limits of one silo, its first lost lease and its first damaged file
     interval: 1m
     input_series:
       - { series: 'raft_cluster_health{raft_silo="a"}', values: 0x20 }
@@ -125,6 +125,8 @@ tests:
       - { series: 'raft_disk_free_bytes{raft_silo="a"}', values: 14x20 }
       - { series: 'raft_disk_size_bytes{raft_silo="a"}', values: 100x20 }
       - { series: 'raft_leases_lost_total{raft_silo="a", raft_kind="stalled"}', values: 0 1x19 }
+      - { series: 'raft_storage_damaged_total{raft_silo="a", raft_kind="repaired"}', values: 0x4 1x15 }
+      - { series: 'raft_storage_damaged_total{raft_silo="a", raft_kind="unrepaired"}', values: 0x20 }
     promql_expr_test:
       - expr: *firing
         eval_time: 1m
@@ -135,6 +137,7 @@ tests:
         exp_samples:
           - { labels: '{alertname="RaftQuotaNearlyUsed"}', value: 1 }
           - { labels: '{alertname="RaftDiskNearlyFull"}', value: 1 }
+          - { labels: '{alertname="RaftFileDamaged"}', value: 1 }
 
   - name: Silence is an alert
     interval: 1m

@@ -108,6 +108,14 @@ groups:
           summary: "The disk of silo {{ $labels.raft_silo }} has {{ $value | humanizePercentage }} free."
           action: Enlarge the disk, or add a silo.
 
+      # A repaired file needs no haste, but the alert must last until an operator sees it.
+      - alert: RaftFileDamaged
+        expr: increase(raft_storage_damaged_total[6h]) > 0
+        labels: { severity: warning }
+        annotations:
+          summary: "Silo {{ $labels.raft_silo }} has found a damaged file ({{ $labels.raft_kind }})."
+          action: Check its disk. Its log names the file, and says why one could not be repaired.
+
       - alert: RaftLeaseLost
         expr: increase(raft_leases_lost_total[10m]) > 0
         labels: { severity: warning }

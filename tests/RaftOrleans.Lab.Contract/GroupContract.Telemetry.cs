@@ -31,10 +31,8 @@ public abstract partial class GroupContract
 
         string all = string.Join(", ", sums.Select(sum => $"{sum.Key} {sum.Value}"));
         Assert.True(areAllThere, $"waited for {string.Join(", ", parts)}; there was {all}");
-
-        // Damaged files belong to a silo, not to a group.
         Assert.Equal(
-            RaftMeter.Instruments.Select(instrument => instrument.Name).Except(["raft.storage.damaged"]).Order(StringComparer.Ordinal),
+            RaftMeter.Instruments.Select(instrument => instrument.Name).Order(StringComparer.Ordinal),
             sums.Keys.Select(name => name.Split(' ')[0]).Distinct().Order(StringComparer.Ordinal));
         Assert.Equal(1, sums["raft.faults crash"]);
         Assert.True(sums["raft.leader.changes"] >= 1 && sums["raft.elections"] >= sums["raft.leader.changes"], all);

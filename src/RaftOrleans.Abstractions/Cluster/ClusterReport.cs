@@ -96,7 +96,7 @@ public sealed record ClusterSilo(string Name)
     /// <summary>Whether it takes no nodes and no group needs it any more, so that its process may stop for good.</summary>
     public bool MayGo { get; init; }
 
-    /// <summary>Why nodes that should leave it cannot; null if nothing is in their way.</summary>
+    /// <summary>Why nodes that should leave it cannot, or why a drained silo must keep running; null if nothing is in the way.</summary>
     public string? Obstacle { get; init; }
 }
 

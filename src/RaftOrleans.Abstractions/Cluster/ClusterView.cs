@@ -68,11 +68,13 @@ internal sealed class ClusterView
         : SiloMark.None;
 
     /// <summary>See <see cref="ClusterSilo.MayGo"/>.</summary>
-    public bool MayGo(string silo) => MarkOf(silo) != SiloMark.None && Doubt is null
+    public bool MayGo(string silo) => MarkOf(silo) != SiloMark.None && Doubt is null && WhyNeeded(silo) is null
         && !Keeper.Repairs.Any(repair => repair.To == silo)
         && Rules.MayGo(
             isNeeded: Groups.Any(group => group.MayNeed(silo)),
             hasLeaders: Groups.Any(group => group.Members.Any(member => member.Silo == silo && member.Id == group.Leader)));
+
+    private string? WhyNeeded(string silo) => _reports.GetValueOrDefault(silo)?.WhyNeeded;
 
     private ClusterReport Judge()
     {
@@ -144,6 +146,6 @@ internal sealed class ClusterView
         Leaders = Groups.Count(group => group.Members.Any(member => member.Silo == silo && member.Id == group.Leader)),
         HasSeat = Find(Founders)?.Members.Any(member => member.Silo == silo) == true,
         MayGo = MayGo(silo),
-        Obstacle = Keeper.Obstacles.GetValueOrDefault(silo),
+        Obstacle = (MarkOf(silo) is SiloMark.Drained or SiloMark.Removed ? WhyNeeded(silo) : null) ?? Keeper.Obstacles.GetValueOrDefault(silo),
     };
 }

@@ -11,6 +11,9 @@ internal sealed record SiloReport(SiloTraits Silo, IReadOnlyList<NodeReport> Nod
 
     /// <summary>Whether it could become a founding silo.</summary>
     public bool CanTakeSeat { get; init; }
+
+    /// <summary>Why the cluster needs its process even if it has no nodes; null if it does not.</summary>
+    public string? WhyNeeded { get; init; }
 }
 
 /// <summary>The settings of a silo that decide where nodes go.</summary>

@@ -7,7 +7,6 @@ internal sealed record LocalGroup(IReadOnlyList<NodeId> Nodes, bool IsTyped, Sta
 {
     public bool IsAsleep { get; init; }
 
-    /// <summary>Needed only while the log has a quota.</summary>
     public Membership Members { get; init; } = Membership.None;
 
     /// <summary>The bytes of memory on this silo for one byte of the state.</summary>

@@ -67,9 +67,6 @@ public static class RaftMeter
         tags: null,
         Times);
 
-    internal static readonly Counter<long> DamagedFiles = Meter.CreateCounter<long>(
-        "raft.storage.damaged", "{file}", "Damaged files that the verification has found, by kind: repaired or unrepaired");
-
     /// <summary>Snapshots by what was done with them.</summary>
     internal static readonly Counter<long> Snapshots = Meter.CreateCounter<long>(
         "raft.snapshots", "{snapshot}", "Snapshots that the node has taken, begun to send, installed, or failed to write or read");
@@ -89,7 +86,6 @@ public static class RaftMeter
         AppendEntries,
         Applied,
         SyncDuration,
-        DamagedFiles,
         Meter.CreateObservableUpDownCounter(
             "raft.inflight.messages",
             () => OfNodes(static node => node.Inflight),

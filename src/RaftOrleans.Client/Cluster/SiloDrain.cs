@@ -63,7 +63,7 @@ internal sealed class SiloDrain(Invocation run, string verb, string name, TimeSp
 
             if (obstacle is not null && run.Time.GetElapsedTime(movedAt) >= giveUpAfter)
             {
-                throw CommandException.Failed($"do not stop silo '{name}' yet: {obstacle}", StillMarked);
+                throw CommandException.Failed($"do not stop silo '{name}': {obstacle}", StillMarked);
             }
 
             await Task.Delay(Interval, run.Time, cancellation);

@@ -19,8 +19,8 @@ internal sealed class GatewayApi : IAsyncDisposable
     /// <summary>Nothing is sent to this address: <see cref="ConnectAsync"/> connects to the socket.</summary>
     public static readonly Uri Address = new("http://localhost/");
 
-    /// <summary>Longest time to find out that no silo answers, however long commands themselves may take.</summary>
-    private static readonly TimeSpan MaxConnectTime = TimeSpan.FromSeconds(15);
+    /// <summary>Orleans waits so much longer than the console for a connection, so that the console's message names the timeout.</summary>
+    private static readonly TimeSpan ConnectSlack = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan MaxStopTime = TimeSpan.FromSeconds(2);
 
     private readonly string _directory = Directory.CreateTempSubdirectory("raft-").FullName;
@@ -39,8 +39,7 @@ internal sealed class GatewayApi : IAsyncDisposable
     {
         OrleansAssemblies.Require("--gateway");
         GatewayCredentials credentials = GatewayCredentials.Load(settings.Security);
-        TimeSpan within = settings.Timeout < MaxConnectTime ? settings.Timeout : MaxConnectTime;
-        using CancellationTokenSource limit = new(within, time);
+        using CancellationTokenSource limit = new(settings.Timeout, time);
         using var both = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellation);
         GatewayApi api = new(settings, time);
         try
@@ -60,7 +59,7 @@ internal sealed class GatewayApi : IAsyncDisposable
                 throw new RequestException(RequestFailure.Unauthorized, $"cannot connect to gateway {settings.Gateway}: {cause}", advice, error);
             }
 
-            string why = limit.IsCancellationRequested ? $"no answer within {DurationArgument.Format(within)}" : Why(error, credentials);
+            string why = limit.IsCancellationRequested ? $"no answer within {DurationArgument.Format(settings.Timeout)}" : Why(error, credentials);
             throw new RequestException(
                 RequestFailure.NoServer,
                 $"no silo of cluster '{settings.ClusterId}', service '{settings.ServiceId}' answers at gateway {settings.Gateway} ({why})",
@@ -115,7 +114,7 @@ internal sealed class GatewayApi : IAsyncDisposable
             // Without this Orleans tries for seconds where no silo listens.
             client.UseConnectionRetryFilter(static (_, _) => Task.FromResult(false));
             client.Configure<ClusterOptions>(cluster => (cluster.ClusterId, cluster.ServiceId) = (_settings.ClusterId, _settings.ServiceId));
-            client.Configure<ConnectionOptions>(static connections => connections.OpenConnectionTimeout = MaxConnectTime);
+            client.Configure<ConnectionOptions>(connections => connections.OpenConnectionTimeout = _settings.Timeout + ConnectSlack);
             client.AddRaftGrains();
             credentials.ApplyTo(client, HostOf(_settings.Gateway!));
         });

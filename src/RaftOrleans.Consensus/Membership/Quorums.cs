@@ -8,6 +8,8 @@ internal sealed class Quorums(SafetyRules rules, Membership membership, NodeId s
     private readonly Electorate[] _electorates = [.. rules.DecidingSets(membership).Select(voters => new Electorate(
         voters, rules.CountsItself(voters, self), [.. peers.Where(peer => voters.Contains(peer.Id))]))];
 
+    public Membership Membership { get; } = membership;
+
     /// <summary>The highest value that a quorum of every set has reached.</summary>
     public long Reached(long own, Func<Progress, long> valueOf)
     {

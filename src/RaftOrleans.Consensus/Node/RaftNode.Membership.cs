@@ -6,6 +6,9 @@ namespace RaftOrleans.Consensus;
 /// </content>
 public partial class RaftNode
 {
+    /// <summary><see cref="Membership"/> for other threads, which must not search its history while that changes. It may be out of date.</summary>
+    internal Membership SharedMembership => _quorums.Membership;
+
     private bool MayStand => _rules.MayStand(_memberships.From(CommitIndex), Id);
 
     private (long Index, Membership Membership) CountingMembership =>

@@ -1,5 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
+using Orleans.Configuration;
+using Orleans.Storage;
 
 namespace RaftOrleans.Grains;
 
@@ -13,6 +15,13 @@ internal sealed class LocalSilo(SiloNodes nodes, SiloLinks links, ILocalSiloDeta
     /// <summary>Null with another kind of clustering.</summary>
     public FoundingGroup? Founders => services.GetService<FoundingGroup>();
 
+    private string? WhyNeeded =>
+        silo.SiloAddress.Endpoint.Equals(services.GetRequiredService<IOptions<DevelopmentClusterMembershipOptions>>().Value.PrimarySiloEndpoint)
+            ? "it is the primary silo of Orleans' development clustering, so the cluster ends with it; use Raft:Members or another clustering"
+        : options.Value.StorageProvider == RaftGrainsOptions.MemoryProvider || services.GetKeyedService<IGrainStorage>(options.Value.StorageProvider) is MemoryGrainStorage
+            ? "the records of the groups are in the memory of all silos, so some are lost with it; use Raft:Data or a durable grain storage"
+        : null;
+
     public async Task<SiloReport> ReportAsync()
     {
         Task<NodeReport?> seat = Founders?.ReportAsync() ?? Task.FromResult<NodeReport?>(null);
@@ -23,6 +32,7 @@ internal sealed class LocalSilo(SiloNodes nodes, SiloLinks links, ILocalSiloDeta
             Unheard = [.. links.Absent.Select(static link => link.Name).OfType<string>().Where(name => !links.Present.Any(link => link.Name == name))],
             Warnings = [.. services.GetServices<ISiloWarnings>().SelectMany(static source => source.Warnings)],
             CanTakeSeat = Founders is { CanTakeSeat: true },
+            WhyNeeded = WhyNeeded,
         };
     }
 

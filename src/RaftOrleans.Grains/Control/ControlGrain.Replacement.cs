@@ -114,6 +114,9 @@ internal sealed partial class ControlGrain
         {
             NodeRepair repair = new(_name, new NodeId(State.Moved.Min, incarnation - 1), home, home, RepairReason.SharedSilo);
             State.Replacement ??= new Replacement(repair, repair.Node.NextIncarnation());
+
+            // That version kept the node crashed between the wipe and the restart.
+            State.Conditions.Remove(repair.Node.Number);
         }
 
         State.Moved.Clear();

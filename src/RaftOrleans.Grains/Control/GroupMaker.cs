@@ -29,7 +29,9 @@ internal sealed partial class GroupMaker(
 
     protected override async Task RunAsync(CancellationToken stop)
     {
-        for (GroupSpecification[] open = [.. specifications]; open.Length > 0 && !stop.IsCancellationRequested; open = [.. _failed])
+        // Of two specifications with one name, the first counts.
+        GroupSpecification[] all = [.. specifications.DistinctBy(static group => group.Name, StringComparer.Ordinal)];
+        for (GroupSpecification[] open = all; open.Length > 0 && !stop.IsCancellationRequested; open = [.. _failed])
         {
             _failed.Clear();
             await Parallel.ForEachAsync(open, new ParallelOptions { MaxDegreeOfParallelism = AtOnce }, async (group, _) =>

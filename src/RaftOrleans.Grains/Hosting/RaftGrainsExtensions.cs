@@ -140,6 +140,8 @@ public static class RaftGrainsExtensions
         silo.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, DataDirectory>();
         SiloWorker.Add<FileWatch>(silo.Services);
         silo.Services.AddFromExisting<ISiloWarnings, FileWatch>();
+        SiloWorker.Add<DiskWatch>(silo.Services);
+        silo.Services.AddFromExisting<ISiloWarnings, DiskWatch>();
         silo.Services.AddSingleton<LoneSiloGuard>();
         silo.Services.AddFromExisting<ILifecycleParticipant<ISiloLifecycle>, LoneSiloGuard>();
         silo.Services.AddKeyedSingleton<IGrainStorage>(RaftGrainsOptions.FileProvider, static (services, name) => new DocumentGrainStorage(

@@ -15,13 +15,6 @@ internal sealed partial class NodeServer
     /// <summary>Whether the node is reading its disk. May be asked from any thread.</summary>
     public bool IsLoading => _process is { Core: null, HasEnded: false };
 
-    /// <summary>May be called from any thread.</summary>
-    public async Task<Membership> GetMembershipAsync()
-    {
-        await _turns;
-        return Core?.Membership ?? Membership.None;
-    }
-
     /// <summary>See <see cref="RaftNode.TrimLog"/>. May be called from any thread.</summary>
     public async Task<bool> TrimLogAsync(int leastEntries)
     {

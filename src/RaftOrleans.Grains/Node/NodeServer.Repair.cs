@@ -7,7 +7,7 @@ namespace RaftOrleans.Grains;
 internal sealed partial class NodeServer
 {
     /// <summary>Whether it knows a leader; null if it does not run. May be asked from any thread.</summary>
-    public bool? KnowsLeader => _process is { Core: { Membership.IsEmpty: false } core } ? core.Leader.IsMember : null;
+    public bool? KnowsLeader => _process is { Core: { SharedMembership.IsEmpty: false } core } ? core.Leader.IsMember : null;
 
     private bool HasHome => _options.Placement == NodePlacement.Home;
 

@@ -1,4 +1,3 @@
-using System.Collections.Concurrent;
 using System.Diagnostics;
 using Microsoft.Extensions.Options;
 
@@ -23,17 +22,12 @@ internal sealed class QuotaWatch(SiloNodes nodes, IEnumerable<LimitedGroup> grou
     /// <summary>Keeps the share of the processor small on a silo with thousands of nodes.</summary>
     private static readonly TimeSpan PausePerNode = TimeSpan.FromMicroseconds(300);
 
-    private readonly Dictionary<string, LimitedGroup> _groups = groups.DistinctBy(static group => group.Name).ToDictionary(
+    private readonly Dictionary<string, WatchedGroup> _groups = groups.DistinctBy(static group => group.Name).ToDictionary(
         static group => group.Name,
-        group => group.IsTyped && options.Value.Quotas.TryGetValue(group.Name, out long bytes) ? group with { Setting = bytes } : group,
+        group => new WatchedGroup(group.Name, group.IsTyped && options.Value.Quotas.TryGetValue(group.Name, out long bytes) ? bytes : group.Setting),
         StringComparer.Ordinal);
 
-    private readonly ConcurrentDictionary<string, long> _wishes = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, QuotaTender> _tenders = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, Task> _tending = new(StringComparer.Ordinal);
-
-    /// <summary>The size of each group when it last needed nothing. A group may wake, grow and fall asleep between two looks.</summary>
-    private readonly Dictionary<string, long> _tendedSizes = new(StringComparer.Ordinal);
+    private readonly List<WatchedGroup> _tended = [];
     private readonly long _createdAt = Stopwatch.GetTimestamp();
     private volatile string[] _warnings = [];
     private long _lastBytes;
@@ -41,8 +35,11 @@ internal sealed class QuotaWatch(SiloNodes nodes, IEnumerable<LimitedGroup> grou
     public IEnumerable<string> Warnings => _warnings;
 
     /// <summary>The size of a node's state, and its quota or 0. Any thread may ask.</summary>
-    public (long StateBytes, long QuotaBytes) SizeOf(NodeServer node) =>
-        UseOf(node.Core) is var use && use.Quota is { } logged ? (use.Bytes, logged.Bytes) : (use.Bytes, _wishes.GetValueOrDefault(node.Group));
+    public (long StateBytes, long QuotaBytes) SizeOf(NodeServer node)
+    {
+        StateUse use = UseOf(node.Core);
+        return (use.Bytes, use.Quota?.Bytes ?? _groups.GetValueOrDefault(node.Group)?.Wish ?? 0);
+    }
 
     protected override Task RunAsync(CancellationToken stop) => _groups.Count == 0 ? Task.CompletedTask : Task.Run(
         async () =>
@@ -52,72 +49,107 @@ internal sealed class QuotaWatch(SiloNodes nodes, IEnumerable<LimitedGroup> grou
                 // A burst must not fill a small budget between two looks.
                 long budget = QuotaPolicy.BudgetOf(options.Value.MemoryBytes ?? GC.GetGCMemoryInfo().TotalAvailableMemoryBytes);
                 TimeSpan idle = TimeSpan.FromSeconds(Math.Clamp((double)budget / (1 << 30), 0.2, 1));
-                await DelayAsync((await LookAsync(budget, stop) ? BusyPeriod : idle) + (PausePerNode * nodes.Count), stop);
+                await DelayAsync((Look(budget, stop) ? BusyPeriod : idle) + (PausePerNode * nodes.Count), stop);
             }
         },
         CancellationToken.None);
 
     private static StateUse UseOf(RaftNode? core) => core?.StateMachine is IHasQuota machine ? machine.Use : new StateUse(core?.Snapshot?.EstimatedBytes ?? 0, null);
 
-    /// <returns>Whether a state has changed its size, or may have.</returns>
-    private async Task<bool> LookAsync(long budget, CancellationToken stop)
+    private static LocalGroup Describe(IEnumerable<Copy> copies)
     {
-        List<(NodeServer Server, RaftNode Core, StateUse Use)> running = [];
-        (long used, long bytes) = (0, 0);
+        // A copy that is catching up has a small state and an old quota.
+        (WatchedGroup watched, RaftNode core, StateUse use) = copies.MaxBy(static copy => copy.Core.LastApplied);
+        return new LocalGroup([.. copies.Select(static copy => copy.Core.Id).OrderBy(id => id != core.Id)], core.StateMachine is IHasStandby, use, watched.Setting)
+        {
+            IsAsleep = core.IsAsleep && watched.TendedBytes == use.Bytes + use.Unmeasured,
+            Members = core.SharedMembership,
+        };
+    }
+
+    /// <returns>Whether a state has changed its size, or may have.</returns>
+    private bool Look(long budget, CancellationToken stop)
+    {
+        (QuotaPolicy policy, long bytes, List<Copy> copies) = Measure(budget);
+        _tended.RemoveAll(static watched => watched.Tending.IsCompleted);
+        List<string> warnings = [];
+        if (QuotaPolicy.IsNear(policy.Used, budget) && copies.Exists(static copy => copy.Group.Setting is null))
+        {
+            warnings.Add(FormattableString.Invariant($"its states are near their default quota: they take {policy.Used >> 20} of {budget >> 20} MiB of memory"));
+        }
+
+        foreach (IGrouping<WatchedGroup, Copy> ofOneGroup in copies.GroupBy(static copy => copy.Group))
+        {
+            (WatchedGroup watched, LocalGroup group) = (ofOneGroup.Key, Describe(ofOneGroup));
+            long quota = group.Use.Quota?.Bytes ?? (watched.Wish = policy.WishFor(group));
+            if (warnings.Count < MaxWarnings && QuotaPolicy.IsNear(group.Use.Bytes, quota))
+            {
+                warnings.Add(FormattableString.Invariant($"group '{watched.Name}' is near its quota: it has {group.Use.Bytes} of {quota} bytes"));
+            }
+
+            Tend(watched, policy, group, stop);
+        }
+
+        _warnings = [.. warnings];
+        long change = Math.Abs(bytes - _lastBytes);
+        _lastBytes = bytes;
+        return change > budget / 1_000 || _tended.Count > 0;
+    }
+
+    /// <returns>The policy for the memory in use, a high guess of the size of all states, and the nodes that have a quota.</returns>
+    private (QuotaPolicy Policy, long Bytes, List<Copy> Copies) Measure(long budget)
+    {
+        List<Copy> copies = [];
+        (long used, long bytes, bool isLoading) = (0, 0, Stopwatch.GetElapsedTime(_createdAt) < WakingTime);
         foreach (NodeServer server in nodes.All)
         {
+            isLoading |= server.IsLoading;
             if (server.Core is { } core && UseOf(core) is var use)
             {
                 used += use.Bytes * QuotaPolicy.WeightOf(isTyped: core.StateMachine is IHasStandby);
                 bytes += use.Bytes + use.Unmeasured;
-                running.Add((server, core, use));
+                if (core.StateMachine is IHasQuota && _groups.TryGetValue(server.Group, out WatchedGroup? watched))
+                {
+                    copies.Add(new Copy(watched, core, use));
+                }
             }
         }
 
-        QuotaPolicy policy = new(budget, used) { IsLoading = Stopwatch.GetElapsedTime(_createdAt) < WakingTime || nodes.All.Any(static node => node.IsLoading) };
-        _tending.Where(static work => work.Value.IsCompleted).ToList().ForEach(done => _tending.Remove(done.Key));
-        List<string> warnings = [];
-        bool hasDefaults = false;
-        foreach (var copies in running.Where(node => node.Core.StateMachine is IHasQuota && _groups.ContainsKey(node.Server.Group)).GroupBy(static node => node.Server.Group))
-        {
-            // A copy that is catching up has a small state and an old quota.
-            (NodeServer server, RaftNode core, StateUse use) = copies.MaxBy(static node => node.Core.LastApplied);
-            LimitedGroup limited = _groups[copies.Key];
-            LocalGroup group = new([.. copies.Select(static node => node.Core.Id).OrderBy(id => id != core.Id)], core.StateMachine is IHasStandby, use, limited.Setting)
-            {
-                IsAsleep = core.IsAsleep && _tendedSizes.GetValueOrDefault(copies.Key) == use.Bytes + use.Unmeasured,
-                Members = use.Quota is null ? Membership.None : await server.GetMembershipAsync().WaitAsync(stop),
-            };
-            long quota = use.Quota?.Bytes ?? (_wishes[copies.Key] = policy.WishFor(group));
-            if (QuotaPolicy.IsNear(use.Bytes, quota))
-            {
-                warnings.Add(FormattableString.Invariant($"group '{copies.Key}' is near its quota: it has {use.Bytes} of {quota} bytes"));
-            }
-
-            hasDefaults |= limited.Setting is null;
-            Tend(copies.Key, policy, group, stop);
-        }
-
-        if (hasDefaults && QuotaPolicy.IsNear(used, policy.Budget))
-        {
-            warnings.Insert(0, FormattableString.Invariant($"its states are near their default quota: they take {used >> 20} of {policy.Budget >> 20} MiB of memory"));
-        }
-
-        _warnings = [.. warnings.Take(MaxWarnings)];
-        return Math.Abs(bytes - Interlocked.Exchange(ref _lastBytes, bytes)) > policy.Budget / 1_000 || _tending.Count > 0;
+        return (new QuotaPolicy(budget, used) { IsLoading = isLoading }, bytes, copies);
     }
 
     /// <summary>Does not wait, so that a group without a majority delays no other.</summary>
-    private void Tend(string name, QuotaPolicy policy, LocalGroup group, CancellationToken stop)
+    private void Tend(WatchedGroup watched, QuotaPolicy policy, LocalGroup group, CancellationToken stop)
     {
         if (!QuotaTender.HasWork(policy, group))
         {
-            _tendedSizes[name] = group.Use.Bytes + group.Use.Unmeasured;
+            watched.TendedBytes = group.Use.Bytes + group.Use.Unmeasured;
         }
-        else if (_tending.Count < MaxTendedAtOnce && !_tending.ContainsKey(name))
+        else if (_tended.Count < MaxTendedAtOnce && !_tended.Contains(watched))
         {
-            QuotaTender tender = _tenders.GetValueOrDefault(name) ?? (_tenders[name] = new QuotaTender(GroupClients.Create(services, name)));
-            (_tending[name] = tender.TendAsync(policy, group, stop)).Ignore();
+            watched.Tender ??= new QuotaTender(GroupClients.Create(services, watched.Name));
+            (watched.Tending = watched.Tender.TendAsync(policy, group, stop)).Ignore();
+            _tended.Add(watched);
         }
+    }
+
+    private readonly record struct Copy(WatchedGroup Group, RaftNode Core, StateUse Use);
+
+    /// <param name="setting">Its quota in the settings; null for the default.</param>
+    private sealed class WatchedGroup(string name, long? setting)
+    {
+        public string Name => name;
+
+        public long? Setting => setting;
+
+        /// <summary>The quota that it would get, while its log has none. Other threads read it.</summary>
+        public long Wish { get => Volatile.Read(ref field); set => Volatile.Write(ref field, value); }
+
+        /// <summary>Its size when it last needed nothing. A group may wake, grow and fall asleep between two looks.</summary>
+        public long TendedBytes { get; set; }
+
+        public QuotaTender? Tender { get; set; }
+
+        public Task Tending { get; set; } = Task.CompletedTask;
     }
 }

@@ -4,14 +4,12 @@ using Microsoft.Extensions.Options;
 
 namespace RaftOrleans.Grains;
 
-/// <summary>Verifies the files of a silo in the background and when it stops, and warns of a disk that is nearly full.</summary>
-internal sealed partial class FileWatch(WriteAheadLog log, IOptions<RaftGrainsOptions> options, ILogger<FileWatch> logger) : SiloWorker, ISiloWarnings
+/// <summary>Verifies the files of a silo in the background and when it stops.</summary>
+internal sealed partial class FileWatch(WriteAheadLog log, ClusterMetrics metrics, IOptions<RaftGrainsOptions> options, ILogger<FileWatch> logger)
+    : SiloWorker, ISiloWarnings
 {
     private const int BytesPerSecond = 16 << 20;
     private const int BytesBetweenPauses = 1 << 20;
-
-    /// <summary>A disk needs a tenth of its size free, but no more than this.</summary>
-    private const long EnoughFreeBytes = 2L << 30;
 
     private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(2);
     private static readonly TimeSpan TimeAtStop = TimeSpan.FromSeconds(2);
@@ -19,15 +17,7 @@ internal sealed partial class FileWatch(WriteAheadLog log, IOptions<RaftGrainsOp
     private readonly ILogger _logger = new GuardedLogger(logger);
     private volatile DamagedFile[] _unrepaired = [];
 
-    public IEnumerable<string> Warnings => _unrepaired.Take(1)
-        .Select(static file => $"a damaged file cannot be repaired, because {file.Obstacle}: {file.Damage}")
-        .Append(log.Files.Space is { } space ? WarningOf(space.Free, space.Total, log.LargestFileBytes) : null)
-        .OfType<string>();
-
-    /// <summary>A file is replaced by one that is written beside it, and may have grown.</summary>
-    public static string? WarningOf(long free, long total, long largestFile) => free >= Math.Max(Math.Min(total / 10, EnoughFreeBytes), 2 * largestFile)
-        ? null
-        : FormattableString.Invariant($"its disk is nearly full: {free >> 20} MiB of {total >> 20} MiB are free");
+    public IEnumerable<string> Warnings => _unrepaired.Take(1).Select(static file => $"a damaged file cannot be repaired, because {file.Obstacle}: {file.Damage}");
 
     protected override Task RunAsync(CancellationToken stop) => options.Value.VerifyInterval == TimeSpan.Zero
         ? Task.CompletedTask
@@ -87,17 +77,15 @@ internal sealed partial class FileWatch(WriteAheadLog log, IOptions<RaftGrainsOp
     {
         if (file.Obstacle is null)
         {
+            metrics.CountDamagedFile(isRepaired: true);
             LogRepaired(file.Damage);
-            Count("repaired");
         }
         else if (!Array.Exists(_unrepaired, known => known.Name == file.Name))
         {
             _unrepaired = [.. _unrepaired, file];
+            metrics.CountDamagedFile(isRepaired: false);
             LogUnrepaired(file.Damage, file.Obstacle);
-            Count("unrepaired");
         }
-
-        static void Count(string kind) => Listeners.Call(kind, static kind => RaftMeter.DamagedFiles.Add(1, new KeyValuePair<string, object?>(RaftMeter.Kind, kind)));
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "A damaged file was written anew from memory; check the disk. {Damage}")]

@@ -4,8 +4,8 @@ namespace RaftOrleans.Grains;
 
 /// <summary>The instruments that alerts use: how one silo sees the cluster, and its own limits. Thread-safe.</summary>
 /// <remarks>
-/// A scrape only reads what <see cref="ClusterSampler"/> has stored. A value that is missing or too old is left out. Some exporters repeat the last
-/// value of such a series, so health and survived losses report their worst value instead.
+/// A scrape only reads what <see cref="ClusterSampler"/> and <see cref="DiskWatch"/> have stored. A value that is missing or too old is left out. Some
+/// exporters repeat the last value of such a series, so health and survived losses report their worst value instead.
 /// </remarks>
 internal sealed class ClusterMetrics
 {
@@ -23,6 +23,8 @@ internal sealed class ClusterMetrics
     private readonly KeyValuePair<string, object?> _silo;
     private readonly TimeProvider _time;
     private readonly long[] _lostLeases = new long[Enum.GetValues<LeaseEnd>().Length];
+    private long _repairedFiles;
+    private long _unrepairedFiles;
     private volatile Dated<Survey>? _survey;
     private volatile Dated<DiskSpace>? _disk;
 
@@ -84,6 +86,15 @@ internal sealed class ClusterMetrics
                     Measure(Interlocked.Read(ref _lostLeases[(int)reason]), RaftMeter.Kind, reason.ToString().ToLowerInvariant())),
                 "{lease}",
                 "Times the silo lost its lease in a grain directory and ended its activations, by reason"),
+            meter.CreateObservableCounter<long>(
+                "raft.storage.damaged",
+                () =>
+                [
+                    Measure(Interlocked.Read(ref _repairedFiles), RaftMeter.Kind, "repaired"),
+                    Measure(Interlocked.Read(ref _unrepairedFiles), RaftMeter.Kind, "unrepaired"),
+                ],
+                "{file}",
+                "Damaged files that the verification has found, by whether it could repair them"),
         ];
 
         Instrument Count(string name, string unit, string description, Func<ClusterReport, int> count) =>
@@ -115,6 +126,8 @@ internal sealed class ClusterMetrics
     public void SetDisk((long Free, long Total)? bytes) => _disk = bytes is { } disk ? new(new DiskSpace(disk.Free, disk.Total), _time.GetTimestamp()) : null;
 
     public void CountLostLease(LeaseEnd reason) => Interlocked.Increment(ref _lostLeases[(int)reason]);
+
+    public void CountDamagedFile(bool isRepaired) => Interlocked.Increment(ref isRepaired ? ref _repairedFiles : ref _unrepairedFiles);
 
     private static double UsageOf(NodeReport node) => node.QuotaBytes > 0 ? (double)node.StateBytes / node.QuotaBytes : 0;
 

@@ -3,17 +3,15 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace RaftOrleans.Grains;
 
-/// <summary>Surveys the cluster and measures the disk for <see cref="ClusterMetrics"/>, but only while they have a listener.</summary>
-/// <param name="measureDisk">Returns null if the silo has no files, or cannot measure their disk.</param>
-internal sealed class ClusterSampler(ClusterMetrics metrics, Func<Task<ClusterView>> survey, Func<(long Free, long Total)?> measureDisk) : SiloWorker
+/// <summary>Surveys the cluster for <see cref="ClusterMetrics"/>, but only while they have a listener.</summary>
+internal sealed class ClusterSampler(ClusterMetrics metrics, Func<Task<ClusterView>> survey) : SiloWorker
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
     private Task _surveying = Task.CompletedTask;
-    private Task _measuring = Task.CompletedTask;
 
     public ClusterSampler(ClusterMetrics metrics, IServiceProvider services)
-        : this(metrics, () => services.GetRequiredService<ClusterWatch>().SurveyAsync(), () => services.GetService<WriteAheadLog>()?.Files.Space)
+        : this(metrics, () => services.GetRequiredService<ClusterWatch>().SurveyAsync())
     {
     }
 
@@ -26,17 +24,8 @@ internal sealed class ClusterSampler(ClusterMetrics metrics, Func<Task<ClusterVi
         Add<ClusterSampler>(services);
     }
 
-    /// <summary>Starts a survey and a measurement. One that hangs is not started again, and does not delay the other.</summary>
-    public Task SampleAsync()
-    {
-        if (metrics.IsListenedTo)
-        {
-            _surveying = _surveying.IsCompleted ? Task.Run(SurveyAsync) : _surveying;
-            _measuring = _measuring.IsCompleted ? Task.Run(() => metrics.SetDisk(measureDisk())) : _measuring;
-        }
-
-        return Task.WhenAll(_surveying, _measuring);
-    }
+    /// <summary>Starts a survey, unless the last one hangs.</summary>
+    public Task SampleAsync() => _surveying = metrics.IsListenedTo && _surveying.IsCompleted ? Task.Run(SurveyAsync) : _surveying;
 
     protected override async Task RunAsync(CancellationToken stop)
     {

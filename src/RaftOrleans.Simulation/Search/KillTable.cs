@@ -110,7 +110,7 @@ public static class KillTableDocument
     /// <summary>How large a run is, in words.</summary>
     public static string Describe(FailingRun run)
     {
-        string size = $"{Count(run.Plan.Nodes, "node")}, {Count(run.Plan.Clients, "client")}, {Count(run.Plan.Schedule!.Count, "fault")}";
+        string size = $"{Plural.Of(run.Plan.Nodes, "node")}, {Plural.Of(run.Plan.Clients, "client")}, {Plural.Of(run.Plan.Schedule!.Count, "fault")}";
 
         // These are no single faults of the schedule.
         size += run.Plan.Faults.HasFlag(FaultKinds.Clocks) ? ", drifting clocks" : "";
@@ -154,8 +154,6 @@ public static class KillTableDocument
 
         return page.ToString();
     }
-
-    private static string Count(int count, string what) => Invariant($"{count} {what}{(count == 1 ? "" : "s")}");
 
     private static string Invariant(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 }

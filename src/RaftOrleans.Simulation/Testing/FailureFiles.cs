@@ -66,8 +66,6 @@ internal static class FailureFiles
         return new RaftSimulationException(first.Plan.Seed, main, text.ToString().TrimEnd(), small.Failure) { Run = run };
     }
 
-    private static string Count(int count, string what) => string.Create(CultureInfo.InvariantCulture, $"{count} {what}{(count == 1 ? "" : "s")}");
-
     private static void AddFaults(StringBuilder text, SearchPlan plan)
     {
         IReadOnlyList<PlannedFault> faults = plan.Schedule!;
@@ -85,7 +83,7 @@ internal static class FailureFiles
         text.AppendLine(CultureInfo.InvariantCulture, $"seed {first.Plan.Seed}: {violation.Fact};");
         text.AppendLine(CultureInfo.InvariantCulture, $"but {violation.Conflict}");
         text.Append(small.Violation is null ? NotAgain : "");
-        text.Append(CultureInfo.InvariantCulture, $"The smallest run that fails like this: {Count(small.Plan.Nodes, "node")}, {Count(small.Plan.Clients, "client")}, ");
+        text.Append(CultureInfo.InvariantCulture, $"The smallest run that fails like this: {Plural.Of(small.Plan.Nodes, "node")}, {Plural.Of(small.Plan.Clients, "client")}, ");
         AddFaults(text, small.Plan);
         if (run is null)
         {

@@ -119,7 +119,7 @@ public sealed class ClusterCommandTests(ScriptedClusterHost host) : IClassFixtur
     {
         ClusterReport doubtful = Healthy with { Health = ClusterHealth.Degraded, MayStopSilo = false, Warnings = ["the marks cannot be read"] };
         Cluster.Script(Draining(2), doubtful);
-        (await host.RaftAsync("silos remove s4 --give-up-after 2")).EndsWith(1).Says("do not stop silo 's4' yet");
+        (await host.RaftAsync("silos remove s4 --give-up-after 2")).EndsWith(1).Says("do not stop silo 's4'");
 
         Cluster.Script(Draining(2), doubtful, Healthy);
         Assert.True((await host.RaftAsync("silos remove s4 --json")).Succeeds().Json.GetProperty("may_go").GetBoolean());
@@ -132,7 +132,7 @@ public sealed class ClusterCommandTests(ScriptedClusterHost host) : IClassFixtur
         Assert.Equal(MayBeStopped, (await host.RaftAsync("silos drain s4 --give-up-after 2")).Succeeds().Lines[^1]);
 
         Cluster.Script(Draining(3, NoRoom));
-        (await host.RaftAsync("silos drain s4 --give-up-after 2")).EndsWith(1).Says($"do not stop silo 's4' yet: {NoRoom}", "raft silos resume s4");
+        (await host.RaftAsync("silos drain s4 --give-up-after 2")).EndsWith(1).Says($"do not stop silo 's4': {NoRoom}", "raft silos resume s4");
     }
 
     [Fact]

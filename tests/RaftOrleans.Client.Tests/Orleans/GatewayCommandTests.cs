@@ -34,7 +34,10 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
 
         (await silo.RaftAsync(group, "silos", "drain", "unknown")).EndsWith(2).Says("no silo 'unknown'");
         (await silo.RaftAsync(group, "silos", "drain", name, "--no-wait")).Succeeds();
-        JsonElement drained = (await silo.RaftAsync(group, "cluster", "--json")).Json.GetProperty("silos")[0];
+        JsonElement drained = default;
+        await silo.UntilAsync(
+            "a survey is complete",
+            async () => (drained = (await silo.RaftAsync(group, "cluster", "--json")).Json.GetProperty("silos")[0]).GetRawText().Contains("primary silo", StringComparison.Ordinal));
         (await silo.RaftAsync(group, "silos", "resume", name)).Succeeds();
 
         Assert.Equal((name, "drained"), (drained.GetProperty("name").GetString(), drained.GetProperty("mark").GetString()));

@@ -74,7 +74,10 @@ public sealed class SiloFixture : IAsyncLifetime
     /// <summary>Runs a command through the gateway.</summary>
     internal Task<Raft> RaftAsync(string group, params string[] arguments) => Raft.RunAsync(
         new RunOptions(null),
-        [.. arguments, "--gateway", Gateway, "--group", group, "--cluster-id", ClusterId, "--service-id", ServiceId]);
+        [
+            .. arguments, "--gateway", Gateway, "--group", group, "--cluster-id", ClusterId, "--service-id", ServiceId,
+            .. arguments.Contains("--timeout") ? [] : (string[])["--timeout", "1m"],
+        ]);
 
     /// <summary>Waits for a condition, and fails with its description.</summary>
     public async Task UntilAsync(string what, Func<Task<bool>> condition) =>

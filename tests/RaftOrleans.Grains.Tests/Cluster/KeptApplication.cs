@@ -12,12 +12,17 @@ internal sealed class KeptApplication(params (string Key, string Value)[] settin
 {
     private const int MaxSilos = 6;
 
+    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(3);
+
     private readonly TemporaryDirectory _directory = new();
     private readonly int[] _ports = TestPorts.Take(2 * MaxSilos);
     private readonly IHost?[] _silos = new IHost?[MaxSilos];
     private readonly ConcurrentDictionary<string, long> _acknowledged = new(StringComparer.Ordinal);
 
     public static IReadOnlyList<string> Groups { get; } = [.. Enumerable.Range(1, LongTests.Count(3, 3, 200)).Select(static number => $"sum-{number}")];
+
+    /// <summary>The zone of each silo, as a letter; empty for none.</summary>
+    public string Zones { get; init; } = "";
 
     public IHost Any => _silos.First(static silo => silo is not null)!;
 
@@ -39,6 +44,7 @@ internal sealed class KeptApplication(params (string Key, string Value)[] settin
             ("Raft:Name", NameOf(silo)), ("Raft:Data", DataOf(silo)), ("Raft:Self", silo < 3 ? $"127.0.0.1:{_ports[silo]}" : "none"), ("Raft:LostAfter", "30s"),
             ("Raft:Port", $"{_ports[MaxSilos + silo]}"), ("Raft:GatewayPort", "0"), ("Raft:Members", string.Join(',', _ports[..3].Select(static port => $"127.0.0.1:{port}"))),
             ("Orleans:GrainStorage:Default:ProviderType", "Raft"), ("Orleans:GrainStorage:Default:Groups", "2"), .. settings, .. own,
+            .. Zones.Skip(silo).Take(1).Select(static zone => ("Raft:Zone", $"{zone}")),
         ]);
         builder.AddRaftSilo();
         builder.Services.PostConfigure<RaftGrainsOptions>(static options => options.Keeper = options.Keeper with { BalanceAfter = TimeSpan.FromSeconds(1) });
@@ -86,13 +92,15 @@ internal sealed class KeptApplication(params (string Key, string Value)[] settin
         await changing;
     }
 
-    public async Task<ClusterReport> UntilAsync(Func<ClusterReport, bool> condition, string what)
+    public Task<ClusterReport> UntilAsync(Func<ClusterReport, bool> condition, string what) => UntilAsync(report => Task.FromResult(condition(report)), what);
+
+    public async Task<ClusterReport> UntilAsync(Func<ClusterReport, Task<bool>> condition, string what)
     {
-        using CancellationTokenSource late = new(TimeSpan.FromMinutes(3));
+        using CancellationTokenSource late = new(Timeout);
         while (true)
         {
             ClusterReport report = await Cluster.GetReportAsync();
-            if (condition(report))
+            if (await condition(report))
             {
                 return report;
             }
@@ -103,6 +111,33 @@ internal sealed class KeptApplication(params (string Key, string Value)[] settin
     }
 
     public Task<ClusterReport> UntilHealthyAsync() => UntilAsync(static report => report is { Health: ClusterHealth.Healthy, Repairs.Count: 0 }, "the cluster is healthy");
+
+    /// <summary>Waits until a survey shows something that the report leaves out.</summary>
+    public Task UntilSeenAsync(Func<ClusterView, bool> condition, string what) => UntilAsync(_ => condition(Any.Get<ClusterWatch>().Latest!), what);
+
+    /// <summary>Whether the files of a running silo hold a disk of a typed group.</summary>
+    public async Task<bool> HasDisksAsync(int silo) => (await Task.WhenAll(
+        from name in Groups
+        from number in Enumerable.Range(1, MaxSilos)
+        select new FileNodeStorage(this[silo].Get<WriteAheadLog>(), $"{name}/n{number}").PeekAsync())).Any(static disk => disk != default);
+
+    /// <summary>Repeats a command while the cluster does not answer, as the console does.</summary>
+    public async Task CommandAsync(Func<IRaftCluster, Task> command)
+    {
+        using CancellationTokenSource late = new(Timeout);
+        while (true)
+        {
+            try
+            {
+                await command(Cluster);
+                return;
+            }
+            catch (LabException failure) when (failure.Reason is LabFailure.TimedOut or LabFailure.Unavailable && !late.IsCancellationRequested)
+            {
+                await Task.Delay(100);
+            }
+        }
+    }
 
     public async Task<HealthStatus> CheckAsync(string check) => (await Any.Get<HealthCheckService>().CheckHealthAsync(registration => registration.Tags.Contains(check))).Entries[check].Status;
 

@@ -1,4 +1,7 @@
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Orleans.Storage;
+using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Cluster;
@@ -15,7 +18,7 @@ public sealed class SelfRepairTests
         Assert.Equal(1, (await application.UntilHealthyAsync()).LossesSurvived);
         await application.WriteAsync(application[0]);
 
-        await application.Cluster.SetMaintenanceAsync(isOn: true);
+        await application.CommandAsync(static cluster => cluster.SetMaintenanceAsync(isOn: true));
         await application.StopAsync(2);
         await application.UntilAsync(report => report is { Health: ClusterHealth.Degraded, LossesSurvived: 0 } && report.GroupsInTrouble == report.Groups, "all groups miss a node");
         Assert.Equal(HealthStatus.Degraded, await application.CheckAsync(RaftHealthChecks.Rollout));
@@ -29,7 +32,7 @@ public sealed class SelfRepairTests
 
         await application.UnderLoadAsync(0, async () =>
         {
-            await application.Cluster.SetMaintenanceAsync(isOn: false);
+            await application.CommandAsync(static cluster => cluster.SetMaintenanceAsync(isOn: false));
             await application.UntilHealthyAsync();
             await application.StopAsync(1);
             Directory.Delete(application.DataOf(1), recursive: true);
@@ -40,11 +43,11 @@ public sealed class SelfRepairTests
         // Only the two new disks are left.
         await application.StopAsync(0);
         await application.WriteAsync(application[1]);
-        Assert.Equal(HealthStatus.Healthy, await application.CheckAsync(RaftHealthChecks.Ready));
+        await application.UntilAsync(async _ => await application.CheckAsync(RaftHealthChecks.Ready) == HealthStatus.Healthy, "the silo may get traffic");
     }
 
     [Fact]
-    public async Task A_silo_with_an_older_copy_of_its_files_gets_the_later_entries_again()
+    public async Task A_silo_with_an_older_copy_of_its_files_gets_the_later_entries_again_but_keeps_a_disk_that_the_cluster_does_not_know()
     {
         await using KeptApplication application = new();
         await application.StartAsync(0, 1, 2);
@@ -66,6 +69,7 @@ public sealed class SelfRepairTests
 
         await application.StopAsync(1);
         await application.WriteAsync(application[2]);
+        await AssertKeepsUnknownDiskAsync(application, stopped: 1);
     }
 
     [Fact]
@@ -79,7 +83,8 @@ public sealed class SelfRepairTests
 
         await application.StopAsync(2);
         ClusterReport stuck = await application.UntilAsync(
-            static report => report.Silos.Any(static silo => silo is { Name: "silo-2", Obstacle: not null }), "no silo can take the nodes");
+            static report => report.Silos.Count(static silo => silo is { Name: "silo-2", Obstacle: not null } or { Name: "silo-3", IsRunning: true }) == 2,
+            "no silo can take the nodes");
         Assert.Equal(0, stuck.Silos.Single(static silo => silo.Mark == SiloMark.HoldsNone).Nodes);
         await application.StartAsync(4);
         ClusterReport replaced = await application.UntilHealthyAsync();
@@ -90,31 +95,100 @@ public sealed class SelfRepairTests
     }
 
     [Fact]
-    public async Task A_cluster_grows_to_five_silos_and_shrinks_to_three_others()
+    public async Task A_cluster_grows_to_five_silos_in_three_zones_shrinks_to_three_others_and_restarts()
     {
-        await using KeptApplication application = new();
+        await using KeptApplication application = new() { Zones = "xxyzz" };
         await application.StartAsync(0, 1, 2);
         await application.UntilHealthyAsync();
-        Assert.Equal(LabFailure.NotFound, (await Assert.ThrowsAsync<LabException>(() => application.Cluster.DrainAsync("silo-9"))).Reason);
+        LabException unknown = await Assert.ThrowsAsync<LabException>(() => application.CommandAsync(static cluster => cluster.DrainAsync("silo-9")));
+        Assert.Equal(LabFailure.NotFound, unknown.Reason);
+        Assert.True(await application.HasDisksAsync(0));
 
         await application.UnderLoadAsync(2, async () =>
         {
             await application.StartAsync(3, 4);
             await application.UntilAsync(static report => report.Silos.Count(silo => silo.Nodes >= report.Groups / 3) == 5, "the new silos have their share");
-            await application.Cluster.DrainAsync("silo-0");
-            await application.Cluster.RemoveAsync("silo-1");
+            await application.UntilSeenAsync(
+                static view => view.Groups.Where(static group => group.Name != ClusterView.Founders).All(group => ZonesOf(group, view) == "xyz"),
+                "each group has one node in each zone");
+            await application.CommandAsync(static cluster => cluster.DrainAsync("silo-0"));
+            await application.CommandAsync(static cluster => cluster.RemoveAsync("silo-1"));
             await application.UntilAsync(static report => report.Silos.Count(static silo => silo.MayGo) == 2, "both may go");
+            await application.UntilAsync(async _ => !await application.HasDisksAsync(0), "the disks of the moved nodes are deleted");
             await Task.WhenAll(application.StopAsync(0), application.StopAsync(1));
         });
         await application.UntilAsync(static report => report.Silos.All(static silo => silo.Name != "silo-1"), "the removed silo is forgotten");
 
+        await application.CommandAsync(static cluster => cluster.SetMaintenanceAsync(isOn: true));
+        await application.UntilHealthyAsync();
+        NodeId moved = await StoreMoveOfEarlierVersionAsync(application);
         await Task.WhenAll(Enumerable.Range(2, 3).Select(application.StopAsync));
         await application.StartAsync(2, 3, 4);
+        await application.UntilSeenAsync(view => view.Find(KeptApplication.Groups[0])?.Membership.IsVoter(moved) == true, "the move is continued");
         ClusterReport report = await application.UntilHealthyAsync();
+        Assert.True(report.IsInMaintenance);
         Assert.Equal(
             [("silo-0", SiloMark.Drained, 0), ("silo-2", SiloMark.None, report.Groups), ("silo-3", SiloMark.None, report.Groups), ("silo-4", SiloMark.None, report.Groups)],
             report.Silos.Select(static silo => (silo.Name, silo.Mark, silo.Nodes)));
         await application.StopAsync(2);
         await application.WriteAsync(application[3]);
+    }
+
+    private static string ZonesOf(SurveyedGroup group, ClusterView view) =>
+        string.Concat(group.Members.Select(member => view.Report.Silos.FirstOrDefault(silo => silo.Name == member.Silo)?.Zone).Order(StringComparer.Ordinal));
+
+    /// <summary>Leaves the record of a group as an earlier version did if it was stopped just after the wipe with which it began a move.</summary>
+    /// <returns>The new member.</returns>
+    private static async Task<NodeId> StoreMoveOfEarlierVersionAsync(KeptApplication application)
+    {
+        IGrainStorage storage = application.Any.Services.GetRequiredKeyedService<IGrainStorage>(RaftGrainsOptions.FileProvider);
+        StoredDocument<ControlState> record = new(storage, "raft-control", GrainKeys.RecordsOfControl(KeptApplication.Groups[0]), static () => { });
+        await application.UntilAsync(
+            async _ =>
+            {
+                await record.LoadAsync();
+                return record.Value.Replacement is null;
+            },
+            "the last move has ended");
+        ControlState state = record.Value;
+        int number = state.Homes.Keys.First();
+        NodeId next = new(number, state.Incarnations.GetValueOrDefault(number) + 1);
+        (state.Moved, state.Incarnations[number], state.Conditions[number]) = ([number], next.Incarnation, NodeCondition.Crashed);
+        await record.SaveAsync();
+        return next;
+    }
+
+    /// <summary>Gives a silo the disks of a group that the cluster has never had, and then creates a group with that name.</summary>
+    private static async Task AssertKeepsUnknownDiskAsync(KeptApplication application, int stopped)
+    {
+        const string Group = "stranger";
+        string[] disks = [.. Enumerable.Range(1, 3).Select(static number => GrainKeys.Of(Group, NodeId.Of(number)))];
+        HardState vote = new(77, NodeId.Of(1));
+        using (WriteAheadLog files = WriteAheadLog.Open(application.DataOf(stopped)))
+        {
+            foreach (FileNodeStorage disk in disks.Select(name => new FileNodeStorage(files, name)))
+            {
+                StorageBatch batch = new();
+                batch.Add(new StorageWrite(1, vote, null, null, 0, []));
+                await disk.OpenAsync();
+                await disk.WriteAsync(batch);
+            }
+        }
+
+        await application.StartAsync(stopped);
+        await application.UntilHealthyAsync();
+        IRaftGroups groups = application.Any.Get<IRaftGroups>();
+        await Assert.ThrowsAsync<LabException>(() => groups.CreateGroupAsync(new GroupSpecification { Name = Group, Nodes = 3, Options = TestGroup.Options }));
+        ClusterView? seen = null;
+        await application.UntilSeenAsync(
+            view => (seen = view) is { Doubt: null } && view.Find(Group) is { IsSettled: true } group
+                && group.Members.Any(static member => member.Problem?.Contains("the cluster does not know", StringComparison.Ordinal) == true),
+            "the other nodes have a leader, and the third reports its disk");
+
+        Assert.DoesNotContain(new Keeper(new KeeperOptions()).Plan(seen!, TimeSpan.Zero).Repairs, static repair => repair.Group == Group);
+        foreach (string disk in disks)
+        {
+            Assert.Equal(vote, (await new FileNodeStorage(application[stopped].Get<WriteAheadLog>(), disk).PeekAsync()).HardState);
+        }
     }
 }

@@ -64,6 +64,48 @@ public sealed class QuotaTests
         await host.StopAsync();
     }
 
+    /// <summary>With ample memory no quota is written, so the files are like those of a version without quotas.</summary>
+    [LongFact]
+    public async Task Data_far_beyond_the_default_opens_and_can_be_read_and_deleted()
+    {
+        const int Count = 10;
+        using TemporaryDirectory directory = new();
+        using (IHost ample = await StartAsync(directory, quota: null))
+        {
+            for (int i = 0; i < Count; i++)
+            {
+                await StorageOf(ample).WriteStateAsync("s", Key(i), new GrainState<List<string>>([new string('x', Value)]));
+                await ample.Get<IRaftGroup<Heap>>().SendAsync(new Push(new string('x', Value)));
+            }
+
+            await ample.StopAsync();
+        }
+
+        using IHost host = await StartAsync(directory, quota: null, memory: 100_000);
+        (IGrainStorage storage, IRaftGroup<Heap> heap) = (StorageOf(host), host.Get<IRaftGroup<Heap>>());
+        OrleansLab lab = host.Get<SiloLab>().Lab;
+        foreach ((string group, string entry) in new[] { ("orleans-storage-Default-1", "set the quota"), ("heap", TypedWords.Quota) })
+        {
+            await host.Get<GroupMaker>().WhenMade(group).WaitAsync(TestGroup.Patience);
+            Assert.True(await lab.WaitUntilAsync(
+                async () => !(await lab.Group(group).GetStatusAsync()).Leader.IsNone && (await lab.Group(group).ReadLogAsync(NodeId.Of(1), 1, 1_000)).Any(line => $"{line}".Contains(entry, StringComparison.Ordinal)),
+                TestGroup.Patience));
+        }
+
+        Assert.Equal((0, Count), ((await FillAsync(storage, Count)).Count, await FillAsync(heap)));
+
+        for (int i = 0; i < Count; i++)
+        {
+            GrainState<List<string>> state = new([]);
+            await storage.ReadStateAsync("s", Key(i), state);
+            Assert.Equal(Value, Assert.Single(state.State!).Length);
+            await storage.ClearStateAsync("s", Key(i), state);
+            Assert.Equal(Count - 1 - i, await heap.SendAsync(new Pop()));
+        }
+
+        await host.StopAsync();
+    }
+
     [Theory]
     [InlineData("Raft:Quotas:heap", "1000", "Quotas:heap is 1000, allowed is 65536 bytes or more")]
     [InlineData("Raft:Quotas:heap", "1GB", "Raft:Quotas:heap is '1GB', allowed is a number of bytes")]

@@ -28,11 +28,14 @@ public sealed class RaftTestHostTests
         await cluster.DeployAsync();
         Assert.True((await cluster.Client.ServiceProvider.GetRequiredService<IRaftGroup<Hall>>().SendAsync(new Reserve("A1", "eve"))).IsNew);
         IServiceProvider client = cluster.Client.ServiceProvider;
-        TaskCompletionSource changed = new();
-        using IDisposable watch = ChangeToken.OnChange(client.GetRequiredService<IConfiguration>().GetReloadToken, () => changed.TrySetResult());
+        TaskCompletionSource changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        IConfiguration configuration = client.GetRequiredService<IConfiguration>();
+
+        // The first load may be reported as a change too.
+        using IDisposable watch = ChangeToken.OnChange(configuration.GetReloadToken, () => _ = configuration["Seats"] is not null && changed.TrySetResult());
         await client.GetRequiredService<IRaftConfiguration>().SetAsync("Seats", 5);
         await changed.Task.WaitAsync(TestGroup.Patience);
-        Assert.Equal("5", client.GetRequiredService<IConfiguration>()["Seats"]);
+        Assert.Equal("5", configuration["Seats"]);
 
         await cluster.StopAllSilosAsync();
         IServiceProvider silo = (await cluster.StartAdditionalSiloAsync()).ServiceProvider;

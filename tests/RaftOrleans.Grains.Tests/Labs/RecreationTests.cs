@@ -17,21 +17,28 @@ public class RecreationTests(ThreeSilos silos)
         long earlier = await IdentityAsync();
         await lab.DeleteGroupAsync(group.Name);
         await lab.CreateGroupAsync(new GroupSpecification { Name = group.Name, Nodes = 2, Options = TestGroup.Options });
+        long later = await IdentityAsync();
 
-        // The later message has the lower term, so it shows whether the first one was taken.
-        Deliver(earlier, term: 2_000);
-        Deliver(await IdentityAsync(), term: 1_000);
+        // The later message has the lower term, so it shows whether the first one was taken. A node that is still starting drops both.
+        GroupStatus reached = await group.UntilAsync(
+            status =>
+            {
+                Deliver(earlier, term: 2_000);
+                Deliver(later, term: 1_000);
+                return status.Node(node).Term >= 1_000;
+            },
+            "a message has arrived");
 
-        Assert.InRange((await group.UntilAsync(status => status.Node(node).Term >= 1_000, "a message has arrived")).Node(node).Term, 1_000, 1_999);
+        Assert.InRange(reached.Node(node).Term, 1_000, 1_999);
 
         async Task<long> IdentityAsync() => (await silos.Cluster.Grains.GetControl(group.Name).GetConfiguration(node))!.Identity;
 
         void Deliver(long identity, long term)
         {
-            IServiceProvider silo = silos.Cluster.Host.Silos.Select(static one => one.ServiceProvider)
-                .Single(services => services.GetRequiredService<SiloNodes>().Find(GrainKeys.Of(group.Name, node)) is not null);
+            IServiceProvider? silo = silos.Cluster.Host.Silos.Select(static one => one.ServiceProvider)
+                .FirstOrDefault(services => services.GetRequiredService<SiloNodes>().Find(GrainKeys.Of(group.Name, node)) is not null);
             Message heartbeat = new AppendEntries(NodeId.Of(2), node, term, NodeId.Of(2), LogPosition.Start, default, 0, 0);
-            silo.GetRequiredService<SiloInbox>().Deliver(null!, [new LinkItem(NodeLane.Of(identity, GrainKeys.Of(group.Name, node)), [heartbeat])]);
+            silo?.GetRequiredService<SiloInbox>().Deliver(null!, [new LinkItem(NodeLane.Of(identity, GrainKeys.Of(group.Name, node)), [heartbeat])]);
         }
     }
 

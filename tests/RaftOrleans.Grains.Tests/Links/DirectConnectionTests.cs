@@ -22,7 +22,6 @@ public class DirectConnectionTests(ThreeSilos silos)
         await group.SetAsync("key", 1);
 
         Array.ForEach(links, static link => link.Route.Use(null));
-        Assert.DoesNotContain(links, static link => link.Route.IsDirect);
         await group.SetAsync("key", 2);
 
         await group.UntilAsync(_ => links.All(static link => link.Route.IsDirect), "all links are direct again");

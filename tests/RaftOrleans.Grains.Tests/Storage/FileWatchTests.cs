@@ -18,7 +18,7 @@ public sealed class FileWatchTests
     public void A_disk_is_nearly_full_without_a_reserve_or_without_room_for_its_largest_file(long free, long total, long largest, bool isNearlyFull) =>
         Assert.Equal(
             isNearlyFull ? $"its disk is nearly full: {free} MiB of {total} MiB are free" : null,
-            FileWatch.WarningOf(free * MiB, total * MiB, largest * MiB));
+            DiskWatch.WarningOf(free * MiB, total * MiB, largest * MiB));
 
     [LongFact]
     public async Task A_silo_restarts_with_all_its_data_after_bits_were_flipped_while_it_ran()

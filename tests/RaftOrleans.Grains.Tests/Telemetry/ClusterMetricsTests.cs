@@ -64,18 +64,22 @@ public sealed class ClusterMetricsTests : IDisposable
     }
 
     [Fact]
-    public void Lost_leases_are_counted_from_zero()
+    public void Lost_leases_and_damaged_files_are_counted_from_zero()
     {
-        Assert.Equal([0, 0], ValuesOf("raft.leases.lost stalled", "raft.leases.lost doubted"));
+        string[] series = ["raft.leases.lost stalled", "raft.leases.lost doubted", "raft.storage.damaged repaired", "raft.storage.damaged unrepaired"];
+        Assert.Equal([0, 0, 0, 0], ValuesOf(series));
+
         _metrics.CountLostLease(LeaseEnd.Stalled);
-        Assert.Equal([1, 0], ValuesOf("raft.leases.lost stalled", "raft.leases.lost doubted"));
+        _metrics.CountDamagedFile(isRepaired: false);
+
+        Assert.Equal([1, 0, 0, 1], ValuesOf(series));
     }
 
     [Fact]
     public async Task Without_a_listener_nothing_is_surveyed()
     {
         int surveys = 0;
-        using ClusterSampler sampler = new(_metrics, () => Task.FromResult(View(++surveys, "a")), static () => (1, 2));
+        using ClusterSampler sampler = new(_metrics, () => Task.FromResult(View(++surveys, "a")));
 
         await sampler.SampleAsync();
         Assert.Equal(0, surveys);
@@ -83,7 +87,6 @@ public sealed class ClusterMetricsTests : IDisposable
         Scrape();
         await sampler.SampleAsync();
         Assert.Equal(1, surveys);
-        Assert.Equal([1, 2], ValuesOf("raft.disk.free", "raft.disk.size"));
     }
 
     [Fact]
@@ -91,7 +94,7 @@ public sealed class ClusterMetricsTests : IDisposable
     {
         Scrape();
         _metrics.SetSurvey(View(groups: 1, "a", "b", "c"));
-        using ClusterSampler sampler = new(_metrics, static () => throw new LabException(LabFailure.Unavailable, "no answer"), static () => null);
+        using ClusterSampler sampler = new(_metrics, static () => throw new LabException(LabFailure.Unavailable, "no answer"));
 
         await sampler.SampleAsync();
 
@@ -105,11 +108,11 @@ public sealed class ClusterMetricsTests : IDisposable
         _metrics.SetSurvey(View(groups: 1, "a", "b", "c"));
         _metrics.SetDisk((1, 2));
         _time.Advance(ClusterMetrics.MaxAge);
-        Assert.Equal([0, 1], ValuesOf("raft.cluster.health", "raft.disk.free"));
+        Assert.Equal([0, 1, 2], ValuesOf("raft.cluster.health", "raft.disk.free", "raft.disk.size"));
 
         TaskCompletionSource<ClusterView> answer = new();
         int surveys = 0;
-        using ClusterSampler sampler = new(_metrics, SurveyAsync, static () => null);
+        using ClusterSampler sampler = new(_metrics, SurveyAsync);
         Task both = Task.WhenAll(sampler.SampleAsync(), sampler.SampleAsync());
         _time.Advance(TimeSpan.FromSeconds(1));
         AssertUnknown();
@@ -145,7 +148,7 @@ public sealed class ClusterMetricsTests : IDisposable
 
     private void AssertUnknown() => Assert.Equal(
         [KeyValuePair.Create("raft.cluster.health", (double)ClusterMetrics.Unknown), KeyValuePair.Create("raft.cluster.losses.survived", 0.0)],
-        Scrape().Where(static series => !series.Key.StartsWith("raft.leases.", StringComparison.Ordinal)).OrderBy(static series => series.Key, StringComparer.Ordinal));
+        Scrape().Where(static series => series.Key.Split(' ')[0] is not ("raft.leases.lost" or "raft.storage.damaged")).OrderBy(static series => series.Key, StringComparer.Ordinal));
 
     private double[] ValuesOf(params string[] series) => Scrape() is var values ? [.. series.Select(name => values[name])] : [];
 

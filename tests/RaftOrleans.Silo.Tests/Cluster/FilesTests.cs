@@ -55,7 +55,8 @@ public sealed class FilesTests : IDisposable
         Assert.Equal(bytes, await File.ReadAllBytesAsync(Path.Combine(_directory, "silo-2", "damaged", "00000001.log")));
 
         await PostAsync(http, "/api/set", new { key = "k", value = 2 });
-        Assert.Equal(2, (await cluster.GetAsync(1, $"/api/nodes/{name}/get/k")).GetProperty("value").GetInt32());
+        await cluster.UntilAsync(
+            async () => (await cluster.GetAsync(1, $"/api/nodes/{name}/get/k")).GetProperty("value").GetInt32() == 2, "the new member has applied the write");
     }
 
     private async Task AssertRefusesFilesOfAnotherAsync()

@@ -35,7 +35,8 @@ public sealed class DamageTests : IDisposable
         string name = await ReplacementAsync(again);
         await PostAsync(again, "/api/set", new { key = "k", value = 42 });
 
-        Assert.Equal(42, (await again.GetAsync($"/api/nodes/{name}/get/k")).GetProperty("value").GetInt32());
+        await again.UntilAsync(
+            async () => (await again.GetAsync($"/api/nodes/{name}/get/k")).GetProperty("value").GetInt32() == 42, "the new member has applied the write");
     }
 
     [LongFact]

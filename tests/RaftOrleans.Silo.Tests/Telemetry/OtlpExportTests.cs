@@ -23,10 +23,8 @@ public sealed class OtlpExportTests
         HttpResponseMessage crash = await silo.Client.PostAsJsonAsync("/api/control/crash", new { node = "leader" });
 
         Assert.Equal([HttpStatusCode.OK, HttpStatusCode.OK, HttpStatusCode.OK], [set.StatusCode, snapshot.StatusCode, crash.StatusCode]);
-
-        // A counter is exported from its first count on, and no file is damaged here.
         IReadOnlyList<string?> keys = await collector.NamesAsync(
-            "/v1/metrics", [RaftMeter.Name, .. RaftMeter.Instruments.Select(instrument => instrument.Name).Except(["raft.storage.damaged"])]);
+            "/v1/metrics", [RaftMeter.Name, .. RaftMeter.Instruments.Select(instrument => instrument.Name)]);
         Assert.Equal(["secret-of-the-collector,1"], keys);
         await collector.NamesAsync("/v1/traces", "Microsoft.AspNetCore", RaftActivities.Proposal, RaftActivities.Commit);
 

@@ -109,4 +109,16 @@ public sealed class ClusterHealthTests
     [InlineData("ABC", "ABC", false)] // No silo can tell where the nodes of the group are.
     public void A_drained_silo_may_go_only_if_no_group_can_need_it(string homes, string away, bool mayGo) =>
         Assert.Equal(mayGo, new Reported("ABCD", homes) { Away = away, Roster = new Roster().With("D", SiloMark.Drained) }.View.MayGo("D"));
+
+    [Theory]
+    [InlineData(SiloMark.None, null)]
+    [InlineData(SiloMark.Drained, "it is the primary")]
+    public void A_silo_whose_process_is_needed_may_not_go_and_a_drain_names_the_reason(SiloMark mark, string? obstacle)
+    {
+        SiloReport report = new(new SiloTraits("A"), []) { WhyNeeded = "it is the primary" };
+
+        ClusterSilo silo = Assert.Single(new ClusterView([], ["A"], [report], new KeeperReport(new Roster().With("A", mark))).Report.Silos);
+
+        Assert.Equal((false, obstacle), (silo.MayGo, silo.Obstacle));
+    }
 }
