@@ -87,6 +87,10 @@ public static class RaftProviderExtensions
         silo.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(services => services.GetRequiredKeyedService<SiloLeases>(name));
         silo.Services.TryAddEnumerable(ServiceDescriptor.Singleton<IIncomingGrainCallFilter, LeaseGuard>());
         silo.Services.TryAddEnumerable(ServiceDescriptor.Singleton<IGrainDirectoryResolver, OwnGrains>());
+        if (!silo.Services.Any(static service => service.ServiceType == typeof(LeavingSilos)))
+        {
+            SiloWorker.Add<LeavingSilos>(silo.Services);
+        }
 
         // Orleans makes the directory before it can make what the group needs.
         silo.Services.AddGrainDirectory(name, (services, _) => new GroupGrainDirectory(

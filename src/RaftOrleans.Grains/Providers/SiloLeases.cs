@@ -7,6 +7,12 @@ namespace RaftOrleans.Grains;
 /// <summary>Runs a <see cref="LeasedDirectory"/> in a silo, and ties the silo's activations to its lease.</summary>
 internal sealed partial class SiloLeases : ILifecycleParticipant<ISiloLifecycle>, IDisposable
 {
+    /// <summary>
+    /// Calls that waited for an activation are forwarded when it ends. Their callers fail them once this silo is dead, and Orleans does not tell when they
+    /// are answered.
+    /// </summary>
+    private static readonly TimeSpan ForwardingTime = TimeSpan.FromSeconds(1);
+
     private readonly IGrainContextAccessor _contexts;
     private readonly ILogger _logger;
     private readonly ConcurrentDictionary<IGrainContext, LeaseClaim> _claims = new();
@@ -43,7 +49,7 @@ internal sealed partial class SiloLeases : ILifecycleParticipant<ISiloLifecycle>
         nameof(SiloLeases),
         ServiceLifecycleStage.ApplicationServices,
         _ => Task.Run(Directory.Leases.Start, CancellationToken.None),
-        _ => Directory.Leases.StopAsync(givesBack: Silos.HasOthers));
+        StopAsync);
 
     public void Dispose() => Directory.Dispose();
 
@@ -70,6 +76,12 @@ internal sealed partial class SiloLeases : ILifecycleParticipant<ISiloLifecycle>
         LeaseEnd.Forgotten => "the group no longer has the latest renewal; it was restored or recreated",
         _ => "it has reached no leader in time",
     };
+
+    private async Task StopAsync(CancellationToken cancellation)
+    {
+        await Directory.Leases.StopAsync(givesBack: Silos.HasOthers);
+        await Task.Delay(Silos.HasOthers ? ForwardingTime : TimeSpan.Zero, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
 
     private async Task ReleaseAfterwardsAsync(IGrainContext activation, LeaseClaim claim)
     {

@@ -34,6 +34,18 @@ public class SiloLeasesTests
         Assert.Equal(["one"], await notebook.ReadAsync());
     }
 
+    /// <summary>Orleans does not publish that cache, so a new version of it may break the sweep.</summary>
+    [Fact]
+    public async Task The_cache_that_is_swept_for_a_leaving_silo_is_the_one_with_the_addresses_of_grains()
+    {
+        await using ApplicationCluster cluster = await ApplicationCluster.StartAsync(
+            1, ("GrainStorage:Default:ProviderType", "Memory"), ("GrainDirectory:Default:ProviderType", "Raft"), ("GrainDirectory:Default:Nodes", "1"));
+        INotebook notebook = cluster.Grains.GetGrain<INotebook>(Guid.NewGuid().ToString("N"));
+        await notebook.WriteAsync("one");
+
+        Assert.Contains(cluster.Service<LeavingSilos>().Cache!.KeyValues, entry => entry.ActivationAddress.GrainId == notebook.GetGrainId());
+    }
+
     [Fact]
     public async Task A_process_that_was_frozen_does_not_answer_for_grains_that_others_may_have_activated()
     {
