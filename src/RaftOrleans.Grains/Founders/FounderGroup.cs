@@ -1,3 +1,5 @@
+using System.Security.Authentication;
+
 namespace RaftOrleans.Grains;
 
 /// <summary>The founding group as an <see cref="IRaftGroup"/>, for the health check and for the hand-over of its leadership.</summary>
@@ -12,7 +14,7 @@ internal sealed class FounderGroup(FounderLinks founders, FoundingMembers member
 
     /// <summary>A call whose time is up throws an <see cref="IOException"/>, as other <see cref="IDocuments"/> do.</summary>
     public override GroupClient Client { get; } = NewClient(
-        founders, members, new ClientOptions { Timeout = members.Patience, Late = static message => new IOException(message) });
+        founders, members, new ClientOptions { Timeout = members.Patience, Late = message => Explain(message, founders) });
 
     public GroupClient NewClient(ClientOptions options) => NewClient(founders, members, options);
 
@@ -34,6 +36,12 @@ internal sealed class FounderGroup(FounderLinks founders, FoundingMembers member
 
     public IAsyncEnumerable<LabEvent> EventsAsync(long after = 0, bool follow = true, CancellationToken cancellation = default) =>
         throw Unsupported();
+
+    /// <summary>A founder that has rejected the handshake is not down, which the message of the client suggests.</summary>
+    private static IOException Explain(string message, FounderLinks founders) =>
+        founders.BySeat.Select(static link => link?.Failure).FirstOrDefault(static failure => failure?.InnerException is AuthenticationException) is { } rejection
+            ? new IOException($"{message}; {rejection.Message}", rejection.InnerException)
+            : new IOException(message);
 
     private static LabException Unsupported() => new(LabFailure.Unsupported, "the founding silos look after their group themselves");
 

@@ -20,7 +20,7 @@ internal sealed class FounderLink(FoundingMembers members, FounderAddress addres
     public FounderAddress Address => address;
 
     /// <summary>Why the last attempt to connect has failed; null if it has not.</summary>
-    public string? Problem { get; private set; }
+    public FounderAwayException? Failure { get; private set; }
 
     public bool IsConnected => _connection is { IsCompletedSuccessfully: true, Result.Ended.IsCompleted: false };
 
@@ -93,7 +93,7 @@ internal sealed class FounderLink(FoundingMembers members, FounderAddress addres
                 await RequireFounderAsync(connection, limit.Token);
             }
 
-            (_pause, Problem) = (FirstPause, null);
+            (_pause, Failure) = (FirstPause, null);
             return connection;
         }
         catch (Exception failure)
@@ -103,7 +103,7 @@ internal sealed class FounderLink(FoundingMembers members, FounderAddress addres
             _failedAt = TimeProvider.System.GetTimestamp();
             _pause = _pause * 2 < LongestPause ? _pause * 2 : LongestPause;
             string reason = failure is OperationCanceledException ? "it does not answer" : failure.Message;
-            throw new FounderAwayException(Problem = $"{Address} cannot be reached: {reason}", failure);
+            throw Failure = new FounderAwayException($"{Address} cannot be reached: {reason}", failure);
         }
     }
 

@@ -19,6 +19,7 @@ internal sealed partial class FounderListener(
     private readonly FounderAddress _address = address;
     private readonly ConcurrentDictionary<FounderConnection, bool> _admitted = new();
     private readonly ILogger _logger = logger;
+    private readonly RejectionLog _rejections = new(logger);
     private readonly SslStreamCertificateContext _certificate = SharedSecret.NewCertificate();
     private int _connections;
     private int _strangers;
@@ -135,7 +136,7 @@ internal sealed partial class FounderListener(
     /// <returns>The connection if the caller knows the secret; else null.</returns>
     private async Task<Stream?> AdmitAsync(Socket socket, CancellationToken stop)
     {
-        string caller = $"{socket.RemoteEndPoint}";
+        EndPoint? caller = socket.RemoteEndPoint;
         try
         {
             if (Interlocked.Increment(ref _strangers) > MaxStrangers)
@@ -153,7 +154,7 @@ internal sealed partial class FounderListener(
         {
             if (!stop.IsCancellationRequested)
             {
-                LogRejected(caller, failure.Message);
+                _rejections.Rejected(caller, failure.Message);
             }
 
             return null;
@@ -168,7 +169,4 @@ internal sealed partial class FounderListener(
         Level = LogLevel.Warning,
         Message = "This silo is the founding silo {Address}, but that name does not resolve to this machine. It listens, and the others connect once it does")]
     private partial void LogNameElsewhere(FounderAddress address);
-
-    [LoggerMessage(Level = LogLevel.Warning, Message = "A connection from {Caller} was closed, because it did not prove to know the secret: {Reason}")]
-    private partial void LogRejected(string caller, string reason);
 }

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
 
@@ -52,7 +53,7 @@ internal sealed class PortProtection
             return false;
         }
 
-        services.AddSingleton<PortSecret>().AddSingleton<PortCaller>().AddSingleton<RejectionLog>();
+        services.AddSingleton<PortSecret>().AddSingleton<PortCaller>().AddSingleton(static provider => new RejectionLog(provider.GetRequiredService<ILogger<RejectionLog>>()));
         services.AddSingleton<IConfigurationValidator>(static provider => provider.GetRequiredService<PortSecret>());
 
         // A test cluster has no ports, and its hosts may read the settings that the application has for production.

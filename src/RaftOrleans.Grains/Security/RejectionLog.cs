@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging;
 namespace RaftOrleans.Grains;
 
 /// <summary>Logs why handshakes fail. Peers retry all the time, so each machine gets one line a minute for each cause.</summary>
-internal sealed partial class RejectionLog(ILogger<RejectionLog> logger)
+internal sealed partial class RejectionLog(ILogger logger)
 {
     /// <summary>The limit for all machines together, so that strangers fill neither the log nor the memory.</summary>
     public const int MaxLines = 100;

@@ -1,3 +1,4 @@
+using System.Security.Authentication;
 using System.Text;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using RaftOrleans.Lab;
@@ -142,13 +143,22 @@ public class FoundingGroupTests
         await using FoundingGroup stranger = founders.NewClient("a wrong secret for tests");
 
         using CancellationTokenSource deadline = new(TestFounders.Patience);
-        while (!founders.Logged.Any(static line => line.Contains("did not prove to know the secret", StringComparison.Ordinal)))
+        while (!founders.Logged.Any(IsRejection))
         {
             Assert.Equal(NodeHealth.Unreachable, (await stranger.Group.GetStatusAsync(deadline.Token)).Nodes[0].Health);
         }
 
+        // A slow machine may give an attempt up before its handshake is over.
+        while ((await Assert.ThrowsAsync<IOException>(() => stranger.Documents.ReadAsync("list", deadline.Token))).GetBaseException() is not AuthenticationException)
+        {
+            deadline.Token.ThrowIfCancellationRequested();
+        }
+
+        Assert.InRange(founders.Logged.Count(IsRejection), 1, 2);
         await using FoundingGroup client = founders.NewClient();
         Assert.Equal(0, (await client.Documents.ReadAsync("list")).Version);
+
+        static bool IsRejection(string line) => line.Contains("was rejected: the other end has another secret", StringComparison.Ordinal);
     }
 
     [LongFact]

@@ -114,7 +114,7 @@ public sealed class PortHandshakeTests
     private static ServiceProvider ServicesOf(string? secret, WatchedLog log) => new ServiceCollection()
         .AddLogging(logging => logging.AddProvider(log))
         .Configure<PortProtection>(ports => (ports.IsOn, ports.Secret) = (secret is not null, secret))
-        .AddSingleton<PortSecret>().AddSingleton<RejectionLog>().AddSingleton<PortCaller>().AddSingleton<PortListener>()
+        .AddSingleton<PortSecret>().AddSingleton(static services => new RejectionLog(services.GetRequiredService<ILogger<RejectionLog>>())).AddSingleton<PortCaller>().AddSingleton<PortListener>()
         .BuildServiceProvider();
 
     private static async Task<Exception?> RunAsync(
