@@ -10,6 +10,9 @@ internal sealed class KeptCluster(ApplicationWorld run, KeeperOptions options)
     private readonly List<NodeRepair> _running = [];
     private int _keepers;
 
+    /// <summary>Called before a fault or its end reaches the nodes.</summary>
+    public Action? Applying { get; set; }
+
     public ApplicationWorld Run => run;
 
     public KeeperOptions Options => options;
@@ -52,7 +55,11 @@ internal sealed class KeptCluster(ApplicationWorld run, KeeperOptions options)
     }
 
     /// <summary>Makes the nodes and links follow the state of their silos.</summary>
-    public void Apply() => Groups.ForEach(static group => group.Apply());
+    public void Apply()
+    {
+        Applying?.Invoke();
+        Groups.ForEach(static group => group.Apply());
+    }
 
     /// <summary>Waits as long as a call between silos takes.</summary>
     /// <returns>False if the call is lost.</returns>

@@ -26,6 +26,8 @@ internal sealed class RepairChecks(KeptCluster cluster)
     /// <summary>Notes for the rest of the run when the cluster last would have survived the loss of any silo.</summary>
     public async Task WatchAsync()
     {
+        // The calm between two faults can be shorter than a period.
+        cluster.Applying = Look;
         while (true)
         {
             _commits.Enqueue([.. cluster.Groups.Select(static group => group.Group.CommittedIndex)]);
