@@ -149,7 +149,7 @@ internal sealed class Keeper(KeeperOptions options)
                 group.Name, others, silo => isSeat ? _cluster.Reports.Any(report => report.Silo.Name == silo && report.CanTakeSeat) : IsSafe(silo));
             if (silo is null)
             {
-                Obstacles.TryAdd(member.Silo!, $"no other silo can take {member.Id} of group '{group.Name}' so that the group survives the loss of a silo; start one more");
+                Obstacles.TryAdd(member.Silo!, $"no other silo can take {member.Id} of group '{group.Name}' so that the group survives the loss of a silo; start one more that holds nodes");
             }
 
             return silo;
