@@ -161,12 +161,12 @@ public sealed class SelfRepairTests
     /// <summary>Gives a silo the disks of a group that the cluster has never had, and then creates a group with that name.</summary>
     private static async Task AssertKeepsUnknownDiskAsync(KeptApplication application, int stopped)
     {
-        const string Group = "stranger";
-        string[] disks = [.. Enumerable.Range(1, 3).Select(static number => GrainKeys.Of(Group, NodeId.Of(number)))];
+        const string name = "stranger";
+        string[] disks = [.. Enumerable.Range(1, 3).Select(static number => GrainKeys.Of(name, NodeId.Of(number)))];
         HardState vote = new(77, NodeId.Of(1));
         using (WriteAheadLog files = WriteAheadLog.Open(application.DataOf(stopped)))
         {
-            foreach (FileNodeStorage disk in disks.Select(name => new FileNodeStorage(files, name)))
+            foreach (FileNodeStorage disk in disks.Select(key => new FileNodeStorage(files, key)))
             {
                 StorageBatch batch = new();
                 batch.Add(new StorageWrite(1, vote, null, null, 0, []));
@@ -178,14 +178,14 @@ public sealed class SelfRepairTests
         await application.StartAsync(stopped);
         await application.UntilHealthyAsync();
         IRaftGroups groups = application.Any.Get<IRaftGroups>();
-        await Assert.ThrowsAsync<LabException>(() => groups.CreateGroupAsync(new GroupSpecification { Name = Group, Nodes = 3, Options = TestGroup.Options }));
+        await Assert.ThrowsAsync<LabException>(() => groups.CreateGroupAsync(new GroupSpecification { Name = name, Nodes = 3, Options = TestGroup.Options }));
         ClusterView? seen = null;
         await application.UntilSeenAsync(
-            view => (seen = view) is { Doubt: null } && view.Find(Group) is { IsSettled: true } group
+            view => (seen = view) is { Doubt: null } && view.Find(name) is { IsSettled: true } group
                 && group.Members.Any(static member => member.Problem?.Contains("the cluster does not know", StringComparison.Ordinal) == true),
             "the other nodes have a leader, and the third reports its disk");
 
-        Assert.DoesNotContain(new Keeper(new KeeperOptions()).Plan(seen!, TimeSpan.Zero).Repairs, static repair => repair.Group == Group);
+        Assert.DoesNotContain(new Keeper(new KeeperOptions()).Plan(seen!, TimeSpan.Zero).Repairs, static repair => repair.Group == name);
         foreach (string disk in disks)
         {
             Assert.Equal(vote, (await new FileNodeStorage(application[stopped].Get<WriteAheadLog>(), disk).PeekAsync()).HardState);

@@ -68,11 +68,11 @@ public sealed class QuotaTests
     [LongFact]
     public async Task Data_far_beyond_the_default_opens_and_can_be_read_and_deleted()
     {
-        const int Count = 10;
+        const int count = 10;
         using TemporaryDirectory directory = new();
         using (IHost ample = await StartAsync(directory, quota: null))
         {
-            for (int i = 0; i < Count; i++)
+            for (int i = 0; i < count; i++)
             {
                 await StorageOf(ample).WriteStateAsync("s", Key(i), new GrainState<List<string>>([new string('x', Value)]));
                 await ample.Get<IRaftGroup<Heap>>().SendAsync(new Push(new string('x', Value)));
@@ -92,15 +92,15 @@ public sealed class QuotaTests
                 TestGroup.Patience));
         }
 
-        Assert.Equal((0, Count), ((await FillAsync(storage, Count)).Count, await FillAsync(heap)));
+        Assert.Equal((0, count), ((await FillAsync(storage, count)).Count, await FillAsync(heap)));
 
-        for (int i = 0; i < Count; i++)
+        for (int i = 0; i < count; i++)
         {
             GrainState<List<string>> state = new([]);
             await storage.ReadStateAsync("s", Key(i), state);
             Assert.Equal(Value, Assert.Single(state.State!).Length);
             await storage.ClearStateAsync("s", Key(i), state);
-            Assert.Equal(Count - 1 - i, await heap.SendAsync(new Pop()));
+            Assert.Equal(count - 1 - i, await heap.SendAsync(new Pop()));
         }
 
         await host.StopAsync();
