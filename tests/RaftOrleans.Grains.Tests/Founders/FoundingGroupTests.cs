@@ -140,7 +140,7 @@ public class FoundingGroupTests
     {
         await using TestFounders founders = new(1);
         await founders.StartAsync(1);
-        await using FoundingGroup stranger = founders.NewClient("a wrong secret for tests");
+        await using FoundingGroup stranger = founders.NewStranger();
 
         using CancellationTokenSource deadline = new(TestFounders.Patience);
         while (!founders.Logged.Any(IsRejection))

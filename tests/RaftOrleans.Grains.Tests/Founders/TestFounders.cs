@@ -58,7 +58,10 @@ internal sealed class TestFounders : IAsyncDisposable, ILogger<FoundingGroup>
     public FoundingGroup this[int number] => _running[number - 1]!.Value.Group;
 
     /// <summary>A process that is no founder.</summary>
-    public FoundingGroup NewClient(string secret = Secret) => new(MembersOf(0, secret), null, this);
+    public FoundingGroup NewClient() => new(MembersOf(0, Secret), null, this);
+
+    /// <summary>A client with another secret. Its calls give up soon.</summary>
+    public FoundingGroup NewStranger() => new(MembersOf(0, "a wrong secret for tests") with { Patience = TimeSpan.FromSeconds(1) }, null, this);
 
     /// <summary>Starts founders, and waits until each of them gets answers.</summary>
     public Task StartAsync(params int[] numbers) => Task.WhenAll(numbers.Select(number =>
