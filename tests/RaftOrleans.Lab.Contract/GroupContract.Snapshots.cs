@@ -102,8 +102,7 @@ public abstract partial class GroupContract
         foreach (NodeId node in await group.NodesAsync())
         {
             ReadRequest request = new(KeyValueQuery.Get("x"), consistency) { MinIndex = index };
-            ReadAnswer answer = await group.Group.ReadAsync(request, node, GroupUnderTest.Patience);
-            Assert.Equal(ReadOutcome.Answered, answer.Outcome);
+            ReadAnswer answer = await group.ReadAsync(request, node);
             Assert.Equal("9", KeyValueResult.Parse(answer.Result).Value);
         }
     });

@@ -85,9 +85,17 @@ public sealed class GroupUnderTest(ILab lab, ILabGroup group)
     /// <summary>Reads a key, linearizable, and requires an answer.</summary>
     public async Task<string?> GetAsync(string key, NodeId? via = null, ReadConsistency consistency = ReadConsistency.Linearizable)
     {
-        ReadAnswer answer = await group.ReadAsync(KeyValueQuery.Get(key), consistency, via, Patience);
-        Assert.True(answer.Outcome == ReadOutcome.Answered, $"get {key} was answered {answer.Outcome}");
+        ReadAnswer answer = await ReadAsync(new ReadRequest(KeyValueQuery.Get(key), consistency), via);
         return KeyValueResult.Parse(answer.Result) is { Status: KeyValueStatus.Ok } result ? result.Value : null;
+    }
+
+    /// <summary>Requires an answer. A node gives a read up after its own timeout, which a stalled machine can pass, so it is asked again.</summary>
+    public async Task<ReadAnswer> ReadAsync(ReadRequest request, NodeId? via)
+    {
+        ReadAnswer answer = default;
+        bool isAnswered = await lab.WaitUntilAsync(async () => (answer = await group.ReadAsync(request, via, Patience)).Outcome == ReadOutcome.Answered, Patience);
+        Assert.True(isAnswered, $"a read through {via} was answered {answer.Outcome}");
+        return answer;
     }
 
     /// <summary>Reads a key from the leader's own state, which takes no time.</summary>
