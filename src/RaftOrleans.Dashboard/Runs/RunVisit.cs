@@ -48,6 +48,9 @@ public sealed partial class RunVisit(
     /// <summary>Whether the address works on this host only.</summary>
     public bool IsForThisHost => _address.Run is { } run && SavedRuns.IsKept(run);
 
+    /// <summary>What the address will name when the browser has reported all changes.</summary>
+    private RunAddress Latest => RunAddress.From(state.GetLatestParameter);
+
     /// <summary>Opens the run of the address, if it has changed.</summary>
     public async Task FollowAsync()
     {
@@ -58,16 +61,33 @@ public sealed partial class RunVisit(
             await _opening.CancelAsync();
         }
 
-        if (_isBusy || _isOver || wanted == _read)
+        // The browser returns a written address a little later, when the world may be elsewhere.
+        if (_written.LastIndexOf(wanted) is >= 0 and var place)
+        {
+            _read = wanted;
+            _written.RemoveRange(0, place + 1);
+        }
+
+        if (_isBusy || _isOver)
         {
             return;
         }
 
-        // The browser returns a written address a little later, when the world may be elsewhere.
-        _read = wanted;
-        int place = _written.IndexOf(wanted);
-        _written.RemoveRange(0, place + 1);
-        if (place >= 0 || (World is null && Problem is null && wanted.IsSameRun(_address)))
+        if (wanted == _read)
+        {
+            if (_written.Count > 0 && Latest == wanted)
+            {
+                // A link to another page has overtaken the written address, and still has the older moment.
+                _written.Clear();
+                Write(_address);
+            }
+
+            return;
+        }
+
+        (_read, _noted) = (wanted, default);
+        _written.Clear();
+        if (World is null && Problem is null && wanted.IsSameRun(_address))
         {
             return;
         }
@@ -161,7 +181,7 @@ public sealed partial class RunVisit(
                 bool isAsOpened = _opened is { } opened && run.Commands.SequenceEqual(opened.Run.Commands);
                 IsAnotherWay = _opened is not null && !isAsOpened;
                 Write(isAsOpened ? _opened!.Value.Address with { Time = clock.Now, Stop = Stop } : new RunAddress(runs.Save(run), null, clock.Seed, clock.Now));
-                await RememberOwnAsync(World is null ? _address.Run! : "");
+                await RememberOwnAsync((World is null ? _address.Run : null) ?? "");
             }
         }
         catch (LabException)
@@ -193,6 +213,13 @@ public sealed partial class RunVisit(
 
     private void Write(RunAddress address)
     {
+        if (Latest != _read && !_written.Contains(Latest))
+        {
+            // The user has asked for another run or moment, which is not open yet.
+            _noted = default;
+            return;
+        }
+
         _address = address;
         _written.Add(address);
         state.SetParameters(address.ToParameters());

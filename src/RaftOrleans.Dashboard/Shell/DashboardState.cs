@@ -14,14 +14,13 @@ public sealed class DashboardState : IDisposable
     private const string ViewParameter = "view";
 
     private readonly NavigationManager _navigation;
+    private readonly BrowserAddress _address;
     private readonly CancellationTokenSource _left = new();
     private ImmutableList<Action> _listeners = [];
     private GroupWatches _watches;
     private NameValueCollection _parameters = [];
     private GroupWatch? _watch;
     private IDisposable? _subscription;
-    private string? _late;
-    private bool _isAway;
 
     public DashboardState(ILab lab, GroupWatches watches, GroupActivities activities, NavigationManager navigation)
     {
@@ -29,8 +28,8 @@ public sealed class DashboardState : IDisposable
         Activities = activities;
         _watches = watches;
         _navigation = navigation;
+        _address = new BrowserAddress(navigation, Read);
         Read();
-        navigation.LocationChanged += (_, _) => Read();
     }
 
     /// <summary>The host's world, or that of a run (<see cref="RunVisit"/>).</summary>
@@ -67,23 +66,21 @@ public sealed class DashboardState : IDisposable
     /// </summary>
     public bool IsAway
     {
-        get => _isAway;
+        get => _address.IsAway;
         set
         {
             // A tab that is closed may not say so, and its state then lives on for minutes.
             _subscription?.Dispose();
             _subscription = value || _subscription is null ? _subscription : _watch!.Subscribe(Tell);
-            _isAway = value;
-            if (!value && _late is { } address)
-            {
-                _late = null;
-                _navigation.NavigateTo(address, new NavigationOptions { ReplaceHistoryEntry = true });
-            }
+            _address.IsAway = value;
         }
     }
 
     /// <summary>Cancelled when the browser leaves.</summary>
     public CancellationToken Left => _left.Token;
+
+    /// <summary>The parameters with the changes that the browser has not reported yet.</summary>
+    private NameValueCollection LatestParameters => _address.LatestQuery == _address.Query ? _parameters : HttpUtility.ParseQueryString(_address.LatestQuery);
 
     /// <summary>Calls the listener after every change, on any thread, until the result is disposed.</summary>
     public IDisposable Subscribe(Action listener)
@@ -116,7 +113,7 @@ public sealed class DashboardState : IDisposable
         Go([new(GroupParameter, group), .. Selection.Nothing.ToParameters()], isNewPage: true);
 
     /// <summary>Another parameter of the address, as a page uses it for a seed or a scenario.</summary>
-    public string? GetParameter(string name) => _parameters.GetValues(name) is [{ Length: > 0 } first, ..] ? first : null;
+    public string? GetParameter(string name) => ValueOf(_parameters, name);
 
     /// <summary>Keeps something in the address; null removes it.</summary>
     public void SetParameter(string name, string? value) => SetParameters([new(name, value)]);
@@ -125,8 +122,8 @@ public sealed class DashboardState : IDisposable
 
     /// <summary>The address of this page with other values of some parameters; null removes one.</summary>
     public string AddressWith(IEnumerable<KeyValuePair<string, string?>> parameters) => "?" + _navigation.GetUriWithQueryParameters(
-        new Uri(_navigation.Uri).Query,
-        parameters.Append(new(ViewParameter, PanelList.Page(View).Name)).DistinctBy(static one => one.Key)
+        _address.LatestQuery,
+        parameters.Append(new(ViewParameter, PanelList.Page(ViewOf(LatestParameters)).Name)).DistinctBy(static one => one.Key)
             .ToDictionary(static one => one.Key, static one => (object?)one.Value)).TrimStart('?');
 
     /// <summary>The address of another page with the same group and selection.</summary>
@@ -164,25 +161,22 @@ public sealed class DashboardState : IDisposable
         _subscription = null;
     }
 
-    private void Go(IEnumerable<KeyValuePair<string, string?>> parameters, bool isNewPage)
-    {
-        if (IsAway)
-        {
-            _late = AddressWith(parameters);
-        }
-        else
-        {
-            _navigation.NavigateTo(AddressWith(parameters), new NavigationOptions { ReplaceHistoryEntry = !isNewPage });
-        }
-    }
+    /// <summary>A parameter as it will be when the browser has reported all changes.</summary>
+    internal string? GetLatestParameter(string name) => ValueOf(LatestParameters, name);
+
+    private static string? ValueOf(NameValueCollection parameters, string name) => parameters.GetValues(name) is [{ Length: > 0 } first, ..] ? first : null;
+
+    /// <summary>A link to a node, a run or a moment need not name a page. It means the one that shows all of it.</summary>
+    private static string ViewOf(NameValueCollection parameters) =>
+        ValueOf(parameters, ViewParameter) ?? (parameters.AllKeys.All(static name => name is null or GroupParameter) ? "" : PanelList.Cluster);
+
+    private void Go(IEnumerable<KeyValuePair<string, string?>> parameters, bool isNewPage) => _address.Change(AddressWith(parameters), isNewPage);
 
     private void Read()
     {
-        _parameters = HttpUtility.ParseQueryString(new Uri(_navigation.Uri).Query);
+        _parameters = HttpUtility.ParseQueryString(_address.Query);
         GroupName = GetParameter(GroupParameter) ?? GroupSpecification.DefaultName;
-
-        // A link to a node, a run or a moment need not name a page. It means the one that shows all of it.
-        View = GetParameter(ViewParameter) ?? (_parameters.AllKeys.All(static name => name is null or GroupParameter) ? "" : PanelList.Cluster);
+        View = ViewOf(_parameters);
         Selection = Selection.From(GetParameter);
         if (_subscription is not null)
         {
