@@ -3,7 +3,7 @@
 export function attach(lesson, page) {
   let notes = null;
   let note = null;
-  let openedAt = -Infinity;
+  let isWithNotes = false;
 
   const press = key => page.invokeMethodAsync("PressAsync", key);
 
@@ -44,13 +44,17 @@ export function attach(lesson, page) {
 
   // Browsers leave the full screen when a window opens; the lesson then still fills its own window.
   function onFullScreen() {
-    if (!document.fullscreenElement && performance.now() - openedAt > 1000) {
-      lesson.classList.remove("alone");
+    if (!document.fullscreenElement) {
+      lesson.classList.toggle("alone", isWithNotes && isAlone());
+      isWithNotes = false;
     }
   }
 
+  // The user is back from the notes, and leaves the full screen on purpose from now on.
+  const onFocus = () => isWithNotes = false;
+
   function openNotes() {
-    openedAt = performance.now();
+    isWithNotes = true;
     notes = window.open("", "raft-notes", "popup,width=760,height=640");
     if (!notes) {
       return;
@@ -92,6 +96,7 @@ export function attach(lesson, page) {
 
   document.addEventListener("keydown", onKey);
   document.addEventListener("fullscreenchange", onFullScreen);
+  addEventListener("focus", onFocus);
   lesson.addEventListener("click", onClick);
   lesson.classList.add("ready");
 
@@ -103,6 +108,7 @@ export function attach(lesson, page) {
     detach() {
       document.removeEventListener("keydown", onKey);
       document.removeEventListener("fullscreenchange", onFullScreen);
+      removeEventListener("focus", onFocus);
       notes?.close();
       if (document.fullscreenElement === lesson) {
         document.exitFullscreen();

@@ -12,20 +12,22 @@ public sealed class ClusterTests : DashboardTest
     {
         NodeId old = (await OpenAsync()).Leader;
 
-        // The candidate is on the page too briefly for an assertion that polls.
-        await Page.EvaluateAsync("""
-            () => new MutationObserver(() => window.sawVote ||= document.querySelector("g.node.candidate .vote.given") !== null)
-                .observe(document.body, { subtree: true, childList: true, attributes: true })
-            """);
+        // The test steps through the election, because a stall of the machine could skip the candidate. Votes are shown slower still.
+        const double Slow = 0.004;
+        await Host.Lab.Clock.SetSpeedAsync(Slow);
         await ClickAsync("Crash the leader");
-
+        await Host.GroupAsync("the crash", status => status.Node(old).Health == NodeHealth.Crashed);
+        await Host.StepUntilAsync("a candidate", status => status.Nodes.Any(node => node is { Role: Role.Candidate, Votes.Count: > 0 }));
+        await DashboardHost.UntilAsync("time to slow down for the votes", async () => (await Host.Lab.Clock.GetStatusAsync()).Speed < Slow);
         await Assertions.Expect(Node(old)).ToHaveClassAsync(Has("crashed"));
-        await DashboardHost.UntilAsync("a candidate with a vote", () => Page.EvaluateAsync<bool>("() => window.sawVote === true"));
-        await Assertions.Expect(Page.Locator("g.node.leader")).ToHaveCountAsync(1, new() { Timeout = 30_000 });
-        GroupStatus status = await Group.GetStatusAsync();
-        Assert.Equal(NodeHealth.Crashed, status.Node(old).Health);
+        await Assertions.Expect(Page.Locator("g.node.candidate .vote.given").First).ToBeAttachedAsync();
+
+        GroupStatus status = await Host.StepUntilAsync("a leader", status => !status.Leader.IsNone);
         await Assertions.Expect(Node(status.Leader)).ToHaveClassAsync(Has("leader"));
-        await DashboardHost.UntilAsync("time to run as before", async () => (await Host.Lab.Clock.GetStatusAsync()).Speed == 1);
+        await Assertions.Expect(Page.Locator("g.node.leader")).ToHaveCountAsync(1);
+        await DashboardHost.UntilAsync("the speed from before", async () => (await Host.Lab.Clock.GetStatusAsync()).Speed == Slow);
+        await Host.Lab.Clock.SetSpeedAsync(1);
+        await Host.Lab.Clock.ResumeAsync();
         await Assertions.Expect(Page.Locator(".hint")).ToContainTextAsync("Without it there is no majority");
 
         // Whoever crashes it all the same is shown the way out.

@@ -38,7 +38,7 @@ public sealed class MessageByHandTests : DashboardTest
         PendingStep message = await ChooseAsync();
         await ClickAsync("Delay it by 50 ms");
         PendingStep late = await FindLateAsync(message, TimeSpan.FromMilliseconds(50));
-        await Assertions.Expect(Page).ToHaveURLAsync(new Regex($"[?&]message={late.Id}$", default, TimeSpan.FromSeconds(1)));
+        await Assertions.Expect(Page).ToHaveURLAsync(new Regex($"[?&]message={late.Id}(&|$)", default, TimeSpan.FromSeconds(1)));
         await Assertions.Expect(What).ToHaveTextAsync(message.What);
         await ClickAsync("Hold it back");
         PendingStep held = await FindLateAsync(late, IWorldStepping.LongestHold);

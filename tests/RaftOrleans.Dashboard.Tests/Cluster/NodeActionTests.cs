@@ -20,22 +20,22 @@ public sealed class NodeActionTests : DashboardTest
     [BrowserFact]
     public async Task A_node_is_made_to_stand_for_election_to_step_down_and_to_lead()
     {
-        NodeId follower = await SelectFollowerAsync();
+        await SelectFollowerAsync();
         long term = (await Group.GetStatusAsync()).Nodes.Max(node => node.Term);
         await ClickAsync("Time out");
         GroupStatus elected = await Host.GroupAsync("an election", status => !status.Leader.IsNone && status.Node(status.Leader).Term > term);
 
         await OpenAsync($"?node={elected.Leader}");
         await ClickAsync("Step down");
-        await Host.GroupAsync("it to step down", status => status.Leader != elected.Leader);
 
-        await OpenAsync($"?node={follower}");
-        if (await Page.GetByText("Make it lead").CountAsync() > 0)
-        {
-            await ClickAsync("Make it lead");
-        }
+        // It may be elected again before the test looks.
+        await Host.GroupAsync("the next election", status => !status.Leader.IsNone && status.Node(status.Leader).Term > elected.Node(elected.Leader).Term);
 
-        await Host.GroupAsync("it to lead", status => status.Leader == follower);
+        GroupStatus before = await Group.GetStatusAsync();
+        NodeId next = before.Nodes.First(node => node.Id != before.Leader).Id;
+        await OpenAsync($"?node={next}");
+        await ClickAsync("Make it lead");
+        await Host.GroupAsync("it to lead", status => status.Leader == next);
     }
 
     [BrowserFact]

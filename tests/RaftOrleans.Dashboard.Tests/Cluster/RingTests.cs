@@ -26,6 +26,7 @@ public sealed class RingTests : DashboardTest
 
         await DropOnAsync("n1", "n4");
         await CutsAsync("n2 to be alone", 8);
+        await Assertions.Expect(Page.Locator("path.side[data-members='n2']")).ToHaveCountAsync(1);
         await DropOnAsync("n2", "n4");
         await CutsAsync("no cut", 0);
         await Assertions.Expect(Sides).ToHaveCountAsync(0);

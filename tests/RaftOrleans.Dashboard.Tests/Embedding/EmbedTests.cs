@@ -43,9 +43,16 @@ public sealed class EmbedTests : DashboardTest
     [BrowserFact]
     public async Task A_frame_plays_a_scenario_in_words_and_pictures()
     {
+        // A moment may be over before an assertion that polls has seen it.
+        await Page.AddInitScriptAsync("""
+            window.told = new Set();
+            new MutationObserver(() => told.add(document.querySelector(".telling")?.textContent ?? ""))
+                .observe(document, { subtree: true, childList: true, characterData: true });
+            """);
         await using WebApplication slides = await FrameAsync("?embed=words+ring&scenario=leader-crash");
         IFrameLocator frame = Page.FrameLocator("iframe");
-        await Assertions.Expect(frame.Locator(".telling")).ToContainTextAsync("election timer of");
+        await DashboardHost.UntilAsync(
+            "words about a timer", () => frame.Locator(".telling").EvaluateAsync<bool>("() => [...told].some(words => words.includes('election timer of'))"));
         await Assertions.Expect(frame.Locator("g.node")).ToHaveCountAsync(5);
     }
 

@@ -35,8 +35,12 @@ internal sealed class DashboardHost : IAsyncDisposable
 
     public static async Task<DashboardHost> StartAsync(int nodes = 3, string? token = null, string basePath = "", bool isRealTime = false)
     {
-        ILab lab = isRealTime ? new RealTimeLab(SimulatedLab.Start()) : SimulatedLab.Start();
-        await lab.CreateGroupAsync(new GroupSpecification { Name = "default", Nodes = nodes });
+        // The group begins at time 0 however slow the machine is, so that a test that seeks a moment always finds the same run.
+        SimulatedLab world = SimulatedLab.Start();
+        await world.Stepping.SeekAsync(TimeSpan.Zero);
+        await world.CreateGroupAsync(new GroupSpecification { Name = "default", Nodes = nodes });
+        await world.Clock.ResumeAsync();
+        ILab lab = isRealTime ? new RealTimeLab(world) : world;
         WebApplicationBuilder builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         ListenOptions? listener = null;
         builder.WebHost.UseKestrelCore();
@@ -65,6 +69,24 @@ internal sealed class DashboardHost : IAsyncDisposable
         return status!;
     }
 
+    /// <summary>Stops time, and goes on event by event until the group meets a condition.</summary>
+    public async Task<GroupStatus> StepUntilAsync(string what, Func<GroupStatus, bool> condition)
+    {
+        const int MaxEvents = 10_000;
+        await Lab.Clock.PauseAsync();
+        for (int events = 0; ; events++)
+        {
+            GroupStatus status = await Group.GetStatusAsync();
+            if (condition(status))
+            {
+                return status;
+            }
+
+            Assert.True(events < MaxEvents, $"stepped through {MaxEvents} events without {what}");
+            await Lab.Clock.StepAsync();
+        }
+    }
+
     /// <summary>Has the group lose a write that was acknowledged: all crash, and their disks have lied about what they keep.</summary>
     public async Task LoseWriteAsync()
     {
@@ -81,10 +103,10 @@ internal sealed class DashboardHost : IAsyncDisposable
     /// <summary>Waits by the wall clock, since the world's time may stand still.</summary>
     public static async Task UntilAsync(string what, Func<Task<bool>> condition)
     {
-        using CancellationTokenSource deadline = new(TimeSpan.FromSeconds(30));
+        using CancellationTokenSource deadline = new(TimeSpan.FromMilliseconds(SharedBrowser.TimeoutMs));
         while (!await condition())
         {
-            Assert.False(deadline.IsCancellationRequested, $"waited 30 s for {what}");
+            Assert.False(deadline.IsCancellationRequested, $"timed out waiting for {what}");
             await Task.Delay(20);
         }
     }

@@ -57,6 +57,8 @@ public abstract class DashboardTest : IAsyncLifetime
     /// <summary>Opens a page with the ring, and waits until it shows the nodes and one of them leads.</summary>
     private protected async Task<GroupStatus> OpenAsync(string query = "?view=cluster")
     {
+        // A page that has seen the first election tells another story.
+        await Host.GroupAsync("a leader", status => !status.Leader.IsNone);
         await VisitAsync(query);
 
         // Before that nothing has its place, and nothing can be seen.

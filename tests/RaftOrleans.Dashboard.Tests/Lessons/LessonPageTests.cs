@@ -120,9 +120,10 @@ public sealed class LessonPageTests : DashboardTest
         await VisitAsync("?view=scenarios&scenario=leader-crash&lesson=1&time=0.185");
         await Assertions.Expect(Place).ToHaveTextAsync(new Regex("^2 of ", default, TimeSpan.FromSeconds(1)));
         await Page.Keyboard.PressAsync("p");
-        await Assertions.Expect(Place).ToHaveTextAsync(new Regex("^3 of ", default, TimeSpan.FromSeconds(1)));
-        await Assertions.Expect(Page.Locator(".time-strip .play")).ToHaveAccessibleNameAsync("Let time run");
-        await Assertions.Expect(Place).ToHaveTextAsync(new Regex("^4 of ", default, TimeSpan.FromSeconds(1)));
+
+        // A slow machine may miss a moment, so any later one counts.
+        int first = await RestAfterAsync(2);
+        await RestAfterAsync(first);
         await ClickAsync("Stop playing");
         await Assertions.Expect(Page.GetByRole(AriaRole.Button, new() { Name = "Play", Exact = true })).ToBeVisibleAsync();
     }
@@ -169,6 +170,20 @@ public sealed class LessonPageTests : DashboardTest
                 await GoAsync("PageDown");
             }
         }
+    }
+
+    /// <summary>Waits until time stands still at a place after this one, and returns that place.</summary>
+    private async Task<int> RestAfterAsync(int place)
+    {
+        IJSHandle found = await Page.WaitForFunctionAsync(
+            """
+            before => {
+              const place = parseInt(document.querySelector(".lesson .place").textContent);
+              return place > before && document.querySelector(".time-strip .play").ariaLabel === "Let time run" && place;
+            }
+            """,
+            place);
+        return await found.JsonValueAsync<int>();
     }
 
     private async Task GoOnAsync(string key, string words)

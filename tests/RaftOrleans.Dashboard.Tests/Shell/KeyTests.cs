@@ -108,7 +108,8 @@ public sealed class KeyTests : DashboardTest
         await Host.GroupAsync("one candidate", status => status.Nodes.Count(IsStanding) == 1);
 
         await Host.Lab.Clock.ResumeAsync();
-        await Host.GroupAsync("a leader", status => !status.Leader.IsNone && status.Leader != leader);
+        await Host.GroupAsync(
+            "all to follow another leader", status => !status.Leader.IsNone && status.Leader != leader && status.Nodes.All(node => node.Leader == status.Leader));
         await Host.Lab.Clock.PauseAsync();
         await Page.Keyboard.PressAsync("a");
         await Host.GroupAsync("two candidates", status => status.Nodes.Count(IsStanding) == 2);

@@ -10,6 +10,7 @@ public sealed class NumberedNodeTests : DashboardTest
     public async Task Pages_take_and_show_numbers_and_mark_only_the_number_that_is_a_node()
     {
         await Host.Lab.CreateGroupAsync(new GroupSpecification { Name = "plain", NumberedNodes = true });
+        await DashboardHost.UntilAsync("a leader", async () => !(await Host.Lab.Group("plain").GetStatusAsync()).Leader.IsNone);
         await OpenAsync("?group=plain");
         int leader = (await Host.Lab.Group("plain").GetStatusAsync()).Leader.Number;
         await Assertions.Expect(Page.Locator("g.node .name")).ToHaveTextAsync(["1", "2", "3"]);

@@ -38,6 +38,7 @@ public sealed class PublishedSiteTests : IAsyncLifetime
 
         await page.Keyboard.PressAsync(" ");
         await page.WaitForURLAsync(address => address.Contains("time=", StringComparison.Ordinal));
+        await Assertions.Expect(page.Locator(".time-strip .play")).ToHaveAccessibleNameAsync("Let time run");
         string time = await page.Locator(".time-strip time").First.InnerTextAsync();
 
         await using IBrowserContext other = await SharedBrowser.NewContextAsync();

@@ -51,12 +51,17 @@ public sealed class StartPageTests : DashboardTest
         await Assertions.Expect(Page.Locator(".time-strip")).ToBeHiddenAsync();
         await ClickAsync($"Crash {before.Leader}");
 
+        // The timers wait for the guess.
+        await Host.GroupAsync("the crash", status => status.Node(before.Leader).Health == NodeHealth.Crashed);
+        await Host.Lab.Clock.PauseAsync();
+
         // The node itself can be clicked, too.
         await Assertions.Expect(Buttons).ToHaveCountAsync(4);
         string guess = await Buttons.First.InnerTextAsync();
         await Node(guess).Locator(".body").ClickAsync();
         await Assertions.Expect(Sentence).ToContainTextAsync($"You guess {guess}");
         await Assertions.Expect(Node(guess)).ToHaveAttributeAsync("aria-pressed", "false");
+        await Host.Lab.Clock.ResumeAsync();
         await Assertions.Expect(Sentence).ToContainTextAsync("3 of 5");
         await Assertions.Expect(Sentence).ToContainTextAsync("leads term");
         await Assertions.Expect(Sentence).ToContainTextAsync("ran out first");

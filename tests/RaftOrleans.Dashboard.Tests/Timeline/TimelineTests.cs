@@ -27,9 +27,12 @@ public sealed class TimelineTests : DashboardTest
         // Without a majority nobody is answered.
         NodeId[] crashed = [.. (await Group.GetStatusAsync()).Nodes.Take(2).Select(node => node.Id)];
         await Task.WhenAll(crashed.Select(node => Group.CrashAsync(node)));
+        TimeSpan leaderless = (await Host.GroupAsync("no leader", status => status.Leader.IsNone)).Time;
         await Assertions.Expect(Count).ToContainTextAsync(Matches("[1-9][0-9]* with unknown outcome"));
         await Assertions.Expect(Count).ToContainTextAsync(Matches("[1-9][0-9]* did not happen"));
         await Assertions.Expect(Plot).ToContainTextAsync($"{crashed[0]} crashed");
+
+        await Host.GroupAsync("the leader to leave the shortest window", status => status.Time > leaderless + TimeSpan.FromSeconds(1.5));
 
         // Time stands still, so that nothing goes out of sight by itself.
         await Host.Lab.Clock.PauseAsync();
