@@ -14,9 +14,10 @@ internal static class ClusterPage
             ("A rollout", report.MayStopSilo ? "may continue" : "must wait"),
             ("Groups", Number(report.Groups)),
             ("In trouble", Number(report.GroupsInTrouble)),
+            ("Version", report.Upgrade is null ? Number(report.ActiveVersion) : $"{Number(report.ActiveVersion)}; {report.Upgrade}"),
             ("Maintenance", report.IsInMaintenance ? "on" : "off")),
-        Table("Silos", ["Silo", "State", "Zone", "Nodes", "Leaders", "Founder"], rest: null, report.Silos.Select(static silo =>
-            new[] { silo.Name, ClusterWords.StateOf(silo), silo.Zone ?? "-", Number(silo.Nodes), Number(silo.Leaders), silo.HasSeat ? "yes" : "no" })),
+        Table("Silos", ["Silo", "State", "Zone", "Nodes", "Leaders", "Founder", "Versions"], rest: null, report.Silos.Select(static silo =>
+            new[] { silo.Name, ClusterWords.StateOf(silo), silo.Zone ?? "-", Number(silo.Nodes), Number(silo.Leaders), silo.HasSeat ? "yes" : "no", silo.Versions?.ToString() ?? "-" })),
         Warnings(
         [
             .. report.Silos.Where(static silo => silo.Obstacle is not null).Select(static silo => $"silo '{silo.Name}': {silo.Obstacle}"),

@@ -23,6 +23,7 @@ internal sealed class Answers(IServiceProvider services, Calls calls, SteadyLoad
         Question.StopLoad => await ConfirmAsync(load.StopAsync()),
         Question.Drain => await ConfirmAsync(Cluster.DrainAsync(order.Names.Single())),
         Question.Remove => await ConfirmAsync(Cluster.RemoveAsync(order.Names.Single())),
+        Question.FinishUpgrade => await Cluster.FinishUpgradeAsync(),
         _ => throw new ArgumentOutOfRangeException(nameof(order)),
     };
 

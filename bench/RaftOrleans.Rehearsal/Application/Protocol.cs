@@ -28,6 +28,9 @@ internal enum Question
 
     Drain,
     Remove,
+
+    /// <summary>The answer is the active version.</summary>
+    FinishUpgrade,
 }
 
 [JsonConverter(typeof(JsonStringEnumConverter<CallKind>))]

@@ -21,6 +21,12 @@ public sealed record ClusterReport
     /// <summary>Whether automatic repairs and moves are switched off.</summary>
     public bool IsInMaintenance { get; init; }
 
+    /// <summary>The version of the formats that the silos use; 0 if no silo has said it.</summary>
+    public int ActiveVersion { get; init; }
+
+    /// <summary>What an upgrade waits for; null if no silo that answers supports a higher version.</summary>
+    public string? Upgrade { get; init; }
+
     /// <summary>The number of groups, including that of the founding silos.</summary>
     public int Groups { get; init; }
 
@@ -74,6 +80,9 @@ public sealed record ClusterSilo(string Name)
 {
     /// <summary>Its zone; null if it has none or does not answer.</summary>
     public string? Zone { get; init; }
+
+    /// <summary>The versions that its program supports; null if it does not answer.</summary>
+    public VersionRange? Versions { get; init; }
 
     /// <summary>Whether it has answered.</summary>
     public bool IsRunning { get; init; }

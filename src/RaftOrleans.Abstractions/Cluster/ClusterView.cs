@@ -93,6 +93,7 @@ internal sealed class ClusterView
         ];
         MemberView[] voters = [.. Groups.SelectMany(static group => group.Members).Where(static member => member.Votes)];
         int losses = Doubt is not null ? 0 : Groups.Select(static group => group.LossesSurvived).DefaultIfEmpty(Math.Max(0, _reports.Count - 1)).Min();
+        int version = Reports.Select(static report => report.ActiveVersion).DefaultIfEmpty().Max();
         return new ClusterReport
         {
             Health = troubles.Exists(static group => !group.HasMajority) ? ClusterHealth.Unhealthy
@@ -102,6 +103,8 @@ internal sealed class ClusterView
             LossesSurvived = losses,
             MayStopSilo = Doubt is null && Groups.All(AllowsStop),
             IsInMaintenance = Keeper.Roster.IsInMaintenance,
+            ActiveVersion = version,
+            Upgrade = DescribeUpgrade(version),
             Groups = Groups.Count,
             GroupsInTrouble = troubles.Count,
             GroupsWithoutLeader = Groups.Count(static group => group.Leader.IsNone),
@@ -136,9 +139,18 @@ internal sealed class ClusterView
         return string.Join("; ", parts);
     }
 
+    private string? DescribeUpgrade(int active)
+    {
+        int highest = Reports.Select(static report => report.Silo.Versions.Max).DefaultIfEmpty().Max();
+        return active == 0 || highest <= active ? null
+            : VersionGate.FindCommon(this, GateRules.Correct).Obstacle is { } obstacle ? $"version {highest} waits: {obstacle}"
+            : $"all silos support version {highest}; the old program can come back until Raft:UpgradeAfter has passed, or until: raft upgrade finish";
+    }
+
     private ClusterSilo Describe(string silo) => new(silo)
     {
         Zone = _reports.GetValueOrDefault(silo)?.Silo.Zone,
+        Versions = _reports.GetValueOrDefault(silo)?.Silo.Versions,
         IsRunning = HasAnswered(silo),
         AwayFor = !HasAnswered(silo) && Keeper.AwayFor.TryGetValue(silo, out TimeSpan time) ? time : null,
         Mark = MarkOf(silo),

@@ -25,6 +25,11 @@ public interface IRaftCluster
     /// <summary>During maintenance, the cluster begins no repair and no move, except those of a drain.</summary>
     /// <exception cref="LabException">The cluster cannot store the change.</exception>
     Task SetMaintenanceAsync(bool isOn, CancellationToken cancellationToken = default);
+
+    /// <summary>Raises the active version to the highest that all silos support. Programs that do not support it cannot come back afterwards.</summary>
+    /// <returns>The active version.</returns>
+    /// <exception cref="LabException">A silo has the old program or does not answer, or the cluster cannot store the change.</exception>
+    Task<int> FinishUpgradeAsync(CancellationToken cancellationToken = default);
 }
 
 /// <summary>The names of the health checks that every silo has. Each is also the only tag of its check.</summary>

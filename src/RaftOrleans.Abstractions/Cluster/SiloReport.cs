@@ -14,11 +14,17 @@ internal sealed record SiloReport(SiloTraits Silo, IReadOnlyList<NodeReport> Nod
 
     /// <summary>Why the cluster needs its process even if it has no nodes; null if it does not.</summary>
     public string? WhyNeeded { get; init; }
+
+    /// <summary>See <see cref="VersionGate.Active"/>.</summary>
+    public int ActiveVersion { get; init; }
 }
 
-/// <summary>The settings of a silo that decide where nodes go.</summary>
+/// <summary>The settings of a silo that decide where nodes go, and its program.</summary>
 /// <param name="Zone">Null for a silo that is a zone of its own.</param>
-internal sealed record SiloTraits(string Name, string? Zone = null, bool HoldsNodes = true);
+internal sealed record SiloTraits(string Name, string? Zone = null, bool HoldsNodes = true)
+{
+    public VersionRange Versions { get; init; } = VersionRange.Current;
+}
 
 /// <summary>A part of a silo that knows of problems outside the nodes. Each warning degrades the health of the cluster.</summary>
 internal interface ISiloWarnings

@@ -3,7 +3,7 @@ using Spectre.Console;
 
 namespace RaftOrleans.Client;
 
-/// <summary>The cluster as a whole: <c>cluster</c>, <c>cluster maintenance</c>, <c>silos</c>, and <c>silos drain</c>, <c>remove</c> and <c>resume</c>.</summary>
+/// <summary>The cluster as a whole: <c>cluster</c>, <c>silos</c> and <c>upgrade</c>, with their subcommands.</summary>
 internal sealed class ClusterCommands : ICommandGroup
 {
     private const int MaxListedNodes = 1_000;
@@ -35,6 +35,13 @@ internal sealed class ClusterCommands : ICommandGroup
             scope.Handle(new Command("resume", "Let a drained or removed silo take nodes again") { _silo }, ResumeAsync),
         };
         yield return scope.Handle(silos, ListAsync);
+
+        yield return new Command("upgrade", "Complete an upgrade of RaftOrleans")
+        {
+            scope.Handle(
+                new Command("finish", "Raise the version of the cluster now; the old program cannot come back afterwards"),
+                static (run, cancellation) => ChangeAsync(run, "/api/cluster/upgrade/finish", new { }, cancellation)),
+        };
     }
 
     private static async Task<int> ShowAsync(Invocation run, CancellationToken cancellation)

@@ -11,8 +11,13 @@ internal static class ClusterPrinter
     {
         terminal.Wrapped(Terminal.Clean($"{cluster.Health}: {cluster.Summary}"));
         terminal.Line(cluster.MayStopSilo ? "a rollout may stop the next silo" : "a rollout must wait");
-        Write(terminal, ["silo", "state", "zone", "nodes", "leaders", "founder"], cluster.Silos.Select(static silo =>
-            new[] { silo.Name, silo.State, silo.Zone ?? "-", $"{silo.Nodes}", $"{silo.Leaders}", silo.HasSeat ? "yes" : "no" }));
+        if (cluster.ActiveVersion > 0)
+        {
+            terminal.Wrapped(Terminal.Clean($"version {cluster.ActiveVersion} is active{(cluster.Upgrade is null ? "" : $"; {cluster.Upgrade}")}"));
+        }
+
+        Write(terminal, ["silo", "state", "zone", "nodes", "leaders", "founder", "versions"], cluster.Silos.Select(static silo =>
+            new[] { silo.Name, silo.State, silo.Zone ?? "-", $"{silo.Nodes}", $"{silo.Leaders}", silo.HasSeat ? "yes" : "no", silo.Versions?.ToString() ?? "-" }));
 
         Write(terminal, ["group in trouble", "survives", "reason"], cluster.Troubles.Take(MaxRows).Select(static group =>
             new[] { group.Name, group.HasMajority ? Words.Count(group.LossesSurvived, "lost silo") : "no majority", group.Reason }));

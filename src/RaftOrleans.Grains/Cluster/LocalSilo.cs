@@ -8,7 +8,7 @@ namespace RaftOrleans.Grains;
 /// <summary>What this silo contributes to the health and repair of the cluster.</summary>
 internal sealed class LocalSilo(SiloNodes nodes, SiloLinks links, ILocalSiloDetails silo, IOptions<RaftGrainsOptions> options, IServiceProvider services)
 {
-    public SiloTraits Traits { get; } = new(silo.Name, options.Value.Zone, options.Value.HoldsNodes);
+    public SiloTraits Traits { get; } = new(silo.Name, options.Value.Zone, options.Value.HoldsNodes) { Versions = options.Value.Versions };
 
     public SiloHosts Hosts => services.GetRequiredService<SiloHosts>();
 
@@ -31,6 +31,7 @@ internal sealed class LocalSilo(SiloNodes nodes, SiloLinks links, ILocalSiloDeta
             // The link to an earlier process of a silo says nothing about the one that runs now.
             Unheard = [.. links.Absent.Select(static link => link.Name).OfType<string>().Where(name => !links.Present.Any(link => link.Name == name))],
             Warnings = [.. services.GetServices<ISiloWarnings>().SelectMany(static source => source.Warnings)],
+            ActiveVersion = services.GetRequiredService<SiloGate>().Gate.Active,
             CanTakeSeat = Founders is { CanTakeSeat: true },
             WhyNeeded = WhyNeeded,
         };

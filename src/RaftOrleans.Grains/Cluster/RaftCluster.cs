@@ -19,6 +19,9 @@ internal sealed class RaftCluster(IGrainFactory grains, IServiceProvider service
     public Task SetMaintenanceAsync(bool isOn, CancellationToken cancellationToken = default) =>
         GrainCall.Run(grains.GetKeeper().SetMaintenance(isOn), "the keeper of the cluster", cancellationToken);
 
+    public Task<int> FinishUpgradeAsync(CancellationToken cancellationToken = default) =>
+        GrainCall.Run(grains.GetGrain<ISurveyGrain>(0).FinishUpgrade(), "the cluster", cancellationToken);
+
     private Task MarkAsync(string silo, SiloMark mark, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(silo);
@@ -28,7 +31,19 @@ internal sealed class RaftCluster(IGrainFactory grains, IServiceProvider service
 
 [StatelessWorker(1)]
 [GrainType("raft.survey")]
-internal sealed class SurveyGrain(ClusterWatch watch) : Grain, ISurveyGrain
+internal sealed class SurveyGrain(ClusterWatch watch, SiloGate gate) : Grain, ISurveyGrain
 {
     public async Task<ClusterReport> GetReport() => (await watch.SurveyAsync()).Report;
+
+    public async Task<int> FinishUpgrade()
+    {
+        try
+        {
+            return await Task.Run(() => gate.Gate.FinishAsync(CancellationToken.None));
+        }
+        catch (IOException failure)
+        {
+            throw new LabException(LabFailure.Unavailable, $"the version may not have risen: {failure.Message}", failure);
+        }
+    }
 }

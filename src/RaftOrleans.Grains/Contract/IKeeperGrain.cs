@@ -36,4 +36,8 @@ internal interface ISurveyGrain : IGrainWithIntegerKey
     [AlwaysInterleave]
     [Alias("GetReport")]
     Task<ClusterReport> GetReport();
+
+    [AlwaysInterleave]
+    [Alias("FinishUpgrade")]
+    Task<int> FinishUpgrade();
 }

@@ -61,6 +61,7 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
     public override async Task OnActivateAsync(CancellationToken cancellationToken)
     {
         _clock = new NodeClock(ServiceProvider.GetKeyedService<TimeProvider>(TimeProviderNames.Grains) ?? TimeProvider.System);
+        await ServiceProvider.GetRequiredService<Admission>().Admitted.WaitAsync(cancellationToken);
         await _state.LoadAsync();
         if (GiveHomes())
         {

@@ -1,24 +1,16 @@
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
-
 namespace RaftOrleans.Grains;
 
 /// <summary>A group whose callers work only with this state machine.</summary>
 internal sealed record RequiredMachine(string Group, string Machine);
 
 /// <summary>Stops a silo whose settings do not fit the groups that the cluster has.</summary>
-/// <remarks>The start waits only a short time for the cluster, which may need this silo to recover. A later finding stops the application.</remarks>
-internal sealed partial class GroupFit(
-    IRaftGroups groups, IEnumerable<StorageLayout> storages, IEnumerable<RequiredMachine> machines, IServiceProvider services, ILogger<GroupFit> logger)
+internal sealed class GroupFit(IRaftGroups groups, IEnumerable<StorageLayout> storages, IEnumerable<RequiredMachine> machines, IServiceProvider services)
     : ILifecycleParticipant<ISiloLifecycle>, IDisposable
 {
-    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(200);
 
-    private readonly ILogger _logger = new GuardedLogger(logger);
     private readonly CancellationTokenSource _stop = new();
-    private readonly TaskCompletionSource<string> _misfit = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource<string?> _misfit = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     public void Participate(ISiloLifecycle lifecycle) => lifecycle.Subscribe(nameof(GroupFit), ServiceLifecycleStage.Active, StartAsync, _ => _stop.CancelAsync());
 
@@ -45,21 +37,20 @@ internal sealed partial class GroupFit(
         }
 
         CancellationToken stop = _stop.Token;
-        Task check = Task.Run(() => CheckAsync(stop), CancellationToken.None);
-        await check.WaitAsync(StartTimeout, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (_misfit.Task.IsCompleted)
-        {
-            throw new OrleansConfigurationException($"the silo cannot start: {await _misfit.Task}");
-        }
-
-        StopLaterAsync().Ignore();
+        await LateRefusal.CheckAsync(Task.Run(() => FindMisfitAsync(stop), CancellationToken.None), services, cancellation);
     }
 
-    private async Task StopLaterAsync()
+    /// <summary>A misfit that is found after the first check stops the application too.</summary>
+    private async Task<string?> FindMisfitAsync(CancellationToken stop)
     {
-        string reason = await _misfit.Task;
-        LogMisfit(reason);
-        services.GetService<IHostApplicationLifetime>()?.StopApplication();
+        await Task.WhenAny(CheckAsync(stop), _misfit.Task);
+        if (_misfit.Task.IsCompleted)
+        {
+            return await _misfit.Task;
+        }
+
+        LateRefusal.StopAsync(_misfit.Task, services).Ignore();
+        return null;
     }
 
     private async Task CheckAsync(CancellationToken stop)
@@ -103,7 +94,4 @@ internal sealed partial class GroupFit(
             _misfit.TrySetResult(misfit);
         }
     }
-
-    [LoggerMessage(Level = LogLevel.Critical, Message = "The application stops, because its settings do not fit the cluster: {Reason}")]
-    private partial void LogMisfit(string reason);
 }

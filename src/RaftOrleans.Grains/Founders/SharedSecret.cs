@@ -24,6 +24,12 @@ internal sealed class SharedSecret
 
     private const int Size = 32;
 
+    /// <summary>The roles in a proof. Programs without a version gate have others, so they never exchange a message with this one.</summary>
+    private const byte EarlierCaller = 1, Caller = 3, Listener = 4;
+
+    /// <summary>Such a program closes the connection instead of answering a proof.</summary>
+    private const string EarlierListener = $". If that repeats, it runs an earlier RaftOrleans, which cannot work with this one. {EarlierSilos.Remedy}";
+
     /// <summary>Makes guesses costly for an attacker who has got a caller to connect.</summary>
     private const int Iterations = 100_000;
 
@@ -87,8 +93,8 @@ internal sealed class SharedSecret
         byte[] mine = RandomNumberGenerator.GetBytes(Size);
         await output.WriteAsync(mine, cancellation);
         byte[] theirs = await ReadAsync(input, cancellation);
-        await output.WriteAsync(Prove(isCaller: true, certificate, mine, theirs), cancellation);
-        if (!CryptographicOperations.FixedTimeEquals(await ReadAsync(input, cancellation), Prove(isCaller: false, certificate, mine, theirs)))
+        await output.WriteAsync(Prove(Caller, certificate, mine, theirs), cancellation);
+        if (!CryptographicOperations.FixedTimeEquals(await ReadAsync(input, cancellation, EarlierListener), Prove(Listener, certificate, mine, theirs)))
         {
             throw Mismatch();
         }
@@ -103,30 +109,33 @@ internal sealed class SharedSecret
         byte[] theirs = await ReadAsync(input, cancellation);
         byte[] mine = RandomNumberGenerator.GetBytes(Size);
         await output.WriteAsync(mine, cancellation);
-        bool isProven = CryptographicOperations.FixedTimeEquals(await ReadAsync(input, cancellation), Prove(isCaller: true, certificate, theirs, mine));
+        byte[] proof = await ReadAsync(input, cancellation);
+        bool isProven = CryptographicOperations.FixedTimeEquals(proof, Prove(Caller, certificate, theirs, mine));
 
         // Zeros let the caller tell a wrong secret from a listener that has stopped.
-        await output.WriteAsync(isProven ? Prove(isCaller: false, certificate, theirs, mine) : new byte[Size], cancellation);
+        await output.WriteAsync(isProven ? Prove(Listener, certificate, theirs, mine) : new byte[Size], cancellation);
         if (!isProven)
         {
-            throw Mismatch();
+            throw CryptographicOperations.FixedTimeEquals(proof, Prove(EarlierCaller, certificate, theirs, mine))
+                ? new AuthenticationException($"it runs an earlier RaftOrleans, which cannot work with this one. {EarlierSilos.Remedy}")
+                : Mismatch();
         }
     }
 
-    private static async Task<byte[]> ReadAsync(Stream input, CancellationToken cancellation)
+    private static async Task<byte[]> ReadAsync(Stream input, CancellationToken cancellation, string hint = "")
     {
         byte[] bytes = new byte[Size];
         return await input.ReadAtLeastAsync(bytes, Size, throwOnEndOfStream: false, cancellation) == Size
             ? bytes
-            : throw new IOException("the other end closed the connection during the handshake");
+            : throw new IOException($"the other end closed the connection during the handshake{hint}");
     }
 
     private static AuthenticationException Mismatch() =>
         new($"the other end has another secret: {PortProtection.SecretSetting} must be the same for all silos and clients");
 
-    private byte[] Prove(bool isCaller, byte[] certificate, byte[] caller, byte[] listener)
+    private byte[] Prove(byte role, byte[] certificate, byte[] caller, byte[] listener)
     {
-        byte[] proven = [isCaller ? (byte)1 : (byte)2, .. SHA256.HashData(certificate), .. caller, .. listener];
+        byte[] proven = [role, .. SHA256.HashData(certificate), .. caller, .. listener];
         return HMACSHA256.HashData(_key, proven);
     }
 }

@@ -47,6 +47,7 @@ public static class RaftGrainsExtensions
         services.TryAddSingleton<StepTraces>();
         services.TryAddSingleton(SiloLab.Find);
         services.TryAddSingleton<IRaftGroups>(static provider => provider.GetRequiredService<SiloLab>().Lab);
+        Admission.AddTo(services);
         SiloWorker.Add<WakeUpService>(services);
         SiloWorker.Add<GroupMaker>(services);
         services.AddSingleton<GroupFit>().AddFromExisting<ILifecycleParticipant<ISiloLifecycle>, GroupFit>();

@@ -14,8 +14,10 @@ public sealed class RaftGrainsOptions
 
     internal const string QuotaRange = "65536 bytes or more";
     internal const string VerifyIntervals = "100 ms to 30 days, or 0 for never";
+    internal const string UpgradeTimes = "1 s to 30 days, or 0 for never";
 
     internal static readonly TimeSpan DefaultVerifyInterval = TimeSpan.FromHours(1);
+    internal static readonly TimeSpan DefaultUpgradeAfter = TimeSpan.FromHours(1);
 
     private readonly ulong _randomSeed = (ulong)Random.Shared.NextInt64();
 
@@ -56,6 +58,9 @@ public sealed class RaftGrainsOptions
     /// <inheritdoc cref="RaftSiloOptions.ReplaceAfter"/>
     public TimeSpan ReplaceAfter { get; set; } = new KeeperOptions().ReplaceAfter;
 
+    /// <inheritdoc cref="RaftSiloOptions.UpgradeAfter"/>
+    public TimeSpan UpgradeAfter { get; set; } = DefaultUpgradeAfter;
+
     /// <summary>Seed of election timeouts and network faults, or null for a new one with each start. Default null.</summary>
     public long? Seed { get; set; }
 
@@ -67,6 +72,9 @@ public sealed class RaftGrainsOptions
 
     /// <summary>The memory that default quotas follow; null for all that the process may use.</summary>
     internal long? MemoryBytes { get; set; }
+
+    /// <summary>Tests replace it to run silos of several versions in one process.</summary>
+    internal VersionRange Versions { get; set; } = VersionRange.Current;
 
     internal GroupKeys GroupKeys { get; set; } = GroupKeys.None;
 
@@ -81,6 +89,8 @@ public sealed class RaftGrainsOptions
     internal static bool IsZone(string? zone) => zone is null or { Length: > 0 and <= 100 };
 
     internal static bool IsAbsence(TimeSpan time) => time >= TimeSpan.FromSeconds(1) && time <= TimeSpan.FromDays(30);
+
+    internal static bool IsUpgradeTime(TimeSpan time) => time == TimeSpan.Zero || IsAbsence(time);
 
     internal static bool IsVerifyInterval(TimeSpan time) => time == TimeSpan.Zero || (time >= TimeSpan.FromMilliseconds(100) && time <= TimeSpan.FromDays(30));
 
@@ -107,6 +117,7 @@ public sealed class RaftGrainsOptions
         errors.Require(WakeInterval >= TimeSpan.FromMilliseconds(100) && WakeInterval <= TimeSpan.FromHours(1), WakeInterval, "100 ms to 1 h");
         errors.Require(IsZone(Zone), $"'{Zone}'", "1 to 100 characters", nameof(Zone));
         errors.Require(IsAbsence(ReplaceAfter), ReplaceAfter, "1 s to 30 days");
+        errors.Require(IsUpgradeTime(UpgradeAfter), UpgradeAfter, UpgradeTimes);
         errors.Require(IsVerifyInterval(VerifyInterval), VerifyInterval, VerifyIntervals);
         foreach ((string group, long bytes) in Quotas)
         {

@@ -58,6 +58,7 @@ internal sealed class RaftSiloKeys(IConfiguration configuration, List<string> er
         options.Zone = configuration[$"{Section}:{nameof(options.Zone)}"]?.Trim() is { Length: > 0 } zone ? zone : null;
         options.HoldsNodes = Value<bool>($"{Section}:{nameof(options.HoldsNodes)}", static text => bool.TryParse(text, out bool holds) ? holds : null, "true or false") ?? true;
         options.ReplaceAfter = Value($"{Section}:{nameof(options.ReplaceAfter)}", Time, "a time such as 5m or 00:05:00") ?? options.ReplaceAfter;
+        options.UpgradeAfter = Value($"{Section}:{nameof(options.UpgradeAfter)}", Time, "a time such as 1h or 01:00:00") ?? options.UpgradeAfter;
     }
 
     private void ReadFounders(RaftSiloOptions options)

@@ -60,6 +60,12 @@ public sealed class RaftSiloOptions
     /// <summary>How long a silo may stay away before other silos take its nodes; 1 s to 30 days, the same on all silos. Default: 5 min.</summary>
     public TimeSpan ReplaceAfter { get; set; } = new KeeperOptions().ReplaceAfter;
 
+    /// <summary>
+    /// How long all silos must have run a newer RaftOrleans before the cluster uses its formats. Until then the old program can come back. 1 s to 30 days, or 0 to
+    /// wait for <see cref="IRaftCluster.FinishUpgradeAsync"/>; the same on all silos. Default: 1 h.
+    /// </summary>
+    public TimeSpan UpgradeAfter { get; set; } = RaftGrainsOptions.DefaultUpgradeAfter;
+
     /// <summary>A directory that all silos of the cluster share, by which they find each other.</summary>
     public string? Cluster { get; set; }
 

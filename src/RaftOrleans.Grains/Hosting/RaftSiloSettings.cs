@@ -43,6 +43,7 @@ internal sealed record RaftSiloSettings(string Name, IPAddress? Address, int Por
             "1s to 5m");
         Require(RaftGrainsOptions.IsZone(options.Zone), nameof(options.Zone), options.Zone, "1 to 100 characters");
         Require(RaftGrainsOptions.IsAbsence(options.ReplaceAfter), nameof(options.ReplaceAfter), options.ReplaceAfter, "1s to 30 days");
+        Require(RaftGrainsOptions.IsUpgradeTime(options.UpgradeAfter), nameof(options.UpgradeAfter), options.UpgradeAfter, RaftGrainsOptions.UpgradeTimes);
         Require(options.HoldsNodes || isClustered || own is not null, nameof(options.HoldsNodes), false, "true, because the silo is alone");
         Require(members.Length == 0 || options.Cluster is null, nameof(options.Cluster), options.Cluster, "either a directory or Members, not both");
         Require(

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Text.Json.Serialization;
 
 namespace RaftOrleans.Grains;
 
@@ -54,7 +55,8 @@ internal sealed record MemberRecord(
 /// <summary>The members of a cluster as they are stored.</summary>
 internal sealed class MemberList
 {
-    /// <summary>Grows with every change of a member.</summary>
+    /// <summary>Grows with every change of a member. It is written as text, which keeps out <see cref="EarlierSilos"/>: they read only a number.</summary>
+    [JsonNumberHandling(JsonNumberHandling.WriteAsString | JsonNumberHandling.AllowReadingFromString)]
     public int Version { get; set; }
 
     /// <summary>All that were ever members and were not forgotten yet.</summary>

@@ -1,3 +1,5 @@
+using Microsoft.Extensions.DependencyInjection;
+
 namespace RaftOrleans.Grains;
 
 /// <content>How an activation learns from its control what it is.</content>
@@ -10,6 +12,7 @@ internal sealed partial class NodeServer
     {
         try
         {
+            await _services.GetRequiredService<Admission>().Admitted;
             if (await AskControlAsync() is not { } configuration)
             {
                 _state = NodeState.Absent;

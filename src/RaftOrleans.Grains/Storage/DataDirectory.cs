@@ -17,7 +17,11 @@ internal sealed partial class DataDirectory(WriteAheadLog log, ILogger<DataDirec
         {
             return WriteAheadLog.Open(options.Data!, options.Files, replacesDamaged: IsRememberedElsewhere(options, clustering));
         }
-        catch (StorageDamagedException damage) when (!damage.IsNewerFormat)
+        catch (StorageDamagedException newer) when (newer.IsNewerFormat)
+        {
+            throw new StorageDamagedException($"{newer.Message}. This program is too old for the files; start the newer program", newer) { IsNewerFormat = true };
+        }
+        catch (StorageDamagedException damage)
         {
             throw new StorageDamagedException(
                 $"{damage.Message}. No other silo is known to have the data, so no node starts. Restore a backup of the directory, or move all its files"

@@ -210,8 +210,7 @@ internal sealed class LogRecovery
             case FrameKind.Mark when content.IsEmpty:
                 break;
             default:
-                string reason = $"a frame of kind {(int)header.Kind}, which this version does not know";
-                throw new StorageDamagedException(Damaged(number, offset, reason).Message) { IsNewerFormat = true };
+                throw Newer(number, offset, $"it is of kind {(int)header.Kind}");
         }
     }
 
@@ -244,7 +243,12 @@ internal sealed class LogRecovery
                 change.ApplyTo(_streams, number);
             }
         }
-        catch (Exception error) when (error is CodecException or ArgumentException)
+        catch (CodecException error)
+        {
+            // The checksum shows that the frame is as it was written, so a newer program may be able to read it.
+            throw Newer(number, offset, MachineFailures.ReasonOf(error));
+        }
+        catch (ArgumentException error)
         {
             throw Damaged(number, offset, $"the frame cannot be read: {MachineFailures.ReasonOf(error)}");
         }
@@ -281,6 +285,9 @@ internal sealed class LogRecovery
     }
 
     private string At(int number) => Path.Combine(_files.Path, SegmentStart.NameOf(number));
+
+    private StorageDamagedException Newer(int number, long offset, string reason) =>
+        new($"{At(number)} has a frame at byte {offset} that this version does not know: {reason}") { IsNewerFormat = true };
 
     private StorageDamagedException Damaged(int number, long offset, string reason) => StorageDamagedException.At(At(number), offset, reason);
 }

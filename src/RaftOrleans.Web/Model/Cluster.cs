@@ -10,6 +10,8 @@ internal sealed record ClusterAnswer(
     int LossesSurvived,
     bool MayStopSilo,
     bool IsInMaintenance,
+    int ActiveVersion,
+    string? Upgrade,
     int Groups,
     int GroupsInTrouble,
     int GroupsWithoutLeader,
@@ -28,6 +30,8 @@ internal sealed record ClusterAnswer(
         report.LossesSurvived,
         report.MayStopSilo,
         report.IsInMaintenance,
+        report.ActiveVersion,
+        report.Upgrade,
         report.Groups,
         report.GroupsInTrouble,
         report.GroupsWithoutLeader,
@@ -47,6 +51,8 @@ internal sealed record ClusterAnswer(
 internal sealed record ClusterSiloRow(
     string Name, string State, string? Zone, bool IsRunning, double? AwayForMs, string Mark, int Nodes, int Leaders, bool HasSeat, bool MayGo, string? Obstacle)
 {
+    public VersionRange? Versions { get; init; }
+
     public static ClusterSiloRow From(ClusterSilo silo) => new(
         silo.Name,
         ClusterWords.StateOf(silo),
@@ -58,7 +64,10 @@ internal sealed record ClusterSiloRow(
         silo.Leaders,
         silo.HasSeat,
         silo.MayGo,
-        silo.Obstacle);
+        silo.Obstacle)
+    {
+        Versions = silo.Versions,
+    };
 }
 
 /// <summary>A repair or move in progress. See <see cref="NodeRepair"/> for the fields.</summary>

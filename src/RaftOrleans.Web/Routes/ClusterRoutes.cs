@@ -15,6 +15,9 @@ internal static class ClusterRoutes
             .Takes<MaintenanceRequest>()
             .Answers<ControlAnswer>()
             .Fails(400, 501, 503);
+        routes.Post("/api/cluster/upgrade/finish", "Raises the version of the cluster to the highest that all silos support", FinishUpgradeAsync)
+            .Answers<ControlAnswer>()
+            .Fails(400, 409, 501, 503);
         Mark(routes, "drain", "Begins to move all nodes away from a silo", "is being drained", static cluster => cluster.DrainAsync);
         Mark(routes, "remove", "Drains a silo, and forgets it once it has stopped", "is being removed", static cluster => cluster.RemoveAsync);
         Mark(routes, "resume", "Lets a drained or removed silo take nodes again", "is neither drained nor removed now", static cluster => cluster.ResumeAsync);
@@ -43,6 +46,12 @@ internal static class ClusterRoutes
         bool isOn = (await call.BodyAsync<MaintenanceRequest>()).On;
         await ClusterOf(call).SetMaintenanceAsync(isOn, call.Ended);
         return Done(isOn ? "maintenance is on: the cluster begins no repair and no move, except those of a drain" : "maintenance is off");
+    }
+
+    private static async Task<IResult> FinishUpgradeAsync(ApiCall call)
+    {
+        await call.BodyAsync<NoRequest>(isOptional: true);
+        return Done(FormattableString.Invariant($"version {await ClusterOf(call).FinishUpgradeAsync(call.Ended)} is active, the highest that all silos support"));
     }
 
     private static IRaftCluster ClusterOf(ApiCall call) => call.Http.RequestServices.GetService<IRaftCluster>() ?? throw new ApiException(

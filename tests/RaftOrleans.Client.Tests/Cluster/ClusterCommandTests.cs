@@ -18,7 +18,7 @@ public sealed class ClusterCommandTests(ScriptedClusterHost host) : IClassFixtur
         Health = ClusterHealth.Healthy,
         Summary = "all is well",
         MayStopSilo = true,
-        Silos = [new("s1") { IsRunning = true, Zone = "east", Nodes = 7, Leaders = 3, HasSeat = true }],
+        Silos = [new("s1") { IsRunning = true, Zone = "east", Versions = new(1, 2), Nodes = 7, Leaders = 3, HasSeat = true }],
     };
 
     private static readonly ClusterReport Troubled = Healthy with
@@ -39,10 +39,13 @@ public sealed class ClusterCommandTests(ScriptedClusterHost host) : IClassFixtur
     [Fact]
     public async Task A_healthy_cluster_shows_only_its_silos()
     {
-        Cluster.Script(Healthy);
+        Cluster.Script(Healthy with { ActiveVersion = 1, Upgrade = "version 2 waits" });
 
         Assert.Equal(
-            ["healthy: all is well", "a rollout may stop the next silo", "silo state zone nodes leaders founder", "s1 running east 7 3 yes"],
+            [
+                "healthy: all is well", "a rollout may stop the next silo", "version 1 is active; version 2 waits",
+                "silo state zone nodes leaders founder versions", "s1 running east 7 3 yes 1 to 2",
+            ],
             Squeezed((await host.RaftAsync("cluster")).Succeeds()));
     }
 
@@ -56,7 +59,7 @@ public sealed class ClusterCommandTests(ScriptedClusterHost host) : IClassFixtur
         Assert.InRange(lines.Length, 1, 24);
         Assert.Empty(new[]
         {
-            "degraded: s2 is away", "a rollout must wait", "s2 away for 3 min, draining - 7 0 no", "g0 no majority n4 is away",
+            "degraded: s2 is away", "a rollout must wait", "s2 away for 3 min, draining - 7 0 no -", "g0 no majority n4 is away",
             "g9 0 lost silos n4 is away", "9990 more groups in trouble", "orders n4 s2 s1 its silo has stayed away", "12 more repairs waiting",
             $"warning: silo 's2': {NoRoom}", "warning: silo '[red]\uFFFD[2J': its disk is 95 % full",
         }.Except(lines));
@@ -81,6 +84,7 @@ public sealed class ClusterCommandTests(ScriptedClusterHost host) : IClassFixtur
     [Theory]
     [InlineData("cluster maintenance ON", "maintenance True", "maintenance is on")]
     [InlineData("cluster maintenance off", "maintenance False", "maintenance is off")]
+    [InlineData("upgrade finish", "finish", "version 2 is active")]
     [InlineData("silos resume a/b", "resume a/b", "silo 'a/b' is neither drained nor removed now")]
     [InlineData("silos drain s4 --no-wait", "drain s4", "raft cluster shows when")]
     [InlineData("silos remove s4 --no-wait --json", "remove s4", "\"may_go\": false")]

@@ -36,6 +36,12 @@ internal sealed class ScriptedCluster : IRaftCluster
 
     public Task SetMaintenanceAsync(bool isOn, CancellationToken cancellationToken = default) => Take($"maintenance {isOn}");
 
+    public async Task<int> FinishUpgradeAsync(CancellationToken cancellationToken = default)
+    {
+        await Take("finish");
+        return 2;
+    }
+
     private Task Take(string command)
     {
         Commands.Add(command);

@@ -65,6 +65,8 @@ internal sealed class PageApplication : IRaftCluster, IAsyncDisposable
 
     public Task ResumeAsync(string silo, CancellationToken cancellationToken = default) => throw new NotSupportedException();
 
+    public Task<int> FinishUpgradeAsync(CancellationToken cancellationToken = default) => throw new NotSupportedException();
+
     public Task SetMaintenanceAsync(bool isOn, CancellationToken cancellationToken = default) => throw new NotSupportedException();
 
     public async ValueTask DisposeAsync()

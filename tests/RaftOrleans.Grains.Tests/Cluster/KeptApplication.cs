@@ -24,6 +24,9 @@ internal sealed class KeptApplication(params (string Key, string Value)[] settin
     /// <summary>The zone of each silo, as a letter; empty for none.</summary>
     public string Zones { get; init; } = "";
 
+    /// <summary>The program with which the next silo starts.</summary>
+    public VersionRange Versions { get; set; } = VersionRange.Current;
+
     public IHost Any => _silos.First(static silo => silo is not null)!;
 
     public IRaftCluster Cluster => Any.Get<IRaftCluster>();
@@ -48,14 +51,24 @@ internal sealed class KeptApplication(params (string Key, string Value)[] settin
         ]);
         builder.AddRaftSilo();
         builder.Services.PostConfigure<RaftGrainsOptions>(static options => options.Keeper = options.Keeper with { BalanceAfter = TimeSpan.FromSeconds(1) });
+        VersionRange versions = Versions;
+        builder.Services.PostConfigure<RaftGrainsOptions>(options => options.Versions = versions);
         foreach (string group in Groups)
         {
             builder.Services.AddRaftGroup<Sum>(group);
         }
 
         IHost host = builder.Build();
-        await host.StartAsync();
-        _silos[silo] = host;
+        try
+        {
+            await host.StartAsync();
+            _silos[silo] = host;
+        }
+        catch (OrleansConfigurationException)
+        {
+            await ((IAsyncDisposable)host).DisposeAsync();
+            throw;
+        }
     }
 
     public async Task StopAsync(int silo)

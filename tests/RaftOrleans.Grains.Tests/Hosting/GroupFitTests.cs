@@ -39,7 +39,7 @@ public sealed class GroupFitTests
 
             // On a machine that stalls, the start does not wait for the finding.
             Exception? refusal = await Record.ExceptionAsync(() => host.StartAsync());
-            string reason = refusal?.Message ?? await log.UntilAsync("do not fit the cluster");
+            string reason = refusal?.Message ?? await log.UntilAsync("does not fit the cluster");
             await host.StopAsync();
             return reason;
         }

@@ -183,7 +183,7 @@ public class SiloLossTests
         await cluster.Host.DeactivateAsync(cluster.Grains.GetControl(group.Name));
         await cluster.Lab.DeleteGroupAsync(group.Name);
 
-        Assert.Equal(["raft-groups"], storage.Names);
+        Assert.Equal(["raft-document", "raft-groups"], storage.Names);
     }
 
     private static Task<RaftCluster> StartAsync(int silos, FaultyStorage storage) => RaftCluster.StartAsync(

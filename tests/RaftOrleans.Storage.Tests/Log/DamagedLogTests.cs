@@ -89,4 +89,21 @@ public sealed class DamagedLogTests
         Assert.Contains("format 99", refusal.Message, StringComparison.Ordinal);
         Assert.Empty(Directory.GetDirectories(directory.Path));
     }
+
+    [Fact]
+    public void A_log_with_an_intact_frame_that_cannot_be_decoded_is_not_set_aside()
+    {
+        using TemporaryDirectory directory = new();
+        FrameWriter start = new(), changes = new();
+        new SegmentStart(Guid.NewGuid(), 1, 0, Small.SegmentBytes).Write(start);
+        changes.GetSpan(8)[..8].Fill(0xFF);
+        changes.Advance(8);
+        byte[] bytes = [.. start.Complete(FrameKind.Start, 1, 0, 1), .. changes.Complete(FrameKind.Changes, 2, 1, 1), .. new byte[Small.SegmentBytes]];
+        File.WriteAllBytes(directory.At("00000001.log"), bytes);
+
+        StorageDamagedException refusal = Assert.Throws<StorageDamagedException>(() => WriteAheadLog.Open(directory.Path, Small, replacesDamaged: true));
+
+        Assert.Contains("that this version does not know", refusal.Message, StringComparison.Ordinal);
+        Assert.Equal(bytes, File.ReadAllBytes(directory.At("00000001.log")));
+    }
 }

@@ -30,7 +30,7 @@ public sealed class OpenApiTests : ApiTest
             "delete /api/groups/{group}", "get /api/state_machines", "get /api/silos", "get /api/world", "post /api/world/pause", "post /api/world/resume", "post /api/world/step",
             "post /api/world/speed", "get /api/world/pending", "get /api/world/recording", "post /api/world/deliver", "post /api/world/drop",
             "post /api/world/hold", "post /api/world/duplicate", "post /api/world/fire", "post /api/world/step-message", "post /api/world/step-node", "post /api/world/seek", "post /api/world/rewind",
-            "get /api/cluster", "post /api/cluster/maintenance", "post /api/silos/drain", "post /api/silos/remove", "post /api/silos/resume",
+            "get /api/cluster", "post /api/cluster/maintenance", "post /api/silos/drain", "post /api/silos/remove", "post /api/silos/resume", "post /api/cluster/upgrade/finish",
             .. GroupRoutes.Select(route => route.Replace(" ", " /api/", StringComparison.Ordinal)),
             .. GroupRoutes.Select(route => route.Replace(" ", " /api/groups/{group}/", StringComparison.Ordinal)),
         ];

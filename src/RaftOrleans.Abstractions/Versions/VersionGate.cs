@@ -1,0 +1,201 @@
+namespace RaftOrleans.Lab;
+
+/// <summary>Decides whether a silo may take part in its cluster, and when the cluster's version rises.</summary>
+/// <remarks>
+/// <para>1. The active version is in a shared <see cref="ClusterMark"/>, which is replaced only over the revision that was read. It never falls.</para>
+/// <para>2. A silo joins only if its program supports that version, and rewrites the mark when it does. It joins once surveys can see it, and only then starts
+/// its nodes. It also tries earlier where it can, so that a refused silo disturbs no other.</para>
+/// <para>3. A silo raises the version by reading the mark, surveying the cluster, and then writing the mark. All silos must have answered, and must support the
+/// new version. A silo that has returned with the old program since it answered has rewritten the mark, so the write fails.</para>
+/// <para>4. A silo stores a version in its own files before it uses it.</para>
+/// </remarks>
+/// <param name="stored">The mark in this silo's files; null if they have none.</param>
+internal sealed class VersionGate(VersionRange own, ClusterMark? stored, IGateProcess process, GateRules? rules = null)
+{
+    private static readonly TimeSpan MinPeriod = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan MaxPeriod = TimeSpan.FromSeconds(10);
+
+    private readonly GateRules _rules = rules ?? GateRules.Correct;
+    private readonly AsyncGate _learning = new();
+    private readonly int _versionOfFiles = stored?.Version ?? 0;
+    private volatile ClusterMark? _known = stored;
+
+    /// <summary>The active version as far as this silo knows; 0 before it has ever joined. Code asks this before it sends or writes a newer format.</summary>
+    public int Active => _rules.VersionToUse(own, _known?.Version ?? 0);
+
+    /// <summary>Why the silo's own files are not for this program; null if they are.</summary>
+    /// <remarks>Files can lag behind the cluster, so they never show that a program is too new.</remarks>
+    public string? RefusalOfFiles => _versionOfFiles > own.Max ? WhyNotSupported(_versionOfFiles, "its files have") : null;
+
+    /// <summary>The highest version that all silos support, or why that is unknown.</summary>
+    public static (int Version, string? Obstacle) FindCommon(ClusterView cluster, GateRules rules)
+    {
+        SiloTraits? oldest = cluster.Reports.Select(static report => report.Silo).MinBy(static silo => silo.Versions.Max);
+        string? doubt = cluster.Doubt
+            ?? (oldest is null ? "no silo answers" : null)
+            ?? (cluster.Silos.FirstOrDefault(silo => rules.WaitsForSilentSilos && !cluster.HasAnswered(silo)) is { } silent
+                    ? $"silo '{silent}' does not answer; start it, or remove it"
+                : cluster.Groups.FirstOrDefault(static group => group.Members.Count == 0 || group.Members.Any(static member => member.Silo is null)) is { } lost
+                    ? $"the silos of group '{lost.Name}' are unknown, because too few of its nodes run"
+                : null);
+        return doubt is not null ? (0, doubt)
+            : (oldest!.Versions.Max, cluster.Reports.Any(report => report.Silo.Versions.Max > oldest.Versions.Max) ? $"silo '{oldest.Name}' has the old program" : null);
+    }
+
+    /// <summary>Rule 2. The first silo of a cluster creates the mark with its highest version.</summary>
+    /// <returns>Why this silo must not run, with the remedy; null if it has joined.</returns>
+    public async Task<string?> JoinAsync(CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            (ClusterMark? mark, long revision) = await process.ReadAsync(cancellationToken);
+            if (_known is { } files && process.IsBoundToCluster && files.Identity != Guid.Empty && files.Identity != mark?.Identity)
+            {
+                return "its files belong to another cluster, or to one whose shared data is lost. Give it the settings of its own cluster, or move its"
+                    + " files away to start it without them";
+            }
+
+            ClusterMark joined = (mark ?? new ClusterMark(process.NewIdentity(), _known?.Version ?? own.Max)).JoinedBy(own);
+            if (WhyNotSupported(joined.Version, "the cluster has") is { } refusal)
+            {
+                return refusal;
+            }
+
+            // Files that were written under a version need that version.
+            if (mark?.Version < _versionOfFiles)
+            {
+                return $"its files have version {_versionOfFiles}, and the cluster has version {mark.Version}. First upgrade all silos and run: raft upgrade finish;"
+                    + " or move its files away to start it without them";
+            }
+
+            if ((mark is not null && !_rules.RewritesMark) || await process.TryWriteAsync(joined, revision, cancellationToken))
+            {
+                await LearnAsync(joined);
+                return null;
+            }
+        }
+    }
+
+    /// <summary>Raises the version now, as far as all silos support it.</summary>
+    /// <returns>The active version.</returns>
+    /// <exception cref="LabException">A silo has the old program or does not answer, and the version could not rise at all.</exception>
+    public async Task<int> FinishAsync(CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            (ClusterMark mark, long revision) = await ReadAsync(cancellationToken);
+            (int common, string? obstacle) = FindCommon(await process.SurveyAsync(cancellationToken), _rules);
+            if (common <= mark.Version)
+            {
+                return obstacle is null ? mark.Version : throw new LabException(LabFailure.Conflict, $"the cluster stays at version {mark.Version}: {obstacle}");
+            }
+
+            if (await TryRaiseAsync(mark with { Version = common }, revision, cancellationToken))
+            {
+                return common;
+            }
+        }
+    }
+
+    /// <summary>Follows the active version and raises it, until it is the highest of this program. It cannot rise further while this silo runs.</summary>
+    /// <param name="after">How long all silos must have run a newer program; zero for never.</param>
+    public async Task KeepAsync(TimeSpan after, CancellationToken cancellationToken)
+    {
+        TimeSpan period = after == TimeSpan.Zero || after / 4 > MaxPeriod ? MaxPeriod : after / 4 < MinPeriod ? MinPeriod : after / 4;
+        (long OldJoins, int Version, long Since)? ready = null;
+        while (_known?.Version < own.Max)
+        {
+            await Task.Delay(period, process.Time, cancellationToken);
+            try
+            {
+                (ClusterMark mark, long revision) = await ReadAsync(cancellationToken);
+                int common = after == TimeSpan.Zero ? 0 : FindCommon(await process.SurveyAsync(cancellationToken), _rules).Version;
+                if (common <= mark.Version)
+                {
+                    // A silent silo only delays the rise. If it returns with the old program, the mark shows that.
+                    continue;
+                }
+
+                ready = ready?.OldJoins == mark.OldJoins && ready.Value.Version == common ? ready : (mark.OldJoins, common, process.Time.GetTimestamp());
+                if (process.Time.GetElapsedTime(ready.Value.Since) >= after)
+                {
+                    await TryRaiseAsync(mark with { Version = common }, revision, cancellationToken);
+                }
+            }
+            catch (Exception failure) when (failure is IOException or OutcomeUnknownException)
+            {
+                // The next look tries again.
+            }
+        }
+    }
+
+    private string? WhyNotSupported(int version, string holder) =>
+        _rules.IsTooOld(own, version)
+            ? $"it is too old: {holder} version {version}, and this program supports {own}. Start the newer program; a version that has risen cannot go back"
+        : version < own.Min
+            ? $"it is too new: {holder} version {version}, and this program supports {own}. First upgrade all silos to a program that supports version {version}"
+                + $" and {own.Min}, and run: raft upgrade finish"
+        : null;
+
+    private async Task<(ClusterMark Mark, long Revision)> ReadAsync(CancellationToken cancellationToken)
+    {
+        // A cluster that keeps its shared data in memory loses the mark with a silo.
+        (ClusterMark? mark, long revision) = await process.ReadAsync(cancellationToken);
+        mark ??= _known ?? throw new IOException("this silo has not joined its cluster yet");
+        await LearnAsync(mark);
+        return (mark, revision);
+    }
+
+    private async Task<bool> TryRaiseAsync(ClusterMark mark, long revision, CancellationToken cancellationToken)
+    {
+        if (!await process.TryWriteAsync(mark, revision, cancellationToken))
+        {
+            return false;
+        }
+
+        await LearnAsync(mark);
+        return true;
+    }
+
+    /// <summary>Rule 4. An answer that was in flight may be older than what the silo knows.</summary>
+    private async Task LearnAsync(ClusterMark mark)
+    {
+        await _learning.EnterAsync(CancellationToken.None);
+        try
+        {
+            if (mark.Identity != _known?.Identity || mark.Version > _known.Version)
+            {
+                await process.StoreAsync(mark);
+                _known = mark;
+            }
+        }
+        finally
+        {
+            _learning.Leave();
+        }
+    }
+}
+
+/// <summary>What <see cref="VersionGate"/> needs from a silo.</summary>
+/// <remarks>A call to the shared mark throws an <see cref="IOException"/> if it gets no answer. A write may have taken effect then.</remarks>
+internal interface IGateProcess
+{
+    TimeProvider Time { get; }
+
+    /// <summary>Whether the shared mark lasts as long as the silo's files, so that a different one means another cluster.</summary>
+    bool IsBoundToCluster { get; }
+
+    Guid NewIdentity();
+
+    /// <returns>No mark and revision 0 if the cluster has none yet.</returns>
+    Task<(ClusterMark? Mark, long Revision)> ReadAsync(CancellationToken cancellationToken);
+
+    /// <returns>False if the shared mark has another revision by now.</returns>
+    Task<bool> TryWriteAsync(ClusterMark mark, long revision, CancellationToken cancellationToken);
+
+    /// <summary>Replaces the mark in this silo's files. That is durable when the task completes.</summary>
+    Task StoreAsync(ClusterMark mark);
+
+    /// <summary>The result of a survey that begins after this call, and knows all silos that were active before it.</summary>
+    Task<ClusterView> SurveyAsync(CancellationToken cancellationToken);
+}

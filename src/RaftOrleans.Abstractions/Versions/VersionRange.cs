@@ -1,0 +1,30 @@
+namespace RaftOrleans.Lab;
+
+/// <summary>The versions of messages and stored formats with which a program can work. A cluster has one active version.</summary>
+/// <param name="Min">The lowest version that it can read and write.</param>
+/// <param name="Max">The highest.</param>
+public sealed record VersionRange(int Min, int Max)
+{
+    /// <summary>The versions of this program.</summary>
+    public static VersionRange Current { get; } = new(ClusterVersions.First, ClusterVersions.First);
+
+    /// <summary>The range as <c>1 to 2</c>, or one number.</summary>
+    public override string ToString() => Min == Max ? FormattableString.Invariant($"{Min}") : FormattableString.Invariant($"{Min} to {Max}");
+}
+
+/// <summary>What each version allows a silo to send and write. A silo reads everything that its program knows, whichever version is active.</summary>
+internal static class ClusterVersions
+{
+    /// <summary>The formats of the first program whose silos can be upgraded one at a time.</summary>
+    public const int First = 1;
+}
+
+/// <summary>The shared document that names a cluster and its active version. Each silo keeps a copy in its files.</summary>
+/// <param name="Identity">Chosen at random with the document. It is empty in files that belong to no cluster.</param>
+internal sealed record ClusterMark(Guid Identity, int Version)
+{
+    /// <summary>Counts the joins of programs that support no higher version. Each starts the time until the version rises again.</summary>
+    public long OldJoins { get; init; }
+
+    public ClusterMark JoinedBy(VersionRange program) => program.Max > Version ? this : this with { OldJoins = OldJoins + 1 };
+}

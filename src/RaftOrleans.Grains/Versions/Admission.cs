@@ -1,0 +1,110 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+
+namespace RaftOrleans.Grains;
+
+/// <summary>Takes a starting silo through the version gate. Its nodes and controls wait for that.</summary>
+/// <remarks>
+/// With founding silos or a shared directory, a refused silo ends before Orleans starts. Other shared data needs a running silo, which
+/// <see cref="LateRefusal"/> then stops.
+/// </remarks>
+internal sealed class Admission(SiloGate gate, EarlierSilos earlier, IServiceProvider services, ILogger<Admission> logger)
+    : ILifecycleParticipant<ISiloLifecycle>, IConfigurationValidator, IDisposable
+{
+    private static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(200);
+
+    private readonly TaskCompletionSource _admitted = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly CancellationTokenSource _stop = new();
+    private readonly StartProgress _progress = new(new GuardedLogger(logger), TimeProvider.System);
+
+    /// <summary>Completes when the silo may use the data of its cluster, and fails if it may not.</summary>
+    public Task Admitted => _admitted.Task;
+
+    public static void AddTo(IServiceCollection services)
+    {
+        services.AddSingleton<SiloGate>().AddSingleton<EarlierSilos>().AddSingleton<Admission>();
+        services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(static provider => provider.GetRequiredService<Admission>());
+        services.AddTransient<IConfigurationValidator>(static provider => provider.GetRequiredService<Admission>());
+        SiloWorker.Add<VersionWatch>(services);
+    }
+
+    public void ValidateConfiguration() => Require(gate.Gate.RefusalOfFiles);
+
+    public void Participate(ISiloLifecycle lifecycle)
+    {
+        lifecycle.Subscribe(nameof(Admission), ServiceLifecycleStage.First + 1, JoinEarlyAsync, _ => _stop.CancelAsync());
+        lifecycle.Subscribe(nameof(Admission), ServiceLifecycleStage.Active, JoinAsActiveAsync, _ => _stop.CancelAsync());
+    }
+
+    public void Dispose()
+    {
+        _admitted.TrySetCanceled();
+        _stop.Dispose();
+    }
+
+    private static void Require(string? refusal)
+    {
+        if (refusal is not null)
+        {
+            throw LateRefusal.AtStart(refusal);
+        }
+    }
+
+    private async Task JoinEarlyAsync(CancellationToken cancellation)
+    {
+        if (gate.IsBoundToCluster)
+        {
+            Require(await JoinAsync(earlier.FindListeningAsync, cancellation));
+        }
+    }
+
+    private Task JoinAsActiveAsync(CancellationToken cancellation)
+    {
+        CancellationToken stop = _stop.Token;
+        return LateRefusal.CheckAsync(Task.Run(() => AdmitAsync(stop), CancellationToken.None), services, cancellation);
+    }
+
+    /// <summary>The early join admits no silo: the version can still rise without it, until surveys can see it.</summary>
+    private async Task<string?> AdmitAsync(CancellationToken stop)
+    {
+        string? refusal = await JoinAsync(earlier.FindActiveAsync, stop);
+        _ = refusal is null ? _admitted.TrySetResult() : _admitted.TrySetCanceled(CancellationToken.None);
+        return refusal;
+    }
+
+    /// <param name="findEarlier">Finds a running silo whose program has no gate. Only a cluster without a mark can have one.</param>
+    private async Task<string?> JoinAsync(Func<CancellationToken, Task<string?>> findEarlier, CancellationToken cancellation)
+    {
+        while (true)
+        {
+            try
+            {
+                // Another new silo creates the mark before it listens, so the mark is read last.
+                return await IsUnmarkedAsync() && await findEarlier(cancellation) is { } silo && await IsUnmarkedAsync()
+                    ? EarlierSilos.Explain(silo)
+                    : await gate.Gate.JoinAsync(cancellation);
+            }
+            catch (IOException failure)
+            {
+                _progress.Waits($"until it can join its cluster: {failure.Message}");
+                await Task.Delay(RetryAfter, cancellation);
+            }
+        }
+
+        async Task<bool> IsUnmarkedAsync() => (await gate.ReadAsync(cancellation)).Mark is null;
+    }
+}
+
+/// <summary>Raises the version of the cluster when it is due, and expels silos whose programs have no gate.</summary>
+internal sealed class VersionWatch(SiloGate gate, Admission admission, EarlierSilos earlier, IOptions<RaftGrainsOptions> options) : SiloWorker
+{
+    protected override async Task RunAsync(CancellationToken stop)
+    {
+        await admission.Admitted.WaitAsync(stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (admission.Admitted.IsCompletedSuccessfully)
+        {
+            await Task.WhenAll(gate.Gate.KeepAsync(options.Value.UpgradeAfter, stop), earlier.ExpelAsync(stop));
+        }
+    }
+}

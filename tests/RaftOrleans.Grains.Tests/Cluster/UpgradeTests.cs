@@ -1,0 +1,65 @@
+using RaftOrleans.Lab;
+
+namespace RaftOrleans.Grains.Tests.Cluster;
+
+/// <summary>Real silos whose programs claim different ranges of versions.</summary>
+[Trait("Long", "true")]
+public sealed class UpgradeTests
+{
+    private static readonly VersionRange Old = new(1, 1), New = new(1, 2), Later = new(3, 3);
+
+    [Fact]
+    public async Task The_old_program_can_come_back_until_the_version_has_risen()
+    {
+        await using KeptApplication application = new() { Versions = Old };
+        await application.StartAsync(0, 1, 2);
+        await application.UntilHealthyAsync();
+        await application.WriteAsync(application[0]);
+        await RestartAsync(application, New, 0, 1, 2);
+        await RestartAsync(application, Old, 2);
+
+        LabException early = await Assert.ThrowsAsync<LabException>(() => application.CommandAsync(static cluster => cluster.FinishUpgradeAsync()));
+        Assert.StartsWith("the cluster stays at version 1: ", early.Message, StringComparison.Ordinal);
+        await application.UntilAsync(static report => report is { ActiveVersion: 1, Upgrade: "version 2 waits: silo 'silo-2' has the old program" }, "it says why");
+
+        await RestartAsync(application, New, 2);
+        await application.UntilAsync(async _ => await TryFinishAsync(application.Cluster) == 2, "the version rises");
+        await application.StopAsync(2);
+        Assert.Contains("it is too old", await RefusalAsync(application, Old, 2), StringComparison.Ordinal);
+        Assert.Contains("it is too old: the cluster has version 2", await RefusalAsync(application, Old, 3), StringComparison.Ordinal);
+        Assert.Contains("it is too new: the cluster has version 2", await RefusalAsync(application, Later, 4), StringComparison.Ordinal);
+
+        await RestartAsync(application, New, 2);
+        await application.WriteAsync(application[2]);
+    }
+
+    private static async Task RestartAsync(KeptApplication application, VersionRange program, params int[] silos)
+    {
+        application.Versions = program;
+        foreach (int silo in silos)
+        {
+            await application.StopAsync(silo);
+            await application.StartAsync(silo);
+            await application.UntilHealthyAsync();
+        }
+    }
+
+    private static async Task<string> RefusalAsync(KeptApplication application, VersionRange program, int silo)
+    {
+        application.Versions = program;
+        return (await Assert.ThrowsAsync<OrleansConfigurationException>(() => application.StartAsync(silo))).Message;
+    }
+
+    /// <summary>A silo of a busy machine may miss a survey.</summary>
+    private static async Task<int> TryFinishAsync(IRaftCluster cluster)
+    {
+        try
+        {
+            return await cluster.FinishUpgradeAsync();
+        }
+        catch (LabException)
+        {
+            return 0;
+        }
+    }
+}

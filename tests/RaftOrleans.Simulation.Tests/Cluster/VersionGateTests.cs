@@ -1,0 +1,145 @@
+using RaftOrleans.Lab;
+
+namespace RaftOrleans.Simulation.Tests;
+
+public sealed class VersionGateTests
+{
+    private static readonly VersionRange Old = new(1, 1), New = new(1, 2);
+
+    private readonly Shared _cluster = new();
+
+    [Fact]
+    public async Task A_silent_silo_holds_the_version_back()
+    {
+        await StartAsync("a", Old);
+        VersionGate gate = await StartAsync("a", New);
+        _cluster.Silos["b"] = null;
+
+        LabException refusal = await Assert.ThrowsAsync<LabException>(() => gate.FinishAsync(default));
+
+        Assert.Equal("the cluster stays at version 1: silo 'b' does not answer; start it, or remove it", refusal.Message);
+    }
+
+    [Fact]
+    public async Task A_silo_that_goes_back_after_it_has_answered_the_survey_stops_the_rise()
+    {
+        await StartAsync("a", Old);
+        VersionGate gate = await StartAsync("a", New);
+        await StartAsync("b", New);
+        _cluster.AfterSurvey.Enqueue(() => StartAsync("b", Old));
+
+        LabException refusal = await Assert.ThrowsAsync<LabException>(() => gate.FinishAsync(default));
+
+        Assert.Equal(("the cluster stays at version 1: silo 'b' has the old program", 1), (refusal.Message, _cluster.Mark!.Version));
+    }
+
+    [Fact]
+    public async Task The_version_rises_by_itself_the_stated_time_after_the_last_old_program_has_gone()
+    {
+        await StartAsync("b", Old);
+        VersionGate gate = await StartAsync("a", New);
+        _cluster.AfterSurvey.Enqueue(() => StartAsync("b", New));
+        _cluster.AfterSurvey.Enqueue(static () => Task.CompletedTask);
+        _cluster.AfterSurvey.Enqueue(async () =>
+        {
+            await StartAsync("b", Old);
+            await StartAsync("b", New);
+        });
+        _cluster.AfterSurvey.Enqueue(() => StartAsync("c", New));
+
+        await gate.KeepAsync(TimeSpan.FromHours(1), default);
+
+        // No survey sees the old program return after the third look, but the fourth finds it in the mark. The start of a new program changes nothing.
+        Assert.Equal((2, TimeSpan.FromSeconds(3_640)), (gate.Active, _cluster.GetElapsedTime(0)));
+        Assert.StartsWith("it is too old: its files have version 2", new VersionGate(Old, _cluster.Stored, _cluster).RefusalOfFiles, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Files_of_another_cluster_are_refused_and_those_of_a_lone_silo_are_not()
+    {
+        await StartAsync("a", Old);
+
+        Assert.StartsWith("its files belong to another cluster", await JoinWithAsync(Guid.NewGuid()), StringComparison.Ordinal);
+        Assert.Null(await JoinWithAsync(Guid.Empty));
+
+        Task<string?> JoinWithAsync(Guid identity) => new VersionGate(Old, new ClusterMark(identity, 1), _cluster).JoinAsync(default);
+    }
+
+    [Fact]
+    public async Task Files_of_a_higher_version_than_the_cluster_has_are_refused()
+    {
+        await StartAsync("a", Old);
+
+        string? refusal = await new VersionGate(New, new ClusterMark(Guid.Empty, 2), _cluster).JoinAsync(default);
+
+        Assert.StartsWith("its files have version 2, and the cluster has version 1", refusal, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Files_that_lag_behind_the_cluster_do_not_refuse_the_next_program()
+    {
+        await StartAsync("a", New);
+        VersionGate gate = new(new VersionRange(2, 3), _cluster.Mark! with { Version = 1 }, _cluster);
+
+        Assert.Equal((null, null, 2), (gate.RefusalOfFiles, await gate.JoinAsync(default), gate.Active));
+    }
+
+    private async Task<VersionGate> StartAsync(string silo, VersionRange program)
+    {
+        VersionGate gate = new(program, stored: null, _cluster);
+        Assert.Null(await gate.JoinAsync(default));
+        _cluster.Silos[silo] = program;
+        return gate;
+    }
+
+    /// <summary>The shared mark and the survey of a cluster, on a clock whose pauses pass at once.</summary>
+    private sealed class Shared : TimeProvider, IGateProcess
+    {
+        private long _revision;
+        private long _ticks;
+
+        /// <summary>The program of each silo; null for a silent one.</summary>
+        public Dictionary<string, VersionRange?> Silos { get; } = [];
+
+        public Queue<Func<Task>> AfterSurvey { get; } = [];
+
+        public ClusterMark? Mark { get; private set; }
+
+        public ClusterMark? Stored { get; private set; }
+
+        public TimeProvider Time => this;
+
+        public bool IsBoundToCluster => true;
+
+        public override long TimestampFrequency => TimeSpan.TicksPerSecond;
+
+        public override long GetTimestamp() => _ticks;
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            _ticks += dueTime.Ticks;
+            return System.CreateTimer(callback, state, TimeSpan.Zero, period);
+        }
+
+        public Guid NewIdentity() => Guid.NewGuid();
+
+        public Task<(ClusterMark? Mark, long Revision)> ReadAsync(CancellationToken cancellationToken) => Task.FromResult((Mark, _revision));
+
+        public Task<bool> TryWriteAsync(ClusterMark mark, long revision, CancellationToken cancellationToken)
+        {
+            bool isCurrent = revision == _revision;
+            (Mark, _revision) = isCurrent ? (mark, _revision + 1) : (Mark, _revision);
+            return Task.FromResult(isCurrent);
+        }
+
+        public Task StoreAsync(ClusterMark mark) => Task.FromResult(Stored = mark);
+
+        public async Task<ClusterView> SurveyAsync(CancellationToken cancellationToken)
+        {
+            IEnumerable<SiloReport> reports = from silo in Silos where silo.Value is not null select new SiloReport(new SiloTraits(silo.Key) { Versions = silo.Value! }, []);
+            ClusterView view = new([], [.. Silos.Keys], reports, KeeperReport.None);
+            await (AfterSurvey.TryDequeue(out Func<Task>? change) ? change() : Task.CompletedTask);
+            return view;
+        }
+    }
+}
