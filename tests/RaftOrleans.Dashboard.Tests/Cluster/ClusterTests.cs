@@ -13,19 +13,19 @@ public sealed class ClusterTests : DashboardTest
         NodeId old = (await OpenAsync()).Leader;
 
         // The test steps through the election, because a stall of the machine could skip the candidate. Votes are shown slower still.
-        const double Slow = 0.004;
-        await Host.Lab.Clock.SetSpeedAsync(Slow);
+        const double slow = 0.004;
+        await Host.Lab.Clock.SetSpeedAsync(slow);
         await ClickAsync("Crash the leader");
         await Host.GroupAsync("the crash", status => status.Node(old).Health == NodeHealth.Crashed);
         await Host.StepUntilAsync("a candidate", status => status.Nodes.Any(node => node is { Role: Role.Candidate, Votes.Count: > 0 }));
-        await DashboardHost.UntilAsync("time to slow down for the votes", async () => (await Host.Lab.Clock.GetStatusAsync()).Speed < Slow);
+        await DashboardHost.UntilAsync("time to slow down for the votes", async () => (await Host.Lab.Clock.GetStatusAsync()).Speed < slow);
         await Assertions.Expect(Node(old)).ToHaveClassAsync(Has("crashed"));
         await Assertions.Expect(Page.Locator("g.node.candidate .vote.given").First).ToBeAttachedAsync();
 
         GroupStatus status = await Host.StepUntilAsync("a leader", status => !status.Leader.IsNone);
         await Assertions.Expect(Node(status.Leader)).ToHaveClassAsync(Has("leader"));
         await Assertions.Expect(Page.Locator("g.node.leader")).ToHaveCountAsync(1);
-        await DashboardHost.UntilAsync("the speed from before", async () => (await Host.Lab.Clock.GetStatusAsync()).Speed == Slow);
+        await DashboardHost.UntilAsync("the speed from before", async () => (await Host.Lab.Clock.GetStatusAsync()).Speed == slow);
         await Host.Lab.Clock.SetSpeedAsync(1);
         await Host.Lab.Clock.ResumeAsync();
         await Assertions.Expect(Page.Locator(".hint")).ToContainTextAsync("Without it there is no majority");

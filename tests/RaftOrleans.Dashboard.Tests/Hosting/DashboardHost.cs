@@ -72,7 +72,7 @@ internal sealed class DashboardHost : IAsyncDisposable
     /// <summary>Stops time, and goes on event by event until the group meets a condition.</summary>
     public async Task<GroupStatus> StepUntilAsync(string what, Func<GroupStatus, bool> condition)
     {
-        const int MaxEvents = 10_000;
+        const int maxEvents = 10_000;
         await Lab.Clock.PauseAsync();
         for (int events = 0; ; events++)
         {
@@ -82,7 +82,7 @@ internal sealed class DashboardHost : IAsyncDisposable
                 return status;
             }
 
-            Assert.True(events < MaxEvents, $"stepped through {MaxEvents} events without {what}");
+            Assert.True(events < maxEvents, $"stepped through {maxEvents} events without {what}");
             await Lab.Clock.StepAsync();
         }
     }
