@@ -45,9 +45,10 @@ public abstract partial class FaultContract
         await AssertTakesAsync(group, TimeSpan.FromMilliseconds(200));
         Assert.InRange((await group.Group.GetStatusAsync()).Node(node).SyncTime!.Value.TotalMilliseconds, 180, 10_000);
 
+        TimeSpan beforeStall = (await group.Group.GetStatusAsync()).Time;
         await group.Group.SetDiskAsync(node, new DiskFaults(Stall: TimeSpan.FromMilliseconds(700)));
         Assert.InRange((await group.Group.GetStatusAsync()).Node(node).Disk.Stall, TimeSpan.Zero, TimeSpan.FromMilliseconds(700));
-        await AssertTakesAsync(group, TimeSpan.FromMilliseconds(300));
+        await AssertTakesAsync(group, TimeSpan.FromMilliseconds(700), beforeStall);
         Assert.Equal(DiskFaults.None, (await group.Group.GetStatusAsync()).Node(node).Disk);
 
         // An hour's stall that is mended early ends early, or this would take as long.
@@ -124,9 +125,9 @@ public abstract partial class FaultContract
         Assert.Equal((DiskFaults.None, ClockFaults.None), (status.Disk, status.Clock));
     });
 
-    private static async Task AssertTakesAsync(GroupUnderTest group, TimeSpan least)
+    private static async Task AssertTakesAsync(GroupUnderTest group, TimeSpan least, TimeSpan? since = null)
     {
-        TimeSpan before = (await group.Group.GetStatusAsync()).Time;
+        TimeSpan before = since ?? (await group.Group.GetStatusAsync()).Time;
         await group.SetAsync("x", 1);
         TimeSpan took = (await group.Group.GetStatusAsync()).Time - before;
 

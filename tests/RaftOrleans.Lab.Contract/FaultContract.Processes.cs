@@ -119,7 +119,7 @@ public abstract partial class FaultContract
     });
 
     [Fact]
-    public Task A_forced_election_makes_an_up_to_date_node_the_leader() => WithGroupAsync(3, async group =>
+    public Task A_forced_election_makes_an_up_to_date_node_the_leader() => WithSteadyGroupAsync(3, async group =>
     {
         GroupStatus status = await group.ConvergedAsync();
         NodeId follower = status.Nodes.First(node => node.Id != status.Leader).Id;
@@ -130,9 +130,8 @@ public abstract partial class FaultContract
     });
 
     [Fact]
-    public Task An_election_that_is_not_forced_does_not_disturb_a_leader_that_is_heard() => WithGroupAsync(3, async group =>
+    public Task An_election_that_is_not_forced_does_not_disturb_a_leader_that_is_heard() => WithSteadyGroupAsync(3, async group =>
     {
-        await group.BePatientAsync(Options);
         GroupStatus before = await group.ConvergedAsync();
         NodeId follower = before.Nodes.First(node => node.Id != before.Leader).Id;
         await group.Group.CampaignAsync(follower);

@@ -72,7 +72,7 @@ public abstract partial class FaultContract
     });
 
     [Fact]
-    public Task A_follower_of_the_trace_gets_the_steps_of_a_running_group_until_it_leaves() => WithGroupAsync(3, async group =>
+    public Task A_follower_of_the_trace_gets_the_steps_of_a_running_group_until_it_leaves() => WithSteadyGroupAsync(3, async group =>
     {
         ConcurrentQueue<TraceStep> steps = new();
         NodeStatus leader = await group.LeaderAsync();
@@ -86,7 +86,7 @@ public abstract partial class FaultContract
 
         IDisposable following = await lab.FollowAsync(group.Group.Name, steps.Enqueue);
         await group.SetAsync("x", 1);
-        Assert.True(await group.Lab.WaitUntilAsync(() => Task.FromResult(AreThere()), TimeSpan.FromSeconds(10)), "no entries were seen to arrive and be committed");
+        Assert.True(await group.Lab.WaitUntilAsync(() => Task.FromResult(AreThere()), GroupUnderTest.Patience), "no entries were seen to arrive and be committed");
         following.Dispose();
 
         // What was on its way to him may still come; what happens from now on does not.

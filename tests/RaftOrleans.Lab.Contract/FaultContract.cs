@@ -12,8 +12,16 @@ public abstract partial class FaultContract(WorldUnderTest world) : LabContract(
         await group.SetAsync("x", 1);
         NodeId old = (await group.LeaderAsync()).Id;
         await group.Group.SetDiskAsync(old, new DiskFaults(Fail: true));
-        ProposalAnswer answer = await group.Group.ProposeAsync(KeyValueCommand.Set("x", "2"), old, GroupUnderTest.Patience);
-        Assert.NotEqual(ProposalOutcome.Applied, answer.Outcome);
+        try
+        {
+            ProposalAnswer answer = await group.Group.ProposeAsync(KeyValueCommand.Set("x", "2"), old, GroupUnderTest.Patience);
+            Assert.NotEqual(ProposalOutcome.Applied, answer.Outcome);
+        }
+        catch (LabException stop) when (stop.Reason == LabFailure.Unavailable)
+        {
+            // An election has made it write its vote first.
+        }
+
         GroupStatus stopped = await group.WaitAsync(
             "the process to stop", status => status.Node(old) is { Health: NodeHealth.Crashed, Failure: not null });
         Assert.Contains("failed a write", stopped.Node(old).Failure!, StringComparison.Ordinal);
@@ -75,7 +83,7 @@ public abstract partial class FaultContract(WorldUnderTest world) : LabContract(
     });
 
     [Fact]
-    public Task A_damaged_disk_can_be_replaced() => WithGroupAsync(3, async group =>
+    public Task A_damaged_disk_can_be_replaced() => WithSteadyGroupAsync(3, async group =>
     {
         await group.SetAsync("x", 1);
         NodeId follower = (await group.NodesAsync((await group.LeaderAsync()).Id))[0];
@@ -85,7 +93,7 @@ public abstract partial class FaultContract(WorldUnderTest world) : LabContract(
         NodeId next = await group.Group.WipeAsync(follower);
         await group.Group.RestartAsync(next);
         Assert.Null((await group.Group.GetStatusAsync()).Node(next).Failure);
-        await group.Group.ChangeMembershipAsync(new MembershipChange { Removed = [follower], Voters = [next] });
+        await group.Group.ChangeMembershipAsync(new MembershipChange { Removed = [follower], Voters = [next] }, GroupUnderTest.Patience);
         await group.WaitAsync("the newcomer to have the log", status => status.Node(next).LastApplied == status.Nodes.Max(node => node.LastIndex));
         Assert.Equal("1", await group.GetAsync("x", next, ReadConsistency.Stale));
     });

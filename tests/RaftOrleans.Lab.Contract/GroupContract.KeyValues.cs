@@ -8,7 +8,7 @@ public abstract partial class GroupContract
     private static readonly CommandOptions Patient = new() { Within = GroupUnderTest.Patience };
 
     [Fact]
-    public Task The_client_says_what_became_of_a_write() => WithGroupAsync(3, async group =>
+    public Task The_client_says_what_became_of_a_write() => WithSteadyGroupAsync(3, async group =>
     {
         KeyValueClient client = new(group.Lab, group.Group);
         await AssertAnswerAsync("set 'x'", client.SetAsync("x", "1", Patient));
@@ -30,7 +30,7 @@ public abstract partial class GroupContract
     });
 
     [Fact]
-    public Task The_clients_session_applies_a_write_once() => WithGroupAsync(3, async group =>
+    public Task The_clients_session_applies_a_write_once() => WithSteadyGroupAsync(3, async group =>
     {
         KeyValueClient client = new(group.Lab, group.Group);
         long session = await group.Group.OpenSessionAsync(LongSession, GroupUnderTest.Patience);
@@ -49,7 +49,7 @@ public abstract partial class GroupContract
     });
 
     [Fact]
-    public Task The_whole_state_is_read_page_by_page() => WithGroupAsync(3, async group =>
+    public Task The_whole_state_is_read_page_by_page() => WithSteadyGroupAsync(3, async group =>
     {
         KeyValueClient client = new(group.Lab, group.Group);
         string large = $"\"{new string('x', KeyValueCommand.MaxValueBytes - 2)}\"";

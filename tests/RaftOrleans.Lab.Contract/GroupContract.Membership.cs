@@ -29,7 +29,7 @@ public abstract partial class GroupContract
     });
 
     [Fact]
-    public Task A_learner_gets_the_log_and_decides_nothing() => WithGroupAsync(3, async group =>
+    public Task A_learner_gets_the_log_and_decides_nothing() => WithSteadyGroupAsync(3, async group =>
     {
         NodeId learner = await group.Group.AddNodeAsync();
         await ChangeAsync(group, new MembershipChange { Learners = [learner] });
@@ -62,7 +62,7 @@ public abstract partial class GroupContract
     });
 
     [Fact]
-    public Task Several_voters_change_at_once_through_a_joint_membership() => WithGroupAsync(3, async group =>
+    public Task Several_voters_change_at_once_through_a_joint_membership() => WithSteadyGroupAsync(3, async group =>
     {
         await group.SetAsync("x", 1);
         NodeStatus leader = await group.LeaderAsync();
@@ -81,7 +81,7 @@ public abstract partial class GroupContract
     });
 
     [Fact]
-    public Task A_change_that_was_decided_on_another_membership_is_refused() => WithGroupAsync(3, async group =>
+    public Task A_change_that_was_decided_on_another_membership_is_refused() => WithSteadyGroupAsync(3, async group =>
     {
         NodeStatus leader = await group.LeaderAsync();
         NodeId other = (await group.NodesAsync(leader.Id))[0];
@@ -93,7 +93,7 @@ public abstract partial class GroupContract
     });
 
     [Fact]
-    public Task A_node_that_lost_its_disk_comes_back_as_another_member() => WithGroupAsync(3, async group =>
+    public Task A_node_that_lost_its_disk_comes_back_as_another_member() => WithSteadyGroupAsync(3, async group =>
     {
         await group.SetAsync("x", 1);
         NodeStatus leader = await group.LeaderAsync();
@@ -150,9 +150,8 @@ public abstract partial class GroupContract
     });
 
     [Fact]
-    public Task Leadership_is_handed_over_without_an_election_timeout_or_a_lost_write() => WithGroupAsync(3, async group =>
+    public Task Leadership_is_handed_over_without_an_election_timeout_or_a_lost_write() => WithSteadyGroupAsync(3, async group =>
     {
-        await group.BePatientAsync(Options);
         await group.SetAsync("x", 1);
         NodeStatus leader = await group.LeaderAsync();
         NodeId target = (await group.NodesAsync(leader.Id))[0];
@@ -164,7 +163,7 @@ public abstract partial class GroupContract
     });
 
     [Fact]
-    public Task Leadership_is_not_handed_over_to_a_stranger() => WithGroupAsync(3, async group =>
+    public Task Leadership_is_not_handed_over_to_a_stranger() => WithSteadyGroupAsync(3, async group =>
     {
         NodeId stranger = await group.Group.AddNodeAsync();
         await group.LeaderAsync();

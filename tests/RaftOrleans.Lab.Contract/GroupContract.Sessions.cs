@@ -8,24 +8,25 @@ public abstract partial class GroupContract
     private static readonly TimeSpan LongSession = TimeSpan.FromMinutes(10);
 
     [Fact]
-    public Task A_write_that_is_sent_again_after_the_leader_crashed_is_applied_once() => WithGroupAsync(3, async group =>
+    public Task A_write_that_is_sent_again_after_the_leader_crashed_is_applied_once() => WithSteadyGroupAsync(3, async group =>
     {
         long session = await group.Group.OpenSessionAsync(LongSession, GroupUnderTest.Patience);
         NodeStatus leader = await group.LeaderAsync();
 
-        // The client gives up before the followers can have acknowledged the entry.
-        foreach (NodeId follower in await group.NodesAsync(leader.Id))
+        // The client gives up while the acknowledgements of the followers wait.
+        NodeId[] followers = await group.NodesAsync(leader.Id);
+        foreach (NodeId follower in followers)
         {
-            await group.Group.SetLinkAsync(leader.Id, follower, new LinkFaults(Delay: TimeSpan.FromMilliseconds(40)));
+            await group.Group.ClogAsync(follower, leader.Id, oneWay: true);
         }
 
         SessionCommand command = new(session, 1, 1, KeyValueCommand.Append("list", "1"));
-        ProposalAnswer first = await group.Group.ProposeOnceAsync(command, leader.Id, TimeSpan.FromMilliseconds(1));
+        ProposalAnswer first = await group.Group.ProposeOnceAsync(command, leader.Id, TimeSpan.FromMilliseconds(100));
         Assert.Equal(ProposalOutcome.Unknown, first.Outcome);
-        await group.WaitAsync("the write to be applied", status =>
-            status.Node(leader.Id).LastApplied == status.Node(leader.Id).LastIndex && status.Node(leader.Id).LastIndex > session);
-        await group.Group.CrashAsync(leader.Id);
         await group.Group.HealAsync();
+        Assert.True(await group.Lab.WaitUntilAsync(async () => await group.GetStateOfAsync("list") == "[1]", GroupUnderTest.Patience), "the write was not applied");
+        await group.Group.CrashAsync(leader.Id);
+        await group.Group.CampaignAsync(followers[0], forced: true);
 
         ProposalAnswer second = await group.Group.ProposeOnceAsync(command, within: GroupUnderTest.Patience);
         ProposalAnswer third = await group.Group.ProposeOnceAsync(command, within: GroupUnderTest.Patience);

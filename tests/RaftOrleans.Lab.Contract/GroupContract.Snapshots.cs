@@ -15,11 +15,9 @@ public abstract partial class GroupContract
             await group.SetAsync($"k{i % 7}", i);
         }
 
-        GroupStatus status = await group.ConvergedAsync();
-
-        // A node that fell behind got the snapshot of another, and holds nothing of what it stands for.
-        Assert.All(status.Nodes, node => Assert.InRange(node.LastIndex - node.FirstIndex, 0, 30));
-        Assert.All(status.Nodes, node => Assert.InRange(node.SnapshotIndex, 70, 101));
+        // A snapshot is written some time after its entries are applied.
+        await group.ConvergedAsync();
+        await group.WaitAsync("short logs", status => status.Nodes.All(node => node.SnapshotIndex >= 70 && node.LastIndex - node.FirstIndex <= 30));
         foreach (NodeId node in await group.NodesAsync())
         {
             await group.Group.RestartAsync(node);
@@ -50,7 +48,7 @@ public abstract partial class GroupContract
     }, SmallSnapshots);
 
     [Fact]
-    public Task A_snapshot_is_taken_on_request() => WithGroupAsync(3, async group =>
+    public Task A_snapshot_is_taken_on_request() => WithSteadyGroupAsync(3, async group =>
     {
         for (int i = 0; i < 5; i++)
         {
@@ -124,7 +122,11 @@ public abstract partial class GroupContract
 
     private static async Task<ProposalAnswer> RequestAsync(GroupUnderTest group, LeaderRequest request)
     {
-        ProposalAnswer answer = await group.Group.RequestAsync(request, within: GroupUnderTest.Patience);
+        // An election can leave the outcome open. A session that is opened twice does no harm.
+        ProposalAnswer answer = default;
+        await group.Lab.WaitUntilAsync(
+            async () => (answer = await group.Group.RequestAsync(request, within: GroupUnderTest.Patience)).Outcome != ProposalOutcome.Unknown,
+            GroupUnderTest.Patience);
         Assert.True(answer.Outcome == ProposalOutcome.Applied, $"{request} was answered {answer.Outcome} {answer.Reason}");
         return answer;
     }

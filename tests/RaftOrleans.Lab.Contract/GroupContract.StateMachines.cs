@@ -187,12 +187,8 @@ public abstract partial class GroupContract
     private static async Task<StateMachineResult> AskAsync(GroupUnderTest group, NodeId? node, params string[] words)
     {
         string machine = await group.Group.GetStateMachineAsync();
-        ReadAnswer answer = await group.Group.ReadAsync(
-            await group.Lab.StateMachines.EncodeQueryAsync(machine, words),
-            node is null ? ReadConsistency.Linearizable : ReadConsistency.Stale,
-            node,
-            GroupUnderTest.Patience);
-        Assert.True(answer.Outcome == ReadOutcome.Answered, $"{string.Join(' ', words)} was answered {answer.Outcome}");
+        ReadOnlyMemory<byte> query = await group.Lab.StateMachines.EncodeQueryAsync(machine, words);
+        ReadAnswer answer = await group.ReadAsync(new ReadRequest(query, node is null ? ReadConsistency.Linearizable : ReadConsistency.Stale), node);
         return await group.Lab.StateMachines.ReadResultAsync(machine, answer.Result);
     }
 

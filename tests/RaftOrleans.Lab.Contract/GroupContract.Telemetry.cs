@@ -41,7 +41,7 @@ public abstract partial class GroupContract
     });
 
     [Fact]
-    public Task A_write_is_followed_from_its_proposal_to_its_commit() => WithGroupAsync(3, async group =>
+    public Task A_write_is_followed_from_its_proposal_to_its_commit() => WithSteadyGroupAsync(3, async group =>
     {
         ConcurrentQueue<Activity> ended = new();
         using ActivityListener listener = new()

@@ -23,7 +23,7 @@ public abstract partial class GroupContract
     });
 
     [Fact]
-    public Task A_candidate_that_is_cut_off_has_its_own_vote_only() => WithGroupAsync(3, async group =>
+    public Task A_candidate_that_is_cut_off_has_its_own_vote_only() => WithSteadyGroupAsync(3, async group =>
     {
         NodeId follower = (await group.NodesAsync((await group.LeaderAsync()).Id))[0];
         await group.Group.PartitionAsync([[follower]]);
@@ -34,7 +34,7 @@ public abstract partial class GroupContract
     });
 
     [Fact]
-    public Task An_observer_sees_the_messages_that_arrive() => WithGroupAsync(3, async group =>
+    public Task An_observer_sees_the_messages_that_arrive() => WithSteadyGroupAsync(3, async group =>
     {
         NodeId leader = (await group.LeaderAsync()).Id;
         NodeId follower = (await group.NodesAsync(leader))[0];

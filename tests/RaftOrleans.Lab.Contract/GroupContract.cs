@@ -57,7 +57,7 @@ public abstract partial class GroupContract(WorldUnderTest world) : LabContract(
     });
 
     [Fact]
-    public Task Concurrent_writers_are_all_served_once() => WithGroupAsync(3, async group =>
+    public Task Concurrent_writers_are_all_served_once() => WithSteadyGroupAsync(3, async group =>
     {
         Task<ProposalAnswer>[] writers = [.. Enumerable.Range(0, 50).Select(i =>
             group.Group.ProposeAsync(KeyValueCommand.Append("list", GroupUnderTest.Json(i)), within: GroupUnderTest.Patience))];
@@ -83,7 +83,7 @@ public abstract partial class GroupContract(WorldUnderTest world) : LabContract(
     });
 
     [Fact]
-    public Task A_follower_refuses_a_proposal_and_names_the_leader() => WithGroupAsync(3, async group =>
+    public Task A_follower_refuses_a_proposal_and_names_the_leader() => WithSteadyGroupAsync(3, async group =>
     {
         GroupStatus status = await group.ConvergedAsync();
         NodeId follower = status.Nodes.First(node => node.Id != status.Leader).Id;
@@ -94,7 +94,7 @@ public abstract partial class GroupContract(WorldUnderTest world) : LabContract(
     });
 
     [Fact]
-    public Task A_log_can_be_read_in_pages() => WithGroupAsync(3, async group =>
+    public Task A_log_can_be_read_in_pages() => WithSteadyGroupAsync(3, async group =>
     {
         for (int i = 0; i < 6; i++)
         {

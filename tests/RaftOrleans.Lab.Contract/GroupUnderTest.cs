@@ -57,10 +57,10 @@ public sealed class GroupUnderTest(ILab lab, ILabGroup group)
             ElectionTimeoutMax = options.ElectionTimeoutMax * 10,
         });
 
-        // Timers that run go on; after a heartbeat the next ones do.
-        long before = (await LeaderAsync()).LastIndex;
-        await group.ProposeAsync(KeyValueCommand.Set("patience", "1"), within: Patience);
-        await WaitAsync("everybody to have heard of the leader", status => status.Nodes.All(node => node.CommitIndex > before));
+        // Running timers keep their deadline until the next heartbeat.
+        await WaitAsync("all nodes to follow one leader with the long timeout", status => !status.Leader.IsNone && status.Nodes.All(node =>
+            node.Leader == status.Leader && (node.ElectionAt is not { } at || at > status.Time + (options.ElectionTimeoutMax * 2))));
+        await ConvergedAsync();
     }
 
     /// <summary>

@@ -58,6 +58,13 @@ public abstract class LabContract(WorldUnderTest world)
         await lab.DeleteGroupAsync(name);
     });
 
+    /// <summary>Runs a test that counts on one leader from its beginning to its end, which a stall of the machine must not depose.</summary>
+    private protected Task WithSteadyGroupAsync(int nodes, Func<GroupUnderTest, Task> test) => WithGroupAsync(nodes, async group =>
+    {
+        await group.BePatientAsync(Options);
+        await test(group);
+    });
+
     private protected static async Task AssertFailsAsync(LabFailure reason, Func<Task> action)
     {
         LabException failure = await Assert.ThrowsAsync<LabException>(action);
