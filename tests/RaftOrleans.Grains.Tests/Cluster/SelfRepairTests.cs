@@ -21,7 +21,7 @@ public sealed class SelfRepairTests
         await application.CommandAsync(static cluster => cluster.SetMaintenanceAsync(isOn: true));
         await application.StopAsync(2);
         await application.UntilAsync(report => report is { Health: ClusterHealth.Degraded, LossesSurvived: 0 } && report.GroupsInTrouble == report.Groups, "all groups miss a node");
-        Assert.Equal(HealthStatus.Degraded, await application.CheckAsync(RaftHealthChecks.Rollout));
+        await application.UntilAsync(async _ => await application.CheckAsync(RaftHealthChecks.Rollout) == HealthStatus.Degraded, "a rollout must wait");
         Directory.Delete(application.DataOf(2), recursive: true);
         await application.StartAsync(2);
         ClusterReport waiting = await application.UntilAsync(

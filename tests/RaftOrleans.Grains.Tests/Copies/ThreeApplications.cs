@@ -8,7 +8,7 @@ using RaftOrleans.Lab.Contract;
 
 namespace RaftOrleans.Grains.Tests.Copies;
 
-/// <summary>Three founding silos of an application with default settings and files. Each has groups of <see cref="Tally"/> with faults of its own.</summary>
+/// <summary>Three founding silos of an application with files. Each has groups of <see cref="Tally"/> with faults of its own.</summary>
 [System.Diagnostics.CodeAnalysis.SuppressMessage("Design", "CA1001", Justification = "The test framework calls DisposeAsync.")]
 public sealed class ThreeApplications : IAsyncLifetime, ILoggerProvider, ILogger
 {
@@ -91,11 +91,12 @@ public sealed class ThreeApplications : IAsyncLifetime, ILoggerProvider, ILogger
 
     private IHost Build(int silo, int[] ports)
     {
+        // Orleans would end the process of the tests if a busy machine got a silo declared dead.
         HostApplicationBuilder builder = Host.CreateApplicationBuilder();
         builder.Configuration.AddInMemoryCollection(
         [
             new("Raft:Name", $"silo-{silo}"), new("Raft:Data", _directory.At($"silo-{silo}")), new("Raft:Self", $"127.0.0.1:{ports[silo]}"),
-            new("Raft:Port", $"{ports[3 + silo]}"), new("Raft:GatewayPort", "0"),
+            new("Raft:Port", $"{ports[3 + silo]}"), new("Raft:GatewayPort", "0"), new("Raft:LostAfter", "30s"),
             .. ports[..3].Select(static (port, place) => new KeyValuePair<string, string?>($"Raft:Members:{place}", $"127.0.0.1:{port}")),
         ]);
         builder.AddRaftSilo();

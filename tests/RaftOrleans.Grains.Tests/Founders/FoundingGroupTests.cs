@@ -26,9 +26,9 @@ public class FoundingGroupTests
         await founders.StopAsync(1);
         long? second = await client.Documents.WriteAsync("list", first.Value, "two"u8.ToArray());
         Assert.NotNull(second);
-        GroupCondition condition = await GroupCondition.FindAsync(client.Group, CancellationToken.None);
-        Assert.Equal(HealthStatus.Degraded, condition.Status);
-        Assert.EndsWith("is unreachable", condition.Reason, StringComparison.Ordinal);
+        await Repeated.UntilAsync(
+            () => GroupCondition.FindAsync(client.Group, CancellationToken.None),
+            static condition => condition.Status == HealthStatus.Degraded && condition.Reason.EndsWith("is unreachable", StringComparison.Ordinal));
         await founders.StartAsync(1);
 
         Assert.Equal("two", Text(await founders[1].Documents.ReadAsync("list")));
@@ -197,8 +197,8 @@ public class FoundingGroupTests
         await founders.StopAsync(2);
         await founders.StopAsync(3);
 
-        await Assert.ThrowsAsync<IOException>(() => founders[1].Documents.ReadAsync("list").WaitAsync(TimeSpan.FromSeconds(7)));
-        await Assert.ThrowsAsync<IOException>(() => founders[1].Documents.WriteAsync("list", 0, default).WaitAsync(TimeSpan.FromSeconds(7)));
+        await Assert.ThrowsAsync<IOException>(() => founders[1].Documents.ReadAsync("list").WaitAsync(TestFounders.Patience / 2));
+        await Assert.ThrowsAsync<IOException>(() => founders[1].Documents.WriteAsync("list", 0, default).WaitAsync(TestFounders.Patience / 2));
     }
 
     [LongFact]

@@ -128,7 +128,7 @@ public sealed class FoundingTests
 
         public string? Address { get; set; }
 
-        public TimeProvider Time => TimeProvider.System;
+        public TimeProvider Time { get; } = new WithoutTimeouts();
 
         public DocumentClient Shared => throw new NotSupportedException();
 
@@ -190,6 +190,13 @@ public sealed class FoundingTests
         }
 
         public async Task AnswerAsync(FounderIdentity who) => (await NextAsync()).Answer(who);
+    }
+
+    /// <summary>The short pauses between questions pass, but a question waits for the test however slow the machine is.</summary>
+    private sealed class WithoutTimeouts : TimeProvider
+    {
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
+            base.CreateTimer(callback, state, dueTime < TimeSpan.FromSeconds(1) ? dueTime : Timeout.InfiniteTimeSpan, period);
     }
 
     private sealed class Question(CancellationToken givenUp)

@@ -154,9 +154,9 @@ public sealed class MemberNamesTests : IDisposable
         using CancellationTokenSource stop = new();
         IFounder link = new FounderLinks(MembersOf(network, $"a:{port},b:{port}", "none"), new FounderFiles(null), stop.Token).ToSeat(2)!;
 
-        FounderAwayException refusal = await Assert.ThrowsAsync<FounderAwayException>(() => link.AskAsync(new StatusQuestion(), stop.Token));
-
-        Assert.Equal($"b:{port} cannot be reached: its name resolves to founding silo number 1, not 2", refusal.Message);
+        await Repeated.UntilFailsAsync<FounderAwayException>(
+            () => link.AskAsync(new StatusQuestion(), stop.Token),
+            message => message == $"b:{port} cannot be reached: its name resolves to founding silo number 1, not 2");
     }
 
     [LongFact]

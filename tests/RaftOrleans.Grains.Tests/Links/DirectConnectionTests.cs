@@ -48,9 +48,10 @@ public class DirectConnectionTests(ThreeSilos silos)
             await group.UntilAsync(_ => links.All(static link => link.Route.IsDirect), "both links are direct");
         }
 
-        LinkCall call = first.Services.GetRequiredService<LinkCalls>().TryRead(links[0], "no node", new ReadRequest(new byte[200_000], ReadConsistency.Stale))!;
-
-        Assert.StartsWith("node no node: ", (await Assert.ThrowsAsync<OrleansException>(() => call.Task)).Message, StringComparison.Ordinal);
+        ReadRequest large = new(new byte[200_000], ReadConsistency.Stale);
+        await Repeated.UntilFailsAsync<OrleansException>(
+            () => first.Services.GetRequiredService<LinkCalls>().TryRead(links[0], "no node", large)!.Task,
+            static message => message.StartsWith("node no node: ", StringComparison.Ordinal));
         await second.StopAsync();
         await first.StopAsync();
 

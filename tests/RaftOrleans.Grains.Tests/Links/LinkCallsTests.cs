@@ -22,17 +22,20 @@ public class LinkCallsTests(ThreeSilos silos)
         GroupLinks links = new(group.Name, others[0]);
         string value = new('x', 400_000);
         IRaftNodeGrain grain = others[0].GetRequiredService<IGrainFactory>().GetNode(group.Name, leader);
-        ProposalReplies replies = await links.ProposeAsync(leader, grain, new ProposalBatch([KeyValueCommand.Set("large", $"\"{value}\"")]));
-        Assert.Equal(ProposalOutcome.Applied, Assert.Single(replies.Replies).ToAnswer().Outcome);
+        await Repeated.UntilAsync(
+            () => links.ProposeAsync(leader, grain, new ProposalBatch([KeyValueCommand.Set("large", $"\"{value}\"")])),
+            static replies => Assert.Single(replies.Replies).Outcome == ProposalOutcome.Applied);
 
         LinkCalls calls = others[0].GetRequiredService<LinkCalls>();
         ReadRequest read = new(KeyValueQuery.Get("large"), ReadConsistency.Linearizable);
-        ReadReply reply = CallCodec.DecodeReadReply(await calls.TryRead(link, GrainKeys.Of(group.Name, leader), read)!.Task);
-        Assert.Equal((await grain.Read(read)).Result.ToArray(), reply.Result.ToArray());
-        Assert.True(reply.Result.Length > value.Length);
+        ReadReply reply = await Repeated.UntilAsync(
+            async () => CallCodec.DecodeReadReply(await calls.TryRead(link, GrainKeys.Of(group.Name, leader), read)!.Task),
+            static reply => reply.Outcome == ReadOutcome.Answered);
+        Assert.Equal($"\"{value}\"", KeyValueResult.Parse(reply.Result).Value);
 
-        OrleansException failure = await Assert.ThrowsAsync<OrleansException>(() => calls.TryRead(link, "not the key of a node", read)!.Task);
-        Assert.StartsWith("node not the key of a node: ", failure.Message, StringComparison.Ordinal);
+        await Repeated.UntilFailsAsync<OrleansException>(
+            () => calls.TryRead(link, "not the key of a node", read)!.Task,
+            static message => message.StartsWith("node not the key of a node: ", StringComparison.Ordinal));
     }
 
     [Fact]

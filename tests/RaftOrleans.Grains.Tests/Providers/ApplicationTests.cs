@@ -8,7 +8,7 @@ public class ApplicationTests
         ("GrainStorage:Default:ProviderType", "Raft"),
         ("GrainStorage:Default:Groups", "2"),
         ("GrainDirectory:Default:ProviderType", "Raft"),
-        ("GrainDirectory:Default:Lease", "00:00:04"),
+        ("GrainDirectory:Default:Lease", "00:00:06"),
         ("Reminders:ProviderType", "Raft"),
     ];
 

@@ -15,7 +15,7 @@ public sealed class OneApplication : IAsyncLifetime
         ("GrainStorage:emptied:Nodes", "1"),
         ("GrainStorage:emptied:DeleteStateOnClear", "true"),
         ("GrainDirectory:Default:ProviderType", "Raft"),
-        ("GrainDirectory:Default:Lease", "00:00:04"),
+        ("GrainDirectory:Default:Lease", "00:00:06"),
         ("GrainDirectory:Default:Nodes", "1"),
         ("Reminders:ProviderType", "Raft"),
         ("Reminders:Nodes", "1"));

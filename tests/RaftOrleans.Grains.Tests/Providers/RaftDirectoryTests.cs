@@ -60,7 +60,7 @@ public sealed class RaftDirectoryTests(OneApplication application)
 
         Assert.Equal(next, await Directory.Register(next, lost));
 
-        Assert.InRange(TimeProvider.System.GetElapsedTime(start), TimeSpan.FromSeconds(4), TestGroup.Patience);
+        Assert.InRange(TimeProvider.System.GetElapsedTime(start), TimeSpan.FromSeconds(6), TestGroup.Patience);
     }
 
     [Fact]

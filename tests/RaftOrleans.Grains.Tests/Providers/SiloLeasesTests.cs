@@ -7,6 +7,9 @@ namespace RaftOrleans.Grains.Tests.Providers;
 
 public class SiloLeasesTests
 {
+    /// <summary>A stall of the machine would end the default lease, and with it the activations, before the test does.</summary>
+    private static readonly (string, string) Lease = ("GrainDirectory:Default:Lease", "00:00:06");
+
     [Fact]
     public async Task A_silo_that_cannot_reach_the_majority_ends_its_activations_and_activates_grains_again_later()
     {
@@ -14,7 +17,7 @@ public class SiloLeasesTests
             1,
             ("GrainStorage:Default:ProviderType", "Memory"),
             ("GrainDirectory:Default:ProviderType", "Raft"),
-            ("GrainDirectory:Default:Nodes", "1"));
+            ("GrainDirectory:Default:Nodes", "1"), Lease);
         string name = Guid.NewGuid().ToString("N");
         INotebook notebook = cluster.Grains.GetGrain<INotebook>(name);
         await notebook.WriteAsync("one");
@@ -39,7 +42,7 @@ public class SiloLeasesTests
     public async Task The_cache_that_is_swept_for_a_leaving_silo_is_the_one_with_the_addresses_of_grains()
     {
         await using ApplicationCluster cluster = await ApplicationCluster.StartAsync(
-            1, ("GrainStorage:Default:ProviderType", "Memory"), ("GrainDirectory:Default:ProviderType", "Raft"), ("GrainDirectory:Default:Nodes", "1"));
+            1, ("GrainStorage:Default:ProviderType", "Memory"), ("GrainDirectory:Default:ProviderType", "Raft"), ("GrainDirectory:Default:Nodes", "1"), Lease);
         INotebook notebook = cluster.Grains.GetGrain<INotebook>(Guid.NewGuid().ToString("N"));
         await notebook.WriteAsync("one");
 
@@ -51,7 +54,7 @@ public class SiloLeasesTests
     {
         JumpingTime time = new();
         await using ApplicationCluster cluster = await ApplicationCluster.StartAsync(
-            1, 1, time, ("GrainStorage:Default:ProviderType", "Memory"), ("GrainDirectory:Default:ProviderType", "Raft"), ("GrainDirectory:Default:Nodes", "1"));
+            1, 1, time, ("GrainStorage:Default:ProviderType", "Memory"), ("GrainDirectory:Default:ProviderType", "Raft"), ("GrainDirectory:Default:Nodes", "1"), Lease);
         INotebook notebook = cluster.Grains.GetGrain<INotebook>(Guid.NewGuid().ToString("N"));
         await notebook.WriteAsync("one");
 
@@ -76,7 +79,7 @@ public class SiloLeasesTests
     public async Task A_silo_whose_lease_is_revoked_ends_its_activations_and_gives_the_lease_back()
     {
         await using ApplicationCluster cluster = await ApplicationCluster.StartAsync(
-            1, ("GrainStorage:Default:ProviderType", "Memory"), ("GrainDirectory:Default:ProviderType", "Raft"), ("GrainDirectory:Default:Nodes", "1"));
+            1, ("GrainStorage:Default:ProviderType", "Memory"), ("GrainDirectory:Default:ProviderType", "Raft"), ("GrainDirectory:Default:Nodes", "1"), Lease);
         string name = Guid.NewGuid().ToString("N");
         await cluster.Grains.GetGrain<INotebook>(name).WriteAsync("one");
         SiloLeases leases = cluster.Host.Silos[0].ServiceProvider.GetRequiredKeyedService<SiloLeases>("default");
@@ -95,7 +98,7 @@ public class SiloLeasesTests
     public async Task A_silo_that_starts_ends_the_leases_of_its_earlier_processes()
     {
         await using ApplicationCluster cluster = await ApplicationCluster.StartAsync(
-            1, ("GrainDirectory:Default:ProviderType", "Raft"), ("GrainDirectory:Default:Nodes", "1"));
+            1, ("GrainDirectory:Default:ProviderType", "Raft"), ("GrainDirectory:Default:Nodes", "1"), Lease);
         SiloLeases leases = cluster.Host.Silos[0].ServiceProvider.GetRequiredKeyedService<SiloLeases>("default");
         SiloAddress silo = cluster.Host.Silos[0].SiloAddress;
         string past = $"silo/{SiloAddress.New(silo.Endpoint, silo.Generation - 1).ToParsableString()}";

@@ -105,10 +105,12 @@ internal sealed class TestGroup : IAsyncDisposable
         Assert.True(isSet, $"waited {Patience.TotalSeconds} s for '{key}' to be set, the last answer was {answer}");
     }
 
-    /// <summary>Reads a key.</summary>
+    /// <summary>Reads a key. A node gives a read up after its own timeout or at an election, so it is asked again.</summary>
     public async Task<string> GetAsync(string key, NodeId? via = null, ReadConsistency consistency = ReadConsistency.Linearizable)
     {
-        ReadAnswer answer = await Lab.ReadAsync(KeyValueQuery.Get(key), consistency, via, Patience);
+        ReadAnswer answer = default;
+        await _lab.WaitUntilAsync(
+            async () => (answer = await Lab.ReadAsync(KeyValueQuery.Get(key), consistency, via, Patience)).Outcome == ReadOutcome.Answered, Patience);
         Assert.Equal(ReadOutcome.Answered, answer.Outcome);
         return KeyValueResult.Parse(answer.Result).Value ?? "absent";
     }

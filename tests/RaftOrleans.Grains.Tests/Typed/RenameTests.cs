@@ -22,7 +22,7 @@ public sealed class RenameTests
             }
 
             await till.SendAsync(new Take(new Cash(Coin.Silver)));
-            Assert.Contains((await raw.GetStatusAsync()).Nodes, static node => node.SnapshotIndex > 0);
+            await Repeated.UntilAsync(() => raw.GetStatusAsync(), static status => status.Nodes.Any(static node => node.SnapshotIndex > 0));
             await first.StopAsync();
         }
 

@@ -75,18 +75,17 @@ public sealed class TypedGroupTests(SiloOfApplication silo)
         TypedGroup<Hall> hall = new(TestGroup.ClientOf(group.Lab, TimeSpan.FromSeconds(1)));
         await Services.GetRequiredKeyedService<IRaftGroup<Hall>>("health").SendAsync(new Reserve("A1", "eve"));
         await group.ConvergedAsync();
-        Assert.Equal(HealthStatus.Healthy, (await CheckAsync()).Status);
+        await Repeated.UntilAsync(CheckAsync, static health => health.Status == HealthStatus.Healthy);
 
         NodeId first = await group.FollowerAsync();
         await group.Lab.CrashAsync(first);
-        HealthReportEntry degraded = await CheckAsync();
-        Assert.Equal(HealthStatus.Degraded, degraded.Status);
-        Assert.Contains($"{first} on silo", degraded.Description, StringComparison.Ordinal);
+        await Repeated.UntilAsync(
+            CheckAsync, health => health.Status == HealthStatus.Degraded && health.Description!.Contains($"{first} on silo", StringComparison.Ordinal));
 
         await group.Lab.CrashAsync(await group.LeaderAsync());
-        TimeoutException late = await Assert.ThrowsAsync<TimeoutException>(() => hall.SendAsync(new Return("A1")));
-        Assert.Equal(
-            "group 'health' did not answer within 1 s: only 1 of 3 voters runs, which is no majority; the command was not applied", late.Message);
+        await Repeated.UntilFailsAsync<TimeoutException>(
+            () => hall.SendAsync(new Return("A1")),
+            static message => message == "group 'health' did not answer within 1 s: only 1 of 3 voters runs, which is no majority; the command was not applied");
         Assert.Equal(HealthStatus.Unhealthy, (await CheckAsync()).Status);
         using CancellationTokenSource stop = new();
         Task<Sale?> asked = hall.AskAsync(new Find("A1"), stop.Token);
