@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
 
@@ -10,10 +11,13 @@ internal static class TestPorts
     private const int First = 15_000;
     private const int Count = 17_000;
 
+    /// <summary>UDP sockets with the numbers of the taken ports. They tell other test processes that a port is taken while no server has it.</summary>
+    private static readonly ConcurrentBag<Socket> Claims = [];
+
     /// <summary>Test projects run at the same time, so each begins somewhere else.</summary>
     private static int _next = Random.Shared.Next(Count);
 
-    /// <summary>Ports of loopback that no process uses. No other call in this process gets them.</summary>
+    /// <summary>Ports of loopback that no process uses. No other call gets them, in any process, until this one ends.</summary>
     public static int[] Take(int count)
     {
         List<int> ports = [];
@@ -21,14 +25,18 @@ internal static class TestPorts
         {
             int port = First + ((Interlocked.Increment(ref _next) & int.MaxValue) % Count);
             using Socket socket = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+            Socket claim = new(AddressFamily.InterNetwork, SocketType.Dgram, ProtocolType.Udp);
             try
             {
+                claim.Bind(new IPEndPoint(IPAddress.Loopback, port));
                 socket.Bind(new IPEndPoint(IPAddress.Loopback, port));
+                Claims.Add(claim);
                 ports.Add(port);
             }
             catch (SocketException)
             {
-                // A server has it.
+                // A server or another test process has it.
+                claim.Dispose();
             }
         }
 
