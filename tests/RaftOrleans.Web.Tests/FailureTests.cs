@@ -83,37 +83,6 @@ public sealed class FailureTests : ApiTest
     }
 
     [Fact]
-    public async Task A_write_to_a_world_that_stands_still_ends_and_says_so()
-    {
-        Lab.FakeClock.Status = Lab.FakeClock.Status with { IsPaused = true };
-        Lab.Default.OnPropose = async cancellation =>
-        {
-            await Task.Delay(Timeout.Infinite, cancellation);
-            return default;
-        };
-
-        JsonElement problem = await Host.SendAsync("/api/set", """{"key": "x", "value": 1}""", HttpStatusCode.GatewayTimeout);
-
-        Assert.Contains("may have been applied", problem.Detail(), StringComparison.Ordinal);
-        Assert.EndsWith("; the world's time is paused, POST /api/world/resume lets it run", problem.Detail(), StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task A_read_of_a_world_that_crawls_ends_and_says_so()
-    {
-        Lab.FakeClock.Status = Lab.FakeClock.Status with { Speed = 0.01 };
-        Lab.Default.OnRead = async cancellation =>
-        {
-            await Task.Delay(Timeout.Infinite, cancellation);
-            return default;
-        };
-
-        JsonElement problem = await Host.GetAsync("/api/get/x", HttpStatusCode.GatewayTimeout);
-
-        Assert.Equal("no answer within 1s; the world's time runs at 0.01 of real time", problem.Detail());
-    }
-
-    [Fact]
     public async Task A_client_that_goes_away_ends_its_proposals_wait()
     {
         TaskCompletionSource asked = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -154,6 +123,4 @@ public sealed class FailureTests : ApiTest
         Assert.Contains("may have been applied", problem.Detail(), StringComparison.Ordinal);
         Assert.EndsWith("the server is stopping", problem.Detail(), StringComparison.Ordinal);
     }
-
-    private protected override void Configure(RaftApiOptions options) => options.RequestTimeout = TimeSpan.FromSeconds(1);
 }

@@ -141,9 +141,17 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
         string group = await silo.NewGroupAsync();
         (await silo.RaftAsync(group, "crash", "all")).Succeeds();
 
-        (await silo.RaftAsync(group, "set", "x", "1", "--timeout", "2s", "--no-session")).EndsWith(3)
-            .Says($"group '{group}' had no leader in time");
-        (await silo.RaftAsync(group, "set", "x", "1", "--timeout", "2s")).EndsWith(3).Says($"group '{group}' had no leader in time");
+        foreach (string[] session in (string[][])[["--no-session"], []])
+        {
+            // The timeout also limits the connection to the gateway, for which a busy machine may need longer.
+            Raft set = null!;
+            await silo.UntilAsync("the console reaches the gateway in time", async () =>
+            {
+                set = await silo.RaftAsync(group, ["set", "x", "1", "--timeout", "2s", .. session]);
+                return !set.Error.Contains("answers at gateway", StringComparison.Ordinal);
+            });
+            set.EndsWith(3).Says($"group '{group}' had no leader in time");
+        }
     }
 
     [GatewayFact]
@@ -261,10 +269,7 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
     [GatewayFact]
     public async Task A_missing_silo_is_reported_at_once()
     {
-        using var free = new TcpListener(IPAddress.Loopback, 0);
-        free.Start();
-        int port = ((IPEndPoint)free.LocalEndpoint).Port;
-        free.Stop();
+        int port = TestPorts.Take(1)[0];
 
         (await Raft.RunAsync(new RunOptions(null), "status", "--gateway", $"127.0.0.1:{port}"))
             .EndsWith(3).Says($"no silo of cluster 'raft', service 'RaftOrleans' answers at gateway 127.0.0.1:{port} (connection refused)");

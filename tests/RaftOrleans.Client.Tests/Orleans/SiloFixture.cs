@@ -62,12 +62,16 @@ public sealed class SiloFixture : IAsyncLifetime
     /// <summary>A new group of three nodes that has a leader.</summary>
     public async Task<string> NewGroupAsync()
     {
-        // Patient, so that a busy machine deposes no leader that a test has asked for.
         RaftOptions options = new() { ElectionTimeoutMin = TimeSpan.FromSeconds(1), ElectionTimeoutMax = TimeSpan.FromSeconds(2) };
         string name = $"g{Interlocked.Increment(ref _groups)}";
         await Lab.CreateGroupAsync(new GroupSpecification { Name = name, Nodes = 3, Options = options });
         await Lab.Group(name).CampaignAsync(NodeId.Of(1));
         await UntilAsync($"group {name} has a leader", async () => !(await Lab.Group(name).GetStatusAsync()).Leader.IsNone);
+
+        // From the next heartbeat on, a stall of the machine deposes no leader that a test has asked for.
+        await Lab.Group(name).ChangeOptionsAsync(options with { ElectionTimeoutMin = TimeSpan.FromSeconds(4), ElectionTimeoutMax = TimeSpan.FromSeconds(6) });
+        await UntilAsync($"all nodes of group {name} follow it", async () => await Lab.Group(name).GetStatusAsync() is { Leader.IsNone: false } status
+            && status.Nodes.All(node => node.Leader == status.Leader && (node.ElectionAt is not { } at || at > status.Time + options.ElectionTimeoutMax)));
         return name;
     }
 

@@ -130,7 +130,7 @@ public sealed partial class CrashTests(ITestOutputHelper output)
         string? after = "c";
         while (after is not null)
         {
-            JsonElement page = await cluster.GetAsync(0, $"/api/state_machine?prefix=c&after={Uri.EscapeDataString(after)}");
+            JsonElement page = await cluster.ReadAsync(0, $"/api/state_machine?prefix=c&after={Uri.EscapeDataString(after)}");
             found += page.GetProperty("state_machine").EnumerateObject()
                 .Count(key => acknowledged.TryGetValue(key.Name, out int value) && key.Value.GetInt32() == value);
             after = page.GetProperty("next").GetString();

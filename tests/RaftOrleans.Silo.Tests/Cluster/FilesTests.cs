@@ -19,14 +19,14 @@ public sealed class FilesTests : IDisposable
         await using SiloCluster cluster = await SiloCluster.StartAsync(ClusterSettingsText.OnFiles(Shared), _directory);
         using HttpClient http = new() { BaseAddress = cluster.Addresses[1], Timeout = SiloProcess.Deadline };
         await PostAsync(http, "/api/groups", new { name = "other", nodes = 3 });
-        await PostAsync(http, "/api/groups/other/set", new { key = "k", value = 42 });
+        await http.WriteAsync("/api/groups/other/set", new { key = "k", value = 42 });
         List<string> homes = await HomesAsync(cluster);
 
         await cluster.KillAsync(0, 1, 2);
         Assert.Equal(SiloCluster.Size, await cluster.SettledAsync());
 
         Assert.Equal(homes, await HomesAsync(cluster));
-        JsonElement found = await cluster.GetAsync(2, "/api/groups/other/get/k");
+        JsonElement found = await cluster.ReadAsync(2, "/api/groups/other/get/k");
         Assert.Equal(42, found.GetProperty("value").GetInt32());
     }
 
@@ -36,7 +36,7 @@ public sealed class FilesTests : IDisposable
     {
         await using SiloCluster cluster = await SiloCluster.StartAsync(ClusterSettingsText.OnFiles(Shared), _directory);
         using HttpClient http = new() { BaseAddress = cluster.Addresses[0], Timeout = SiloProcess.Deadline };
-        await PostAsync(http, "/api/set", new { key = "k", value = 1 });
+        await http.WriteAsync("/api/set", new { key = "k", value = 1 });
 
         await cluster.KillAsync(1);
         await AssertRefusesFilesOfAnotherAsync();
@@ -54,7 +54,7 @@ public sealed class FilesTests : IDisposable
         Assert.Contains(cluster.Errors, line => line.Contains($"{log} is damaged at byte 0", StringComparison.Ordinal));
         Assert.Equal(bytes, await File.ReadAllBytesAsync(Path.Combine(_directory, "silo-2", "damaged", "00000001.log")));
 
-        await PostAsync(http, "/api/set", new { key = "k", value = 2 });
+        await http.WriteAsync("/api/set", new { key = "k", value = 2 });
         await cluster.UntilAsync(
             async () => (await cluster.GetAsync(1, $"/api/nodes/{name}/get/k")).GetProperty("value").GetInt32() == 2, "the new member has applied the write");
     }
@@ -74,7 +74,7 @@ public sealed class FilesTests : IDisposable
         List<string> homes = [];
         foreach (string group in (string[])["default", "other"])
         {
-            JsonElement status = await cluster.GetAsync(0, $"/api/groups/{group}/status");
+            JsonElement status = await cluster.ReadAsync(0, $"/api/groups/{group}/status");
             homes.AddRange(status.GetProperty("nodes").EnumerateArray()
                 .Select(node => $"{group}/{node.GetProperty("node_id")} {node.GetProperty("silo")}"));
         }

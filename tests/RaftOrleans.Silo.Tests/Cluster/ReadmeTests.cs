@@ -1,5 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using RaftOrleans.Consensus;
 using RaftOrleans.Grains;
 using RaftOrleans.Lab;
 
@@ -22,10 +23,11 @@ public sealed class ReadmeTests
         OrleansLab lab = host.Services.GetRequiredService<OrleansLab>();
         await lab.CreateGroupAsync(new GroupSpecification { Name = "orders" });
         KeyValueClient orders = new(lab, lab.Group("orders"));
-        await orders.SetAsync("1042", "\"paid\"");
-        KeyValueRead order = await orders.GetAsync("1042");
 
-        Assert.Equal("\"paid\"", order.Value);
+        // An election on a busy machine may leave the outcome of the write open.
+        Assert.True(await lab.WaitUntilAsync(
+            async () => (await orders.SetAsync("1042", "\"paid\"")).Answer.Outcome == ProposalOutcome.Applied && (await orders.GetAsync("1042")).Value == "\"paid\"",
+            SiloProcess.Deadline));
         await host.StopAsync();
     }
 }

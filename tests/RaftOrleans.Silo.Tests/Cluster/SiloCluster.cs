@@ -132,6 +132,9 @@ internal sealed class SiloCluster : IAsyncDisposable
     /// <summary>Asks a silo.</summary>
     public Task<JsonElement> GetAsync(int silo, string path) => _silos[silo]!.GetAsync(path);
 
+    /// <inheritdoc cref="GroupRequests"/>
+    public Task<JsonElement> ReadAsync(int silo, string path) => _silos[silo]!.Client.ReadAsync(path);
+
     /// <summary>Waits until all nodes run, each on a silo of its own. A silo that ends itself, because others took it for lost, is started again.</summary>
     /// <returns>How many silos were started.</returns>
     public async Task<int> SettledAsync()

@@ -45,7 +45,7 @@ public sealed class DatabaseTests
         await using SiloProcess silo = SiloProcess.StartFree(file: database.Settings());
         await silo.ReadyAsync();
 
-        JsonElement state = (await silo.GetAsync("/api/state_machine")).GetProperty("state_machine");
+        JsonElement state = (await silo.Client.ReadAsync("/api/state_machine")).GetProperty("state_machine");
         Dictionary<string, string> expected = Enumerable.Range(0, 40).ToDictionary(key => $"p{key}", key => $"{key + (key < 31 ? 120 : 80)}");
         expected.Add("last", """{"n":25}""");
         Assert.Equal(expected, state.EnumerateObject().ToDictionary(key => key.Name, key => JsonSerializer.Serialize(key.Value)));

@@ -18,15 +18,15 @@ public sealed class RunningTests
         string address = await silo.ReadyAsync();
 
         JsonElement status = await silo.GetAsync("/api/status");
-        HttpResponseMessage set = await silo.Client.PostAsJsonAsync("/api/set", new { key = "x", value = 5 });
-        JsonElement get = await silo.GetAsync("/api/get/x");
+        string leader = await silo.LeaderAsync();
+        await silo.Client.WriteAsync("/api/set", new { key = "x", value = 5 });
+        JsonElement get = await silo.Client.ReadAsync("/api/get/x");
         silo.Signal(PosixSignal.SIGTERM);
 
         Assert.Equal(0, await silo.ExitAsync());
         Assert.Matches(@"^http://127\.0\.0\.1:\d+$", address);
         Assert.Equal(3, status.GetProperty("cluster_size").GetInt32());
-        Assert.Equal(JsonValueKind.String, status.GetProperty("leader").ValueKind);
-        Assert.Equal(HttpStatusCode.OK, set.StatusCode);
+        Assert.Matches("^n[123]$", leader);
         Assert.Equal(5, get.GetProperty("value").GetInt32());
         Assert.Equal(1, silo.Output.Split('\n').Count(line => line.StartsWith("ready ", StringComparison.Ordinal)));
         Assert.EndsWith($"ready {address}", silo.Output, StringComparison.Ordinal);
@@ -204,14 +204,13 @@ public sealed class RunningTests
         await using SiloProcess silo = SiloProcess.StartFree("--world orleans --Orleans:Name=here");
         await silo.ReadyAsync();
 
-        await silo.Client.PostAsJsonAsync("/api/set", new { key = "x", value = 5 });
-        HttpResponseMessage crashed = await silo.Client.PostAsJsonAsync("/api/control/crash", new { node = "leader" });
-        JsonElement get = await silo.GetAsync("/api/get/x");
+        await silo.Client.WriteAsync("/api/set", new { key = "x", value = 5 });
+        await silo.Client.WriteAsync("/api/control/crash", new { node = await silo.LeaderAsync() });
+        JsonElement get = await silo.Client.ReadAsync("/api/get/x");
         JsonElement status = await silo.GetAsync("/api/status");
         silo.Signal(PosixSignal.SIGTERM);
 
         Assert.Equal(0, await silo.ExitAsync());
-        Assert.Equal(HttpStatusCode.OK, crashed.StatusCode);
         Assert.Equal(5, get.GetProperty("value").GetInt32());
         Assert.All(status.GetProperty("nodes").EnumerateArray(), node => Assert.Equal("here", node.GetProperty("silo").GetString()));
         Assert.Contains("World:    Orleans, one silo, cluster 'raft'", silo.Output, StringComparison.Ordinal);

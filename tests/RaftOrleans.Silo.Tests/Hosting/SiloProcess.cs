@@ -12,8 +12,6 @@ internal sealed partial class SiloProcess : IAsyncDisposable
     private readonly Process _process;
     private readonly string _directory;
 
-    /// <summary>With its defaults, Orleans may take more than a minute to find out which silos are gone.</summary>
-    private TimeSpan _patience = Deadline;
 
     private readonly ConcurrentQueue<string> _output = new();
     private readonly ConcurrentQueue<string> _errors = new();
@@ -54,12 +52,8 @@ internal sealed partial class SiloProcess : IAsyncDisposable
     /// <summary>Starts a silo that an application has made with the library.</summary>
     /// <param name="arguments">The command line.</param>
     /// <param name="file">The text of appsettings.json.</param>
-    public static SiloProcess StartLibrary(string arguments, string file)
-    {
-        SiloProcess silo = Start([], "RaftOrleans.LibrarySilo.dll", "appsettings.json", arguments, file, []);
-        silo._patience = Deadline * 3;
-        return silo;
-    }
+    public static SiloProcess StartLibrary(string arguments, string file) =>
+        Start([], "RaftOrleans.LibrarySilo.dll", "appsettings.json", arguments, file, []);
 
     /// <summary>Starts an application with registers in grains and in a group.</summary>
     /// <param name="within">The command that starts it on its host.</param>
@@ -68,12 +62,8 @@ internal sealed partial class SiloProcess : IAsyncDisposable
         Start(within, "RaftOrleans.RegisterSilo.dll", "appsettings.json", arguments, null, []);
 
     /// <summary>Starts a program as a container does, with all settings in the environment.</summary>
-    public static SiloProcess StartContainer(IReadOnlyList<string> within, string program, IReadOnlyDictionary<string, string> environment)
-    {
-        SiloProcess silo = Start(within, program, "", "", null, [.. environment.Select(static variable => (variable.Key, variable.Value))]);
-        silo._patience = Deadline * 3;
-        return silo;
-    }
+    public static SiloProcess StartContainer(IReadOnlyList<string> within, string program, IReadOnlyDictionary<string, string> environment) =>
+        Start(within, program, "", "", null, [.. environment.Select(static variable => (variable.Key, variable.Value))]);
 
     private static SiloProcess Start(
         IReadOnlyList<string> within, string program, string fileName, string arguments, string? file, (string Name, string Value)[] environment)
@@ -138,7 +128,8 @@ internal sealed partial class SiloProcess : IAsyncDisposable
     /// <returns>The address in it.</returns>
     public async Task<string> ReadyAsync()
     {
-        Task<int> exit = ExitAsync("the ready line", _patience);
+        // Several hosts start at once on few cores, and Orleans may take more than a minute to find out which silos are gone.
+        Task<int> exit = ExitAsync("the ready line", Deadline * 3);
         if (await Task.WhenAny(_ready.Task, exit) == exit)
         {
             throw new InvalidOperationException($"the host ended with {await exit} instead of getting ready\n{Output}\n{Errors}");
@@ -227,6 +218,14 @@ internal sealed partial class SiloProcess : IAsyncDisposable
         string text = await response.Content.ReadAsStringAsync();
         Assert.True(response.IsSuccessStatusCode, $"{path}: {text}");
         return JsonElement.Parse(text);
+    }
+
+    /// <summary>Waits until the default group has a leader, and returns its name.</summary>
+    public async Task<string> LeaderAsync()
+    {
+        string? leader = null;
+        await UntilAsync(async () => (leader = (await GetAsync("/api/status")).GetProperty("leader").GetString()) is not null, "a node leads");
+        return leader!;
     }
 
     public async ValueTask DisposeAsync()

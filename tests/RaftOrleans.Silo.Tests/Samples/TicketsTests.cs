@@ -20,7 +20,7 @@ public sealed class TicketsTests
 
             using StreamReader changes = new(await sample.Http.GetStreamAsync("/changes"));
             Assert.Contains("\"A1\"", await changes.ReadLineAsync(), StringComparison.Ordinal);
-            Assert.Equal("Healthy", await sample.Http.GetStringAsync("/health"));
+            await HealthyAsync(sample);
         }
 
         Directory.Delete(directory, recursive: true);
@@ -43,6 +43,7 @@ public sealed class TicketsTests
 
             for (int lost = 0; lost < silos.Length; lost++)
             {
+                // A group with two of three nodes does not survive the loss of one.
                 await HealthyAsync(silos[lost]);
                 await silos[lost].KillAsync();
                 long start = Stopwatch.GetTimestamp();
@@ -74,17 +75,22 @@ public sealed class TicketsTests
             Directory.Delete(directory, recursive: true);
         }
 
-        // A group with two of three nodes does not survive the loss of one.
-        static async Task HealthyAsync(SampleProcess silo)
-        {
-            using CancellationTokenSource late = new(SiloProcess.Deadline);
-            while (await silo.Http.GetStringAsync("/health", late.Token) != "Healthy")
-            {
-                await Task.Delay(100, late.Token);
-            }
-        }
-
         Task<SampleProcess> StartAsync(int silo) => SampleProcess.StartAsync(
             "Tickets", directory, $"--Raft:Port={ports[silo]}", "--Raft:GatewayPort=0", $"--Raft:Data=data-{silo}", "--Raft:Cluster=cluster");
+    }
+
+    private static async Task HealthyAsync(SampleProcess silo)
+    {
+        using CancellationTokenSource late = new(SiloProcess.Deadline);
+        while (true)
+        {
+            using HttpResponseMessage response = await silo.Http.GetAsync("/health", late.Token);
+            if (await response.Content.ReadAsStringAsync(late.Token) == "Healthy")
+            {
+                return;
+            }
+
+            await Task.Delay(100, late.Token);
+        }
     }
 }

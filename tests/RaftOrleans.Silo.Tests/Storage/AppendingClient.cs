@@ -73,7 +73,7 @@ internal sealed class AppendingClient(string name, int padding = 0)
         List<int> numbers = [];
         foreach (string key in Enumerable.Range(1, _last).Select(ListOf).Distinct())
         {
-            JsonElement found = await silo.GetAsync($"/api/get/{key}");
+            JsonElement found = await silo.Client.ReadAsync($"/api/get/{key}");
             if (found.GetProperty("found").GetBoolean())
             {
                 numbers.AddRange(found.GetProperty("value").EnumerateArray().Select(NumberOf));

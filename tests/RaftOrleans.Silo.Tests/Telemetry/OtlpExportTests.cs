@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Http.Json;
 using System.Net.Sockets;
 using System.Runtime.InteropServices;
 using RaftOrleans.Lab;
@@ -18,11 +17,10 @@ public sealed class OtlpExportTests
             environment: ("RAFT_Telemetry__Otlp__Headers", "api-key=secret-of-the-collector%2C1"));
         await silo.ReadyAsync();
 
-        HttpResponseMessage set = await silo.Client.PostAsJsonAsync("/api/set", new { key = "x", value = 5 });
-        HttpResponseMessage snapshot = await silo.Client.PostAsJsonAsync("/api/control/snapshot", new { node = "leader" });
-        HttpResponseMessage crash = await silo.Client.PostAsJsonAsync("/api/control/crash", new { node = "leader" });
-
-        Assert.Equal([HttpStatusCode.OK, HttpStatusCode.OK, HttpStatusCode.OK], [set.StatusCode, snapshot.StatusCode, crash.StatusCode]);
+        await silo.Client.WriteAsync("/api/set", new { key = "x", value = 5 });
+        string leader = await silo.LeaderAsync();
+        await silo.Client.WriteAsync("/api/control/snapshot", new { node = leader });
+        await silo.Client.WriteAsync("/api/control/crash", new { node = leader });
         IReadOnlyList<string?> keys = await collector.NamesAsync(
             "/v1/metrics", [RaftMeter.Name, .. RaftMeter.Instruments.Select(instrument => instrument.Name)]);
         Assert.Equal(["secret-of-the-collector,1"], keys);
