@@ -91,6 +91,7 @@ internal abstract class ApplicationWorkload
         new LocksWorkload(),
         new RepairWorkload(),
         new QuotaWorkload(),
+        new UpgradeWorkload(),
     ];
 
     /// <summary>Its name on the command line.</summary>

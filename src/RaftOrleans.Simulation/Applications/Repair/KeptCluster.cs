@@ -13,6 +13,9 @@ internal sealed class KeptCluster(ApplicationWorld run, KeeperOptions options)
     /// <summary>Called before a fault or its end reaches the nodes.</summary>
     public Action? Applying { get; set; }
 
+    /// <summary>The programs and version gates of the silos; null in a run without them.</summary>
+    public SimulatedVersions? Versions { get; set; }
+
     public ApplicationWorld Run => run;
 
     public KeeperOptions Options => options;
@@ -43,6 +46,7 @@ internal sealed class KeptCluster(ApplicationWorld run, KeeperOptions options)
     {
         Silos.Add(new KeptSilo(Silos.Count + 1, zone));
         run.Note($"{Silos[^1]} starts in zone {zone}");
+        Versions?.Follow();
         return Silos[^1];
     }
 
@@ -58,6 +62,7 @@ internal sealed class KeptCluster(ApplicationWorld run, KeeperOptions options)
     public void Apply()
     {
         Applying?.Invoke();
+        Versions?.Follow();
         Groups.ForEach(static group => group.Apply());
     }
 
@@ -71,10 +76,11 @@ internal sealed class KeptCluster(ApplicationWorld run, KeeperOptions options)
     }
 
     /// <summary>Asks each silo, at a moment of its own.</summary>
-    public async Task<ClusterView> SurveyAsync()
+    /// <param name="from">The silo that asks, which may be cut off from others; null for a caller that reaches all.</param>
+    public async Task<ClusterView> SurveyAsync(KeptSilo? from = null)
     {
         KeeperReport keeper = new(Roster) { Repairs = [.. _running] };
-        SiloReport?[] reports = await Task.WhenAll(Silos.Where(static silo => silo.IsUp).ToArray().Select(ReportAsync));
+        SiloReport?[] reports = await Task.WhenAll(Silos.Where(silo => silo.IsUp && (from is null || !IsCut(from, silo))).ToArray().Select(ReportAsync));
         string[] active = [.. Silos.Where(silo => silo.IsActive(run.Now)).Select(static silo => silo.Name)];
         return new ClusterView([.. Groups.Select(static group => group.Name)], active, reports.OfType<SiloReport>(), keeper, Rules);
     }
@@ -113,11 +119,19 @@ internal sealed class KeptCluster(ApplicationWorld run, KeeperOptions options)
         _running.Remove(repair);
     }
 
-    private async Task<SiloReport?> ReportAsync(KeptSilo silo) => !await TravelAsync() || !silo.Answers ? null
-        : new SiloReport(new SiloTraits(silo.Name, silo.Zone), [.. Groups.SelectMany(group => group.ReportsOf(silo))])
+    private async Task<SiloReport?> ReportAsync(KeptSilo silo)
+    {
+        if (!await TravelAsync() || !silo.Answers)
+        {
+            return null;
+        }
+
+        SiloReport report = new(new SiloTraits(silo.Name, silo.Zone), [.. Groups.SelectMany(group => group.ReportsOf(silo))])
         {
             Unheard = [.. Silos.Where(other => IsCut(silo, other)).Select(static other => other.Name)],
         };
+        return Versions?.Describe(silo, report) ?? report;
+    }
 }
 
 /// <summary>A simulated silo. All its nodes share its fate.</summary>
@@ -137,6 +151,9 @@ internal sealed class KeptSilo(int number, string? zone)
 
     /// <summary>Whether it never starts again.</summary>
     public bool IsGone { get; set; }
+
+    /// <summary>Whether its nodes wait for the version gate.</summary>
+    public bool IsJoining { get; set; }
 
     public bool IsFrozen { get; set; }
 

@@ -112,7 +112,7 @@ internal sealed class KeptGroup
 
     private void Apply(SimulatedNode node, Seat seat)
     {
-        if (seat.Home is not { IsUp: true } home)
+        if (seat.Home is not { IsUp: true, IsJoining: false } home)
         {
             node.Crash();
             return;
@@ -187,7 +187,7 @@ internal sealed class KeptGroup
     private void Take(ReplacementStep? step, NodeId fresh)
     {
         (SimulatedNode node, Seat seat) = (Group.Node(fresh), _seats[fresh.Number - 1]);
-        if (step is ReplacementStep.Start && seat.Home is { Answers: true } && node.Id.Incarnation < fresh.Incarnation)
+        if (step is ReplacementStep.Start && seat.Home is { Answers: true, IsJoining: false } && node.Id.Incarnation < fresh.Incarnation)
         {
             Renew(node, seat);
             Apply();

@@ -18,13 +18,15 @@ internal sealed class RepairFaults(KeptCluster cluster, RepairChecks checks, int
     private bool _isOlderCopyOpen;
     private bool _isOver;
 
+    public bool LosesDisks { get; init; } = true;
+
     public string? NextZone() => zones == 0 ? null : FormattableString.Invariant($"zone-{_random.NextInt32(zones)}");
 
     /// <summary>Completes when all faults are healed, and enough silos run.</summary>
     public async Task RunAsync()
     {
         Action[] kinds = [.. new[] { Crash, Freeze, Cut, StallDisk, Disturb, Delay, RestartKeeper, AddSilo, Drain, Maintain, BackUp }.Where(_ => _random.Chance(0.5))];
-        _losses = _random.Chance(0.8) ? _random.NextDouble() : 0;
+        _losses = LosesDisks && _random.Chance(0.8) ? _random.NextDouble() : 0;
         TimeSpan interval = _random.NextTime(TimeSpan.FromMilliseconds(500), TimeSpan.FromSeconds(12));
         for (TimeSpan end = _run.Now + _run.Plan.Nodes.FaultTime; _run.Now < end; await _run.DelayAsync(_random.NextTime(TimeSpan.Zero, interval)))
         {

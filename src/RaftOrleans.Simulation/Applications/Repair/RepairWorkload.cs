@@ -62,7 +62,7 @@ internal sealed class RepairWorkload : ApplicationWorkload
         await Task.WhenAll([healed, .. writers]);
     }
 
-    private static void Found(KeptCluster cluster, RepairFaults faults)
+    internal static void Found(KeptCluster cluster, RepairFaults faults, int maxGroups = 3)
     {
         DeterministicRandom random = cluster.Run.Random;
         for (int silos = 3 + random.NextInt32(3); silos > 0; silos--)
@@ -72,7 +72,7 @@ internal sealed class RepairWorkload : ApplicationWorkload
 
         // Some groups were created before all silos were there.
         int first = random.Chance(0.3) ? 1 + random.NextInt32(3) : cluster.Silos.Count;
-        for (int groups = 1 + random.NextInt32(3); groups > 0; groups--)
+        for (int groups = 1 + random.NextInt32(maxGroups); groups > 0; groups--)
         {
             (int nodes, int start) = (random.NextInt32(20) switch { 0 => 1, < 5 => 5, _ => 3 }, random.NextInt32(first));
             SimulatedGroupSettings settings = new()
@@ -96,7 +96,7 @@ internal sealed class RepairWorkload : ApplicationWorkload
             .Concat(view.Keeper.Repairs).Concat(cluster.Groups.Select(static group => group.Replacement?.Repair).OfType<NodeRepair>());
 
     /// <summary>Adds one at a time. Each answer must count all earlier commands, and none twice.</summary>
-    private static async Task WriteAsync(ApplicationWorld world, KeptGroup group, Task healed)
+    internal static async Task WriteAsync(ApplicationWorld world, KeptGroup group, Task healed)
     {
         SimulatedProcess process = new(world.World, (int)group.Group.Number);
         GroupClient client = new(group.Name, new SimulatedTransport(process, group.Name, () => group.Group), process, new ClientOptions());

@@ -1,0 +1,121 @@
+namespace RaftOrleans.Simulation;
+
+/// <summary>One process of a simulated silo, with its <see cref="VersionGate"/>. Its calls can be late or lost, and can take effect after it has given them up.</summary>
+internal sealed class SimulatedGate : IGateProcess
+{
+    /// <summary>Keeps the random numbers of these processes apart from those of clients.</summary>
+    private const int FirstNumber = 1_000;
+
+    private static readonly TimeSpan CallTimeout = KeptCluster.MaxLatency * 0.9;
+    private static readonly TimeSpan MaxSyncTime = TimeSpan.FromMilliseconds(5);
+
+    private readonly KeptCluster _cluster;
+    private readonly SimulatedProcess _process;
+    private int _orders;
+
+    public SimulatedGate(KeptCluster cluster, KeptSilo silo, VersionRange program, ClusterMark? files, int number)
+    {
+        (_cluster, Silo, Program) = (cluster, silo, program);
+        _process = new SimulatedProcess(cluster.Run.World, FirstNumber + number);
+        Gate = new VersionGate(program, files, this, cluster.Run.Duties(GateRules.Correct));
+    }
+
+    public KeptSilo Silo { get; }
+
+    public VersionRange Program { get; }
+
+    public VersionGate Gate { get; }
+
+    public TimeProvider Time => _process.Time;
+
+    public bool IsBoundToCluster => true;
+
+    private SimulatedVersions Versions => _cluster.Versions!;
+
+    public void Kill() => _process.Kill();
+
+    /// <summary>Freezes or thaws the process with its silo.</summary>
+    public void Follow() => (Silo.IsFrozen ? (Action)_process.Freeze : _process.Thaw)();
+
+    /// <returns>Why the silo must not run; null if it has joined.</returns>
+    public async Task<string?> JoinAsync()
+    {
+        while (true)
+        {
+            await _process.DelayAsync(TimeSpan.Zero);
+            try
+            {
+                return Gate.RefusalOfFiles ?? await Gate.JoinAsync(CancellationToken.None);
+            }
+            catch (IOException)
+            {
+                // A starting silo tries until the cluster answers.
+            }
+        }
+    }
+
+    /// <summary>An operator runs <c>raft upgrade finish</c> on this silo. The task never completes if the process ends first.</summary>
+    public async Task FinishAsync()
+    {
+        await _process.DelayAsync(TimeSpan.Zero);
+        _orders++;
+        try
+        {
+            _cluster.Run.Note($"{Silo} has finished the upgrade to version {await Gate.FinishAsync(CancellationToken.None)}");
+        }
+        catch (Exception failure) when (failure is LabException or IOException)
+        {
+            _cluster.Run.Note($"{Silo} cannot finish the upgrade: {failure.Message}");
+        }
+
+        _orders--;
+    }
+
+    public Guid NewIdentity() => new(_process.Number, 0, 0, new byte[8]);
+
+    public Task<(ClusterMark? Mark, long Revision)> ReadAsync(CancellationToken cancellationToken) => CallAsync(() => Versions.Shared);
+
+    public Task<bool> TryWriteAsync(ClusterMark mark, long revision, CancellationToken cancellationToken)
+    {
+        bool isOrdered = _orders > 0;
+        return CallAsync(() => Versions.TryWrite(mark, revision, isOrdered));
+    }
+
+    /// <summary>The process can end before the mark is durable, or after that and before it learns of it.</summary>
+    public async Task StoreAsync(ClusterMark mark)
+    {
+        do
+        {
+            await _process.DelayAsync(Silo.IsDiskStalled ? CallTimeout : _process.Random.NextTime(TimeSpan.Zero, MaxSyncTime));
+        }
+        while (Silo.IsDiskStalled);
+        Versions.Store(Silo, mark);
+        await _process.DelayAsync(_process.Random.NextTime(TimeSpan.Zero, MaxSyncTime));
+    }
+
+    public async Task<ClusterView> SurveyAsync(CancellationToken cancellationToken)
+    {
+        ClusterView view = await _cluster.SurveyAsync(from: Silo);
+        await _process.DelayAsync(TimeSpan.Zero);
+        return view;
+    }
+
+    /// <summary>The shared mark is in reach of a silo that reaches a majority of the silos.</summary>
+    private Task<T> CallAsync<T>(Func<T> effect)
+    {
+        TaskCompletionSource<T> answer = new();
+        _process.After(CallTimeout, () => answer.TrySetException(new IOException("the shared mark does not answer")));
+        _cluster.Run.Spawn(async () =>
+        {
+            if (await _cluster.TravelAsync() && 2 * _cluster.Silos.Count(other => _cluster.IsCut(Silo, other)) < _cluster.Silos.Count)
+            {
+                T result = effect();
+                if (await _cluster.TravelAsync())
+                {
+                    _process.After(TimeSpan.Zero, () => answer.TrySetResult(result));
+                }
+            }
+        });
+        return answer.Task;
+    }
+}
