@@ -121,6 +121,40 @@ internal static class DocumentsDefinition
         ReadResult = ReadResult,
     };
 
+    /// <summary>Documents as the members of a state.</summary>
+    /// <param name="hasMore">Whether there are other documents, too.</param>
+    public static SortedDictionary<string, JsonElement> Show(IEnumerable<Document> documents, bool hasMore) => new(StringComparer.Ordinal)
+    {
+        ["documents"] = JsonSerializer.SerializeToElement(documents.ToDictionary(static document => document.Name, Show), ReadableJsonEncoder.Options),
+        ["has_more"] = JsonSerializer.SerializeToElement(hasMore),
+    };
+
+    /// <summary>Reads whole pages until it has enough documents, or all.</summary>
+    /// <param name="after">Only documents after this name; empty for all.</param>
+    /// <returns>The documents, and the name of the last one if more follow.</returns>
+    public static async Task<(StatePage Page, string? Last)> ListAsync(Func<ReadOnlyMemory<byte>, Task<ReadAnswer>> ask, string after, int enough)
+    {
+        List<Document> documents = [];
+        for (string from = after.Length == 0 ? "" : after + '\0'; ;)
+        {
+            ReadAnswer answer = await ask(DocumentCommand.List(from));
+            if (answer.Outcome != ReadOutcome.Answered)
+            {
+                return (new StatePage(answer, Show(documents, hasMore: true), HasMore: true), null);
+            }
+
+            DocumentAnswer page = DocumentAnswer.Read(answer.Result);
+            documents.AddRange(page.Documents);
+            if (page.Next is null || documents.Count >= enough)
+            {
+                // The last of several pages must not look like the whole state either.
+                return (new StatePage(answer, Show(documents, page.HasMore || after.Length > 0), page.HasMore), page.HasMore ? documents[^1].Name : null);
+            }
+
+            from = page.Next;
+        }
+    }
+
     private static long Version(string? word) => word is null
         ? DocumentCommand.AnyVersion
         : long.TryParse(word, NumberStyles.None, CultureInfo.InvariantCulture, out long version)
@@ -136,16 +170,10 @@ internal static class DocumentsDefinition
         }
 
         DocumentAnswer answer = DocumentAnswer.Read(bytes);
-        var documents = new
-        {
-            documents = answer.Documents.ToDictionary(
-                document => document.Name,
-                document => new { version = document.Version, bytes = document.Content.Length, text = TextOf(document.Content.Span) }),
-            has_more = answer.HasMore,
-        };
-        return new StateMachineResult(true, JsonSerializer.Serialize(documents, ReadableJsonEncoder.Options));
+        return new StateMachineResult(true, JsonSerializer.Serialize(Show(answer.Documents, answer.HasMore), ReadableJsonEncoder.Options));
     }
 
-    /// <returns>The content as text; null if it is none.</returns>
-    private static string? TextOf(ReadOnlySpan<byte> content) => Utf8.IsValid(content) ? Encoding.UTF8.GetString(content) : null;
+    private static object Show(Document document) => Utf8.IsValid(document.Content.Span)
+        ? new { version = document.Version, bytes = document.Content.Length, text = Encoding.UTF8.GetString(document.Content.Span) }
+        : new { version = document.Version, bytes = document.Content.Length, text = (string?)null, base64 = document.Content };
 }

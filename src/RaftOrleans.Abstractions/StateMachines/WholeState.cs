@@ -9,7 +9,7 @@ public static class WholeState
     /// <param name="rests">The consistency of the read, without its query; linearizable by default.</param>
     /// <param name="via">The node to ask, or null for the leader.</param>
     /// <param name="within">How long to wait for an answer, in the world's time; null for the lab's default.</param>
-    /// <param name="limit">Most keys of the key-value store; other state machines answer with all they hold.</param>
+    /// <param name="limit">Most keys of the key-value store. A document store ends with the page that reaches it; others answer with all they hold.</param>
     /// <returns>The members in order, or null where the state machine does not show its whole state.</returns>
     public static async Task<StatePage?> ReadAsync(
         ILab lab,
@@ -53,6 +53,11 @@ public static class WholeState
         if (machine == StateMachineRegistry.KeyValue)
         {
             return await KeyValueClient.ListAsync(ask, limit: limit);
+        }
+
+        if (machine == StateMachineRegistry.Documents)
+        {
+            return (await DocumentsDefinition.ListAsync(ask, after: "", limit)).Page;
         }
 
         IReadOnlyList<StateMachineDescription> all = await catalog.ListAsync(cancellation);

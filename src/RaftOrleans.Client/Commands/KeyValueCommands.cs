@@ -100,6 +100,17 @@ internal sealed class KeyValueCommands : ICommandGroup
             return ExitCode.Done;
         }
 
+        if (WholeStateBuilder.DocumentsOf(state) is { } documents && documents.EnumerateObject().Any())
+        {
+            // A table would have to measure megabytes of text.
+            foreach (JsonProperty document in documents.EnumerateObject())
+            {
+                run.Terminal.Line($"{Terminal.Clean(document.Name)} {ValueArgument.Format(document.Value)}");
+            }
+
+            return ExitCode.Done;
+        }
+
         Table table = run.Terminal.NewTable().AddColumns("key", "value");
         foreach ((string key, JsonElement value) in state)
         {

@@ -78,7 +78,13 @@ internal sealed class StateMachineCommands : ICommandGroup
         string words = string.Join('&', run.Get(_words).Select(word => $"word={Uri.EscapeDataString(word)}"));
         string choice = RaftConnection.QueryOf(new ReadArguments(run.Get(_consistency) ?? "linearizable"), node);
         Answer<AskAnswer> answer = await connection.GetAsync<AskAnswer>($"ask?{words}&{choice}", cancellation);
-        return run.Judge(answer, answer.Value.Success, ValueArgument.Format(answer.Value.Result), Refusal(answer.Value.Result));
+        int exitCode = run.Judge(answer, answer.Value.Success, ValueArgument.Format(answer.Value.Result), Refusal(answer.Value.Result));
+        if (run.Get(_words)[0].IsWord("list") && WholeStateBuilder.IsPage(answer.Value.Result))
+        {
+            run.Terminal.Complain("this is only one page of the list", $"for the whole state, run: raft state --group {FileOutput.Quoted(connection.Group)}");
+        }
+
+        return exitCode;
     }
 
     private static string Refusal(JsonElement result) =>

@@ -30,6 +30,9 @@ internal sealed class GatewayApi : IAsyncDisposable
 
     private GatewayApi(ConnectionSettings settings, TimeProvider time) => (_settings, _time) = (settings, time);
 
+    /// <summary>The services of the Orleans client.</summary>
+    public IServiceProvider Services => _app!.Services;
+
     private string SocketPath => Path.Combine(_directory, "api");
 
     /// <summary>Connects to the gateway and starts the API.</summary>
@@ -121,6 +124,7 @@ internal sealed class GatewayApi : IAsyncDisposable
         builder.Services.AddSingleton<ILab>(static services => services.GetRequiredService<OrleansLab>());
 
         // The console's --timeout is the only limit.
+        builder.Services.Configure<RaftGroupOptions>(groups => groups.Timeout = _settings.Timeout);
         builder.Services.AddRaftApi(api => (api.RequestTimeout, api.MaxGroups) = (TimeSpan.FromMinutes(10), 100_000));
         WebApplication app = builder.Build();
         app.UseRaftApi();

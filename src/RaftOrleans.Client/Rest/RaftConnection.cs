@@ -76,6 +76,9 @@ internal sealed partial class RaftConnection : IAsyncDisposable
 
     public string Group => _settings.Group;
 
+    /// <summary>The services of the Orleans client; null without <c>--gateway</c>.</summary>
+    public IServiceProvider? GatewayServices => _gateway?.Services;
+
     /// <summary>How long the server may try before it says that it could not.</summary>
     public TimeSpan Timeout => _settings.Timeout;
 
@@ -142,19 +145,15 @@ internal sealed partial class RaftConnection : IAsyncDisposable
     public async Task<IReadOnlyDictionary<string, JsonElement>> ReadStateAsync(string? node, CancellationToken cancellation)
     {
         string route = OfNode(node, "state_machine");
-        SortedDictionary<string, JsonElement> state = new(StringComparer.Ordinal);
+        WholeStateBuilder state = new();
         string query = "";
         while (true)
         {
             StateMachineAnswer page = (await GetAsync<StateMachineAnswer>(route + query, cancellation)).Value;
-            foreach ((string key, JsonElement value) in page.StateMachine)
-            {
-                state[key] = value;
-            }
-
+            state.Add(page.StateMachine);
             if (page.Next is null)
             {
-                return state;
+                return state.Build();
             }
 
             query = $"?after={Uri.EscapeDataString(page.Next)}";

@@ -59,10 +59,10 @@ internal sealed record WriteAnswer(
 /// <param name="Index">The last index that was applied in the state that answered.</param>
 internal sealed record ValueAnswer(string Key, JsonElement? Value, bool Found, long Index);
 
-/// <summary>Keys and values of the key-value store, or the whole state of another state machine.</summary>
+/// <summary>A page of the key-value store or of a document store, or the whole state of another state machine.</summary>
 /// <param name="StateMachine">The keys in order with their values; of another state machine what it shows of its state.</param>
 /// <param name="Index">The last index that was applied in this state.</param>
-/// <param name="Next">The key to give as <c>after</c> for the next page, or null on the last one.</param>
+/// <param name="Next">The key or document to give as <c>after</c> for the next page, or null on the last one.</param>
 internal sealed record StateMachineAnswer(
     [property: JsonRequired] IReadOnlyDictionary<string, JsonElement> StateMachine, long Index, string? Next);
 

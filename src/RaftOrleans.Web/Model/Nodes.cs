@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 
 namespace RaftOrleans.Web;
 
@@ -20,7 +21,12 @@ internal sealed record NodeStatusAnswer(
     long LastApplied,
     long LogSize,
     [property: Numbered] string? LeaderId,
-    IReadOnlyDictionary<string, JsonElement> StateMachine);
+    IReadOnlyDictionary<string, JsonElement> StateMachine)
+{
+    /// <summary>Present if the state is only its first page. The route <c>state_machine</c> continues with this as <c>after</c>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? StateMachineNext { get; init; }
+}
 
 /// <summary>Says that a node runs.</summary>
 /// <param name="Status"><c>healthy</c>.</param>

@@ -55,7 +55,7 @@ internal static class KeyValueReadRoutes
         return new ValueAnswer(key, KeyValueWriteRoute.JsonOf(read.Value), read.Value is not null, read.Answer.Index);
     }
 
-    /// <summary>A page of the state that the query asks for: keys and values in order, or the whole state of another state machine.</summary>
+    /// <summary>A page of the state that the query asks for: keys and values or documents in order, or the whole state of another state machine.</summary>
     /// <exception cref="ApiException">The state machine does not show its state.</exception>
     public static async Task<StateMachineAnswer> StateAsync(ApiCall call, ReadRequest rests, NodeId? via) =>
         await StateOrNullAsync(
@@ -76,10 +76,18 @@ internal static class KeyValueReadRoutes
         KeyValueWriteRoute.CheckKey("after", after, leastBytes: 0);
         string machine = await call.Group.GetStateMachineAsync(call.Ended);
         bool hasKeys = machine == StateMachineRegistry.KeyValue;
-        string? wrong = hasKeys ? null : prefix.Length > 0 ? "prefix" : after.Length > 0 ? "after" : limit < MaxKeys ? "limit" : null;
+        bool hasDocuments = machine == StateMachineRegistry.Documents;
+        string? wrong = hasKeys ? null : prefix.Length > 0 ? "prefix" : after.Length > 0 && !hasDocuments ? "after" : limit < MaxKeys ? "limit" : null;
         if (wrong is not null)
         {
             throw ApiException.Invalid(wrong, $"{wrong} is for keys, and group '{call.GroupName}' replicates '{machine}', which has none");
+        }
+
+        if (hasDocuments)
+        {
+            (StatePage documents, string? last) = await DocumentsDefinition.ListAsync(
+                query => call.Group.ReadAsync(rests with { Query = query }, via, call.Within, call.Ended), after, enough: 1);
+            return new StateMachineAnswer(documents.State, Answered(call, documents.Answer, via).Index, last);
         }
 
         StatePage? page = hasKeys

@@ -21,9 +21,9 @@ internal static class KeyValueRoutes
             .Query("key", "The key, where it cannot be written in a path.")
             .Answers<ValueAnswer>()
             .Fails(400, 404, 503);
-        routes.Get("state_machine", "All keys and values, a page at a time; or the whole state of another state machine", ListAsync)
+        routes.Get("state_machine", "All keys and values, or all documents, a page at a time; or the whole state of another state machine", ListAsync)
             .Query("prefix", "Only keys that begin with this.")
-            .Query("after", "Only keys after this one.")
+            .Query("after", "Only keys or documents after this one.")
             .Query("limit", $"Most keys, 1 to {KeyValueReadRoutes.MaxKeys} (default).")
             .Consistency("linearizable (default), lease, bounded, session or stale.")
             .Query("node", "The node to ask: n1, n2, ..., leader, follower or random.")

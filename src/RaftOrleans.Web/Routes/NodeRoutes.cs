@@ -25,7 +25,7 @@ internal static class NodeRoutes
             .Fails(Failures);
         routes.Get("state_machine", "All keys and values of the node's own state, a page at a time", ListAsync)
             .Query("prefix", "Only keys that begin with this.")
-            .Query("after", "Only keys after this one.")
+            .Query("after", "Only keys or documents after this one.")
             .Query("limit", $"Most keys, 1 to {KeyValueReadRoutes.MaxKeys} (default).")
             .Consistency("stale (default), session, bounded, lease or linearizable.")
             .Answers<StateMachineAnswer>()
@@ -61,7 +61,10 @@ internal static class NodeRoutes
             node.LastApplied,
             node.LastIndex,
             Names.NodeOrNull(node.Leader),
-            state?.StateMachine ?? new Dictionary<string, JsonElement>()));
+            state?.StateMachine ?? new Dictionary<string, JsonElement>())
+        {
+            StateMachineNext = state?.Next,
+        });
     }
 
     private static async Task<IResult> WriteAsync(ApiCall call, KeyValueWriteRoute write) =>
