@@ -77,6 +77,7 @@ internal static class CommandGroups
         new KeyValueCommands(),
         new SessionCommands(),
         new StateMachineCommands(),
+        new StatesCommands(),
         new ProcessCommands(),
         new MemberCommands(),
         new NetworkCommands(),

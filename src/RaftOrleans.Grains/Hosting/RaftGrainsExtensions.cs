@@ -58,6 +58,7 @@ public static class RaftGrainsExtensions
         services.AddSingleton<ClusterWatch>();
         services.TryAddSingleton<IRaftCluster, RaftCluster>();
         ClusterChecks.AddTo(services);
+        services.TryAddSingleton<IRaftTransfer, RaftTransfer>();
         services.AddSingleton<SiloControls>();
         services.AddSingleton<FeedPlaces>();
         silo.AddGrainService<SiloPost>();
@@ -161,6 +162,7 @@ public static class RaftGrainsExtensions
         client.Services.TryAddSingleton<IRaftGroups>(static provider => provider.GetRequiredService<OrleansLab>());
         client.Services.TryAddSingleton<IRaftCluster, RaftCluster>();
         client.Services.AddSerializer(AddLabTypes);
+        client.Services.TryAddSingleton<IRaftTransfer, RaftTransfer>();
         QuietCalls.AddTo(client.Services);
         PortProtection.AddTo(client);
         return client;

@@ -15,6 +15,8 @@ internal sealed class DocumentGrainStorage(
     /// <summary>Whether clearing removes the document. Otherwise an empty one stays, and its ETag fences older writers.</summary>
     public bool DeletesOnClear { get; init; } = true;
 
+    public IGrainStorageSerializer Serializer => serializer;
+
     /// <returns>Null unless the documents are in memory.</returns>
     public LocalHead? FindLocalHead(GrainId node) =>
         documents is MemoryDocuments memory ? new LocalHead(memory, nameOf(GrainNodeStorage.HeadName, node)) : null;

@@ -12,7 +12,7 @@ namespace RaftOrleans.Grains;
 internal sealed class GroupReminders(GroupDocuments group, Func<Task> whenMade) : IReminderTable
 {
     /// <summary>Comes after the names of all reminders.</summary>
-    private const string End = "G";
+    public const string End = "G";
 
     public async Task<ReminderTableData> ReadRows(GrainId grainId)
     {
@@ -38,9 +38,8 @@ internal sealed class GroupReminders(GroupDocuments group, Func<Task> whenMade) 
 
     public async Task<string?> UpsertRow(ReminderEntry entry)
     {
-        ReadOnlyMemory<byte> content = JsonSerializer.SerializeToUtf8Bytes(StoredReminder.Of(entry));
         string name = NameOf(entry.GrainId, entry.ReminderName);
-        return StoredReminder.TagOf((await group.PutAsync(name, DocumentCommand.AnyVersion, content)).Version);
+        return StoredReminder.TagOf((await group.PutAsync(name, DocumentCommand.AnyVersion, ContentOf(entry))).Version);
     }
 
     public async Task<bool> RemoveRow(GrainId grainId, string reminderName, string eTag) =>
@@ -55,7 +54,16 @@ internal sealed class GroupReminders(GroupDocuments group, Func<Task> whenMade) 
         }
     }
 
-    private static string NameOf(GrainId grain, string reminder) => DocumentNames.Choose(TextOf(grain, reminder), grain, reminder, NamesOf(grain));
+    public static ReadOnlyMemory<byte> ContentOf(ReminderEntry entry) => JsonSerializer.SerializeToUtf8Bytes(StoredReminder.Of(entry));
+
+    /// <summary>Reads the content of a document. The result has no valid ETag.</summary>
+    public static ReminderEntry EntryOf(ReadOnlyMemory<byte> content) => StoredReminder.Read(0, content);
+
+    /// <summary>Orleans takes a time without a zone for UTC.</summary>
+    public static DateTime UtcStartOf(ReminderEntry entry) =>
+        entry.StartAt.Kind == DateTimeKind.Local ? entry.StartAt.ToUniversalTime() : DateTime.SpecifyKind(entry.StartAt, DateTimeKind.Utc);
+
+    public static string NameOf(GrainId grain, string reminder) => DocumentNames.Choose(TextOf(grain, reminder), grain, reminder, NamesOf(grain));
 
     private static string TextOf(GrainId grain, string reminder) => $"{NamesOf(grain)}{grain}/{DocumentNames.Part(reminder)}";
 

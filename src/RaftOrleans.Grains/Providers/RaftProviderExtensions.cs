@@ -17,8 +17,13 @@ public static class RaftProviderExtensions
     /// <summary>Begins the names of all groups here, so that an application can use the words after it for its own.</summary>
     private const string Prefix = "orleans-";
 
+    /// <summary>The name of a storage, a dash and a number follow it.</summary>
+    internal const string StoragePrefix = $"{Prefix}storage-";
+
+    internal const string RemindersGroup = $"{Prefix}reminders";
+
     /// <summary>Most bytes that the name of a document and its version add to a command.</summary>
-    private const int CommandOverhead = 2 << 10;
+    internal const int CommandOverhead = 2 << 10;
 
     /// <summary>Adds grain storage in Raft groups. Grains use it by its name.</summary>
     /// <param name="name">The name, which is part of the groups' names: letters, digits, <c>-</c>, <c>_</c> or <c>.</c></param>
@@ -28,7 +33,7 @@ public static class RaftProviderExtensions
     {
         RaftGrainStorageOptions options = new();
         configure?.Invoke(options);
-        StorageLayout layout = new(name, $"{Prefix}storage-{name}-", Math.Clamp(options.Groups, 1, 64));
+        StorageLayout layout = new(name, $"{StoragePrefix}{name}-", Math.Clamp(options.Groups, 1, 64));
         silo.AddProviderGroups($"grain storage '{name}'", options, [.. layout.InOrderOfCreation]);
         silo.Services.AddSingleton(layout);
         Array.ForEach(layout.Groups, group => silo.Services.AddSingleton(new LimitedGroup(group, IsTyped: false, options.QuotaOfGroup)));
@@ -57,7 +62,7 @@ public static class RaftProviderExtensions
     /// <exception cref="OrleansConfigurationException">An option is not allowed.</exception>
     public static ISiloBuilder UseRaftReminders(this ISiloBuilder silo, Action<RaftProviderOptions>? configure = null)
     {
-        const string group = $"{Prefix}reminders";
+        const string group = RemindersGroup;
         RaftProviderOptions options = new();
         configure?.Invoke(options);
         silo.AddProviderGroups("reminders", options, group);

@@ -12,7 +12,7 @@ public sealed class CommandCompleterTests
     }
 
     [Theory]
-    [InlineData("stat", "state status")]
+    [InlineData("stat", "state states status")]
     [InlineData("cr", "crash")]
     [InlineData("exi", "exit")]
     [InlineData("crash ", "all crashed follower leader n1 n2 n3 random")]
@@ -28,7 +28,7 @@ public sealed class CommandCompleterTests
     [InlineData("groups c", "create")]
     [InlineData("options set PreVote=true LeaderS", "LeaderStickiness=")]
     [InlineData("help groups d", "delete")]
-    [InlineData("--group g --json stat", "state status")]
+    [InlineData("--group g --json stat", "state states status")]
     [InlineData("set x ", "")]
     [InlineData("nonsense ", "")]
     public void What_could_stand_at_the_cursor(string line, string candidates) =>

@@ -1,0 +1,124 @@
+using Microsoft.Extensions.DependencyInjection;
+
+namespace RaftOrleans.Client;
+
+/// <summary>Runs an export or an import through a gateway, and prints its progress and its summary.</summary>
+internal static class StatesTransfer
+{
+    private const string Repeat = "repeat the command to continue";
+
+    public static async Task<int> ExportAsync(Invocation run, IServiceProvider gateway, StatesRequest request, CancellationToken cancellation)
+    {
+        RaftExportOptions options = new()
+        {
+            Storages = request.Storages,
+            Reminders = request.Reminders,
+            Overwrite = request.Overwrite,
+            Progress = new ProgressPrinter(run, "exported"),
+        };
+        try
+        {
+            RaftTransferSummary summary = await gateway.GetRequiredService<IRaftTransfer>().ExportAsync(request.Path, options, cancellation);
+            return run.Done(Terminal.Clean($"exported {Records(summary)} to {request.Path}"), new { File = request.Path, summary.States, summary.Reminders });
+        }
+        catch (Exception failure) when (failure is RaftException or TimeoutException)
+        {
+            throw new CommandException(ExitCodeOf(failure), failure.Message, "no file was written");
+        }
+    }
+
+    public static async Task<int> ImportAsync(Invocation run, IServiceProvider gateway, StatesRequest request, Stream file, CancellationToken cancellation)
+    {
+        RaftImportOptions options = new()
+        {
+            Storages = request.Storages,
+            Reminders = request.Reminders,
+            Overwrite = request.Overwrite,
+            Into = request.Into,
+            DryRun = request.DryRun,
+            Progress = new ProgressPrinter(run, request.DryRun ? "compared" : "imported"),
+        };
+        try
+        {
+            return Print(run, request, await gateway.GetRequiredService<IRaftTransfer>().ImportAsync(file, options, cancellation));
+        }
+        catch (ImportFormatException problem)
+        {
+            throw CommandException.Usage($"{request.Path}: {problem.Message}", "nothing was imported" + problem.Field switch
+            {
+                "storage" => "; --into names another storage, and --storage chooses some of the file's",
+                "earlier" => "; --overwrite gives that permission",
+                _ => "",
+            });
+        }
+        catch (TransferStoppedException stop)
+        {
+            throw new CommandException(
+                ExitCodeOf(stop.InnerException!),
+                $"{request.Path}: {stop.Message}",
+                request.DryRun ? null : $"{Records(stop.Summary)} are done; remove the cause, and {Repeat}");
+        }
+        catch (Exception failure) when (failure is RaftException or TimeoutException)
+        {
+            throw new CommandException(ExitCodeOf(failure), failure.Message);
+        }
+        catch (OperationCanceledException) when (cancellation.IsCancellationRequested && !request.DryRun)
+        {
+            throw CommandException.Failed("interrupted", $"some records may be stored; {Repeat}");
+        }
+    }
+
+    private static int Print(Invocation run, StatesRequest request, RaftTransferSummary summary)
+    {
+        run.Done(
+            $"{Records(summary)}: {summary.Written} {(request.DryRun ? "would be written" : "written")}, {summary.Unchanged} unchanged, {summary.Kept} different and kept",
+            new { File = request.Path, request.DryRun, summary.States, summary.Reminders, summary.Written, summary.Unchanged, summary.Kept, summary.FirstKept });
+        if (!run.Json)
+        {
+            foreach (string kept in summary.FirstKept)
+            {
+                run.Terminal.Line($"  kept: {Terminal.Clean(kept)}");
+            }
+
+            if (summary.Kept > summary.FirstKept.Count)
+            {
+                run.Terminal.Line($"  and {summary.Kept - summary.FirstKept.Count} more");
+            }
+        }
+
+        return summary.Kept == 0
+            ? ExitCode.Done
+            : throw CommandException.Failed($"the cluster differs from the file in {Words.Count(summary.Kept, "record")}", "--overwrite replaces what the cluster has");
+    }
+
+    private static string Records(RaftTransferSummary summary) => $"{Words.Count(summary.States, "state")} and {Words.Count(summary.Reminders, "reminder")}";
+
+    private static int ExitCodeOf(Exception failure) => failure switch
+    {
+        TimeoutException or LabException { Reason: LabFailure.TimedOut or LabFailure.Unavailable } => ExitCode.Unavailable,
+        LabException { Reason: LabFailure.NotFound } => ExitCode.Usage,
+        _ => ExitCode.Failed,
+    };
+
+    /// <summary>Prints to standard error, so that the output stays the summary alone.</summary>
+    private sealed class ProgressPrinter(Invocation run, string verb) : IProgress<RaftTransferProgress>
+    {
+        private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
+
+        private long? _printedAt;
+
+        public void Report(RaftTransferProgress value)
+        {
+            if (_printedAt is not { } last || run.Time.GetElapsedTime(last) >= Interval)
+            {
+                _printedAt = run.Time.GetTimestamp();
+                run.Terminal.ErrorLine(value switch
+                {
+                    { Done: 0 } => $"checked {value.Checked} records",
+                    { Checked: 0 } => $"{verb} {value.Done} records",
+                    _ => $"{verb} {value.Done} of {value.Checked} records",
+                });
+            }
+        }
+    }
+}
