@@ -9,6 +9,7 @@ internal static class CommandLine
     public static Task<int> RunAsync(string[] args)
     {
         Option<int> rounds = Number("--rounds", "How often each silo restarts", 5, 1, 99);
+        Option<DirectoryInfo> old = new Option<DirectoryInfo>("--old") { Description = "The build of this program that the silos run first.", Required = true }.AcceptExistingOnly();
         return InvokeAsync(
             new RootCommand("Operates an application under load as its manual says, and exits with 1 if a promise is broken.")
             {
@@ -16,6 +17,8 @@ internal static class CommandLine
                     static (_, workspace, setup) => RepairScenario.RunAsync(workspace, setup)),
                 Scenario("rollout", "Restarts three silos in turn, on Raft providers and on PostgreSQL.", groups: 10, rate: 200, [rounds],
                     (parsed, workspace, setup) => RolloutScenario.RunAsync(workspace, setup, parsed.GetValue(rounds))),
+                Scenario("upgrade", "Takes three silos from an old build to that of --binaries, back, and forward again.", groups: 10, rate: 50, [old],
+                    (parsed, workspace, setup) => UpgradeScenario.RunAsync(workspace, setup, parsed.GetRequiredValue(old).FullName)),
             },
             args);
     }

@@ -1,4 +1,4 @@
-// dotnet run -c Release --project bench/RaftOrleans.Rehearsal -- repair | rollout [--help]
+// dotnet run -c Release --project bench/RaftOrleans.Rehearsal -- repair | rollout | upgrade [--help]
 using RaftOrleans.Rehearsal;
 
 // The driver starts this program again for each of its own processes.

@@ -43,6 +43,27 @@ internal sealed class Silo(ProcessSet processes, string name, string binaries, s
         life.HasStarted = true;
     }
 
+    /// <summary>Starts a process that the cluster should refuse, and leaves none running.</summary>
+    /// <returns>Its log; null if it has started.</returns>
+    public async Task<string?> StartInVainAsync()
+    {
+        try
+        {
+            await StartAsync();
+            await StopAsync(Signal.Kill);
+            return null;
+        }
+        catch (BenchmarkException)
+        {
+            // It has made no calls, and has no journal.
+            Life refused = _lives[^1];
+            refused.StoppedAt = Machine.Seconds;
+            refused.Worker.Child.Stop();
+            _lives.Remove(refused);
+            return await File.ReadAllTextAsync(refused.Worker.Child.Log);
+        }
+    }
+
     /// <summary>Sends the signal, and waits for the exit. After SIGTERM, the process must exit by itself and with code 0.</summary>
     public async Task StopAsync(Signal signal)
     {

@@ -11,6 +11,9 @@ internal sealed class Child(string name, Process process, string log, Signal sto
 
     public Task Exited => exited;
 
+    /// <summary>The path of its log.</summary>
+    public string Log => log;
+
     public void Stop()
     {
         if (!process.HasExited)
