@@ -39,7 +39,7 @@ public partial class RaftNode
                 Role.Follower => _electionDeadline,
                 _ => Earlier(_voteRetryDeadline, _electionDeadline),
             };
-            return Earlier(timer, Earlier(FirstReadDeadline, _transfer?.Deadline ?? TimeSpan.MaxValue));
+            return Earlier(Earlier(timer, HoldDeadline), Earlier(FirstReadDeadline, _transfer?.Deadline ?? TimeSpan.MaxValue));
         }
     }
 
@@ -89,6 +89,7 @@ public partial class RaftNode
     {
         GiveUpReads();
         GiveUpTransfer();
+        EndHoldIfDue();
         if (IsAsleep)
         {
             WakeToCompare();

@@ -338,6 +338,12 @@ public partial class RaftNode
             return;
         }
 
+        if (_now < _holdsCommitUntil)
+        {
+            _isCommitHeldBack = true;
+            return;
+        }
+
         for (long i = CommitIndex + 1; i <= index; i++)
         {
             _uncommittedBytes -= _log[i].Command.Length;

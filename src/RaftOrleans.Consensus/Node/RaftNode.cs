@@ -77,6 +77,8 @@ public partial class RaftNode
     private readonly Queue<(long Round, TimeSpan OpenedAt)> _roundTimes = new(); // rounds that no quorum has acknowledged yet
     private (long Round, TimeSpan Begin) _confirmedRound; // the last one that a quorum has acknowledged; the lease counts from it
     private PendingTransfer? _transfer; // the hand-over of the leadership that is under way
+    private TimeSpan _holdsCommitUntil = TimeSpan.MinValue; // a backup has asked it to commit nothing before
+    private bool _isCommitHeldBack; // whether entries wait for the end of that hold
     private bool _hasTransferred; // whether voters may have been told to break the promise that leases rest on
 
     // ---- Sleep; also IsAsleep ---------------------------------------------------------------------------------------

@@ -118,6 +118,15 @@ internal sealed class ReplicatedState
     /// <summary>Both states must have applied the same entries, so that their sessions are equal. Neither may be freezable.</summary>
     public void ExchangeMachines(ReplicatedState other) => (Machine, other.Machine) = (other.Machine, Machine);
 
+    /// <summary>Ends the sessions that clients have opened, and so releases their locks.</summary>
+    public void CloseSessions()
+    {
+        foreach (ClientSession session in _sessions.All.ToArray())
+        {
+            _sessions.Close(session.Number);
+        }
+    }
+
     public void HashAnswers() => Answers = IsBuiltIn ? null : new CopyHash();
 
     public void Use(ReadState state)

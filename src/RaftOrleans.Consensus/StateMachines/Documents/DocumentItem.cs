@@ -53,6 +53,8 @@ internal readonly struct DocumentItem : ITreeItem<DocumentItem>
     public static DocumentItem Read(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value) =>
         Copy(key, BinaryPrimitives.ReadInt64LittleEndian(value), value[sizeof(long)..]);
 
+    public DocumentItem WithVersion(long version) => new(new(_buffer, _nameStart, _nameLength), version, new(_buffer, _contentStart, _contentLength));
+
     public void WriteValue(ChecksumWriter writer)
     {
         Span<byte> version = stackalloc byte[sizeof(long)];

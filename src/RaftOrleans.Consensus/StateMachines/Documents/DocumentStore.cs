@@ -27,6 +27,20 @@ public sealed class DocumentStore : IFreezableStateMachine, IHasQuota
 
     StateUse IHasQuota.Use => new(Bytes, _quota);
 
+    /// <summary>How far versions are ahead of the index of their entry.</summary>
+    internal long Offset => _offset;
+
+    internal IEnumerable<DocumentItem> Documents
+    {
+        get
+        {
+            for (KeyValueCursor<DocumentItem> cursor = _documents.From([], isAfter: true); cursor.MoveNext();)
+            {
+                yield return cursor.Current;
+            }
+        }
+    }
+
     private long Bytes => _documents.Bytes + ((long)_documents.Count * DocumentOverhead);
 
     /// <inheritdoc/>
@@ -149,6 +163,21 @@ public sealed class DocumentStore : IFreezableStateMachine, IHasQuota
         version = index + _offset;
         _documents.Put(mayKeep ? DocumentItem.Share(change.Name, version, change.Content) : DocumentItem.Copy(name, version, change.Content.Span));
         return DocumentAnswer.Changed(isDone: true, version);
+    }
+
+    /// <summary>Replaces the documents, for a restore. Their versions must not exceed the index with which the log continues.</summary>
+    internal void Replace(IEnumerable<DocumentItem> documents)
+    {
+        (_documents, _offset) = (new(), 0);
+        if (_quota is not null)
+        {
+            PutSettings();
+        }
+
+        foreach (DocumentItem document in documents)
+        {
+            _documents.Put(document);
+        }
     }
 
     private void PutSettings() => _documents.Put(DocumentItem.Copy([], _offset, _quota is null ? [] : DocumentQuota.Encode(_quota).Span));

@@ -1,0 +1,133 @@
+using System.Buffers.Binary;
+
+namespace RaftOrleans.Consensus;
+
+/// <summary>The state of a group at one entry, as a snapshot and the entries after it. It refers to immutable data of a node, so it costs no copy.</summary>
+/// <remarks>
+/// As bytes, with little-endian numbers: the last index of the snapshot, or 0 for none (8 bytes), and the number of entries (8). Each entry has its kind (1), its
+/// timestamp in ticks (8), the length of its command (4) and the command. The bytes of the snapshot follow up to the end.
+/// </remarks>
+internal sealed class GroupImage
+{
+    private const int HeaderBytes = 16;
+    private const int EntryHeaderBytes = 13;
+    private const long MaxIndex = 1L << 60;
+
+    private readonly IReadOnlyList<ReadOnlyMemory<LogEntry>> _runs;
+
+    private GroupImage(Snapshot? snapshot, IReadOnlyList<ReadOnlyMemory<LogEntry>> runs) => (Snapshot, _runs) = (snapshot, runs);
+
+    public Snapshot? Snapshot { get; }
+
+    public IEnumerable<LogEntry> Entries => _runs.SelectMany(static run => System.Runtime.InteropServices.MemoryMarshal.ToEnumerable(run));
+
+    /// <summary>The last entry that it covers.</summary>
+    public LogPosition Last => _runs is [.., var run] ? run.Span[^1].Position : Snapshot?.Last ?? LogPosition.Start;
+
+    public static GroupImage Of(Snapshot? snapshot, RaftLog log, long lastIndex)
+    {
+        List<ReadOnlyMemory<LogEntry>> runs = [];
+        for (long next = (snapshot?.Last.Index ?? 0) + 1; next <= lastIndex; next += runs[^1].Length)
+        {
+            runs.Add(log.Slice(next, (int)Math.Min(lastIndex - next + 1, int.MaxValue)));
+        }
+
+        return new GroupImage(snapshot, runs);
+    }
+
+    /// <summary>All that a disk holds, committed or not. A crash may have left a log that a leader's snapshot has replaced; it does not count.</summary>
+    public static GroupImage Of(PersistentState disk)
+    {
+        LogPosition last = disk.Snapshot?.Last ?? LogPosition.Start;
+        bool continues = disk.LogBase == last || disk.Entries.Any(entry => entry.Position == last);
+        LogEntry[] entries = continues ? [.. disk.Entries.Where(entry => entry.Index > last.Index)] : [];
+        return new GroupImage(disk.Snapshot, entries.Length == 0 ? [] : [entries]);
+    }
+
+    /// <summary>Reads what <see cref="Write"/> wrote. Terms and memberships are not kept, because a restored group begins a new history.</summary>
+    /// <exception cref="InvalidDataException">The bytes are something else.</exception>
+    public static GroupImage Read(SnapshotBytes bytes)
+    {
+        long offset = 0;
+        ReadOnlySpan<byte> header = Take(HeaderBytes).Span;
+        (long covered, long count) = (BinaryPrimitives.ReadInt64LittleEndian(header), BinaryPrimitives.ReadInt64LittleEndian(header[8..]));
+        Require(covered is >= 0 and <= MaxIndex && count >= 0);
+        List<LogEntry> entries = [];
+        while (entries.Count < count)
+        {
+            ReadOnlySpan<byte> head = Take(EntryHeaderBytes).Span;
+            Require(Enum.IsDefined((EntryKind)head[0]));
+            TimeSpan timestamp = new(BinaryPrimitives.ReadInt64LittleEndian(head[1..]));
+            entries.Add(new LogEntry(covered + entries.Count + 1, 1, timestamp, (EntryKind)head[0], Take(BinaryPrimitives.ReadInt32LittleEndian(head[9..]))));
+        }
+
+        SnapshotBytes state = new();
+        while (offset + state.Length < bytes.Length)
+        {
+            state.Add(bytes.ChunkAt(offset + state.Length));
+        }
+
+        Require(covered > 0 == state.Length > 0);
+        return new GroupImage(covered == 0 ? null : Snapshot.Of(new LogPosition(covered, 1), Membership.None, 0, state), count == 0 ? [] : [entries.ToArray()]);
+
+        ReadOnlyMemory<byte> Take(int length)
+        {
+            Require(length >= 0 && length <= bytes.Length - offset);
+            offset += length;
+            return bytes.Slice(offset - length, length);
+        }
+
+        void Require(bool holds)
+        {
+            if (!holds)
+            {
+                throw new InvalidDataException($"the saved state of the group is malformed near byte {offset}");
+            }
+        }
+    }
+
+    /// <summary>Any thread may call this while the node continues.</summary>
+    public void Write(Stream output)
+    {
+        Span<byte> header = stackalloc byte[HeaderBytes];
+        BinaryPrimitives.WriteInt64LittleEndian(header, Snapshot?.Last.Index ?? 0);
+        BinaryPrimitives.WriteInt64LittleEndian(header[8..], _runs.Sum(static run => (long)run.Length));
+        output.Write(header);
+        foreach (LogEntry entry in Entries)
+        {
+            header[0] = (byte)entry.Kind;
+            BinaryPrimitives.WriteInt64LittleEndian(header[1..], entry.Timestamp.Ticks);
+            BinaryPrimitives.WriteInt32LittleEndian(header[9..], entry.Command.Length);
+            output.Write(header[..EntryHeaderBytes]);
+            output.Write(entry.Command.Span);
+        }
+
+        Snapshot?.Write(output);
+    }
+
+    public SnapshotBytes ToBytes()
+    {
+        using SnapshotWriter writer = new(mustKeep: true);
+        Write(writer);
+        return writer.End();
+    }
+
+    /// <summary>Applies it to an empty state machine, as a starting node does.</summary>
+    /// <exception cref="InvalidDataException">The snapshot belongs to another state machine.</exception>
+    /// <exception cref="FormatException">Its sessions are malformed.</exception>
+    public ReplicatedState Replay(IStateMachine machine)
+    {
+        ReplicatedState state = new(machine, SafetyRules.Standard);
+        if (Snapshot is not null)
+        {
+            state.Use(state.Read(Snapshot));
+        }
+
+        foreach (LogEntry entry in Entries)
+        {
+            state.Apply(entry);
+        }
+
+        return state;
+    }
+}
