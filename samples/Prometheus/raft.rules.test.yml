@@ -139,6 +139,20 @@ tests:
           - { labels: '{alertname="RaftDiskNearlyFull"}', value: 1 }
           - { labels: '{alertname="RaftFileDamaged"}', value: 1 }
 
+  - name: A backup may be late by one interval
+    interval: 1m
+    input_series:
+      - { series: 'raft_cluster_health{raft_silo="a"}', values: 0x140 }
+      - { series: 'raft_backup_age_seconds{raft_silo="a"}', values: 0+60x140 }
+      - { series: 'raft_backup_interval_seconds{raft_silo="a"}', values: 3600x140 }
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 125m
+      - expr: *firing
+        eval_time: 135m
+        exp_samples:
+          - { labels: '{alertname="RaftBackupOverdue"}', value: 1 }
+
   - name: Silence is an alert
     interval: 1m
     input_series:

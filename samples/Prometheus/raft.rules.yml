@@ -123,6 +123,14 @@ groups:
           summary: "Silo {{ $labels.raft_silo }} has lost its lease ({{ $labels.raft_kind }}) and ended its activations."
           action: Look for pauses of the process, processor limits and network faults.
 
+      - alert: RaftBackupOverdue
+        expr: raft_backup_age_seconds > 2 * raft_backup_interval_seconds
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          summary: "Silo {{ $labels.raft_silo }} has saved no backup for two intervals."
+          action: Its log says why.
+
       - alert: RaftHealthUnknown
         expr: raft_cluster_health == 3
         for: 5m

@@ -171,8 +171,8 @@ internal sealed partial class Founding(SeatDirectory seats, FoundingRecord? stor
     }
 
     private static string? WhyNotFound(Reply reply) => reply.Identity is { Logs: null, HasDamagedLog: true }
-        ? $"{reply.Address} has set a damaged log aside, and a new cluster would hide that loss. Restore a backup on all silos, or delete the subdirectory"
-            + " 'damaged' to begin without the old data"
+        ? $"{reply.Address} has set a damaged log aside, and a new cluster would hide that loss. Move the subdirectory 'damaged' out of the data directory"
+            + " to found one; raft recover reads what comes before the damage, and raft backup restore loads a backup"
         : null;
 
     /// <summary>Rule 2. The first founder can miss a list only if all its holders lose their disks, which with its own would be a majority.</summary>

@@ -151,7 +151,7 @@ public static class ReplacedNode
         {
             throw Refusal(
                 $"only {others} of the other voters run, and {(membership.Voters.Length / 2) + 1} of {membership.Voters.Length} have to. "
-                + $"If the others are lost for good, save what {fullest} holds with 'raft state --node {fullest} --json', delete the group, and make it anew");
+                + $"If the others are lost for good, keep the files of {fullest}: raft recover continues from them");
         }
 
         LabException Refusal(string why) => new(LabFailure.Conflict, $"{node} cannot be replaced, and its disk stays as it is: {why}");

@@ -23,6 +23,9 @@ internal sealed class VersionGate(VersionRange own, ClusterMark? stored, IGatePr
     /// <summary>The active version as far as this silo knows; 0 before it has ever joined. Code asks this before it sends or writes a newer format.</summary>
     public int Active => _rules.VersionToUse(own, _known?.Version ?? 0);
 
+    /// <summary>The identity of the cluster, once the silo has joined.</summary>
+    public Guid Identity => _known?.Identity ?? Guid.Empty;
+
     /// <summary>Why the silo's own files are not for this program; null if they are.</summary>
     /// <remarks>Files can lag behind the cluster, so they never show that a program is too new.</remarks>
     public string? RefusalOfFiles => _versionOfFiles > own.Max ? WhyNotSupported(_versionOfFiles, "its files have") : null;

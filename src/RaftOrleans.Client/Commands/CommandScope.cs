@@ -86,6 +86,8 @@ internal static class CommandGroups
         new EventCommands(),
         new GroupCommands(),
         new ClusterCommands(),
+        new BackupCommands(),
+        new RecoverCommand(),
         new OptionCommands(),
         new WorldCommands(),
         new SteppingCommands(),

@@ -18,7 +18,7 @@ internal sealed class HelpPrinter(CommandScope scope) : SynchronousCommandLineAc
         ("Break nodes and disks", "crash restart pause resume wipe disk clock slow"),
         ("Break the network", "partition isolate cut link clog release mend heal"),
         ("Elect leaders and change the group", "force transfer members replace snapshot options groups"),
-        ("Operate a cluster of silos", "cluster silos states upgrade"),
+        ("Operate a cluster of silos", "cluster silos states upgrade backup recover"),
         ("Control time in the simulated world", "world speed pause-world resume-world step seek rewind pending deliver drop hold duplicate fire record"),
         (WithoutHost, "menu scenario fuzz fuzz-library replay shrink kills explore open figure course node maelstrom check diagram"),
         ("Demonstrate and measure", "demo bench"),

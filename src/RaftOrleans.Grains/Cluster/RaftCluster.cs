@@ -35,6 +35,8 @@ internal sealed class SurveyGrain(ClusterWatch watch, SiloGate gate) : Grain, IS
 {
     public async Task<ClusterReport> GetReport() => (await watch.SurveyAsync()).Report;
 
+    public Task<BackupSite> DescribeForBackup() => BackupSites.DescribeAsync(ServiceProvider);
+
     public async Task<int> FinishUpgrade()
     {
         try

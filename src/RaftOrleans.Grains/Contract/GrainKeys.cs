@@ -29,17 +29,8 @@ internal static class GrainKeys
             : throw new ArgumentException($"'{key}' is not 'group/n1'", nameof(key));
     }
 
-    /// <summary>A number that a name has on every silo and in every process (FNV-1a).</summary>
-    public static ulong StableHash(string name)
-    {
-        ulong hash = 14695981039346656037;
-        foreach (char c in name)
-        {
-            hash = (hash ^ c) * 1099511628211;
-        }
-
-        return hash;
-    }
+    /// <inheritdoc cref="StorageSpread.StableHash"/>
+    public static ulong StableHash(string name) => StorageSpread.StableHash(name);
 
     public static IRaftNodeGrain GetNode(this IGrainFactory grains, string group, NodeId node) => grains.GetNode(Of(group, node));
 

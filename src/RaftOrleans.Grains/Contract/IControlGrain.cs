@@ -97,6 +97,18 @@ internal interface IControlGrain : IGrainWithStringKey
     [Alias("EndReplacement")]
     Task EndReplacement(Replacement replacement, NodeId retired);
 
+    /// <inheritdoc cref="IBackupCluster.FindAsync"/>
+    [Alias("GetStanding")]
+    Task<GroupStanding?> GetStanding();
+
+    /// <inheritdoc cref="IBackupCluster.BeginAsync"/>
+    [Alias("BeginRestore")]
+    Task<RestoreMark> BeginRestore(RestoreOrder order);
+
+    /// <summary>Looks at the nodes, and stores it if the restore with this identity is done.</summary>
+    [Alias("FollowRestore")]
+    Task<RestoreProgress> FollowRestore(long identity);
+
     /// <summary>Changes the options of the nodes if the current ones are the expected ones; null expects none in particular.</summary>
     [Alias("ChangeOptions")]
     Task ChangeOptions(RaftOptions options, RaftOptions? expected);

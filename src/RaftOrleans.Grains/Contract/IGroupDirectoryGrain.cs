@@ -34,6 +34,11 @@ internal interface IGroupDirectoryGrain : IGrainWithStringKey
     [Alias("Delete")]
     Task Delete(string group);
 
+    /// <summary>Lists the group if it is new, and hands the order to its control.</summary>
+    [AlwaysInterleave]
+    [Alias("BeginRestore")]
+    Task<RestoreMark> BeginRestore(RestoreOrder order);
+
     [AlwaysInterleave]
     [Alias("GetStateMachines")]
     Task<IReadOnlyList<StateMachineDescription>> GetStateMachines();

@@ -40,4 +40,8 @@ internal interface ISurveyGrain : IGrainWithIntegerKey
     [AlwaysInterleave]
     [Alias("FinishUpgrade")]
     Task<int> FinishUpgrade();
+
+    [AlwaysInterleave]
+    [Alias("DescribeForBackup")]
+    Task<BackupSite> DescribeForBackup();
 }

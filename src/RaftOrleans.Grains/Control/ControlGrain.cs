@@ -134,6 +134,13 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
     {
         // The call that activates the control finds it at work.
         bool haveAnswered = await (_waking.IsCompleted ? WakeNodesAsync() : _waking);
+        if (Exists && AwaitsRestore)
+        {
+            // The caller of the restore may have ended after the seed.
+            Self.FollowRestore(State.Identity).Ignore();
+            return false;
+        }
+
         if (Exists && (State.Replacement is not null || State.Differing.Count > 0))
         {
             (State.Replacement is null ? RepairCopiesAsync() : ContinueReplacementAsync()).Ignore();
@@ -163,7 +170,9 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
     public async Task<NodeConfiguration?> GetConfiguration(NodeId node)
     {
         LeaveUnlessNeeded();
-        string? home = HasHomes ? await FindHomeAsync(node.Number, ActiveSilos()) : null;
+        await FindHomeAsync(node.Number, ActiveSilos());
+        await _storingRestore;
+        string? home = HasHomes ? State.Homes.GetValueOrDefault(node.Number) : null;
         return Exists && _members.Contains(node.WithoutIncarnation())
             ? new NodeConfiguration(State.Group!, ConditionOf(node), Plan, State.Incarnations.GetValueOrDefault(node.Number), home, Places, State.Identity)
             : null;

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace RaftOrleans.Grains;
 
 internal sealed class ControlState
@@ -29,6 +31,10 @@ internal sealed class ControlState
 
     /// <summary>The incarnations that have stopped because their copies differ and are being replaced, by the number of the node.</summary>
     public SortedDictionary<int, int> Differing { get; set; } = [];
+
+    /// <summary>The latest restore, or null. Only <see cref="ClusterVersions.Backup"/> and later versions write it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RestoreMark? Restore { get; set; }
 
     public bool IsDeleting { get; set; }
 

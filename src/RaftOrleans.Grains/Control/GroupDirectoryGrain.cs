@@ -65,6 +65,18 @@ internal sealed class GroupDirectoryGrain : Grain, IGroupDirectoryGrain
         });
     }
 
+    public async Task<RestoreMark> BeginRestore(RestoreOrder order)
+    {
+        order.Group.Validate().ThrowIfAny();
+        RestoreMark? mark = null;
+        await ChangeAsync(order.Group.Name, async control =>
+        {
+            await (_names.All.Contains(order.Group.Name) ? _names.WhenSavedAsync() : _names.AddAsync(order.Group.Name));
+            await GrainCall.InsistAsync(async () => mark = await control.BeginRestore(order));
+        });
+        return mark!;
+    }
+
     public Task Delete(string group) => !_names.All.Contains(group) ? throw NotFound(group) : ChangeAsync(group, async control =>
     {
         try

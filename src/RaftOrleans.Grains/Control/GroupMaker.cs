@@ -11,6 +11,7 @@ internal sealed partial class GroupMaker(
     ISiloStatusOracle silos,
     IEnumerable<GroupSpecification> specifications,
     GroupFit fit,
+    StartRestore restore,
     IOptions<RaftGrainsOptions> options,
     ILogger<GroupMaker> logger)
     : SiloWorker
@@ -51,7 +52,8 @@ internal sealed partial class GroupMaker(
         {
             if (!await ExistsAsync(group.Name, stop))
             {
-                if (silos.GetApproximateSiloStatuses(onlyActive: true).Count < options.Value.Silos || !await fit.MayCreateAsync(group.Name, stop))
+                if (silos.GetApproximateSiloStatuses(onlyActive: true).Count < options.Value.Silos || !await restore.IsOverAsync(stop)
+                    || !await fit.MayCreateAsync(group.Name, stop))
                 {
                     return false;
                 }

@@ -313,7 +313,7 @@ internal sealed partial class LocalFounder : IFounderProcess, IFounder
     [LoggerMessage(
         Level = LogLevel.Error,
         Message = "The founding silos {Lost} have lost their disks, and the others are no majority. Stop them and bring back the files of"
-            + " enough of them; or stop all silos and delete the files of all, which begins a new cluster without the old groups")]
+            + " enough of them; or stop all silos and run raft recover on the directories that have survived")]
     private partial void LogLostMajority(string lost);
 
     [LoggerMessage(

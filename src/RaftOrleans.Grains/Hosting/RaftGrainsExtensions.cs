@@ -57,9 +57,12 @@ public static class RaftGrainsExtensions
         services.AddSingleton<SiloHosts>();
         services.AddSingleton<ClusterWatch>();
         services.TryAddSingleton<IRaftCluster, RaftCluster>();
+        services.TryAddSingleton<IRaftBackup, RaftBackup>();
+        StartRestore.AddTo(services);
+        SiloWorker.Add<BackupSchedule>(services);
         ClusterChecks.AddTo(services);
         services.TryAddSingleton<IRaftTransfer, RaftTransfer>();
-        services.AddSingleton<SiloControls>();
+        services.AddSingleton<SiloControls>().AddFromExisting<ISiloWarnings, SiloControls>();
         services.AddSingleton<FeedPlaces>();
         silo.AddGrainService<SiloPost>();
         services.AddSingleton<SiloPosts>();
@@ -161,6 +164,7 @@ public static class RaftGrainsExtensions
         client.Services.TryAddSingleton<OrleansLab>();
         client.Services.TryAddSingleton<IRaftGroups>(static provider => provider.GetRequiredService<OrleansLab>());
         client.Services.TryAddSingleton<IRaftCluster, RaftCluster>();
+        client.Services.TryAddSingleton<IRaftBackup, RaftBackup>();
         client.Services.AddSerializer(AddLabTypes);
         client.Services.TryAddSingleton<IRaftTransfer, RaftTransfer>();
         QuietCalls.AddTo(client.Services);

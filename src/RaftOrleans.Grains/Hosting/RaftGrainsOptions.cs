@@ -61,6 +61,9 @@ public sealed class RaftGrainsOptions
     /// <inheritdoc cref="RaftSiloOptions.UpgradeAfter"/>
     public TimeSpan UpgradeAfter { get; set; } = DefaultUpgradeAfter;
 
+    /// <inheritdoc cref="RaftSiloOptions.Backup"/>
+    public RaftBackupOptions Backup { get; set; } = new();
+
     /// <summary>Seed of election timeouts and network faults, or null for a new one with each start. Default null.</summary>
     public long? Seed { get; set; }
 
@@ -106,7 +109,7 @@ public sealed class RaftGrainsOptions
     /// <returns>One line per option that is out of its range: its name, its value, the allowed range. Empty when all are valid.</returns>
     public IReadOnlyList<string> Validate()
     {
-        List<string> errors = [];
+        List<string> errors = [.. Backup.Validate(nameof(Backup))];
         errors.Require(StorageProvider.Length > 0, $"'{StorageProvider}'", "the name of a grain storage provider", nameof(StorageProvider));
         errors.Require(SegmentEntries is >= 1 and <= 10_000, SegmentEntries, "1 to 10000");
         errors.Require(SegmentBytes is >= 1 << 10 and <= 16 << 20, SegmentBytes, "1024 to 16777216 bytes");

@@ -112,7 +112,7 @@ public static class RaftSiloExtensions
             (grains.Zone, grains.HoldsNodes, grains.ReplaceAfter) = (options.Zone, options.HoldsNodes, options.ReplaceAfter);
             grains.Keeper = options.IsLaboratory ? grains.Keeper : new KeeperOptions();
             options.Quotas.ToList().ForEach(quota => grains.Quotas[quota.Key] = quota.Value);
-            (grains.VerifyInterval, grains.UpgradeAfter) = (options.VerifyInterval, options.UpgradeAfter);
+            (grains.VerifyInterval, grains.UpgradeAfter, grains.Backup) = (options.VerifyInterval, options.UpgradeAfter, options.Backup);
             grains.Placement = options.HasHomes ? NodePlacement.Home : grains.Placement;
             grains.StorageProvider = options.GrainStorage ?? grains.StorageProvider;
         });

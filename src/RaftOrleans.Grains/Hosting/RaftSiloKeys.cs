@@ -40,6 +40,7 @@ internal sealed class RaftSiloKeys(IConfiguration configuration, List<string> er
         ReadProbes(options);
         ReadStorage(options);
         ReadQuotas(section.GetSection(nameof(options.Quotas)), options);
+        ReadBackup(section.GetSection(nameof(options.Backup)), options.Backup);
         return options;
     }
 
@@ -127,6 +128,17 @@ internal sealed class RaftSiloKeys(IConfiguration configuration, List<string> er
                 options.Quotas[quota.Key] = size;
             }
         }
+    }
+
+    private void ReadBackup(IConfigurationSection section, RaftBackupOptions options)
+    {
+        IReadOnlyList<string> known = RaftBackupOptions.Names;
+        errors.AddRange(section.GetChildren().Where(child => !known.Contains(child.Key, StringComparer.OrdinalIgnoreCase)).Append(section.Value is { Length: > 0 } ? section : null)
+            .OfType<IConfigurationSection>().Select(unknown => $"{unknown.Path} is no setting; {section.Path} has {string.Join(", ", known)}"));
+        options.Directory = section[nameof(options.Directory)] is { Length: > 0 } directory ? directory : null;
+        options.Restore = section[nameof(options.Restore)] is { Length: > 0 } archive ? archive : null;
+        options.Interval = Value($"{section.Path}:{nameof(options.Interval)}", Time, "a time such as 1h or 01:00:00") ?? options.Interval;
+        options.Keep = Number($"{section.Path}:{nameof(options.Keep)}") ?? options.Keep;
     }
 
     private static int? Whole(string text) => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out int number) ? number : null;

@@ -66,6 +66,9 @@ public sealed class RaftSiloOptions
     /// </summary>
     public TimeSpan UpgradeAfter { get; set; } = RaftGrainsOptions.DefaultUpgradeAfter;
 
+    /// <summary>Backups on a schedule, and a restore at the first start.</summary>
+    public RaftBackupOptions Backup { get; } = new();
+
     /// <summary>A directory that all silos of the cluster share, by which they find each other.</summary>
     public string? Cluster { get; set; }
 

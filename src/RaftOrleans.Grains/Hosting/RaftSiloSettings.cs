@@ -56,6 +56,7 @@ internal sealed record RaftSiloSettings(string Name, IPAddress? Address, int Por
             nameof(options.Data), options.Data, "the directory for the disks of the silo's nodes; only a lone silo can keep them in memory");
         Require(RaftGrainsOptions.IsVerifyInterval(options.VerifyInterval), nameof(options.VerifyInterval), options.VerifyInterval, RaftGrainsOptions.VerifyIntervals);
         errors.AddRange(options.Groups.Validate());
+        errors.AddRange(options.Backup.Validate($"{Section}:{nameof(options.Backup)}"));
         bool isShared = hasNeighbours || (isClustered && address is not null && IPAddress.IsLoopback(address));
         return new RaftSiloSettings(
             options.Name ?? (isShared ? NameWithPort(port) : Environment.MachineName),

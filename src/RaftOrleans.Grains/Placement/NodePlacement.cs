@@ -73,12 +73,12 @@ internal sealed class SiloPlacementStrategy : PlacementStrategy
     public static SiloPlacementStrategy Singleton { get; } = new();
 }
 
-/// <summary>Puts a grain on the silo whose address is its key; without that silo the grain cannot be reached.</summary>
+/// <summary>Puts a grain on the silo whose address is its key, up to a slash; without that silo the grain cannot be reached.</summary>
 internal sealed class SiloPlacementDirector : IPlacementDirector
 {
     public Task<SiloAddress> OnAddActivation(PlacementStrategy strategy, PlacementTarget target, IPlacementContext context)
     {
-        string address = target.GrainIdentity.Key.ToString()!;
+        string address = target.GrainIdentity.Key.ToString()!.Split('/')[0];
         return Task.FromResult(
             Array.Find(context.GetCompatibleSilos(target), silo => silo.Endpoint.ToString() == address)
                 ?? throw new SiloUnavailableException($"the silo at {address} is not there"));

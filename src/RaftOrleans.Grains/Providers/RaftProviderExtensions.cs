@@ -22,6 +22,9 @@ public static class RaftProviderExtensions
 
     internal const string RemindersGroup = $"{Prefix}reminders";
 
+    /// <summary>Begins the names of the groups of grain directories.</summary>
+    internal const string DirectoryPrefix = $"{Prefix}directory-";
+
     /// <summary>Most bytes that the name of a document and its version add to a command.</summary>
     internal const int CommandOverhead = 2 << 10;
 
@@ -82,7 +85,7 @@ public static class RaftProviderExtensions
     /// <exception cref="OrleansConfigurationException">The name or an option is not allowed.</exception>
     public static ISiloBuilder AddRaftGrainDirectory(this ISiloBuilder silo, string name, Action<RaftGrainDirectoryOptions>? configure = null)
     {
-        string group = $"{Prefix}directory-{name}";
+        string group = DirectoryPrefix + name;
         RaftGrainDirectoryOptions options = new();
         configure?.Invoke(options);
         silo.AddProviderGroups($"grain directory '{name}'", options, group);

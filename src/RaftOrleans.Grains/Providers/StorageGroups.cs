@@ -8,17 +8,13 @@ namespace RaftOrleans.Grains;
 /// <param name="maxBytes">Most bytes of a document.</param>
 internal sealed class StorageGroups(string storage, IReadOnlyList<IDocuments> groups, int maxBytes) : IDocuments
 {
-    /// <summary>The document that each group has from before its first write with exact names.</summary>
-    public const string MarkName = "exact-names";
+    public const string MarkName = StorageSpread.MarkName;
 
     private readonly bool[] _isMarked = new bool[groups.Count];
     private volatile bool _isChecked;
 
     /// <summary>Names the document of a state. Different states have different names, whatever characters they use.</summary>
     public static string NameOf(string stateName, GrainId grain) => DocumentNames.Choose(TextOf(stateName, grain), grain, stateName);
-
-    /// <summary>The group of a document, from 0.</summary>
-    public static int NumberOf(string name, int groups) => (int)(GrainKeys.StableHash(name) % (ulong)groups);
 
     /// <summary>Reads what an earlier version stored for a grain whose identity is not text, under a name that other grains may have, too.</summary>
     /// <returns>Empty if there is nothing.</returns>
@@ -54,7 +50,7 @@ internal sealed class StorageGroups(string storage, IReadOnlyList<IDocuments> gr
             _isChecked = true;
         }
 
-        int number = NumberOf(name, groups.Count);
+        int number = StorageSpread.PlaceOf(name, groups.Count);
         if (!_isMarked[number] && (await groups[number].ReadAsync(MarkName)).Version == 0)
         {
             await groups[number].WriteAsync(MarkName, 0, default);

@@ -8,11 +8,13 @@ namespace RaftOrleans.Grains;
 internal sealed class StorageLayout(string storage, string prefix, int count)
 {
     /// <summary>The document that records the number of groups, in the first group. The names of states contain a slash.</summary>
-    public const string CountName = "groups";
+    public const string CountName = StorageSpread.CountName;
 
     private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(5);
 
-    public string[] Groups { get; } = [.. Enumerable.Range(1, count).Select(number => FormattableString.Invariant($"{prefix}{number}"))];
+    public StorageSpread Spread { get; } = new(prefix, count);
+
+    public string[] Groups => field ??= [.. Spread.Groups];
 
     /// <summary>The last group comes first, so that the list of groups shows their number as soon as one exists.</summary>
     public IEnumerable<string> InOrderOfCreation => Groups.SkipLast(1).Prepend(Groups[^1]);
@@ -29,7 +31,7 @@ internal sealed class StorageLayout(string storage, string prefix, int count)
     /// <exception cref="LabException">The first group has to decide, and does not answer.</exception>
     public async Task<string?> FindMisfitAsync(IRaftGroups groups, IReadOnlyCollection<string> existing, CancellationToken cancellationToken)
     {
-        int highest = existing.Select(NumberOf).DefaultIfEmpty().Max();
+        int highest = existing.Select(Spread.NumberOf).DefaultIfEmpty().Max();
         if (highest == 0 || highest == count)
         {
             return null;
@@ -48,9 +50,4 @@ internal sealed class StorageLayout(string storage, string prefix, int count)
             : DocumentAnswer.Read(answer.Result).Documents is [var record] ? Encoding.UTF8.GetString(record.Content.Span)
             : null;
     }
-
-    private int NumberOf(string group) =>
-        group.StartsWith(prefix, StringComparison.Ordinal) && int.TryParse(group.AsSpan(prefix.Length), NumberStyles.None, CultureInfo.InvariantCulture, out int number)
-            ? number
-            : 0;
 }

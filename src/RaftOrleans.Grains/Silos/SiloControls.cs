@@ -3,9 +3,13 @@ using System.Collections.Concurrent;
 namespace RaftOrleans.Grains;
 
 /// <summary>The controls on this silo. Each node that starts asks its control twice.</summary>
-internal sealed class SiloControls(IGrainFactory grains)
+internal sealed class SiloControls(IGrainFactory grains) : ISiloWarnings
 {
     private readonly ConcurrentDictionary<string, ControlGrain> _controls = new(StringComparer.Ordinal);
+
+    public IEnumerable<string> Warnings => _controls.Where(static control => control.Value.AwaitsRestore).Select(static control => control.Key).ToArray() is [_, ..] groups
+        ? [$"the restore of {ClusterCut.NameSome(groups)} has not ended; repeat it if it was interrupted"]
+        : [];
 
     public void Add(string group, ControlGrain control) => _controls[group] = control;
 

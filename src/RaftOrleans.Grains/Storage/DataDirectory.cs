@@ -15,6 +15,7 @@ internal sealed partial class DataDirectory(WriteAheadLog log, ILogger<DataDirec
     {
         try
         {
+            RecoveryFiles.Continue(options.Data!);
             return WriteAheadLog.Open(options.Data!, options.Files, replacesDamaged: IsRememberedElsewhere(options, clustering));
         }
         catch (StorageDamagedException newer) when (newer.IsNewerFormat)
@@ -24,8 +25,8 @@ internal sealed partial class DataDirectory(WriteAheadLog log, ILogger<DataDirec
         catch (StorageDamagedException damage)
         {
             throw new StorageDamagedException(
-                $"{damage.Message}. No other silo is known to have the data, so no node starts. Restore a backup of the directory, or move all its files"
-                + " away to start without them",
+                $"{damage.Message}. No other silo is known to have the data, so no node starts. raft recover saves what comes before"
+                + " the damage. To restore a backup instead, move all its files away",
                 damage);
         }
     }

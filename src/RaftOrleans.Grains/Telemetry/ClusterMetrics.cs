@@ -27,6 +27,7 @@ internal sealed class ClusterMetrics
     private long _unrepairedFiles;
     private volatile Dated<Survey>? _survey;
     private volatile Dated<DiskSpace>? _disk;
+    private volatile Backups? _backups;
 
     public ClusterMetrics(Meter meter, string silo, TimeProvider time)
     {
@@ -78,6 +79,8 @@ internal sealed class ClusterMetrics
             ByGroup("raft.state.quota", "The quota of the same groups; 0 for none", static node => node.QuotaBytes),
             OfDisk("raft.disk.free", "Free space on the disk of the silo's data directory", static disk => disk.FreeBytes),
             OfDisk("raft.disk.size", "The size of that disk", static disk => disk.TotalBytes),
+            OfBackups("raft.backup.age", "The age of the newest scheduled backup; without one, the time since the silo started", backups => time.GetUtcNow() - backups.Newest),
+            OfBackups("raft.backup.interval", "The setting Raft:Backup:Interval", static backups => backups.Interval),
 
             // Observed, so that each series exists from the start. Prometheus cannot see the increase with which a series begins.
             meter.CreateObservableCounter(
@@ -109,6 +112,9 @@ internal sealed class ClusterMetrics
         Instrument OfDisk(string name, string description, Func<DiskSpace, long> bytes) =>
             Gauge(name, "By", description, () => Recent(_disk) is { } disk ? [Measure(bytes(disk))] : []);
 
+        Instrument OfBackups(string name, string description, Func<Backups, TimeSpan> span) =>
+            Gauge(name, "s", description, () => _backups is { } backups ? [Measure((long)span(backups).TotalSeconds)] : []);
+
         Instrument Gauge(string name, string unit, string description, Func<IEnumerable<Measurement<long>>> observe) =>
             meter.CreateObservableGauge(name, observe, unit, description);
     }
@@ -124,6 +130,8 @@ internal sealed class ClusterMetrics
     public void SetSurvey(ClusterView? cluster) => _survey = cluster is null ? null : new(new Survey(cluster.Report, FullestOf(cluster)), _time.GetTimestamp());
 
     public void SetDisk((long Free, long Total)? bytes) => _disk = bytes is { } disk ? new(new DiskSpace(disk.Free, disk.Total), _time.GetTimestamp()) : null;
+
+    public void SetBackup(DateTimeOffset newest, TimeSpan interval) => _backups = new Backups(newest, interval);
 
     public void CountLostLease(LeaseEnd reason) => Interlocked.Increment(ref _lostLeases[(int)reason]);
 
@@ -147,6 +155,8 @@ internal sealed class ClusterMetrics
     private Measurement<long> Measure(long value) => new(value, _silo);
 
     private Measurement<long> Measure(long value, string attribute, string text) => new(value, _silo, new(attribute, text));
+
+    private sealed record Backups(DateTimeOffset Newest, TimeSpan Interval);
 
     private sealed record DiskSpace(long FreeBytes, long TotalBytes);
 

@@ -9,7 +9,7 @@ namespace RaftOrleans.Grains;
 /// <param name="MaxBytes">The maximum size of a document.</param>
 internal sealed record DocumentTarget(IReadOnlyList<GroupDocuments> Groups, int MaxBytes)
 {
-    public GroupDocuments GroupOf(string name) => Groups[StorageGroups.NumberOf(name, Groups.Count)];
+    public GroupDocuments GroupOf(string name) => Groups[StorageSpread.PlaceOf(name, Groups.Count)];
 }
 
 /// <summary>Finds the groups of the providers in the cluster, because a client does not have the silos' settings. One transfer uses it.</summary>

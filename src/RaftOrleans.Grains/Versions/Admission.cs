@@ -29,6 +29,13 @@ internal sealed class Admission(SiloGate gate, EarlierSilos earlier, IServicePro
         SiloWorker.Add<VersionWatch>(services);
     }
 
+    /// <returns>False if the silo is refused, or stops first.</returns>
+    public async Task<bool> WaitAsync(CancellationToken stop)
+    {
+        await Admitted.WaitAsync(stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return Admitted.IsCompletedSuccessfully;
+    }
+
     public void ValidateConfiguration() => Require(gate.Gate.RefusalOfFiles);
 
     public void Participate(ISiloLifecycle lifecycle)
@@ -101,8 +108,7 @@ internal sealed class VersionWatch(SiloGate gate, Admission admission, EarlierSi
 {
     protected override async Task RunAsync(CancellationToken stop)
     {
-        await admission.Admitted.WaitAsync(stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (admission.Admitted.IsCompletedSuccessfully)
+        if (await admission.WaitAsync(stop))
         {
             await Task.WhenAll(gate.Gate.KeepAsync(options.Value.UpgradeAfter, stop), earlier.ExpelAsync(stop));
         }

@@ -11,7 +11,7 @@ internal sealed partial class SiloGate : IGateProcess
 {
     // A lone silo has both in its files. It would hand a name with a slash over to a founding group (see EarlierGroups).
     private const string SharedName = "cluster-mark";
-    private const string OwnName = "mark";
+    public const string OwnName = "mark";
 
     private readonly IServiceProvider _services;
     private readonly RaftGrainsOptions _options;
@@ -71,6 +71,10 @@ internal sealed partial class SiloGate : IGateProcess
             return await _services.GetRequiredService<ClusterWatch>().SurveyAsync();
         },
         cancellationToken);
+
+    /// <summary>Uses the documents that all silos share.</summary>
+    /// <exception cref="IOException">They are out of reach.</exception>
+    public Task<T> AskSharedAsync<T>(Func<IDocuments, Task<T>> call, CancellationToken cancellationToken) => AskAsync(() => call(_shared.Value), cancellationToken);
 
     private static ClusterMark? Parse(DocumentVersion document) => document.Version == 0 ? null : JsonSerializer.Deserialize<ClusterMark>(document.Bytes.Span);
 

@@ -9,7 +9,8 @@ internal static class LibrarySettings
     /// <returns>The settings with what these keys imply.</returns>
     public static SiloSettings Read(SettingsReader reader, IConfigurationRoot raw, SiloSettings settings)
     {
-        string[] keys = [.. RaftSiloKeys.Names.Select(static name => $"{RaftSiloSettings.Section}:{name}")];
+        IEnumerable<string> backup = RaftBackupOptions.Names.Select(static name => $"{nameof(RaftSiloOptions.Backup)}:{name}");
+        string[] keys = [.. RaftSiloKeys.Names.Concat(backup).Select(static name => $"{RaftSiloSettings.Section}:{name}")];
         reader.Accept(keys);
         reader.Accept(reader.Places(SettingKeys.Members).Select(static place => FormattableString.Invariant($"{SettingKeys.Members}:{place}")));
         if (reader.IsEmptyList(SettingKeys.Members))

@@ -42,5 +42,5 @@ internal static class DamagedLog
         files.SyncNames();
     }
 
-    private static bool IsOfLog(string name) => name == LogEnd.Name || SegmentStart.NumberOf(name) is not null || SnapshotFile.NumberOf(name) is not null;
+    public static bool IsOfLog(string name) => name == LogEnd.Name || SegmentStart.NumberOf(name) is not null || SnapshotFile.NumberOf(name) is not null;
 }

@@ -28,7 +28,7 @@ public sealed class DataDirectoryTests
         }
         else
         {
-            Assert.Matches("00000001.log is damaged at byte .* Restore a backup", Assert.IsType<OrleansConfigurationException>(refusal).Message);
+            Assert.Matches("00000001.log is damaged at byte .* raft recover", Assert.IsType<OrleansConfigurationException>(refusal).Message);
         }
     }
 }

@@ -35,7 +35,7 @@ public sealed partial class AlertRuleTests
     {
         string[] named = NamesIn(string.Join('\n', Read(Rules).Split('\n').Where(static line => !line.Contains("action:", StringComparison.Ordinal))), MetricOrLabel());
         string data = Directory.CreateTempSubdirectory("silo-metrics-").FullName;
-        await using (SiloProcess silo = SiloProcess.StartFree($"--data {data}"))
+        await using (SiloProcess silo = SiloProcess.StartFree($"--data {data} --Raft:Backup:Directory={data}/backups"))
         {
             await silo.ReadyAsync();
             string[] exported = [];
@@ -46,7 +46,7 @@ public sealed partial class AlertRuleTests
                     // Comments also describe the metrics that have no value.
                     IEnumerable<string> samples = (await silo.Client.GetStringAsync("/metrics")).Split('\n').Where(static line => !line.StartsWith('#'));
                     exported = NamesIn(string.Join('\n', samples), MetricOrLabel());
-                    return exported.Contains("raft_cluster_groups") && exported.Contains("raft_disk_size_bytes");
+                    return exported.Contains("raft_cluster_groups") && exported.Contains("raft_disk_size_bytes") && exported.Contains("raft_backup_interval_seconds");
                 },
                 "the first survey and the first measurement of the disk");
 

@@ -1,0 +1,52 @@
+using System.IO.Compression;
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json;
+
+namespace RaftOrleans.Lab;
+
+/// <summary>Writes an archive (see <see cref="BackupManifest"/>) as a stream. Without <see cref="FinishAsync"/> it has no manifest, and no reader accepts it.</summary>
+internal sealed class ArchiveWriter(Stream output) : IAsyncDisposable
+{
+    private readonly ZipArchive _zip = new(output, ZipArchiveMode.Create, leaveOpen: true);
+    private readonly List<SavedGroup> _groups = [];
+
+    /// <inheritdoc cref="BackupManifest.LacksGroups"/>
+    public bool LacksGroups { get; init; }
+
+    /// <param name="read">Gives the bytes of the image from an offset on, and none at its end.</param>
+    public async Task AddAsync(string name, GroupSpecification? specification, long index, Func<long, Task<ReadOnlyMemory<byte>>> read, CancellationToken cancellationToken)
+    {
+        using IncrementalHash hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        await using Stream file = await CreateAsync(BackupManifest.FileOf(_groups.Count), cancellationToken);
+        long length = 0;
+        for (Task<ReadOnlyMemory<byte>> next = read(0); await next is { IsEmpty: false } bytes;)
+        {
+            // The silo prepares the next piece while this one is compressed.
+            next = read(length += bytes.Length);
+            hash.AppendData(bytes.Span);
+            await file.WriteAsync(bytes, cancellationToken);
+        }
+
+        _groups.Add(new SavedGroup(name, specification, index, length, Convert.ToHexStringLower(hash.GetHashAndReset())));
+    }
+
+    public async Task<BackupManifest> FinishAsync(Guid id, Guid cluster, DateTimeOffset time, TimeSpan maxPause, CancellationToken cancellationToken)
+    {
+        BackupManifest manifest = new(BackupManifest.CurrentFormat, id, cluster, time, maxPause, _groups) { LacksGroups = LacksGroups };
+        byte[] json = JsonSerializer.SerializeToUtf8Bytes(manifest, BackupManifest.Json);
+        await WriteAsync(BackupManifest.FileName, json, cancellationToken);
+        await WriteAsync(BackupManifest.ChecksumName, Encoding.ASCII.GetBytes(Convert.ToHexStringLower(SHA256.HashData(json))), cancellationToken);
+        return manifest;
+    }
+
+    public ValueTask DisposeAsync() => _zip.DisposeAsync();
+
+    private Task<Stream> CreateAsync(string name, CancellationToken cancellationToken) => _zip.CreateEntry(name, CompressionLevel.Fastest).OpenAsync(cancellationToken);
+
+    private async Task WriteAsync(string name, byte[] bytes, CancellationToken cancellationToken)
+    {
+        await using Stream file = await CreateAsync(name, cancellationToken);
+        await file.WriteAsync(bytes, cancellationToken);
+    }
+}

@@ -1,0 +1,34 @@
+using System.Text.Json;
+
+namespace RaftOrleans.Lab;
+
+/// <summary>The table of contents of an archive.</summary>
+/// <remarks>
+/// An archive is a ZIP file. It has the <see cref="GroupImage"/> of each group as <c>groups/1</c>, <c>groups/2</c> and so on, then this record as
+/// <c>manifest.json</c>, and the SHA-256 of that file in <c>manifest.sha256</c>. The files are numbered, because names of groups may differ only in case.
+/// </remarks>
+internal sealed record BackupManifest(int Format, Guid Id, Guid Cluster, DateTimeOffset Time, TimeSpan MaxPause, IReadOnlyList<SavedGroup> Groups)
+{
+    public const int CurrentFormat = 1;
+    public const string FileName = "manifest.json";
+    public const string ChecksumName = "manifest.sha256";
+
+    public static readonly JsonSerializerOptions Json = new()
+    {
+        WriteIndented = true,
+        IgnoreReadOnlyProperties = true,
+        RespectNullableAnnotations = true,
+        RespectRequiredConstructorParameters = true,
+    };
+
+    /// <summary>Whether the cluster may have had more groups. Their names then do not tell how many a storage had.</summary>
+    public bool LacksGroups { get; init; }
+
+    public static string FileOf(int place) => FormattableString.Invariant($"groups/{place + 1}");
+
+    public BackupInfo ToInfo() =>
+        new(Id, Cluster, Time, [.. Groups.Select(static group => new BackupGroup(group.Name, group.Specification?.StateMachine, group.Index, group.Bytes))]) { MaxPause = MaxPause };
+}
+
+/// <param name="Specification">How the group was made; null if surviving files did not say it.</param>
+internal sealed record SavedGroup(string Name, GroupSpecification? Specification, long Index, long Bytes, string Sha256);

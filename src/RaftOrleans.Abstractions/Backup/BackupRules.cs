@@ -1,0 +1,25 @@
+namespace RaftOrleans.Lab;
+
+/// <summary>The decisions on which the safety of backup, restore and recovery rests. The search overrides one at a time to plant a bug.</summary>
+internal class BackupRules
+{
+    public static readonly BackupRules Correct = new();
+
+    /// <summary>Until the version has risen, a silo may run a program that knows neither the calls nor the mark.</summary>
+    public virtual bool IsKnownAt(int version) => version >= ClusterVersions.Backup;
+
+    /// <summary>A leader that has committed more since its hold began has not shared a moment with the others.</summary>
+    public virtual bool IsHoldGood(bool hasAdvanced) => !hasAdvanced;
+
+    /// <summary>The old cluster went on after the backup, so its later tokens and ETags are in no file.</summary>
+    public virtual long ContinuesAt(long highestSaved, long floor) => floor;
+
+    /// <summary>The holders of locks belong to the old cluster.</summary>
+    public virtual bool EndsSessions() => true;
+
+    /// <summary>A group that an interrupted restore has started may have acknowledged writes since.</summary>
+    public virtual bool ContinuesEarlierRun() => true;
+
+    /// <summary>Of two surviving logs, the one with the later last entry has all committed entries of the other (paper, section 5.4.1).</summary>
+    public virtual (long, long) RankOf(LogPosition last) => (last.Term, last.Index);
+}

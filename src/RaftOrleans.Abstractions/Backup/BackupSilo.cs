@@ -1,0 +1,146 @@
+namespace RaftOrleans.Lab;
+
+/// <summary>What <see cref="BackupSilo"/> needs from its silo.</summary>
+internal interface IBackupHost
+{
+    string Name { get; }
+
+    TimeProvider Time { get; }
+
+    IBackupSilo Peer(string address);
+
+    Task<IReadOnlyList<CutLeader>> FindLeadersAsync(IReadOnlySet<string> groups);
+
+    /// <summary>A stream of the bytes of an image, which are produced as they are read.</summary>
+    Stream Open(GroupImage image);
+
+    IStateMachine Create(string machine);
+
+    /// <summary>Runs long work where it delays no node.</summary>
+    Task<T> RunAsync<T>(Func<T> work);
+
+    /// <summary>Writes a snapshot to the disk of the seed unless that has a log, and restarts the node.</summary>
+    /// <exception cref="LabException">The seed is not on this silo, or its disk has failed.</exception>
+    Task SeedAsync(string group, RestoreMark mark, Snapshot snapshot);
+}
+
+/// <summary>What one backup or restore keeps on one silo: the images of a cut, or the state of one group that is being built. Calls come one turn at a time.</summary>
+/// <remarks>A call that was given up may arrive after later ones, so each names its attempt or its build.</remarks>
+internal sealed class BackupSilo(IBackupHost host, BackupRules rules) : IBackupSilo
+{
+    private readonly Dictionary<string, GroupImage> _images = new(StringComparer.Ordinal);
+    private SiloCut? _cut;
+    private Reading? _reading;
+    private int _lastAttempt;
+    private int _lastBuild;
+    private (StateOrder Order, RestoredState State)? _build;
+    private SnapshotBytes _upload = new();
+
+    public Task<CutResult> CutAsync(CutRequest request) => ClusterCut.RunAsync(request, name => host.Peer(request.Silos[name]), host.Time);
+
+    public async Task<string[]> PrepareAsync(int attempt, string[] groups)
+    {
+        IReadOnlyList<CutLeader> leaders = await host.FindLeadersAsync(groups.ToHashSet(StringComparer.Ordinal));
+        (_cut, _lastAttempt) = attempt > _lastAttempt ? (new SiloCut(attempt, leaders, host.Time, rules), attempt) : throw Forgotten();
+        _images.Clear();
+        return [.. leaders.Select(static leader => leader.Group.Name)];
+    }
+
+    public async Task HoldAsync(int attempt, TimeSpan time) => await CutOf(attempt).HoldAsync(time);
+
+    public async Task<CutGroup[]> ReleaseAsync(int attempt)
+    {
+        List<(GroupSpecification Group, GroupImage Image)> taken = await CutOf(attempt).ReleaseAsync();
+        _ = CutOf(attempt);
+        taken.ForEach(one => _images[one.Group.Name] = one.Image);
+        return [.. taken.Select(one => new CutGroup(one.Group, host.Name, one.Image.Last.Index))];
+    }
+
+    public async Task<ReadOnlyMemory<byte>> ReadAsync(string group, long offset)
+    {
+        if (offset == 0 && _images.Remove(group, out GroupImage? image))
+        {
+            await StopReadingAsync();
+            _reading = new Reading(group, host.Open(image));
+        }
+
+        Reading reading = _reading is { } current && (current.Group, current.Offset) == (group, offset) ? current : throw Forgotten();
+        byte[] piece = new byte[Math.Clamp(offset, 1 << 12, ArchiveReader.PieceBytes)];
+        int length = await reading.Bytes.ReadAtLeastAsync(piece, piece.Length, throwOnEndOfStream: false);
+        reading.Offset += length;
+        return piece.AsMemory(0, length);
+    }
+
+    public async Task<bool> IsEmptyAsync(string group, string machine)
+    {
+        GroupImage image = _images.GetValueOrDefault(group) ?? throw Forgotten();
+        return await WorkAsync(group, () => EmptyGroups.IsEmpty(image, () => host.Create(machine)));
+    }
+
+    public Task KeepAsync() => Task.CompletedTask;
+
+    public Task BuildAsync(StateOrder order)
+    {
+        _lastBuild = order.Number > _lastBuild ? order.Number : throw Forgotten();
+        (_build, _upload) = ((order, new RestoredState(order, host.Create, rules)), new SnapshotBytes());
+        return Task.CompletedTask;
+    }
+
+    public Task UploadAsync(int build, ReadOnlyMemory<byte> piece)
+    {
+        _ = BuildOf(build);
+        _upload.Add(piece);
+        return Task.CompletedTask;
+    }
+
+    public async Task AddAsync(int build)
+    {
+        ((StateOrder order, RestoredState state), SnapshotBytes image, _upload) = (BuildOf(build), _upload, new SnapshotBytes());
+        await WorkAsync(order.Group, () => state.Add(GroupImage.Read(image)));
+    }
+
+    public async Task SeedAsync(int build, RestoreMark? mark)
+    {
+        ((StateOrder order, RestoredState state), _build) = (BuildOf(build), null);
+        Snapshot snapshot = await WorkAsync(order.Group, () => state.ToSnapshot(Membership.Of(mark?.Members ?? [])));
+        await (mark is null ? Task.CompletedTask : host.SeedAsync(order.Group, mark, snapshot));
+    }
+
+    public Task EndAsync()
+    {
+        (_cut, _build, _upload) = (null, null, new SnapshotBytes());
+        _images.Clear();
+        return StopReadingAsync();
+    }
+
+    private async Task<T> WorkAsync<T>(string group, Func<T> work)
+    {
+        try
+        {
+            return await host.RunAsync(work);
+        }
+        catch (Exception failure)
+        {
+            // The state machine of an application may throw anything.
+            throw new LabException(
+                failure is OutOfMemoryException ? LabFailure.Unavailable : LabFailure.Invalid, $"silo '{host.Name}' cannot load the state of group '{group}': {failure.Message}", failure);
+        }
+    }
+
+    private Task StopReadingAsync()
+    {
+        (Reading? reading, _reading) = (_reading, null);
+        return reading?.Bytes.DisposeAsync().AsTask() ?? Task.CompletedTask;
+    }
+
+    private SiloCut CutOf(int attempt) => _cut?.Attempt == attempt ? _cut : throw Forgotten();
+
+    private (StateOrder Order, RestoredState State) BuildOf(int number) => _build is { } build && build.Order.Number == number ? build : throw Forgotten();
+
+    private LabException Forgotten() => new(LabFailure.Unavailable, $"silo '{host.Name}' has restarted, or has given this step up");
+
+    private sealed record Reading(string Group, Stream Bytes)
+    {
+        public long Offset { get; set; }
+    }
+}

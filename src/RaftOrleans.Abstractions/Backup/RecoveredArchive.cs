@@ -1,0 +1,22 @@
+namespace RaftOrleans.Lab;
+
+/// <summary>A group that surviving files know of.</summary>
+/// <param name="Specification">Null if they do not have the record of its control.</param>
+/// <param name="Copy">Its most recent copy; null if none has survived.</param>
+internal sealed record SurvivingGroup(string Name, GroupSpecification? Specification, SurvivingCopy? Copy);
+
+/// <summary>Writes the images of surviving disks as a backup, so that a recovery ends like any restore.</summary>
+internal static class RecoveredArchive
+{
+    public static async Task<BackupInfo> WriteAsync(IReadOnlyList<SurvivingGroup> groups, Stream output, Guid id, DateTimeOffset now, CancellationToken cancellationToken)
+    {
+        await using ArchiveWriter archive = new(output) { LacksGroups = groups.Any(static group => group.Specification is null || group.Copy is null) };
+        foreach (SurvivingGroup group in groups.Where(static group => group.Copy is not null))
+        {
+            SnapshotBytes bytes = group.Copy!.Image.ToBytes();
+            await archive.AddAsync(group.Name, group.Specification, group.Copy.Image.Last.Index, offset => Task.FromResult(bytes.ChunkAt(offset)), cancellationToken);
+        }
+
+        return (await archive.FinishAsync(id, cluster: Guid.Empty, now, maxPause: TimeSpan.Zero, cancellationToken)).ToInfo();
+    }
+}

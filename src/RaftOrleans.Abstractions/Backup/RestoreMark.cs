@@ -1,0 +1,66 @@
+namespace RaftOrleans.Lab;
+
+/// <summary>What the control of a group stores about its latest restore.</summary>
+/// <remarks>
+/// A restore gives every node its next incarnation, and the group a new identity. Such nodes have no membership, so they only wait. One of them, the seed, gets
+/// a snapshot that names them all as voters. Only it can be elected, and Raft does the rest. So no two copies of a restored state can differ.
+/// </remarks>
+/// <param name="Run">Tells the groups of one restore from those of an earlier restore of the same backup.</param>
+/// <param name="IsDone">Whether a majority has stored the state.</param>
+internal sealed record RestoreMark(Guid Backup, Guid Run, long Identity, NodeId[] Members, NodeId Seed, bool IsDone = false)
+{
+    /// <summary>The write that seeds a disk; null if it has a log, because the group may have acknowledged writes since an earlier seed.</summary>
+    public static StorageWrite? SeedOf(PersistentState disk, Snapshot snapshot) => disk.Snapshot is not null || disk.LastIndex > 0
+        ? null
+        : new StorageWrite(1, new HardState(disk.HardState.Term + snapshot.Last.Term, NodeId.None), snapshot, new LogStart(snapshot.Last, IsReset: true), 0, []);
+
+    /// <summary>How far the restore has come, by the status of the group's nodes.</summary>
+    public RestoreProgress ProgressIn(GroupStatus status)
+    {
+        NodeStatus[] restored = [.. status.Nodes.Where(node => node is { Health: NodeHealth.Running, DurableIndex: > 0 } && !Array.Exists(Members, IsLaterThan(node.Id)))];
+        return IsDone || (restored.Length > 0 && GroupMembers.IsMajority(GroupMembers.Of(restored), restored.Select(static node => node.Id)))
+            ? new RestoreProgress(IsDone: true, IsSeeded: true, SeedSilo: null)
+            : new RestoreProgress(IsDone: false, restored.Length > 0, status.Nodes.FirstOrDefault(node => node.Id == Seed && node.Health == NodeHealth.Running)?.Silo);
+
+        static Predicate<NodeId> IsLaterThan(NodeId node) => member => member.Number == node.Number && member.Incarnation > node.Incarnation;
+    }
+}
+
+/// <param name="SeedSilo">Where the seed runs; null if it does not.</param>
+internal sealed record RestoreProgress(bool IsDone, bool IsSeeded, string? SeedSilo);
+
+/// <summary>What a restore must know about an existing group.</summary>
+internal sealed record GroupStanding(string StateMachine, long Identity, RestoreMark? Mark);
+
+/// <summary>Tells a control to drop the data of its group.</summary>
+/// <param name="Group">How to make the group if it is missing.</param>
+/// <param name="Replaces">The identity of the group that the restore has looked at; null if it was missing.</param>
+internal sealed record RestoreOrder(GroupSpecification Group, Guid Backup, Guid Run, long? Replaces)
+{
+    /// <summary>Whether the control has still to carry it out. An order may arrive twice, or long after its restore has ended.</summary>
+    /// <exception cref="LabException">The group is another one by now.</exception>
+    public bool IsNewFor(GroupStanding? group) => group?.Mark?.Run != Run && (group?.Identity == Replaces
+        ? true
+        : throw new LabException(LabFailure.Conflict, $"group '{Group.Name}' was created, deleted or restored meanwhile; repeat the restore"));
+
+    /// <param name="members">The nodes of the group, with their next incarnations.</param>
+    public RestoreMark MarkFor(NodeId[] members, long identity) => new(Backup, Run, identity, members, members[identity % members.Length]);
+}
+
+/// <summary>Where the indexes, ETags and tokens of a restored group continue, in microseconds.</summary>
+/// <remarks>
+/// A group uses less than one number in a microsecond, and clients raise its numbers to their wall clocks. A restored group thus stays below the floor of any
+/// later restore, also of an older backup. The lead covers wall clocks of the old cluster that were ahead.
+/// </remarks>
+/// <param name="Now">The wall clock of the restore.</param>
+/// <param name="Age">The time since the backup.</param>
+internal sealed record RestoreFloor(long Now, long Age)
+{
+    private const long Second = 1_000_000;
+    private const long Lead = 30 * 24 * 3_600 * Second;
+
+    public static RestoreFloor At(DateTimeOffset now, DateTimeOffset saved) =>
+        new((now - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond, Math.Max(0, (now - saved).Ticks / TimeSpan.TicksPerMicrosecond));
+
+    public long Above(long highestSaved) => Math.Max(highestSaved + Age + Second, Now + Lead);
+}

@@ -1,0 +1,83 @@
+using System.Globalization;
+using System.Text;
+
+namespace RaftOrleans.Lab;
+
+/// <summary>Turns saved images into the first snapshot of a restored group: sessions end, and indexes, ETags and tokens continue above the <see cref="RestoreFloor"/>.</summary>
+internal sealed class RestoredState(StateOrder order, Func<string, IStateMachine> create, BackupRules rules)
+{
+    /// <summary>How far above the floor the version of a document is. A storage must still know which came before its mark.</summary>
+    private const int BeforeMark = 1, AtMark = 2, AfterMark = 3;
+
+    private static readonly byte[] MarkName = Encoding.UTF8.GetBytes(StorageSpread.MarkName);
+
+    private readonly List<DocumentItem> _documents = [];
+    private ReplicatedState? _state;
+    private long _highest;
+
+    /// <summary>Adds the image of the group. A storage that is spread anew gets those of all its earlier groups.</summary>
+    public RestoredState Add(GroupImage image)
+    {
+        _state = null;
+        _state = image.Replay(create(order.StateMachine));
+        _highest = Math.Max(_highest, _state.Machine switch
+        {
+            DocumentStore documents => image.Last.Index + documents.Offset,
+            LockMachine locks => Math.Max(image.Last.Index, LastTokenOf(locks)),
+            _ => image.Last.Index,
+        });
+        if (_state.Machine is DocumentStore store)
+        {
+            long mark = DocumentAnswer.Read(store.Query(DocumentCommand.Read(StorageSpread.MarkName))).Documents is [var found] ? found.Version : long.MaxValue;
+            _documents.AddRange(store.Documents.Where(BelongsHere).Select(document => document.WithVersion(AtMark + Math.Sign(document.Version - mark))));
+        }
+
+        return this;
+    }
+
+    public Snapshot ToSnapshot(Membership members)
+    {
+        ReplicatedState state = _state ?? throw new InvalidOperationException("no image was added");
+        long floor = rules.ContinuesAt(_highest, order.Floor.Above(_highest));
+        if (order.Storage is not null)
+        {
+            // The answers that the sessions keep are those of one earlier group.
+            state = new ReplicatedState(new DocumentStore(), SafetyRules.Standard);
+            _documents.AddRange(OwnDocuments(order.Storage));
+        }
+
+        if (rules.EndsSessions())
+        {
+            state.CloseSessions();
+        }
+
+        // A new token or version is never below the index of its entry.
+        (state.Machine as DocumentStore)?.Replace(_documents.Select(document => document.WithVersion(floor + document.Version)));
+        LogPosition last = new(floor + AfterMark, Term: 1);
+        Snapshot frozen = Snapshot.Of(last, members, last.Index, state.Freeze());
+
+        // The view of an application may throw whenever it is written.
+        return state.IsBuiltIn ? frozen : Snapshot.Of(last, members, last.Index, frozen.ToBytes());
+    }
+
+    private static long LastTokenOf(LockMachine locks)
+    {
+        using MemoryStream snapshot = new();
+        locks.WriteSnapshot(snapshot);
+        snapshot.Position = 0;
+        return LockSnapshot.Read(snapshot).LastToken;
+    }
+
+    private bool BelongsHere(DocumentItem document) => order.Storage is not { } storage
+        || (Encoding.UTF8.GetString(document.Key) is not (StorageSpread.CountName or StorageSpread.MarkName) and var name
+            && StorageSpread.PlaceOf(name, storage.Count) + 1 == storage.NumberOf(order.Group));
+
+    private IEnumerable<DocumentItem> OwnDocuments(StorageSpread storage)
+    {
+        yield return DocumentItem.Copy(MarkName, AtMark, []);
+        if (storage.NumberOf(order.Group) == 1)
+        {
+            yield return DocumentItem.Copy(Encoding.UTF8.GetBytes(StorageSpread.CountName), BeforeMark, Encoding.UTF8.GetBytes(storage.Count.ToString(CultureInfo.InvariantCulture)));
+        }
+    }
+}

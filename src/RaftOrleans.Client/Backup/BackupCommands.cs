@@ -1,0 +1,112 @@
+using System.CommandLine;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace RaftOrleans.Client;
+
+/// <summary><c>backup save</c>, <c>backup inspect</c> and <c>backup restore</c>.</summary>
+internal sealed class BackupCommands : ICommandGroup
+{
+    private readonly Argument<string> _file = new("file") { Description = "The archive" };
+    private readonly Option<bool> _overwrite = new("--overwrite") { Description = "Replace the file if it exists" };
+    private readonly Option<bool> _replace = new("--replace") { Description = "Let groups that have data lose it" };
+    private readonly Option<string[]> _only = new("--only") { Description = "Restore only this group; repeat it for several [default: all groups]", HelpName = "group" };
+
+    public IEnumerable<Command> Create(CommandScope scope)
+    {
+        yield return new Command("backup", "Save all groups of a running cluster at one moment, and restore them")
+        {
+            scope.Handle(new Command("save", "Write a backup; needs --gateway") { _file, _overwrite }, (run, cancellation) => SaveAsync(run, scope, cancellation)),
+            scope.Handle(new Command("inspect", "Verify every byte of a backup, and list its groups; needs no cluster") { _file }, InspectAsync),
+            scope.Handle(
+                new Command("restore", "Load a backup into empty groups, or continue an interrupted restore; needs --gateway") { _file, _only, _replace },
+                (run, cancellation) => RestoreAsync(run, scope, cancellation)),
+        };
+    }
+
+    private static async Task<T> CallAsync<T>(Invocation run, Func<IRaftBackup, Task<T>> call, CancellationToken cancellation)
+    {
+        if (run.Settings.Gateway is null)
+        {
+            throw CommandException.Usage("raft backup needs the gateway of a silo", "add, for example: --gateway 127.0.0.1:30000");
+        }
+
+        try
+        {
+            return await call((await run.ConnectAsync(cancellation)).GatewayServices!.GetRequiredService<IRaftBackup>());
+        }
+        catch (LabException failure) when (failure.Reason is LabFailure.Unavailable or LabFailure.TimedOut)
+        {
+            throw CommandException.Unavailable(failure.Message, "raft cluster shows the silos and the groups in trouble");
+        }
+    }
+
+    private async Task<int> SaveAsync(Invocation run, CommandScope scope, CancellationToken cancellation)
+    {
+        string path = PathOf(run);
+        if (run.IsGiven(scope.Options.Group))
+        {
+            throw CommandException.Usage("a backup always holds all groups, so it takes no --group");
+        }
+
+        if (File.Exists(path) && !run.Get(_overwrite))
+        {
+            throw CommandException.Usage($"'{path}' exists", "choose another name, or replace it with --overwrite");
+        }
+
+        BackupInfo saved = await CallAsync(run, backups => backups.SaveAsync(path, cancellation), cancellation);
+        return run.Done(Terminal.Clean($"saved {BackupPrinter.Size(saved)} to {path}"), BackupPrinter.Document(path, saved));
+    }
+
+    private async Task<int> InspectAsync(Invocation run, CancellationToken cancellation)
+    {
+        string path = ExistingPathOf(run);
+        BackupInfo backup = await BackupInfo.InspectAsync(path, cancellation);
+        if (run.Json)
+        {
+            run.Terminal.Json(BackupPrinter.Document(path, backup));
+        }
+        else
+        {
+            BackupPrinter.Print(run.Terminal, path, backup);
+        }
+
+        return ExitCode.Done;
+    }
+
+    private async Task<int> RestoreAsync(Invocation run, CommandScope scope, CancellationToken cancellation)
+    {
+        // All other commands take --group for one group. To ignore it would replace them all.
+        string path = ExistingPathOf(run);
+        RestoreOptions options = new() { Groups = [.. run.Get(_only) ?? [], .. run.IsGiven(scope.Options.Group) ? [run.Settings.Group] : Array.Empty<string>()], Replace = run.Get(_replace) };
+        RestoreResult result;
+        try
+        {
+            result = await CallAsync(run, backups => backups.RestoreAsync(path, options, cancellation), cancellation);
+        }
+        catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
+        {
+            throw CommandException.Failed("interrupted", "some groups may not answer until you repeat the command");
+        }
+
+        string unchanged = result.Unchanged.Count == 0 ? ""
+            : $"; left {Words.Count(result.Unchanged.Count, "group")} that an earlier restore of this backup had finished (--replace starts anew)";
+        run.Done(
+            $"restored {Words.Count(result.Restored.Count, "group")} to the state of {BackupPrinter.TimeOf(result.Backup)}{unchanged}",
+            new { File = path, result.Backup.Id, result.Backup.Time, result.Restored, result.Unchanged, result.Skipped });
+        return result.Skipped.Count == 0
+            ? ExitCode.Done
+            : throw CommandException.Failed(
+                $"the state machines of these groups are unknown, so they were not restored: {string.Join(", ", result.Skipped)}", "register them in the application, and repeat the command");
+    }
+
+    private string PathOf(Invocation run) => run.Get(_file) is not ("" or "-") and var path
+        ? path
+        : throw CommandException.Usage("raft backup needs the name of a file; it does not use standard input or output");
+
+    private string ExistingPathOf(Invocation run)
+    {
+        string path = PathOf(run);
+        using FileStream file = FileInput.Read(path, () => File.OpenRead(path));
+        return file.CanSeek ? path : throw CommandException.Usage($"'{path}' is a pipe or a device; a backup is read twice, so it must be a file");
+    }
+}

@@ -1,0 +1,31 @@
+using Spectre.Console;
+
+namespace RaftOrleans.Client;
+
+/// <summary>Prints what a backup holds.</summary>
+internal static class BackupPrinter
+{
+    public static string TimeOf(BackupInfo backup) => $"{backup.Time.UtcDateTime:yyyy-MM-dd HH:mm:ss} UTC";
+
+    public static string Size(BackupInfo backup) => $"{Words.Count(backup.Groups.Count, "group")} with {backup.Groups.Sum(static group => group.Bytes):N0} bytes";
+
+    public static object Document(string path, BackupInfo backup) =>
+        new { File = path, backup.Id, backup.Cluster, backup.Time, backup.IsRecovered, MaxPauseMs = backup.MaxPause.TotalMilliseconds, backup.Groups };
+
+    public static void Print(Terminal terminal, string path, BackupInfo backup)
+    {
+        terminal.Line(Terminal.Clean($"{path}: whole, {Size(backup)}"));
+        terminal.Line(backup.IsRecovered
+            ? $"recovered at {TimeOf(backup)} from surviving files; its groups may end at different moments"
+            : $"saved at {TimeOf(backup)} from cluster {backup.Cluster:N}");
+        Table table = terminal.NewTable().AddColumns("group", "state machine", "last entry", "bytes");
+        table.Columns[2].RightAligned();
+        table.Columns[3].RightAligned();
+        foreach (BackupGroup group in backup.Groups)
+        {
+            table.AddRow(new[] { group.Name, group.StateMachine ?? "unknown", $"{group.Index}", $"{group.Bytes:N0}" }.Select(static cell => new Text(Terminal.Clean(cell))));
+        }
+
+        terminal.Write(table);
+    }
+}

@@ -1,0 +1,43 @@
+using System.CommandLine;
+
+namespace RaftOrleans.Client;
+
+/// <summary>What a command line asks of a recovery.</summary>
+/// <param name="To">The file to write; null to prepare the first directory.</param>
+internal sealed record RecoverRequest(string[] Directories, string? Cluster, string? To, bool IsConfirmed);
+
+/// <summary><c>recover</c>. The console starts without Orleans, so only <see cref="RecoveryDialog"/> names its types.</summary>
+internal sealed class RecoverCommand : ICommandGroup
+{
+    private readonly Argument<string[]> _directories = new("directory")
+    {
+        Description = "The data directory of a silo that has survived; name all that you have",
+        Arity = ArgumentArity.OneOrMore,
+    };
+
+    private readonly Option<string?> _cluster = new("--shared") { Description = "The directory of Raft:Cluster, if the silos have used one", HelpName = "directory" };
+    private readonly Option<string?> _to = new("--to") { Description = "Only write a backup to this file, and leave the directories as they are", HelpName = "file" };
+    private readonly Option<bool> _yes = new("--yes") { Description = "Do not ask for a confirmation" };
+
+    public IEnumerable<Command> Create(CommandScope scope)
+    {
+        yield return scope.Handle(new Command("recover", "Continue from the files of the silos that have survived the loss of a majority") { _directories, _cluster, _to, _yes }, RunAsync);
+    }
+
+    private Task<int> RunAsync(Invocation run, CancellationToken cancellation)
+    {
+        RecoverRequest request = new(run.Get(_directories), run.Get(_cluster), run.Get(_to), run.Get(_yes));
+        if (Array.Find(request.Directories, static directory => !Directory.Exists(directory)) is { } missing)
+        {
+            throw CommandException.Usage($"there is no directory '{missing}'");
+        }
+
+        if (request.To is "" or "-" || File.Exists(request.To))
+        {
+            throw CommandException.Usage($"--to is '{request.To}'; it must be the name of a new file");
+        }
+
+        OrleansAssemblies.Require("raft recover");
+        return RecoveryDialog.RunAsync(run, request, cancellation);
+    }
+}

@@ -1,0 +1,70 @@
+namespace RaftOrleans.Client;
+
+/// <summary>Says what a recovery will do and what may be lost, asks, and does it. With <c>--json</c> the words go to standard error.</summary>
+internal static class RecoveryDialog
+{
+    private const int MaxListed = 30;
+
+    public static async Task<int> RunAsync(Invocation run, RecoverRequest request, CancellationToken cancellation)
+    {
+        Action<string> say = run.Json ? text => run.Terminal.ErrorLine(Terminal.Clean(text)) : text => run.Terminal.Line(Terminal.Clean(text));
+        RaftRecovery recovery = await RaftRecovery.PlanAsync(request.Directories, request.Cluster);
+        PrintPlan(say, recovery);
+        if (request.To is { } path)
+        {
+            await recovery.SaveAsync(path, cancellation);
+            return run.Done(Terminal.Clean($"wrote {path}; raft backup restore loads it"), new { File = path, recovery.Groups, recovery.Damages, recovery.KnowsAllGroups });
+        }
+
+        string directory = request.Directories[0];
+        say($"The files in {directory} will move to a subdirectory; nothing is deleted. Its silo will then found a new cluster, which no silo of the old one can join.");
+        if (!request.IsConfirmed)
+        {
+            say("All silos of the old cluster must have stopped for good. Type 'recover' to continue:");
+            if ((await run.Host.In.ReadLineAsync(cancellation))?.Trim() != "recover")
+            {
+                throw CommandException.Failed("nothing was changed", "type 'recover', or add --yes");
+            }
+        }
+
+        string aside = await recovery.ApplyAsync(cancellation);
+        return run.Done(
+            Terminal.Clean($"The old files are in {aside}. Now start this silo, and the others with empty directories")
+                + $"{(request.Cluster is null ? "" : " and an empty Raft:Cluster")}. To run alone, give it only itself in Raft:Members.",
+            new { Directory = directory, OldFiles = aside, recovery.Groups, recovery.Damages, recovery.KnowsAllGroups });
+    }
+
+    private static void PrintPlan(Action<string> say, RaftRecovery recovery)
+    {
+        RecoveredGroup[] found = [.. recovery.Groups.Where(static group => group.Directory is not null)];
+        say($"Found {Words.Count(found.Length, "group")}:");
+        foreach (RecoveredGroup group in found.Take(MaxListed))
+        {
+            say($"  {group.Name}: up to entry {group.Index}, from {group.Directory}");
+        }
+
+        if (found.Length > MaxListed)
+        {
+            say($"  and {found.Length - MaxListed} more");
+        }
+
+        say("What may be lost:");
+        say("  - Writes that only the lost silos had, even acknowledged ones. A write whose outcome was unknown may take effect.");
+        say("  - The groups may end at different moments, so a transaction may be applied in part. A backup has one moment.");
+        say("  - All sessions and locks.");
+        foreach (RecoveredGroup group in recovery.Groups.Except(found))
+        {
+            say($"  - ALL DATA of group '{group.Name}': these files have no copy of it.");
+        }
+
+        if (!recovery.KnowsAllGroups)
+        {
+            say("  - Groups without a node in these files, which lack the list of groups. Only groups that the application registers can be restored.");
+        }
+
+        foreach (string damage in recovery.Damages)
+        {
+            say($"  - What follows a damage: {damage}");
+        }
+    }
+}

@@ -1,0 +1,100 @@
+using System.IO.Pipelines;
+using Orleans.Concurrency;
+using Orleans.Placement;
+
+namespace RaftOrleans.Grains;
+
+/// <summary>Gives a <see cref="BackupSilo"/> its silo and its lifetime. The images of a caller that has died are freed after a few minutes.</summary>
+[Reentrant]
+[KeepAlive]
+[Immovable]
+[SiloPlacement]
+[GrainType("raft.backup")]
+internal sealed class BackupGrain(SiloNodes nodes, StateMachineRegistry machines, ILocalSiloDetails details) : Grain, IBackupGrain, IBackupHost
+{
+    private static readonly TimeSpan IdleFor = TimeSpan.FromMinutes(3);
+
+    private BackupSilo? _silo;
+    private IGrainTimer? _idle;
+
+    public string Name => details.Name;
+
+    public TimeProvider Time => TimeProvider.System;
+
+    private BackupSilo Silo
+    {
+        get
+        {
+            _idle ??= this.RegisterGrainTimer(End, new GrainTimerCreationOptions(IdleFor, IdleFor));
+            _idle.Change(IdleFor, IdleFor);
+            return _silo ??= new BackupSilo(this, BackupRules.Correct);
+        }
+    }
+
+    public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken) => _silo?.EndAsync() ?? Task.CompletedTask;
+
+    public Task<CutResult> Cut(CutRequest request) => Silo.CutAsync(request);
+
+    public Task<string[]> Prepare(int attempt, string[] groups) => Silo.PrepareAsync(attempt, groups);
+
+    public Task Hold(int attempt, TimeSpan time) => Silo.HoldAsync(attempt, time);
+
+    public Task<CutGroup[]> Release(int attempt) => Silo.ReleaseAsync(attempt);
+
+    public Task<ReadOnlyMemory<byte>> Read(string group, long offset) => Silo.ReadAsync(group, offset);
+
+    public Task<bool> IsEmpty(string group, string machine) => Silo.IsEmptyAsync(group, machine);
+
+    public Task Keep() => Silo.KeepAsync();
+
+    public Task Build(StateOrder order) => Silo.BuildAsync(order);
+
+    public Task Upload(int build, ReadOnlyMemory<byte> piece) => Silo.UploadAsync(build, piece);
+
+    public Task Add(int build) => Silo.AddAsync(build);
+
+    public Task Seed(int build, RestoreMark? mark) => Silo.SeedAsync(build, mark);
+
+    public Task End()
+    {
+        DeactivateOnIdle();
+        return Task.CompletedTask;
+    }
+
+    public IBackupSilo Peer(string address) => new RemoteBackupSilo(GrainFactory, address, this.GetPrimaryKeyString().Split('/')[1], CancellationToken.None);
+
+    public async Task<IReadOnlyList<CutLeader>> FindLeadersAsync(IReadOnlySet<string> groups) =>
+        [.. (await Task.WhenAll(nodes.All.Where(node => node.IsLeader && groups.Contains(node.Group)).Select(static node => node.AsLeaderAsync()))).OfType<CutLeader>()];
+
+    /// <remarks>A snapshot writes itself in one call, so it needs a thread that may wait for the reader.</remarks>
+    public Stream Open(GroupImage image)
+    {
+        Pipe pipe = new(new PipeOptions(pauseWriterThreshold: 2 * ArchiveReader.PieceBytes, resumeWriterThreshold: ArchiveReader.PieceBytes, minimumSegmentSize: 1 << 16, useSynchronizationContext: false));
+        Task.Factory.StartNew(Write, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default).Ignore();
+        return pipe.Reader.AsStream();
+
+        void Write()
+        {
+            try
+            {
+                using (BufferedStream output = new(pipe.Writer.AsStream(leaveOpen: true), 1 << 16))
+                {
+                    image.Write(output);
+                }
+
+                pipe.Writer.Complete();
+            }
+            catch (Exception failure)
+            {
+                pipe.Writer.Complete(new LabException(LabFailure.Unavailable, $"silo '{Name}' cannot write the state of a group: {failure.Message}"));
+            }
+        }
+    }
+
+    public IStateMachine Create(string machine) => machines.Create(machine);
+
+    public Task<T> RunAsync<T>(Func<T> work) => BackgroundWork.StartAsync(BackgroundWork.LargeBytes, work);
+
+    public Task SeedAsync(string group, RestoreMark mark, Snapshot snapshot) => nodes.Find(GrainKeys.Of(group, mark.Seed))?.SeedAsync(mark, snapshot)
+        ?? throw new LabException(LabFailure.Unavailable, $"node {mark.Seed} of group '{group}' has left silo '{Name}'");
+}

@@ -1,0 +1,109 @@
+using System.Globalization;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+
+namespace RaftOrleans.Grains;
+
+/// <summary>Saves a backup whenever the newest one of this cluster in a directory is older than the interval, and deletes the oldest.</summary>
+/// <remarks>
+/// The directory is the only memory, so a restart changes nothing, and silos that share it take turns. The name of a file has the identity of its cluster. So
+/// an empty cluster that starts after a disaster never deletes the backups of the lost one.
+/// </remarks>
+internal sealed partial class BackupSchedule(
+    IRaftBackup backups, SiloGate gate, Admission admission, StartRestore restore, ClusterMetrics metrics, IOptions<RaftGrainsOptions> options, ILogger<BackupSchedule> logger)
+    : SiloWorker
+{
+    private const string Ending = ".backup";
+    private const string TimeFormat = "yyyyMMdd'T'HHmmss'Z'";
+
+    private static readonly TimeSpan MaxPeriod = TimeSpan.FromMinutes(1);
+
+    private readonly ILogger _logger = new GuardedLogger(logger);
+    private readonly RaftBackupOptions _options = options.Value.Backup;
+
+    private string Prefix => $"raft-{gate.Gate.Identity.ToString("N")[..8]}-";
+
+    protected override async Task RunAsync(CancellationToken stop)
+    {
+        if (_options.Directory is not { } directory || !await admission.WaitAsync(stop))
+        {
+            return;
+        }
+
+        DateTimeOffset started = DateTimeOffset.UtcNow;
+        metrics.SetBackup(started, _options.Interval);
+        TimeSpan period = _options.Interval / 4 < MaxPeriod ? _options.Interval / 4 : MaxPeriod;
+        for (; !stop.IsCancellationRequested; await DelayAsync(period, stop))
+        {
+            try
+            {
+                Directory.CreateDirectory(directory);
+                DateTimeOffset? newest = Saved(directory).LastOrDefault()?.Time;
+                metrics.SetBackup(newest ?? started, _options.Interval);
+
+                // A cluster that has just started is still creating its groups.
+                if (DateTimeOffset.UtcNow - started >= period && IsDue(newest) && await restore.IsOverAsync(stop))
+                {
+                    await Task.Run(() => SaveAsync(directory, stop), stop);
+                }
+            }
+            catch (Exception failure) when (failure is LabException or IOException or UnauthorizedAccessException && !stop.IsCancellationRequested)
+            {
+                LogFailed(directory, failure.Message);
+            }
+        }
+    }
+
+    private bool IsDue(DateTimeOffset? newest) => newest is null || DateTimeOffset.UtcNow - newest >= _options.Interval;
+
+    private async Task SaveAsync(string directory, CancellationToken stop)
+    {
+        await using FileStream? turn = TryLock(Path.Combine(directory, $"{Prefix}lock"));
+        if (turn is null || !IsDue(Saved(directory).LastOrDefault()?.Time))
+        {
+            return;
+        }
+
+        Array.ForEach(Directory.GetFiles(directory, $"{Prefix}*{Ending}{BackupFile.PartialEnding}"), File.Delete);
+        string path = Path.Combine(directory, Prefix + DateTimeOffset.UtcNow.ToString(TimeFormat, CultureInfo.InvariantCulture) + Ending);
+        BackupInfo saved = await backups.SaveAsync(path, stop);
+        metrics.SetBackup(saved.Time, _options.Interval);
+        LogSaved(saved.Groups.Count, path);
+        foreach (SavedFile old in Saved(directory).SkipLast(_options.Keep))
+        {
+            File.Delete(old.Path);
+        }
+    }
+
+    /// <returns>Null while another silo saves.</returns>
+    private static FileStream? TryLock(string path)
+    {
+        try
+        {
+            return new FileStream(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
+        }
+        catch (IOException) when (File.Exists(path))
+        {
+            return null;
+        }
+    }
+
+    /// <summary>The backups of this cluster, the oldest first. One from the future, after a wrong clock, would stop all others, so it does not count.</summary>
+    private IEnumerable<SavedFile> Saved(string directory) =>
+        from path in Directory.GetFiles(directory, $"{Prefix}*{Ending}")
+        let time = DateTimeOffset.TryParseExact(
+            Path.GetFileNameWithoutExtension(path)[Prefix.Length..], TimeFormat, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out DateTimeOffset parsed)
+            ? parsed
+            : DateTimeOffset.MaxValue
+        where time <= DateTimeOffset.UtcNow + MaxPeriod
+        orderby time
+        select new SavedFile(path, time);
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "Saved a backup of {Groups} groups to {Path}")]
+    private partial void LogSaved(int groups, string path);
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "The backup into {Directory} has failed, and will be retried: {Reason}")]
+    private partial void LogFailed(string directory, string reason);
+
+    private sealed record SavedFile(string Path, DateTimeOffset Time);
+}

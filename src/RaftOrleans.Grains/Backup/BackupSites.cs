@@ -1,0 +1,32 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
+
+namespace RaftOrleans.Grains;
+
+/// <summary>Describes the cluster for a backup or restore, on any silo.</summary>
+internal static class BackupSites
+{
+    /// <summary>A grain directory lists activations, which end with their silos.</summary>
+    public static bool IsSaved(string group) => !group.StartsWith(RaftProviderExtensions.DirectoryPrefix, StringComparison.Ordinal);
+
+    public static async Task<BackupSite> DescribeAsync(IServiceProvider services)
+    {
+        IGrainFactory grains = services.GetRequiredService<IGrainFactory>();
+        IReadOnlyList<string> groups = await GrainCall.AskAsync(() => grains.GetDirectory().GetLastingGroups());
+        ISiloStatusOracle oracle = services.GetRequiredService<ISiloStatusOracle>();
+        SortedDictionary<string, string> silos = new(StringComparer.Ordinal);
+        foreach (SiloAddress silo in oracle.GetActiveSilos())
+        {
+            silos[oracle.TryGetSiloName(silo, out string? name) ? name : silo.ToString()] = silo.Endpoint.ToString();
+        }
+
+        GroupKeys keys = services.GetRequiredService<IOptions<RaftGrainsOptions>>().Value.GroupKeys;
+        return new BackupSite(
+            services.GetRequiredService<SiloGate>().Gate.Identity,
+            silos,
+            [.. groups.Where(IsSaved)],
+            [.. services.GetServices<GroupSpecification>().Select(keys.ApplyTo)],
+            [.. services.GetRequiredService<StateMachineRegistry>().Names],
+            [.. services.GetServices<StorageLayout>().Select(static layout => layout.Spread)]);
+    }
+}

@@ -1,0 +1,31 @@
+namespace RaftOrleans.Grains;
+
+/// <summary>Runs a <see cref="BackupJob"/> or a <see cref="RestoreJob"/> in the caller's process, off the scheduler of a grain that may have called.</summary>
+internal sealed class RaftBackup(IGrainFactory grains) : IRaftBackup
+{
+    public Task<BackupInfo> SaveAsync(string path, CancellationToken cancellationToken = default) =>
+        BackupFile.WriteAsync(path, file => SaveAsync(file, () => file.SetLength(file.Position = 0), cancellationToken));
+
+    public Task<BackupInfo> SaveToStreamAsync(Stream destination, CancellationToken cancellationToken = default)
+    {
+        ArgumentNullException.ThrowIfNull(destination);
+        return SaveAsync(destination, restart: null, cancellationToken);
+    }
+
+    public async Task<RestoreResult> RestoreAsync(string path, RestoreOptions? options = null, CancellationToken cancellationToken = default)
+    {
+        await using FileStream file = File.OpenRead(path);
+        return await RestoreFromStreamAsync(file, options, cancellationToken);
+    }
+
+    public Task<RestoreResult> RestoreFromStreamAsync(Stream source, RestoreOptions? options = null, CancellationToken cancellationToken = default)
+    {
+        ArgumentNullException.ThrowIfNull(source);
+        RestoreJob job = new(new GrainBackupCluster(grains, cancellationToken), Guid.NewGuid(), TimeProvider.System, BackupRules.Correct, cancellationToken);
+        return Task.Run(() => job.RunAsync(source, options ?? new RestoreOptions()), cancellationToken);
+    }
+
+    private Task<BackupInfo> SaveAsync(Stream output, Action? restart, CancellationToken cancellationToken) => Task.Run(
+        () => new BackupJob(new GrainBackupCluster(grains, cancellationToken), TimeProvider.System, BackupRules.Correct, cancellationToken).SaveAsync(Guid.NewGuid(), output, restart),
+        cancellationToken);
+}

@@ -1,0 +1,93 @@
+using RaftOrleans.Grains;
+
+namespace RaftOrleans;
+
+/// <summary>Makes a backup from the files of the silos that have survived the loss of a majority. <c>raft recover</c> is built on it.</summary>
+/// <remarks>
+/// Writes that only the lost silos had are gone, and writes whose outcome was unknown may take effect. Groups can end at different moments, so a transaction over
+/// several groups may be applied in part.
+/// </remarks>
+public sealed class RaftRecovery
+{
+    private readonly List<SurvivingGroup> _groups = [];
+    private readonly string _first;
+    private readonly string _listing;
+
+    private RaftRecovery(string first, string listing, SurvivingFiles files)
+    {
+        (_first, _listing, Damages, KnowsAllGroups) = (first, listing, files.Damages, files.Controls.Count > 0);
+        foreach (string name in files.Copies.Keys.Union(files.Controls.Keys, StringComparer.Ordinal).Where(BackupSites.IsSaved).Order(StringComparer.Ordinal))
+        {
+            if (files.Controls.GetValueOrDefault(name) is not { IsDeleting: true } and var control)
+            {
+                _groups.Add(new SurvivingGroup(name, control?.Group, SurvivingCopies.Choose(files.Copies.GetValueOrDefault(name) ?? [], BackupRules.Correct)));
+            }
+        }
+
+        Groups = _groups.ConvertAll(static group => new RecoveredGroup(group.Name, group.Specification?.StateMachine, group.Copy?.Place, group.Copy?.Image.Last.Index ?? 0));
+    }
+
+    /// <summary>The groups that the files know of, in order. Those of grain directories are left out, because they start empty.</summary>
+    public IReadOnlyList<RecoveredGroup> Groups { get; }
+
+    /// <summary>Whether the files have the list of groups. Otherwise a group without a node on these silos is lost without being named.</summary>
+    public bool KnowsAllGroups { get; }
+
+    /// <summary>What is damaged. Of a damaged log, only what comes before the damage is used.</summary>
+    public IReadOnlyList<string> Damages { get; }
+
+    /// <summary>Reads data directories, and chooses the most recent copy of each group. It changes nothing, and holds their data in memory.</summary>
+    /// <param name="directories">The directories of <see cref="RaftSiloOptions.Data"/>, or copies of them from any moments.</param>
+    /// <param name="cluster">The directory of <see cref="RaftSiloOptions.Cluster"/> if the silos have used one.</param>
+    /// <exception cref="LabException">A directory has no log, they belong to different clusters, or they have no data.</exception>
+    /// <exception cref="IOException">A directory cannot be read.</exception>
+    /// <exception cref="UnauthorizedAccessException">A directory cannot be read.</exception>
+    public static async Task<RaftRecovery> PlanAsync(IReadOnlyList<string> directories, string? cluster = null)
+    {
+        ArgumentNullException.ThrowIfNull(directories);
+        ArgumentOutOfRangeException.ThrowIfZero(directories.Count, nameof(directories));
+        if (cluster is not null && !Directory.Exists(cluster))
+        {
+            throw new DirectoryNotFoundException($"there is no directory {Path.GetFullPath(cluster)}");
+        }
+
+        RecoveryFiles.Continue(directories[0]);
+        string listing = ListingOf(directories[0]);
+        RaftRecovery recovery = new(directories[0], listing, await SurvivingFiles.ReadAsync(directories, cluster));
+        return recovery.Groups.Any(static group => group.Directory is not null)
+            ? recovery
+            : throw new LabException(LabFailure.Invalid, $"these files hold no data of any group{string.Concat(recovery.Damages.Take(1).Select(static damage => $": {damage}"))}");
+    }
+
+    /// <summary>Writes the backup to a file, and leaves the directories as they are.</summary>
+    /// <exception cref="IOException">The file cannot be written.</exception>
+    /// <exception cref="UnauthorizedAccessException">The file cannot be written.</exception>
+    public Task<BackupInfo> SaveAsync(string path, CancellationToken cancellationToken = default) =>
+        BackupFile.WriteAsync(path, file => RecoveredArchive.WriteAsync(_groups, file, Guid.NewGuid(), DateTimeOffset.UtcNow, cancellationToken));
+
+    /// <summary>Prepares the first directory so that its silo founds a new cluster with the recovered data. Its old files move to a subdirectory.</summary>
+    /// <returns>That subdirectory.</returns>
+    /// <exception cref="IOException">The silo runs, has run since the plan was made, or the directory cannot be written.</exception>
+    /// <exception cref="UnauthorizedAccessException">The directory cannot be written.</exception>
+    public async Task<string> ApplyAsync(CancellationToken cancellationToken = default)
+    {
+        using DirectoryFiles files = DirectoryFiles.Take(_first);
+        if (ListingOf(_first) != _listing)
+        {
+            throw new IOException($"the files in {files.Path} have changed since they were read; repeat the recovery");
+        }
+
+        await SaveAsync(Path.Combine(files.Path, RecoveryFiles.PendingName), cancellationToken);
+        return RecoveryFiles.SetLogAside(files);
+    }
+
+    private static string ListingOf(string directory) => string.Join('\n', new DirectoryInfo(directory).EnumerateFiles()
+        .Where(static file => DamagedLog.IsOfLog(file.Name)).Select(static file => FormattableString.Invariant($"{file.Name} {file.Length} {file.LastWriteTimeUtc.Ticks}")).Order(StringComparer.Ordinal));
+}
+
+/// <summary>What a recovery has found of one group.</summary>
+/// <param name="Name">Its name.</param>
+/// <param name="StateMachine">The name of its state machine; null if the files do not say it. The application must then register the group.</param>
+/// <param name="Directory">Where its most recent copy is; null if none has survived, and its data is lost.</param>
+/// <param name="Index">The last entry of that copy.</param>
+public sealed record RecoveredGroup(string Name, string? StateMachine, string? Directory, long Index);

@@ -1,0 +1,47 @@
+namespace RaftOrleans.Grains;
+
+/// <summary>The <see cref="IBackupSilo"/> of one backup or restore. Its key is the address of the silo, a slash, and the number of the job.</summary>
+[Alias("RaftOrleans.IBackupGrain")]
+internal interface IBackupGrain : IGrainWithStringKey
+{
+    /// <summary>How long the load or the write of a whole state may take.</summary>
+    const string StateTimeout = "00:10:00";
+
+    [Alias("Cut")]
+    Task<CutResult> Cut(CutRequest request);
+
+    [Alias("Prepare")]
+    Task<string[]> Prepare(int attempt, string[] groups);
+
+    [Alias("Hold")]
+    Task Hold(int attempt, TimeSpan time);
+
+    [Alias("Release")]
+    Task<CutGroup[]> Release(int attempt);
+
+    [Alias("Read")]
+    Task<ReadOnlyMemory<byte>> Read(string group, long offset);
+
+    [Alias("IsEmpty")]
+    Task<bool> IsEmpty(string group, string machine);
+
+    [Alias("Keep")]
+    Task Keep();
+
+    [Alias("Build")]
+    Task Build(StateOrder order);
+
+    [Alias("Upload")]
+    Task Upload(int build, [Immutable] ReadOnlyMemory<byte> piece);
+
+    [ResponseTimeout(StateTimeout)]
+    [Alias("Add")]
+    Task Add(int build);
+
+    [ResponseTimeout(StateTimeout)]
+    [Alias("Seed")]
+    Task Seed(int build, RestoreMark? mark);
+
+    [Alias("End")]
+    Task End();
+}

@@ -1,0 +1,155 @@
+using System.Diagnostics.Metrics;
+using Microsoft.Extensions.DependencyInjection;
+using RaftOrleans.Lab;
+
+namespace RaftOrleans.Grains.Tests.Backup;
+
+[Trait("Long", "true")]
+public sealed class BackupTests
+{
+    [Fact]
+    public async Task A_backup_of_one_silo_is_restored_on_three_with_more_storage_groups_and_these_recover_from_one_directory()
+    {
+        await using BackedUpCluster old = await new BackedUpCluster(1).StartAsync();
+        await old.WriteAsync(1);
+        await using IRaftLockHandle held = await old.Any.Get<IRaftLocks>().AcquireAsync("job");
+        string file = old.PathOf("a.backup");
+        BackupInfo saved = await old.Backups.SaveAsync(file);
+        long highest = Math.Max(held.Token, await old.WriteAsync(2));
+        await held.DisposeAsync();
+        await old.StopAsync();
+        Assert.Equal(["orleans-storage-Default-1", "orleans-storage-Default-2", "raft-locks", "sum"], saved.Groups.Select(static group => group.Name));
+        Assert.Equal(saved.Groups, (await BackupInfo.InspectAsync(file)).Groups);
+
+        await using BackedUpCluster restored = await new BackedUpCluster(3, ("Orleans:GrainStorage:Default:Groups", "3")).StartAsync(("Raft:Backup:Restore", file));
+        Assert.Equal((1, "1"), await restored.ValuesAsync());
+        Assert.True(DocumentGrainStorage.VersionOf((await restored.ReadAsync(0)).ETag) > highest);
+        await using (IRaftLockHandle? free = await restored.Any.Get<IRaftLocks>().TryAcquireAsync("job"))
+        {
+            Assert.True(free?.Token > highest);
+        }
+
+        highest = await restored.WriteAsync(3);
+        await BackedUpCluster.UntilAsync(() => HaveAllNodesAllEntriesAsync(restored), "the last silo has all writes");
+        await restored.StopAsync();
+        RaftRecovery recovery = await RaftRecovery.PlanAsync([restored.DataOf(2)]);
+        Assert.True(recovery.KnowsAllGroups);
+        Assert.All(recovery.Groups, static group => Assert.NotNull(group.StateMachine));
+        string aside = await recovery.ApplyAsync();
+        Directory.Move(restored.DataOf(0), restored.PathOf("lost-0"));
+        Directory.Move(restored.DataOf(1), restored.PathOf("lost-1"));
+
+        await restored.StartAsync();
+        Assert.Equal((3, "3"), await restored.ValuesAsync());
+        Assert.True(DocumentGrainStorage.VersionOf((await restored.ReadAsync(0)).ETag) > highest);
+        Assert.NotEmpty(Directory.GetFiles(aside, "*.log"));
+    }
+
+    [Fact]
+    public async Task Groups_with_data_are_replaced_only_on_request_and_a_watcher_notices()
+    {
+        await using BackedUpCluster cluster = await new BackedUpCluster(1).StartAsync();
+        await cluster.WriteAsync(1);
+        using MemoryStream backup = new();
+        await cluster.Backups.SaveToStreamAsync(backup);
+        await cluster.WriteAsync(2);
+        await using IAsyncEnumerator<long> watch = cluster.Group.WatchAsync(new BackedUpCluster.Get()).GetAsyncEnumerator();
+        Assert.True(await watch.MoveNextAsync());
+
+        Assert.Contains("the cluster has data in groups", (await RefusalAsync(cluster, backup, new())).Message, StringComparison.Ordinal);
+        Assert.Contains("has nothing for group 'sun'", (await RefusalAsync(cluster, backup, new() { Groups = ["sun"] })).Message, StringComparison.Ordinal);
+        using MemoryStream damaged = new(backup.ToArray());
+        damaged.Position = 50;
+        damaged.WriteByte((byte)~backup.GetBuffer()[50]);
+        Assert.Equal(LabFailure.Invalid, (await RefusalAsync(cluster, damaged, new() { Replace = true })).Reason);
+        Assert.Equal((2, "2"), await cluster.ValuesAsync());
+
+        Assert.Equal(["sum"], (await cluster.Backups.RestoreFromStreamAsync(backup, new RestoreOptions { Groups = ["sum"], Replace = true })).Restored);
+        Assert.True(await watch.MoveNextAsync());
+        Assert.Equal(1, watch.Current);
+        Assert.Equal((1, "2"), await cluster.ValuesAsync());
+
+        await using IRaftLockHandle held = await cluster.Any.Get<IRaftLocks>().AcquireAsync("job");
+        await cluster.Backups.RestoreFromStreamAsync(backup, new RestoreOptions { Replace = true });
+        await BackedUpCluster.UntilAsync(() => Task.FromResult(held.Lost.IsCancellationRequested), "the holder notices");
+        await cluster.StopAsync();
+        await cluster.StartAsync();
+        Assert.Equal((1, "1"), await cluster.ValuesAsync());
+    }
+
+    [Fact]
+    public async Task An_interrupted_restore_shows_in_the_health_and_its_repetition_keeps_later_writes()
+    {
+        await using BackedUpCluster old = await new BackedUpCluster(1).StartAsync();
+        await old.WriteAsync(1);
+        string file = old.PathOf("a.backup");
+        BackupInfo saved = await old.Backups.SaveAsync(file);
+        await old.StopAsync();
+
+        await using BackedUpCluster cluster = await new BackedUpCluster(1).StartAsync();
+        await cluster.Backups.RestoreAsync(file, new RestoreOptions { Groups = ["sum"] });
+        await cluster.Group.SendAsync(new BackedUpCluster.Set(5));
+        GrainBackupCluster calls = new(cluster.Any.Get<IGrainFactory>(), CancellationToken.None);
+        GroupSpecification first = cluster.Any.Services.GetServices<GroupSpecification>().First(group => group.Name == saved.Groups[0].Name);
+        await calls.BeginAsync(new RestoreOrder(first, saved.Id, (await calls.FindAsync("sum"))!.Mark!.Run, (await calls.FindAsync(first.Name))!.Identity));
+        await BackedUpCluster.UntilAsync(
+            async () => (await cluster.Any.Get<IRaftCluster>().GetReportAsync()).Warnings.Any(static warning => warning.Contains("repeat it", StringComparison.Ordinal)), "health says so");
+
+        RestoreResult result = await cluster.Backups.RestoreAsync(file);
+        Assert.Equal((3, "sum"), (result.Restored.Count, Assert.Single(result.Unchanged)));
+        Assert.Equal((5, "1"), await cluster.ValuesAsync());
+        await cluster.UntilHealthyAsync();
+
+        await cluster.StopAsync();
+        await using BackedUpCluster foreign = await new BackedUpCluster(1) { AddSum = static services => services.AddRaftGroup(new() { Name = "sum" }) }.StartAsync();
+        Assert.Contains("of another application", (await Assert.ThrowsAsync<LabException>(() => foreign.Backups.RestoreAsync(file))).Message, StringComparison.Ordinal);
+        Assert.False((await foreign.ReadAsync(0)).RecordExists);
+    }
+
+    [Fact]
+    public async Task A_schedule_keeps_the_last_backups_of_its_own_cluster_and_reports_their_age()
+    {
+        using TemporaryDirectory directory = new();
+        string foreign = directory.At("raft-00000000-20200101T000000Z.backup");
+        await File.WriteAllTextAsync(foreign, "of a cluster that is lost");
+        await using BackedUpCluster cluster = await new BackedUpCluster(1, ("Raft:Backup:Directory", directory.Path), ("Raft:Backup:Interval", "1s"), ("Raft:Backup:Keep", "2")).StartAsync();
+        HashSet<string> seen = [];
+        await BackedUpCluster.UntilAsync(
+            () =>
+            {
+                seen.UnionWith(Own());
+                return Task.FromResult(seen.Count >= 3 && Own().Length == 2);
+            },
+            "the first backup is deleted");
+
+        using MeterListener listener = new();
+        Dictionary<string, long> measured = [];
+        listener.SetMeasurementEventCallback<long>((instrument, value, _, _) => measured[instrument.Name] = value);
+        cluster.Any.Get<ClusterMetrics>().Instruments.ToList().ForEach(instrument => listener.EnableMeasurementEvents(instrument));
+        listener.RecordObservableInstruments();
+        await cluster.StopAsync();
+        Assert.Equal(1, measured["raft.backup.interval"]);
+        Assert.InRange(measured["raft.backup.age"], 0, 180);
+        Assert.True(File.Exists(foreign));
+        Assert.NotEqual(Guid.Empty, (await BackupInfo.InspectAsync(Own().Max(StringComparer.Ordinal)!)).Cluster);
+
+        string[] Own() => [.. Directory.GetFiles(directory.Path, "*.backup").Except([foreign], StringComparer.Ordinal)];
+    }
+
+    [Theory]
+    [InlineData("Raft:Backup:Keep", "0", "Raft:Backup:Keep is 0; it must be 1 to 10000")]
+    [InlineData("Raft:Backup:Every", "1h", "Raft:Backup:Every is no setting; Raft:Backup has Directory, Interval, Keep, Restore")]
+    [InlineData("Raft:Backup", "backups", "Raft:Backup is no setting")]
+    public void A_wrong_setting_is_named(string key, string value, string message) =>
+        Assert.Contains(message, Assert.Throws<OrleansConfigurationException>(() => TestApplication.Lone((key, value)).AddRaftSilo()).Message, StringComparison.Ordinal);
+
+    private static Task<LabException> RefusalAsync(BackedUpCluster cluster, Stream backup, RestoreOptions options) =>
+        Assert.ThrowsAsync<LabException>(() => cluster.Backups.RestoreFromStreamAsync(backup, options));
+
+    private static async Task<bool> HaveAllNodesAllEntriesAsync(BackedUpCluster cluster)
+    {
+        IRaftGroups groups = cluster.Any.Get<IRaftGroups>();
+        GroupStatus[] all = await Task.WhenAll((await groups.GetGroupsAsync()).Where(BackupSites.IsSaved).Select(name => groups.Group(name).GetStatusAsync()));
+        return all.All(static group => group.Nodes.All(node => node.Health == NodeHealth.Running && node.DurableIndex >= group.Nodes.Max(static other => other.CommitIndex)));
+    }
+}
