@@ -92,6 +92,7 @@ internal abstract class ApplicationWorkload
         new RepairWorkload(),
         new QuotaWorkload(),
         new UpgradeWorkload(),
+        new BackupWorkload(),
     ];
 
     /// <summary>Its name on the command line.</summary>

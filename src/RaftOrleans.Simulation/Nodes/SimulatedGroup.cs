@@ -244,6 +244,13 @@ public sealed partial class SimulatedGroup : IDurableLogs
         }
     }
 
+    /// <summary>Gives a crashed node the first snapshot of a restored group.</summary>
+    internal void Seed(NodeId node, HardState hardState, Snapshot snapshot)
+    {
+        Node(node).Load(new PersistentState(hardState, snapshot, snapshot.Last, []));
+        _invariants.BeginsAfter(snapshot.Last.Index);
+    }
+
     internal void Stop()
     {
         foreach (SimulatedNode node in _nodes)

@@ -18,6 +18,8 @@ internal sealed partial class CommittedEntries
     /// <summary>The entry at an index; null if unknown.</summary>
     public CommittedEntry? Find(long index) => _entries.TryGetValue(index, out CommittedEntry entry) ? entry : null;
 
+    public void BeginAfter(long index) => LastIndex = _forgotten = index;
+
     public bool IsForgotten(long index) => index <= _forgotten;
 
     /// <summary>The last entry that was committed in a term before this one, or null.</summary>
@@ -80,6 +82,8 @@ internal sealed partial class EntryRegistry
         _byIndex[entry.Index] = new Known(entry, previousTerm, node, first);
         return null;
     }
+
+    public void BeginAfter(long index) => _forgotten = index;
 
     public void Forget(long upTo)
     {

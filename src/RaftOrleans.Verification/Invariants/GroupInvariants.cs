@@ -41,6 +41,13 @@ public sealed partial class GroupInvariants(IDurableLogs disks)
         }
     }
 
+    /// <summary>Notes that the history of a restored group begins with a snapshot.</summary>
+    internal void BeginsAfter(long index)
+    {
+        _committed.BeginAfter(index);
+        _entries.BeginAfter(index);
+    }
+
     /// <summary>Checks a node that has started from its disk, before its first step.</summary>
     public void Started(RaftNode node, TimeSpan now)
     {

@@ -108,12 +108,14 @@ internal sealed class KeptCluster(ApplicationWorld run, KeeperOptions options)
         });
     }
 
+    public void StopKeeper() => _keepers++;
+
     private async Task RepairAsync(NodeRepair repair)
     {
         _running.Add(repair);
-        if (await TravelAsync())
+        if (await TravelAsync() && Groups.Find(group => group.Name == repair.Group) is { } repaired)
         {
-            await Task.WhenAny(Groups.Find(group => group.Name == repair.Group)!.RepairAsync(repair), run.DelayAsync(TimeSpan.FromSeconds(10)));
+            await Task.WhenAny(repaired.RepairAsync(repair), run.DelayAsync(TimeSpan.FromSeconds(10)));
         }
 
         _running.Remove(repair);
@@ -147,7 +149,14 @@ internal sealed class KeptSilo(int number, string? zone)
     public string? Zone => zone;
 
     /// <summary>When its process ended; null while it runs.</summary>
-    public TimeSpan? DownSince { get; set; }
+    public TimeSpan? DownSince
+    {
+        get;
+        set => (Stops, field) = (Stops + (field is null && value is not null ? 1 : 0), value);
+    }
+
+    /// <summary>How often its process has ended.</summary>
+    public int Stops { get; private set; }
 
     /// <summary>Whether it never starts again.</summary>
     public bool IsGone { get; set; }

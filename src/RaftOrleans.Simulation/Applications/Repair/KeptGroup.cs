@@ -79,6 +79,22 @@ internal sealed class KeptGroup
         }
     }
 
+    /// <summary>Makes the nodes of a new group those that wait for a restore.</summary>
+    public void AwaitSeed()
+    {
+        _seats.ForEach(static seat => seat.Incarnation = 1);
+        Group.Nodes.ToList().ForEach(static node => node.Crash());
+        Apply();
+    }
+
+    /// <summary>Ends the group and its control for good.</summary>
+    public void Drop()
+    {
+        Replacement = null;
+        _seats.ForEach(static seat => seat.Home = null);
+        _run.World.RemoveGroup(Group);
+    }
+
     public IEnumerable<NodeReport> ReportsOf(KeptSilo silo) => NodesOn(silo).Select(node => NodeReport.Of(Name, StatusOf(node), peer => HomeOf(peer)?.Name));
 
     /// <summary>Begins a repair unless one is in progress, and completes when that has ended.</summary>
@@ -214,7 +230,7 @@ internal sealed class KeptGroup
     }
 
     /// <summary>Asks each node, at a moment of its own.</summary>
-    private async Task<GroupStatus> GetStatusAsync() =>
+    public async Task<GroupStatus> GetStatusAsync() =>
         new(Name, _run.Now, await Task.WhenAll(Group.Nodes.Where(node => HomeOf(node.Id) is not null).ToArray().Select(async node =>
             await _cluster.TravelAsync() && HomeOf(node.Id) is { Answers: true }
                 ? StatusOf(node)
