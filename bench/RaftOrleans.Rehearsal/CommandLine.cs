@@ -10,6 +10,8 @@ internal static class CommandLine
     {
         Option<int> rounds = Number("--rounds", "How often each silo restarts", 5, 1, 99);
         Option<DirectoryInfo> old = new Option<DirectoryInfo>("--old") { Description = "The build of this program that the silos run first.", Required = true }.AcceptExistingOnly();
+        Option<int> disasters = Number("--rounds", "How many clusters are destroyed", 20, 1, 99);
+        Option<int[]> sizes = new("--megabytes") { Description = "The size of the grain states; repeat it for several.", DefaultValueFactory = _ => [100, 1_000] };
         return InvokeAsync(
             new RootCommand("Operates an application under load as its manual says, and exits with 1 if a promise is broken.")
             {
@@ -19,9 +21,19 @@ internal static class CommandLine
                     (parsed, workspace, setup) => RolloutScenario.RunAsync(workspace, setup, parsed.GetValue(rounds))),
                 Scenario("upgrade", "Takes three silos from an old build to that of --binaries, back, and forward again.", groups: 10, rate: 50, [old],
                     (parsed, workspace, setup) => UpgradeScenario.RunAsync(workspace, setup, parsed.GetRequiredValue(old).FullName)),
+                Scenario("backup", "Saves three silos during transactions, destroys them, and restores the backup on five.", [disasters],
+                    (parsed, workspace, setup) => DisasterScenario.RunAsync(workspace, setup, parsed.GetValue(disasters), hasBackup: true)),
+                Scenario("recover", "Destroys two of three silos during transactions, and recovers from the third.", [disasters],
+                    (parsed, workspace, setup) => DisasterScenario.RunAsync(workspace, setup, parsed.GetValue(disasters), hasBackup: false)),
+                Scenario("backup-size", "Measures time and memory of a backup and its restore.", [sizes],
+                    (parsed, workspace, setup) => BackupSizeScenario.RunAsync(workspace, setup, parsed.GetRequiredValue(sizes))),
             },
             args);
     }
+
+    /// <summary>A scenario of the <see cref="BankProgram"/>, whose groups and load are fixed.</summary>
+    private static Command Scenario(string name, string description, Option[] own, Func<ParseResult, Workspace, Setup, Task> run) =>
+        Scenario(name, description, groups: 0, rate: 0, own, run);
 
     private static Command Scenario(
         string name, string description, int groups, int rate, Option[] own, Func<ParseResult, Workspace, Setup, Task> run)
@@ -35,7 +47,7 @@ internal static class CommandLine
             Description = "The build of this program that the silos run.",
             DefaultValueFactory = _ => new DirectoryInfo(AppContext.BaseDirectory),
         }.AcceptExistingOnly();
-        Define(command, [typed, calls, settings, binaries, .. own], (parsed, workspace) => run(parsed, workspace, new Setup(
+        Define(command, [.. groups > 0 ? new[] { typed, calls } : [], settings, binaries, .. own], (parsed, workspace) => run(parsed, workspace, new Setup(
             parsed.GetValue(typed), parsed.GetValue(calls), parsed.GetRequiredValue(settings), parsed.GetRequiredValue(binaries).FullName)));
         return command;
     }
