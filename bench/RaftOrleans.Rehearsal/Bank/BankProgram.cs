@@ -64,12 +64,12 @@ internal sealed class BankProgram(IServiceProvider services)
         Parallel.ForAsync(0, 10 * int.Parse(megabytes), new ParallelOptions { MaxDegreeOfParallelism = 8 }, async (number, _) => await call(number, GrainId.Create("ballast", $"{number}")));
 
     /// <summary>Repeats a call for ever. A failure is normal while silos are killed.</summary>
-    private static async Task RepeatAsync(Func<Task> call)
+    private static async Task RepeatAsync(int pauseMilliseconds, Func<Task> call)
     {
         while (true)
         {
             await call().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            await Task.Delay(10);
+            await Task.Delay(pauseMilliseconds);
         }
     }
 
@@ -93,9 +93,9 @@ internal sealed class BankProgram(IServiceProvider services)
 
     private bool StartLoad(int teller)
     {
-        RepeatAsync(async () => _transfers = await TransferAsync(teller)).Ignore();
-        RepeatAsync(async () => _commands = await _counter.SendAsync(new Increment())).Ignore();
-        RepeatAsync(async () => _token = await TakeLockAsync()).Ignore();
+        RepeatAsync(10, async () => _transfers = await TransferAsync(teller)).Ignore();
+        RepeatAsync(100, async () => _commands = await _counter.SendAsync(new Increment())).Ignore();
+        RepeatAsync(100, async () => _token = await TakeLockAsync()).Ignore();
         return true;
     }
 

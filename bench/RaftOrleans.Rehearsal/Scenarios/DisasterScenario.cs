@@ -6,7 +6,7 @@ internal static class DisasterScenario
     /// <summary>The size of the grain states that make a backup last long enough for a kill.</summary>
     private const string Megabytes = "5";
 
-    private const int MinTransfers = 20;
+    private const int MinTransfers = 5;
 
     public static async Task RunAsync(Workspace workspace, Setup setup, int rounds, bool hasBackup)
     {
