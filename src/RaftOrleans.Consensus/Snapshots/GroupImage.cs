@@ -1,4 +1,5 @@
 using System.Buffers.Binary;
+using System.Runtime.InteropServices;
 
 namespace RaftOrleans.Consensus;
 
@@ -19,7 +20,7 @@ internal sealed class GroupImage
 
     public Snapshot? Snapshot { get; }
 
-    public IEnumerable<LogEntry> Entries => _runs.SelectMany(static run => System.Runtime.InteropServices.MemoryMarshal.ToEnumerable(run));
+    public IEnumerable<LogEntry> Entries => _runs.SelectMany(static run => MemoryMarshal.ToEnumerable(run));
 
     /// <summary>The last entry that it covers.</summary>
     public LogPosition Last => _runs is [.., var run] ? run.Span[^1].Position : Snapshot?.Last ?? LogPosition.Start;

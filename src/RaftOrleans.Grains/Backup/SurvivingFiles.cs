@@ -1,3 +1,4 @@
+using System.Text;
 using System.Text.Json;
 
 namespace RaftOrleans.Grains;
@@ -85,7 +86,7 @@ internal sealed class SurvivingFiles
         {
             foreach (DocumentItem document in ((DocumentStore)best.Image.Replay(new DocumentStore()).Machine).Documents)
             {
-                _documents[System.Text.Encoding.UTF8.GetString(document.Key)] = document.Content.ToArray();
+                _documents[Encoding.UTF8.GetString(document.Key)] = document.Content.ToArray();
             }
         }
     }
