@@ -78,7 +78,8 @@ internal sealed class BackupJob(IBackupCluster cluster, TimeProvider time, Backu
                 Site = Site is null || failingSince is not null ? await cluster.DescribeAsync() : Site;
                 return await step();
             }
-            catch (LabException failure) when (failure.Reason is LabFailure.Unavailable or LabFailure.TimedOut && time.GetElapsedTime(failingSince ??= time.GetTimestamp()) < RetryFor)
+            catch (LabException failure)
+                when (failure.Reason is LabFailure.Unavailable or LabFailure.TimedOut && time.GetElapsedTime(failingSince ??= time.GetTimestamp()) < RetryFor)
             {
                 // The next attempt may find other silos and leaders.
             }
@@ -98,7 +99,7 @@ internal sealed class BackupJob(IBackupCluster cluster, TimeProvider time, Backu
     public IBackupSilo Silo(string name)
     {
         _used.Add(name);
-        return Site.Silos.ContainsKey(name) ? cluster.Silo(name) : throw new LabException(LabFailure.Unavailable, $"silo '{name}' is not active");
+        return Site.Silos.TryGetValue(name, out string? address) ? cluster.Silo(address) : throw new LabException(LabFailure.Unavailable, $"silo '{name}' is not active");
     }
 
     /// <summary>Another silo for each attempt, because one may hang.</summary>
@@ -132,5 +133,5 @@ internal sealed class BackupJob(IBackupCluster cluster, TimeProvider time, Backu
     }
 
     private Task<bool> TellAllAsync(Func<IBackupSilo, Task> call) =>
-        ClusterCut.CompletesAsync(Task.WhenAll(_used.Where(name => Site.Silos.ContainsKey(name)).ToArray().Select(name => call(cluster.Silo(name)))), MaxHold, time);
+        ClusterCut.CompletesAsync(Task.WhenAll(_used.Where(name => Site.Silos.ContainsKey(name)).ToArray().Select(name => call(Silo(name)))), MaxHold, time);
 }

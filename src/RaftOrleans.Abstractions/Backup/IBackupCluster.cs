@@ -9,8 +9,8 @@ internal interface IBackupCluster
 
     Task<BackupSite> DescribeAsync();
 
-    /// <summary>A silo of the latest description.</summary>
-    IBackupSilo Silo(string name);
+    /// <summary>The silo at an address of <see cref="BackupSite.Silos"/>. It may have stopped since.</summary>
+    IBackupSilo Silo(string address);
 
     /// <returns>Null if there is no such group.</returns>
     Task<GroupStanding?> FindAsync(string group);

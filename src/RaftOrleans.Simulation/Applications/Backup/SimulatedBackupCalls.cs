@@ -31,7 +31,7 @@ internal sealed class SimulatedBackupCalls(RestorableCluster cluster, SimulatedP
         [.. RestorableCluster.Machines.Names],
         [cluster.Storage])));
 
-    public IBackupSilo Silo(string name) => new Remote(this, from: null, _kept.Silos.Find(silo => silo.Name == name)!);
+    public IBackupSilo Silo(string address) => new Remote(this, from: null, _kept.Silos.Find(silo => silo.Name == address)!);
 
     public Task<GroupStanding?> FindAsync(string group) => CallAsync(caller, CallTimeout, () => Task.FromResult(cluster.StandingOf(group)));
 
