@@ -29,7 +29,8 @@ internal sealed class BankProgram(IServiceProvider services)
     public static async Task<int> RunAsync(string[] settings)
     {
         WorkerPipes pipes = new();
-        HostApplicationBuilder builder = Host.CreateApplicationBuilder(new HostApplicationBuilderSettings { Args = settings, ContentRootPath = AppContext.BaseDirectory });
+        HostApplicationBuilder builder =
+            Host.CreateApplicationBuilder(new HostApplicationBuilderSettings { Args = settings, ContentRootPath = AppContext.BaseDirectory });
         builder.Logging.SetMinimumLevel(LogLevel.Warning).AddSimpleConsole(static console => console.TimestampFormat = "HH:mm:ss.fff ");
         builder.AddRaftSilo();
         builder.UseOrleans(static silo => silo.AddRaftGrainStorageAsDefault().UseTransactions());
@@ -61,7 +62,8 @@ internal sealed class BankProgram(IServiceProvider services)
     }
 
     private static Task ForStatesAsync(string megabytes, Func<int, GrainId, Task> call) =>
-        Parallel.ForAsync(0, 10 * int.Parse(megabytes), new ParallelOptions { MaxDegreeOfParallelism = 8 }, async (number, _) => await call(number, GrainId.Create("ballast", $"{number}")));
+        Parallel.ForAsync(0, 10 * int.Parse(megabytes), new ParallelOptions { MaxDegreeOfParallelism = 8 }, async (number, _) =>
+            await call(number, GrainId.Create("ballast", $"{number}")));
 
     /// <summary>Repeats a call for ever. A failure is normal while silos are killed.</summary>
     private static async Task RepeatAsync(int pauseMilliseconds, Func<Task> call)
@@ -122,7 +124,8 @@ internal sealed class BankProgram(IServiceProvider services)
     {
         long[][] balances = await Task.WhenAll(Enumerable.Range(0, Tellers).Select(teller =>
             Task.WhenAll(Enumerable.Range(0, AccountsPerTeller + 1).Select(number => Account(teller, number).GetBalanceAsync()))));
-        return new Audit(balances.Sum(static own => Math.Abs(own[..^1].Sum())), [.. balances.Select(static own => own[^1])], await _counter.AskAsync(new GetCount()), await TakeLockAsync());
+        return new Audit(balances.Sum(static own => Math.Abs(own[..^1].Sum())), [.. balances.Select(static own => own[^1])],
+            await _counter.AskAsync(new GetCount()), await TakeLockAsync());
     }
 
     private async Task<bool> FillAsync(string megabytes)

@@ -12,7 +12,8 @@ internal static class DisasterScenario
     {
         Findings findings = new(workspace);
         Markdown.Head(
-            hasBackup ? "Three silos are saved under load, destroyed, and restored on five." : "Two of three silos are destroyed under load, and the third is recovered.",
+            hasBackup
+                ? "Three silos are saved under load, destroyed, and restored on five." : "Two of three silos are destroyed under load, and the third is recovered.",
             ["round", "kill"], "transfers before", "found", "commands before", "found", "sum of balances", "token rises");
         for (int round = 1; round <= rounds; round++)
         {
@@ -21,13 +22,16 @@ internal static class DisasterScenario
             await old.StartAsync(BankProgram.Tellers);
             await old.AskAsync<bool>(0, BankQuestion.Fill, Megabytes);
             await old.AskAllAsync<bool>(BankQuestion.StartLoad);
-            await old.UntilAsync("load", async () => (await old.AskAllAsync<Acknowledged>(BankQuestion.Acknowledged)).All(static done => done is { Transfers: > MinTransfers, Token: > 0 }));
+            await old.UntilAsync("load", async () =>
+                (await old.AskAllAsync<Acknowledged>(BankQuestion.Acknowledged)).All(static done => done is { Transfers: > MinTransfers, Token: > 0 }));
             Acknowledged[] before = await old.AskAllAsync<Acknowledged>(BankQuestion.Acknowledged);
-            (string kill, long token) = hasBackup ? await BackUpAndRestoreAsync(old, next, kills: round % 2 == 0) : await RecoverAsync(old, next, survivor: round % BankProgram.Tellers);
+            (string kill, long token) = hasBackup
+                ? await BackUpAndRestoreAsync(old, next, kills: round % 2 == 0) : await RecoverAsync(old, next, survivor: round % BankProgram.Tellers);
             Audit audit = await next.AuditAsync();
             long commands = before.Max(static done => done.Commands);
             Markdown.Line(
-                $"{round}", kill, $"{before.Sum(static done => done.Transfers)}", $"{audit.Transfers.Sum()}", $"{commands}", $"{audit.Commands}", $"{audit.Sum}", audit.Token > token ? "yes" : "no");
+                $"{round}", kill, $"{before.Sum(static done => done.Transfers)}", $"{audit.Transfers.Sum()}", $"{commands}", $"{audit.Commands}",
+                $"{audit.Sum}", audit.Token > token ? "yes" : "no");
             (bool Holds, string Otherwise)[] promises =
             [
                 (audit.Transfers.Zip(before).All(static one => one.First >= one.Second.Transfers) && audit.Commands >= commands, "acknowledged writes are lost"),

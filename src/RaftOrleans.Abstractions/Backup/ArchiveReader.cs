@@ -5,7 +5,9 @@ using System.Text.Json;
 
 namespace RaftOrleans.Lab;
 
-/// <summary>Reads an archive (see <see cref="BackupManifest"/>). Whatever is wrong with it gives a <see cref="LabException"/> with <see cref="LabFailure.Invalid"/>.</summary>
+/// <summary>
+/// Reads an archive (see <see cref="BackupManifest"/>). Whatever is wrong with it gives a <see cref="LabException"/> with <see cref="LabFailure.Invalid"/>.
+/// </summary>
 internal sealed class ArchiveReader : IDisposable
 {
     public const int PieceBytes = 1 << 20;
@@ -33,7 +35,8 @@ internal sealed class ArchiveReader : IDisposable
             zip = await ZipArchive.CreateAsync(input, ZipArchiveMode.Read, leaveOpen: true, entryNameEncoding: null, cancellationToken);
             byte[] json = await ReadWholeAsync(zip, BackupManifest.FileName, cancellationToken);
             string checksum = Encoding.ASCII.GetString(await ReadWholeAsync(zip, BackupManifest.ChecksumName, cancellationToken));
-            ArchiveReader reader = checksum == Convert.ToHexStringLower(SHA256.HashData(json)) ? new(zip, Parse(json)) : throw Damaged("its manifest has a wrong checksum");
+            ArchiveReader reader = checksum == Convert.ToHexStringLower(SHA256.HashData(json))
+                ? new(zip, Parse(json)) : throw Damaged("its manifest has a wrong checksum");
             zip = null;
             return reader;
         }
@@ -112,7 +115,8 @@ internal sealed class ArchiveReader : IDisposable
         if (JsonSerializer.Deserialize<Heading>(json, BackupManifest.Json) is { Format: not BackupManifest.CurrentFormat and var format })
         {
             throw new LabException(
-                LabFailure.Invalid, $"the backup has format {format}, and this program reads format {BackupManifest.CurrentFormat}; use the RaftOrleans that has written it");
+                LabFailure.Invalid,
+                $"the backup has format {format}, and this program reads format {BackupManifest.CurrentFormat}; use the RaftOrleans that has written it");
         }
 
         BackupManifest? manifest = JsonSerializer.Deserialize<BackupManifest>(json, BackupManifest.Json);

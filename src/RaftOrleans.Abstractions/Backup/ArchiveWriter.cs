@@ -14,8 +14,12 @@ internal sealed class ArchiveWriter(Stream output) : IAsyncDisposable
     /// <inheritdoc cref="BackupManifest.LacksGroups"/>
     public bool LacksGroups { get; init; }
 
+    /// <inheritdoc cref="BackupManifest.RecoveredFrom"/>
+    public Guid RecoveredFrom { get; init; }
+
     /// <param name="read">Gives the bytes of the image from an offset on, and none at its end.</param>
-    public async Task AddAsync(string name, GroupSpecification? specification, long index, Func<long, Task<ReadOnlyMemory<byte>>> read, CancellationToken cancellationToken)
+    public async Task AddAsync(
+        string name, GroupSpecification? specification, long index, Func<long, Task<ReadOnlyMemory<byte>>> read, CancellationToken cancellationToken)
     {
         using IncrementalHash hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         await using Stream file = await CreateAsync(BackupManifest.FileOf(_groups.Count), cancellationToken);
@@ -33,7 +37,7 @@ internal sealed class ArchiveWriter(Stream output) : IAsyncDisposable
 
     public async Task<BackupManifest> FinishAsync(Guid id, Guid cluster, DateTimeOffset time, TimeSpan maxPause, CancellationToken cancellationToken)
     {
-        BackupManifest manifest = new(BackupManifest.CurrentFormat, id, cluster, time, maxPause, _groups) { LacksGroups = LacksGroups };
+        BackupManifest manifest = new(BackupManifest.CurrentFormat, id, cluster, time, maxPause, _groups) { LacksGroups = LacksGroups, RecoveredFrom = RecoveredFrom };
         byte[] json = JsonSerializer.SerializeToUtf8Bytes(manifest, BackupManifest.Json);
         await WriteAsync(BackupManifest.FileName, json, cancellationToken);
         await WriteAsync(BackupManifest.ChecksumName, Encoding.ASCII.GetBytes(Convert.ToHexStringLower(SHA256.HashData(json))), cancellationToken);

@@ -24,10 +24,14 @@ internal sealed record BackupManifest(int Format, Guid Id, Guid Cluster, DateTim
     /// <summary>Whether the cluster may have had more groups. Their names then do not tell how many a storage had.</summary>
     public bool LacksGroups { get; init; }
 
+    /// <summary>The cluster whose files a recovery has read; empty for a backup, or if the files do not say it.</summary>
+    public Guid RecoveredFrom { get; init; }
+
     public static string FileOf(int place) => FormattableString.Invariant($"groups/{place + 1}");
 
     public BackupInfo ToInfo() =>
-        new(Id, Cluster, Time, [.. Groups.Select(static group => new BackupGroup(group.Name, group.Specification?.StateMachine, group.Index, group.Bytes))]) { MaxPause = MaxPause };
+        new(Id, Cluster, Time,
+            [.. Groups.Select(static group => new BackupGroup(group.Name, group.Specification?.StateMachine, group.Index, group.Bytes))]) { MaxPause = MaxPause };
 }
 
 /// <param name="Specification">How the group was made; null if surviving files did not say it.</param>

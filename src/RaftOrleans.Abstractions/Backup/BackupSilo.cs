@@ -123,7 +123,9 @@ internal sealed class BackupSilo(IBackupHost host, BackupRules rules) : IBackupS
         {
             // The state machine of an application may throw anything.
             throw new LabException(
-                failure is OutOfMemoryException ? LabFailure.Unavailable : LabFailure.Invalid, $"silo '{host.Name}' cannot load the state of group '{group}': {failure.Message}", failure);
+                failure is OutOfMemoryException ? LabFailure.Unavailable : LabFailure.Invalid,
+                $"silo '{host.Name}' cannot load the state of group '{group}': {failure.Message}",
+                failure);
         }
     }
 

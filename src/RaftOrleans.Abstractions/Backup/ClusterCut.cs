@@ -28,10 +28,12 @@ internal static class ClusterCut
 
         // An idle group is not disturbed by a hold that runs out, so a late answer is worth waiting for.
         bool haveHeld = await CompletesAsync(holding, PrepareWithin, time);
-        CutGroup[]?[] released = await Task.WhenAll(leading.Select(silo => OrNullAsync(silo.ReleaseAsync(request.Attempt), SiloCut.ConfirmWithin + PrepareWithin, time)));
+        CutGroup[]?[] released =
+            await Task.WhenAll(leading.Select(silo => OrNullAsync(silo.ReleaseAsync(request.Attempt), SiloCut.ConfirmWithin + PrepareWithin, time)));
         CutGroup[] groups = [.. released.SelectMany(static groups => groups ?? []).DistinctBy(static group => group.Specification.Name)];
         string? obstacle = !haveHeld ? "a silo does not answer in time"
-            : Missing(request, groups.Select(static group => group.Specification.Name)) is { } moved ? $"the silos answer too slowly, or the leader changes, for {moved}"
+            : Missing(request, groups.Select(static group => group.Specification.Name)) is { } moved
+                ? $"the silos answer too slowly, or the leader changes, for {moved}"
             : null;
         return new CutResult(obstacle is null ? groups : [], obstacle, HasHeld: true);
     }

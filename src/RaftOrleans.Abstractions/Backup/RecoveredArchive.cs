@@ -8,9 +8,11 @@ internal sealed record SurvivingGroup(string Name, GroupSpecification? Specifica
 /// <summary>Writes the images of surviving disks as a backup, so that a recovery ends like any restore.</summary>
 internal static class RecoveredArchive
 {
-    public static async Task<BackupInfo> WriteAsync(IReadOnlyList<SurvivingGroup> groups, Stream output, Guid id, DateTimeOffset now, CancellationToken cancellationToken)
+    /// <param name="areAll">Whether the cluster is known to have had no other groups.</param>
+    public static async Task<BackupInfo> WriteAsync(
+        IReadOnlyList<SurvivingGroup> groups, bool areAll, Stream output, Guid id, Guid origin, DateTimeOffset now, CancellationToken cancellationToken)
     {
-        await using ArchiveWriter archive = new(output) { LacksGroups = groups.Any(static group => group.Specification is null || group.Copy is null) };
+        await using ArchiveWriter archive = new(output) { RecoveredFrom = origin, LacksGroups = !areAll || groups.Any(static group => group.Copy is null) };
         foreach (SurvivingGroup group in groups.Where(static group => group.Copy is not null))
         {
             SnapshotBytes bytes = group.Copy!.Image.ToBytes();

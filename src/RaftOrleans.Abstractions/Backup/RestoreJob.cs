@@ -67,26 +67,29 @@ internal sealed class RestoreJob(IBackupCluster cluster, Guid run, TimeProvider 
     private async Task RequireEmptyAsync(Work[] groups)
     {
         // A group that waits for another restore has no leader to ask.
-        string[] used = [.. groups.Where(static group => group.Standing!.Mark is { IsDone: false }).Select(static group => group.Target.Name)];
-        if (used.Length == 0 && groups.Length > 0)
-        {
-            used = await _job.RetryAsync(async () =>
-            {
-                List<string> found = [];
-                foreach (CutGroup group in await _job.CutAsync([.. groups.Select(static group => group.Target.Name)]))
-                {
-                    found.AddRange(await _job.Silo(group.Silo).IsEmptyAsync(group.Specification.Name, group.Specification.StateMachine) ? [] : [group.Specification.Name]);
-                }
-
-                return found.Order(StringComparer.Ordinal).ToArray();
-            });
-        }
-
-        if (used.Length > 0)
+        if (groups.Where(static group => group.Standing!.Mark is { IsDone: false }).Select(static group => group.Target.Name).ToArray() is [_, ..] waiting)
         {
             throw new LabException(
-                LabFailure.Conflict, $"the cluster has data in {ClusterCut.NameSome(used)}, and nothing was restored. Save a backup if you may need that data, and then restore with --replace");
+                LabFailure.Conflict, $"another restore of {ClusterCut.NameSome(waiting)} has not ended; repeat that one, or start anew with --replace");
         }
+
+        if (groups.Length > 0 && await _job.RetryAsync(() => FindUsedAsync(groups)) is [_, ..] used)
+        {
+            throw new LabException(
+                LabFailure.Conflict,
+                $"the cluster has data in {ClusterCut.NameSome(used)}, and nothing was restored. Save a backup if you may need that data, and then restore with --replace");
+        }
+    }
+
+    private async Task<string[]> FindUsedAsync(Work[] groups)
+    {
+        List<string> used = [];
+        foreach ((GroupSpecification group, string silo, _) in await _job.CutAsync([.. groups.Select(static group => group.Target.Name)]))
+        {
+            used.AddRange(await _job.Silo(silo).IsEmptyAsync(group.Name, group.StateMachine) ? [] : [group.Name]);
+        }
+
+        return [.. used.Order(StringComparer.Ordinal)];
     }
 
     /// <summary>Steps 2 and 3.</summary>
@@ -104,7 +107,8 @@ internal sealed class RestoreJob(IBackupCluster cluster, Guid run, TimeProvider 
 
             foreach ((Work group, RestoreMark mark) in groups.Zip(marks))
             {
-                for (long began = time.GetTimestamp(); !await _job.RetryAsync(() => AdvanceAsync(archive, group, mark)); await Task.Delay(LookAgainAfter, time, cancellationToken))
+                for (long began = time.GetTimestamp(); !await _job.RetryAsync(() => AdvanceAsync(archive, group, mark));
+                    await Task.Delay(LookAgainAfter, time, cancellationToken))
                 {
                     if (time.GetElapsedTime(began) > MajorityWithin)
                     {

@@ -17,7 +17,8 @@ internal sealed record RestoreMark(Guid Backup, Guid Run, long Identity, NodeId[
     /// <summary>How far the restore has come, by the status of the group's nodes.</summary>
     public RestoreProgress ProgressIn(GroupStatus status)
     {
-        NodeStatus[] restored = [.. status.Nodes.Where(node => node is { Health: NodeHealth.Running, DurableIndex: > 0 } && !Array.Exists(Members, IsLaterThan(node.Id)))];
+        NodeStatus[] restored =
+            [.. status.Nodes.Where(node => node is { Health: NodeHealth.Running, DurableIndex: > 0 } && !Array.Exists(Members, IsLaterThan(node.Id)))];
         return IsDone || (restored.Length > 0 && GroupMembers.IsMajority(GroupMembers.Of(restored), restored.Select(static node => node.Id)))
             ? new RestoreProgress(IsDone: true, IsSeeded: true, SeedSilo: null)
             : new RestoreProgress(IsDone: false, restored.Length > 0, status.Nodes.FirstOrDefault(node => node.Id == Seed && node.Health == NodeHealth.Running)?.Silo);

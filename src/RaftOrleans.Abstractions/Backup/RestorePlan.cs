@@ -17,7 +17,8 @@ internal sealed record RestorePlan(RestoreTarget[] Targets, string[] Skipped)
     /// <exception cref="LabException">The backup does not fit the application, or lacks a wanted group.</exception>
     public static RestorePlan Of(BackupManifest backup, BackupSite site, IReadOnlyList<string> wanted)
     {
-        Dictionary<string, GroupSpecification> registered = site.Registered.DistinctBy(static group => group.Name).ToDictionary(static group => group.Name, StringComparer.Ordinal);
+        Dictionary<string, GroupSpecification> registered =
+            site.Registered.DistinctBy(static group => group.Name).ToDictionary(static group => group.Name, StringComparer.Ordinal);
         SortedSet<int> open = [.. Enumerable.Range(0, backup.Groups.Count)];
         List<RestoreTarget> targets = [];
         foreach (StorageSpread storage in site.Storages)
@@ -63,10 +64,12 @@ internal sealed record RestorePlan(RestoreTarget[] Targets, string[] Skipped)
     /// <exception cref="LabException">The group has another state machine than in the backup.</exception>
     public static void RequireFit(BackupManifest backup, RestoreTarget target, string machine)
     {
-        if (target.Sources.Select(place => backup.Groups[place].Specification?.StateMachine).FirstOrDefault(saved => saved is not null && saved != machine) is { } other)
+        if (target.Sources.Select(place => backup.Groups[place].Specification?.StateMachine)
+            .FirstOrDefault(saved => saved is not null && saved != machine) is { } other)
         {
             throw new LabException(
-                LabFailure.Invalid, $"the backup is of another application: group '{target.Name}' has the state machine '{other}' in the backup, and '{machine}' in the cluster");
+                LabFailure.Invalid,
+                $"the backup is of another application: group '{target.Name}' has the state machine '{other}' in the backup, and '{machine}' in the cluster");
         }
     }
 }

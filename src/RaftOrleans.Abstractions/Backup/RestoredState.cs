@@ -3,7 +3,9 @@ using System.Text;
 
 namespace RaftOrleans.Lab;
 
-/// <summary>Turns saved images into the first snapshot of a restored group: sessions end, and indexes, ETags and tokens continue above the <see cref="RestoreFloor"/>.</summary>
+/// <summary>
+/// Turns saved images into the first snapshot of a restored group: sessions end, and indexes, ETags and tokens continue above the <see cref="RestoreFloor"/>.
+/// </summary>
 internal sealed class RestoredState(StateOrder order, Func<string, IStateMachine> create, BackupRules rules)
 {
     /// <summary>How far above the floor the version of a document is. A storage must still know which came before its mark.</summary>
@@ -77,7 +79,8 @@ internal sealed class RestoredState(StateOrder order, Func<string, IStateMachine
         yield return DocumentItem.Copy(MarkName, AtMark, []);
         if (storage.NumberOf(order.Group) == 1)
         {
-            yield return DocumentItem.Copy(Encoding.UTF8.GetBytes(StorageSpread.CountName), BeforeMark, Encoding.UTF8.GetBytes(storage.Count.ToString(CultureInfo.InvariantCulture)));
+            yield return DocumentItem.Copy(
+                Encoding.UTF8.GetBytes(StorageSpread.CountName), BeforeMark, Encoding.UTF8.GetBytes(storage.Count.ToString(CultureInfo.InvariantCulture)));
         }
     }
 }

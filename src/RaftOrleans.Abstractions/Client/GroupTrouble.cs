@@ -11,11 +11,16 @@ internal static class GroupTrouble
     public static string Explain(GroupStatus status, string withLeader) => string.Join(
         "; ",
         status.Nodes.Where(static node => node.Failure is not null).Select(Describe).Prepend(WhyNoMajority(status)
-            ?? (status.Leader.IsNone ? "its nodes are electing a leader" : $"{status.Leader} leads, {withLeader}")));
+            ?? (AwaitsRestore(status) ? "its nodes wait for a restore; repeat that if it was interrupted"
+                : status.Leader.IsNone ? "its nodes are electing a leader"
+                : $"{status.Leader} leads, {withLeader}")));
 
     public static string Describe(NodeStatus node) =>
         $"{node.Id}{(node.Silo is { } silo ? $" on silo '{silo}'" : "")} is {node.Health.ToString().ToLowerInvariant()}"
         + (node.Failure is { } failure ? $" ({failure})" : "");
+
+    private static bool AwaitsRestore(GroupStatus status) =>
+        status.Nodes.All(static node => node is { Health: NodeHealth.Running, Id.Incarnation: > 0, Membership.IsEmpty: true });
 
     /// <summary>A node that has not answered may run all the same.</summary>
     private static string? WhyNoMajority(GroupStatus status) => GroupMembers.WhyNoMajority(status) is not { } why ? null

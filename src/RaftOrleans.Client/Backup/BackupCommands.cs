@@ -9,7 +9,8 @@ internal sealed class BackupCommands : ICommandGroup
     private readonly Argument<string> _file = new("file") { Description = "The archive" };
     private readonly Option<bool> _overwrite = new("--overwrite") { Description = "Replace the file if it exists" };
     private readonly Option<bool> _replace = new("--replace") { Description = "Let groups that have data lose it" };
-    private readonly Option<string[]> _only = new("--only") { Description = "Restore only this group; repeat it for several [default: all groups]", HelpName = "group" };
+    private readonly Option<string[]> _only =
+        new("--only") { Description = "Restore only this group; repeat it for several [default: all groups]", HelpName = "group" };
 
     public IEnumerable<Command> Create(CommandScope scope)
     {
@@ -77,7 +78,8 @@ internal sealed class BackupCommands : ICommandGroup
     {
         // All other commands take --group for one group. To ignore it would replace them all.
         string path = ExistingPathOf(run);
-        RestoreOptions options = new() { Groups = [.. run.Get(_only) ?? [], .. run.IsGiven(scope.Options.Group) ? [run.Settings.Group] : Array.Empty<string>()], Replace = run.Get(_replace) };
+        string[] group = run.IsGiven(scope.Options.Group) ? [run.Settings.Group] : [];
+        RestoreOptions options = new() { Groups = [.. run.Get(_only) ?? [], .. group], Replace = run.Get(_replace) };
         RestoreResult result;
         try
         {
@@ -96,7 +98,8 @@ internal sealed class BackupCommands : ICommandGroup
         return result.Skipped.Count == 0
             ? ExitCode.Done
             : throw CommandException.Failed(
-                $"the state machines of these groups are unknown, so they were not restored: {string.Join(", ", result.Skipped)}", "register them in the application, and repeat the command");
+                $"the state machines of these groups are unknown, so they were not restored: {string.Join(", ", result.Skipped)}",
+                "register them in the application, and repeat the command");
     }
 
     private string PathOf(Invocation run) => run.Get(_file) is not ("" or "-") and var path

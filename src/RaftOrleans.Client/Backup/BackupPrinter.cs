@@ -23,7 +23,8 @@ internal static class BackupPrinter
         table.Columns[3].RightAligned();
         foreach (BackupGroup group in backup.Groups)
         {
-            table.AddRow(new[] { group.Name, group.StateMachine ?? "unknown", $"{group.Index}", $"{group.Bytes:N0}" }.Select(static cell => new Text(Terminal.Clean(cell))));
+            table.AddRow(
+                new[] { group.Name, group.StateMachine ?? "unknown", $"{group.Index}", $"{group.Bytes:N0}" }.Select(static cell => new Text(Terminal.Clean(cell))));
         }
 
         terminal.Write(table);

@@ -21,7 +21,8 @@ internal sealed class RecoverCommand : ICommandGroup
 
     public IEnumerable<Command> Create(CommandScope scope)
     {
-        yield return scope.Handle(new Command("recover", "Continue from the files of the silos that have survived the loss of a majority") { _directories, _cluster, _to, _yes }, RunAsync);
+        Command recover = new("recover", "Continue from the files of the silos that have survived the loss of a majority") { _directories, _cluster, _to, _yes };
+        yield return scope.Handle(recover, RunAsync);
     }
 
     private Task<int> RunAsync(Invocation run, CancellationToken cancellation)

@@ -13,7 +13,8 @@ internal static class RecoveryDialog
         if (request.To is { } path)
         {
             await recovery.SaveAsync(path, cancellation);
-            return run.Done(Terminal.Clean($"wrote {path}; raft backup restore loads it"), new { File = path, recovery.Groups, recovery.Damages, recovery.KnowsAllGroups });
+            return run.Done(
+                Terminal.Clean($"wrote {path}; raft backup restore loads it"), new { File = path, recovery.Groups, recovery.Damages, recovery.KnowsAllGroups });
         }
 
         string directory = request.Directories[0];
@@ -29,8 +30,8 @@ internal static class RecoveryDialog
 
         string aside = await recovery.ApplyAsync(cancellation);
         return run.Done(
-            Terminal.Clean($"The old files are in {aside}. Now start this silo, and the others with empty directories")
-                + $"{(request.Cluster is null ? "" : " and an empty Raft:Cluster")}. To run alone, give it only itself in Raft:Members.",
+            Terminal.Clean($"The old files are in {aside}. Now start this silo, and the others with empty directories. If you use Raft:Cluster, empty that")
+                + " directory first. Otherwise, this silo can run alone if Raft:Members names only itself.",
             new { Directory = directory, OldFiles = aside, recovery.Groups, recovery.Damages, recovery.KnowsAllGroups });
     }
 
@@ -59,7 +60,12 @@ internal static class RecoveryDialog
 
         if (!recovery.KnowsAllGroups)
         {
-            say("  - Groups without a node in these files, which lack the list of groups. Only groups that the application registers can be restored.");
+            say("  - Groups without a node in these files, which lack the list of groups.");
+        }
+
+        if (Array.Exists(found, static group => group.StateMachine is null))
+        {
+            say("  - Groups that the application does not register, because these files lack their state machines. With Raft:Cluster, add --shared.");
         }
 
         foreach (string damage in recovery.Damages)

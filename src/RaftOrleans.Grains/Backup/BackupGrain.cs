@@ -64,12 +64,14 @@ internal sealed class BackupGrain(SiloNodes nodes, StateMachineRegistry machines
     public IBackupSilo Peer(string address) => new RemoteBackupSilo(GrainFactory, address, this.GetPrimaryKeyString().Split('/')[1], CancellationToken.None);
 
     public async Task<IReadOnlyList<CutLeader>> FindLeadersAsync(IReadOnlySet<string> groups) =>
-        [.. (await Task.WhenAll(nodes.All.Where(node => node.IsLeader && groups.Contains(node.Group)).Select(static node => node.AsLeaderAsync()))).OfType<CutLeader>()];
+        [.. (await Task.WhenAll(nodes.All.Where(node => node.IsLeader && groups.Contains(node.Group)).Select(static node => node.AsLeaderAsync())))
+            .OfType<CutLeader>()];
 
     /// <remarks>A snapshot writes itself in one call, so it needs a thread that may wait for the reader.</remarks>
     public Stream Open(GroupImage image)
     {
-        Pipe pipe = new(new PipeOptions(pauseWriterThreshold: 2 * ArchiveReader.PieceBytes, resumeWriterThreshold: ArchiveReader.PieceBytes, minimumSegmentSize: 1 << 16, useSynchronizationContext: false));
+        Pipe pipe = new(new PipeOptions(pauseWriterThreshold: 2 * ArchiveReader.PieceBytes, resumeWriterThreshold: ArchiveReader.PieceBytes,
+            minimumSegmentSize: 1 << 16, useSynchronizationContext: false));
         Task.Factory.StartNew(Write, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default).Ignore();
         return pipe.Reader.AsStream();
 

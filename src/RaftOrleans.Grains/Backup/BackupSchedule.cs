@@ -10,7 +10,8 @@ namespace RaftOrleans.Grains;
 /// an empty cluster that starts after a disaster never deletes the backups of the lost one.
 /// </remarks>
 internal sealed partial class BackupSchedule(
-    IRaftBackup backups, SiloGate gate, Admission admission, StartRestore restore, ClusterMetrics metrics, IOptions<RaftGrainsOptions> options, ILogger<BackupSchedule> logger)
+    IRaftBackup backups, SiloGate gate, Admission admission, StartRestore restore, ClusterMetrics metrics, IOptions<RaftGrainsOptions> options,
+    ILogger<BackupSchedule> logger)
     : SiloWorker
 {
     private const string Ending = ".backup";
@@ -92,7 +93,8 @@ internal sealed partial class BackupSchedule(
     private IEnumerable<SavedFile> Saved(string directory) =>
         from path in Directory.GetFiles(directory, $"{Prefix}*{Ending}")
         let time = DateTimeOffset.TryParseExact(
-            Path.GetFileNameWithoutExtension(path)[Prefix.Length..], TimeFormat, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal, out DateTimeOffset parsed)
+            Path.GetFileNameWithoutExtension(path)[Prefix.Length..], TimeFormat, CultureInfo.InvariantCulture, DateTimeStyles.AssumeUniversal,
+            out DateTimeOffset parsed)
             ? parsed
             : DateTimeOffset.MaxValue
         where time <= DateTimeOffset.UtcNow + MaxPeriod

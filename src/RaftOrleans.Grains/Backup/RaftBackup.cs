@@ -26,6 +26,7 @@ internal sealed class RaftBackup(IGrainFactory grains) : IRaftBackup
     }
 
     private Task<BackupInfo> SaveAsync(Stream output, Action? restart, CancellationToken cancellationToken) => Task.Run(
-        () => new BackupJob(new GrainBackupCluster(grains, cancellationToken), TimeProvider.System, BackupRules.Correct, cancellationToken).SaveAsync(Guid.NewGuid(), output, restart),
+        () => new BackupJob(new GrainBackupCluster(grains, cancellationToken), TimeProvider.System, BackupRules.Correct, cancellationToken)
+            .SaveAsync(Guid.NewGuid(), output, restart),
         cancellationToken);
 }

@@ -12,10 +12,11 @@ public sealed class RaftRecovery
     private readonly List<SurvivingGroup> _groups = [];
     private readonly string _first;
     private readonly string _listing;
+    private readonly Guid _cluster;
 
     private RaftRecovery(string first, string listing, SurvivingFiles files)
     {
-        (_first, _listing, Damages, KnowsAllGroups) = (first, listing, files.Damages, files.Controls.Count > 0);
+        (_first, _listing, _cluster, Damages, KnowsAllGroups) = (first, listing, files.Cluster, files.Damages, files.HasList);
         foreach (string name in files.Copies.Keys.Union(files.Controls.Keys, StringComparer.Ordinal).Where(BackupSites.IsSaved).Order(StringComparer.Ordinal))
         {
             if (files.Controls.GetValueOrDefault(name) is not { IsDeleting: true } and var control)
@@ -24,7 +25,8 @@ public sealed class RaftRecovery
             }
         }
 
-        Groups = _groups.ConvertAll(static group => new RecoveredGroup(group.Name, group.Specification?.StateMachine, group.Copy?.Place, group.Copy?.Image.Last.Index ?? 0));
+        Groups = _groups.ConvertAll(static group =>
+            new RecoveredGroup(group.Name, group.Specification?.StateMachine, group.Copy?.Place, group.Copy?.Image.Last.Index ?? 0));
     }
 
     /// <summary>The groups that the files know of, in order. Those of grain directories are left out, because they start empty.</summary>
@@ -37,7 +39,8 @@ public sealed class RaftRecovery
     public IReadOnlyList<string> Damages { get; }
 
     /// <summary>Reads data directories, and chooses the most recent copy of each group. It changes nothing, and holds their data in memory.</summary>
-    /// <param name="directories">The directories of <see cref="RaftSiloOptions.Data"/>, or copies of them from any moments.</param>
+    /// <param name="directories">The directories of <see cref="RaftSiloOptions.Data"/>, or copies of them from any moments. Of one whose recovery was
+    /// never restored, the files from before that recovery count.</param>
     /// <param name="cluster">The directory of <see cref="RaftSiloOptions.Cluster"/> if the silos have used one.</param>
     /// <exception cref="LabException">A directory has no log, they belong to different clusters, or they have no data.</exception>
     /// <exception cref="IOException">A directory cannot be read.</exception>
@@ -56,14 +59,15 @@ public sealed class RaftRecovery
         RaftRecovery recovery = new(directories[0], listing, await SurvivingFiles.ReadAsync(directories, cluster));
         return recovery.Groups.Any(static group => group.Directory is not null)
             ? recovery
-            : throw new LabException(LabFailure.Invalid, $"these files hold no data of any group{string.Concat(recovery.Damages.Take(1).Select(static damage => $": {damage}"))}");
+            : throw new LabException(
+                LabFailure.Invalid, $"these files hold no data of any group{string.Concat(recovery.Damages.Take(1).Select(static damage => $": {damage}"))}");
     }
 
     /// <summary>Writes the backup to a file, and leaves the directories as they are.</summary>
     /// <exception cref="IOException">The file cannot be written.</exception>
     /// <exception cref="UnauthorizedAccessException">The file cannot be written.</exception>
     public Task<BackupInfo> SaveAsync(string path, CancellationToken cancellationToken = default) =>
-        BackupFile.WriteAsync(path, file => RecoveredArchive.WriteAsync(_groups, file, Guid.NewGuid(), DateTimeOffset.UtcNow, cancellationToken));
+        BackupFile.WriteAsync(path, file => RecoveredArchive.WriteAsync(_groups, KnowsAllGroups, file, Guid.NewGuid(), _cluster, DateTimeOffset.UtcNow, cancellationToken));
 
     /// <summary>Prepares the first directory so that its silo founds a new cluster with the recovered data. Its old files move to a subdirectory.</summary>
     /// <returns>That subdirectory.</returns>
@@ -82,7 +86,8 @@ public sealed class RaftRecovery
     }
 
     private static string ListingOf(string directory) => string.Join('\n', new DirectoryInfo(directory).EnumerateFiles()
-        .Where(static file => DamagedLog.IsOfLog(file.Name)).Select(static file => FormattableString.Invariant($"{file.Name} {file.Length} {file.LastWriteTimeUtc.Ticks}")).Order(StringComparer.Ordinal));
+        .Where(static file => DamagedLog.IsOfLog(file.Name))
+            .Select(static file => FormattableString.Invariant($"{file.Name} {file.Length} {file.LastWriteTimeUtc.Ticks}")).Order(StringComparer.Ordinal));
 }
 
 /// <summary>What a recovery has found of one group.</summary>

@@ -1,6 +1,6 @@
 namespace RaftOrleans.Grains;
 
-/// <summary>What a recovery leaves in a data directory. Each step can be repeated after a crash, and none deletes a file.</summary>
+/// <summary>What a recovery leaves in a data directory. Each step can be repeated after a crash, and none deletes a log.</summary>
 /// <remarks>
 /// The archive first appears as <c>recovery.pending</c>. The old log then moves into a subdirectory, and the archive becomes <c>recovery.backup</c>, which the next
 /// start restores. A part of a log could look like an older log, so no log opens before the move has ended.
@@ -10,7 +10,16 @@ internal static class RecoveryFiles
     public const string PendingName = "recovery.pending";
     public const string ArchiveName = "recovery.backup";
 
+    public const string Remedy =
+        "Stop all silos, run raft recover once with all directories that have survived, and start the other silos with empty directories, and an empty Raft:Cluster if you use one";
+
+    private const string AsidePrefix = "before-recovery-";
+
     public static string? FindArchive(string directory) => Path.Combine(directory, ArchiveName) is var path && File.Exists(path) ? path : null;
+
+    /// <summary>Where the log of the lost cluster is. A log beside an archive that was never restored belongs to a start that has failed.</summary>
+    public static string FindOldLog(string directory) => FindArchive(directory) is null ? directory
+        : Directory.GetDirectories(directory, $"{AsidePrefix}*").Where(HasLog).Max(StringComparer.Ordinal) ?? directory;
 
     /// <summary>Ends a recovery that was interrupted, before the log of a directory is opened.</summary>
     public static void Continue(string directory)
@@ -22,32 +31,34 @@ internal static class RecoveryFiles
         }
     }
 
-    /// <returns>The subdirectory that has the log now.</returns>
+    /// <returns>The subdirectory with the log of the lost cluster.</returns>
     public static string SetLogAside(IStorageFiles files)
     {
-        string aside = AsideOf(Path.Combine(files.Path, PendingName));
+        string aside = NameAfter(Path.Combine(files.Path, PendingName), FindOldLog(files.Path) == files.Path ? AsidePrefix : "failed-start-");
         files.CreateDirectory(aside);
         files.SyncNames();
-        foreach (string name in files.List().Where(static name => DamagedLog.IsOfLog(name) || name is DamagedLog.MarkName or ArchiveName))
+        foreach (string name in files.List().Where(static name => DamagedLog.IsOfLog(name) || name is DamagedLog.MarkName))
         {
             files.Rename(name, Path.Combine(aside, name));
         }
 
         files.SyncNames();
-        files.Rename(PendingName, ArchiveName);
+        File.Move(Path.Combine(files.Path, PendingName), Path.Combine(files.Path, ArchiveName), overwrite: true);
         files.SyncNames();
-        return Path.Combine(files.Path, aside);
+        return FindOldLog(files.Path);
     }
 
     /// <summary>Moves a restored archive to the log from which it was made.</summary>
     /// <returns>Its new path.</returns>
     public static string PutAway(string archive)
     {
-        string aside = Directory.CreateDirectory(Path.Combine(Path.GetDirectoryName(archive)!, AsideOf(archive))).FullName;
-        string kept = Path.Combine(aside, "recovered.backup");
+        string kept = Path.Combine(FindOldLog(Path.GetDirectoryName(archive)!), "recovered.backup");
         File.Move(archive, kept, overwrite: true);
         return kept;
     }
 
-    private static string AsideOf(string archive) => FormattableString.Invariant($"before-recovery-{File.GetLastWriteTimeUtc(archive):yyyyMMdd'T'HHmmssfff'Z'}");
+    private static bool HasLog(string directory) => Directory.EnumerateFiles(directory).Any(static path => DamagedLog.IsOfLog(Path.GetFileName(path)));
+
+    /// <summary>The same name at each repetition.</summary>
+    private static string NameAfter(string archive, string prefix) => FormattableString.Invariant($"{prefix}{File.GetLastWriteTimeUtc(archive):yyyyMMdd'T'HHmmssfff'Z'}");
 }

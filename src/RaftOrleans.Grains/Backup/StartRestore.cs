@@ -8,10 +8,12 @@ namespace RaftOrleans.Grains;
 /// <summary>Restores the backup of <see cref="RaftBackupOptions.Restore"/>, or what <see cref="RaftRecovery"/> has left, once in the life of a cluster.</summary>
 /// <remarks>
 /// The silo claims the restore in a shared record, with founding silos or a shared directory before it becomes active. Until the record says that the restore is
-/// over, no silo creates a group, so the application never sees an empty one.
+/// over, no silo creates a group, so the application never sees an empty one. A recovery holds the newest data, so it goes before a backup, and its silo does not
+/// run without it.
 /// </remarks>
 internal sealed partial class StartRestore(
-    SiloGate gate, Admission admission, SiloNodes nodes, ILocalSiloDetails silo, IOptions<RaftGrainsOptions> options, IServiceProvider services, ILogger<StartRestore> logger)
+    SiloGate gate, Admission admission, SiloNodes nodes, ILocalSiloDetails silo, IOptions<RaftGrainsOptions> options, IServiceProvider services,
+    ILogger<StartRestore> logger)
     : SiloWorker
 {
     private const string RecordName = "restore";
@@ -74,11 +76,6 @@ internal sealed partial class StartRestore(
                 if (claim is not { IsOver: false } || (Archive is null && claim.Silo != silo.Name))
                 {
                     _isOver |= claim is { IsOver: true };
-                    if (_recovered is not null && File.Exists(_recovered))
-                    {
-                        LogRefused(_recovered, "the cluster has been restored before");
-                    }
-
                     return null;
                 }
 
@@ -123,6 +120,7 @@ internal sealed partial class StartRestore(
         }
         catch (LabException failure) when (failure.Reason == LabFailure.Conflict)
         {
+            // For a recovery, the next claim stops the silo.
             LogRefused(archive, failure.Message);
         }
         catch (Exception failure) when (failure is FileNotFoundException or DirectoryNotFoundException or UnauthorizedAccessException)
@@ -132,32 +130,50 @@ internal sealed partial class StartRestore(
     }
 
     /// <summary>Claims the restore if this silo has a backup, and no silo has claimed it or that one has stopped.</summary>
-    /// <exception cref="LabException">The backup cannot be read.</exception>
+    /// <exception cref="LabException">The backup cannot be read, or it is a recovery that this cluster will not restore.</exception>
     private async Task<(Claim? Claim, long Revision)> ClaimAsync(CancellationToken stop, bool isEarly = false)
     {
         (Claim? claim, long revision) = await ReadAsync(stop);
-        if (Archive is not { } archive || (claim is not null && (claim.IsOver || isEarly || claim.Silo == silo.Name || nodes.IsThere(claim.Silo))))
+        bool recovers = File.Exists(_recovered);
+        if (recovers && claim is not null && (claim.IsOver || (claim.IsRecovery && claim.Silo != silo.Name)))
+        {
+            throw NotRecovered(claim.IsOver ? "the cluster has other data by now" : $"silo '{claim.Silo}' has a recovery too");
+        }
+
+        bool isTaken = claim is not null && (claim.IsOver || claim.Silo == silo.Name || (!recovers && (claim.IsRecovery || isEarly || nodes.IsThere(claim.Silo))));
+        if (Archive is not { } archive || isTaken)
         {
             return (claim, revision);
         }
 
+        if ((await ReadManifestAsync(archive, stop)).RecoveredFrom == gate.Gate.Identity && recovers && gate.IsBoundToCluster)
+        {
+            throw NotRecovered("this is still the old cluster, because other silos or the shared directory have their old files");
+        }
+
+        await WriteAsync(new Claim(silo.Name, IsOver: false, recovers), revision, stop);
+        return await ClaimAsync(stop, isEarly);
+
+        static LabException NotRecovered(string why) => new(LabFailure.Invalid, $"{why}. {RecoveryFiles.Remedy}. To join this cluster as it is, move that file away");
+    }
+
+    private static async Task<BackupManifest> ReadManifestAsync(string archive, CancellationToken stop)
+    {
         try
         {
-            await using FileStream file = File.OpenRead(archive);
-            using ArchiveReader _ = await ArchiveReader.OpenAsync(file, stop);
+            await using FileStream file = Directory.Exists(archive) ? throw new IOException("it is a directory; name one file") : File.OpenRead(archive);
+            using ArchiveReader reader = await ArchiveReader.OpenAsync(file, stop);
+            return reader.Manifest;
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
         {
             throw new LabException(LabFailure.Invalid, failure.Message, failure);
         }
-
-        await WriteAsync(new Claim(silo.Name, IsOver: false), revision, stop);
-        return await ReadAsync(stop);
     }
 
     private async Task ClaimEarlyAsync(CancellationToken cancellation)
     {
-        while (Archive is not null && gate.IsBoundToCluster)
+        while (Archive is not null && (gate.IsBoundToCluster || services.GetService<ClusterDocuments>()?.Documents is LogDocuments))
         {
             try
             {
@@ -189,19 +205,21 @@ internal sealed partial class StartRestore(
     [LoggerMessage(Level = LogLevel.Information, Message = "Restored {Groups} groups from {Archive}, which is from {Time:u}")]
     private partial void LogRestored(int groups, string archive, DateTimeOffset time);
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "This silo creates no groups until silo '{Silo}' has restored its backup. To give that up, start that silo without the backup")]
+    [LoggerMessage(Level = LogLevel.Warning, Message =
+        "This silo creates no groups until silo '{Silo}' has restored its backup. To give that up, start that silo without the backup")]
     private partial void LogWaits(string silo);
 
     [LoggerMessage(Message = "The restore continues after a failure: {Reason}")]
     private partial void LogRetries(LogLevel level, string reason);
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "The silo runs without restoring {Archive}, which raft backup restore can still do: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Error, Message = "The backup {Archive} is not restored: {Reason}")]
     private partial void LogRefused(string archive, string reason);
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "The groups {Groups} were not restored, because their state machines are unknown. Register them, and restore them from {Archive}")]
+    [LoggerMessage(Level = LogLevel.Error, Message =
+        "The groups {Groups} were not restored, because their state machines are unknown. Register them, and restore them from {Archive}")]
     private partial void LogSkipped(string groups, string archive);
 
-    private sealed record Claim(string Silo, bool IsOver);
+    private sealed record Claim(string Silo, bool IsOver, bool IsRecovery);
 
     private sealed class EarlyClaim(StartRestore restore) : ILifecycleParticipant<ISiloLifecycle>
     {

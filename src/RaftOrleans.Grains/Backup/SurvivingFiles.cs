@@ -14,6 +14,12 @@ internal sealed class SurvivingFiles
     /// <summary>The disks by group.</summary>
     public SortedDictionary<string, List<SurvivingCopy>> Copies { get; } = new(StringComparer.Ordinal);
 
+    /// <summary>The identity of their cluster; empty if the files do not say it.</summary>
+    public Guid Cluster { get; private set; }
+
+    /// <summary>Whether the files have the list of all groups. The shared directory only answers for groups that are known by name.</summary>
+    public bool HasList { get; private set; }
+
     public List<string> Damages { get; } = [];
 
     /// <summary>The records of the controls, by group.</summary>
@@ -24,20 +30,19 @@ internal sealed class SurvivingFiles
     public static async Task<SurvivingFiles> ReadAsync(IEnumerable<string> directories, string? shared)
     {
         SurvivingFiles found = new();
-        List<LogInspection> logs = [.. directories.Select(LogInspection.Of)];
+        List<LogInspection> logs = [.. directories.Select(RecoveryFiles.FindOldLog).Select(LogInspection.Of)];
         logs.ForEach(found.Add);
-        if (logs.Select(IdentityOf).Where(static identity => identity != Guid.Empty).Distinct().Count() > 1)
+        found.Cluster = logs.Select(IdentityOf).FirstOrDefault(static identity => identity != Guid.Empty);
+        if (logs.Find(log => IdentityOf(log) != Guid.Empty && IdentityOf(log) != found.Cluster) is { } other)
         {
-            throw new LabException(LabFailure.Invalid, "the directories belong to different clusters");
+            throw new LabException(LabFailure.Invalid, $"'{other.Path}' and '{logs.Find(log => IdentityOf(log) == found.Cluster)!.Path}' belong to different clusters");
         }
 
         found.AddFounders();
-        foreach (string name in shared is null ? [] : found.Copies.Keys.Select(static group => ControlPrefix + group).ToArray())
-        {
-            found._documents[name] = (await new SharedDocuments(shared!).ReadAsync(name)).Bytes;
-        }
-
-        foreach ((string name, ReadOnlyMemory<byte> record) in found._documents.Where(static one => one.Key.StartsWith(ControlPrefix, StringComparison.Ordinal) && !one.Value.IsEmpty))
+        found.HasList = found._documents.Keys.Any(static name => name.StartsWith(ControlPrefix, StringComparison.Ordinal));
+        await (shared is null ? Task.CompletedTask : found.AddSharedAsync(shared));
+        foreach ((string name, ReadOnlyMemory<byte> record)
+            in found._documents.Where(static one => one.Key.StartsWith(ControlPrefix, StringComparison.Ordinal) && !one.Value.IsEmpty))
         {
             found.Controls[name[ControlPrefix.Length..]] = JsonSerializer.Deserialize<ControlState>(record.Span)!;
         }
@@ -45,19 +50,21 @@ internal sealed class SurvivingFiles
         return found;
     }
 
+    /// <summary>A silo that is alone has the identity only in the shared mark, which is in its files too.</summary>
     private static Guid IdentityOf(LogInspection log) =>
-        log.Documents.TryGetValue(SiloGate.OwnName, out ReadOnlyMemory<byte> mark) ? JsonSerializer.Deserialize<ClusterMark>(mark.Span)!.Identity : Guid.Empty;
+        MarkIn(log, SiloGate.OwnName)?.Identity is { } own && own != Guid.Empty ? own : MarkIn(log, SiloGate.SharedName)?.Identity ?? Guid.Empty;
+
+    private static ClusterMark? MarkIn(LogInspection log, string name) =>
+        log.Documents.TryGetValue(name, out ReadOnlyMemory<byte> mark) ? JsonSerializer.Deserialize<ClusterMark>(mark.Span) : null;
 
     private void Add(LogInspection log)
     {
         if (!log.HasLog)
         {
-            throw new LabException(LabFailure.Invalid, RecoveryFiles.FindArchive(log.Path) is null
-                ? $"'{log.Path}' holds no log; name the directory of the setting Raft:Data"
-                : $"'{log.Path}' has been recovered already; start its silo");
+            throw new LabException(LabFailure.Invalid, $"'{log.Path}' holds no log; name the directory of the setting Raft:Data");
         }
 
-        if (log.Documents.TryGetValue(SiloGate.OwnName, out ReadOnlyMemory<byte> mark) && JsonSerializer.Deserialize<ClusterMark>(mark.Span)!.Version > VersionRange.Current.Max)
+        if (MarkIn(log, SiloGate.OwnName)?.Version > VersionRange.Current.Max)
         {
             throw new LabException(LabFailure.Invalid, $"a newer RaftOrleans has written '{log.Path}'; recover it with that version");
         }
@@ -77,6 +84,26 @@ internal sealed class SurvivingFiles
                 copies.AddRange(node.State is null ? [] : [new SurvivingCopy(new NodeId(server.Number, node.Owner), log.Path, node.State)]);
             }
         }
+    }
+
+    /// <summary>Each cluster has a subdirectory of the shared directory.</summary>
+    private async Task AddSharedAsync(string directory)
+    {
+        foreach (SharedDocuments shared in Directory.GetDirectories(directory).Select(static path => new SharedDocuments(path)))
+        {
+            DocumentVersion mark = await shared.ReadAsync(SiloGate.SharedName);
+            if ((mark.Version == 0 ? Guid.Empty : JsonSerializer.Deserialize<ClusterMark>(mark.Bytes.Span)!.Identity) == Cluster)
+            {
+                foreach (string name in Copies.Keys.Select(static group => ControlPrefix + group))
+                {
+                    _documents[name] = (await shared.ReadAsync(name)).Bytes;
+                }
+
+                return;
+            }
+        }
+
+        throw new LabException(LabFailure.Invalid, $"'{directory}' is not the shared directory of the cluster that these files belong to");
     }
 
     /// <summary>The founding group is not restored, because it lists the old silos and disks. Only its knowledge of the groups is used.</summary>

@@ -50,11 +50,14 @@ internal sealed class Admission(SiloGate gate, EarlierSilos earlier, IServicePro
         _stop.Dispose();
     }
 
-    private static void Require(string? refusal)
+    private void Require(string? refusal)
     {
         if (refusal is not null)
         {
-            throw LateRefusal.AtStart(refusal);
+            // The usual advice to move the files away would lose a recovery.
+            throw LateRefusal.AtStart(services.GetService<WriteAheadLog>() is { } log && RecoveryFiles.FindArchive(log.Path) is { } archive
+                ? $"its recovery '{archive}' was never restored, and its other files do not fit this cluster. {RecoveryFiles.Remedy}"
+                : refusal);
         }
     }
 

@@ -10,7 +10,7 @@ namespace RaftOrleans.Grains;
 internal sealed partial class SiloGate : IGateProcess
 {
     // A lone silo has both in its files. It would hand a name with a slash over to a founding group (see EarlierGroups).
-    private const string SharedName = "cluster-mark";
+    public const string SharedName = "cluster-mark";
     public const string OwnName = "mark";
 
     private readonly IServiceProvider _services;

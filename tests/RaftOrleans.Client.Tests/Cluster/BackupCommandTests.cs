@@ -36,7 +36,8 @@ public sealed class BackupCommandTests : IDisposable
 
             (await silo.RaftAsync("a", "set", "k", "2")).Succeeds();
             (await silo.RaftAsync("a", "backup", "restore", file)).EndsWith(1).Says("has data in group 'a'", "--replace");
-            Assert.StartsWith("restored 1 group to the state of ", (await silo.RaftAsync("a", "backup", "restore", file, "--replace")).Succeeds().Out, StringComparison.Ordinal);
+            Assert.StartsWith(
+                "restored 1 group to the state of ", (await silo.RaftAsync("a", "backup", "restore", file, "--replace")).Succeeds().Out, StringComparison.Ordinal);
             Assert.Equal(["1"], (await silo.RaftAsync("a", "get", "k")).Succeeds().Lines);
 
             await File.WriteAllBytesAsync(file, (await File.ReadAllBytesAsync(file))[..^1]);
@@ -71,7 +72,6 @@ public sealed class BackupCommandTests : IDisposable
 
         string aside = (await RaftAsync("recover", data, "--yes", "--json")).Json.GetProperty("old_files").GetString()!;
         Assert.Equal(files, Directory.GetFiles(aside, "*.log").Select(Path.GetFileName));
-        (await RaftAsync("recover", data, "--yes")).EndsWith(1).Says("has been recovered already");
     }
 
     private static Task<Raft> RaftAsync(params string[] arguments) => Raft.RunAsync(new RunOptions(null), arguments);

@@ -53,10 +53,12 @@ internal sealed class BackedUpCluster(int silos, params (string Key, string Valu
     public async Task StartAsync(int silo, (string Key, string Value)[] own)
     {
         // Orleans would end the process of the tests if a busy machine got a silo declared dead.
-        (string, string)[] founders = silos == 1 ? [] : [("Raft:Self", $"127.0.0.1:{_ports[silo]}"), ("Raft:Members", string.Join(',', _ports[..silos].Select(static port => $"127.0.0.1:{port}")))];
+        (string, string)[] founders = silos == 1
+            ? [] : [("Raft:Self", $"127.0.0.1:{_ports[silo]}"), ("Raft:Members", string.Join(',', _ports[..silos].Select(static port => $"127.0.0.1:{port}")))];
         HostApplicationBuilder builder = TestApplication.Builder(
         [
-            ("Raft:Name", $"silo-{_ports[silo]}"), ("Raft:Data", DataOf(silo)), ("Raft:LostAfter", "30s"), ("Raft:Port", $"{_ports[silos + silo]}"), ("Raft:GatewayPort", "0"),
+            ("Raft:Name", $"silo-{_ports[silo]}"), ("Raft:Data", DataOf(silo)), ("Raft:LostAfter", "30s"), ("Raft:Port", $"{_ports[silos + silo]}"),
+            ("Raft:GatewayPort", "0"),
             ("Orleans:GrainStorage:Default:ProviderType", "Raft"), ("Orleans:GrainStorage:Default:Groups", "2"), .. founders, .. settings, .. own,
         ]);
         builder.AddRaftSilo();

@@ -1,6 +1,6 @@
 using System.Text;
+using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
 
@@ -18,7 +18,8 @@ public sealed class BackupFileTests : IDisposable
         string path = _directory.At("a.backup");
         await BackupFile.WriteAsync(path, static async file => await WriteAsync(file, 1));
 
-        await Assert.ThrowsAsync<TimeoutException>(() => BackupFile.WriteAsync<bool>(path, static async file => await WriteAsync(file, 2) ? throw new TimeoutException() : false));
+        await Assert.ThrowsAsync<TimeoutException>(() =>
+            BackupFile.WriteAsync<bool>(path, static async file => await WriteAsync(file, 2) ? throw new TimeoutException() : false));
 
         Assert.Equal([1], await File.ReadAllBytesAsync(Assert.Single(Directory.GetFiles(_directory.Path))));
         Assert.True(OperatingSystem.IsWindows() || File.GetUnixFileMode(path) == (UnixFileMode.UserRead | UnixFileMode.UserWrite));
@@ -60,14 +61,54 @@ public sealed class BackupFileTests : IDisposable
     }
 
     [Fact]
-    public async Task A_silo_whose_backup_is_missing_stops_and_creates_no_group()
+    public async Task A_silo_whose_backup_is_missing_does_not_start()
     {
         await using BackedUpCluster cluster = new(1);
-        await cluster.StartAsync(0, [("Raft:Backup:Restore", _directory.At("none.backup"))]);
 
-        CancellationToken stopping = cluster.Any.Get<IHostApplicationLifetime>().ApplicationStopping;
-        await BackedUpCluster.UntilAsync(() => Task.FromResult(stopping.IsCancellationRequested), "the application stops");
-        Assert.False(cluster.Any.Get<GroupMaker>().WhenMade("sum").IsCompleted);
+        Exception refusal = await Assert.ThrowsAsync<OrleansConfigurationException>(() => cluster.StartAsync(0, [("Raft:Backup:Restore", _directory.At("none.backup"))]));
+        Assert.Contains("none.backup' cannot be restored", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Directories_of_different_clusters_are_not_mixed()
+    {
+        string[] directories = [await WriteLogAsync("one", entries: 1, Guid.NewGuid()), await WriteLogAsync("other", entries: 1, Guid.NewGuid())];
+
+        Assert.EndsWith("belong to different clusters", (await Assert.ThrowsAsync<LabException>(() => RaftRecovery.PlanAsync(directories))).Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_second_recovery_reads_the_files_from_before_the_first_and_not_those_of_a_failed_start()
+    {
+        string data = await WriteLogAsync("data", entries: 3);
+        string aside = await (await RaftRecovery.PlanAsync([data])).ApplyAsync();
+        await WriteLogAsync("data", entries: 5);
+
+        Assert.Equal(aside, await (await RaftRecovery.PlanAsync([data])).ApplyAsync());
+        Assert.Equal(3, (await BackupInfo.InspectAsync(RecoveryFiles.FindArchive(data)!)).Groups[0].Index);
+        Assert.Empty(Directory.GetFiles(data, "*.log"));
+    }
+
+    [Fact]
+    [Trait("Long", "true")]
+    public async Task A_recovered_silo_does_not_join_its_old_cluster_and_can_be_recovered_again()
+    {
+        (string, string)[] shared = [("Raft:Cluster", _directory.At("shared")), ("Raft:Silos", "1")];
+        await using BackedUpCluster cluster = await new BackedUpCluster(1, shared).StartAsync();
+        await cluster.WriteAsync(1);
+        await cluster.StopAsync();
+        await (await RaftRecovery.PlanAsync([cluster.DataOf(0)])).ApplyAsync();
+        Assert.Contains("still the old cluster", await RefusalAsync(), StringComparison.Ordinal);
+        Directory.Move(_directory.At("shared"), _directory.At("old"));
+        Assert.Contains("run raft recover once", await RefusalAsync(), StringComparison.Ordinal);
+
+        RaftRecovery again = await RaftRecovery.PlanAsync([cluster.DataOf(0)], _directory.At("old"));
+        await again.ApplyAsync();
+        await cluster.StartAsync();
+        Assert.All(again.Groups, static group => Assert.NotNull(group.StateMachine));
+        Assert.Equal((1, "1"), await cluster.ValuesAsync());
+
+        async Task<string> RefusalAsync() => (await Assert.ThrowsAsync<OrleansConfigurationException>(() => cluster.StartAsync(0, []))).Message;
     }
 
     [Fact]
@@ -75,16 +116,19 @@ public sealed class BackupFileTests : IDisposable
     {
         await using BackedUpCluster cluster = new(1)
         {
-            AddSum = static services => services.PostConfigure<RaftGrainsOptions>(static options => options.Versions = new(ClusterVersions.First, ClusterVersions.First)),
+            AddSum = static services =>
+                services.PostConfigure<RaftGrainsOptions>(static options => options.Versions = new(ClusterVersions.First, ClusterVersions.First)),
         };
         await cluster.StartAsync(0, []);
 
-        Assert.EndsWith("run: raft upgrade finish", (await Assert.ThrowsAsync<LabException>(() => cluster.Backups.SaveAsync(_directory.At("a.backup")))).Message, StringComparison.Ordinal);
+        Assert.EndsWith("run: raft upgrade finish",
+            (await Assert.ThrowsAsync<LabException>(() => cluster.Backups.SaveAsync(_directory.At("a.backup")))).Message, StringComparison.Ordinal);
     }
 
-    private async Task<string> WriteLogAsync(string name, int entries)
+    private async Task<string> WriteLogAsync(string name, int entries, Guid? cluster = null)
     {
         using WriteAheadLog log = WriteAheadLog.Open(_directory.At(name));
+        await new LogDocuments(log).WriteAsync(SiloGate.SharedName, 0, JsonSerializer.SerializeToUtf8Bytes(new ClusterMark(cluster ?? Guid.Empty, 1)));
         FileNodeStorage disk = new(log, "a/n1");
         await disk.OpenAsync();
         for (int index = 1; index <= entries; index++)

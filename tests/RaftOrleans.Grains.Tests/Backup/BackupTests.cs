@@ -39,7 +39,8 @@ public sealed class BackupTests
         Directory.Move(restored.DataOf(0), restored.PathOf("lost-0"));
         Directory.Move(restored.DataOf(1), restored.PathOf("lost-1"));
 
-        await restored.StartAsync();
+        // The setting for the older backup is still there.
+        await restored.StartAsync(("Raft:Backup:Restore", file));
         Assert.Equal((3, "3"), await restored.ValuesAsync());
         Assert.True(DocumentGrainStorage.VersionOf((await restored.ReadAsync(0)).ETag) > highest);
         Assert.NotEmpty(Directory.GetFiles(aside, "*.log"));
@@ -93,7 +94,8 @@ public sealed class BackupTests
         GroupSpecification first = cluster.Any.Services.GetServices<GroupSpecification>().First(group => group.Name == saved.Groups[0].Name);
         await calls.BeginAsync(new RestoreOrder(first, saved.Id, (await calls.FindAsync("sum"))!.Mark!.Run, (await calls.FindAsync(first.Name))!.Identity));
         await BackedUpCluster.UntilAsync(
-            async () => (await cluster.Any.Get<IRaftCluster>().GetReportAsync()).Warnings.Any(static warning => warning.Contains("repeat it", StringComparison.Ordinal)), "health says so");
+            async () => (await cluster.Any.Get<IRaftCluster>().GetReportAsync())
+                .Warnings.Any(static warning => warning.Contains("repeat it", StringComparison.Ordinal)), "health says so");
 
         RestoreResult result = await cluster.Backups.RestoreAsync(file);
         Assert.Equal((3, "sum"), (result.Restored.Count, Assert.Single(result.Unchanged)));
@@ -112,7 +114,8 @@ public sealed class BackupTests
         using TemporaryDirectory directory = new();
         string foreign = directory.At("raft-00000000-20200101T000000Z.backup");
         await File.WriteAllTextAsync(foreign, "of a cluster that is lost");
-        await using BackedUpCluster cluster = await new BackedUpCluster(1, ("Raft:Backup:Directory", directory.Path), ("Raft:Backup:Interval", "1s"), ("Raft:Backup:Keep", "2")).StartAsync();
+        await using BackedUpCluster cluster =
+            await new BackedUpCluster(1, ("Raft:Backup:Directory", directory.Path), ("Raft:Backup:Interval", "1s"), ("Raft:Backup:Keep", "2")).StartAsync();
         HashSet<string> seen = [];
         await BackedUpCluster.UntilAsync(
             () =>
@@ -141,7 +144,8 @@ public sealed class BackupTests
     [InlineData("Raft:Backup:Every", "1h", "Raft:Backup:Every is no setting; Raft:Backup has Directory, Interval, Keep, Restore")]
     [InlineData("Raft:Backup", "backups", "Raft:Backup is no setting")]
     public void A_wrong_setting_is_named(string key, string value, string message) =>
-        Assert.Contains(message, Assert.Throws<OrleansConfigurationException>(() => TestApplication.Lone((key, value)).AddRaftSilo()).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            message, Assert.Throws<OrleansConfigurationException>(() => TestApplication.Lone((key, value)).AddRaftSilo()).Message, StringComparison.Ordinal);
 
     private static Task<LabException> RefusalAsync(BackedUpCluster cluster, Stream backup, RestoreOptions options) =>
         Assert.ThrowsAsync<LabException>(() => cluster.Backups.RestoreFromStreamAsync(backup, options));
@@ -150,6 +154,7 @@ public sealed class BackupTests
     {
         IRaftGroups groups = cluster.Any.Get<IRaftGroups>();
         GroupStatus[] all = await Task.WhenAll((await groups.GetGroupsAsync()).Where(BackupSites.IsSaved).Select(name => groups.Group(name).GetStatusAsync()));
-        return all.All(static group => group.Nodes.All(node => node.Health == NodeHealth.Running && node.DurableIndex >= group.Nodes.Max(static other => other.CommitIndex)));
+        return all.All(static group =>
+            group.Nodes.All(node => node.Health == NodeHealth.Running && node.DurableIndex >= group.Nodes.Max(static other => other.CommitIndex)));
     }
 }

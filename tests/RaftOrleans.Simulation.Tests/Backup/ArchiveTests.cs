@@ -79,7 +79,8 @@ public sealed class ArchiveTests
                 json = (await reader.ReadToEndAsync()).Replace(old, changed, StringComparison.Ordinal);
             }
 
-            foreach ((string name, string text) in new[] { (BackupManifest.FileName, json), (BackupManifest.ChecksumName, Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(json)))) })
+            foreach ((string name, string text) in new[] { (BackupManifest.FileName, json),
+                (BackupManifest.ChecksumName, Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(json)))) })
             {
                 zip.GetEntry(name)!.Delete();
                 await using StreamWriter writer = new(await zip.CreateEntry(name).OpenAsync());
@@ -93,7 +94,8 @@ public sealed class ArchiveTests
     [Fact]
     public void Any_bytes_are_an_image_or_are_rejected()
     {
-        LogEntry[] entries = [.. Enumerable.Range(6, 3).Select(static index => new LogEntry(index, 1, TimeSpan.FromSeconds(index), EntryKind.Command, new byte[index]))];
+        LogEntry[] entries =
+            [.. Enumerable.Range(6, 3).Select(static index => new LogEntry(index, 1, TimeSpan.FromSeconds(index), EntryKind.Command, new byte[index]))];
         LogPosition last = new(5, 1);
         SnapshotBytes written = GroupImage.Of(new PersistentState(default, new Snapshot(last, Membership.None, 0, new byte[9]), last, entries)).ToBytes();
         byte[] whole = written.Slice(0, (int)written.Length).ToArray();
@@ -119,7 +121,8 @@ public sealed class ArchiveTests
 
     private static byte[] Bytes(DeterministicRandom random, int length) => [.. Enumerable.Range(0, length).Select(_ => (byte)random.NextInt32(16))];
 
-    private static string Describe(IEnumerable<byte[]> images) => string.Join(';', images.Select(static (image, place) => $"group-{place} {Convert.ToHexString(SHA256.HashData(image))}"));
+    private static string Describe(IEnumerable<byte[]> images) =>
+        string.Join(';', images.Select(static (image, place) => $"group-{place} {Convert.ToHexString(SHA256.HashData(image))}"));
 
     private static async Task<(byte[] Archive, string Content)> SampleAsync()
     {

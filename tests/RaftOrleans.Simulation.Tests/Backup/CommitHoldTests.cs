@@ -13,7 +13,8 @@ public sealed class CommitHoldTests
     public CommitHoldTests()
     {
         // Without CheckQuorum, a leader that is cut off never learns that it is deposed.
-        _group = _world.CreateGroup(new SimulatedGroupSettings { StateMachine = static () => new CounterMachine(), Options = new RaftOptions { CheckQuorum = false, Leases = false } });
+        _group = _world.CreateGroup(
+            new SimulatedGroupSettings { StateMachine = static () => new CounterMachine(), Options = new RaftOptions { CheckQuorum = false, Leases = false } });
         Run(TimeSpan.FromSeconds(2));
         _leader = _group.Leader!;
     }

@@ -24,13 +24,15 @@ public sealed class RestoredStateTests
     public void A_storage_that_is_spread_anew_still_knows_which_states_came_before_its_mark()
     {
         RestoredState state = new(
-            new StateOrder(1, "s-1", StateMachineRegistry.Documents, RestoreFloor.At(Saved, Saved), new StorageSpread("s-", 1)), static _ => new DocumentStore(), BackupRules.Correct);
+            new StateOrder(1, "s-1", StateMachineRegistry.Documents, RestoreFloor.At(Saved, Saved), new StorageSpread("s-", 1)), static _ =>
+                new DocumentStore(), BackupRules.Correct);
         state.Add(ImageOf(StorageSpread.CountName, "a/earlier", StorageSpread.MarkName, "a/later"));
         state.Add(ImageOf("b/earlier"));
         Snapshot snapshot = state.ToSnapshot(Membership.Of(NodeId.Of(1)));
 
         IStateMachine store = GroupImage.Of(new PersistentState(default, snapshot, snapshot.Last, [])).Replay(new DocumentStore()).Machine;
-        Dictionary<string, Document> documents = DocumentAnswer.Read(store.Query(DocumentCommand.List("", ""))).Documents.ToDictionary(static document => document.Name);
+        Dictionary<string, Document> documents =
+            DocumentAnswer.Read(store.Query(DocumentCommand.List("", ""))).Documents.ToDictionary(static document => document.Name);
         long mark = documents[StorageSpread.MarkName].Version;
         Assert.Equal(["a/earlier", "b/earlier", "groups"], documents.Values.Where(document => document.Version < mark).Select(static document => document.Name));
         Assert.InRange(documents["a/later"].Version, mark + 1, snapshot.Last.Index);
@@ -59,5 +61,6 @@ public sealed class RestoredStateTests
     }
 
     private static GroupImage ImageOf(params string[] documents) => GroupImage.Of(new PersistentState(
-        default, [.. documents.Select(static (name, place) => new LogEntry(place + 1, 1, default, EntryKind.Command, DocumentCommand.Write(name, 0, "2"u8.ToArray())))]));
+        default, [.. documents.Select(static (name, place) =>
+            new LogEntry(place + 1, 1, default, EntryKind.Command, DocumentCommand.Write(name, 0, "2"u8.ToArray())))]));
 }

@@ -102,7 +102,8 @@ internal sealed class BackedUpApplication
     private async Task TakeLockAsync()
     {
         GroupClient client = ClientOf(RestorableCluster.Locks).Client;
-        long token = TokenIn(await client.SendAsync(Encoding.UTF8.GetBytes(FormattableString.Invariant($"take leader 1 {client.Floor.Current}")), CancellationToken.None));
+        long token =
+            TokenIn(await client.SendAsync(Encoding.UTF8.GetBytes(FormattableString.Invariant($"take leader 1 {client.Floor.Current}")), CancellationToken.None));
         Highest = Math.Max(Highest, token);
     }
 

@@ -13,7 +13,8 @@ internal sealed class BackupRun(ApplicationWorld run)
 
     private readonly BackupRules _rules = run.Duties(BackupRules.Correct);
     private readonly DeterministicRandom _random = run.Random;
-    private readonly string[] _others = [.. new[] { StateMachineRegistry.Locks, StateMachineRegistry.Counter }.Where((_, place) => run.Random.Chance(place == 0 ? 0.4 : 0.1))];
+    private readonly string[] _others =
+        [.. new[] { StateMachineRegistry.Locks, StateMachineRegistry.Counter }.Where((_, place) => run.Random.Chance(place == 0 ? 0.4 : 0.1))];
     private int _jobs;
 
     public async Task RunAsync()
@@ -92,7 +93,8 @@ internal sealed class BackupRun(ApplicationWorld run)
         using MemoryStream file = new();
         try
         {
-            BackupJob job = new(new SimulatedBackupCalls(application.Cluster, process, _rules) { Holding = application.Hurry }, process.Time, _rules, CancellationToken.None);
+            BackupJob job =
+                new(new SimulatedBackupCalls(application.Cluster, process, _rules) { Holding = application.Hurry }, process.Time, _rules, CancellationToken.None);
             await job.SaveAsync(NewId(), file, _random.Chance(0.5) || !mayFail ? () => file.SetLength(0) : null);
         }
         catch (LabException failure) when (mayFail)
@@ -103,7 +105,8 @@ internal sealed class BackupRun(ApplicationWorld run)
 
         long[] saved = await CountsInAsync(file.ToArray());
         run.Note($"the backup has the counts {Text(saved)}");
-        run.Require(saved.Zip(before).All(static one => one.First >= one.Second), Acknowledged, () => $"the backup has {Text(saved)}, and {Text(before)} were acknowledged before");
+        run.Require(saved.Zip(before).All(static one => one.First >= one.Second), Acknowledged, () =>
+            $"the backup has {Text(saved)}, and {Text(before)} were acknowledged before");
         run.Require(saved.SequenceEqual(saved.OrderDescending()) && saved[0] - saved[^1] <= 1, OneMoment, () => $"the counts were never {Text(saved)} at one moment");
         return file.ToArray();
     }
@@ -115,7 +118,8 @@ internal sealed class BackupRun(ApplicationWorld run)
         [
             .. from kept in cluster.Kept.Groups
                from disk in kept.CopyOf(silo)
-               select (new SurvivingCopy(disk.Node, silo.Name, disk.State), kept.Name, kept.Group.Node(disk.Node).Core is { } core ? Math.Min(core.CommitIndex, core.DurableIndex) : 0),
+               select (new SurvivingCopy(disk.Node, silo.Name, disk.State), kept.Name, kept.Group.Node(disk.Node).Core is { } core
+                   ? Math.Min(core.CommitIndex, core.DurableIndex) : 0),
         ];
     }
 
@@ -129,13 +133,14 @@ internal sealed class BackupRun(ApplicationWorld run)
                let copies = survivors.Where(one => one.Group == name).Select(static one => one.Copy)
                select new SurvivingGroup(name, old.SpecificationOf(name), SurvivingCopies.Choose([.. copies], _rules)),
         ];
-        await RecoveredArchive.WriteAsync(groups, file, NewId(), NewProcess().Time.GetUtcNow(), CancellationToken.None);
+        await RecoveredArchive.WriteAsync(groups, areAll: true, file, NewId(), origin: Guid.Empty, NewProcess().Time.GetUtcNow(), CancellationToken.None);
         long[] recovered = await CountsInAsync(file.ToArray());
         long[] committed = CountsIn(
             from one in survivors
             where old.Storage.NumberOf(one.Group) > 0
             select GroupImage.Of(one.Copy.Disk with { Entries = [.. one.Copy.Disk.Entries.Where(entry => entry.Index <= one.CommitIndex)] }));
-        run.Require(recovered.Zip(committed).All(static one => one.First >= one.Second), Acknowledged, () => $"the recovery has {Text(recovered)}, and the disks {Text(committed)}");
+        run.Require(recovered.Zip(committed).All(static one => one.First >= one.Second), Acknowledged, () =>
+            $"the recovery has {Text(recovered)}, and the disks {Text(committed)}");
         return file.ToArray();
     }
 
@@ -213,8 +218,10 @@ internal sealed class BackupRun(ApplicationWorld run)
         foreach ((int document, long count) in saved.Index())
         {
             Document found = await application.ReadAsync(BackedUpApplication.NameOf(document));
-            run.Require(BackedUpApplication.CountIn(found) == count, Acknowledged, () => $"{found.Name} is {BackedUpApplication.CountIn(found)}, and {count} in the backup");
-            run.Require(count == 0 || found.Version > highest, VersionsRise, () => $"{found.Name} has version {found.Version}, and the old cluster has given {highest}");
+            run.Require(BackedUpApplication.CountIn(found) == count, Acknowledged, () =>
+                $"{found.Name} is {BackedUpApplication.CountIn(found)}, and {count} in the backup");
+            run.Require(count == 0 || found.Version > highest, VersionsRise, () =>
+                $"{found.Name} has version {found.Version}, and the old cluster has given {highest}");
         }
     }
 
@@ -223,7 +230,8 @@ internal sealed class BackupRun(ApplicationWorld run)
     {
         SimulatedProcess process = NewProcess();
         GroupClient client = new(
-            RestorableCluster.Locks, new SimulatedTransport(process, RestorableCluster.Locks, () => cluster.Find(RestorableCluster.Locks)!.Group), process, new ClientOptions());
+            RestorableCluster.Locks, new SimulatedTransport(process, RestorableCluster.Locks, () => cluster.Find(RestorableCluster.Locks)!.Group), process,
+            new ClientOptions());
         long held = BackedUpApplication.TokenIn((await client.AskWithoutLimitAsync("holder leader"u8.ToArray(), CancellationToken.None)).Result);
         run.Require(held == 0, LocksEnd, () => $"the lock still has its holder with token {held}");
         long token = BackedUpApplication.TokenIn(await client.SendAsync("take other 1 0"u8.ToArray(), CancellationToken.None));

@@ -99,7 +99,8 @@ internal sealed class RestorableCluster
 
     public async Task<RestoreProgress> FollowAsync(string group, RestoreMark mark)
     {
-        Control control = _controls[group].Identity == mark.Identity ? _controls[group] : throw new LabException(LabFailure.Conflict, $"group '{group}' was restored again");
+        Control control = _controls[group].Identity == mark.Identity
+            ? _controls[group] : throw new LabException(LabFailure.Conflict, $"group '{group}' was restored again");
         RestoreProgress progress = control.Mark!.ProgressIn(await control.Nodes!.GetStatusAsync());
         control.Mark = control.Mark with { IsDone = control.Mark.IsDone || progress.IsDone };
         return progress;
