@@ -29,9 +29,11 @@ internal sealed record BackupManifest(int Format, Guid Id, Guid Cluster, DateTim
 
     public static string FileOf(int place) => FormattableString.Invariant($"groups/{place + 1}");
 
-    public BackupInfo ToInfo() =>
-        new(Id, Cluster, Time,
-            [.. Groups.Select(static group => new BackupGroup(group.Name, group.Specification?.StateMachine, group.Index, group.Bytes))]) { MaxPause = MaxPause };
+    public BackupInfo ToInfo()
+    {
+        BackupGroup[] groups = [.. Groups.Select(static group => new BackupGroup(group.Name, group.Specification?.StateMachine, group.Index, group.Bytes))];
+        return new BackupInfo(Id, Cluster, Time, groups) { MaxPause = MaxPause };
+    }
 }
 
 /// <param name="Specification">How the group was made; null if surviving files did not say it.</param>

@@ -11,11 +11,11 @@ internal static class EmptyGroups
     /// <summary>Whether the state is that of a new state machine. Locks do not count, because they end with a restore anyway.</summary>
     public static bool IsEmpty(GroupImage image, Func<IStateMachine> create) =>
         (image.Snapshot?.EstimatedBytes ?? 0) <= MaxBytes && image.Replay(create()).Machine switch
-    {
-        LockMachine => true,
-        DocumentStore store => store.Documents.All(static document => Encoding.UTF8.GetString(document.Key) is StorageSpread.CountName or StorageSpread.MarkName),
-        var machine => BytesOf(machine).SequenceEqual(BytesOf(create())),
-    };
+        {
+            LockMachine => true,
+            DocumentStore store => store.Documents.All(static document => Encoding.UTF8.GetString(document.Key) is StorageSpread.CountName or StorageSpread.MarkName),
+            var machine => BytesOf(machine).SequenceEqual(BytesOf(create())),
+        };
 
     /// <remarks>The snapshot of a typed state also has its quota and the words of its commands. Its parts do not.</remarks>
     private static byte[] BytesOf(IStateMachine machine)
