@@ -28,6 +28,9 @@ internal interface IBackupHost
 /// <remarks>A call that was given up may arrive after later ones, so each names its attempt or its build.</remarks>
 internal sealed class BackupSilo(IBackupHost host, BackupRules rules) : IBackupSilo
 {
+    /// <summary>Larger arrays go to the large object heap, which only a full collection frees. A silo then grows by as much as it saves.</summary>
+    private const int MaxPieceBytes = 80_000;
+
     private readonly Dictionary<string, GroupImage> _images = new(StringComparer.Ordinal);
     private SiloCut? _cut;
     private Reading? _reading;
@@ -65,7 +68,7 @@ internal sealed class BackupSilo(IBackupHost host, BackupRules rules) : IBackupS
         }
 
         Reading reading = _reading is { } current && (current.Group, current.Offset) == (group, offset) ? current : throw Forgotten();
-        byte[] piece = new byte[Math.Clamp(offset, 1 << 12, ArchiveReader.PieceBytes)];
+        byte[] piece = new byte[Math.Clamp(offset, 1 << 12, MaxPieceBytes)];
         int length = await reading.Bytes.ReadAtLeastAsync(piece, piece.Length, throwOnEndOfStream: false);
         reading.Offset += length;
         return piece.AsMemory(0, length);
