@@ -7,6 +7,9 @@ internal sealed record LocalGroup(IReadOnlyList<NodeId> Nodes, bool IsTyped, Sta
 {
     public bool IsAsleep { get; init; }
 
+    /// <summary>Whether the first node is still applying an old log, so that its state may be only a part.</summary>
+    public bool IsReplaying { get; init; }
+
     public Membership Members { get; init; } = Membership.None;
 
     /// <summary>The bytes of memory on this silo for one byte of the state.</summary>
@@ -53,7 +56,9 @@ internal readonly record struct QuotaPolicy(long Budget, long Used)
 
         // A sleeping group does not grow, and a default that is far away is not worth an entry.
         bool mayLower = group.Setting is not null || !group.IsAsleep;
-        bool isDue = group.Use.Quota is not { } logged ? mayLower && (group.Setting is not null || IsPressed(group))
+
+        // The first quota of a typed state brings its size into the log.
+        bool isDue = group.Use.Quota is not { } logged ? mayLower && !(group.IsTyped && group.IsReplaying) && (group.Setting is not null || IsPressed(group))
             : wish < logged.Bytes ? mayLower && logged.Bytes - wish > tolerance
             : wish - logged.Bytes > tolerance && !(IsLoading && group.Setting is null) && MayRaise(group, logged.Setter);
         return isDue ? new LoggedQuota(wish, group.Nodes[0].Number) : null;

@@ -253,6 +253,7 @@ public partial class RaftNode
     private void OnApplied(LogEntry entry, AppliedResult result, NodeOutput output)
     {
         LastApplied = entry.Index;
+        HasCaughtUp |= entry.Term == Term && entry.Index >= _firstHeard.Commit;
         _bytesSinceSnapshot += entry.Command.Length;
         _proposals.Applied(entry, result, Leader, _proposalAnswers);
         output.Applied.Add(entry);

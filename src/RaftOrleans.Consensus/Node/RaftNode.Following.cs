@@ -25,6 +25,7 @@ public partial class RaftNode
         }
 
         FollowLeader(append.Term, append.Leader);
+        _firstHeard = _firstHeard.Term == Term ? _firstHeard : (Term, append.LeaderCommit);
         append = WithoutCovered(append);
         if (!_rules.Matches(_log, append.Previous))
         {

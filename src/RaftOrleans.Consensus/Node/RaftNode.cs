@@ -58,6 +58,7 @@ public partial class RaftNode
     private TimeSpan _now; // the latest time that came with an input
     private TimeSpan _started;
     private TimeSpan _leaderContact = TimeSpan.MinValue; // when a leader was last heard
+    private (long Term, long Commit) _firstHeard; // what the leader of a term had committed when it was first heard
     private TimeSpan _electionDeadline;
     private (TimeSpan SetAt, TimeSpan Timeout) _electionTimer;
     private (TimeSpan Last, TimeSpan BeforeLast) _writeTimes; // two, so that a single stall does not count as a slow disk
@@ -233,6 +234,9 @@ public partial class RaftNode
 
     /// <summary>Index of the last applied entry; at most <see cref="CommitIndex"/>.</summary>
     public long LastApplied { get; private set; }
+
+    /// <summary>Whether it has applied all that the group had committed before the node started. Any thread may ask.</summary>
+    internal bool HasCaughtUp { get; private set; }
 
     /// <summary>Whether <see cref="NodeOutput.Trace"/> is filled.</summary>
     public bool IsTracing { get; set; }

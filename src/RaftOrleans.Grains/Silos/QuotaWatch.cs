@@ -59,10 +59,11 @@ internal sealed class QuotaWatch(SiloNodes nodes, IEnumerable<LimitedGroup> grou
     private static LocalGroup Describe(IEnumerable<Copy> copies)
     {
         // A copy that is catching up has a small state and an old quota.
-        (WatchedGroup watched, RaftNode core, StateUse use) = copies.MaxBy(static copy => copy.Core.LastApplied);
+        (WatchedGroup watched, RaftNode core, bool isReplaying, StateUse use) = copies.MaxBy(static copy => copy.Core.LastApplied);
         return new LocalGroup([.. copies.Select(static copy => copy.Core.Id).OrderBy(id => id != core.Id)], core.StateMachine is IHasStandby, use, watched.Setting)
         {
             IsAsleep = core.IsAsleep && watched.TendedBytes == use.Bytes + use.Unmeasured,
+            IsReplaying = isReplaying,
             Members = core.SharedMembership,
         };
     }
@@ -104,13 +105,13 @@ internal sealed class QuotaWatch(SiloNodes nodes, IEnumerable<LimitedGroup> grou
         foreach (NodeServer server in nodes.All)
         {
             isLoading |= server.IsLoading;
-            if (server.Core is { } core && UseOf(core) is var use)
+            if (server.Core is { HasCaughtUp: var hasCaughtUp } core && UseOf(core) is var use)
             {
                 used += use.Bytes * QuotaPolicy.WeightOf(isTyped: core.StateMachine is IHasStandby);
                 bytes += use.Bytes + use.Unmeasured;
                 if (core.StateMachine is IHasQuota && _groups.TryGetValue(server.Group, out WatchedGroup? watched))
                 {
-                    copies.Add(new Copy(watched, core, use));
+                    copies.Add(new Copy(watched, core, !hasCaughtUp, use));
                 }
             }
         }
@@ -123,7 +124,7 @@ internal sealed class QuotaWatch(SiloNodes nodes, IEnumerable<LimitedGroup> grou
     {
         if (!QuotaTender.HasWork(policy, group))
         {
-            watched.TendedBytes = group.Use.Bytes + group.Use.Unmeasured;
+            watched.TendedBytes = group.IsReplaying ? 0 : group.Use.Bytes + group.Use.Unmeasured;
         }
         else if (_tended.Count < MaxTendedAtOnce && !_tended.Contains(watched))
         {
@@ -133,7 +134,7 @@ internal sealed class QuotaWatch(SiloNodes nodes, IEnumerable<LimitedGroup> grou
         }
     }
 
-    private readonly record struct Copy(WatchedGroup Group, RaftNode Core, StateUse Use);
+    private readonly record struct Copy(WatchedGroup Group, RaftNode Core, bool IsReplaying, StateUse Use);
 
     /// <param name="setting">Its quota in the settings; null for the default.</param>
     private sealed class WatchedGroup(string name, long? setting)

@@ -116,7 +116,12 @@ internal sealed class QuotaWorkload : ApplicationWorkload
             }
 
             StateUse use = MachineOf(core).Use;
-            LocalGroup group = new([core.Id], isTyped, use, _settings[core.Id.Number % 3]) { IsAsleep = core.IsAsleep, Members = core.Membership };
+            LocalGroup group = new([core.Id], isTyped, use, _settings[core.Id.Number % 3])
+            {
+                IsAsleep = core.IsAsleep,
+                IsReplaying = !core.HasCaughtUp,
+                Members = core.Membership,
+            };
             return (new QuotaPolicy(_budget, use.Bytes * group.Weight), group);
         }
 

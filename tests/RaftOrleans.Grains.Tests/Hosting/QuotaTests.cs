@@ -92,10 +92,7 @@ public sealed class QuotaTests
                 TestGroup.Patience));
         }
 
-        // A first quota that is written while the log is replayed misses a part of a typed state, until the next measurement.
-        int values = await FillAsync(heap);
-        Assert.InRange(values, count, count + (QuotaPolicy.MinBytes / Value) + 2);
-        Assert.Empty(await FillAsync(storage, count));
+        Assert.Equal((0, count), ((await FillAsync(storage, count)).Count, await FillAsync(heap)));
 
         for (int i = 0; i < count; i++)
         {
@@ -103,7 +100,7 @@ public sealed class QuotaTests
             await storage.ReadStateAsync("s", Key(i), state);
             Assert.Equal(Value, Assert.Single(state.State!).Length);
             await storage.ClearStateAsync("s", Key(i), state);
-            Assert.Equal(values - 1 - i, await heap.SendAsync(new Pop()));
+            Assert.Equal(count - 1 - i, await heap.SendAsync(new Pop()));
         }
 
         await host.StopAsync();

@@ -29,6 +29,15 @@ public sealed class QuotaPolicyTests
     }
 
     [Fact]
+    public void A_typed_state_gets_its_first_quota_only_after_the_replay_of_its_log()
+    {
+        LocalGroup group = new([NodeId.Of(1)], IsTyped: true, new StateUse(0, null), MiB);
+        QuotaPolicy policy = new(1_000 * MiB, 0);
+
+        Assert.Equal((null, MiB), (policy.Decide(group with { IsReplaying = true }), policy.Decide(group)?.Bytes));
+    }
+
+    [Fact]
     public void A_default_quota_costs_no_entry_while_memory_is_ample_or_the_group_sleeps()
     {
         LocalGroup group = new([NodeId.Of(1)], IsTyped: false, new StateUse(MiB, null), null);
