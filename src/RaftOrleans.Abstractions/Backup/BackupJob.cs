@@ -1,130 +1,34 @@
 namespace RaftOrleans.Lab;
 
-/// <summary>The caller's side of one backup, and the steps that a <see cref="RestoreJob"/> shares with it.</summary>
+/// <summary>The caller's side of one backup: it cuts all groups, and streams their images into an archive.</summary>
 internal sealed class BackupJob(IBackupCluster cluster, TimeProvider time, BackupRules rules, CancellationToken cancellationToken)
 {
-    /// <summary>How long a step may fail before the job does.</summary>
-    public static readonly TimeSpan RetryFor = TimeSpan.FromMinutes(1);
-
-    /// <summary>How long writes wait at most. The rest of 100 ms is for the timer that ends the hold.</summary>
-    public static readonly TimeSpan FirstHold = TimeSpan.FromMilliseconds(80);
-
-    /// <summary>Silos that cannot reach each other in that time would never get a backup, so after so many attempts the hold doubles with each.</summary>
-    private const int ShortHolds = 10;
-
-    private static readonly TimeSpan MaxHold = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(250);
     private static readonly TimeSpan KeepEvery = TimeSpan.FromSeconds(30);
 
-    private readonly SortedSet<string> _used = new(StringComparer.Ordinal);
-    private int _attempts;
-    private int _choices;
-    private int _holds;
-    private TimeSpan _hold;
+    private readonly JobSteps _steps = new(cluster, time, rules, cancellationToken);
+    private long _keptAt;
 
-    /// <summary>The latest description of the cluster.</summary>
-    public BackupSite Site { get; private set; } = null!;
-
-    /// <summary>Writes a backup.</summary>
     /// <param name="restart">Empties the output for another attempt; null if that is impossible.</param>
     public async Task<BackupInfo> SaveAsync(Guid id, Stream output, Action? restart)
     {
         try
         {
-            return restart is null ? await WriteAsync(await RetryAsync(CutAllAsync)) : await RetryAsync(async () =>
+            return restart is null ? await WriteAsync(id, await _steps.RetryAsync(CutAllAsync), output) : await _steps.RetryAsync(async () =>
             {
                 restart();
-                return await WriteAsync(await CutAllAsync());
+                return await WriteAsync(id, await CutAllAsync(), output);
             });
         }
         finally
         {
-            await EndAsync();
-        }
-
-        async Task<BackupInfo> WriteAsync((DateTimeOffset Time, CutGroup[] Groups) cut)
-        {
-            await using ArchiveWriter archive = new(output);
-            long keptAt = time.GetTimestamp();
-            foreach (CutGroup group in cut.Groups.OrderBy(static group => group.Specification.Name, StringComparer.Ordinal))
-            {
-                await archive.AddAsync(group.Specification.Name, group.Specification, group.Index, ReadAsync, cancellationToken);
-
-                async Task<ReadOnlyMemory<byte>> ReadAsync(long offset)
-                {
-                    if (time.GetElapsedTime(keptAt) > KeepEvery)
-                    {
-                        keptAt = time.GetTimestamp();
-                        await TellAllAsync(static silo => silo.KeepAsync());
-                    }
-
-                    return await Silo(group.Silo).ReadAsync(group.Specification.Name, offset);
-                }
-            }
-
-            return (await archive.FinishAsync(id, Site.Cluster, cut.Time, _hold, cancellationToken)).ToInfo();
-        }
-    }
-
-    /// <summary>Runs a step with a new description of the cluster, and repeats it while silos do not answer.</summary>
-    public async Task<T> RetryAsync<T>(Func<Task<T>> step)
-    {
-        for (long? failingSince = null; ; await Task.Delay(RetryAfter, time, cancellationToken))
-        {
-            try
-            {
-                cancellationToken.ThrowIfCancellationRequested();
-                await (Site is null ? RequireVersionAsync() : Task.CompletedTask);
-                Site = Site is null || failingSince is not null ? await cluster.DescribeAsync() : Site;
-                return await step();
-            }
-            catch (LabException failure)
-                when (failure.Reason is LabFailure.Unavailable or LabFailure.TimedOut && time.GetElapsedTime(failingSince ??= time.GetTimestamp()) < RetryFor)
-            {
-                // The next attempt may find other silos and leaders.
-            }
-        }
-    }
-
-    /// <summary>One attempt to cut some groups.</summary>
-    public async Task<CutGroup[]> CutAsync(string[] groups)
-    {
-        _used.UnionWith(Site.Silos.Keys);
-        _hold = _holds < ShortHolds ? FirstHold : TimeSpan.FromTicks(Math.Min(MaxHold.Ticks, FirstHold.Ticks << Math.Min(_holds - ShortHolds + 1, 8)));
-        CutResult cut = await AnySilo().CutAsync(new CutRequest(++_attempts, groups, Site.Silos, _hold));
-        _holds += cut.HasHeld ? 1 : 0;
-        return cut.Obstacle is null ? cut.Groups : throw new LabException(LabFailure.Unavailable, cut.Obstacle);
-    }
-
-    public IBackupSilo Silo(string name)
-    {
-        _used.Add(name);
-        return Site.Silos.TryGetValue(name, out string? address) ? cluster.Silo(address) : throw new LabException(LabFailure.Unavailable, $"silo '{name}' is not active");
-    }
-
-    /// <summary>Another silo for each attempt, because one may hang.</summary>
-    public IBackupSilo AnySilo() => Silo(Site.Silos.Keys.ElementAtOrDefault(_choices++ % Math.Max(1, Site.Silos.Count)) ?? "");
-
-    /// <summary>Frees the memory of the silos. One that does not hear it does so after a while.</summary>
-    public Task EndAsync() => TellAllAsync(static silo => silo.EndAsync());
-
-    private async Task RequireVersionAsync()
-    {
-        int version = (await cluster.GetReportAsync()).ActiveVersion;
-        if (!rules.IsKnownAt(version))
-        {
-            throw version == 0
-                ? new LabException(LabFailure.Unavailable, "no silo that has joined the cluster answers")
-                : new LabException(
-                    LabFailure.Unsupported,
-                    $"backup and restore need version {ClusterVersions.Backup} of the cluster, which has version {version}. Upgrade all silos, and run: raft upgrade finish");
+            await _steps.EndAsync();
         }
     }
 
     private async Task<(DateTimeOffset Time, CutGroup[] Groups)> CutAllAsync()
     {
-        (DateTimeOffset began, string[] groups) = (time.GetUtcNow(), Site.Groups);
-        CutGroup[] cut = await CutAsync(groups);
+        (DateTimeOffset began, string[] groups) = (time.GetUtcNow(), _steps.Site.Groups);
+        CutGroup[] cut = await _steps.CutAsync(groups);
 
         // A write to a new group may have come before the cut.
         return (await cluster.DescribeAsync()).Groups.SequenceEqual(groups, StringComparer.Ordinal)
@@ -132,6 +36,26 @@ internal sealed class BackupJob(IBackupCluster cluster, TimeProvider time, Backu
             : throw new LabException(LabFailure.Unavailable, "groups are created or deleted all the time");
     }
 
-    private Task<bool> TellAllAsync(Func<IBackupSilo, Task> call) =>
-        ClusterCut.CompletesAsync(Task.WhenAll(_used.Where(name => Site.Silos.ContainsKey(name)).ToArray().Select(name => call(Silo(name)))), MaxHold, time);
+    private async Task<BackupInfo> WriteAsync(Guid id, (DateTimeOffset Time, CutGroup[] Groups) cut, Stream output)
+    {
+        await using ArchiveWriter archive = new(output);
+        _keptAt = time.GetTimestamp();
+        foreach (CutGroup group in cut.Groups.OrderBy(static group => group.Specification.Name, StringComparer.Ordinal))
+        {
+            await archive.AddAsync(group.Specification.Name, group.Specification, group.Index, offset => ReadAsync(group, offset), cancellationToken);
+        }
+
+        return (await archive.FinishAsync(id, _steps.Site.Cluster, cut.Time, _steps.Hold, cancellationToken)).ToInfo();
+    }
+
+    private async Task<ReadOnlyMemory<byte>> ReadAsync(CutGroup group, long offset)
+    {
+        if (time.GetElapsedTime(_keptAt) > KeepEvery)
+        {
+            _keptAt = time.GetTimestamp();
+            await _steps.KeepAsync();
+        }
+
+        return await _steps.Silo(group.Silo).ReadAsync(group.Specification.Name, offset);
+    }
 }

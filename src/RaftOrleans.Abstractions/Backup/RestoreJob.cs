@@ -16,7 +16,7 @@ internal sealed class RestoreJob(IBackupCluster cluster, Guid run, TimeProvider 
     private static readonly TimeSpan MajorityWithin = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan LookAgainAfter = TimeSpan.FromMilliseconds(100);
 
-    private readonly BackupJob _job = new(cluster, time, rules, cancellationToken);
+    private readonly JobSteps _steps = new(cluster, time, rules, cancellationToken);
     private int _builds;
 
     public async Task<RestoreResult> RunAsync(Stream source, RestoreOptions options)
@@ -25,7 +25,7 @@ internal sealed class RestoreJob(IBackupCluster cluster, Guid run, TimeProvider 
         await archive.VerifyAsync(cancellationToken);
         try
         {
-            RestorePlan plan = await _job.RetryAsync(() => Task.FromResult(RestorePlan.Of(archive.Manifest, _job.Site, options.Groups)));
+            RestorePlan plan = await _steps.RetryAsync(() => Task.FromResult(RestorePlan.Of(archive.Manifest, _steps.Site, options.Groups)));
             Work[] groups = await ForEachAsync(plan.Targets, async target => new Work(target, await cluster.FindAsync(target.Name)));
             Guid own = await CheckAsync(archive, groups, options.Replace || !rules.ContinuesEarlierRun());
             await RestoreAsync(archive, Array.FindAll(groups, group => !group.IsDoneBy(own)), own);
@@ -34,7 +34,7 @@ internal sealed class RestoreJob(IBackupCluster cluster, Guid run, TimeProvider 
         }
         finally
         {
-            await _job.EndAsync();
+            await _steps.EndAsync();
         }
     }
 
@@ -52,7 +52,7 @@ internal sealed class RestoreJob(IBackupCluster cluster, Guid run, TimeProvider 
             RestorePlan.RequireFit(archive.Manifest, group.Target, group.Machine);
             if (group.Machine is not (StateMachineRegistry.Documents or StateMachineRegistry.Locks or StateMachineRegistry.KeyValue))
             {
-                await _job.RetryAsync(() => BuildAsync(archive, group, _job.AnySilo(), mark: null));
+                await _steps.RetryAsync(() => BuildAsync(archive, group, _steps.AnySilo(), mark: null));
             }
         }
 
@@ -73,7 +73,7 @@ internal sealed class RestoreJob(IBackupCluster cluster, Guid run, TimeProvider 
                 LabFailure.Conflict, $"another restore of {ClusterCut.NameSome(waiting)} has not ended; repeat that one, or start anew with --replace");
         }
 
-        if (groups.Length > 0 && await _job.RetryAsync(() => FindUsedAsync(groups)) is [_, ..] used)
+        if (groups.Length > 0 && await _steps.RetryAsync(() => FindUsedAsync(groups)) is [_, ..] used)
         {
             throw new LabException(
                 LabFailure.Conflict,
@@ -84,9 +84,9 @@ internal sealed class RestoreJob(IBackupCluster cluster, Guid run, TimeProvider 
     private async Task<string[]> FindUsedAsync(Work[] groups)
     {
         List<string> used = [];
-        foreach ((GroupSpecification group, string silo, _) in await _job.CutAsync([.. groups.Select(static group => group.Target.Name)]))
+        foreach ((GroupSpecification group, string silo, _) in await _steps.CutAsync([.. groups.Select(static group => group.Target.Name)]))
         {
-            used.AddRange(await _job.Silo(silo).IsEmptyAsync(group.Name, group.StateMachine) ? [] : [group.Name]);
+            used.AddRange(await _steps.Silo(silo).IsEmptyAsync(group.Name, group.StateMachine) ? [] : [group.Name]);
         }
 
         return [.. used.Order(StringComparer.Ordinal)];
@@ -98,16 +98,16 @@ internal sealed class RestoreJob(IBackupCluster cluster, Guid run, TimeProvider 
         try
         {
             // A silo that starts meanwhile takes the highest group of a storage for its last.
-            await ForEachAsync(Array.FindAll(groups, group => _job.Site.Storages.Any(storage => storage.NumberOf(group.Target.Name) == storage.Count)), BeginAsync);
+            await ForEachAsync(Array.FindAll(groups, group => _steps.Site.Storages.Any(storage => storage.NumberOf(group.Target.Name) == storage.Count)), BeginAsync);
             RestoreMark[] marks = await ForEachAsync(groups, BeginAsync);
             foreach ((Work group, RestoreMark mark) in groups.Zip(marks))
             {
-                await _job.RetryAsync(() => AdvanceAsync(archive, group, mark));
+                await _steps.RetryAsync(() => AdvanceAsync(archive, group, mark));
             }
 
             foreach ((Work group, RestoreMark mark) in groups.Zip(marks))
             {
-                for (long began = time.GetTimestamp(); !await _job.RetryAsync(() => AdvanceAsync(archive, group, mark));
+                for (long began = time.GetTimestamp(); !await _steps.RetryAsync(() => AdvanceAsync(archive, group, mark));
                     await Task.Delay(LookAgainAfter, time, cancellationToken))
                 {
                     if (time.GetElapsedTime(began) > MajorityWithin)
@@ -136,7 +136,7 @@ internal sealed class RestoreJob(IBackupCluster cluster, Guid run, TimeProvider 
         if (!progress.IsSeeded)
         {
             string silo = progress.SeedSilo ?? throw new LabException(LabFailure.Unavailable, $"node {mark.Seed} of group '{group.Target.Name}' does not run");
-            await BuildAsync(archive, group, _job.Silo(silo), mark);
+            await BuildAsync(archive, group, _steps.Silo(silo), mark);
         }
 
         return progress.IsDone;
@@ -161,7 +161,7 @@ internal sealed class RestoreJob(IBackupCluster cluster, Guid run, TimeProvider 
         List<TResult> results = [];
         foreach (T[] some in items.Chunk(GroupsAtOnce))
         {
-            results.AddRange(await Task.WhenAll(some.Select(item => _job.RetryAsync(() => step(item)))));
+            results.AddRange(await Task.WhenAll(some.Select(item => _steps.RetryAsync(() => step(item)))));
         }
 
         return [.. results];

@@ -50,7 +50,7 @@ public sealed class VersionGateTests
         await gate.KeepAsync(TimeSpan.FromHours(1), default);
 
         // No survey sees the old program return after the third look, but the fourth finds it in the mark. The start of a new program changes nothing.
-        Assert.Equal((2, TimeSpan.FromSeconds(3_640)), (gate.Active, _cluster.GetElapsedTime(0)));
+        Assert.Equal((2, TimeSpan.FromSeconds(3_640)), (gate.Active, _cluster.Time.GetElapsedTime(0)));
         Assert.StartsWith("it is too old: its files have version 2", new VersionGate(Old, _cluster.Stored, _cluster).RefusalOfFiles, StringComparison.Ordinal);
     }
 
@@ -93,10 +93,9 @@ public sealed class VersionGateTests
     }
 
     /// <summary>The shared mark and the survey of a cluster, on a clock whose pauses pass at once.</summary>
-    private sealed class Shared : TimeProvider, IGateProcess
+    private sealed class Shared : IGateProcess
     {
         private long _revision;
-        private long _ticks;
 
         /// <summary>The program of each silo; null for a silent one.</summary>
         public Dictionary<string, VersionRange?> Silos { get; } = [];
@@ -107,19 +106,9 @@ public sealed class VersionGateTests
 
         public ClusterMark? Stored { get; private set; }
 
-        public TimeProvider Time => this;
+        public TimeProvider Time { get; } = new HastyTime();
 
         public bool IsBoundToCluster => true;
-
-        public override long TimestampFrequency => TimeSpan.TicksPerSecond;
-
-        public override long GetTimestamp() => _ticks;
-
-        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
-        {
-            _ticks += dueTime.Ticks;
-            return System.CreateTimer(callback, state, TimeSpan.Zero, period);
-        }
 
         public Guid NewIdentity() => Guid.NewGuid();
 

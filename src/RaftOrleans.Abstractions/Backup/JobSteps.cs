@@ -1,0 +1,89 @@
+namespace RaftOrleans.Lab;
+
+/// <summary>The steps that a <see cref="BackupJob"/> and a <see cref="RestoreJob"/> share. It remembers which silos keep something for its job.</summary>
+internal sealed class JobSteps(IBackupCluster cluster, TimeProvider time, BackupRules rules, CancellationToken cancellationToken)
+{
+    /// <summary>How long a step may fail before the job does.</summary>
+    public static readonly TimeSpan RetryFor = TimeSpan.FromMinutes(1);
+
+    /// <summary>How long writes wait at most. The rest of 100 ms is for the timer that ends the hold.</summary>
+    public static readonly TimeSpan FirstHold = TimeSpan.FromMilliseconds(80);
+
+    /// <summary>Silos that cannot reach each other in that time would never get a backup, so after so many attempts the hold doubles with each.</summary>
+    private const int ShortHolds = 10;
+
+    private static readonly TimeSpan MaxHold = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(250);
+
+    private readonly SortedSet<string> _used = new(StringComparer.Ordinal);
+    private int _attempts;
+    private int _choices;
+    private int _holds;
+
+    /// <summary>The latest description of the cluster.</summary>
+    public BackupSite Site { get; private set; } = null!;
+
+    /// <summary>How long the latest cut could hold the commits.</summary>
+    public TimeSpan Hold { get; private set; }
+
+    /// <summary>Runs a step with a new description of the cluster, and repeats it while silos do not answer.</summary>
+    public async Task<T> RetryAsync<T>(Func<Task<T>> step)
+    {
+        for (long? failingSince = null; ; await Task.Delay(RetryAfter, time, cancellationToken))
+        {
+            try
+            {
+                cancellationToken.ThrowIfCancellationRequested();
+                await (Site is null ? RequireVersionAsync() : Task.CompletedTask);
+                Site = Site is null || failingSince is not null ? await cluster.DescribeAsync() : Site;
+                return await step();
+            }
+            catch (LabException failure)
+                when (failure.Reason is LabFailure.Unavailable or LabFailure.TimedOut && time.GetElapsedTime(failingSince ??= time.GetTimestamp()) < RetryFor)
+            {
+                // The next attempt may find other silos and leaders.
+            }
+        }
+    }
+
+    /// <summary>One attempt to cut some groups.</summary>
+    public async Task<CutGroup[]> CutAsync(string[] groups)
+    {
+        _used.UnionWith(Site.Silos.Keys);
+        Hold = _holds < ShortHolds ? FirstHold : TimeSpan.FromTicks(Math.Min(MaxHold.Ticks, FirstHold.Ticks << Math.Min(_holds - ShortHolds + 1, 8)));
+        CutResult cut = await AnySilo().CutAsync(new CutRequest(++_attempts, groups, Site.Silos, Hold));
+        _holds += cut.HasHeld ? 1 : 0;
+        return cut.Obstacle is null ? cut.Groups : throw new LabException(LabFailure.Unavailable, cut.Obstacle);
+    }
+
+    public IBackupSilo Silo(string name)
+    {
+        _used.Add(name);
+        return Site.Silos.TryGetValue(name, out string? address) ? cluster.Silo(address) : throw new LabException(LabFailure.Unavailable, $"silo '{name}' is not active");
+    }
+
+    /// <summary>Another silo for each attempt, because one may hang.</summary>
+    public IBackupSilo AnySilo() => Silo(Site.Silos.Keys.ElementAtOrDefault(_choices++ % Math.Max(1, Site.Silos.Count)) ?? "");
+
+    /// <summary>Tells the silos that the job still runs.</summary>
+    public Task KeepAsync() => TellAllAsync(static silo => silo.KeepAsync());
+
+    /// <summary>Frees the memory of the silos. One that does not hear it does so after a while.</summary>
+    public Task EndAsync() => TellAllAsync(static silo => silo.EndAsync());
+
+    private async Task RequireVersionAsync()
+    {
+        int version = (await cluster.GetReportAsync()).ActiveVersion;
+        if (!rules.IsKnownAt(version))
+        {
+            throw version == 0
+                ? new LabException(LabFailure.Unavailable, "no silo that has joined the cluster answers")
+                : new LabException(
+                    LabFailure.Unsupported,
+                    $"backup and restore need version {ClusterVersions.Backup} of the cluster, which has version {version}. Upgrade all silos, and run: raft upgrade finish");
+        }
+    }
+
+    private Task<bool> TellAllAsync(Func<IBackupSilo, Task> call) =>
+        ClusterCut.CompletesAsync(Task.WhenAll(_used.Where(name => Site.Silos.ContainsKey(name)).ToArray().Select(name => call(Silo(name)))), MaxHold, time);
+}
