@@ -3,6 +3,8 @@ namespace RaftOrleans.Rehearsal;
 /// <summary>Measures time and memory of a backup and its restore, each on three silos. The first silo also writes and reads the file.</summary>
 internal static class BackupSizeScenario
 {
+    private const double MaxPauseSeconds = 0.1;
+
     public static async Task RunAsync(Workspace workspace, Setup setup, int[] sizes)
     {
         Findings findings = new(workspace);
@@ -37,6 +39,7 @@ internal static class BackupSizeScenario
             Markdown.Line(
                 $"{megabytes:N0}", InMegabytes(new FileInfo(file).Length), $"{saved:F1}", $"{longest * 1_000:F0}", InMegabytes(before.Max(static memory => memory[0])),
                 InMegabytes(added), $"{restored:F1}", $"{healthy:F1}", InMegabytes(peak));
+            findings.Add(longest > MaxPauseSeconds ? [$"A write took {longest * 1_000:F0} ms during the backup."] : []);
             findings.Add(await next.AskAsync<int>(0, BankQuestion.Verify, $"{megabytes}") is > 0 and int different ? [$"{different} restored states differ."] : []);
         }
 

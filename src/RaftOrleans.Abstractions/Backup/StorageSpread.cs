@@ -6,7 +6,7 @@ namespace RaftOrleans.Lab;
 /// <param name="Prefix">The name of a group without its number.</param>
 internal sealed record StorageSpread(string Prefix, int Count)
 {
-    /// <summary>The document that records the number of groups, in the first group.</summary>
+    /// <summary>The document that records the number of groups, in the first group. The names of states contain a slash.</summary>
     public const string CountName = "groups";
 
     /// <summary>The document that each group has from before its first write with exact names. Documents with lower versions may have earlier names.</summary>
@@ -14,20 +14,8 @@ internal sealed record StorageSpread(string Prefix, int Count)
 
     public IEnumerable<string> Groups => Enumerable.Range(1, Count).Select(number => FormattableString.Invariant($"{Prefix}{number}"));
 
-    /// <summary>A number that a name has on every silo and in every process (FNV-1a).</summary>
-    public static ulong StableHash(string name)
-    {
-        ulong hash = 14695981039346656037;
-        foreach (char c in name)
-        {
-            hash = (hash ^ c) * 1099511628211;
-        }
-
-        return hash;
-    }
-
     /// <summary>The place, from 0, of the group that has a document.</summary>
-    public static int PlaceOf(string document, int groups) => (int)(StableHash(document) % (ulong)groups);
+    public static int PlaceOf(string document, int groups) => (int)(NameHash.Of(document) % (ulong)groups);
 
     /// <returns>The number of a group of this storage, however many it has; 0 for any other group.</returns>
     public int NumberOf(string group) =>

@@ -65,7 +65,7 @@ internal sealed partial class BackupSchedule(
             return;
         }
 
-        Array.ForEach(Directory.GetFiles(directory, $"{Prefix}*{Ending}{BackupFile.PartialEnding}"), File.Delete);
+        Array.ForEach(Directory.GetFiles(directory, $"{Prefix}*{Ending}{WholeFile.PartialEnding}"), File.Delete);
         string path = Path.Combine(directory, Prefix + DateTimeOffset.UtcNow.ToString(TimeFormat, CultureInfo.InvariantCulture) + Ending);
         BackupInfo saved = await backups.SaveAsync(path, stop);
         metrics.SetBackup(saved.Time, _options.Interval);

@@ -4,7 +4,7 @@ namespace RaftOrleans.Grains;
 internal sealed class RaftBackup(IGrainFactory grains) : IRaftBackup
 {
     public Task<BackupInfo> SaveAsync(string path, CancellationToken cancellationToken = default) =>
-        BackupFile.WriteAsync(path, file => SaveAsync(file, () => file.SetLength(file.Position = 0), cancellationToken));
+        WholeFile.WriteAsync(path, file => SaveAsync(file, () => file.SetLength(file.Position = 0), cancellationToken));
 
     public Task<BackupInfo> SaveToStreamAsync(Stream destination, CancellationToken cancellationToken = default)
     {

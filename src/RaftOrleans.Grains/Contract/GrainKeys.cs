@@ -29,9 +29,6 @@ internal static class GrainKeys
             : throw new ArgumentException($"'{key}' is not 'group/n1'", nameof(key));
     }
 
-    /// <inheritdoc cref="StorageSpread.StableHash"/>
-    public static ulong StableHash(string name) => StorageSpread.StableHash(name);
-
     public static IRaftNodeGrain GetNode(this IGrainFactory grains, string group, NodeId node) => grains.GetNode(Of(group, node));
 
     public static IRaftNodeGrain GetNode(this IGrainFactory grains, string key) => References<IRaftNodeGrain>.Get(grains, key);

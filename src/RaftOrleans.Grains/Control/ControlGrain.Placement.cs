@@ -129,7 +129,7 @@ internal sealed partial class ControlGrain
     /// <summary>The silo for one more node. Of equally good ones, groups begin with different ones, so that all get their share.</summary>
     private string BestOf(IReadOnlyList<string> silos, SortedDictionary<int, string> places)
     {
-        int first = (int)(GrainKeys.StableHash(_name) % (ulong)silos.Count);
+        int first = (int)(NameHash.Of(_name) % (ulong)silos.Count);
         return new Placement([.. silos.Skip(first), .. silos.Take(first)], _hosts.Traits).Choose(_name, [.. places.Values])!;
     }
 

@@ -26,7 +26,7 @@ internal sealed class MemoryDocuments(IGrainFactory grains) : IDocuments
 
     public Task<bool> RemoveAsync(string name, long version) => ShelfOf(name).Remove(name, version);
 
-    public static int ShelfNumberOf(string name) => (int)(GrainKeys.StableHash(name) % Shelves);
+    public static int ShelfNumberOf(string name) => (int)(NameHash.Of(name) % Shelves);
 
     private IShelfGrain ShelfOf(string name)
     {

@@ -36,7 +36,7 @@ internal sealed partial class NodeServer
             }
 
             SetPlaces(configuration.Places);
-            ulong seed = DeterministicRandom.Derive(_options.SeedOrRandom, GrainKeys.StableHash(_group), (ulong)_id.Number);
+            ulong seed = DeterministicRandom.Derive(_options.SeedOrRandom, NameHash.Of(_group), (ulong)_id.Number);
             NodeNetwork network = new(
                 _server,
                 peer => envelope => PeerOf(peer.Number).Send(envelope.Messages, _identity),

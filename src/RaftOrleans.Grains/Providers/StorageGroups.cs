@@ -8,8 +8,6 @@ namespace RaftOrleans.Grains;
 /// <param name="maxBytes">Most bytes of a document.</param>
 internal sealed class StorageGroups(string storage, IReadOnlyList<IDocuments> groups, int maxBytes) : IDocuments
 {
-    public const string MarkName = StorageSpread.MarkName;
-
     private readonly bool[] _isMarked = new bool[groups.Count];
     private volatile bool _isChecked;
 
@@ -28,7 +26,7 @@ internal sealed class StorageGroups(string storage, IReadOnlyList<IDocuments> gr
         // Versions rise within a group. A later document belongs to the grain that has exactly this text.
         IDocuments group = await GroupOfAsync(name);
         DocumentVersion found = await group.ReadAsync(name);
-        return found.Version > 0 && found.Version < (await group.ReadAsync(MarkName)).Version ? found.Bytes : default;
+        return found.Version > 0 && found.Version < (await group.ReadAsync(StorageSpread.MarkName)).Version ? found.Bytes : default;
     }
 
     public async Task<DocumentVersion> ReadAsync(string name) => await (await GroupOfAsync(name)).ReadAsync(name);
@@ -51,9 +49,9 @@ internal sealed class StorageGroups(string storage, IReadOnlyList<IDocuments> gr
         }
 
         int number = StorageSpread.PlaceOf(name, groups.Count);
-        if (!_isMarked[number] && (await groups[number].ReadAsync(MarkName)).Version == 0)
+        if (!_isMarked[number] && (await groups[number].ReadAsync(StorageSpread.MarkName)).Version == 0)
         {
-            await groups[number].WriteAsync(MarkName, 0, default);
+            await groups[number].WriteAsync(StorageSpread.MarkName, 0, default);
         }
 
         _isMarked[number] = true;
@@ -64,12 +62,12 @@ internal sealed class StorageGroups(string storage, IReadOnlyList<IDocuments> gr
     private async Task CheckCountAsync()
     {
         string wanted = groups.Count.ToString(CultureInfo.InvariantCulture);
-        DocumentVersion found = await groups[0].ReadAsync(StorageLayout.CountName);
+        DocumentVersion found = await groups[0].ReadAsync(StorageSpread.CountName);
         if (found.Version == 0)
         {
             // Another silo may do the same; the first one counts.
-            await groups[0].WriteAsync(StorageLayout.CountName, 0, Encoding.UTF8.GetBytes(wanted));
-            found = await groups[0].ReadAsync(StorageLayout.CountName);
+            await groups[0].WriteAsync(StorageSpread.CountName, 0, Encoding.UTF8.GetBytes(wanted));
+            found = await groups[0].ReadAsync(StorageSpread.CountName);
         }
 
         string made = Encoding.UTF8.GetString(found.Bytes.Span);

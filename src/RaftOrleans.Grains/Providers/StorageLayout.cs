@@ -7,9 +7,6 @@ namespace RaftOrleans.Grains;
 /// <param name="prefix">The name of a group without its number.</param>
 internal sealed class StorageLayout(string storage, string prefix, int count)
 {
-    /// <summary>The document that records the number of groups, in the first group. The names of states contain a slash.</summary>
-    public const string CountName = StorageSpread.CountName;
-
     private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(5);
 
     public StorageSpread Spread { get; } = new(prefix, count);
@@ -45,7 +42,7 @@ internal sealed class StorageLayout(string storage, string prefix, int count)
 
     private static async Task<string?> ReadCountAsync(IRaftGroup first, CancellationToken cancellationToken)
     {
-        ReadAnswer answer = await first.ReadAsync(DocumentCommand.Read(CountName), within: ReadTimeout, cancellation: cancellationToken);
+        ReadAnswer answer = await first.ReadAsync(DocumentCommand.Read(StorageSpread.CountName), within: ReadTimeout, cancellation: cancellationToken);
         return answer.Outcome != ReadOutcome.Answered ? throw new LabException(LabFailure.Unavailable, $"group '{first.Name}' does not answer")
             : DocumentAnswer.Read(answer.Result).Documents is [var record] ? Encoding.UTF8.GetString(record.Content.Span)
             : null;

@@ -57,7 +57,7 @@ internal sealed class EarlierStates(GroupDocuments group, TransferRecord first, 
         }
     }
 
-    public async Task ReadMarkAsync(CancellationToken cancellationToken) => _mark = (await group.FindAsync(StorageGroups.MarkName, cancellationToken)).Version;
+    public async Task ReadMarkAsync(CancellationToken cancellationToken) => _mark = (await group.FindAsync(StorageSpread.MarkName, cancellationToken)).Version;
 
     /// <summary>Moves the mark above the imported states. An interruption would leave other states below it, so it takes no token.</summary>
     public async Task CompleteAsync()
@@ -67,7 +67,7 @@ internal sealed class EarlierStates(GroupDocuments group, TransferRecord first, 
             return;
         }
 
-        long mark = (await group.PutAsync(StorageGroups.MarkName, DocumentCommand.AnyVersion, default)).Version;
+        long mark = (await group.PutAsync(StorageSpread.MarkName, DocumentCommand.AnyVersion, default)).Version;
         await foreach (Document other in ListAboveMarkAsync(CancellationToken.None).Where(document => document.Version < mark && IsOther(document)))
         {
             // If this fails, a grain has written the state meanwhile, which does the same.

@@ -73,7 +73,7 @@ internal sealed class ProviderGroups : IAsyncDisposable
         }
 
         // The record counts, as it does for a silo. A storage that was never used has none.
-        Document record = await Open(GroupName(1)).FindAsync(StorageLayout.CountName, cancellationToken);
+        Document record = await Open(GroupName(1)).FindAsync(StorageSpread.CountName, cancellationToken);
         int count = int.TryParse(Encoding.UTF8.GetString(record.Content.Span), NumberStyles.None, CultureInfo.InvariantCulture, out int recorded) && recorded > 0
             ? recorded
             : _numbers[storage].Max();

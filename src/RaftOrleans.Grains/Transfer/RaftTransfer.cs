@@ -10,7 +10,7 @@ internal sealed class RaftTransfer(IServiceProvider services) : IRaftTransfer
     public Task<RaftTransferSummary> ExportAsync(string path, RaftExportOptions? options = null, CancellationToken cancellationToken = default)
     {
         ArgumentException.ThrowIfNullOrEmpty(path);
-        return Task.Run(() => ExportFileAsync(Path.GetFullPath(path), options ?? new RaftExportOptions(), cancellationToken), cancellationToken);
+        return Task.Run(() => WholeFile.WriteAsync(path, file => ExportAsync(file, options, cancellationToken), options?.Overwrite == true), cancellationToken);
     }
 
     public Task<RaftTransferSummary> ExportAsync(Stream output, RaftExportOptions? options = null, CancellationToken cancellationToken = default)
@@ -62,50 +62,6 @@ internal sealed class RaftTransfer(IServiceProvider services) : IRaftTransfer
         {
             DeletesOnClear = false,
         };
-    }
-
-    private static FileStream Create(string path)
-    {
-        FileStreamOptions options = new() { Mode = FileMode.CreateNew, Access = FileAccess.Write };
-        if (!OperatingSystem.IsWindows())
-        {
-            // The file holds all data of the application.
-            options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-        }
-
-        return new FileStream(path, options);
-    }
-
-    private async Task<RaftTransferSummary> ExportFileAsync(string path, RaftExportOptions options, CancellationToken cancellationToken)
-    {
-        // The rename would replace a device such as /dev/stdout.
-        string? obstacle = Directory.Exists(path) || Path.GetDirectoryName(path) == "/dev" ? $"'{path}' is a directory or a device; an export needs a file"
-            : !Directory.Exists(Path.GetDirectoryName(path)) ? $"there is no directory '{Path.GetDirectoryName(path)}'"
-            : File.Exists(path) && !options.Overwrite ? $"'{path}' exists; choose another name, or allow overwriting"
-            : null;
-        if (obstacle is not null)
-        {
-            throw new IOException(obstacle);
-        }
-
-        string partial = $"{path}.{Path.GetFileNameWithoutExtension(Path.GetRandomFileName())}.partial";
-        FileStream file = Create(partial);
-        try
-        {
-            RaftTransferSummary summary;
-            await using (file)
-            {
-                summary = await ExportAsync(file, options, cancellationToken);
-                file.Flush(flushToDisk: true);
-            }
-
-            File.Move(partial, path, options.Overwrite);
-            return summary;
-        }
-        finally
-        {
-            File.Delete(partial);
-        }
     }
 
     private Task<RaftTransferSummary> WithProvidersAsync(Func<ProviderGroups, Task<RaftTransferSummary>> transfer, CancellationToken cancellationToken) =>

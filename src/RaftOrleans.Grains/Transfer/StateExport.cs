@@ -64,7 +64,7 @@ internal sealed class StateExport(ProviderGroups providers, RaftExportOptions op
                 if (isEarlier)
                 {
                     // Without a mark, only earlier versions have written here. A silo may add it at any time.
-                    mark = mark > 0 ? mark : (await group.FindAsync(StorageGroups.MarkName, cancellationToken)).Version;
+                    mark = mark > 0 ? mark : (await group.FindAsync(StorageSpread.MarkName, cancellationToken)).Version;
                     isEarlier = mark == 0 || document.Version < mark;
                 }
 

@@ -25,7 +25,7 @@ internal sealed class StateImport(ProviderGroups providers, Stream input, RaftIm
         if (!options.DryRun)
         {
             // A silo marks a group when it first uses it. If it did that later, all imported states would count as earlier ones.
-            await Task.WhenAll(_plan.GroupsOfStorages.Select(group => group.PutAsync(StorageGroups.MarkName, 0, default, cancellationToken)));
+            await Task.WhenAll(_plan.GroupsOfStorages.Select(group => group.PutAsync(StorageSpread.MarkName, 0, default, cancellationToken)));
         }
 
         if (options.DryRun || _earlier.Count == 0)

@@ -1,5 +1,5 @@
-using System.Diagnostics.Metrics;
 using Microsoft.Extensions.DependencyInjection;
+using RaftOrleans.Grains.Tests.Providers;
 using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Backup;
@@ -109,43 +109,49 @@ public sealed class BackupTests
     }
 
     [Fact]
-    public async Task A_schedule_keeps_the_last_backups_of_its_own_cluster_and_reports_their_age()
+    public async Task A_restored_reminder_fires()
     {
-        using TemporaryDirectory directory = new();
-        string foreign = directory.At("raft-00000000-20200101T000000Z.backup");
-        await File.WriteAllTextAsync(foreign, "of a cluster that is lost");
-        await using BackedUpCluster cluster =
-            await new BackedUpCluster(1, ("Raft:Backup:Directory", directory.Path), ("Raft:Backup:Interval", "1s"), ("Raft:Backup:Keep", "2")).StartAsync();
-        HashSet<string> seen = [];
-        await BackedUpCluster.UntilAsync(
-            () =>
-            {
-                seen.UnionWith(Own());
-                return Task.FromResult(seen.Count >= 3 && Own().Length == 2);
-            },
-            "the first backup is deleted");
+        (string, string) reminders = ("Orleans:Reminders:ProviderType", "Raft");
+        await using BackedUpCluster old = await new BackedUpCluster(1, reminders).StartAsync();
+        string key = Guid.NewGuid().ToString("N");
+        await old.Any.Get<IReminderTable>().UpsertRow(new ReminderEntry
+        {
+            GrainId = old.Any.Get<IGrainFactory>().GetGrain<INotebook>(key).GetGrainId(),
+            ReminderName = "r",
+            StartAt = DateTime.UtcNow,
+            Period = TimeSpan.FromMilliseconds(200),
+        });
+        await old.Backups.SaveAsync(old.PathOf("a.backup"));
+        await old.StopAsync();
+        int before = Notebook.Reminders.GetValueOrDefault(key);
 
-        using MeterListener listener = new();
-        Dictionary<string, long> measured = [];
-        listener.SetMeasurementEventCallback<long>((instrument, value, _, _) => measured[instrument.Name] = value);
-        cluster.Any.Get<ClusterMetrics>().Instruments.ToList().ForEach(instrument => listener.EnableMeasurementEvents(instrument));
-        listener.RecordObservableInstruments();
-        await cluster.StopAsync();
-        Assert.Equal(1, measured["raft.backup.interval"]);
-        Assert.InRange(measured["raft.backup.age"], 0, 180);
-        Assert.True(File.Exists(foreign));
-        Assert.NotEqual(Guid.Empty, (await BackupInfo.InspectAsync(Own().Max(StringComparer.Ordinal)!)).Cluster);
+        await using BackedUpCluster restored = await new BackedUpCluster(1, reminders).StartAsync(("Raft:Backup:Restore", old.PathOf("a.backup")));
 
-        string[] Own() => [.. Directory.GetFiles(directory.Path, "*.backup").Except([foreign], StringComparer.Ordinal)];
+        await BackedUpCluster.UntilAsync(() => Task.FromResult(Notebook.Reminders.GetValueOrDefault(key) > before + 1), "the reminder fires");
     }
 
-    [Theory]
-    [InlineData("Raft:Backup:Keep", "0", "Raft:Backup:Keep is 0; it must be 1 to 10000")]
-    [InlineData("Raft:Backup:Every", "1h", "Raft:Backup:Every is no setting; Raft:Backup has Directory, Interval, Keep, Restore")]
-    [InlineData("Raft:Backup", "backups", "Raft:Backup is no setting")]
-    public void A_wrong_setting_is_named(string key, string value, string message) =>
-        Assert.Contains(
-            message, Assert.Throws<OrleansConfigurationException>(() => TestApplication.Lone((key, value)).AddRaftSilo()).Message, StringComparison.Ordinal);
+    [Fact]
+    public async Task A_silo_whose_backup_is_missing_does_not_start()
+    {
+        await using BackedUpCluster cluster = new(1);
+
+        Exception refusal = await Assert.ThrowsAsync<OrleansConfigurationException>(() => cluster.StartAsync(0, [("Raft:Backup:Restore", cluster.PathOf("none.backup"))]));
+        Assert.Contains("none.backup' cannot be restored", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_cluster_that_has_not_finished_its_upgrade_saves_no_backup()
+    {
+        await using BackedUpCluster cluster = new(1)
+        {
+            AddSum = static services =>
+                services.PostConfigure<RaftGrainsOptions>(static options => options.Versions = new(ClusterVersions.First, ClusterVersions.First)),
+        };
+        await cluster.StartAsync(0, []);
+
+        Assert.EndsWith("run: raft upgrade finish",
+            (await Assert.ThrowsAsync<LabException>(() => cluster.Backups.SaveAsync(cluster.PathOf("a.backup")))).Message, StringComparison.Ordinal);
+    }
 
     private static Task<LabException> RefusalAsync(BackedUpCluster cluster, Stream backup, RestoreOptions options) =>
         Assert.ThrowsAsync<LabException>(() => cluster.Backups.RestoreFromStreamAsync(backup, options));

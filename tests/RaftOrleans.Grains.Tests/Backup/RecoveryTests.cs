@@ -1,35 +1,15 @@
 using System.Text;
 using System.Text.Json;
-using Microsoft.Extensions.DependencyInjection;
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Backup;
 
-public sealed class BackupFileTests : IDisposable
+public sealed class RecoveryTests : IDisposable
 {
     private readonly TemporaryDirectory _directory = new();
 
     public void Dispose() => _directory.Dispose();
-
-    [Fact]
-    public async Task A_failed_backup_leaves_the_earlier_file_and_nothing_else()
-    {
-        string path = _directory.At("a.backup");
-        await BackupFile.WriteAsync(path, static async file => await WriteAsync(file, 1));
-
-        await Assert.ThrowsAsync<TimeoutException>(() =>
-            BackupFile.WriteAsync<bool>(path, static async file => await WriteAsync(file, 2) ? throw new TimeoutException() : false));
-
-        Assert.Equal([1], await File.ReadAllBytesAsync(Assert.Single(Directory.GetFiles(_directory.Path))));
-        Assert.True(OperatingSystem.IsWindows() || File.GetUnixFileMode(path) == (UnixFileMode.UserRead | UnixFileMode.UserWrite));
-
-        static async Task<bool> WriteAsync(Stream file, byte value)
-        {
-            await file.WriteAsync(new[] { value });
-            return true;
-        }
-    }
 
     [Fact]
     public async Task A_recovery_that_was_interrupted_ends_before_the_log_opens()
@@ -58,15 +38,6 @@ public sealed class BackupFileTests : IDisposable
         RaftRecovery recovery = await RaftRecovery.PlanAsync([newer]);
 
         Assert.Equal((1, 1), (recovery.Groups[0].Index, recovery.Damages.Count));
-    }
-
-    [Fact]
-    public async Task A_silo_whose_backup_is_missing_does_not_start()
-    {
-        await using BackedUpCluster cluster = new(1);
-
-        Exception refusal = await Assert.ThrowsAsync<OrleansConfigurationException>(() => cluster.StartAsync(0, [("Raft:Backup:Restore", _directory.At("none.backup"))]));
-        Assert.Contains("none.backup' cannot be restored", refusal.Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -112,17 +83,23 @@ public sealed class BackupFileTests : IDisposable
     }
 
     [Fact]
-    public async Task A_cluster_that_has_not_finished_its_upgrade_saves_no_backup()
+    public async Task A_second_recovered_silo_does_not_start()
     {
-        await using BackedUpCluster cluster = new(1)
-        {
-            AddSum = static services =>
-                services.PostConfigure<RaftGrainsOptions>(static options => options.Versions = new(ClusterVersions.First, ClusterVersions.First)),
-        };
-        await cluster.StartAsync(0, []);
+        // The first silo restores only when another one has joined.
+        await using BackedUpCluster first = new(1, ("Raft:Cluster", _directory.At("shared")), ("Raft:Silos", "2"), ("Raft:Data", await RecoverAsync("first")));
+        await using BackedUpCluster second = new(1, ("Raft:Cluster", _directory.At("shared")), ("Raft:Silos", "2"), ("Raft:Data", await RecoverAsync("second")));
+        await first.StartAsync(0, []);
 
-        Assert.EndsWith("run: raft upgrade finish",
-            (await Assert.ThrowsAsync<LabException>(() => cluster.Backups.SaveAsync(_directory.At("a.backup")))).Message, StringComparison.Ordinal);
+        Exception refusal = await Assert.ThrowsAsync<OrleansConfigurationException>(() => second.StartAsync(0, []));
+
+        Assert.Contains("has a recovery too. Stop all silos, run raft recover once", refusal.Message, StringComparison.Ordinal);
+
+        async Task<string> RecoverAsync(string name)
+        {
+            string data = await WriteLogAsync(name, entries: 1);
+            await (await RaftRecovery.PlanAsync([data])).ApplyAsync();
+            return data;
+        }
     }
 
     private async Task<string> WriteLogAsync(string name, int entries, Guid? cluster = null)

@@ -1,0 +1,63 @@
+using System.Diagnostics.Metrics;
+using System.Globalization;
+
+namespace RaftOrleans.Grains.Tests.Backup;
+
+[Trait("Long", "true")]
+public sealed class BackupScheduleTests
+{
+    [Fact]
+    public async Task Silos_that_share_a_directory_keep_one_series()
+    {
+        using TemporaryDirectory directory = new();
+        await using BackedUpCluster cluster = await new BackedUpCluster(3, ("Raft:Backup:Directory", directory.Path), ("Raft:Backup:Interval", "2s")).StartAsync();
+        await BackedUpCluster.UntilAsync(() => Task.FromResult(Directory.GetFiles(directory.Path, "*.backup").Length >= 3), "three backups are saved");
+        await cluster.StopAsync();
+
+        DateTime[] times =
+        [
+            .. Directory.GetFiles(directory.Path, "*.backup")
+                .Select(static path => DateTime.ParseExact(path[^23..^8], "yyyyMMdd'T'HHmmss", CultureInfo.InvariantCulture)).Order(),
+        ];
+        Assert.All(times.Zip(times[1..]), static pair => Assert.True(pair.Second - pair.First >= TimeSpan.FromSeconds(2), $"{pair}"));
+    }
+
+    [Fact]
+    public async Task A_schedule_keeps_the_last_backups_of_its_own_cluster_and_reports_their_age()
+    {
+        using TemporaryDirectory directory = new();
+        string foreign = directory.At("raft-00000000-20200101T000000Z.backup");
+        await File.WriteAllTextAsync(foreign, "of a cluster that is lost");
+        await using BackedUpCluster cluster =
+            await new BackedUpCluster(1, ("Raft:Backup:Directory", directory.Path), ("Raft:Backup:Interval", "1s"), ("Raft:Backup:Keep", "2")).StartAsync();
+        HashSet<string> seen = [];
+        await BackedUpCluster.UntilAsync(
+            () =>
+            {
+                seen.UnionWith(Own());
+                return Task.FromResult(seen.Count >= 3 && Own().Length == 2);
+            },
+            "the first backup is deleted");
+
+        using MeterListener listener = new();
+        Dictionary<string, long> measured = [];
+        listener.SetMeasurementEventCallback<long>((instrument, value, _, _) => measured[instrument.Name] = value);
+        cluster.Any.Get<ClusterMetrics>().Instruments.ToList().ForEach(instrument => listener.EnableMeasurementEvents(instrument));
+        listener.RecordObservableInstruments();
+        await cluster.StopAsync();
+        Assert.Equal(1, measured["raft.backup.interval"]);
+        Assert.InRange(measured["raft.backup.age"], 0, 180);
+        Assert.True(File.Exists(foreign));
+        Assert.NotEqual(Guid.Empty, (await BackupInfo.InspectAsync(Own().Max(StringComparer.Ordinal)!)).Cluster);
+
+        string[] Own() => [.. Directory.GetFiles(directory.Path, "*.backup").Except([foreign], StringComparer.Ordinal)];
+    }
+
+    [Theory]
+    [InlineData("Raft:Backup:Keep", "0", "Raft:Backup:Keep is 0; it must be 1 to 10000")]
+    [InlineData("Raft:Backup:Every", "1h", "Raft:Backup:Every is no setting; Raft:Backup has Directory, Interval, Keep, Restore")]
+    [InlineData("Raft:Backup", "backups", "Raft:Backup is no setting")]
+    public void A_wrong_setting_is_named(string key, string value, string message) =>
+        Assert.Contains(
+            message, Assert.Throws<OrleansConfigurationException>(() => TestApplication.Lone((key, value)).AddRaftSilo()).Message, StringComparison.Ordinal);
+}

@@ -1,0 +1,42 @@
+namespace RaftOrleans.Grains.Tests.Storage;
+
+public sealed class WholeFileTests : IDisposable
+{
+    private readonly TemporaryDirectory _directory = new();
+
+    public void Dispose() => _directory.Dispose();
+
+    [Fact]
+    public async Task A_failed_backup_leaves_the_earlier_file_and_nothing_else()
+    {
+        string path = _directory.At("a.backup");
+        await WholeFile.WriteAsync(path, static async file => await WriteAsync(file, 1));
+
+        await Assert.ThrowsAsync<TimeoutException>(() =>
+            WholeFile.WriteAsync<bool>(path, static async file => await WriteAsync(file, 2) ? throw new TimeoutException() : false));
+
+        Assert.Equal([1], await File.ReadAllBytesAsync(Assert.Single(Directory.GetFiles(_directory.Path))));
+        Assert.True(OperatingSystem.IsWindows() || File.GetUnixFileMode(path) == (UnixFileMode.UserRead | UnixFileMode.UserWrite));
+
+        static async Task<bool> WriteAsync(Stream file, byte value)
+        {
+            await file.WriteAsync(new[] { value });
+            return true;
+        }
+    }
+
+    [Fact]
+    public async Task A_second_writer_of_a_file_fails_and_does_not_disturb_the_first()
+    {
+        string path = _directory.At("a.backup");
+
+        await WholeFile.WriteAsync(path, async file =>
+        {
+            await file.WriteAsync(new byte[] { 1 });
+            await file.FlushAsync();
+            return await Assert.ThrowsAsync<IOException>(() => WholeFile.WriteAsync(path, static _ => Task.FromResult(true)));
+        });
+
+        Assert.Equal([1], await File.ReadAllBytesAsync(Assert.Single(Directory.GetFiles(_directory.Path))));
+    }
+}
