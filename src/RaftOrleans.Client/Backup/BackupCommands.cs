@@ -90,6 +90,13 @@ internal sealed class BackupCommands : ICommandGroup
             throw CommandException.Failed("interrupted", "some groups may not answer until you repeat the command");
         }
 
+        if (result is { Restored.Count: 0, Skipped.Count: 0, Unchanged.Count: > 0 })
+        {
+            throw CommandException.Failed(
+                "nothing was restored: an earlier restore of this backup has finished, and the groups keep what was written since",
+                "to go back to the backup again, add --replace");
+        }
+
         string unchanged = result.Unchanged.Count == 0 ? ""
             : $"; left {Words.Count(result.Unchanged.Count, "group")} that an earlier restore of this backup had finished (--replace starts anew)";
         run.Done(

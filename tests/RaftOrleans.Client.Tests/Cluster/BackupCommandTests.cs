@@ -40,6 +40,10 @@ public sealed class BackupCommandTests : IDisposable
                 "restored 1 group to the state of ", (await silo.RaftAsync("a", "backup", "restore", file, "--replace")).Succeeds().Out, StringComparison.Ordinal);
             Assert.Equal(["1"], (await silo.RaftAsync("a", "get", "k")).Succeeds().Lines);
 
+            (await silo.RaftAsync("a", "set", "k", "3")).Succeeds();
+            (await silo.RaftAsync("a", "backup", "restore", file)).EndsWith(1).Says("nothing was restored", "--replace");
+            Assert.Equal(["3"], (await silo.RaftAsync("a", "get", "k")).Succeeds().Lines);
+
             await File.WriteAllBytesAsync(file, (await File.ReadAllBytesAsync(file))[..^1]);
             (await RaftAsync("backup", "inspect", file)).EndsWith(1).Says("cut off");
         }
