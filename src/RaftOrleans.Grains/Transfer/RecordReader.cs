@@ -167,7 +167,7 @@ internal static class RecordReader
 
     private static TimeSpan ReadPeriod(LineFields fields)
     {
-        const string wanted = "more than zero, such as \"7.00:00:00\" (days.hh:mm:ss), \"90m\" or \"60000ms\"";
+        const string wanted = "days.hh:mm:ss with hours below 24, such as \"7.00:00:00\", or a number with ms, s, m or h, such as \"90m\"";
         string text = fields.Text(Period, wanted);
         TimeSpan period = default;
 
@@ -178,6 +178,6 @@ internal static class RecordReader
             2 => TimeSpan.TryParseExact(text, "c", CultureInfo.InvariantCulture, out period),
             _ => false,
         };
-        return isRead && period > TimeSpan.Zero ? period : throw fields.Wanted(Period, wanted);
+        return isRead && period > TimeSpan.Zero ? period : throw fields.Wanted(Period, isRead ? "more than zero" : wanted);
     }
 }
