@@ -12,6 +12,10 @@ public sealed class DurationTests
     [InlineData("0s", 0)]
     [InlineData("00:00:00.15", 150)]
     [InlineData("00:01:00", 60_000)]
+    [InlineData("23:00:00", 82_800_000)]
+    [InlineData("24:00:00", 86_400_000)]
+    [InlineData("36:30:00.5", 131_400_500)]
+    [InlineData("2.00:00:00", 172_800_000)]
     public void Reads_what_people_write(string text, double milliseconds)
     {
         Assert.True(Duration.TryParse(text, out TimeSpan value));

@@ -33,7 +33,7 @@ internal static class DurationText
         ReadOnlySpan<char> trimmed = text.AsSpan().Trim();
         if (trimmed.Contains(':'))
         {
-            return TimeSpan.TryParse(trimmed, CultureInfo.InvariantCulture, out value) && value >= TimeSpan.Zero;
+            return TimeSpan.TryParse(WithDays(trimmed), CultureInfo.InvariantCulture, out value) && value >= TimeSpan.Zero;
         }
 
         int digits = trimmed.IndexOfAnyExcept(NumberCharacters);
@@ -76,4 +76,10 @@ internal static class DurationText
 
         return value == TimeSpan.Zero ? "0s" : value.ToString("c", CultureInfo.InvariantCulture);
     }
+
+    /// <summary>.NET reads 23:00:00 as hours, but 24:00:00 as 24 days.</summary>
+    private static ReadOnlySpan<char> WithDays(ReadOnlySpan<char> text) =>
+        text.Count(':') == 2 && text.IndexOf(':') is var colon && int.TryParse(text[..colon], NumberStyles.None, CultureInfo.InvariantCulture, out int hours)
+            ? string.Create(CultureInfo.InvariantCulture, $"{hours / 24}.{hours % 24}{text[colon..]}")
+            : text;
 }

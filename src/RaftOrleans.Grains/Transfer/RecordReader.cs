@@ -167,17 +167,12 @@ internal static class RecordReader
 
     private static TimeSpan ReadPeriod(LineFields fields)
     {
-        const string wanted = "days.hh:mm:ss with hours below 24, such as \"7.00:00:00\", or a number with ms, s, m or h, such as \"90m\"";
+        const string wanted = $"days.hh:mm:ss, like 7.00:00:00, or {DurationText.Allowed}";
         string text = fields.Text(Period, wanted);
         TimeSpan period = default;
 
-        // The lenient parser of .NET takes 24:00:00 for 24 days, and 05:00 for five hours.
-        bool isRead = text.AsSpan().Count(':') switch
-        {
-            0 => DurationText.TryParse(text, out period),
-            2 => TimeSpan.TryParseExact(text, "c", CultureInfo.InvariantCulture, out period),
-            _ => false,
-        };
+        // Other tools write 05:00 for five minutes, and .NET reads five hours.
+        bool isRead = text.AsSpan().Count(':') is 0 or 2 && DurationText.TryParse(text, out period);
         return isRead && period > TimeSpan.Zero ? period : throw fields.Wanted(Period, isRead ? "more than zero" : wanted);
     }
 }

@@ -134,6 +134,7 @@ public sealed class RecordFormatTests
     [Theory]
     [InlineData("2030-01-31T08:00:00Z", "1.12:00:00")]
     [InlineData("2030-01-31 09:00:00+01", "36h")]
+    [InlineData("2030-01-31 08:00:00+00", "36:00:00")]
     [InlineData("2030-01-31T02:30:00.000-05:30", "129600000ms")]
     public void Times_are_read_as_databases_write_them(string start, string period)
     {
@@ -166,7 +167,7 @@ public sealed class RecordFormatTests
     [InlineData("""{"state":"s","type":" ","key":"k","json":1}""", "line 1: field 'type' is \" \"; it must be the type of a grain")]
     [InlineData("""{"document":"groups","json":8}""", "line 1: field 'document' is \"groups\"; it must be the name that an export has given")]
     [InlineData(Reminder + "\"start\":\"2030-01-31T08:00:00\",\"period\":\"1h\"}", "line 1: field 'start' is \"2030-01-31T08:00:00\"; it must be a time with its zone")]
-    [InlineData(Reminder + "\"start\":\"2030-01-31T08:00:00Z\",\"period\":\"24:00:00\"}", "line 1: field 'period' is \"24:00:00\"")]
+    [InlineData(Reminder + "\"start\":\"2030-01-31T08:00:00Z\",\"period\":\"05:00\"}", "line 1: field 'period' is \"05:00\"")]
     [InlineData(Reminder + "\"start\":\"2030-01-31T08:00:00Z\",\"period\":\"60000\"}", "line 1: field 'period' is \"60000\"")]
     [InlineData(Reminder + "\"start\":\"2030-01-31T08:00:00Z\",\"period\":\"1d\"}", "line 1: field 'period' is \"1d\"; it must be days.hh:mm:ss")]
     [InlineData(Reminder + "\"start\":\"2030-01-31T08:00:00Z\",\"period\":\"0s\"}", "line 1: field 'period' is \"0s\"; it must be more than zero")]
