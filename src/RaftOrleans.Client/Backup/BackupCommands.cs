@@ -90,6 +90,11 @@ internal sealed class BackupCommands : ICommandGroup
             throw CommandException.Failed("interrupted", "some groups may not answer until you repeat the command");
         }
 
+        string unchanged = result.Unchanged.Count == 0 ? ""
+            : $"; left {Words.Count(result.Unchanged.Count, "group")} that an earlier restore of this backup had finished (--replace starts anew)";
+        run.Done(
+            $"restored {Words.Count(result.Restored.Count, "group")} to the state of {BackupPrinter.TimeOf(result.Backup)}{unchanged}",
+            new { File = path, result.Backup.Id, result.Backup.Time, result.Restored, result.Unchanged, result.Skipped });
         if (result is { Restored.Count: 0, Skipped.Count: 0, Unchanged.Count: > 0 })
         {
             throw CommandException.Failed(
@@ -97,11 +102,6 @@ internal sealed class BackupCommands : ICommandGroup
                 "to go back to the backup again, add --replace");
         }
 
-        string unchanged = result.Unchanged.Count == 0 ? ""
-            : $"; left {Words.Count(result.Unchanged.Count, "group")} that an earlier restore of this backup had finished (--replace starts anew)";
-        run.Done(
-            $"restored {Words.Count(result.Restored.Count, "group")} to the state of {BackupPrinter.TimeOf(result.Backup)}{unchanged}",
-            new { File = path, result.Backup.Id, result.Backup.Time, result.Restored, result.Unchanged, result.Skipped });
         return result.Skipped.Count == 0
             ? ExitCode.Done
             : throw CommandException.Failed(

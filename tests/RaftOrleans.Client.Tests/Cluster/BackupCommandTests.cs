@@ -42,6 +42,7 @@ public sealed class BackupCommandTests : IDisposable
 
             (await silo.RaftAsync("a", "set", "k", "3")).Succeeds();
             (await silo.RaftAsync("a", "backup", "restore", file)).EndsWith(1).Says("nothing was restored", "--replace");
+            Assert.Contains("\"unchanged\"", (await silo.RaftAsync("a", "backup", "restore", file, "--json")).EndsWith(1).Out, StringComparison.Ordinal);
             Assert.Equal(["3"], (await silo.RaftAsync("a", "get", "k")).Succeeds().Lines);
 
             await File.WriteAllBytesAsync(file, (await File.ReadAllBytesAsync(file))[..^1]);
