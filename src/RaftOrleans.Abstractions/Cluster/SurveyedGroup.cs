@@ -111,7 +111,10 @@ internal sealed class SurveyedGroup
     {
         if (_leader is null)
         {
-            _problems.Add(HasMajority ? "its nodes are electing a leader" : Members.Count == 0 ? "none of its nodes runs" : "it has no majority");
+            _problems.Add(HasMajority ? "its nodes are electing a leader"
+                : Members.Count > 0 ? "it has no majority"
+                : _nodes.Exists(static one => one.Node.IsRunning) ? "none of its running nodes has its data"
+                : "none of its nodes runs");
         }
 
         _problems.AddRange(Members.Where(static member => member.Votes).Select(static member => member.Trouble).OfType<string>());

@@ -7,6 +7,11 @@ internal static class WholeFile
 {
     public const string PartialEnding = ".partial";
 
+    // .NET has no exception type for a file that is locked.
+    private const int LockedOnLinux = 11;
+    private const int LockedOnMacOs = 35;
+    private const int LockedOnWindows = unchecked((int)0x80070020);
+
     private static readonly TimeSpan SyncEvery = TimeSpan.FromMilliseconds(100);
 
     /// <exception cref="IOException">The file cannot be written, or another process is writing it.</exception>
@@ -21,7 +26,7 @@ internal static class WholeFile
             options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
         }
 
-        FileStream file = new(path + PartialEnding, options);
+        FileStream file = Open(path, options);
         try
         {
             T result;
@@ -38,6 +43,18 @@ internal static class WholeFile
         {
             File.Delete(file.Name);
             throw;
+        }
+    }
+
+    private static FileStream Open(string path, FileStreamOptions options)
+    {
+        try
+        {
+            return new FileStream(path + PartialEnding, options);
+        }
+        catch (IOException failure) when (failure.HResult is LockedOnLinux or LockedOnMacOs or LockedOnWindows)
+        {
+            throw new IOException($"another backup or export is writing '{path}'; wait for its end, or choose another name", failure);
         }
     }
 

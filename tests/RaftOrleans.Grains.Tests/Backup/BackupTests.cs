@@ -96,6 +96,11 @@ public sealed class BackupTests
         await BackedUpCluster.UntilAsync(
             async () => (await cluster.Any.Get<IRaftCluster>().GetReportAsync())
                 .Warnings.Any(static warning => warning.Contains("repeat it", StringComparison.Ordinal)), "health says so");
+        IRaftGroups groups = cluster.Any.Get<IRaftGroups>();
+        Assert.Contains("wait for a restore", (await GroupCondition.FindAsync(groups.Group(first.Name), CancellationToken.None)).Reason, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "none of its running nodes has its data", (await cluster.Any.Get<ClusterWatch>().SurveyAsync()).Find(first.Name)!.Trouble(mustSurviveLoss: false),
+            StringComparison.Ordinal);
 
         RestoreResult result = await cluster.Backups.RestoreAsync(file);
         Assert.Equal((3, "sum"), (result.Restored.Count, Assert.Single(result.Unchanged)));
@@ -128,6 +133,17 @@ public sealed class BackupTests
         await using BackedUpCluster restored = await new BackedUpCluster(1, reminders).StartAsync(("Raft:Backup:Restore", old.PathOf("a.backup")));
 
         await BackedUpCluster.UntilAsync(() => Task.FromResult(Notebook.Reminders.GetValueOrDefault(key) > before + 1), "the reminder fires");
+    }
+
+    [Fact]
+    public async Task A_second_save_to_one_name_fails_and_names_the_first()
+    {
+        await using BackedUpCluster cluster = await new BackedUpCluster(1).StartAsync();
+        string file = cluster.PathOf("a.backup");
+
+        IOException refusal = await WholeFile.WriteAsync(file, _ => Assert.ThrowsAsync<IOException>(() => cluster.Backups.SaveAsync(file)));
+
+        Assert.StartsWith($"another backup or export is writing '{file}'", refusal.Message, StringComparison.Ordinal);
     }
 
     [Fact]

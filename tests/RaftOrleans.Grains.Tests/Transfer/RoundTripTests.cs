@@ -141,7 +141,7 @@ public sealed class RoundTripTests(TransferCluster cluster)
     }
 
     [Fact]
-    public async Task An_export_replaces_a_file_only_if_asked_and_only_its_owner_reads_it()
+    public async Task An_export_replaces_a_file_only_if_asked_leaves_no_partial_one_and_only_its_owner_reads_it()
     {
         using TemporaryDirectory directory = new();
         string path = directory.At("all.jsonl");
@@ -150,6 +150,13 @@ public sealed class RoundTripTests(TransferCluster cluster)
         await Assert.ThrowsAsync<IOException>(() => cluster.Transfer.ExportAsync(path, new RaftExportOptions { Storages = ["Default"] }));
         await Assert.ThrowsAsync<LabException>(() => cluster.Transfer.ExportAsync(path, new RaftExportOptions { Storages = ["default"], Overwrite = true }));
         Assert.Equal("precious", await File.ReadAllTextAsync(path));
+
+        // A killed export leaves its file, with the mode that it gave it.
+        await WholeFile.WriteAsync($"{path}.partial", static async file =>
+        {
+            await file.WriteAsync(new byte[1 << 20]);
+            return true;
+        });
         await cluster.Transfer.ExportAsync(path, new RaftExportOptions { Storages = ["Default"], Reminders = false, Overwrite = true });
 
         Assert.Equal(0, (await cluster.Transfer.ImportAsync(path)).Written);
