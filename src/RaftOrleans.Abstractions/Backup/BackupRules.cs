@@ -20,6 +20,12 @@ internal class BackupRules
     /// <summary>A group that an interrupted restore has started may have acknowledged writes since.</summary>
     public virtual bool ContinuesEarlierRun() => true;
 
+    /// <summary>A silo claims its restore before it becomes active, so one that is still missing may bring a backup.</summary>
+    public virtual bool IsTooLateToClaim(bool hasEnoughSilos) => hasEnoughSilos;
+
+    /// <summary>The setting for an older backup may have been left over.</summary>
+    public virtual bool RecoveryGoesFirst() => true;
+
     /// <summary>Of two surviving logs, the one with the later last entry has all committed entries of the other (paper, section 5.4.1).</summary>
     public virtual (long, long) RankOf(LogPosition last) => (last.Term, last.Index);
 }

@@ -43,7 +43,7 @@ internal sealed partial class BackupSchedule(
                 metrics.SetBackup(newest ?? started, _options.Interval);
 
                 // A cluster that has just started is still creating its groups.
-                if (DateTimeOffset.UtcNow - started >= period && IsDue(newest) && await restore.IsOverAsync(stop))
+                if (DateTimeOffset.UtcNow - started >= period && IsDue(newest) && !await restore.IsPendingAsync(stop))
                 {
                     await Task.Run(() => SaveAsync(directory, stop), stop);
                 }

@@ -10,9 +10,6 @@ internal static class RecoveryFiles
     public const string PendingName = "recovery.pending";
     public const string ArchiveName = "recovery.backup";
 
-    public const string Remedy =
-        "Stop all silos, run raft recover once with all directories that have survived, and start the other silos with empty directories, and an empty Raft:Cluster if you use one";
-
     private const string AsidePrefix = "before-recovery-";
 
     public static string? FindArchive(string directory) => Path.Combine(directory, ArchiveName) is var path && File.Exists(path) ? path : null;

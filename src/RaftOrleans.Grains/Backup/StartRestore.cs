@@ -5,27 +5,32 @@ using Microsoft.Extensions.Options;
 
 namespace RaftOrleans.Grains;
 
-/// <summary>Restores the backup of <see cref="RaftBackupOptions.Restore"/>, or what <see cref="RaftRecovery"/> has left, once in the life of a cluster.</summary>
-/// <remarks>
-/// The silo claims the restore in a shared record, with founding silos or a shared directory before it becomes active. Until the record says that the restore is
-/// over, no silo creates a group, so the application never sees an empty one. A recovery holds the newest data, so it goes before a backup, and its silo does not
-/// run without it.
-/// </remarks>
+/// <summary>Runs the <see cref="FirstRestore"/> of this silo, with the backup of <see cref="RaftBackupOptions.Restore"/> or what <see cref="RaftRecovery"/> has left.</summary>
 internal sealed partial class StartRestore(
-    SiloGate gate, Admission admission, SiloNodes nodes, ILocalSiloDetails silo, IOptions<RaftGrainsOptions> options, IServiceProvider services,
+    SiloGate gate, Admission admission, SiloNodes nodes, ILocalSiloDetails details, IOptions<RaftGrainsOptions> options, IServiceProvider services,
     ILogger<StartRestore> logger)
-    : SiloWorker
+    : SiloWorker, IFirstRestoreHost
 {
     private const string RecordName = "restore";
 
-    private static readonly TimeSpan LookAgainAfter = TimeSpan.FromMilliseconds(250);
-
     private readonly ILogger _logger = new GuardedLogger(logger);
     private readonly string? _recovered = services.GetService<WriteAheadLog>() is { } log ? RecoveryFiles.FindArchive(log.Path) : null;
-    private volatile bool _isOver;
+    private FirstRestore? _first;
     private string? _awaited;
 
+    public string Name => details.Name;
+
+    public TimeProvider Time => TimeProvider.System;
+
+    public bool HasArchive => Archive is not null;
+
+    public bool HasRecovery => File.Exists(_recovered);
+
+    public bool HasEnoughSilos => nodes.ActiveSilos.Count >= options.Value.Silos;
+
     private string? Archive => _recovered ?? options.Value.Backup.Restore;
+
+    private FirstRestore First => LazyInitializer.EnsureInitialized(ref _first, () => new FirstRestore(this, BackupRules.Correct));
 
     public static void AddTo(IServiceCollection services)
     {
@@ -33,137 +38,29 @@ internal sealed partial class StartRestore(
         services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, EarlyClaim>();
     }
 
-    /// <summary>Whether groups may be created.</summary>
-    public async Task<bool> IsOverAsync(CancellationToken stop)
+    public async Task<bool> MayCreateGroupsAsync(CancellationToken stop) => admission.Admitted.IsCompletedSuccessfully && await First.MayCreateGroupsAsync(stop);
+
+    /// <inheritdoc cref="FirstRestore.IsPendingAsync"/>
+    public Task<bool> IsPendingAsync(CancellationToken stop) => First.IsPendingAsync(stop);
+
+    public bool IsActive(string silo) => nodes.IsThere(silo);
+
+    public async Task<(RestoreClaim? Claim, long Revision)> ReadAsync(CancellationToken cancellationToken)
     {
-        if (_isOver || Archive is not null || !admission.Admitted.IsCompletedSuccessfully)
-        {
-            return _isOver;
-        }
-
-        try
-        {
-            Claim? claim = (await ReadAsync(stop)).Claim;
-            if (claim is { IsOver: false } && Interlocked.Exchange(ref _awaited, claim.Silo) != claim.Silo)
-            {
-                LogWaits(claim.Silo);
-            }
-
-            return _isOver = claim is not { IsOver: false };
-        }
-        catch (IOException)
-        {
-            return false;
-        }
+        DocumentVersion found = await gate.AskSharedAsync(static shared => shared.ReadAsync(RecordName), cancellationToken);
+        return (found.Version == 0 ? null : JsonSerializer.Deserialize<RestoreClaim>(found.Bytes.Span), found.Version);
     }
 
-    protected override async Task RunAsync(CancellationToken stop)
-    {
-        if (await admission.WaitAsync(stop))
-        {
-            await LateRefusal.StopAsync(Task.Run(() => RestoreAsync(stop), stop), services);
-        }
-    }
+    public Task WriteAsync(RestoreClaim claim, long revision, CancellationToken cancellationToken) =>
+        gate.AskSharedAsync(shared => shared.WriteAsync(RecordName, revision, JsonSerializer.SerializeToUtf8Bytes(claim)), cancellationToken);
 
-    /// <returns>Why the application must not run.</returns>
-    private async Task<string?> RestoreAsync(CancellationToken stop)
-    {
-        while (true)
-        {
-            try
-            {
-                (Claim? claim, long revision) = await ClaimAsync(stop);
-                if (claim is not { IsOver: false } || (Archive is null && claim.Silo != silo.Name))
-                {
-                    _isOver |= claim is { IsOver: true };
-                    return null;
-                }
-
-                if (claim.Silo == silo.Name && (Archive is null || nodes.ActiveSilos.Count >= options.Value.Silos))
-                {
-                    // Without the setting, the operator has given the restore up.
-                    await (Archive is null ? Task.CompletedTask : RestoreArchiveAsync(Archive, stop));
-                    await WriteAsync(claim with { IsOver = true }, revision, stop);
-                    continue;
-                }
-            }
-            catch (LabException failure) when (failure.Reason is LabFailure.Invalid or LabFailure.Unsupported)
-            {
-                return Explain(failure);
-            }
-            catch (Exception failure) when (failure is LabException or IOException)
-            {
-                LogRetries(Archive is null ? LogLevel.Debug : LogLevel.Warning, failure.Message);
-            }
-
-            await Task.Delay(LookAgainAfter, stop);
-        }
-    }
-
-    private async Task RestoreArchiveAsync(string archive, CancellationToken stop)
-    {
-        // The archive of a recovery is put away as soon as it is restored.
-        if (archive == _recovered && !File.Exists(archive))
-        {
-            return;
-        }
-
-        try
-        {
-            RestoreResult result = await services.GetRequiredService<IRaftBackup>().RestoreAsync(archive, options: null, stop);
-            LogRestored(result.Restored.Count + result.Unchanged.Count, archive, result.Backup.Time);
-            string kept = archive == _recovered ? RecoveryFiles.PutAway(archive) : archive;
-            if (result.Skipped.Count > 0)
-            {
-                LogSkipped(string.Join(", ", result.Skipped), kept);
-            }
-        }
-        catch (LabException failure) when (failure.Reason == LabFailure.Conflict)
-        {
-            // For a recovery, the next claim stops the silo.
-            LogRefused(archive, failure.Message);
-        }
-        catch (Exception failure) when (failure is FileNotFoundException or DirectoryNotFoundException or UnauthorizedAccessException)
-        {
-            throw new LabException(LabFailure.Invalid, failure.Message, failure);
-        }
-    }
-
-    /// <summary>Claims the restore if this silo has a backup, and no silo has claimed it or that one has stopped.</summary>
-    /// <exception cref="LabException">The backup cannot be read, or it is a recovery that this cluster will not restore.</exception>
-    private async Task<(Claim? Claim, long Revision)> ClaimAsync(CancellationToken stop, bool isEarly = false)
-    {
-        (Claim? claim, long revision) = await ReadAsync(stop);
-        bool recovers = File.Exists(_recovered);
-        if (recovers && claim is not null && (claim.IsOver || (claim.IsRecovery && claim.Silo != silo.Name)))
-        {
-            throw NotRecovered(claim.IsOver ? "the cluster has other data by now" : $"silo '{claim.Silo}' has a recovery too");
-        }
-
-        bool isTaken = claim is not null && (claim.IsOver || claim.Silo == silo.Name || (!recovers && (claim.IsRecovery || isEarly || nodes.IsThere(claim.Silo))));
-        if (Archive is not { } archive || isTaken)
-        {
-            return (claim, revision);
-        }
-
-        if ((await ReadManifestAsync(archive, stop)).RecoveredFrom == gate.Gate.Identity && recovers && gate.IsBoundToCluster)
-        {
-            throw NotRecovered("this is still the old cluster, because other silos or the shared directory have their old files");
-        }
-
-        await WriteAsync(new Claim(silo.Name, IsOver: false, recovers), revision, stop);
-        return await ClaimAsync(stop, isEarly);
-
-        static LabException NotRecovered(string why) => new(LabFailure.Invalid, $"{why}. {RecoveryFiles.Remedy}. To join this cluster as it is, move that file away");
-    }
-
-    private static async Task<BackupManifest> ReadManifestAsync(string archive, CancellationToken stop)
+    public async Task<bool> IsOfThisClusterAsync(CancellationToken cancellationToken)
     {
         try
         {
-            await using FileStream file = Directory.Exists(archive) ? throw new IOException("it is a directory; name one file") : File.OpenRead(archive);
-            using ArchiveReader reader = await ArchiveReader.OpenAsync(file, stop);
-            return reader.Manifest;
+            await using FileStream file = Directory.Exists(Archive) ? throw new IOException("it is a directory; name one file") : File.OpenRead(Archive!);
+            using ArchiveReader reader = await ArchiveReader.OpenAsync(file, cancellationToken);
+            return reader.Manifest.RecoveredFrom == gate.Gate.Identity && gate.IsBoundToCluster;
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
         {
@@ -171,36 +68,73 @@ internal sealed partial class StartRestore(
         }
     }
 
-    private async Task ClaimEarlyAsync(CancellationToken cancellation)
+    public async Task RestoreAsync(CancellationToken cancellationToken)
     {
-        while (Archive is not null && (gate.IsBoundToCluster || services.GetService<ClusterDocuments>()?.Documents is LogDocuments))
+        // The archive of a recovery is put away as soon as it is restored.
+        if (_recovered is not null && !HasRecovery)
         {
-            try
+            return;
+        }
+
+        try
+        {
+            RestoreResult result = await services.GetRequiredService<IRaftBackup>().RestoreAsync(Archive!, options: null, cancellationToken);
+            LogRestored(result.Restored.Count + result.Unchanged.Count, Archive!, result.Backup.Time);
+            string kept = _recovered is null ? Archive! : RecoveryFiles.PutAway(_recovered);
+            if (result.Skipped.Count > 0)
             {
-                await ClaimAsync(cancellation, isEarly: true);
-                return;
+                LogSkipped(string.Join(", ", result.Skipped), kept);
             }
-            catch (LabException failure)
-            {
-                throw LateRefusal.AtStart(Explain(failure));
-            }
-            catch (IOException)
-            {
-                await Task.Delay(LookAgainAfter, cancellation);
-            }
+        }
+        catch (Exception failure) when (failure is FileNotFoundException or DirectoryNotFoundException or UnauthorizedAccessException)
+        {
+            throw new LabException(LabFailure.Invalid, failure.Message, failure);
         }
     }
 
-    private string Explain(LabException failure) => $"the backup '{Archive}' cannot be restored: {failure.Message}";
-
-    private async Task<(Claim? Claim, long Revision)> ReadAsync(CancellationToken stop)
+    public void WaitsFor(string silo)
     {
-        DocumentVersion found = await gate.AskSharedAsync(static shared => shared.ReadAsync(RecordName), stop);
-        return (found.Version == 0 ? null : JsonSerializer.Deserialize<Claim>(found.Bytes.Span), found.Version);
+        if (Interlocked.Exchange(ref _awaited, silo) != silo)
+        {
+            LogWaits(silo);
+        }
     }
 
-    private Task<long?> WriteAsync(Claim claim, long revision, CancellationToken stop) =>
-        gate.AskSharedAsync(shared => shared.WriteAsync(RecordName, revision, JsonSerializer.SerializeToUtf8Bytes(claim)), stop);
+    public void Retries(string reason) => LogRetries(HasArchive ? LogLevel.Warning : LogLevel.Debug, reason);
+
+    public void IsRefused(string reason) => LogRefused(Archive!, reason);
+
+    protected override async Task RunAsync(CancellationToken stop)
+    {
+        if (await admission.WaitAsync(stop))
+        {
+            await LateRefusal.StopAsync(RefusalOfAsync(Task.Run(() => First.RunAsync(stop), stop)), services);
+        }
+    }
+
+    /// <summary>Only founding silos and a shared directory answer before the silo is active.</summary>
+    private async Task ClaimEarlyAsync(CancellationToken cancellation)
+    {
+        if ((gate.IsBoundToCluster || services.GetService<ClusterDocuments>()?.Documents is LogDocuments)
+            && await RefusalOfAsync(First.ClaimEarlyAsync(cancellation)) is { } reason)
+        {
+            throw LateRefusal.AtStart(reason);
+        }
+    }
+
+    /// <returns>Why the application must not run; null if it may.</returns>
+    private async Task<string?> RefusalOfAsync(Task step)
+    {
+        try
+        {
+            await step;
+            return null;
+        }
+        catch (LabException failure)
+        {
+            return $"the backup '{Archive}' cannot be restored: {failure.Message}";
+        }
+    }
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Restored {Groups} groups from {Archive}, which is from {Time:u}")]
     private partial void LogRestored(int groups, string archive, DateTimeOffset time);
@@ -218,8 +152,6 @@ internal sealed partial class StartRestore(
     [LoggerMessage(Level = LogLevel.Error, Message =
         "The groups {Groups} were not restored, because their state machines are unknown. Register them, and restore them from {Archive}")]
     private partial void LogSkipped(string groups, string archive);
-
-    private sealed record Claim(string Silo, bool IsOver, bool IsRecovery);
 
     private sealed class EarlyClaim(StartRestore restore) : ILifecycleParticipant<ISiloLifecycle>
     {

@@ -8,7 +8,6 @@ namespace RaftOrleans.Grains;
 /// <remarks>Nodes get their places when a group is made. With files they keep them, so a group made too early would be on one silo.</remarks>
 internal sealed partial class GroupMaker(
     IRaftGroups groups,
-    ISiloStatusOracle silos,
     IEnumerable<GroupSpecification> specifications,
     GroupFit fit,
     StartRestore restore,
@@ -52,8 +51,7 @@ internal sealed partial class GroupMaker(
         {
             if (!await ExistsAsync(group.Name, stop))
             {
-                if (silos.GetApproximateSiloStatuses(onlyActive: true).Count < options.Value.Silos || !await restore.IsOverAsync(stop)
-                    || !await fit.MayCreateAsync(group.Name, stop))
+                if (!await restore.MayCreateGroupsAsync(stop) || !await fit.MayCreateAsync(group.Name, stop))
                 {
                     return false;
                 }

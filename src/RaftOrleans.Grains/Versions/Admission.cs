@@ -56,7 +56,7 @@ internal sealed class Admission(SiloGate gate, EarlierSilos earlier, IServicePro
         {
             // The usual advice to move the files away would lose a recovery.
             throw LateRefusal.AtStart(services.GetService<WriteAheadLog>() is { } log && RecoveryFiles.FindArchive(log.Path) is { } archive
-                ? $"its recovery '{archive}' was never restored, and its other files do not fit this cluster. {RecoveryFiles.Remedy}"
+                ? $"its recovery '{archive}' was never restored, and its other files do not fit this cluster. {FirstRestore.Remedy}"
                 : refusal);
         }
     }

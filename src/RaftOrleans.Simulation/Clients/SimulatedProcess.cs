@@ -89,6 +89,9 @@ internal sealed class SimulatedProcess : ClientRuntime
         }
     }
 
+    /// <summary>Freezes or thaws the process with its silo.</summary>
+    public void Follow(bool isFrozen) => (isFrozen ? (Action)Freeze : Thaw)();
+
     /// <summary>Ends the process. What its code waits for never comes.</summary>
     public void Kill() => IsDead = true;
 

@@ -50,6 +50,10 @@ public sealed class ApplicationSearchTests
     public void Health_and_moves_survive_rare_orders_of_events(long seed) =>
         Assert.Empty(ApplicationWorld.Execute(ApplicationPlan.Draw(seed, new RepairWorkload()), bug: null).Violations);
 
+    [Fact]
+    public void A_backup_is_not_restored_if_the_last_silo_brings_a_recovery_while_the_claim_is_read() =>
+        Assert.Empty(ApplicationWorld.Execute(ApplicationPlan.Draw(2_450, new BackupWorkload()), bug: null).Violations);
+
     [Theory]
     [Trait("Long", "true")]
     [MemberData(nameof(Bugs))]

@@ -54,7 +54,7 @@ internal sealed class BackupRun(ApplicationWorld run)
             old.Destroy();
         }
 
-        await RestoreAsync(application, replaces || _random.Chance(0.5) ? backup : await RecoverAsync(old, survivors), replaces);
+        await RestoreAsync(application, backup, replaces || _random.Chance(0.5) ? null : await RecoverAsync(old, survivors), replaces);
     }
 
     /// <summary>The count of each document in some images.</summary>
@@ -144,25 +144,22 @@ internal sealed class BackupRun(ApplicationWorld run)
         return file.ToArray();
     }
 
-    private async Task RestoreAsync(BackedUpApplication application, byte[] backup, bool replaces)
+    /// <param name="recovery">Null to restore the backup.</param>
+    private async Task RestoreAsync(BackedUpApplication application, byte[] backup, byte[]? recovery, bool replaces)
     {
-        (long highest, long[] saved) = (application.Highest, await CountsInAsync(backup));
+        (long highest, long[] saved) = (application.Highest, await CountsInAsync(recovery ?? backup));
+        bool isAtFirstStart = !replaces && _random.Chance(recovery is null ? 0.3 : 0.6);
         RestorableCluster cluster = application.Cluster = replaces ? application.Cluster : new RestorableCluster(run, silos: 1 + _random.NextInt32(5), _others);
-        if (!replaces && _random.Chance(0.5))
+        if (!replaces && !isAtFirstStart && _random.Chance(0.5))
         {
             cluster.CreateGroups();
         }
 
+        SimulatedFirstStart? firstStart = isAtFirstStart ? new(cluster, backup, recovery) : null;
         Task healed = cluster.StartAsync();
         (long later, bool isOver) = (0, false);
         Task writing = replaces ? Task.CompletedTask : WriteLaterAsync();
-
-        // The operator's process may die at any time, and the next one repeats the command.
-        while (!await TryRestoreAsync(cluster, backup, replaces, mayFail: !healed.IsCompleted))
-        {
-            await run.DelayAsync(_random.NextTime(TimeSpan.Zero, TimeSpan.FromSeconds(2)));
-        }
-
+        await (firstStart?.RunAsync() ?? RestoreByCommandAsync(cluster, recovery ?? backup, replaces, healed));
         isOver = true;
         await writing;
         cluster.Kept.Lateness = 0;
@@ -186,6 +183,15 @@ internal sealed class BackupRun(ApplicationWorld run)
                 await run.DelayAsync(_random.NextTime(TimeSpan.Zero, TimeSpan.FromSeconds(1)));
                 later += await application.WriteAsync(Later, later + 1, () => !isOver && cluster.IsRenewed(application.GroupOf(Later))) ? 1 : 0;
             }
+        }
+    }
+
+    /// <summary>The operator's process may die at any time, and the next one repeats the command.</summary>
+    private async Task RestoreByCommandAsync(RestorableCluster cluster, byte[] backup, bool replaces, Task healed)
+    {
+        while (!await TryRestoreAsync(cluster, backup, replaces, mayFail: !healed.IsCompleted))
+        {
+            await run.DelayAsync(_random.NextTime(TimeSpan.Zero, TimeSpan.FromSeconds(2)));
         }
     }
 

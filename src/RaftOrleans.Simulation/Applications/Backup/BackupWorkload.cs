@@ -15,6 +15,8 @@ internal sealed class BackupWorkload : ApplicationWorkload
         new("restore-keeps-locks", "sessions and their locks survive a restore", BackupRun.LocksEnd, new KeepsSessions()),
         new("restore-starts-anew", "a repeated restore overwrites the groups that it had finished", BackupRun.Acknowledged, new StartsAnew()),
         new("recovery-takes-any-copy", "a recovery uses the first copy that it finds", BackupRun.Acknowledged, new TakesAnyCopy()),
+        new("backup-before-recovery", "a backup that was claimed first goes before a recovery", SimulatedFirstStart.RestoredFirst, new RecoveryWaits()),
+        new("first-start-asks-once", "a silo that has found no claim never looks again", SimulatedFirstStart.RestoredFirst, new AsksOnce()),
     ];
 
     public override ApplicationPlan Adapt(ApplicationPlan plan, DeterministicRandom random)
@@ -48,6 +50,16 @@ internal sealed class BackupWorkload : ApplicationWorkload
     private sealed class StartsAnew : BackupRules
     {
         public override bool ContinuesEarlierRun() => false;
+    }
+
+    private sealed class RecoveryWaits : BackupRules
+    {
+        public override bool RecoveryGoesFirst() => false;
+    }
+
+    private sealed class AsksOnce : BackupRules
+    {
+        public override bool IsTooLateToClaim(bool hasEnoughSilos) => true;
     }
 
     private sealed class TakesAnyCopy : BackupRules

@@ -6,6 +6,9 @@ internal sealed class KeptCluster(ApplicationWorld run, KeeperOptions options)
     /// <summary>The longest time that a call between silos takes.</summary>
     public static readonly TimeSpan MaxLatency = TimeSpan.FromMilliseconds(400);
 
+    /// <summary>How long a silo waits for a shared record. A late call can take effect afterwards.</summary>
+    public static readonly TimeSpan SharedTimeout = MaxLatency * 0.9;
+
     private readonly SortedSet<(int, int)> _cuts = [];
     private readonly List<NodeRepair> _running = [];
     private int _keepers;
@@ -73,6 +76,26 @@ internal sealed class KeptCluster(ApplicationWorld run, KeeperOptions options)
         bool isLate = run.Random.Chance(Lateness);
         await run.DelayAsync(run.Random.NextTime(TimeSpan.Zero, isLate ? MaxLatency : TimeSpan.FromMilliseconds(3)));
         return !isLate || run.Random.Chance(0.8);
+    }
+
+    /// <summary>Uses a record that all silos share. It is in reach of a silo that reaches a majority of them.</summary>
+    /// <exception cref="IOException">It does not answer in time.</exception>
+    public Task<T> AskSharedAsync<T>(KeptSilo from, SimulatedProcess process, Func<T> effect)
+    {
+        TaskCompletionSource<T> answer = new();
+        process.After(SharedTimeout, () => answer.TrySetException(new IOException("the shared record does not answer")));
+        run.Spawn(async () =>
+        {
+            if (await TravelAsync() && 2 * Silos.Count(other => IsCut(from, other)) < Silos.Count)
+            {
+                T result = effect();
+                if (await TravelAsync())
+                {
+                    process.After(TimeSpan.Zero, () => answer.TrySetResult(result));
+                }
+            }
+        });
+        return answer.Task;
     }
 
     /// <summary>Asks each silo, at a moment of its own.</summary>

@@ -6,7 +6,6 @@ internal sealed class SimulatedGate : IGateProcess
     /// <summary>Keeps the random numbers of these processes apart from those of clients.</summary>
     private const int FirstNumber = 1_000;
 
-    private static readonly TimeSpan CallTimeout = KeptCluster.MaxLatency * 0.9;
     private static readonly TimeSpan MaxSyncTime = TimeSpan.FromMilliseconds(5);
 
     private readonly KeptCluster _cluster;
@@ -35,7 +34,7 @@ internal sealed class SimulatedGate : IGateProcess
     public void Kill() => _process.Kill();
 
     /// <summary>Freezes or thaws the process with its silo.</summary>
-    public void Follow() => (Silo.IsFrozen ? (Action)_process.Freeze : _process.Thaw)();
+    public void Follow() => _process.Follow(Silo.IsFrozen);
 
     /// <returns>Why the silo must not run; null if it has joined.</returns>
     public async Task<string?> JoinAsync()
@@ -73,12 +72,12 @@ internal sealed class SimulatedGate : IGateProcess
 
     public Guid NewIdentity() => new(_process.Number, 0, 0, new byte[8]);
 
-    public Task<(ClusterMark? Mark, long Revision)> ReadAsync(CancellationToken cancellationToken) => CallAsync(() => Versions.Shared);
+    public Task<(ClusterMark? Mark, long Revision)> ReadAsync(CancellationToken cancellationToken) => _cluster.AskSharedAsync(Silo, _process, () => Versions.Shared);
 
     public Task<bool> TryWriteAsync(ClusterMark mark, long revision, CancellationToken cancellationToken)
     {
         bool isOrdered = _orders > 0;
-        return CallAsync(() => Versions.TryWrite(mark, revision, isOrdered));
+        return _cluster.AskSharedAsync(Silo, _process, () => Versions.TryWrite(mark, revision, isOrdered));
     }
 
     /// <summary>The process can end before the mark is durable, or after that and before it learns of it.</summary>
@@ -86,7 +85,7 @@ internal sealed class SimulatedGate : IGateProcess
     {
         do
         {
-            await _process.DelayAsync(Silo.IsDiskStalled ? CallTimeout : _process.Random.NextTime(TimeSpan.Zero, MaxSyncTime));
+            await _process.DelayAsync(Silo.IsDiskStalled ? KeptCluster.SharedTimeout : _process.Random.NextTime(TimeSpan.Zero, MaxSyncTime));
         }
         while (Silo.IsDiskStalled);
         Versions.Store(Silo, mark);
@@ -98,24 +97,5 @@ internal sealed class SimulatedGate : IGateProcess
         ClusterView view = await _cluster.SurveyAsync(from: Silo);
         await _process.DelayAsync(TimeSpan.Zero);
         return view;
-    }
-
-    /// <summary>The shared mark is in reach of a silo that reaches a majority of the silos.</summary>
-    private Task<T> CallAsync<T>(Func<T> effect)
-    {
-        TaskCompletionSource<T> answer = new();
-        _process.After(CallTimeout, () => answer.TrySetException(new IOException("the shared mark does not answer")));
-        _cluster.Run.Spawn(async () =>
-        {
-            if (await _cluster.TravelAsync() && 2 * _cluster.Silos.Count(other => _cluster.IsCut(Silo, other)) < _cluster.Silos.Count)
-            {
-                T result = effect();
-                if (await _cluster.TravelAsync())
-                {
-                    _process.After(TimeSpan.Zero, () => answer.TrySetResult(result));
-                }
-            }
-        });
-        return answer.Task;
     }
 }
