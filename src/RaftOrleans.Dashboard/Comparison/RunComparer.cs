@@ -52,6 +52,6 @@ public sealed class RunComparer(StateMachineRegistry machines)
         string group, bool isBusy, Func<Breaks, ValueTask<(RunRecording Left, RunRecording Right)>> record, CancellationToken cancellation)
     {
         using IDisposable place = _places.Take(ComparisonTexts.TooMany(MostAtOnce));
-        return await QuietThread.RunWithBreaksAsync(() => CompareAsync(group, isBusy, record, Breaks.ForThisProgram(cancellation)).AsTask());
+        return await OwnThread.RunWithBreaksAsync(() => CompareAsync(group, isBusy, record, Breaks.ForThisProgram(cancellation)).AsTask());
     }
 }

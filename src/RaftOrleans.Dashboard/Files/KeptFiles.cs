@@ -59,7 +59,7 @@ public sealed record KeptFile(string Name, Func<string> Make)
         {
             if (_latest?.TryGetTarget(out Task<string>? latest) != true || latest!.IsFaulted)
             {
-                latest = QuietThread.RunAsync(Make);
+                latest = OwnThread.RunAsync(Make);
                 _latest = new WeakReference<Task<string>>(latest);
             }
 

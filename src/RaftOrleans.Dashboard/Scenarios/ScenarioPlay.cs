@@ -42,7 +42,7 @@ public sealed class ScenarioPlay(Scenario scenario, string world, long seed, boo
     internal async Task PlayAsync(ILab host, string group, SavedRuns runs, KeptFiles files)
     {
         ScenarioResult result = World == ScenarioPlays.Simulated
-            ? await QuietThread.RunWithBreaksAsync(() => SimulateAsync(runs))
+            ? await OwnThread.RunWithBreaksAsync(() => SimulateAsync(runs))
             : await ScenarioRunner.RunAsync(host, Scenario, Options(group, host is ITracingLab), Stopped);
         Report = files.Keep(new KeptFile($"{Scenario.Name}-{Seed}.html", () => ReportOf(result)));
         Result = result;

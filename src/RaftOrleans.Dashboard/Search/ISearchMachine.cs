@@ -16,7 +16,7 @@ public interface ISearchMachine
 internal sealed class ThreadedSearch : ISearchMachine
 {
     public Task<SwarmReport> SearchAsync(SwarmSearchOptions options, Action<SwarmProgress> progress, CancellationToken stop) =>
-        QuietThread.RunAsync(() => SwarmSearch.Run(options, progress, stop));
+        OwnThread.RunAsync(() => SwarmSearch.Run(options, progress, stop));
 
     public Task<FailingRun> ShrinkAsync(FailingRun found, Action<int, SearchPlan> progress, CancellationToken stop) =>
         QuietThread.RunAsync(() => Shrink(found, progress, stop));

@@ -56,7 +56,7 @@ public sealed class KnownFindings
     /// <summary>Null if no run is known.</summary>
     public async Task<SearchFinding?> FindAsync(BrokenRule rule)
     {
-        Lazy<Task<SearchFinding?>> made = _all.GetOrAdd(rule.Name, _ => new Lazy<Task<SearchFinding?>>(() => QuietThread.RunAsync(() => _make(rule))));
+        Lazy<Task<SearchFinding?>> made = _all.GetOrAdd(rule.Name, _ => new Lazy<Task<SearchFinding?>>(() => OwnThread.RunAsync(() => _make(rule))));
         try
         {
             return await made.Value;

@@ -31,7 +31,7 @@ public sealed class SearchPlay(SwarmSearchOptions options) : Play(Timeout.Infini
             _smallest = failure.Plan;
             FailingRun small = await machine.ShrinkAsync(
                 FailingRun.Of(failure, Options.Broken), (runs, plan) => (ShrinkRuns, _smallest) = (runs, plan), Stopped);
-            Finding = await QuietThread.RunAsync(() => tell(small));
+            Finding = await OwnThread.RunAsync(() => tell(small));
         }
     }
 }

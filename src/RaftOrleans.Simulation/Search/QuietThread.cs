@@ -3,6 +3,7 @@ using System.Runtime.InteropServices;
 namespace RaftOrleans.Lab;
 
 /// <summary>Runs long computations inside a host on threads of their own with low priority, so that short work comes first.</summary>
+/// <remarks>On a busy machine they almost stand still.</remarks>
 public static class QuietThread
 {
     private const int Niceness = 15;
@@ -11,32 +12,8 @@ public static class QuietThread
     public static Task<T> RunAsync<T>(Func<T> work) => RunWithBreaksAsync(() => Task.FromResult(work()));
 
     /// <summary>Computes something that takes breaks where it shares its thread with a page, and is complete at once elsewhere.</summary>
-    public static async Task<T> RunWithBreaksAsync<T>(Func<Task<T>> work)
-    {
-        if (OperatingSystem.IsBrowser())
-        {
-            await Task.Delay(1);
-            return await work();
-        }
-
-        TaskCompletionSource<T> done = new(TaskCreationOptions.RunContinuationsAsynchronously);
-        Start(() =>
-        {
-            try
-            {
-                done.SetResult(work().GetAwaiter().GetResult());
-            }
-            catch (OperationCanceledException ended)
-            {
-                done.SetCanceled(ended.CancellationToken);
-            }
-            catch (Exception failure)
-            {
-                done.SetException(failure);
-            }
-        });
-        return await done.Task;
-    }
+    public static Task<T> RunWithBreaksAsync<T>(Func<Task<T>> work) =>
+        OperatingSystem.IsBrowser() ? OwnThread.RunWithBreaksAsync(work) : OwnThread.RunAsync(() => WaitFor(work));
 
     /// <summary>Does the same on several threads, and comes back when all have ended.</summary>
     /// <exception cref="AggregateException">It failed on some.</exception>
@@ -46,16 +23,19 @@ public static class QuietThread
         return true;
     }))]);
 
-    private static void Start(Action work) => new Thread(() =>
+    /// <summary>On Linux a thread inherits the niceness of its starter. So the quiet one must not wake the caller, which can start a thread of the pool.</summary>
+    private static T WaitFor<T>(Func<Task<T>> work)
     {
-        Yield();
-        work();
-    })
-    {
-        IsBackground = true,
-        Name = "quiet",
-        Priority = ThreadPriority.Lowest,
-    }.Start();
+        Task<T> result = new(() =>
+        {
+            Yield();
+            return work().GetAwaiter().GetResult();
+        });
+        Thread quiet = new(() => result.RunSynchronously(TaskScheduler.Default)) { IsBackground = true, Name = "quiet", Priority = ThreadPriority.Lowest };
+        quiet.Start();
+        quiet.Join();
+        return result.GetAwaiter().GetResult();
+    }
 
     /// <summary>Linux knows no priorities of threads but their niceness, which .NET leaves alone.</summary>
     private static void Yield()
