@@ -61,12 +61,14 @@ internal sealed class ClusterWatch(
             (_running, _next) = (_next, null);
         }
 
-        return Latest = IsActive ? await AskAllAsync() : View([], [], "this silo is not active");
+        return Latest = IsActive ? await AskAllAsync() : View(Missing, [], "this silo is not active");
     }
 
     private async Task<ClusterView> AskAllAsync()
     {
         // The lists come first: what is created or repaired later can only make the reports better than the lists expect.
+        // A group that is created meanwhile would be in neither list if the missing ones were read last.
+        string[] missing = [.. Missing];
         Task<IReadOnlyList<string>?> listing = AskAsync(grains.GetDirectory().GetLastingGroups);
         Task<KeeperReport?> keeping = AskAsync(grains.GetKeeper().GetReport);
         (IReadOnlyList<string>? groups, KeeperReport? keeper) = (await listing, await keeping);
@@ -76,11 +78,11 @@ internal sealed class ClusterWatch(
         SiloAddress[] present = [.. silos.GetActiveSilos().Except(links.Absent.Select(static link => link.Address))];
         SiloReport[] reports = [.. (await Task.WhenAll(present.Select(AskSiloAsync))).OfType<SiloReport>()];
         IEnumerable<string> reported = reports.SelectMany(static report => report.Nodes, static (_, node) => node.Group);
-        ClusterView view = View(groups ?? _groups.Union(reported, StringComparer.Ordinal), reports, doubt);
+        ClusterView view = View([.. groups ?? _groups.Union(reported, StringComparer.Ordinal), .. missing], reports, doubt);
         if (groups is not null && view.Groups.Any(static group => !group.HasMajority) && await AskAsync(grains.GetDirectory().GetLastingGroups) is { } later)
         {
             // A group may have been deleted meanwhile.
-            view = View(groups.Intersect(later, StringComparer.Ordinal), reports, doubt);
+            view = View([.. groups.Intersect(later, StringComparer.Ordinal), .. missing], reports, doubt);
         }
 
         return view;
@@ -91,7 +93,7 @@ internal sealed class ClusterWatch(
     private ClusterView View(IEnumerable<string> groups, SiloReport[] reports, string? doubt)
     {
         string[] founders = local.Founders is null ? [] : [ClusterView.Founders];
-        return new ClusterView([.. founders.Union(groups, StringComparer.Ordinal).Union(Missing, StringComparer.Ordinal)], nodes.ActiveSilos, reports, _keeper)
+        return new ClusterView([.. founders.Union(groups, StringComparer.Ordinal)], nodes.ActiveSilos, reports, _keeper)
         {
             Doubt = doubt,
         };

@@ -102,7 +102,7 @@ public sealed class SelfRepairTests
         await application.UntilHealthyAsync();
         LabException unknown = await Assert.ThrowsAsync<LabException>(() => application.CommandAsync(static cluster => cluster.DrainAsync("silo-9")));
         Assert.Equal(LabFailure.NotFound, unknown.Reason);
-        Assert.True(await application.HasDisksAsync(0));
+        await application.UntilAsync(_ => application.HasDisksAsync(0), "the first silo has stored something");
 
         await application.UnderLoadAsync(2, async () =>
         {
