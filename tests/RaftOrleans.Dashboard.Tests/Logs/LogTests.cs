@@ -13,7 +13,8 @@ public sealed class LogTests : DashboardTest
     [BrowserFact]
     public async Task An_entry_is_read_where_it_is_clicked_and_stays_chosen_on_other_pages()
     {
-        await Group.ProposeAsync(KeyValueCommand.Set("colour", "\"blue\""));
+        await Host.GroupAsync("a leader", status => !status.Leader.IsNone);
+        Assert.Equal(ProposalOutcome.Applied, (await Group.ProposeAsync(KeyValueCommand.Set("colour", "\"blue\""), within: TimeSpan.FromMinutes(1))).Outcome);
         await VisitAsync("?view=logs");
         ILocator entry = Page.Locator(".entry[data-node='n1']", new() { HasText = "col… = blue" });
         int index = int.Parse((await entry.GetAttributeAsync("data-index"))!, CultureInfo.InvariantCulture);
