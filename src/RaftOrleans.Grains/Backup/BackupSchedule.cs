@@ -10,14 +10,15 @@ namespace RaftOrleans.Grains;
 /// an empty cluster that starts after a disaster never deletes the backups of the lost one.
 /// </remarks>
 internal sealed partial class BackupSchedule(
-    IRaftBackup backups, SiloGate gate, Admission admission, StartRestore restore, ClusterMetrics metrics, IOptions<RaftGrainsOptions> options,
-    ILogger<BackupSchedule> logger)
+    IRaftBackup backups, SiloGate gate, Admission admission, StartRestore restore, ClusterWatch watch, ClusterMetrics metrics,
+    IOptions<RaftGrainsOptions> options, ILogger<BackupSchedule> logger)
     : SiloWorker
 {
     private const string Ending = ".backup";
     private const string TimeFormat = "yyyyMMdd'T'HHmmss'Z'";
 
     private static readonly TimeSpan MaxPeriod = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan MaxWaitForGroups = TimeSpan.FromMinutes(10);
 
     private readonly ILogger _logger = new GuardedLogger(logger);
     private readonly RaftBackupOptions _options = options.Value.Backup;
@@ -42,8 +43,9 @@ internal sealed partial class BackupSchedule(
                 DateTimeOffset? newest = Saved(directory).LastOrDefault()?.Time;
                 metrics.SetBackup(newest ?? started, _options.Interval);
 
-                // A cluster that has just started is still creating its groups.
-                if (DateTimeOffset.UtcNow - started >= period && IsDue(newest) && !await restore.IsPendingAsync(stop))
+                // A cluster that has just started is still creating its groups. One that cannot be created must not prevent all backups.
+                TimeSpan delay = newest is null && watch.Missing.Any() ? MaxWaitForGroups : period;
+                if (DateTimeOffset.UtcNow - started >= delay && IsDue(newest) && !await restore.IsPendingAsync(stop))
                 {
                     await Task.Run(() => SaveAsync(directory, stop), stop);
                 }
@@ -81,9 +83,9 @@ internal sealed partial class BackupSchedule(
     {
         try
         {
-            return new FileStream(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
+            return LockedFile.Hold(path);
         }
-        catch (IOException) when (File.Exists(path))
+        catch (IOException failure) when (LockedFile.IsHeld(failure))
         {
             return null;
         }

@@ -7,11 +7,6 @@ internal static class WholeFile
 {
     public const string PartialEnding = ".partial";
 
-    // .NET has no exception type for a file that is locked.
-    private const int LockedOnLinux = 11;
-    private const int LockedOnMacOs = 35;
-    private const int LockedOnWindows = unchecked((int)0x80070020);
-
     private static readonly TimeSpan SyncEvery = TimeSpan.FromMilliseconds(100);
 
     /// <exception cref="IOException">The file cannot be written, or another process is writing it.</exception>
@@ -48,11 +43,22 @@ internal static class WholeFile
 
     private static FileStream Open(string path, FileStreamOptions options)
     {
+        FileInfo partial = new(path + PartialEnding);
         try
         {
-            return new FileStream(path + PartialEnding, options);
+            // A leftover would pass on its permissions, and the target of a link would be overwritten.
+            if (partial.LinkTarget is not null)
+            {
+                partial.Delete();
+            }
+            else if (partial.Exists)
+            {
+                File.OpenHandle(partial.FullName, FileMode.OpenOrCreate, FileAccess.Write, FileShare.None, FileOptions.DeleteOnClose).Dispose();
+            }
+
+            return partial.Open(options);
         }
-        catch (IOException failure) when (failure.HResult is LockedOnLinux or LockedOnMacOs or LockedOnWindows)
+        catch (IOException failure) when (LockedFile.IsHeld(failure))
         {
             throw new IOException($"another backup or export is writing '{path}'; wait for its end, or choose another name", failure);
         }

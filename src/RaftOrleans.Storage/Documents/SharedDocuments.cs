@@ -90,9 +90,9 @@ public sealed class SharedDocuments(string path) : IDocuments
         {
             try
             {
-                return new FileStream(file, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, bufferSize: 0);
+                return LockedFile.Hold(file);
             }
-            catch (IOException held) when (File.Exists(file))
+            catch (IOException held) when (LockedFile.IsHeld(held))
             {
                 if (Environment.TickCount64 - start > Patience.TotalMilliseconds)
                 {

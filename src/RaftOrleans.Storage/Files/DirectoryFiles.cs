@@ -53,7 +53,7 @@ public sealed class DirectoryFiles : IStorageFiles
         string name = System.IO.Path.Combine(full, LockName);
         try
         {
-            FileStream held = Lock();
+            FileStream held = LockedFile.Hold(name);
             if (IsRefused())
             {
                 return new DirectoryFiles(full, held) { IsLocked = true };
@@ -61,20 +61,18 @@ public sealed class DirectoryFiles : IStorageFiles
 
             // Closing the second handle may have released the lock of the whole process.
             held.Dispose();
-            return new DirectoryFiles(full, Lock());
+            return new DirectoryFiles(full, LockedFile.Hold(name));
         }
-        catch (IOException failure) when (File.Exists(name) && failure is not (FileNotFoundException or DirectoryNotFoundException))
+        catch (IOException failure) when (LockedFile.IsHeld(failure))
         {
             throw new StorageInUseException($"the directory {full} is in use by another process (it holds {LockName} open)", failure);
         }
-
-        FileStream Lock() => new(name, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None);
 
         bool IsRefused()
         {
             try
             {
-                Lock().Dispose();
+                LockedFile.Hold(name).Dispose();
                 return false;
             }
             catch (IOException)

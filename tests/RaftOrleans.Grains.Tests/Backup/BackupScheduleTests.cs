@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using System.Globalization;
+using Microsoft.Extensions.Hosting;
 
 namespace RaftOrleans.Grains.Tests.Backup;
 
@@ -51,6 +52,29 @@ public sealed class BackupScheduleTests
         Assert.NotEqual(Guid.Empty, (await BackupInfo.InspectAsync(Own().Max(StringComparer.Ordinal)!)).Cluster);
 
         string[] Own() => [.. Directory.GetFiles(directory.Path, "*.backup").Except([foreign], StringComparer.Ordinal)];
+    }
+
+    [Fact]
+    public async Task The_first_backup_waits_for_the_groups_of_the_application()
+    {
+        using TemporaryDirectory directory = new();
+        HeldCreation creation = new();
+        using IHost host = creation.Build(TestApplication.Lone(("Raft:Backup:Directory", directory.At("backups")), ("Raft:Backup:Interval", "1s")));
+        await host.StartAsync();
+
+        // The schedule creates its directory in every round, and would save in its second.
+        for (int round = 0; round < 4; round++)
+        {
+            await BackedUpCluster.UntilAsync(() => Task.FromResult(Directory.Exists(directory.At("backups"))), "a round has begun");
+            Directory.Delete(directory.At("backups"));
+        }
+
+        creation.Allow();
+        await BackedUpCluster.UntilAsync(() => Task.FromResult(Saved().Length > 0), "a backup is saved");
+        await host.StopAsync();
+        Assert.Equal(HeldCreation.Group, Assert.Single((await BackupInfo.InspectAsync(Saved().Min(StringComparer.Ordinal)!)).Groups).Name);
+
+        string[] Saved() => Directory.GetFiles(directory.Path, "*.backup", SearchOption.AllDirectories);
     }
 
     [Theory]

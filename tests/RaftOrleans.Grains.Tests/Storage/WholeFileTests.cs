@@ -10,6 +10,7 @@ public sealed class WholeFileTests : IDisposable
     public async Task A_failed_backup_leaves_the_earlier_file_and_nothing_else()
     {
         string path = _directory.At("a.backup");
+        await File.WriteAllTextAsync(path + WholeFile.PartialEnding, "a leftover that all users can read");
         await WholeFile.WriteAsync(path, static async file => await WriteAsync(file, 1));
 
         await Assert.ThrowsAsync<TimeoutException>(() =>
@@ -23,6 +24,18 @@ public sealed class WholeFileTests : IDisposable
             await file.WriteAsync(new[] { value });
             return true;
         }
+    }
+
+    [Fact]
+    public async Task A_link_with_the_temporary_name_is_not_followed()
+    {
+        (string path, string other) = (_directory.At("a.backup"), _directory.At("other"));
+        await File.WriteAllTextAsync(other, "kept");
+        File.CreateSymbolicLink(path + WholeFile.PartialEnding, other);
+
+        await WholeFile.WriteAsync(path, static _ => Task.FromResult(true));
+
+        Assert.Equal(("kept", null), (await File.ReadAllTextAsync(other), new FileInfo(path).LinkTarget));
     }
 
     [Fact]

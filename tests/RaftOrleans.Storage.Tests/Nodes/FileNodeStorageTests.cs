@@ -124,6 +124,15 @@ public sealed class FileNodeStorageTests : IDisposable
     }
 
     [Fact]
+    public void A_lock_file_that_cannot_be_opened_is_not_blamed_on_another_process()
+    {
+        string file = Path.Combine(_directory.Path, DirectoryFiles.LockName);
+        File.CreateSymbolicLink(file, file);
+
+        Assert.Contains(file, Assert.Throws<IOException>(() => WriteAheadLog.Open(_directory.Path)).Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Writes_that_arrive_during_a_synchronisation_share_the_next_one()
     {
         using WriteAheadLog log = WriteAheadLog.Open(_directory.Path);
