@@ -136,6 +136,24 @@ public sealed class BackupTests
     }
 
     [Fact]
+    public async Task A_restore_removes_a_reminder_that_is_newer_than_the_backup()
+    {
+        await using BackedUpCluster cluster = await new BackedUpCluster(1, ("Orleans:Reminders:ProviderType", "Raft")).StartAsync();
+        IReminderTable table = cluster.Any.Get<IReminderTable>();
+        GrainId grain = cluster.Any.Get<IGrainFactory>().GetGrain<INotebook>("reminded").GetGrainId();
+        await AddAsync("saved");
+        await cluster.Backups.SaveAsync(cluster.PathOf("a.backup"));
+        await AddAsync("later");
+
+        await cluster.Backups.RestoreAsync(cluster.PathOf("a.backup"), new RestoreOptions { Replace = true });
+
+        Assert.Equal("saved", Assert.Single((await table.ReadRows(0, 0)).Reminders).ReminderName);
+
+        Task AddAsync(string name) =>
+            table.UpsertRow(new ReminderEntry { GrainId = grain, ReminderName = name, StartAt = DateTime.UtcNow.AddDays(1), Period = TimeSpan.FromDays(1) });
+    }
+
+    [Fact]
     public async Task A_second_save_to_one_name_fails_and_names_the_first()
     {
         await using BackedUpCluster cluster = await new BackedUpCluster(1).StartAsync();
