@@ -35,7 +35,10 @@ internal sealed class SurvivingFiles
         found.Cluster = logs.Select(IdentityOf).FirstOrDefault(static identity => identity != Guid.Empty);
         if (logs.Find(log => IdentityOf(log) != Guid.Empty && IdentityOf(log) != found.Cluster) is { } other)
         {
-            throw new LabException(LabFailure.Invalid, $"'{other.Path}' and '{logs.Find(log => IdentityOf(log) == found.Cluster)!.Path}' belong to different clusters");
+            throw new LabException(
+                LabFailure.Invalid,
+                $"'{other.Path}' and '{logs.Find(log => IdentityOf(log) == found.Cluster)!.Path}' belong to different clusters; name only those of the lost one."
+                    + " A directory that was empty before a failed start belongs to a new cluster");
         }
 
         found.AddFounders();

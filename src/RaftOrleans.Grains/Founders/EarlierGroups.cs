@@ -14,8 +14,8 @@ internal static class EarlierGroups
             if (await shared.WriteAsync(name, 0, known.Bytes) is null && !(await shared.ReadAsync(name)).Bytes.Span.SequenceEqual(known.Bytes.Span))
             {
                 throw new OrleansConfigurationException(
-                    $"this silo was alone before, and its files hold groups that the cluster has too ('{name}'): start it with an empty directory,"
-                    + " or the whole cluster with empty directories for the other silos");
+                    $"this silo was alone before, and its files hold groups that the cluster has too ('{name}'): move its files away to join without them,"
+                    + " or move those of the other silos away to found the cluster with this one's data");
             }
 
             await own.RemoveAsync(name, known.Version);

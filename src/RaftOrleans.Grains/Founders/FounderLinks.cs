@@ -52,6 +52,9 @@ internal sealed class FounderLinks : ISeatProcess
 
     public IFounder To(string address) => Choose(LinkTo(address));
 
+    /// <summary>The address of a seat, or why it cannot be reached. The link to this silo's own seat has only failed before it listened.</summary>
+    public string Describe(FounderLink link) => (Choose(link) == link ? link.Failure?.Message : null) ?? link.Address.ToString();
+
     public async Task<SeatTable> ExchangeSeatsAsync(string address, SeatTable told, CancellationToken cancellationToken) =>
         (await To(address).AskAsync(new SeatsQuestion(told), cancellationToken)).Seats!;
 

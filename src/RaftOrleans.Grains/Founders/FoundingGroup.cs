@@ -90,7 +90,7 @@ internal sealed partial class FoundingGroup : IAsyncDisposable
         FounderLink[] seats = [.. _links.BySeat.OfType<FounderLink>()];
         Progress.Waits(
             $"until {(seats.Length / 2) + 1} of the founding silos run and answer: "
-            + string.Join("; ", seats.Select(static link => link.Failure?.Message ?? link.Address.ToString())));
+            + string.Join("; ", seats.Select(_links.Describe)));
     }
 
     /// <summary>Leaves the group until the next start.</summary>

@@ -190,6 +190,8 @@ internal sealed partial class LocalFounder : IFounderProcess, IFounder
             case FoundingNotice.NewMember:
                 LogNewMember(Address);
                 break;
+            case FoundingNotice.LostMajority when !_hasJoined && _log is not null && RecoveryFiles.FindArchive(_log.Path) is { } archive:
+                throw LateRefusal.AtStart($"its recovery '{archive}' needs a new cluster, but a founding silo has the files of an earlier one. {FirstRestore.Remedy}");
             case FoundingNotice.LostMajority when detail != _lost:
                 LogLostMajority(_lost = detail);
                 break;
@@ -318,7 +320,8 @@ internal sealed partial class LocalFounder : IFounderProcess, IFounder
 
     [LoggerMessage(
         Level = LogLevel.Error,
-        Message = "The founding silo {Node} has the files of another cluster than this one, so they ignore each other. Start it with an empty directory")]
+        Message = "The founding silo {Node} has the files of another cluster than this one, so they ignore each other. Either may have the newer data."
+            + " Stop the silos of the cluster that you give up, move their files away, and keep those until you have checked the data")]
     private partial void LogStranger(NodeId node);
 
     [LoggerMessage(

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Text.Json;
 using RaftOrleans.Consensus;
+using RaftOrleans.Grains.Tests.Founders;
 using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Backup;
@@ -45,7 +46,9 @@ public sealed class RecoveryTests : IDisposable
     {
         string[] directories = [await WriteLogAsync("one", entries: 1, Guid.NewGuid()), await WriteLogAsync("other", entries: 1, Guid.NewGuid())];
 
-        Assert.EndsWith("belong to different clusters", (await Assert.ThrowsAsync<LabException>(() => RaftRecovery.PlanAsync(directories))).Message, StringComparison.Ordinal);
+        LabException refusal = await Assert.ThrowsAsync<LabException>(() => RaftRecovery.PlanAsync(directories));
+
+        Assert.Contains("belong to different clusters; name only those of the lost one", refusal.Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -80,6 +83,25 @@ public sealed class RecoveryTests : IDisposable
         Assert.Equal((1, "1"), await cluster.ValuesAsync());
 
         async Task<string> RefusalAsync() => (await Assert.ThrowsAsync<OrleansConfigurationException>(() => cluster.StartAsync(0, []))).Message;
+    }
+
+    [LongFact]
+    public async Task A_recovered_silo_does_not_wait_beside_a_founder_with_old_files()
+    {
+        await using TestFounders founders = new(3) { CallPatience = null };
+        await founders.StartAsync(1, 2, 3);
+        await Task.WhenAll(Enumerable.Range(1, 3).Select(founders.StopAsync));
+        founders.LoseDisk(1);
+        founders.LoseDisk(2);
+        using (WriteAheadLog recovered = founders.OpenFiles(1))
+        {
+            await File.WriteAllTextAsync(Path.Combine(recovered.Path, RecoveryFiles.ArchiveName), "");
+        }
+
+        founders.StartAsync(2, 3).Ignore();
+        Exception refusal = await Assert.ThrowsAsync<OrleansConfigurationException>(() => founders.StartAsync(1));
+
+        Assert.Contains("a founding silo has the files of an earlier one. Stop all silos", refusal.Message, StringComparison.Ordinal);
     }
 
     [Fact]

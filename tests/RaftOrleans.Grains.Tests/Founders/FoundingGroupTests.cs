@@ -96,6 +96,9 @@ public class FoundingGroupTests
         {
             await Task.Delay(10, deadline.Token);
         }
+
+        // Both sides log it, so the advice must not cost the named silo its files.
+        Assert.Contains(founders.Logged, static line => line.Contains("move their files away, and keep those", StringComparison.Ordinal));
     }
 
     [LongFact]
