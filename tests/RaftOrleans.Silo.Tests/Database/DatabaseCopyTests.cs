@@ -2,7 +2,6 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Orleans.Configuration;
 using Orleans.Storage;
-using RaftOrleans.Grains;
 
 namespace RaftOrleans.Silo.Tests;
 
