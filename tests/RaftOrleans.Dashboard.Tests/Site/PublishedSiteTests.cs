@@ -4,6 +4,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>The laboratory as a static site, from a plain file server below a path.</summary>
+[Collection(nameof(MeasuredAlone))]
 public sealed class PublishedSiteTests : IAsyncLifetime
 {
     private const string Leader = "g.node.leader";
