@@ -155,10 +155,10 @@ public sealed class MaelstromRun
 
         foreach (PlannedMaelstromFault fault in MaelstromFaults.Plan(_options))
         {
-            _events.After(fault.From, () => Begin(MaelstromFaults.Draw(fault, _options, LastServer())));
+            _events.At(_history.Start + fault.From, () => Begin(MaelstromFaults.Draw(fault, _options, LastServer())));
         }
 
-        _events.After(_options.Time, Finish);
+        _events.At(_history.Start + _options.Time, Finish);
         Tell();
     }
 
@@ -175,7 +175,7 @@ public sealed class MaelstromRun
         // On a busy machine it may begin and end late, and the result tells when it did.
         int place = _faults.Count;
         _faults.Add(fault with { From = _history!.Now });
-        _events.After(fault.Until - _history.Now, () =>
+        _events.At(_history.Start + fault.Until, () =>
         {
             End(fault);
             _faults[place] = _faults[place] with { Until = _history.Now };

@@ -105,12 +105,14 @@ public class MaelstromRunTests
             Command = ["sh", "-c", "echo $$ >> \"$0\"; exec \"$@\"", Path.GetTempFileName(), .. Short.Command],
         };
 
+        // A late report may come before a fault that is overdue too. The report after it is due later than the fault.
         TimeSpan frozen = MaelstromFaults.Plan(options)[0].From;
+        int reports = 0;
         MaelstromResult result = MaelstromRun.Execute(
             options,
             time =>
             {
-                if (time > frozen)
+                if (time > frozen && ++reports == 2)
                 {
                     interrupt.Cancel();
                 }
