@@ -11,16 +11,14 @@ public sealed class GroupMeasurements : IDisposable
 
     public GroupMeasurements(string group)
     {
-        _listener.InstrumentPublished = static (instrument, listener) =>
-        {
-            if (instrument.Meter.Name == RaftMeter.Name)
-            {
-                listener.EnableMeasurementEvents(instrument);
-            }
-        };
         _listener.SetMeasurementEventCallback<long>((instrument, value, attributes, _) => Add(instrument, value, attributes));
         _listener.SetMeasurementEventCallback<double>((instrument, value, attributes, _) => Add(instrument, value, attributes));
-        _listener.Start();
+
+        // Each silo has another meter of the same name, whose values depend on when it last surveyed its cluster.
+        foreach (Instrument instrument in RaftMeter.Instruments)
+        {
+            _listener.EnableMeasurementEvents(instrument);
+        }
 
         void Add(Instrument instrument, double value, ReadOnlySpan<KeyValuePair<string, object?>> attributes)
         {
