@@ -277,6 +277,12 @@ internal sealed partial class Founding
         Reply[] all = await AskAllAsync(cancellationToken);
         string[] lost = [.. all.Where(static one => one.Identity is { IsLost: true }).Select(static one => one.Address!)];
         bool isHopeless = lost.Length > (all.Length - 1) / 2;
+        if (isHopeless && process.Recovery is { } archive)
+        {
+            throw new FoundingRefusedException(
+                $"its recovery '{archive}' needs a new cluster, but a founding silo has the files of an earlier one. {FirstRestore.Remedy}");
+        }
+
         process.Report(isHopeless ? FoundingNotice.LostMajority : FoundingNotice.WaitsForMajority, string.Join(", ", lost));
     }
 }

@@ -66,6 +66,7 @@ internal sealed partial class Founding(SeatDirectory seats, FoundingRecord? stor
 
     /// <summary>Waits until this silo's node runs, or until it knows that it has no seat. <see cref="KeepPlaceAsync"/> comes next.</summary>
     /// <param name="position">Its position in the settings, from 1; 0 if they do not list it. A silo without a seat may learn it later.</param>
+    /// <exception cref="FoundingRefusedException">The silo has a recovery, and the others belong to a cluster that has lost its majority.</exception>
     public Task JoinAsync(int position, CancellationToken cancellationToken) =>
         AloneAsync(() => JoinAloneAsync(position, cancellationToken), cancellationToken);
 

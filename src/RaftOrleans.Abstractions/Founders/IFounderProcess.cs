@@ -10,6 +10,9 @@ internal interface IFounderProcess
     /// <summary>Whether it has set a damaged log aside. It then belongs to an earlier cluster, although it has forgotten which.</summary>
     bool HasDamagedLog => false;
 
+    /// <summary>The file of the recovery with which the silo is starting; null if it has none, or has started.</summary>
+    string? Recovery => null;
+
     /// <summary>The name of the silo; null if it has none.</summary>
     string? Name { get; }
 
@@ -42,6 +45,9 @@ internal interface IFounderProcess
     /// <summary>Tells the user. The same notice may come repeatedly.</summary>
     void Report(FoundingNotice notice, string detail = "");
 }
+
+/// <summary>Waiting cannot help a silo that is starting, so it must stop.</summary>
+internal sealed class FoundingRefusedException(string reason) : Exception(reason);
 
 internal enum FoundingNotice
 {

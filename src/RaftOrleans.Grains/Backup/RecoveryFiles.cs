@@ -14,6 +14,9 @@ internal static class RecoveryFiles
 
     public static string? FindArchive(string directory) => Path.Combine(directory, ArchiveName) is var path && File.Exists(path) ? path : null;
 
+    /// <summary>The recovery that waits beside the log of a silo; null if there is none, or if the silo has no files.</summary>
+    public static string? FindArchive(WriteAheadLog? log) => log is null ? null : FindArchive(log.Path);
+
     /// <summary>Where the log of the lost cluster is. A log beside an archive that was never restored belongs to a start that has failed.</summary>
     public static string FindOldLog(string directory) => FindArchive(directory) is null ? directory
         : Directory.GetDirectories(directory, $"{AsidePrefix}*").Where(HasLog).Max(StringComparer.Ordinal) ?? directory;

@@ -14,7 +14,7 @@ internal sealed partial class StartRestore(
     private const string RecordName = "restore";
 
     private readonly ILogger _logger = new GuardedLogger(logger);
-    private readonly string? _recovered = services.GetService<WriteAheadLog>() is { } log ? RecoveryFiles.FindArchive(log.Path) : null;
+    private readonly string? _recovered = RecoveryFiles.FindArchive(services.GetService<WriteAheadLog>());
     private FirstRestore? _first;
     private string? _awaited;
 

@@ -58,6 +58,8 @@ internal sealed partial class LocalFounder : IFounderProcess, IFounder
 
     public bool HasDamagedLog => _log is not null && Directory.Exists(Path.Combine(_log.Path, DamagedLog.DirectoryName));
 
+    public string? Recovery => _hasJoined ? null : RecoveryFiles.FindArchive(_log);
+
     public string? Name => _members.SiloName;
 
     public string? Address => (_listening?.Address ?? ConfiguredAddress)?.ToString();
@@ -69,12 +71,20 @@ internal sealed partial class LocalFounder : IFounderProcess, IFounder
     private FounderAddress? ConfiguredAddress => _position > 0 ? _members.Addresses[_position - 1] : _members.Seat;
 
     /// <summary>Completes when the node runs, or when the silo knows that it has no seat.</summary>
-    /// <exception cref="OrleansConfigurationException">Its port is taken, or the settings do not fit its disk.</exception>
+    /// <exception cref="OrleansConfigurationException">Its port is taken, or the settings or the other founders do not fit its disk.</exception>
     public async Task StartAsync(CancellationToken cancellation)
     {
         _members.RequireFit(_members.Record);
         _links.Start();
-        await Founding.JoinAsync(_position, cancellation);
+        try
+        {
+            await Founding.JoinAsync(_position, cancellation);
+        }
+        catch (FoundingRefusedException refusal)
+        {
+            throw LateRefusal.AtStart(refusal.Message);
+        }
+
         _work = Task.WhenAll(GuardAsync(() => Founding.KeepPlaceAsync(_stop)), GuardAsync(ReplaceDifferingAsync));
         _hasJoined = true;
     }
@@ -190,8 +200,6 @@ internal sealed partial class LocalFounder : IFounderProcess, IFounder
             case FoundingNotice.NewMember:
                 LogNewMember(Address);
                 break;
-            case FoundingNotice.LostMajority when !_hasJoined && _log is not null && RecoveryFiles.FindArchive(_log.Path) is { } archive:
-                throw LateRefusal.AtStart($"its recovery '{archive}' needs a new cluster, but a founding silo has the files of an earlier one. {FirstRestore.Remedy}");
             case FoundingNotice.LostMajority when detail != _lost:
                 LogLostMajority(_lost = detail);
                 break;

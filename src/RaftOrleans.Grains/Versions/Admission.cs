@@ -55,7 +55,7 @@ internal sealed class Admission(SiloGate gate, EarlierSilos earlier, IServicePro
         if (refusal is not null)
         {
             // The usual advice to move the files away would lose a recovery.
-            throw LateRefusal.AtStart(services.GetService<WriteAheadLog>() is { } log && RecoveryFiles.FindArchive(log.Path) is { } archive
+            throw LateRefusal.AtStart(RecoveryFiles.FindArchive(services.GetService<WriteAheadLog>()) is { } archive
                 ? $"its recovery '{archive}' was never restored, and its other files do not fit this cluster. {FirstRestore.Remedy}"
                 : refusal);
         }
