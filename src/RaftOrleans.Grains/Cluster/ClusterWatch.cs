@@ -78,14 +78,16 @@ internal sealed class ClusterWatch(
         SiloAddress[] present = [.. silos.GetActiveSilos().Except(links.Absent.Select(static link => link.Address))];
         SiloReport[] reports = [.. (await Task.WhenAll(present.Select(AskSiloAsync))).OfType<SiloReport>()];
         IEnumerable<string> reported = reports.SelectMany(static report => report.Nodes, static (_, node) => node.Group);
-        ClusterView view = View([.. groups ?? _groups.Union(reported, StringComparer.Ordinal), .. missing], reports, doubt);
+        ClusterView view = ViewOf(groups ?? _groups.Union(reported, StringComparer.Ordinal));
         if (groups is not null && view.Groups.Any(static group => !group.HasMajority) && await AskAsync(grains.GetDirectory().GetLastingGroups) is { } later)
         {
             // A group may have been deleted meanwhile.
-            view = View([.. groups.Intersect(later, StringComparer.Ordinal), .. missing], reports, doubt);
+            view = ViewOf(groups.Intersect(later, StringComparer.Ordinal));
         }
 
         return view;
+
+        ClusterView ViewOf(IEnumerable<string> listed) => View([.. listed, .. missing], reports, doubt);
     }
 
     private Task<SiloReport?> AskSiloAsync(SiloAddress silo) => AskAsync<SiloReport>(silo.Equals(silos.SiloAddress) ? local.ReportAsync : posts.Of(silo).Report);
