@@ -84,7 +84,7 @@ internal sealed class BackupRun(ApplicationWorld run)
 
     private SimulatedProcess NewProcess() => new(run.World, 100 + ++_jobs);
 
-    private Guid NewId() => new(++_jobs, 0, 0, new byte[8]);
+    private Guid NewId() => NumberedGuid.Of(++_jobs);
 
     /// <returns>Null if the backup has failed.</returns>
     private async Task<byte[]?> SaveAsync(BackedUpApplication application, bool mayFail)

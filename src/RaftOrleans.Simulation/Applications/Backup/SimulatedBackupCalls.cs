@@ -24,7 +24,7 @@ internal sealed class SimulatedBackupCalls(RestorableCluster cluster, SimulatedP
         (await _kept.SurveyAsync()).Report is var report && _kept.Versions is null ? report with { ActiveVersion = ClusterVersions.Backup } : report);
 
     public Task<BackupSite> DescribeAsync() => CallAsync(caller, CallTimeout, () => Task.FromResult(new BackupSite(
-        new Guid(1, 0, 0, new byte[8]),
+        NumberedGuid.Of(1),
         new(_kept.Silos.Where(silo => silo.IsActive(_run.Now)).ToDictionary(static silo => silo.Name, static silo => silo.Name), StringComparer.Ordinal),
         [.. cluster.Groups],
         cluster.Registered,

@@ -138,7 +138,7 @@ internal sealed class SimulatedFirstStart
             {
                 _run.Require(archive == start._expected, RestoredFirst, () => $"{founder.Silo} restores a backup, and another silo has a recovery");
                 SimulatedBackupCalls calls = new(start._cluster, process, start._rules);
-                RestoreJob job = new(calls, new Guid(process.Number, 0, 0, new byte[8]), Time, start._rules, cancellationToken);
+                RestoreJob job = new(calls, NumberedGuid.Of(process.Number), Time, start._rules, cancellationToken);
                 await job.RunAsync(new MemoryStream(archive), new RestoreOptions());
                 (start._isRestored, founder.Archive, founder.HasRecovery) = (true, founder.HasRecovery ? null : archive, false);
             }

@@ -34,7 +34,7 @@ internal sealed class FounderCluster
     /// <summary>The machines whose nodes run as committed voters.</summary>
     public FounderMachine[] Holders => Array.FindAll(Machines, Checks.IsMember);
 
-    public FounderDisk NewDisk() => new(new Guid(Run.Random.NextInt32(int.MaxValue), 0, 0, new byte[8]));
+    public FounderDisk NewDisk() => new(NumberedGuid.Of(Run.Random.NextInt32(int.MaxValue)));
 
     /// <summary>Starts the process of a machine, unless it runs or is away.</summary>
     public void Start(FounderMachine machine)

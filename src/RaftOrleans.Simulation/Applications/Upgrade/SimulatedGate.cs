@@ -70,7 +70,7 @@ internal sealed class SimulatedGate : IGateProcess
         _orders--;
     }
 
-    public Guid NewIdentity() => new(_process.Number, 0, 0, new byte[8]);
+    public Guid NewIdentity() => NumberedGuid.Of(_process.Number);
 
     public Task<(ClusterMark? Mark, long Revision)> ReadAsync(CancellationToken cancellationToken) => _cluster.AskSharedAsync(Silo, _process, () => Versions.Shared);
 
