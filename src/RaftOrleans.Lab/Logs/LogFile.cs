@@ -47,6 +47,12 @@ public sealed record LogFile
     private static string Write(string path, Action<Stream> write)
     {
         string unfinished = path + ".tmp";
+        if (new FileInfo(unfinished).LinkTarget is not null)
+        {
+            // Its target would be overwritten.
+            File.Delete(unfinished);
+        }
+
         using (FileStream file = File.Create(unfinished))
         {
             write(file);

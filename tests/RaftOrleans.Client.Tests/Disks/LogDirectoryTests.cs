@@ -37,6 +37,19 @@ public sealed class LogDirectoryTests : IDisposable
         Assert.Equal("""{"k1":1,"k2":2,"k3":3,"k4":4}""", JsonSerializer.Serialize(json.GetProperty("state_machine")));
     }
 
+    [UnixFact("links that everyone may create")]
+    public async Task A_link_with_the_temporary_name_of_a_file_is_not_followed()
+    {
+        (await WriteAsync("1 1 1")).Dispose();
+        string other = Path.Combine(Directory.CreateDirectory(Target).FullName, "other");
+        await File.WriteAllTextAsync(other, "kept");
+        File.CreateSymbolicLink(Path.Combine(Target, "n1.txt.tmp"), other);
+
+        (await RaftAsync("log", "--dir", Data, "--export", Target)).Succeeds();
+
+        Assert.Equal(("kept", "1, 1, SET k1 1\n"), (await File.ReadAllTextAsync(other), await File.ReadAllTextAsync(Path.Combine(Target, "n1.txt"))));
+    }
+
     [Fact]
     public async Task A_damage_is_reported_with_file_and_byte_and_the_log_before_it_is_written()
     {

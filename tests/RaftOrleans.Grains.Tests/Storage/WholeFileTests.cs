@@ -26,7 +26,7 @@ public sealed class WholeFileTests : IDisposable
         }
     }
 
-    [Fact]
+    [UnixFact("links that everyone may create")]
     public async Task A_link_with_the_temporary_name_is_not_followed()
     {
         (string path, string other) = (_directory.At("a.backup"), _directory.At("other"));
