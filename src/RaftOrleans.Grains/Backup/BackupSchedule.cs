@@ -17,11 +17,9 @@ internal sealed partial class BackupSchedule(
     private const string Ending = ".backup";
     private const string TimeFormat = "yyyyMMdd'T'HHmmss'Z'";
 
-    private static readonly TimeSpan MaxPeriod = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan MaxWaitForGroups = TimeSpan.FromMinutes(10);
-
     private readonly ILogger _logger = new GuardedLogger(logger);
     private readonly RaftBackupOptions _options = options.Value.Backup;
+    private readonly BackupTimes _times = new(options.Value.Backup.Interval);
 
     private string Prefix => $"raft-{gate.Gate.Identity.ToString("N")[..8]}-";
 
@@ -34,8 +32,7 @@ internal sealed partial class BackupSchedule(
 
         DateTimeOffset started = DateTimeOffset.UtcNow;
         metrics.SetBackup(started, _options.Interval);
-        TimeSpan period = _options.Interval / 4 < MaxPeriod ? _options.Interval / 4 : MaxPeriod;
-        for (; !stop.IsCancellationRequested; await DelayAsync(period, stop))
+        for (; !stop.IsCancellationRequested; await DelayAsync(_times.Period, stop))
         {
             try
             {
@@ -43,9 +40,7 @@ internal sealed partial class BackupSchedule(
                 DateTimeOffset? newest = Saved(directory).LastOrDefault()?.Time;
                 metrics.SetBackup(newest ?? started, _options.Interval);
 
-                // A cluster that has just started is still creating its groups. One that cannot be created must not prevent all backups.
-                TimeSpan delay = newest is null && watch.Missing.Any() ? MaxWaitForGroups : period;
-                if (DateTimeOffset.UtcNow - started >= delay && IsDue(newest) && !await restore.IsPendingAsync(stop))
+                if (_times.MayBegin(DateTimeOffset.UtcNow, started, newest, lacksGroups: watch.Missing.Any()) && !await restore.IsPendingAsync(stop))
                 {
                     await Task.Run(() => SaveAsync(directory, stop), stop);
                 }
@@ -57,12 +52,10 @@ internal sealed partial class BackupSchedule(
         }
     }
 
-    private bool IsDue(DateTimeOffset? newest) => newest is null || DateTimeOffset.UtcNow - newest >= _options.Interval;
-
     private async Task SaveAsync(string directory, CancellationToken stop)
     {
         await using FileStream? turn = TryLock(Path.Combine(directory, $"{Prefix}lock"));
-        if (turn is null || !IsDue(Saved(directory).LastOrDefault()?.Time))
+        if (turn is null || !_times.IsDue(DateTimeOffset.UtcNow, Saved(directory).LastOrDefault()?.Time))
         {
             return;
         }
@@ -99,7 +92,7 @@ internal sealed partial class BackupSchedule(
             out DateTimeOffset parsed)
             ? parsed
             : DateTimeOffset.MaxValue
-        where time <= DateTimeOffset.UtcNow + MaxPeriod
+        where time <= DateTimeOffset.UtcNow + BackupTimes.MaxPeriod
         orderby time
         select new SavedFile(path, time);
 
