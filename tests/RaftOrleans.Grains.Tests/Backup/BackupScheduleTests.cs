@@ -49,7 +49,10 @@ public sealed class BackupScheduleTests
         Assert.Equal(1, measured["raft.backup.interval"]);
         Assert.InRange(measured["raft.backup.age"], 0, 180);
         Assert.True(File.Exists(foreign));
-        Assert.NotEqual(Guid.Empty, (await BackupInfo.InspectAsync(Own().Max(StringComparer.Ordinal)!)).Cluster);
+        string newest = Own().Max(StringComparer.Ordinal)!;
+        string prefix = $"raft-{(await BackupInfo.InspectAsync(newest)).Cluster.ToString("N")[..8]}-";
+        Assert.StartsWith(directory.At(prefix), newest, StringComparison.Ordinal);
+        Assert.Equal(0, new FileInfo(directory.At($"{prefix}lock")).Length);
 
         string[] Own() => [.. Directory.GetFiles(directory.Path, "*.backup").Except([foreign], StringComparer.Ordinal)];
     }

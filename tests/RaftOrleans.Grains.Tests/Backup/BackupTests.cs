@@ -1,4 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 using RaftOrleans.Grains.Tests.Providers;
 using RaftOrleans.Lab;
 
@@ -111,6 +112,42 @@ public sealed class BackupTests
         await using BackedUpCluster foreign = await new BackedUpCluster(1) { AddSum = static services => services.AddRaftGroup(new() { Name = "sum" }) }.StartAsync();
         Assert.Contains("of another application", (await Assert.ThrowsAsync<LabException>(() => foreign.Backups.RestoreAsync(file))).Message, StringComparison.Ordinal);
         Assert.False((await foreign.ReadAsync(0)).RecordExists);
+    }
+
+    [Fact]
+    public async Task With_another_number_of_storage_groups_a_restore_of_some_names_the_new_ones()
+    {
+        await using BackedUpCluster old = await new BackedUpCluster(1).StartAsync();
+        await old.WriteAsync(1);
+        await old.Backups.SaveAsync(old.PathOf("a.backup"));
+        await old.StopAsync();
+        await using BackedUpCluster cluster = await new BackedUpCluster(1, ("Orleans:GrainStorage:Default:Groups", "3")).StartAsync();
+
+        Assert.Equal(["orleans-storage-Default-3"], await RestoreAsync("orleans-storage-Default-3"));
+        Assert.Equal((0, "0,1"), await cluster.ValuesAsync());
+        await RestoreAsync("orleans-storage-Default-1", "orleans-storage-Default-2");
+        Assert.Equal((0, "1"), await cluster.ValuesAsync());
+
+        async Task<IReadOnlyList<string>> RestoreAsync(params string[] groups) =>
+            (await cluster.Backups.RestoreAsync(old.PathOf("a.backup"), new RestoreOptions { Groups = groups })).Restored;
+    }
+
+    [Fact]
+    public async Task A_cluster_with_data_runs_without_the_backup_of_its_settings_and_logs_an_error()
+    {
+        using WatchedLog log = new();
+        await using BackedUpCluster cluster =
+            await new BackedUpCluster(1) { AddSum = services => services.AddSingleton<ILoggerProvider>(log).AddRaftGroup<BackedUpCluster.Sum>("sum") }.StartAsync();
+        string file = cluster.PathOf("a.backup");
+        await cluster.WriteAsync(1);
+        await cluster.Backups.SaveAsync(file);
+        await cluster.WriteAsync(2);
+        await cluster.StopAsync();
+
+        await cluster.StartAsync(("Raft:Backup:Restore", file));
+
+        Assert.StartsWith($"Error: The backup {file} is not restored: the cluster has data", await log.UntilAsync("is not restored"), StringComparison.Ordinal);
+        Assert.Equal((2, "2"), await cluster.ValuesAsync());
     }
 
     [Fact]

@@ -61,6 +61,8 @@ public sealed class RecoveryTests : IDisposable
         Assert.Equal(aside, await (await RaftRecovery.PlanAsync([data])).ApplyAsync());
         Assert.Equal(3, (await BackupInfo.InspectAsync(RecoveryFiles.FindArchive(data)!)).Groups[0].Index);
         Assert.Empty(Directory.GetFiles(data, "*.log"));
+        Assert.Equal(aside, Assert.Single(Directory.GetDirectories(data, "before-recovery-*")));
+        Assert.NotEmpty(Directory.GetFiles(Assert.Single(Directory.GetDirectories(data, "failed-start-*")), "*.log"));
     }
 
     [Fact]
