@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Spectre.Console;
 
 namespace RaftOrleans.Client;
 
@@ -68,25 +67,7 @@ internal sealed class ScenarioCommands(ScenarioLibrary library) : ICommandGroup
 
     private Task<int> ListAsync(Invocation run, CancellationToken cancellation)
     {
-        IReadOnlyList<Scenario> scenarios = Reading(library.LoadAll);
-        if (run.Json)
-        {
-            run.Terminal.Json(new { scenarios = scenarios.Select(scenario => new { scenario.Number, scenario.Name, scenario.Title, scenario.Worlds }) });
-            return Task.FromResult(ExitCode.Done);
-        }
-
-        Table table = run.Terminal.NewTable().AddColumns("number", "name", "world", "title");
-        table.Columns[0].RightAligned();
-        foreach (Scenario scenario in scenarios)
-        {
-            table.AddRow(
-                new Text(scenario.Number == 0 ? "" : $"{scenario.Number}"),
-                new Text(Terminal.Clean(scenario.Name)),
-                new Text(ScenarioTeller.Where(scenario)),
-                new Text(Terminal.Clean(scenario.Title)));
-        }
-
-        run.Terminal.Write(table);
+        ScenarioListPrinter.Print(run, Reading(library.LoadAll));
         return Task.FromResult(ExitCode.Done);
     }
 

@@ -1,5 +1,3 @@
-using Spectre.Console;
-
 namespace RaftOrleans.Client;
 
 /// <summary>
@@ -49,18 +47,7 @@ internal sealed class ScenarioMenu
         }
     }
 
-    private void List()
-    {
-        Table table = _run.Terminal.NewTable().AddColumns("number", "title", "world");
-        table.Columns[0].RightAligned();
-        for (int i = 0; i < _scenarios.Count; i++)
-        {
-            table.AddRow(
-                new Text(_labels[i]), new Text(Terminal.Clean(_scenarios[i].Title)), new Text(ScenarioTeller.Where(_scenarios[i])));
-        }
-
-        _run.Terminal.Write(table);
-    }
+    private void List() => ScenarioListPrinter.PrintChoices(_run.Terminal, _scenarios);
 
     /// <summary>Asks what to do.</summary>
     /// <returns>The answer, or null where there is none any more.</returns>
