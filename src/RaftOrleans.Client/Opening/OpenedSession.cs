@@ -165,7 +165,7 @@ internal sealed partial class OpenedSession(OpenedRun run, TraceTail events, Ter
         ["campaign", var node] => new WorldCommand.Campaign(_group, Node(node).Number, false),
         ["stepdown", var node] => new WorldCommand.StepDown(_group, Node(node).Number),
         ["snapshot", var node] => new WorldCommand.TakeSnapshot(_group, Node(node).Number),
-        ["isolate", var node] => new WorldCommand.Partition(_group, [[Node(node).Number]]),
+        ["isolate", var node] => new WorldCommand.Isolate(_group, Node(node).Number),
         ["partition", .. { Length: > 0 } sides] =>
             new WorldCommand.Partition(_group, [.. sides.Select(side => side.Split(',').Select(node => Node(node).Number).ToArray())]),
         ["cut", var from, var to] => new WorldCommand.Cut(_group, Node(from).Number, Node(to).Number, false),

@@ -32,13 +32,7 @@ public sealed class GroupActions(DashboardState state)
     public async Task RestartAsync()
     {
         GroupStatus status = await Group.GetStatusAsync();
-        NodeStatus node = Selected(status) ?? status.Node(LeaderOf(status));
-        if (node.Health is NodeHealth.Running or NodeHealth.Paused)
-        {
-            await Group.CrashAsync(node.Id);
-        }
-
-        await Group.RestartAsync(node.Id);
+        await Group.RestartAsync(Selected(status)?.Id ?? LeaderOf(status));
     }
 
     /// <summary>Fires the election timer of the selected node, else the follower's timer that is due next.</summary>
@@ -47,15 +41,15 @@ public sealed class GroupActions(DashboardState state)
         GroupStatus status = await Group.GetStatusAsync();
         NodeStatus? node = Selected(status)
             ?? GroupMembers.RunningVoters(status).Where(static node => node.ElectionAt is not null).MinBy(static node => node.ElectionAt);
-        NodeId candidate = node?.Id ?? throw new LabException(LabFailure.Unavailable, ClusterTexts.NobodyWaits);
-        await ShowElectionAsync(() => Group.CampaignAsync(candidate, forced: true));
+        NodeStatus candidate = node ?? throw new LabException(LabFailure.Unavailable, ClusterTexts.NobodyWaits);
+        await ShowElectionAsync(() => Group.ForceCandidateAsync(candidate));
     }
 
     /// <summary>Fires the election timers of all followers at the same moment, which splits the vote.</summary>
     public async Task TimeOutAllAsync()
     {
         NodeStatus[] waiting = [.. GroupMembers.RunningVoters(await Group.GetStatusAsync()).Where(static node => node.ElectionAt is not null)];
-        await ShowElectionAsync(() => Task.WhenAll(waiting.Select(node => Group.CampaignAsync(node.Id, forced: true))));
+        await ShowElectionAsync(() => Task.WhenAll(waiting.Select(node => Group.ForceCandidateAsync(node))));
     }
 
     /// <summary>The next write, as <c>x = 1</c>.</summary>
@@ -115,18 +109,7 @@ public sealed class GroupActions(DashboardState state)
     }
 
     /// <summary>Mends all links, restarts crashed nodes and resumes paused ones.</summary>
-    public async Task BringBackAsync()
-    {
-        await Group.HealAsync();
-        foreach (NodeStatus node in (await Group.GetStatusAsync()).Nodes)
-        {
-            switch (node.Health)
-            {
-                case NodeHealth.Crashed: await Group.RestartAsync(node.Id); break;
-                case NodeHealth.Paused: await Group.ResumeAsync(node.Id); break;
-            }
-        }
-    }
+    public Task BringBackAsync() => Group.BringBackAsync();
 
     /// <summary>Moves a node to another side of the network.</summary>
     /// <param name="companion">A node of that side; none for a side of its own.</param>

@@ -92,29 +92,7 @@ public static class NetworkSides
 {
     /// <summary>The sides in the order of their first nodes; one side if nothing is split.</summary>
     /// <param name="network">Two nodes are separated if both directions of their link are cut.</param>
-    public static IReadOnlyList<IReadOnlyList<NodeId>> Of(GroupStatus status, NetworkStatus network)
-    {
-        HashSet<(int, int)> cuts = [.. network.Links.Where(link => link.IsCut).Select(link => (link.From.Number, link.To.Number))];
-        List<NodeId> left = [.. status.Nodes.Select(node => node.Id)];
-        List<IReadOnlyList<NodeId>> sides = [];
-        while (left.Count > 0)
-        {
-            List<NodeId> side = [left[0]];
-            left.RemoveAt(0);
-            for (int i = 0; i < side.Count; i++)
-            {
-                NodeId from = side[i];
-                side.AddRange(left.Where(to => !AreParted(from, to)));
-                left.RemoveAll(to => !AreParted(from, to));
-            }
-
-            sides.Add([.. side.Order()]);
-        }
-
-        return sides;
-
-        bool AreParted(NodeId a, NodeId b) => cuts.Contains((a.Number, b.Number)) && cuts.Contains((b.Number, a.Number));
-    }
+    public static IReadOnlyList<IReadOnlyList<NodeId>> Of(GroupStatus status, NetworkStatus network) => FaultsInForce.Sides(status, network);
 }
 
 /// <summary>The look of a node. Its shape alone tells its state, for users who do not see colours.</summary>

@@ -130,6 +130,7 @@ internal interface IControlGrain : IGrainWithStringKey
     [Alias("Slow")]
     Task Slow(NodeId node, TimeSpan step);
 
+    /// <param name="to">None for all other nodes. Earlier programs answer that with <see cref="LabFailure.NotFound"/>, so it needs no new version.</param>
     [Alias("Cut")]
     Task Cut(NodeId from, NodeId to, bool oneWay);
 

@@ -51,7 +51,7 @@ internal sealed partial class ControlGrain
         ChangeLinkAsync(isRelease ? "Released" : "Clogged", from, to, oneWay, (links, one, other) => links.Clog(one, other, !isRelease));
 
     public Task Cut(NodeId from, NodeId to, bool oneWay) =>
-        ChangeLinkAsync("Cut", from, to, oneWay, static (links, one, other) => links.Cut(one, other));
+        to.IsNone ? IsolateAsync(from) : ChangeLinkAsync("Cut", from, to, oneWay, static (links, one, other) => links.Cut(one, other));
 
     public Task Mend(NodeId from, NodeId to, bool oneWay) =>
         ChangeLinkAsync("Mended", from, to, oneWay, static (links, one, other) => links.Mend(one, other));
@@ -65,6 +65,20 @@ internal sealed partial class ControlGrain
         State.Links = [];
         Steps?.Done(_clock.Now, NodeId.None, TraceEvents.Network, "heal", isFaulty: false);
         await PutIntoForceAsync(LabEvents.Network(_clock.Now, "Healed", "all links are well"));
+    }
+
+    private Task IsolateAsync(NodeId node)
+    {
+        Check(node);
+        NodeId server = node.WithoutIncarnation();
+        return ChangeAsync("Partitioned", ShapeNames.Describe(PartitionShape.Isolated, node), links =>
+        {
+            foreach (NodeId other in _members.Where(other => other != server))
+            {
+                links.Cut(server, other);
+                links.Cut(other, server);
+            }
+        });
     }
 
     private Task ChangeLinkAsync(

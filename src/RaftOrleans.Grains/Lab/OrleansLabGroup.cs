@@ -4,7 +4,7 @@ using System.Runtime.CompilerServices;
 namespace RaftOrleans.Grains;
 
 /// <summary>The controls of one group, over its grains.</summary>
-internal sealed class OrleansLabGroup : GroupCalls, ILabGroup, IClientGroup, IRepairableGroup, INodeNaming
+internal sealed class OrleansLabGroup : GroupCalls, ILabGroup, IClientGroup, IRepairableGroup, INodeNaming, IIsolatingGroup
 {
     private static readonly TimeSpan DefaultWithin = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan RawWithin = TimeSpan.FromSeconds(1);
@@ -171,7 +171,11 @@ internal sealed class OrleansLabGroup : GroupCalls, ILabGroup, IClientGroup, IRe
         Ask(_control.Mend(from, to, oneWay), cancellation);
 
     public Task CutAsync(NodeId from, NodeId to, bool oneWay = false, CancellationToken cancellation = default) =>
-        Ask(_control.Cut(from, to, oneWay), cancellation);
+        to.IsNone
+            ? Task.FromException(new LabException(LabFailure.NotFound, $"group '{Name}' has no node {to}"))
+            : Ask(_control.Cut(from, to, oneWay), cancellation);
+
+    public Task CutAllLinksAsync(NodeId node, CancellationToken cancellation) => Ask(_control.Cut(node, NodeId.None, oneWay: false), cancellation);
 
     public Task SetLinkAsync(NodeId from, NodeId to, LinkFaults faults, bool oneWay = false, CancellationToken cancellation = default) =>
         Ask(_control.SetLink(from, to, faults, oneWay), cancellation);

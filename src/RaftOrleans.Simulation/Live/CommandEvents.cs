@@ -17,6 +17,7 @@ internal static class CommandEvents
             WorldCommand.Partition partition => LabEvents.Network(
                 now, "Partitioned", ShapeNames.Describe([.. partition.Sides.Select(side => side.Select(Id).ToArray())])),
             WorldCommand.Shape shape => LabEvents.Network(now, "Partitioned", ShapeNames.Describe(shape.Kind, Id(shape.Around))),
+            WorldCommand.Isolate isolate => LabEvents.Network(now, "Partitioned", ShapeNames.Describe(PartitionShape.Isolated, Id(isolate.Node))),
             WorldCommand.Cut cut => LabEvents.Network(now, "Cut", Link(cut.From, cut.To, cut.OneWay)),
             WorldCommand.Mend mend => LabEvents.Network(now, "Mended", Link(mend.From, mend.To, mend.OneWay)),
             WorldCommand.Clog clog => LabEvents.Network(

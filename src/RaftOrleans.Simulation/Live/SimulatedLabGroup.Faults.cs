@@ -43,6 +43,8 @@ internal sealed partial class SimulatedLabGroup
     public Task CutAsync(NodeId from, NodeId to, bool oneWay = false, CancellationToken cancellation = default) =>
         DoAsync(from, to, new WorldCommand.Cut(name, from.Number, to.Number, oneWay));
 
+    public Task CutAllLinksAsync(NodeId node, CancellationToken cancellation) => DoAsync(node, new WorldCommand.Isolate(name, node.Number), errors: []);
+
     public Task MendAsync(NodeId from, NodeId to, bool oneWay = false, CancellationToken cancellation = default) =>
         DoAsync(from, to, new WorldCommand.Mend(name, from.Number, to.Number, oneWay));
 

@@ -4,7 +4,7 @@ using System.Runtime.CompilerServices;
 namespace RaftOrleans.Lab;
 
 /// <summary>The controls of one group of a simulated lab.</summary>
-internal sealed partial class SimulatedLabGroup(SimulatedLab lab, string name) : ILabGroup, INodeNaming
+internal sealed partial class SimulatedLabGroup(SimulatedLab lab, string name) : ILabGroup, INodeNaming, IIsolatingGroup
 {
     /// <summary>Most entries that are read from a log at once.</summary>
     private const int MaxLogLines = 10_000;

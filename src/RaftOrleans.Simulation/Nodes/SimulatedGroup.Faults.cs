@@ -72,6 +72,10 @@ public sealed partial class SimulatedGroup
         CutWhere(link => cut.Contains((link.From, link.To)) || cut.Contains((link.To, link.From)), $"partition {shape} around {around}");
     }
 
+    /// <summary>Cuts all links of a node, and keeps the other cuts.</summary>
+    internal void Isolate(NodeId node) =>
+        CutWhere(link => link.IsCut || link.From.Number == node.Number || link.To.Number == node.Number, $"isolate {node}");
+
     /// <summary>Takes away all cuts and disturbances of links, and releases those that are clogged.</summary>
     public void Heal()
     {

@@ -122,6 +122,9 @@ internal sealed class CommandRunner(World world, StateMachineRegistry machines)
             case WorldCommand.Partition partition:
                 group.Partition([.. partition.Sides.Select(side => side.Select(node => new NodeId(node)).ToArray())]);
                 break;
+            case WorldCommand.Isolate isolate:
+                group.Isolate(new NodeId(isolate.Node));
+                break;
             case WorldCommand.Cut cut:
                 ForLinks(group, cut.From, cut.To, cut.OneWay, static link => link.Cut());
                 break;

@@ -15,6 +15,7 @@ namespace RaftOrleans.Lab;
 [JsonDerivedType(typeof(Cut), "cut")]
 [JsonDerivedType(typeof(SetLink), "set-link")]
 [JsonDerivedType(typeof(Shape), "shape")]
+[JsonDerivedType(typeof(Isolate), "isolate")]
 [JsonDerivedType(typeof(Clog), "clog")]
 [JsonDerivedType(typeof(Slow), "slow")]
 [JsonDerivedType(typeof(Mend), "mend")]
@@ -77,6 +78,9 @@ public abstract record WorldCommand(string Group)
 
     /// <summary>The network is cut in a shape around a node.</summary>
     public sealed record Shape(string Group, PartitionShape Kind, int Around) : WorldCommand(Group);
+
+    /// <summary>All links of a node are cut; other cuts stay.</summary>
+    internal sealed record Isolate(string Group, int Node) : WorldCommand(Group);
 
     /// <summary>A link is clogged or released.</summary>
     public sealed record Clog(string Group, int From, int To, bool OneWay, bool IsRelease) : WorldCommand(Group);

@@ -6,6 +6,7 @@ using System.Text.Unicode;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Net.Http.Headers;
 using RaftOrleans.Verification;
+using ReadResult = System.IO.Pipelines.ReadResult;
 
 namespace RaftOrleans.Web;
 

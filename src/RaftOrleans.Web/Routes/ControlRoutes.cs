@@ -20,13 +20,10 @@ internal static class ControlRoutes
     /// <param name="unknown">Where the answer to unknown controls goes, which is no route to describe.</param>
     public static void Map(ApiRoutes routes, ApiRoutes unknown)
     {
-        AddProcess(routes, "crash", "Ends nodes: all that was not durable is lost", "crashed",
-            static (group, node, _, ended) => group.CrashAsync(node, ended), static node => node.Health != NodeHealth.Crashed);
+        AddProcess(routes, ProcessAction.Crash, "Ends nodes: all that was not durable is lost", "crashed");
         Add(routes, "restart", "Starts nodes from their disks; one that runs is crashed first", RestartAsync).Takes<NodeRequest>();
-        AddProcess(routes, "pause", "Freezes nodes: they keep their memory and handle nothing", "paused",
-            static (group, node, _, ended) => group.PauseAsync(node, ended), static node => node.Health == NodeHealth.Running);
-        AddProcess(routes, "resume", "Lets paused nodes go on", "resumed",
-            static (group, node, _, ended) => group.ResumeAsync(node, ended), static node => node.Health == NodeHealth.Paused);
+        AddProcess(routes, ProcessAction.Pause, "Freezes nodes: they keep their memory and handle nothing", "paused");
+        AddProcess(routes, ProcessAction.Resume, "Lets paused nodes go on", "resumed");
         AddProcess(routes, "wipe", "Crashes nodes and takes their disks away; each comes back as another member", "wiped",
             static (group, node, _, ended) => group.WipeAsync(node, ended));
         AddProcess(routes, "snapshot", "Has nodes write their state down and compact their logs", "snapshot taken by",
@@ -44,8 +41,7 @@ internal static class ControlRoutes
         AddToNodes<SlowRequest, TimeSpan>(routes, "slow", "Lets processes take a time for every input",
             static request => TimeSpan.FromMilliseconds(request.StepMs),
             static (group, node, time, ended) => group.SlowAsync(node, time, ended),
-            static (nodes, time) =>
-                $"process of {nodes}: {(time == TimeSpan.Zero ? "as fast as usual" : $"takes {Duration.Format(time)} for every input")}");
+            static (nodes, time) => $"process of {nodes}: {FaultsInForce.Speed(time)}");
         unknown.Post(Prefix + "{control}", "Unknown controls", Unknown);
     }
 
@@ -53,6 +49,9 @@ internal static class ControlRoutes
         routes.Post(Prefix + name, summary, handler)
             .Answers<ControlAnswer>()
             .Fails(400, 404, 409, 503);
+
+    private static void AddProcess(ApiRoutes routes, ProcessAction action, string summary, string done) => AddProcess(
+        routes, Names.Of(action), summary, done, (group, node, _, ended) => group.ChangeProcessAsync(action, node, ended), node => action.AppliesTo(node));
 
     private static void AddProcess(
         ApiRoutes routes, string name, string summary, string done, Act<bool> act, Func<NodeStatus, bool>? fits = null) =>
@@ -124,15 +123,16 @@ internal static class ControlRoutes
     {
         ForceRequest request = await call.BodyAsync<ForceRequest>();
         NodeSelector selector = Selection.Parse("node", request.Node);
-        NodeId node = selector.ResolveOne(await call.StatusAsync(), call.Random, status => status.Health == NodeHealth.Running);
+        GroupStatus before = await call.StatusAsync();
+        NodeId node = selector.ResolveOne(before, call.Random, status => status.Health == NodeHealth.Running);
         switch (request.State.ToLowerInvariant())
         {
             case "follower":
-                await call.Group.StepDownAsync(node, call.Ended);
-                return Done($"{node} was told to step down", node);
+                await call.Group.ForceFollowerAsync(before.Node(node), call.Ended);
+                return Done(before.Node(node).Role == Role.Leader ? $"{node} was told to step down" : $"{node} is a follower already", node);
             case "candidate":
-                await call.Group.CampaignAsync(node, forced: false, call.Ended);
-                return Done($"{node} was told to start an election", node);
+                await call.Group.ForceCandidateAsync(before.Node(node), call.Ended);
+                return Done($"{node} starts an election for a new term", node);
             case "leader":
                 await ForcedLeader.LeadAsync(call.Lab, call.Group, node, call.Within ?? call.Options.ForceTimeout, call.Ended);
                 return Done($"{node} leads", node);

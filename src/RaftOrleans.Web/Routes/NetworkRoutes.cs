@@ -56,10 +56,7 @@ internal static class NetworkRoutes
             resolved.Add([.. nodes.Skip(resolved.Sum(earlier => earlier.Count)).Take(side.Length)]);
         }
 
-        await call.Group.PartitionAsync(resolved, call.Ended);
-        NodeId[] rest = [.. status.Nodes.Select(node => node.Id).Except(nodes)];
-        IEnumerable<IReadOnlyList<NodeId>> all = rest.Length == 0 ? resolved : [.. resolved, rest];
-        return Done($"partitioned into {string.Join(" | ", all.Select(side => string.Join(",", side)))}", nodes);
+        return Done($"partitioned into {ShapeNames.Describe(await call.Group.SplitAsync(status, resolved, call.Ended))}", nodes);
     }
 
     private static async Task<IResult> PartitionInShapeAsync(ApiCall call, PartitionRequest request, string word)
@@ -71,24 +68,11 @@ internal static class NetworkRoutes
         return Done($"partitioned: {ShapeNames.Describe(shape, centre)}", centre);
     }
 
-    // Not as a partition with one node on a side, which would restore the links of nodes that were isolated before.
     private static async Task<IResult> IsolateAsync(ApiCall call)
     {
         NodeSelector selector = Selection.Parse("node", (await call.BodyAsync<NodeRequest>()).Node);
-        GroupStatus status = await call.StatusAsync();
-        IReadOnlyList<NodeId> nodes = selector.Resolve(status, call.Random);
-        HashSet<(NodeId, NodeId)> cut = [];
-        foreach (NodeId node in nodes)
-        {
-            foreach (NodeId other in status.Nodes.Select(other => other.Id).Where(other => other != node))
-            {
-                if (cut.Add((node, other)) && !cut.Contains((other, node)))
-                {
-                    await call.Group.CutAsync(node, other, oneWay: false, call.Ended);
-                }
-            }
-        }
-
+        IReadOnlyList<NodeId> nodes = selector.Resolve(await call.StatusAsync(), call.Random);
+        await call.Group.IsolateAsync(nodes, cancellation: call.Ended);
         return Done($"isolated {string.Join(", ", nodes)}", nodes);
     }
 

@@ -112,6 +112,7 @@ internal sealed class RecordingInputs : InputReader
     [
         new Partition(Group, [[1, 2], [3]]),
         new WorldCommand.Shape(Group, default, 1),
+        new WorldCommand.Isolate(Group, 1),
         new Cut(Group, 1, 2, OneWay: true),
         new Clog(Group, 1, 3, OneWay: false, IsRelease: false),
         new Heal(Group),

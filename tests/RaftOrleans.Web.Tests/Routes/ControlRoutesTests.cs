@@ -19,7 +19,7 @@ public sealed class ControlRoutesTests : ApiTest
     [InlineData("partition", """{"sides": [["leader"]]}""", "partition n1")]
     [InlineData("partition", """{"sides": [["leader", "follower"], ["n2"]]}""", "partition n1,n3 | n2")]
     [InlineData("isolate", """{"node": "n1"}""", "cut n1 n2; cut n1 n3")]
-    [InlineData("isolate", """{"node": "all"}""", "cut n1 n2; cut n1 n3; cut n2 n3")]
+    [InlineData("isolate", """{"node": "all"}""", "partition n1 | n2 | n3")]
     [InlineData("cut", """{"from": "n1", "to": "n3"}""", "cut n1 n3")]
     [InlineData("cut", """{"from": "n1", "to": "n3", "one_way": true}""", "cut n1 n3 one way")]
     [InlineData("mend", """{"from": "n1", "to": "n3"}""", "mend n1 n3")]
@@ -44,7 +44,7 @@ public sealed class ControlRoutesTests : ApiTest
     [InlineData("clock", """{"node": "n3", "drift": 0.1}""", "clock n3 runs 10 % fast")]
     [InlineData("clock", """{"node": "n3"}""", "clock n3 runs right")]
     [InlineData("force", """{"node": "leader", "state": "follower"}""", "step down n1")]
-    [InlineData("force", """{"node": "n2", "state": "CANDIDATE"}""", "campaign n2")]
+    [InlineData("force", """{"node": "n2", "state": "CANDIDATE"}""", "campaign n2 forced")]
     public async Task A_control_asks_the_lab_for_just_that(string control, string body, string calls)
     {
         JsonElement answer = await Host.SendAsync($"/api/control/{control}", body);

@@ -52,7 +52,7 @@ internal sealed class ActionRunner(ScenarioRun run)
             case ScenarioAction.Slow slow:
                 NodeId slowed = await NodeAsync(slow.Node, step.As);
                 await run.Group.SlowAsync(slowed, slow.Step, run.Cancellation);
-                return new StepReport($"process of {run.Roles.Describe(slowed)}: {FaultRunner.Describe(slow.Step)}");
+                return new StepReport($"process of {run.Roles.Describe(slowed)}: {FaultsInForce.Speed(slow.Step)}");
             case ScenarioAction.Process { IsRefused: true } restart:
                 return await _faults.RestartInVainAsync(restart, await StatusAsync());
             case ScenarioAction.Heal:
@@ -242,19 +242,19 @@ internal sealed class ActionRunner(ScenarioRun run)
                 return $"wipe the disk of {who}, which is {run.Roles.Describe(next)} from now on";
             case ScenarioAction.Partition partition:
                 List<IReadOnlyList<NodeId>> sides = [.. partition.Sides.Select(side => run.Roles.Resolve(side, status, taken))];
-                await run.Group.PartitionAsync(sides, run.Cancellation);
-                return $"partition {string.Join(" | ", WithRest(sides, status).Select(run.Roles.Describe))}";
+                IReadOnlyList<IReadOnlyList<NodeId>> all = await run.Group.SplitAsync(status, sides, run.Cancellation);
+                return $"partition {string.Join(" | ", all.Select(run.Roles.Describe))}";
             case ScenarioAction.Isolate isolate:
                 IReadOnlyList<NodeId> nodes = run.Roles.Resolve(isolate.Nodes, status, taken);
-                await run.Group.PartitionAsync([.. nodes.Select(node => (IReadOnlyList<NodeId>)[Named(node, name)])], run.Cancellation);
+                await run.Group.IsolateAsync([.. nodes.Select(node => Named(node, name))], replacesCuts: true, run.Cancellation);
                 return $"isolate {run.Roles.Describe(nodes)}";
             case ScenarioAction.Cut cut:
                 return "cut " + await LinksAsync(
-                    cut.From, cut.To, cut.IsOneWay, status, (from, to) => run.Group.CutAsync(from, to, cut.IsOneWay, run.Cancellation));
+                    cut.From, cut.To, cut.IsOneWay, status, (from, to) => run.Group.CutLinksAsync(from, to, cut.IsOneWay, run.Cancellation));
             case ScenarioAction.Link link:
                 string links = await LinksAsync(
                     link.From, link.To, link.IsOneWay, status,
-                    (from, to) => run.Group.SetLinkAsync(from, to, link.LinkFaults, link.IsOneWay, run.Cancellation));
+                    (from, to) => run.Group.SetLinksAsync(from, to, link.LinkFaults, link.IsOneWay, run.Cancellation));
                 return $"links {links}: {link.LinkFaults.Describe()}";
             default:
                 throw new ArgumentException($"{action.GetType().Name} is not supported", nameof(action));
@@ -263,60 +263,25 @@ internal sealed class ActionRunner(ScenarioRun run)
 
     private async Task<string> ProcessAsync(ScenarioAction.Process process, GroupStatus status, string? name)
     {
-        ILabGroup group = run.Group;
-        Func<NodeId, CancellationToken, Task> change = process.Kind switch
-        {
-            ProcessAction.Crash => group.CrashAsync,
-            ProcessAction.Restart => group.RestartAsync,
-            ProcessAction.Pause => group.PauseAsync,
-            _ => group.ResumeAsync,
-        };
-        Func<NodeStatus, bool> fits = process.Kind switch
-        {
-            ProcessAction.Crash => static node => node.Health != NodeHealth.Crashed,
-            ProcessAction.Restart => static node => node.Health == NodeHealth.Crashed,
-            ProcessAction.Pause => static node => node.Health == NodeHealth.Running,
-            _ => static node => node.Health == NodeHealth.Paused,
-        };
-        IReadOnlyList<NodeId> nodes = run.Roles.Resolve(process.Nodes, status, [], fits);
+        IReadOnlyList<NodeId> nodes = run.Roles.Resolve(process.Nodes, status, [], node => process.Kind.AppliesTo(node));
         foreach (NodeId node in nodes)
         {
-            await change(Named(node, name), run.Cancellation);
+            await run.Group.ChangeProcessAsync(process.Kind, Named(node, name), run.Cancellation);
         }
 
         return $"{process.Kind.ToString().ToLowerInvariant()} {run.Roles.Describe(nodes)}";
     }
 
     private async Task<string> LinksAsync(
-        NodeSet fromSet, NodeSet toSet, bool isOneWay, GroupStatus status, Func<NodeId, NodeId, Task> change)
+        NodeSet fromSet, NodeSet toSet, bool isOneWay, GroupStatus status, Func<IReadOnlyList<NodeId>, IReadOnlyList<NodeId>, Task> change)
     {
         HashSet<NodeId> taken = [];
         IReadOnlyList<NodeId> froms = run.Roles.Resolve(fromSet, status, taken, static _ => true);
         IReadOnlyList<NodeId> tos = run.Roles.Resolve(toSet, status, taken, static _ => true);
-        List<(NodeId From, NodeId To)> pairs = [];
-        foreach ((NodeId from, NodeId to) in froms.SelectMany(from => tos.Select(to => (from, to))))
-        {
-            // Both directions of a link are set at once, so the pair need not come again the other way round.
-            if (from != to && !(!isOneWay && pairs.Contains((to, from))))
-            {
-                pairs.Add((from, to));
-            }
-        }
-
-        foreach ((NodeId from, NodeId to) in pairs)
-        {
-            await change(from, to);
-        }
-
-        return pairs.Count == 0
+        await change(froms, tos);
+        return froms.All(from => tos.All(to => to == from))
             ? throw new LabException(LabFailure.Invalid, $"there is no link from {run.Roles.Describe(froms)} to {run.Roles.Describe(tos)}")
             : $"{run.Roles.Describe(froms)} {(isOneWay ? "->" : "<->")} {run.Roles.Describe(tos)}";
-    }
-
-    private static IEnumerable<IReadOnlyList<NodeId>> WithRest(List<IReadOnlyList<NodeId>> sides, GroupStatus status)
-    {
-        NodeId[] rest = [.. status.Nodes.Select(node => node.Id).Where(node => !sides.Exists(side => side.Contains(node)))];
-        return rest.Length == 0 ? sides : sides.Append(rest);
     }
 
     private NodeId Named(NodeId node, string? name)

@@ -3,9 +3,6 @@ namespace RaftOrleans.Lab;
 /// <summary>Does what steps say about shapes of partitions, links that clog, and nodes that must not start.</summary>
 internal sealed class FaultRunner(ScenarioRun run)
 {
-    public static string Describe(TimeSpan step) =>
-        step == TimeSpan.Zero ? "as fast as usual" : $"takes {ScenarioDuration.Format(step)} for every input";
-
     public async Task<string> PartitionAsync(ScenarioAction.Shaped shaped, GroupStatus status)
     {
         NodeId? around = shaped.Around is { } set ? run.Roles.ResolveOne(set, status, static _ => true) : null;

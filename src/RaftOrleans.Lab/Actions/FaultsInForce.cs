@@ -1,0 +1,91 @@
+namespace RaftOrleans.Lab;
+
+/// <summary>Describes the faults of a group in short lines, the same in every view. A group without faults has no lines.</summary>
+internal static class FaultsInForce
+{
+    /// <summary>A line names this many links and counts the others; 99 nodes have thousands.</summary>
+    private const int MaxLinksInLine = 10;
+
+    /// <summary>All faults: first those of the network, then those of each node.</summary>
+    public static IReadOnlyList<string> Of(GroupStatus status, NetworkStatus network) => [.. OfNetwork(status, network), .. status.Nodes.SelectMany(OfNode)];
+
+    /// <summary>The sides, the cuts within them, and links that are clogged, lossy or slow.</summary>
+    public static IEnumerable<string> OfNetwork(GroupStatus status, NetworkStatus network)
+    {
+        IReadOnlyList<IReadOnlyList<NodeId>> sides = Sides(status, network);
+        if (sides.Count > 1)
+        {
+            yield return $"partition {ShapeNames.Describe(sides)}";
+        }
+
+        // Links belong to servers, and one may still name a server that has left.
+        Dictionary<int, int> sideOf = sides.SelectMany(static (side, place) => side.Select(node => (node.Number, place))).ToDictionary();
+        LinkStatus[] links = [.. network.Links.Where(link => sideOf.ContainsKey(link.From.Number) && sideOf.ContainsKey(link.To.Number))];
+        if (Name(links.Where(link => link.IsCut && sideOf[link.From.Number] == sideOf[link.To.Number]), status) is { } cut)
+        {
+            yield return $"cut {cut}";
+        }
+
+        if (Name(links.Where(static link => link.IsClogged), status) is { } clogged)
+        {
+            yield return $"clogged {clogged}";
+        }
+
+        foreach (IGrouping<LinkFaults, LinkStatus> alike in links.Where(static link => !link.Faults.IsNone).GroupBy(static link => link.Faults))
+        {
+            yield return $"{alike.Key.Describe()} on {Name(alike, status)}";
+        }
+    }
+
+    /// <summary>The faults of a node's process, disk and clock.</summary>
+    public static IEnumerable<string> OfNode(NodeStatus node) => new[]
+    {
+        node.Health == NodeHealth.Running ? null : $"{node.Id} is {node.Health.ToString().ToLowerInvariant()}",
+        node.StepTime == TimeSpan.Zero ? null : $"{node.Id} {Speed(node.StepTime)}",
+        node.Disk == DiskFaults.None ? null : $"disk of {node.Id}: {node.Disk.Describe()}",
+        node.Clock == ClockFaults.None ? null : $"clock of {node.Id}: {node.Clock.Describe()}",
+    }.OfType<string>();
+
+    /// <summary>The speed of a process that takes this time for an input.</summary>
+    public static string Speed(TimeSpan step) => step == TimeSpan.Zero ? "as fast as usual" : $"takes {ScenarioDuration.Format(step)} for every input";
+
+    /// <summary>The sets of nodes that reach each other, directly or over others. A link separates two nodes if both its directions are cut.</summary>
+    public static IReadOnlyList<IReadOnlyList<NodeId>> Sides(GroupStatus status, NetworkStatus network)
+    {
+        HashSet<(int, int)> cuts = [.. network.Links.Where(link => link.IsCut).Select(link => (link.From.Number, link.To.Number))];
+        List<NodeId> left = [.. status.Nodes.Select(node => node.Id)];
+        List<IReadOnlyList<NodeId>> sides = [];
+        while (left.Count > 0)
+        {
+            List<NodeId> side = [left[0]];
+            left.RemoveAt(0);
+            for (int i = 0; i < side.Count; i++)
+            {
+                NodeId from = side[i];
+                side.AddRange(left.Where(to => !AreParted(from, to)));
+                left.RemoveAll(to => !AreParted(from, to));
+            }
+
+            sides.Add([.. side.Order()]);
+        }
+
+        return sides;
+
+        bool AreParted(NodeId a, NodeId b) => cuts.Contains((a.Number, b.Number)) && cuts.Contains((b.Number, a.Number));
+    }
+
+    /// <summary>Names links, both directions as one; null if there are none.</summary>
+    private static string? Name(IEnumerable<LinkStatus> links, GroupStatus status)
+    {
+        SortedSet<(int From, int To)> ends = [.. links.Select(static link => (link.From.Number, link.To.Number))];
+        List<(int From, int To)> named = [.. ends.Where(link => link.From < link.To || !IsTwoWay(link))];
+        string more = named.Count > MaxLinksInLine ? $" and {named.Count - MaxLinksInLine} more" : "";
+        return named.Count == 0 ? null
+            : ends.Count == status.Nodes.Count * (status.Nodes.Count - 1) ? "all links"
+            : string.Join(", ", named.Take(MaxLinksInLine).Select(link => $"{Id(link.From)} {(IsTwoWay(link) ? "<->" : "->")} {Id(link.To)}")) + more;
+
+        bool IsTwoWay((int From, int To) link) => ends.Contains((link.To, link.From));
+
+        NodeId Id(int number) => status.Node(NodeId.Of(number)).Id;
+    }
+}
