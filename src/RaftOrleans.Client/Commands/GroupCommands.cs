@@ -55,9 +55,12 @@ internal sealed class GroupCommands : ICommandGroup
         {
             Table table = run.Terminal.NewTable().AddColumns("group", "nodes", "leader", "replicates");
             table.Columns[1].RightAligned();
+            bool hasFaults = answer.Groups.Any(static group => group.Faults is { Count: > 0 });
+            table.AddColumns(hasFaults ? ["faults"] : Array.Empty<string>());
             foreach (GroupRow group in answer.Groups)
             {
-                AddRow(table, group.Name, $"{group.Nodes}", group.Leader ?? "-", group.StateMachine);
+                string[] cells = [group.Name, $"{group.Nodes}", group.Leader ?? "-", group.StateMachine];
+                AddRow(table, hasFaults ? [.. cells, string.Join("; ", group.Faults ?? [])] : cells);
             }
 
             run.Terminal.Write(table);

@@ -85,7 +85,13 @@ internal sealed class LogCommands : ICommandGroup
         }
 
         long first = from ?? await NewestAsync(connection, node, count, cancellation);
-        return run.Show(await LogExport.ReadAsync(connection, node, first, count, cancellation), answer => Tell(run.Terminal, answer, node, first));
+        return run.Show(await LogExport.ReadAsync(connection, node, first, count, cancellation), answer =>
+        {
+            Tell(run.Terminal, answer, node, first);
+
+            // Scripts compare the logs of single nodes.
+            FaultLines.Print(run.Terminal, node is null ? answer.Faults : null);
+        });
     }
 
     private static void Tell(Terminal terminal, LogsAnswer answer, string? node, long first)

@@ -65,6 +65,7 @@ internal sealed class MemberCommands : ICommandGroup
             AddRows(table, members.Joining, "learner, votes when it has caught up");
             AddRows(table, members.Strangers, "no member");
             run.Terminal.Write(table);
+            FaultLines.Print(run.Terminal, members.Faults);
         });
     }
 

@@ -32,7 +32,7 @@ internal sealed class StatusCommands : ICommandGroup
         return run.Show(await connection.GetAsync<GroupStatusAnswer>("status", cancellation), status =>
         {
             run.Terminal.Wrapped(StatusTable.Headline(connection.Group, status));
-            run.Terminal.Write(StatusTable.Make(run.Terminal, status));
+            StatusTable.Print(run.Terminal, status);
         });
     }
 
@@ -111,6 +111,7 @@ internal sealed class StatusCommands : ICommandGroup
         return new Rows(
             new Text($"{StatusTable.Headline(connection.Group, status)}   {now}   Ctrl+C ends"),
             run.Terminal.Fit(StatusTable.Make(run.Terminal, status)),
+            new Rows(FaultLines.Of(status.NetworkFaults).Select(static line => new Text(line, new Style(Color.Yellow)))),
             new Text(trouble is null ? "" : $"old picture: {Terminal.Clean(trouble.Message)}", new Style(Color.Red)));
     }
 
@@ -127,7 +128,7 @@ internal sealed class StatusCommands : ICommandGroup
         else
         {
             run.Terminal.Wrapped(StatusTable.Headline(connection.Group, status.Value));
-            run.Terminal.Write(StatusTable.Make(run.Terminal, status.Value));
+            StatusTable.Print(run.Terminal, status.Value);
             run.Terminal.Line();
         }
     }

@@ -325,7 +325,7 @@ internal sealed class DemoNarrator(Terminal terminal, bool silent)
     {
         if (!silent)
         {
-            terminal.Write(StatusTable.Make(terminal, view));
+            StatusTable.Print(terminal, view);
         }
     }
 }

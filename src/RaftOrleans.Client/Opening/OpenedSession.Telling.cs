@@ -49,8 +49,12 @@ internal sealed partial class OpenedSession
         }
 
         terminal.Write(table);
+        FaultLines.Print(terminal, FaultsOf(_group));
         Tell();
     }
+
+    private IReadOnlyList<string> FaultsOf(string group) =>
+        FaultsInForce.Of(new GroupStatus(group, run.World.Now, run.Status(group)), SimulatedStatus.NetworkOf(run.Group(group)));
 
     private void Log(NodeId node) => terminal.Write(LogTable.Of(terminal, run.Log(_group, node).Select(LogFileEntry.From)));
 

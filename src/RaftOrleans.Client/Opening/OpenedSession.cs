@@ -90,6 +90,7 @@ internal sealed partial class OpenedSession(OpenedRun run, TraceTail events, Ter
                 node.CommitIndex,
                 node.LastApplied,
             }),
+            Faults = FaultsOf(group.Settings.Name),
             Violations = group.Violations.Select(violation => violation.ToString()),
         }),
         Pending = PendingTable.Rows(run),

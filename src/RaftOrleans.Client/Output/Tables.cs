@@ -17,6 +17,12 @@ internal static class StatusTable
             + $"{alive} running, {leader}{(status.Trouble is { } trouble ? $": {Terminal.Clean(trouble)}" : "")}";
     }
 
+    public static void Print(Terminal terminal, GroupStatusAnswer status)
+    {
+        terminal.Write(Make(terminal, status));
+        FaultLines.Print(terminal, status.NetworkFaults);
+    }
+
     public static Table Make(Terminal terminal, GroupStatusAnswer status)
     {
         bool silos = status.Nodes.Select(static node => node.Silo).OfType<string>().Distinct().Count() > 1;
@@ -92,6 +98,20 @@ internal static class StatusTable
 
     private static string LastSeen(NodeRow node) =>
         node.LastSeenMs is { } age ? $"{DurationArgument.Format(TimeSpan.FromMilliseconds(age))} ago" : "-";
+}
+
+/// <summary>The faults in force, below a view of a group. The host of an earlier release names none.</summary>
+internal static class FaultLines
+{
+    public static IEnumerable<string> Of(IReadOnlyList<string>? faults) => (faults ?? []).Select(static fault => $"fault: {Terminal.Clean(fault)}");
+
+    public static void Print(Terminal terminal, IReadOnlyList<string>? faults)
+    {
+        foreach (string line in Of(faults))
+        {
+            terminal.Wrapped(line);
+        }
+    }
 }
 
 internal static class LogTable

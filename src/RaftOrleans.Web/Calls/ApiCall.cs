@@ -80,6 +80,8 @@ internal sealed class ApiCall : IDisposable
         return status;
     }
 
+    public Task<NetworkStatus> NetworkAsync() => Group.GetNetworkAsync(Ended);
+
     /// <summary>Reads the body, a JSON object with the fields of a record.</summary>
     /// <param name="isOptional">True to take no body at all for an empty object.</param>
     /// <exception cref="ApiException">It is no such object.</exception>

@@ -7,15 +7,18 @@ namespace RaftOrleans.Web;
 /// <param name="Alive">How many of them run.</param>
 /// <param name="StateMachine">What it replicates.</param>
 /// <param name="Trouble">Why it can have no leader, or null.</param>
-internal sealed record GroupRow(string Name, int Nodes, int Alive, [property: Numbered] string? Leader, string StateMachine, string? Trouble)
+/// <param name="Faults">All faults in force in the group, a line each.</param>
+internal sealed record GroupRow(
+    string Name, int Nodes, int Alive, [property: Numbered] string? Leader, string StateMachine, string? Trouble, IReadOnlyList<string>? Faults = null)
 {
-    public static GroupRow From(GroupStatus status) => new(
+    public static GroupRow From(GroupStatus status, NetworkStatus network) => new(
         status.Group,
         status.Nodes.Count,
         status.Nodes.Count(node => node.Health == NodeHealth.Running),
         Names.NodeOrNull(status.Leader, status.NumberedNodes),
         status.StateMachine,
-        GroupMembers.WhyNoMajority(status) is { } trouble ? Names.InSentence(trouble, status.NumberedNodes) : null);
+        GroupMembers.WhyNoMajority(status) is { } trouble ? Names.InSentence(trouble, status.NumberedNodes) : null,
+        [.. FaultsInForce.Of(status, network).Select(fault => Names.InSentence(fault, status.NumberedNodes))]);
 }
 
 /// <summary>All groups or a page of them.</summary>
@@ -46,6 +49,8 @@ internal sealed record GroupRequest(
 /// <param name="Nodes">Every node, in order.</param>
 /// <param name="Timestamp">When, in seconds of the world's time.</param>
 /// <param name="Trouble">Why it can have no leader, or null.</param>
+/// <param name="Faults">All faults in force in the group, a line each.</param>
+/// <param name="NetworkFaults">Those of them that no row of a node shows: sides and links.</param>
 internal sealed record GroupStatusAnswer(
     string Group,
     string World,
@@ -53,12 +58,14 @@ internal sealed record GroupStatusAnswer(
     [property: JsonRequired] IReadOnlyList<NodeRow> Nodes,
     [property: Numbered] string? Leader,
     double Timestamp,
-    [property: Numbered(NamesIn.Sentence)] string? Trouble)
+    [property: Numbered(NamesIn.Sentence)] string? Trouble,
+    [property: Numbered(NamesIn.Sentence)] IReadOnlyList<string>? Faults = null,
+    [property: Numbered(NamesIn.Sentence)] IReadOnlyList<string>? NetworkFaults = null)
 {
     [JsonIgnore]
     public NodeRow? LeaderNode => Leader is null ? null : Nodes.FirstOrDefault(node => node.NodeId == Leader);
 
-    public static GroupStatusAnswer From(GroupStatus status, LabCapabilities capabilities)
+    public static GroupStatusAnswer From(GroupStatus status, NetworkStatus network, LabCapabilities capabilities)
     {
         Membership members = GroupMembers.Of(status.Nodes);
         return new GroupStatusAnswer(
@@ -68,7 +75,9 @@ internal sealed record GroupStatusAnswer(
             [.. status.Nodes.Select(node => NodeRow.From(node, members, status.Time))],
             Names.NodeOrNull(status.Leader),
             status.Time.TotalSeconds,
-            GroupMembers.WhyNoMajority(status));
+            GroupMembers.WhyNoMajority(status),
+            FaultsInForce.Of(status, network),
+            [.. FaultsInForce.OfNetwork(status, network)]);
     }
 }
 
@@ -164,6 +173,7 @@ internal sealed record PeerRow([property: Numbered] string NodeId, long MatchInd
 /// <param name="Learners">Members that get the log and do not vote.</param>
 /// <param name="Joining">Learners that become voters when they have caught up.</param>
 /// <param name="Strangers">Nodes that run and are no members.</param>
+/// <param name="Faults">All faults in force in the group, a line each.</param>
 internal sealed record MembersAnswer(
     long Index,
     bool IsCommitted,
@@ -171,11 +181,12 @@ internal sealed record MembersAnswer(
     [property: Numbered(NamesIn.Member)] IReadOnlyList<string> Outgoing,
     [property: Numbered(NamesIn.Member)] IReadOnlyList<string> Learners,
     [property: Numbered(NamesIn.Member)] IReadOnlyList<string> Joining,
-    [property: Numbered(NamesIn.Member)] IReadOnlyList<string> Strangers)
+    [property: Numbered(NamesIn.Member)] IReadOnlyList<string> Strangers,
+    [property: Numbered(NamesIn.Sentence)] IReadOnlyList<string>? Faults = null)
 {
     /// <summary>The membership of a group that has a leader.</summary>
     /// <exception cref="LabException">It has none (<see cref="LabFailure.Unavailable"/>).</exception>
-    public static MembersAnswer From(GroupStatus status)
+    public static MembersAnswer From(GroupStatus status, NetworkStatus network)
     {
         NodeStatus leader = status.Leader.IsNone
             ? throw new LabException(LabFailure.Unavailable, $"group '{status.Group}' has no leader that could tell who belongs to it")
@@ -188,7 +199,8 @@ internal sealed record MembersAnswer(
             Names(members.Outgoing),
             Names(members.Learners),
             Names(members.Joining),
-            Names(status.Nodes.Select(node => node.Id).Where(node => !members.Contains(node))));
+            Names(status.Nodes.Select(node => node.Id).Where(node => !members.Contains(node))),
+            FaultsInForce.Of(status, network));
     }
 
     private static List<string> Names(IEnumerable<NodeId> nodes) => [.. nodes.Select(node => node.ToString())];

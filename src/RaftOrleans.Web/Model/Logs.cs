@@ -13,6 +13,10 @@ internal sealed record LogsAnswer(
     int Count,
     IReadOnlyDictionary<string, string>? Unavailable)
 {
+    /// <summary>All faults in force in the group, a line each.</summary>
+    [Numbered(NamesIn.Sentence)]
+    public IReadOnlyList<string>? Faults { get; init; }
+
     /// <summary>The name under which a node's log stands.</summary>
     public static string NameOf(string node) => "node_" + node;
 

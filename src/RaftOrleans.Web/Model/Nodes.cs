@@ -12,6 +12,7 @@ namespace RaftOrleans.Web;
 /// <param name="LeaderId">The leader it knows of, or null.</param>
 /// <param name="StateMachine">Its keys and their values, as far as it has applied them; at most as many as one page of the state
 /// holds. Of another state machine what it says of its state.</param>
+/// <param name="Faults">All faults in force in the group, a line each; absent without faults.</param>
 internal sealed record NodeStatusAnswer(
     [property: Numbered] string NodeId,
     string State,
@@ -21,7 +22,8 @@ internal sealed record NodeStatusAnswer(
     long LastApplied,
     long LogSize,
     [property: Numbered] string? LeaderId,
-    IReadOnlyDictionary<string, JsonElement> StateMachine)
+    IReadOnlyDictionary<string, JsonElement> StateMachine,
+    [property: Numbered(NamesIn.Sentence), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] IReadOnlyList<string>? Faults = null)
 {
     /// <summary>Present if the state is only its first page. The route <c>state_machine</c> continues with this as <c>after</c>.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

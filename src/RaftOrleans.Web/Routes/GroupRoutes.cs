@@ -4,6 +4,8 @@ namespace RaftOrleans.Web;
 
 internal static class GroupRoutes
 {
+    private const int AskedAtOnce = 32;
+
     public static void Map(ApiRoutes routes)
     {
         routes.Get("/api/groups", "All groups or a page of them, with sums", ListAsync)
@@ -16,7 +18,7 @@ internal static class GroupRoutes
             .Takes<GroupRequest>()
             .Answers<GroupStatusAnswer>(StatusCodes.Status201Created)
             .Fails(400, 409);
-        routes.Get(ApiPaths.Group, "What every node of a group is and holds", StatusAsync)
+        routes.Get(ApiPaths.Group, "What every node of a group is and holds", StatusRoutes.StatusAsync)
             .Answers<GroupStatusAnswer>()
             .Fails(404);
         routes.Delete(ApiPaths.Group, "Stops a group's nodes and forgets all they stored", DeleteAsync)
@@ -24,12 +26,37 @@ internal static class GroupRoutes
             .Fails(404);
     }
 
+    /// <summary>The rows of some groups with their faults. The question for those wakes no group.</summary>
+    public static async Task<List<GroupRow>> RowsAsync(ApiCall call, IEnumerable<GroupStatus> groups)
+    {
+        List<GroupRow> rows = [];
+        foreach (GroupStatus[] some in groups.Chunk(AskedAtOnce))
+        {
+            rows.AddRange((await Task.WhenAll(some.Select(RowAsync))).OfType<GroupRow>());
+        }
+
+        return rows;
+
+        async Task<GroupRow?> RowAsync(GroupStatus status)
+        {
+            try
+            {
+                return GroupRow.From(status, await call.Lab.Group(status.Group).GetNetworkAsync(call.Ended));
+            }
+            catch (LabException failure) when (failure.Reason == LabFailure.NotFound)
+            {
+                // The group was deleted after it gave its status.
+                return null;
+            }
+        }
+    }
+
     private static async Task<IResult> ListAsync(ApiCall call)
     {
         int limit = (int)call.Query.Number("limit", int.MaxValue, 1, int.MaxValue);
         GroupPage page = await GroupPage.ReadAsync(call.Lab, call.Query.Text("search"), call.Query.Text("after"), limit, call.Ended);
         IReadOnlyList<LeaderCount> leaders = call.Lab is IGroupCensus census ? await census.CountLeadersAsync(call.Ended) : [];
-        return Json(new GroupsAnswer([.. page.Groups.Select(GroupRow.From)], page.Total, page.Found, page.Next, leaders));
+        return Json(new GroupsAnswer(await RowsAsync(call, page.Groups), page.Total, page.Found, page.Next, leaders));
     }
 
     private static async Task<IResult> CreateAsync(ApiCall call)
@@ -56,7 +83,7 @@ internal static class GroupRoutes
         GroupStatus status = await call.Lab.Group(specification.Name).GetStatusAsync(call.Ended);
         call.Http.HasNumberedNodes = status.NumberedNodes;
         call.Http.Response.Headers.Location = $"{call.Http.Request.PathBase}/api/groups/{specification.Name}";
-        return Json(GroupStatusAnswer.From(status, call.Lab.Capabilities), StatusCodes.Status201Created);
+        return Json(GroupStatusAnswer.From(status, new NetworkStatus([]), call.Lab.Capabilities), StatusCodes.Status201Created);
     }
 
     /// <summary>The name of a state machine as the lab spells it, or as it was typed if the lab has none of that name.</summary>
@@ -65,9 +92,6 @@ internal static class GroupRoutes
         List<string> known = [.. (await call.Lab.StateMachines.ListAsync(call.Ended)).Select(static machine => machine.Name)];
         return known.Contains(typed) ? typed : known.Find(name => name.Equals(typed, StringComparison.OrdinalIgnoreCase)) ?? typed;
     }
-
-    private static async Task<IResult> StatusAsync(ApiCall call) =>
-        Json(GroupStatusAnswer.From(await call.StatusAsync(), call.Lab.Capabilities));
 
     private static async Task<IResult> DeleteAsync(ApiCall call)
     {

@@ -44,7 +44,7 @@ internal static class HealthRoutes
 
     private static async Task<HealthAnswer> LookAsync(ApiCall call)
     {
-        List<GroupRow> groups = [.. (await GroupsAsync(call)).Select(GroupRow.From)];
+        List<GroupRow> groups = await GroupRoutes.RowsAsync(call, await GroupsAsync(call));
         string status = groups.TrueForAll(group => group.Leader is not null) ? "healthy" : "degraded";
         return new HealthAnswer(status, call.Lab.Capabilities.World, groups);
     }

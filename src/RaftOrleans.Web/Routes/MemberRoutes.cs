@@ -21,7 +21,7 @@ internal static class MemberRoutes
         ControlRoutes.Add(routes, "transfer", "Hands the leadership over", TransferAsync).Takes<NodeRequest>();
     }
 
-    private static async Task<IResult> MembersAsync(ApiCall call) => Json(MembersAnswer.From(await call.StatusAsync()));
+    private static async Task<IResult> MembersAsync(ApiCall call) => Json(MembersAnswer.From(await call.StatusAsync(), await call.NetworkAsync()));
 
     private static async Task<IResult> ChangeAsync(ApiCall call)
     {

@@ -49,7 +49,8 @@ internal static class NodeRoutes
 
     private static async Task<IResult> StatusAsync(ApiCall call)
     {
-        NodeStatus node = await RunningAsync(call);
+        GroupStatus group = await call.StatusAsync();
+        NodeStatus node = Running(group.Node(call.Node()));
         ReadRequest rests = new(default, ReadConsistency.Stale);
         StateMachineAnswer? state = await KeyValueReadRoutes.StateOrNullAsync(call, "", "", KeyValueReadRoutes.MaxKeys, rests, node.Id);
         return Json(new NodeStatusAnswer(
@@ -61,7 +62,8 @@ internal static class NodeRoutes
             node.LastApplied,
             node.LastIndex,
             Names.NodeOrNull(node.Leader),
-            state?.StateMachine ?? new Dictionary<string, JsonElement>())
+            state?.StateMachine ?? new Dictionary<string, JsonElement>(),
+            FaultsInForce.Of(group, await call.NetworkAsync()) is { Count: > 0 } faults ? faults : null)
         {
             StateMachineNext = state?.Next,
         });
@@ -93,11 +95,9 @@ internal static class NodeRoutes
         return await StateMachineRoutes.AskAsync(call, rests, (await RunningAsync(call)).Id);
     }
 
-    public static async Task<NodeStatus> RunningAsync(ApiCall call)
-    {
-        NodeStatus node = (await call.StatusAsync()).Node(call.Node());
-        return node.Health == NodeHealth.Running
-            ? node
-            : throw ApiException.Unavailable($"{node.Id} is {Names.Of(node.Health)}, so it answers nothing");
-    }
+    public static async Task<NodeStatus> RunningAsync(ApiCall call) => Running((await call.StatusAsync()).Node(call.Node()));
+
+    private static NodeStatus Running(NodeStatus node) => node.Health == NodeHealth.Running
+        ? node
+        : throw ApiException.Unavailable($"{node.Id} is {Names.Of(node.Health)}, so it answers nothing");
 }

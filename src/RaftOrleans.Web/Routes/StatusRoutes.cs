@@ -25,8 +25,8 @@ internal static class StatusRoutes
             .Fails(404);
     }
 
-    private static async Task<IResult> StatusAsync(ApiCall call) =>
-        Json(GroupStatusAnswer.From(await call.StatusAsync(), call.Lab.Capabilities));
+    public static async Task<IResult> StatusAsync(ApiCall call) =>
+        Json(GroupStatusAnswer.From(await call.StatusAsync(), await call.NetworkAsync(), call.Lab.Capabilities));
 
     private static async Task<IResult> LogsAsync(ApiCall call)
     {
@@ -55,7 +55,7 @@ internal static class StatusRoutes
             }
         }
 
-        return Json(new LogsAnswer(logs, from, count, unavailable));
+        return Json(new LogsAnswer(logs, from, count, unavailable) { Faults = FaultsInForce.Of(status, await call.NetworkAsync()) });
 
         LogFileEntry EntryOf(LogLine line) => LogFileEntry.From(
             line.Kind == EntryKind.Membership ? line with { Command = Names.InSentence(line.Command, status.NumberedNodes) } : line);
@@ -63,7 +63,7 @@ internal static class StatusRoutes
 
     private static async Task<IResult> NetworkAsync(ApiCall call)
     {
-        NetworkStatus network = await call.Group.GetNetworkAsync(call.Ended);
+        NetworkStatus network = await call.NetworkAsync();
         return Json(new NetworkAnswer([.. network.Links.Select(LinkRow.Of)]));
     }
 }

@@ -17,8 +17,9 @@ public sealed class GroupRoutesTests : ApiTest
 
         Assert.Equal("/api/groups/five", created.Headers.Location?.ToString());
         Assert.Equal(5, status.GetProperty("cluster_size").GetInt32());
+        const string faults = "\"faults\":[\"cut n1 -> n2\",\"drop 0.25, delay 40ms on n1 -> n2\"]";
         Assert.Equal(
-            """[{"name":"default","nodes":3,"alive":3,"leader":"n1","state_machine":"key-value","trouble":null},{"name":"five","nodes":5,"alive":5,"leader":"n1","state_machine":"key-value","trouble":null}]""",
+            $$"""[{"name":"default","nodes":3,"alive":3,"leader":"n1","state_machine":"key-value","trouble":null,{{faults}}},{"name":"five","nodes":5,"alive":5,"leader":"n1","state_machine":"key-value","trouble":null,{{faults}}}]""",
             listed.GetProperty("groups").GetRawText());
         Assert.Equal(HttpStatusCode.OK, deleted.StatusCode);
         await Host.GetAsync("/api/groups/five", HttpStatusCode.NotFound);

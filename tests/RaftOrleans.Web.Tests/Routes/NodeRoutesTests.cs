@@ -33,6 +33,7 @@ public sealed class NodeRoutesTests : ApiTest
     {
         await Host.SendAsync("/api/set", """{"key": "x", "value": 1}""");
         Lab.Default.Change(2, node => node with { CommitIndex = 4, LastApplied = 3, LastIndex = 5 });
+        Lab.Default.Links = [];
 
         JsonElement health = await AskNodeAsync("/health");
         JsonElement status = await AskNodeAsync("/api/status");
