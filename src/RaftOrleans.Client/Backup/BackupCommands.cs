@@ -16,24 +16,19 @@ internal sealed class BackupCommands : ICommandGroup
     {
         yield return new Command("backup", "Save all groups of a running cluster at one moment, and restore them")
         {
-            scope.Handle(new Command("save", "Write a backup; needs --gateway") { _file, _overwrite }, (run, cancellation) => SaveAsync(run, scope, cancellation)),
+            scope.Handle(new Command("save", "Write a backup") { _file, _overwrite }, (run, cancellation) => SaveAsync(run, scope, cancellation)),
             scope.Handle(new Command("inspect", "Verify every byte of a backup, and list its groups; needs no cluster") { _file }, InspectAsync),
             scope.Handle(
-                new Command("restore", "Load a backup into empty groups, or continue an interrupted restore; needs --gateway") { _file, _only, _replace },
+                new Command("restore", "Load a backup into empty groups, or continue an interrupted restore") { _file, _only, _replace },
                 (run, cancellation) => RestoreAsync(run, scope, cancellation)),
         };
     }
 
     private static async Task<T> CallAsync<T>(Invocation run, Func<IRaftBackup, Task<T>> call, CancellationToken cancellation)
     {
-        if (run.Settings.Gateway is null)
-        {
-            throw CommandException.Usage("raft backup needs the gateway of a silo", "add, for example: --gateway 127.0.0.1:30000");
-        }
-
         try
         {
-            return await call((await run.ConnectAsync(cancellation)).GatewayServices!.GetRequiredService<IRaftBackup>());
+            return await call((await run.ConnectToGatewayAsync(cancellation)).GetRequiredService<IRaftBackup>());
         }
         catch (LabException failure) when (failure.Reason is LabFailure.Unavailable or LabFailure.TimedOut)
         {
@@ -49,7 +44,7 @@ internal sealed class BackupCommands : ICommandGroup
             throw CommandException.Usage("a backup always holds all groups, so it takes no --group");
         }
 
-        if (File.Exists(path) && !run.Get(_overwrite))
+        if (!run.Get(_overwrite) && File.Exists(path))
         {
             throw CommandException.Usage($"'{path}' exists", "choose another name, or replace it with --overwrite");
         }
@@ -78,7 +73,7 @@ internal sealed class BackupCommands : ICommandGroup
     {
         // All other commands take --group for one group. To ignore it would replace them all.
         string path = ExistingPathOf(run);
-        string[] group = run.IsGiven(scope.Options.Group) ? [run.Settings.Group] : [];
+        string[] group = run.IsGiven(scope.Options.Group) ? [run.Group] : [];
         RestoreOptions options = new() { Groups = [.. run.Get(_only) ?? [], .. group], Replace = run.Get(_replace) };
         RestoreResult result;
         try

@@ -27,6 +27,7 @@ internal sealed class RecoverCommand : ICommandGroup
 
     private Task<int> RunAsync(Invocation run, CancellationToken cancellation)
     {
+        run.Use.WarnIf(run.IsGiven(_to), "with --to, which asks nothing", _yes);
         RecoverRequest request = new(run.Get(_directories), run.Get(_cluster), run.Get(_to), run.Get(_yes));
         if (Array.Find(request.Directories, static directory => !Directory.Exists(directory)) is { } missing)
         {

@@ -89,7 +89,7 @@ internal sealed class BenchCommands : ICommandGroup
         }
 
         TimeSpan within = (request.Callers.Count * LabBenchmark.Duration(TimeSpan.FromSeconds(request.Seconds))) + connection.Timeout;
-        return connection.PostAsync<BenchAnswer>($"/api/groups/{Uri.EscapeDataString(connection.Group)}/bench", request, within, cancellation);
+        return connection.PostAsync<BenchAnswer>($"/api/groups/{Uri.EscapeDataString(run.Group)}/bench", request, within, cancellation);
     }
 
     private static async Task<Answer<BenchAnswer>> OverHttpAsync(

@@ -85,6 +85,7 @@ internal sealed class ClusterCommands : ICommandGroup
     private Command Emptying(CommandScope scope, string verb, string description) =>
         scope.Handle(new Command(verb, description) { _silo, _noWait, _giveUpAfter }, (run, cancellation) =>
         {
+            run.Use.WarnIf(run.Get(_noWait), "with --no-wait", _giveUpAfter);
             TimeSpan giveUpAfter = DefaultGiveUpAfter;
             if (run.Get(_giveUpAfter) is { } text && !DurationArgument.TryParse(text, "s", out giveUpAfter))
             {

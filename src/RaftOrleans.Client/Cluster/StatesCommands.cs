@@ -34,7 +34,7 @@ internal sealed class StatesCommands : ICommandGroup
 
     public IEnumerable<Command> Create(CommandScope scope)
     {
-        yield return new Command("states", "Export and import the grain states and reminders of an application; needs --gateway")
+        yield return new Command("states", "Export and import the grain states and reminders of an application")
         {
             scope.Handle(
                 new Command("export", "Write them to a file while grains continue to work; unlike a backup, it is not of one moment")
@@ -59,25 +59,19 @@ internal sealed class StatesCommands : ICommandGroup
             throw CommandException.Usage($"'{request.Path}' exists", "choose another name, or replace it with --overwrite");
         }
 
-        RaftConnection connection = await run.ConnectAsync(cancellation);
-        return await StatesTransfer.ExportAsync(run, connection.GatewayServices!, request, cancellation);
+        return await StatesTransfer.ExportAsync(run, await run.ConnectToGatewayAsync(cancellation), request, cancellation);
     }
 
     private async Task<int> ImportAsync(Invocation run, CancellationToken cancellation)
     {
+        run.Use.WarnIf(run.Get(_reminders) && !run.IsGiven(_storages), "with only --reminders", _into);
         StatesRequest request = Read(run, _overwrite) with { Into = run.Get(_into), DryRun = run.Get(_dryRun) };
         await using FileStream file = FileInput.Read(request.Path, () => File.OpenRead(request.Path));
-        RaftConnection connection = await run.ConnectAsync(cancellation);
-        return await StatesTransfer.ImportAsync(run, connection.GatewayServices!, request, file, cancellation);
+        return await StatesTransfer.ImportAsync(run, await run.ConnectToGatewayAsync(cancellation), request, file, cancellation);
     }
 
     private StatesRequest Read(Invocation run, Option<bool> overwrite)
     {
-        if (run.Settings.Gateway is null)
-        {
-            throw CommandException.Usage("raft states needs the gateway of a silo of the application", "add, for example: --gateway 127.0.0.1:30000");
-        }
-
         if (run.Get(_file) is "" or "-")
         {
             throw CommandException.Usage("raft states needs the name of a file; it does not use standard input or output");

@@ -31,7 +31,13 @@ internal sealed class CommandScope(ConsoleHost host, ConnectionSettings? default
         try
         {
             await using var invocation = new Invocation(host, Terminal, Options, parsed, defaults) { Sessions = Sessions };
-            return await run(invocation, cancellation);
+            int exitCode = await run(invocation, cancellation);
+            if (exitCode != ExitCode.Usage)
+            {
+                invocation.Use.WarnOfUnused();
+            }
+
+            return exitCode;
         }
         catch (CommandException failure)
         {

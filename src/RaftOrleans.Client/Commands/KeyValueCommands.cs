@@ -77,6 +77,8 @@ internal sealed class KeyValueCommands : ICommandGroup
         RaftConnection connection = await run.ConnectAsync(cancellation);
         Deadline deadline = new(run.Time, connection.Timeout);
         string? node = await _node.FindAsync(run, connection, cancellation);
+        run.Use.WarnIf(!run.Get(_consistency).IsWord("bounded"), "without --consistency bounded", _maxAge);
+        run.Use.WarnIf(!run.Get(_consistency).IsWord("session"), "without --consistency session", _minIndex);
         ReadArguments choice = new(run.Get(_consistency) ?? "linearizable", MaxAge(run.Get(_maxAge)), run.Get(_minIndex));
         Answer<ValueAnswer> answer = await connection.ReadAsync(key, choice, node, deadline.Left, cancellation);
         return run.Judge(

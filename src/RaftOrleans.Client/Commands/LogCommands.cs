@@ -59,6 +59,8 @@ internal sealed class LogCommands : ICommandGroup
 
     private async Task<int> LogAsync(Invocation run, CancellationToken cancellation)
     {
+        run.Use.WarnIf(run.IsGiven(_export), "with --export, which writes whole logs", _from, _count);
+        run.Use.WarnIf(run.IsGiven(_directory) && run.Get(_node) is null, "with --dir unless you name a node", _from, _count);
         int count = run.InRange(_count, 1, MaxCount);
         long? from = run.InRange(_from, 1, long.MaxValue);
 

@@ -155,9 +155,9 @@ internal sealed class DirectoryLogs(Invocation run, LogInspection found, IReadOn
         return Damages.Count == 0 ? ExitCode.Done : ExitCode.Failed;
     }
 
-    private StoredGroup Group() => groups.FirstOrDefault(group => group.Name == run.Settings.Group)
+    private StoredGroup Group() => groups.FirstOrDefault(group => group.Name == run.Group)
         ?? throw CommandException.Usage(
-            $"{found.Path} holds no disk of group '{run.Settings.Group}'",
+            $"{found.Path} holds no disk of group '{run.Group}'",
             groups.Count == 0 ? "it holds none at all" : $"it has those of {string.Join(", ", groups.Select(group => group.Name))}");
 
     private (StoredGroup Group, NodeId Node) Find(string name)

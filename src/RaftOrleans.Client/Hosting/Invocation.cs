@@ -7,6 +7,7 @@ namespace RaftOrleans.Client;
 internal sealed class Invocation : IAsyncDisposable
 {
     private readonly Lazy<ConnectionSettings> _settings;
+    private readonly GlobalOptions _options;
     private RaftConnection? _connection;
 
     public Invocation(ConsoleHost host, Terminal terminal, GlobalOptions options, ParseResult parsed, ConnectionSettings? defaults)
@@ -14,7 +15,8 @@ internal sealed class Invocation : IAsyncDisposable
         Host = host;
         Terminal = terminal;
         Parsed = parsed;
-        Json = parsed.GetValue(options.Json);
+        Use = new OptionUse(parsed, options, terminal);
+        _options = options;
         _settings = new(() => options.Read(parsed, host.Variable, defaults));
     }
 
@@ -24,10 +26,22 @@ internal sealed class Invocation : IAsyncDisposable
 
     public ParseResult Parsed { get; }
 
+    public OptionUse Use { get; }
+
     /// <summary>Whether a JSON document is wanted instead of text.</summary>
-    public bool Json { get; }
+    public bool Json => Get(_options.Json);
 
     public ConnectionSettings Settings => _settings.Value;
+
+    /// <summary>The chosen group, for a command that needs it outside a connection.</summary>
+    public string Group
+    {
+        get
+        {
+            Use.NoteUsed(_options.Group);
+            return Settings.Group;
+        }
+    }
 
     /// <summary>The sessions of the interactive mode, or null where this is the only command.</summary>
     public SessionKeeper? Sessions { get; init; }
@@ -37,7 +51,11 @@ internal sealed class Invocation : IAsyncDisposable
     public T Get<T>(Argument<T> argument) => Parsed.GetValue(argument)!;
 
     /// <summary>The value of an option, or its default.</summary>
-    public T? Get<T>(Option<T> option) => Parsed.GetValue(option);
+    public T? Get<T>(Option<T> option)
+    {
+        Use.NoteRead(option);
+        return Parsed.GetValue(option);
+    }
 
     /// <summary>The value of an option that has a range.</summary>
     /// <exception cref="CommandException">It is out of range.</exception>
@@ -55,8 +73,34 @@ internal sealed class Invocation : IAsyncDisposable
     public bool IsGiven(Option option) => Parsed.GetResult(option) is { Implicit: false };
 
     /// <summary>The connection to the server, opened on first use.</summary>
-    public async Task<RaftConnection> ConnectAsync(CancellationToken cancellation) =>
-        _connection ??= await RaftConnection.OpenAsync(Settings, Host.Time, cancellation);
+    public async Task<RaftConnection> ConnectAsync(CancellationToken cancellation) => _connection ??= await OpenAsync(Settings, cancellation);
+
+    /// <summary>The services of an Orleans client: at <c>--gateway</c>, or else at the gateway that the host names.</summary>
+    public async Task<IServiceProvider> ConnectToGatewayAsync(CancellationToken cancellation)
+    {
+        if (Settings.Gateway is not null)
+        {
+            return (await ConnectAsync(cancellation)).GatewayServices!;
+        }
+
+        Use.NoteUsed(_options.OfServer);
+        GatewayAnswer found = await HostGateway.FindAsync(Settings, Time, cancellation);
+        ConnectionSettings settings = Settings with
+        {
+            Gateway = found.Gateway,
+            ClusterId = IsGiven(_options.ClusterId) ? Settings.ClusterId : found.ClusterId,
+            ServiceId = IsGiven(_options.ServiceId) ? Settings.ServiceId : found.ServiceId,
+        };
+        return await HostGateway.ConnectAsync(found, async () => _connection = await OpenAsync(settings, cancellation), cancellation);
+    }
+
+    /// <summary>The settings for the commands of the interactive mode, which may use any of them later.</summary>
+    public ConnectionSettings HandOverSettings()
+    {
+        Use.NoteUsed(_options.OfConnection);
+        Use.WarnOfUnused();
+        return Settings;
+    }
 
     /// <summary>Carries out a control of the group and prints the host's words.</summary>
     /// <param name="control">The last part of its route.</param>
@@ -118,6 +162,14 @@ internal sealed class Invocation : IAsyncDisposable
         }
 
         return ExitCode.Done;
+    }
+
+    private async Task<RaftConnection> OpenAsync(ConnectionSettings settings, CancellationToken cancellation)
+    {
+        Use.NoteConnection(isToGateway: settings.Gateway is not null);
+        RaftConnection connection = await RaftConnection.OpenAsync(settings, Time, cancellation);
+        connection.GroupUsed = () => Use.NoteUsed(_options.Group);
+        return connection;
     }
 
     private static T Check<T>(Option option, T value, T least, T most)

@@ -43,7 +43,7 @@ public static class RaftProgram
     {
         if (invocation.Host is { Keyboard: not null, OutputIsTerminal: true })
         {
-            return await new Shell(invocation.Host, invocation.Settings).RunAsync(cancellation);
+            return await new Shell(invocation.Host, invocation.HandOverSettings()).RunAsync(cancellation);
         }
 
         await line.RunAsync(line.Parse(["--help"]), cancellation);

@@ -65,7 +65,13 @@ internal sealed class GlobalOptions
     };
 
     /// <summary>All of them, in the order of the help.</summary>
-    public IEnumerable<Option> All => [Server, Group, Timeout, Token, Gateway, ClusterId, ServiceId, .. Security.All, Json];
+    public IEnumerable<Option> All => [.. OfConnection, Json];
+
+    public IEnumerable<Option> OfConnection => [Server, Group, Timeout, Token, .. OfGateway];
+
+    public IEnumerable<Option> OfServer => [Server, Token];
+
+    public IEnumerable<Option> OfGateway => [Gateway, ClusterId, ServiceId, .. Security.All];
 
     /// <summary>Reads the host's address and how to talk to it.</summary>
     /// <param name="parsed">The command line.</param>

@@ -46,6 +46,8 @@ internal static class NodeArgument
     /// <exception cref="CommandException">No node is meant: no leader, or no follower that runs.</exception>
     public static async Task<string> FindAsync(RaftConnection connection, string nameOrWord, CancellationToken cancellation)
     {
+        // Even a name means a node of the chosen group.
+        connection.NoteGroupUsed();
         if (!Words.Contains(nameOrWord))
         {
             return nameOrWord;

@@ -5,6 +5,8 @@ namespace RaftOrleans.Client;
 /// <summary>The option <c>--node</c>: a program of the user in place of the node of this project.</summary>
 internal static class NodeProgramOption
 {
+    private const string Out = "--out";
+
     public static Option<string?> Create() => new("--node")
     {
         Description = "Use your own node: a program that speaks lines of JSON, such as \"python3 node.py\"",
@@ -12,7 +14,7 @@ internal static class NodeProgramOption
     };
 
     /// <summary>The option <c>--out</c> of a command that writes no other files.</summary>
-    public static Option<string> CreateOut() => new("--out")
+    public static Option<string> CreateOut() => new(Out)
     {
         Description = "With --node: directory for what the nodes wrote to standard error in a failed run",
         DefaultValueFactory = _ => ".",
@@ -28,6 +30,8 @@ internal static class NodeProgramOption
             return null;
         }
 
+        // Commands read it only after a failed run, but it is not given in vain.
+        run.Use.NoteUsed(run.Parsed.CommandResult.Command.Options.Where(static other => other.Name == Out));
         NodePool pool = new(LineTokenizer.SplitProgram(text));
         try
         {

@@ -54,7 +54,7 @@ internal sealed partial class RaftConnection : IAsyncDisposable
         (_settings, _time, _gateway) = (settings, time, gateway);
 
         // The flat routes are those of the default group.
-        _group = Group == ConnectionSettings.DefaultGroup ? "api/" : $"api/groups/{Uri.EscapeDataString(Group)}/";
+        _group = settings.Group == ConnectionSettings.DefaultGroup ? "api/" : $"api/groups/{Uri.EscapeDataString(settings.Group)}/";
         Uri server = gateway is null ? settings.Server : GatewayApi.Address;
         SocketsHttpHandler handler = new()
         {
@@ -76,6 +76,9 @@ internal sealed partial class RaftConnection : IAsyncDisposable
 
     public string Group => _settings.Group;
 
+    /// <summary>Called when the choice of the group first matters.</summary>
+    public Action? GroupUsed { private get; set; }
+
     /// <summary>The services of the Orleans client; null without <c>--gateway</c>.</summary>
     public IServiceProvider? GatewayServices => _gateway?.Services;
 
@@ -89,6 +92,12 @@ internal sealed partial class RaftConnection : IAsyncDisposable
 
     /// <summary>Prepares a connection to <see cref="ConnectionSettings.Server"/>, even if the settings name a gateway.</summary>
     public static RaftConnection ToServer(ConnectionSettings settings, TimeProvider time) => new(settings with { Gateway = null }, time, null);
+
+    public void NoteGroupUsed()
+    {
+        GroupUsed?.Invoke();
+        GroupUsed = null;
+    }
 
     public Task<Answer<T>> GetAsync<T>(string route, CancellationToken cancellation) =>
         SendAsync<T>(HttpMethod.Get, route, null, Timeout, cancellation);
@@ -189,7 +198,16 @@ internal sealed partial class RaftConnection : IAsyncDisposable
     private static string OfNode(string? node, string route) => node is null ? route : $"nodes/{Uri.EscapeDataString(node)}/{route}";
 
     // Relative to the host's address: a proxy may serve the host below a path, which an absolute path would leave.
-    private string PathOf(string route) => route[0] == '/' ? route[1..] : _group + route;
+    private string PathOf(string route)
+    {
+        if (route[0] == '/')
+        {
+            return route[1..];
+        }
+
+        NoteGroupUsed();
+        return _group + route;
+    }
 
     private async Task<Answer<T>> SendAsync<T>(HttpMethod method, string route, object? body, TimeSpan within, CancellationToken cancellation)
     {

@@ -74,6 +74,14 @@ internal sealed class SiloWorld(SiloSettings settings) : IWorld
         builder.Services.Configure<RaftGrainsOptions>(options => options.Seed = settings.Seed);
         builder.Services.AddSingleton<OrleansLab>();
         builder.Services.AddSingleton<ILab>(static services => services.GetRequiredService<OrleansLab>());
+        if (_orleans.Endpoints.GatewayPort != 0)
+        {
+            builder.Services.AddSingleton(services =>
+            {
+                ILocalSiloDetails silo = services.GetRequiredService<ILocalSiloDetails>();
+                return new GatewayAnswer($"{silo.GatewayAddress.Endpoint}", silo.ClusterId, _orleans.ServiceId, silo.SiloAddress.ToParsableString());
+            });
+        }
     }
 
     /// <summary>Replaces the library's defaults by those of the host. Both have read the same keys.</summary>

@@ -84,3 +84,10 @@ internal sealed record SiloRequest(string Silo);
 
 /// <param name="On">Whether automatic repairs and moves are suspended.</param>
 internal sealed record MaintenanceRequest(bool On);
+
+/// <summary>How an Orleans client reaches the silo of this host.</summary>
+/// <param name="Gateway">The address and port of its gateway.</param>
+/// <param name="ClusterId">The Orleans cluster.</param>
+/// <param name="ServiceId">The Orleans service.</param>
+/// <param name="Silo">The silo's address with its generation, by which a client can check that it has reached this cluster.</param>
+internal sealed record GatewayAnswer(string Gateway, string ClusterId, string ServiceId, string Silo);

@@ -11,6 +11,9 @@ internal static class ClusterRoutes
         routes.Get("/api/cluster", "The health of the cluster: silos, groups in trouble and repairs in progress", ReportAsync)
             .Answers<ClusterAnswer>()
             .Fails(501, 503);
+        routes.Get("/api/gateway", "The gateway of this host's silo, for backups and exports", static call => Task.FromResult(Json(GatewayOf(call))))
+            .Answers<GatewayAnswer>()
+            .Fails(501);
         routes.Post("/api/cluster/maintenance", "Suspends automatic repairs and moves, or continues them", MaintenanceAsync)
             .Takes<MaintenanceRequest>()
             .Answers<ControlAnswer>()
@@ -53,6 +56,12 @@ internal static class ClusterRoutes
         await call.BodyAsync<NoRequest>(isOptional: true);
         return Done(FormattableString.Invariant($"version {await ClusterOf(call).FinishUpgradeAsync(call.Ended)} is active, the highest that all silos support"));
     }
+
+    private static GatewayAnswer GatewayOf(ApiCall call) => call.Http.RequestServices.GetService<GatewayAnswer>() ?? throw new ApiException(
+        StatusCodes.Status501NotImplemented,
+        call.Lab.Capabilities.Silos
+            ? "this host has no gateway; start it with an Orleans:Endpoints:GatewayPort other than 0, or give the console the --gateway of a silo"
+            : $"the {call.Lab.Capabilities.World} world has no silo and no gateway; start the host with --world orleans");
 
     private static IRaftCluster ClusterOf(ApiCall call) => call.Http.RequestServices.GetService<IRaftCluster>() ?? throw new ApiException(
         StatusCodes.Status501NotImplemented,

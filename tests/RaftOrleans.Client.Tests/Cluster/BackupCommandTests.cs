@@ -11,13 +11,24 @@ public sealed class BackupCommandTests : IDisposable
     public void Dispose() => _directory.Dispose();
 
     [Theory]
-    [InlineData("needs the gateway of a silo", "backup", "save", "a.backup")]
     [InlineData("does not use standard input or output", "backup", "save", "-")]
     [InlineData("takes no --group", "backup", "save", "a.backup", "--group", "a")]
     [InlineData("there is no file 'none.backup'", "backup", "restore", "none.backup")]
     [InlineData("there is no directory 'none'", "recover", "none")]
     public async Task Wrong_usage_is_found_before_a_connection_is_opened(string message, params string[] arguments) =>
         (await RaftAsync(arguments)).EndsWith(2).Says(message);
+
+    [Theory]
+    [InlineData("backup", "save")]
+    [InlineData("states", "export")]
+    public async Task A_host_without_a_gateway_gets_a_message_with_the_remedy(string command, string verb)
+    {
+        await using SimulatedHost simulated = await SimulatedHost.StartAsync();
+        await using StubServer earlier = (await StubServer.StartAsync()).On("GET /api/gateway", StubAnswer.Problem(404, "there is no such route"));
+
+        (await Raft.RunAsync(simulated.Options, command, verb, PathOf("a"))).EndsWith(1).Says("--world orleans");
+        (await Raft.RunAsync(earlier, command, verb, PathOf("a"))).EndsWith(1).Says("earlier release", "--gateway");
+    }
 
     [GatewayFact]
     public async Task A_group_of_the_laboratory_is_saved_inspected_and_restored_through_a_gateway()
@@ -33,6 +44,16 @@ public sealed class BackupCommandTests : IDisposable
             Assert.StartsWith("saved 1 group with ", (await RaftAsync(["backup", "save", file, .. gateway])).Succeeds().Out, StringComparison.Ordinal);
             (await RaftAsync(["backup", "save", file, .. gateway])).EndsWith(2).Says("exists", "--overwrite");
             Assert.Equal("key-value", (await RaftAsync("backup", "inspect", file, "--json")).Json.GetProperty("groups")[0].GetProperty("state_machine").GetString());
+
+            // Without --gateway the host names it. Its silo must be in the cluster that answers there.
+            await using StubServer host = await StubServer.StartAsync();
+            string named = "127.0.0.1:11111@1";
+            host.On("GET /api/gateway", _ => StubAnswer.Of(
+                new { gateway = silo.Gateway, cluster_id = SiloFixture.ClusterId, service_id = SiloFixture.ServiceId, silo = named }));
+            (await Raft.RunAsync(host, "backup", "restore", file, "--replace")).EndsWith(1).Says("another cluster");
+            named = silo.Address;
+            (await RaftAsync("backup", "save", PathOf("found.backup"), "--server", host.Url, "--overwrite")).Succeeds();
+            Assert.True(File.Exists(PathOf("found.backup")));
 
             (await silo.RaftAsync("a", "set", "k", "2")).Succeeds();
             (await silo.RaftAsync("a", "backup", "restore", file)).EndsWith(1).Says("has data in group 'a'", "--replace");

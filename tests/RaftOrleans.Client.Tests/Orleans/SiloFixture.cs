@@ -34,6 +34,8 @@ public sealed class SiloFixture : IAsyncLifetime
     /// <summary>The lab inside the silo.</summary>
     public OrleansLab Lab => _host!.Services.GetRequiredService<OrleansLab>();
 
+    public string Address => _host!.Services.GetRequiredService<ILocalSiloDetails>().SiloAddress.ToParsableString();
+
     public async Task InitializeAsync()
     {
         for (int attempt = 1; _host is null; attempt++)
@@ -75,11 +77,12 @@ public sealed class SiloFixture : IAsyncLifetime
         return name;
     }
 
-    /// <summary>Runs a command through the gateway.</summary>
+    /// <summary>Runs a command through the gateway, in the group if the command takes one.</summary>
     internal Task<Raft> RaftAsync(string group, params string[] arguments) => Raft.RunAsync(
         new RunOptions(null),
         [
-            .. arguments, "--gateway", Gateway, "--group", group, "--cluster-id", ClusterId, "--service-id", ServiceId,
+            .. arguments, "--gateway", Gateway, "--cluster-id", ClusterId, "--service-id", ServiceId,
+            .. arguments[0] is "groups" or "cluster" or "silos" or "states" ? [] : (string[])["--group", group],
             .. arguments.Contains("--timeout") ? [] : (string[])["--timeout", "1m"],
         ]);
 

@@ -12,7 +12,6 @@ public sealed class StatesCommandTests : IDisposable
     public void Dispose() => _directory.Dispose();
 
     [Theory]
-    [InlineData("needs the gateway of a silo", "export", "all.jsonl")]
     [InlineData("does not use standard input or output", "export", "-", "--gateway", "127.0.0.1:1")]
     [InlineData("there is no file 'none.jsonl'", "import", "none.jsonl", "--gateway", "127.0.0.1:1")]
     public async Task Wrong_usage_is_found_before_a_connection_is_opened(string message, params string[] arguments) =>
