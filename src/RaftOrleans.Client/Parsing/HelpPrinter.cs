@@ -4,11 +4,39 @@ using System.CommandLine.Invocation;
 
 namespace RaftOrleans.Client;
 
-/// <summary>Prints <c>--help</c>: for <c>raft</c> the commands by task, for a command the parser's help with only the options that it uses.</summary>
+/// <summary>
+/// Prints <c>--help</c>: for <c>raft</c> one screen, or with <c>--all</c> the commands by task; for a command the parser's help with only the
+/// options that it uses.
+/// </summary>
 internal sealed class HelpPrinter(CommandScope scope) : SynchronousCommandLineAction
 {
     private const string WithoutHost = "Experiment without a host";
     private const string SimulatedOnly = "Simulated world: ";
+
+    /// <summary>It must fit 24 lines of 80 columns, with the prompt.</summary>
+    private const string FirstScreen = """
+        A laboratory for Raft: drive, break and watch a group of nodes.
+
+        Usage: raft <command> [arguments] [--server <url>] [--group <name>] [--json]
+
+          scenario list                List the experiments
+          scenario run NAME --on host  Run one on the host, such as leader-crash
+          status                       Show every node, and the faults in force
+          events --follow              Tell elections and faults as they happen
+          log                          Show the logs of all nodes side by side
+          set KEY VALUE                Write a value
+          get KEY                      Read it
+          crash leader                 Crash a node: n1, n2, ..., leader or follower
+          restart crashed              Start nodes again from their disks
+          partition n1,n2 n3           Split the network into sides
+          heal                         Repair all links
+
+        Start the host first: raft-silo, or raft-silo --preset paper to watch slowly.
+
+          raft                         Start the interactive console
+          raft <command> --help        Explain one command
+          raft --help --all            List all commands and options
+        """;
 
     /// <summary>The headings are those of docs/laboratory/console.md.</summary>
     private static readonly (string Title, string Commands)[] Tasks =
@@ -31,7 +59,15 @@ internal sealed class HelpPrinter(CommandScope scope) : SynchronousCommandLineAc
         Command command = parseResult.CommandResult.Command;
         if (command is RootCommand root)
         {
-            PrintTasks(root);
+            if (parseResult.UnmatchedTokens.Contains("--all"))
+            {
+                PrintTasks(root);
+            }
+            else
+            {
+                PrintFirstScreen();
+            }
+
             return ExitCode.Done;
         }
 
@@ -41,8 +77,8 @@ internal sealed class HelpPrinter(CommandScope scope) : SynchronousCommandLineAc
             argument.HelpName ??= argument.Name;
         }
 
-        // The commands accept these options all the same, so that a script can give them to every command.
-        Option[] unused = NeedsHost(command) ? [] : [.. scope.Options.All.Except([scope.Options.Json])];
+        // The commands accept these options with a warning, so that a script can give them to every command.
+        Option[] unused = RunsScenarios(command) ? [scope.Options.Group] : NeedsHost(command) ? [] : [.. scope.Options.OfConnection];
         Array.ForEach(unused, static option => option.Hidden = true);
         try
         {
@@ -54,10 +90,13 @@ internal sealed class HelpPrinter(CommandScope scope) : SynchronousCommandLineAc
         }
     }
 
+    /// <summary>Such a command may use a host, but always in a group of its own.</summary>
+    private static bool RunsScenarios(Command command) => (command.Parents.Single().Name, command.Name) is ("scenario", "run") or (_, "menu");
+
     private static bool NeedsHost(Command command) => command.Parents.OfType<Command>().Single() switch
     {
-        RootCommand => !Tasks.Single(static task => task.Title == WithoutHost).Commands.Split(' ').Contains(command.Name),
-        var parent => (parent.Name, command.Name) is not ("record", "show") && NeedsHost(parent),
+        RootCommand => command.Name != "recover" && !Tasks.Single(static task => task.Title == WithoutHost).Commands.Split(' ').Contains(command.Name),
+        var parent => (parent.Name, command.Name) is not (("record", "show") or ("backup", "inspect")) && NeedsHost(parent),
     };
 
     private static string UsageOf(Command command)
@@ -74,6 +113,16 @@ internal sealed class HelpPrinter(CommandScope scope) : SynchronousCommandLineAc
         string clause = command.Description!.Replace(SimulatedOnly, "", StringComparison.Ordinal).Split([";", ". ", " (exit code 1"], 2, StringSplitOptions.None)[0];
         string aliases = command.Aliases.Count == 0 ? "" : $" (also: {string.Join(", ", command.Aliases)})";
         return char.ToUpperInvariant(clause[0]) + clause[1..] + aliases;
+    }
+
+    private void PrintFirstScreen()
+    {
+        foreach (string line in FirstScreen.ReplaceLineEndings("\n").Split('\n'))
+        {
+            // In a narrow terminal, a meaning wraps within its column.
+            int column = line.StartsWith(' ') ? line.LastIndexOf("  ", StringComparison.Ordinal) + 2 : 0;
+            scope.Terminal.Wrapped(line[column..], line[..column]);
+        }
     }
 
     private void PrintTasks(RootCommand root)

@@ -96,10 +96,22 @@ public sealed class WordingTests
     }
 
     [Fact]
+    public async Task The_help_fits_one_screen_and_leads_to_the_rest()
+    {
+        Raft help = (await Raft.RunAsync(NoHost with { IsTerminal = true, Width = 80 }, "--help")).Succeeds();
+
+        Assert.Equal((await Raft.RunAsync(NoHost, "--help")).Out, help.Out);
+        Assert.InRange(help.Out.Split('\n').Length, 10, 23);
+        Assert.All(help.Lines, line => Assert.InRange(line.Length, 1, 79));
+        Assert.Contains("scenario run NAME --on host", help.Out, StringComparison.Ordinal);
+        Assert.Contains("raft --help --all", help.Out, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task The_help_has_every_command_once_under_a_task()
     {
         var scope = new CommandScope(new ConsoleHost { Out = TextWriter.Null, Error = TextWriter.Null }, null);
-        Raft help = (await Raft.RunAsync(NoHost, "--help")).Succeeds();
+        Raft help = (await Raft.RunAsync(NoHost, "--help", "--all")).Succeeds();
 
         Assert.Contains("Break the network:", help.Lines);
         Assert.All(
@@ -112,7 +124,7 @@ public sealed class WordingTests
     [InlineData("replace", "raft replace <node>", true)]
     [InlineData("record save", "--json", true)]
     [InlineData("record show", "--json", false)]
-    [InlineData("scenario run", "--json", false)]
+    [InlineData("scenario run", "--json", true)]
     [InlineData("check", "--timeout", false)]
     public async Task The_help_of_a_command_names_its_arguments_and_only_options_that_it_uses(string command, string text, bool needsHost)
     {

@@ -14,6 +14,7 @@ public sealed class TableLayoutTests
     [InlineData("fuzz --break list")]
     [InlineData("fuzz --list-faults")]
     [InlineData("--help")]
+    [InlineData("--help --all")]
     public Task Lists_fit(string command) => AssertFitsAsync(new RunOptions(null), command);
 
     [Fact]
