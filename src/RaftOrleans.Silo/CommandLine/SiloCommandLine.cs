@@ -3,7 +3,7 @@ using System.CommandLine.Parsing;
 
 namespace RaftOrleans.Silo;
 
-internal sealed record SiloArguments(string? ConfigFile, IReadOnlyList<RawSetting> Settings);
+internal sealed record SiloArguments(string? ConfigFile, IReadOnlyList<RawSetting> Settings, string? Preset);
 
 /// <summary>Reads the command line: a few options with names of their own, and <c>--Section:Key=value</c> for every setting.</summary>
 internal sealed class SiloCommandLine
@@ -14,6 +14,9 @@ internal sealed class SiloCommandLine
         HelpName = "file",
     };
 
+    private readonly Option<string> _preset =
+        Make(Presets.Option, PaperPreset.Name, "Raft as in the paper: five nodes, slow enough to watch, no extensions; it overrides the settings file");
+
     private readonly RootCommand _command = new(
         "Hosts Raft groups and serves the REST API. Every setting of silo.json can also be given as --Section:Key=value, "
         + "or as an environment variable RAFT_Section__Key.");
@@ -21,6 +24,7 @@ internal sealed class SiloCommandLine
     public SiloCommandLine()
     {
         _command.Add(_config);
+        _command.Add(_preset);
         foreach ((Option<string> option, _) in Shortcuts)
         {
             _command.Add(option);
@@ -73,7 +77,7 @@ internal sealed class SiloCommandLine
             }
         }
 
-        return new SiloArguments(result.GetValue(_config), settings);
+        return new SiloArguments(result.GetValue(_config), settings, result.GetValue(_preset));
     }
 
     private static Option<string> Make(string name, string helpName, string description) =>

@@ -32,6 +32,11 @@ internal static class Banner
         }
 
         Line("Settings", settings.File ?? "the defaults; there is no silo.json");
+        if (settings.Preset is { } preset)
+        {
+            Line("Preset", $"{preset}: election timeouts of {Duration.Format(settings.Raft.ElectionTimeoutMin)} to {Duration.Format(settings.Raft.ElectionTimeoutMax)}");
+        }
+
         Line("Look", $"{listeners.Main} in a browser{(hasToken ? ", which asks for the access token" : "")}");
         Line("API", $"{listeners.Main}, to read at {listeners.Main}/docs{(hasToken ? ", with the access token" : "")}");
         if (hasToken && settings.Http.Certificate.Loaded is null && !IPAddress.IsLoopback(settings.Http.Address))

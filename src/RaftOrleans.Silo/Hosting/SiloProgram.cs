@@ -31,14 +31,19 @@ internal static class SiloProgram
         }
     }
 
-    private static SiloSettings Load(SiloArguments arguments)
+    internal static SiloSettings Load(SiloArguments arguments)
     {
         string? file = SettingsFile.Locate(arguments.ConfigFile, Environment.CurrentDirectory);
-        IConfigurationRoot settings = new ConfigurationBuilder()
+        IConfigurationBuilder places = new ConfigurationBuilder()
             .Add(file is null ? new SettingsProvider() : SettingsFile.Read(file))
             .Add(SettingsProvider.Of(Environment.GetEnvironmentVariables()))
-            .Add(new SettingsProvider(arguments.Settings))
-            .Build();
-        return SiloSettingsReader.Read(settings, file);
+            .Add(new SettingsProvider(arguments.Settings));
+        if (arguments.Preset is { } preset)
+        {
+            // Behind the file, because the shipped one names the usual timeouts.
+            places.Sources.Insert(1, Presets.Read(preset, places.Build()));
+        }
+
+        return SiloSettingsReader.Read(places.Build(), file) with { Preset = arguments.Preset };
     }
 }

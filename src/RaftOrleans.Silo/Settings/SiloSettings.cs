@@ -42,6 +42,9 @@ internal sealed record SiloSettings
     /// <summary>The file that the settings come from, or null for the defaults alone.</summary>
     public string? File { get; internal set; }
 
+    /// <summary>The value of <c>--preset</c>, or null.</summary>
+    public string? Preset { get; internal init; }
+
     /// <summary>The key that the user has written for a key of the host; it may be that of the library.</summary>
     public string WrittenKey(string key) => (Raw as IConfigurationRoot)?.Find(key)?.Key ?? key;
 }
