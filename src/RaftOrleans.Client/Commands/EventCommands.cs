@@ -13,11 +13,12 @@ internal sealed class EventCommands : ICommandGroup
     private readonly Option<bool> _follow = new("--follow", "-f") { Description = "Wait for what comes, until Ctrl+C" };
     private readonly Option<long> _after = new("--after") { Description = "Only events with a higher number", HelpName = "number" };
     private readonly Option<int?> _count = new("--count") { Description = "End after this many lines", HelpName = "n" };
+    private readonly Option<string?> _node = new("--node") { Description = "Only this node, with each step of its elections", HelpName = "node" };
 
     public IEnumerable<Command> Create(CommandScope scope)
     {
         yield return scope.Handle(
-            new Command("events", "Tell what happened: elections, faults, dropped entries") { _all, _follow, _after, _count }, EventsAsync);
+            new Command("events", "Tell what happened: elections, faults, dropped entries") { _all, _follow, _node, _after, _count }, EventsAsync);
     }
 
     private async Task<int> EventsAsync(Invocation run, CancellationToken cancellation)
@@ -25,11 +26,19 @@ internal sealed class EventCommands : ICommandGroup
         bool follow = run.Get(_follow);
         long after = run.InRange(_after, 0, long.MaxValue);
         int? count = run.InRange(_count, 1, int.MaxValue);
+        string? name = run.Get(_node) is { } text ? NodeArgument.Parse(text) : null;
 
         RaftConnection connection = await run.ConnectAsync(cancellation);
-        if (!run.Json && !run.Get(_all))
+        IAsyncEnumerable<Answer<EventRow>> events = connection.EventsAsync(after, follow, cancellation);
+        if (name is not null)
         {
-            await TellAsync(run, connection, after, follow, new StoryPrinter(run.Terminal, count), cancellation);
+            NodeId node = await FindAsync(connection, name, cancellation);
+            events = events.Where(happened => happened.Value.ToEvent().Concerns(node));
+        }
+
+        if (!run.Get(_all) && !run.Json)
+        {
+            await TellAsync(run, events, follow, new StoryPrinter(run.Terminal, count, foldsElections: name is null), cancellation);
             return ExitCode.Done;
         }
 
@@ -37,7 +46,7 @@ internal sealed class EventCommands : ICommandGroup
         int seen = 0;
         try
         {
-            await foreach (Answer<EventRow> happened in connection.EventsAsync(after, follow, cancellation))
+            await foreach (Answer<EventRow> happened in events)
             {
                 Show(run, follow, happened, kept);
                 if (++seen == count)
@@ -59,11 +68,20 @@ internal sealed class EventCommands : ICommandGroup
         return ExitCode.Done;
     }
 
+    private static async Task<NodeId> FindAsync(RaftConnection connection, string nameOrWord, CancellationToken cancellation)
+    {
+        string name = await NodeArgument.FindAsync(connection, nameOrWord, cancellation);
+        string[] known = [.. (await connection.GetStatusAsync(cancellation)).Nodes.Select(static row => row.NodeId)];
+        return known.Any(other => NodeArgument.IsSameServer(name, other)) && NodeId.TryParse(name, out NodeId node)
+            ? node
+            : throw CommandException.Failed($"group '{connection.Group}' has no node {name}, it has {string.Join(", ", known)}");
+    }
+
     private static async Task TellAsync(
-        Invocation run, RaftConnection connection, long after, bool follow, StoryPrinter story, CancellationToken cancellation)
+        Invocation run, IAsyncEnumerable<Answer<EventRow>> stream, bool follow, StoryPrinter story, CancellationToken cancellation)
     {
         using var end = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        await using IAsyncEnumerator<Answer<EventRow>> events = connection.EventsAsync(after, follow, end.Token).GetAsyncEnumerator(end.Token);
+        await using IAsyncEnumerator<Answer<EventRow>> events = stream.GetAsyncEnumerator(end.Token);
         Task<bool> next = events.MoveNextAsync().AsTask();
         Task? collected = null;
         try

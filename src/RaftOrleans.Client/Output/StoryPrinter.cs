@@ -4,7 +4,8 @@ namespace RaftOrleans.Client;
 
 /// <summary>Prints events as the dashboard tells them: in order of time, without routine, and an election as one line.</summary>
 /// <param name="maxLines">The maximum number of lines; null for no limit.</param>
-internal sealed class StoryPrinter(Terminal terminal, int? maxLines)
+/// <param name="foldsElections">False for a line per step.</param>
+internal sealed class StoryPrinter(Terminal terminal, int? maxLines, bool foldsElections = true)
 {
     private readonly GroupStory _story = new(int.MaxValue);
     private int _lines;
@@ -31,10 +32,11 @@ internal sealed class StoryPrinter(Terminal terminal, int? maxLines)
     /// <summary>Prints the events since the last call. Nodes report at different moments, so only those of one call are sorted.</summary>
     public void Flush()
     {
-        foreach (StoryPart part in StoryPart.Of(_story.TakePast()).TakeWhile(_ => !IsFull))
+        IReadOnlyList<LabEvent> past = _story.TakePast();
+        foreach (LabEvent line in (foldsElections ? StoryPart.Of(past).Select(static part => part.Headline) : past).TakeWhile(_ => !IsFull))
         {
-            string sentence = Terminal.Clean(StorySentences.Of(part.Headline, Membership.None));
-            terminal.Wrapped(sentence, $"{EventTimeColumn.InWords(part.Headline.Time.TotalMilliseconds),12}  ");
+            string sentence = Terminal.Clean(StorySentences.Of(line, Membership.None));
+            terminal.Wrapped(sentence, $"{EventTimeColumn.InWords(line.Time.TotalMilliseconds),12}  ");
             _lines++;
         }
     }

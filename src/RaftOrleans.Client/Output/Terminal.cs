@@ -1,4 +1,3 @@
-using System.Globalization;
 using System.Text;
 using System.Text.Json;
 using Spectre.Console;
@@ -150,22 +149,4 @@ internal static class Words
         string[] all = [.. words];
         return all.Length < 2 ? string.Concat(all) : $"{string.Join(", ", all[..^1])} and {all[^1]}";
     }
-}
-
-/// <summary>
-/// The time of an event for people. A simulated world counts from its beginning, and a real one from 1970, which is printed as a time of day.
-/// </summary>
-internal static class EventTimeColumn
-{
-    // Where real time was in 2001; a simulated world would have to run for 31 years of its own.
-    private const double FirstReal = 1e12;
-
-    /// <summary><c>37.647 s</c> of a simulated world, <c>14:03:07.253</c> on the clock of this machine for a real one.</summary>
-    /// <param name="milliseconds">Milliseconds of the world's time.</param>
-    public static string InWords(double milliseconds) =>
-        milliseconds < FirstReal
-            ? $"{milliseconds / 1000:0.000} s"
-            : DateTimeOffset.FromUnixTimeMilliseconds((long)milliseconds)
-                .ToLocalTime()
-                .ToString("HH:mm:ss.fff", CultureInfo.InvariantCulture);
 }

@@ -18,6 +18,9 @@ internal sealed class EventFeedGrain : Grain, IEventFeedGrain
     /// <summary>Name of the last event of a group.</summary>
     public const string Deleted = "Deleted";
 
+    /// <summary>Marks in the request context a reader that does not keep the group awake. Earlier programs ignore it, so it needs no new version.</summary>
+    public const string QuietReader = "raft.quiet-reader";
+
     private static readonly TimeSpan TellEvery = TimeSpan.FromSeconds(2);
 
     private readonly EventHistory _events;
@@ -67,7 +70,11 @@ internal sealed class EventFeedGrain : Grain, IEventFeedGrain
 
     public async Task<EventPage> Read(long after, int max, TimeSpan wait)
     {
-        NoteReader();
+        if (RequestContext.Get(QuietReader) is null)
+        {
+            NoteReader();
+        }
+
         await _fetching;
         if (after == _events.LastNumber && !_isClosed && wait > TimeSpan.Zero)
         {

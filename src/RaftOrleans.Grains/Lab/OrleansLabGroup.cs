@@ -10,6 +10,9 @@ internal sealed class OrleansLabGroup : GroupCalls, ILabGroup, IClientGroup, IRe
     private static readonly TimeSpan RawWithin = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan FeedRetryAfter = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan FollowFor = TimeSpan.FromSeconds(5);
+
+    /// <summary>A quiet reader is always there, and a silo that stops waits for its call.</summary>
+    private static readonly TimeSpan FollowQuietlyFor = TimeSpan.FromMilliseconds(500);
     private const int EventsPerPage = 500;
 
     private readonly IGrainFactory _grains;
@@ -188,15 +191,21 @@ internal sealed class OrleansLabGroup : GroupCalls, ILabGroup, IClientGroup, IRe
 
     public Task HealAsync(CancellationToken cancellation = default) => Ask(_control.Heal(), cancellation);
 
-    public async IAsyncEnumerable<LabEvent> EventsAsync(
-        long after = 0, bool follow = true, [EnumeratorCancellation] CancellationToken cancellation = default)
+    public IAsyncEnumerable<LabEvent> EventsAsync(long after = 0, bool follow = true, CancellationToken cancellation = default) =>
+        ReadFeedAsync(after, follow, isQuiet: false, cancellation);
+
+    /// <summary>Follows the events that the nodes report anyway, and lets the group sleep.</summary>
+    public IAsyncEnumerable<LabEvent> FollowQuietlyAsync(long after, CancellationToken cancellation) =>
+        ReadFeedAsync(after, follow: true, isQuiet: true, cancellation);
+
+    private async IAsyncEnumerable<LabEvent> ReadFeedAsync(long after, bool follow, bool isQuiet, [EnumeratorCancellation] CancellationToken cancellation)
     {
         Forget();
         await SpecificationAsync(cancellation);
         IEventFeedGrain feed = _grains.GetEventFeed(Name);
         while (true)
         {
-            EventPage page = await ReadEventsAsync(feed, after, follow, cancellation);
+            EventPage page = await ReadEventsAsync(feed, after, follow, isQuiet, cancellation);
             bool isNewFeed = page.Events.Length == 0 || LabEvents.IsBegunAgain(page.Events[0]);
             foreach (LabEvent happened in page.Events)
             {
@@ -224,13 +233,18 @@ internal sealed class OrleansLabGroup : GroupCalls, ILabGroup, IClientGroup, IRe
     }
 
     /// <summary>Reads on. A follower outlives the feed's silo: a new feed begins on another one, and says that events are lost.</summary>
-    private async Task<EventPage> ReadEventsAsync(IEventFeedGrain feed, long after, bool follow, CancellationToken cancellation)
+    private async Task<EventPage> ReadEventsAsync(IEventFeedGrain feed, long after, bool follow, bool isQuiet, CancellationToken cancellation)
     {
+        if (isQuiet)
+        {
+            RequestContext.Set(EventFeedGrain.QuietReader, true);
+        }
+
         while (true)
         {
             try
             {
-                Task<EventPage> page = feed.Read(after, EventsPerPage, follow ? FollowFor : TimeSpan.Zero);
+                Task<EventPage> page = feed.Read(after, EventsPerPage, isQuiet ? FollowQuietlyFor : follow ? FollowFor : TimeSpan.Zero);
                 return await GrainCall.Run(page, $"the event feed of group '{Name}'", cancellation);
             }
             catch (LabException error) when (follow && error.Reason is LabFailure.Unavailable or LabFailure.TimedOut)

@@ -40,6 +40,7 @@ internal sealed class SiloCommandLine
         (Make("--data", "dir", "Keep the disks of the nodes in this directory, so that data survives the end of the host"), SettingKeys.StoragePath),
         (Make("--seed", "n", "The seed of the world; the same seed gives the same run of the simulated world"), SettingKeys.Seed),
         (Make("--node", "command", "Your own node in the simulated world, such as \"python3 node.py\""), SettingKeys.Node),
+        (Make("--follow", "all|node|off", "Tell the elections and faults of all nodes, every step of one node, or nothing"), SettingKeys.Follow),
     ];
 
     /// <summary>Reads the command line, or prints help or version if the user asks for it.</summary>

@@ -51,7 +51,7 @@ internal sealed partial class LogFiles(ILab lab, string path, ILogger<LogFiles> 
                 foreach (NodeStatus node in status.Nodes.Where(node => node.Health == NodeHealth.Running && HasChanged(group, node)))
                 {
                     LogFile file = await ReadAsync(lab.Group(group), node, cancellation);
-                    file.Write(group == RaftApiOptions.DefaultGroup ? path : Path.Combine(path, GroupFolder.Of(group, OperatingSystem.IsLinux())));
+                    file.Write(GroupFolder.Below(path, group));
                     _written[(group, node.Id)] = node;
                 }
             }
@@ -116,6 +116,9 @@ internal static partial class GroupFolder
     // Names of groups cannot contain it.
     private const char Mark = '~';
 
+    public static string Below(string path, string group) =>
+        group == RaftApiOptions.DefaultGroup ? path : Path.Combine(path, Of(group, OperatingSystem.IsLinux()));
+
     public static string Of(string group, bool isCaseSensitive) => IsTaken().IsMatch(group) ? $"{Mark}{Mark}{WithoutCapitals(group)}{Mark}"
         : isCaseSensitive ? group
         : WithoutCapitals(group);
@@ -125,6 +128,6 @@ internal static partial class GroupFolder
 
     // The files of the default group, and on Windows the names of devices and names that end with a point.
     [GeneratedRegex(
-        @"^(n\d+(\.\d+)?\.(txt|json)|(con|prn|aux|nul|com\d|lpt\d)(\..*)?|.*\.)$", RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase, 1000)]
+        @"^(n\d+(\.\d+)?\.(txt|json|log|log\.old)|(con|prn|aux|nul|com\d|lpt\d)(\..*)?|.*\.)$", RegexOptions.ExplicitCapture | RegexOptions.IgnoreCase, 1000)]
     private static partial Regex IsTaken();
 }

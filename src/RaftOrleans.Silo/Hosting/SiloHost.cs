@@ -32,6 +32,8 @@ internal sealed class SiloHost(SiloSettings settings, TextWriter output, TextWri
             }
 
             ILab lab = app.Services.GetRequiredService<ILab>();
+            EventPrinter events = new(lab, settings, lab.Now, output);
+            Task telling = Task.CompletedTask;
             try
             {
                 await WaitForSilosAsync(lab, stopping);
@@ -45,6 +47,7 @@ internal sealed class SiloHost(SiloSettings settings, TextWriter output, TextWri
 
                 await output.WriteLineAsync($"ready {listeners.Main}");
                 await output.FlushAsync(CancellationToken.None);
+                telling = events.RunAsync(stopping);
             }
             catch (OperationCanceledException) when (stopping.IsCancellationRequested)
             {
@@ -52,6 +55,9 @@ internal sealed class SiloHost(SiloSettings settings, TextWriter output, TextWri
             }
 
             await app.WaitForShutdownAsync();
+
+            // A pipe that nobody reads must not keep the host from ending.
+            await telling.WaitAsync(DisposeTimeout, CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
         finally
         {

@@ -13,6 +13,10 @@ internal sealed record SettingFormat(string Allowed, Func<string, object?> Read)
         "the first port, 1 to 65535, 0 for free ones, or off",
         static text => IsWord(text, "off") ? null : (int)ushort.Parse(text, NumberStyles.None, CultureInfo.InvariantCulture));
 
+    public static readonly SettingFormat Followed = new(
+        "all, off, or a node such as n2",
+        static text => NodeId.TryParse(text, out NodeId node) && node.IsMember ? node.ToString() : Word(text, [LogSettings.All, LogSettings.Off]));
+
     public static readonly SettingFormat Command = new(
         "a program and its arguments, such as python3 node.py",
         static text => CommandText.SplitProgram(text) is { Count: > 0 } words ? words : throw new FormatException());

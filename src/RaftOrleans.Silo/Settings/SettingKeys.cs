@@ -12,6 +12,7 @@ internal static class SettingKeys
     public const string Token = "Http:Token";
     public const string StorageProvider = "Storage:Provider";
     public const string StoragePath = "Storage:Path";
+    public const string Follow = "Logs:Follow";
     public const string Groups = "Groups";
     public const string Placement = "Cluster:Placement";
     public const string Silos = "Cluster:Silos";

@@ -169,7 +169,13 @@ internal sealed record StorageSettings
 
 internal sealed record LogSettings
 {
-    [Setting("A directory in which the host keeps the logs of all nodes current, as text and JSON.", nameof(SettingFormat.Directory))]
+    public const string All = "all";
+    public const string Off = "off";
+
+    [Setting("What the terminal tells: the elections and faults of all nodes, every step of one node, or nothing.", nameof(SettingFormat.Followed))]
+    public string Follow { get; init; } = All;
+
+    [Setting("A directory in which the host keeps the logs of all nodes current, as text and JSON, and the events of each node.", nameof(SettingFormat.Directory))]
     public string? Path { get; init; }
 }
 

@@ -5,6 +5,20 @@ namespace RaftOrleans.Client.Tests;
 public sealed class FaultViewTests
 {
     [Fact]
+    public async Task One_node_can_be_followed_alone()
+    {
+        await using SimulatedHost host = await SimulatedHost.StartAsync();
+        await host.RaftAsync("force n2 candidate");
+
+        Raft told = await host.RaftAsync("events --node n2");
+
+        Assert.Contains("n2 is a candidate in term", told.Out, StringComparison.Ordinal);
+        Assert.DoesNotMatch(" s  n[13] ", told.Out);
+        Assert.Single((await host.RaftAsync("events --node n2 --follow --count 1")).Lines);
+        (await Raft.RunAsync(host.Options, "events", "--node", "n9")).EndsWith(1).Says("has no node n9");
+    }
+
+    [Fact]
     public async Task Every_view_of_a_group_shows_the_faults_in_force()
     {
         await using SimulatedHost host = await SimulatedHost.StartAsync(nodes: 5);

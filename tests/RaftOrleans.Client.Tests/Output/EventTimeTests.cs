@@ -1,3 +1,5 @@
+using RaftOrleans.Lab;
+
 namespace RaftOrleans.Client.Tests;
 
 public sealed class EventTimeTests

@@ -29,7 +29,9 @@ public sealed class RunningTests
         Assert.Matches("^n[123]$", leader);
         Assert.Equal(5, get.GetProperty("value").GetInt32());
         Assert.Equal(1, silo.Output.Split('\n').Count(line => line.StartsWith("ready ", StringComparison.Ordinal)));
-        Assert.EndsWith($"ready {address}", silo.Output, StringComparison.Ordinal);
+
+        // Only events follow it, each with its time.
+        Assert.Matches(@"\nready \S+(\n\d\d:\d\d:\d\d\.\d{3}  .+)*$", silo.Output);
         silo.AssertNoErrors();
     }
 
