@@ -53,7 +53,7 @@ public sealed class TourTests
         Assert.Equal(RaftOptions.Default, await host.Lab.Group("default").GetOptionsAsync());
 
         Raft story = Of("events")[0];
-        Assert.Matches($"(?s)n{leader} crashed.* is the leader .*n{leader} restarted.* is cut.* is the leader .*healed.*n1 removes its entries", story.Out);
+        Assert.Matches($"(?s)n{leader} crashed.* is the leader .*n{leader} restarted.*n1 isolated.* is the leader .*healed.*n1 removes its entries", story.Out);
 
         // Each split vote adds lines, and their number depends on when the commands arrive.
         Assert.InRange(story.Lines.Count, 8, 80);
