@@ -39,7 +39,7 @@ public enum TraceKind
     /// <summary>The node refused entries; the reason says why.</summary>
     AppendRefused,
 
-    /// <summary>The node removed a suffix of its log that conflicts with the leader's.</summary>
+    /// <summary>The node removed a suffix of its log. The suffix conflicts with the leader's log, unless the event has a reason.</summary>
     LogTruncated,
 
     /// <summary>The commit index moved.</summary>

@@ -81,6 +81,7 @@ public static class LabEvents
             TraceKind.VoteRefused => $"{trace.Node} does not vote for {trace.Peer}{because}",
             TraceKind.VoteReceived => $"{trace.Node} has the vote of {trace.Peer}{because}",
             TraceKind.AppendRefused => $"{trace.Node} refuses entries at {trace.Index}{because}",
+            TraceKind.LogTruncated when because.Length > 0 => $"{trace.Node} removes its entries from {trace.Index} on{because}",
             TraceKind.LogTruncated => $"{trace.Node} removes its entries from {trace.Index} on, which conflict with the leader's",
             TraceKind.Committed => $"{trace.Node} knows that entry {trace.Index} is committed",
             TraceKind.ReadConfirmed => $"{trace.Node} still leads: reads up to {trace.Index} may be answered",

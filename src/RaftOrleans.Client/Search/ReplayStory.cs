@@ -9,7 +9,7 @@ internal static class ReplayStory
     /// <param name="end">The time of the violation; null for a run without one.</param>
     public static void Print(Terminal terminal, IEnumerable<TraceStep> trace, TimeSpan? end)
     {
-        List<(TimeSpan Time, string Text)> lines = Lines([.. trace.TakeWhile(step => end is null || step.Time <= end)]);
+        List<(TimeSpan Time, string Text)> lines = Lines([.. trace.TakeWhile(step => end is null || (step.Time <= end && step.Event != TraceEvents.Violation))]);
         if (lines.Count > MaxLines)
         {
             terminal.Line($"  ({Words.Count(lines.Count - MaxLines, "earlier line")} left out)");
@@ -30,14 +30,16 @@ internal static class ReplayStory
 
         // Votes are many, and only those of the last leader can have caused the violation just now.
         long lastTerm = trace.Max(static step => step.State is { Role: Role.Leader } state ? state.Term : (long?)null) ?? 0;
+        RunWitness witness = new();
         foreach (TraceStep step in trace)
         {
+            witness.Take(step);
             if (step.Event == TraceEvents.Network && network == (step.Time, lines.Count))
             {
                 // One fault changes several links, each in a step of its own.
                 lines[^1] = (step.Time, $"{lines[^1].Text}; {step.Why}");
             }
-            else if (Describe(step, lastTerm) is { } text)
+            else if (Describe(step, lastTerm, witness) is { } text)
             {
                 lines.Add((step.Time, text));
                 network = step.Event == TraceEvents.Network ? (step.Time, lines.Count) : null;
@@ -71,20 +73,20 @@ internal static class ReplayStory
         return lines;
     }
 
-    private static string? Describe(TraceStep step, long lastTerm) => step.Event switch
+    private static string? Describe(TraceStep step, long lastTerm, RunWitness witness) => step.Event switch
     {
         TraceEvents.Crash => $"{step.Node} crashes",
         TraceEvents.Restart => $"{step.Node} restarts from its disk",
         TraceEvents.Pause => $"{step.Node} is paused",
         TraceEvents.Resume => $"{step.Node} continues",
-        TraceEvents.Wipe => $"{step.Node} loses its disk",
+        TraceEvents.Wipe => $"{witness.Wiped(step)} loses its disk",
+        TraceEvents.Network when witness.HealsNothing(step) => null,
         TraceEvents.Network => step.Why == "heal" ? "the network is healed" : $"the network changes: {step.Why}",
-        TraceEvents.Disk => $"the disk of {step.Node} changes: {step.Why}",
-        TraceEvents.Clock => $"the clock of {step.Node} changes: {step.Why}",
-        nameof(TraceKind.LogTruncated) => $"{step.Node} removes its entries from {step.Index} on",
+        TraceEvents.Disk or TraceEvents.Clock => RunFaults.Describe(step),
+        nameof(TraceKind.LogTruncated) => witness.ExplainRemoval(step),
         nameof(TraceKind.VoteGranted) when step is { Why: null or "", State: { } voter } && voter.Term == lastTerm =>
             $"{step.Node} votes for {step.Peer} in term {voter.Term}; its own log "
             + (voter.Length == 0 ? "is empty" : $"ends at entry {voter.Length} of term {voter.LastTerm}"),
-        _ => null,
+        _ => witness.Suspicion(step),
     };
 }

@@ -51,7 +51,7 @@ internal static class SearchTeller
         foreach ((SearchResult result, FailingRun small, string file) in saved)
         {
             // The shrunk run is the one that the user can replay; its nodes and terms differ from those of the run that was found.
-            Tell(terminal, result.Plan.Seed, small.Violation ?? result.Violations[0]);
+            Tell(terminal, result.Plan.Seed, RunFaults.Fit(small.Violation ?? result.Violations[0], small));
             TellBeyond(terminal, result);
             terminal.Line($"  {Terminal.Clean(file)}; show it with: raft replay {Terminal.Clean(FileOutput.Quoted(file))}");
         }
@@ -131,7 +131,7 @@ internal static class SearchTeller
         }
         else
         {
-            Tell(terminal, plan.Seed, result.Violations[0], isOfTest: recorded.State is not null);
+            Tell(terminal, plan.Seed, RunFaults.Fit(result.Violations[0], recorded), isOfTest: recorded.State is not null);
             TellBeyond(terminal, result);
         }
 

@@ -168,7 +168,9 @@ public partial class RaftNode
                     return false;
                 }
 
-                Trace(TraceKind.LogTruncated, index: entry.Index);
+                // Only a broken rule gets here without a conflict.
+                bool isSame = _log.TermAt(entry.Index) == entry.Term;
+                Trace(TraceKind.LogTruncated, index: entry.Index, reason: isSame ? $"entry {entry.Index} is no conflict, as both logs have it with term {entry.Term}" : "");
                 _log.TruncateFrom(entry.Index);
                 _storage.LogTruncated(entry.Index);
                 RollBackMembership(entry.Index);

@@ -40,6 +40,12 @@ public partial class RingView
     public Task MoveNodeAsync(string node, string companion) => MoveAsync(node, companion);
 }
 
+public static partial class SearchTexts
+{
+    [Obsolete("Pass the SearchFinding, whose run shows all faults.")]
+    public static string Size(FailingRun run) => $"It takes {KillTableDocument.Describe(run)}.";
+}
+
 public sealed partial class RunOpener
 {
     [Obsolete("Use the overload with a cancellation token."), OverloadResolutionPriority(-1)]

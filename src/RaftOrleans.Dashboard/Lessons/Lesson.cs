@@ -46,18 +46,25 @@ public sealed class Lesson
     /// <summary>All nodes of the run, also later ones.</summary>
     public IReadOnlyList<NodeId> Nodes { get; }
 
+    /// <summary>Null for a run of the search.</summary>
+    internal Scenario? Scenario { get; private init; }
+
+    /// <summary>How many faults of each kind happen in it.</summary>
+    internal IReadOnlyList<string> Faults => field ??= RunFaults.Count(_trace);
+
     /// <summary>Explains a scenario that was run in the simulated world with <see cref="ScenarioRunOptions.RecordsAll"/>.</summary>
     public static Lesson Of(Scenario scenario, ScenarioResult result)
     {
         (IReadOnlyList<LessonMoment> moments, int start) = LessonBuilder.Build(scenario, result);
-        return new Lesson([.. moments.Take(MostMoments)], start, result.Trace, result.Began);
+        return new Lesson([.. moments.Take(MostMoments)], start, result.Trace, result.Began) { Scenario = scenario };
     }
 
     /// <summary>Explains a run of the search up to its violation.</summary>
     public static Lesson Of(RecordedSearchRun run)
     {
         LinearizabilityViolation? conflict = run.FindConflict();
-        TimeSpan end = conflict?.Blocked.Return is { } answered ? new TimeSpan(answered) : run.Run.Violation?.Time ?? run.Result.SimulatedTime;
+        Violation? violation = run.Result.Violations is [var first, ..] ? RunFaults.Fit(first, run.Run) : null;
+        TimeSpan end = conflict?.Blocked.Return is { } answered ? new TimeSpan(answered) : violation?.Time ?? run.Result.SimulatedTime;
 
         // After the violation the search only heals the faults.
         TraceStep[] trace = [.. run.Trace.TakeWhile(step => step.Time < end || (step.Time == end && step.Event != TraceEvents.Violation))];
@@ -67,7 +74,7 @@ public sealed class Lesson
             Add(told, new TimeSpan(operation.Return ?? operation.Call), [new LessonLine(LessonTexts.Conflicting(operation), LessonTexts.Clients)]);
         }
 
-        if (run.Run.Violation is { } violation)
+        if (violation is not null)
         {
             Add(told, end, [new LessonLine(LessonTexts.Violation(violation), null, false)]);
         }

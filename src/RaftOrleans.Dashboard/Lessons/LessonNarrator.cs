@@ -11,8 +11,7 @@ public sealed partial class LessonNarrator(bool isBusy, bool isAlone = false, bo
     private const int MostInVain = 4;
 
     private readonly HashSet<(string What, NodeId Node, NodeId Peer, long Number)> _told = [];
-    private readonly Dictionary<NodeId, TraceMessage> _received = [];
-    private readonly Dictionary<NodeId, TraceState> _states = [];
+    private readonly RunWitness _witness = new();
 
     /// <summary>Number of faults and repairs: after each, a commit is worth a line again.</summary>
     private long _changes;
@@ -23,26 +22,23 @@ public sealed partial class LessonNarrator(bool isBusy, bool isAlone = false, bo
     public IEnumerable<LessonLine> Tell(IReadOnlyList<TraceStep> atOnce)
     {
         List<LessonLine> lines = [];
-        if (atOnce.Where(static step => step.Event == TraceEvents.Start).ToList() is { Count: > 0 } begun)
-        {
-            lines.Add(new LessonLine(LessonTexts.Begin(begun), LessonTexts.Elections));
-        }
-
+        TraceStep[] begun = [.. atOnce.Where(static step => step.Event == TraceEvents.Start)];
         foreach (TraceStep step in atOnce)
         {
-            if (step.Event == TraceEvents.Recv)
+            _witness.Take(step);
+            if (begun is [var first, ..] && ReferenceEquals(step, first))
             {
-                _received[step.Node] = step.Message!;
-            }
-
-            if (step.State is { } state)
-            {
-                _states[step.Node] = state;
+                lines.Add(new LessonLine(LessonTexts.Begin(begun), LessonTexts.Elections));
             }
 
             if (Tell(step, atOnce) is { } line)
             {
                 lines.Add(line with { Event = step.Event, Message = LessonSpotlight.MessageOf(step) });
+            }
+
+            if (isBroken && _witness.Suspicion(step) is { } suspicion)
+            {
+                lines.Add(new LessonLine($"{suspicion}."));
             }
         }
 
@@ -57,7 +53,7 @@ public sealed partial class LessonNarrator(bool isBusy, bool isAlone = false, bo
         nameof(TraceKind.SnapshotTaken) or nameof(TraceKind.SnapshotSent) or nameof(TraceKind.SnapshotInstalled) =>
             IsNew(step, step.Event == nameof(TraceKind.SnapshotTaken) && isBusy ? 0 : step.Index) ? new(LessonTexts.Snapshot(step), LessonTexts.Snapshots) : null,
         nameof(TraceKind.MembershipChanged) =>
-            _told.Add((step.Event, default, default, step.Index)) ? new(LessonTexts.Membership(step), LessonTexts.Memberships) : null,
+            _told.Add((step.Event, default, default, step.Index)) ? new(isBroken ? LessonTexts.HoldsMembership(step) : LessonTexts.Membership(step), LessonTexts.Memberships) : null,
         nameof(TraceKind.TransferStarted) or nameof(TraceKind.TransferEnded) => new(LessonTexts.Transfer(step), LessonTexts.Transfers),
         nameof(TraceKind.MessageIgnored) =>
             IsNew(step, _changes) ? Small(LessonTexts.Ignored(step), step.Why?.Contains("Vote", StringComparison.Ordinal) == true ? LessonTexts.Stickiness : null) : null,
@@ -65,8 +61,10 @@ public sealed partial class LessonNarrator(bool isBusy, bool isAlone = false, bo
             !isBusy && IsNew(step, _changes) ? new(LessonTexts.Refused(step), LessonTexts.Clients) : null,
         nameof(TraceKind.ReadConfirmed) => !isBusy && IsNew(step, _changes) ? Small(LessonTexts.ReadConfirmed(step), LessonTexts.Reads) : null,
         TraceEvents.Client => isBusy ? null : new(LessonTexts.Client(step)),
-        TraceEvents.Crash or TraceEvents.Restart or TraceEvents.Pause or TraceEvents.Resume or TraceEvents.Wipe => TellFault(LessonTexts.Fault(step)),
-        TraceEvents.Network or TraceEvents.Disk or TraceEvents.Clock => TellFault(isAlone ? LessonTexts.Surroundings(step, atOnce) : null),
+        TraceEvents.Crash or TraceEvents.Restart or TraceEvents.Pause or TraceEvents.Resume => TellFault(LessonTexts.Fault(step)),
+        TraceEvents.Wipe => TellFault(LessonTexts.Fault(step with { Node = _witness.Wiped(step) })),
+        TraceEvents.Recv => !isBusy && _witness.LateEntries(step) is { } late ? new($"{late}.", LessonTexts.Replication) : null,
+        TraceEvents.Network or TraceEvents.Disk or TraceEvents.Clock => TellFault(isAlone && !_witness.HealsNothing(step) ? LessonTexts.Surroundings(step, atOnce) : null),
         TraceEvents.Violation => new(LessonTexts.Violation(step), null, false),
         _ => null,
     };
@@ -92,7 +90,7 @@ public sealed partial class LessonNarrator(bool isBusy, bool isAlone = false, bo
             TraceEvents.Role => Small(LessonTexts.Follower(step), LessonTexts.Terms),
             nameof(TraceKind.VoteGranted) when isPreVote =>
                 _told.Add((step.Event, default, step.Peer, state.Term)) ? Small(LessonTexts.WouldVote(step), LessonTexts.PreVote) : null,
-            nameof(TraceKind.VoteGranted) => Small(LessonTexts.Vote(step, _received.GetValueOrDefault(step.Node)), LessonTexts.Votes),
+            nameof(TraceKind.VoteGranted) => Small(LessonTexts.Vote(step, _witness.InputOf(step.Node)), LessonTexts.Votes),
             nameof(TraceKind.VoteRefused) => IsNew(step, state.Term) ? Small(LessonTexts.NoVote(step, isPreVote), LessonTexts.Votes) : null,
             nameof(TraceKind.VoteReceived) => !isAlone || isPreVote || state.Role != Role.Candidate ? null : Small(LessonTexts.VoteArrived(step), LessonTexts.Elections),
             TraceEvents.Leader => new(LessonTexts.Leader(step), LessonTexts.Elections),
@@ -132,7 +130,7 @@ public sealed partial class LessonNarrator(bool isBusy, bool isAlone = false, bo
             case nameof(TraceKind.AppendRefused):
                 return IsNew(step, isBusy ? -_changes : step.Index) ? TellRefusal(step) : null;
             case nameof(TraceKind.LogTruncated):
-                return new(LessonTexts.Truncated(step), LessonTexts.Replication);
+                return new(step.Why is null ? LessonTexts.Truncated(step) : $"{_witness.ExplainRemoval(step)}.", LessonTexts.Replication);
             default:
                 return null;
         }
@@ -153,8 +151,8 @@ public sealed partial class LessonNarrator(bool isBusy, bool isAlone = false, bo
     private LessonLine TellRefusal(TraceStep step)
     {
         bool isOld = step.Why?.Contains(" is over", StringComparison.Ordinal) == true;
-        bool isHeartbeat = _received.GetValueOrDefault(step.Node) is { Type: "AE", Count: 0 };
-        bool isLeading = _states.GetValueOrDefault(step.Peer).Role == Role.Leader;
+        bool isHeartbeat = _witness.InputOf(step.Node) is { Type: "AE", Count: 0 };
+        bool isLeading = _witness.LeadsBefore(step.Peer, step.State!.Value.Term);
         return Small(LessonTexts.AppendRefused(step, isHeartbeat, isLeading), isOld ? LessonTexts.Terms : LessonTexts.Replication);
     }
 

@@ -44,7 +44,7 @@ internal static class LessonStops
         int fault = Next(begun, static step => FaultOf(step) is not null);
         int from = fault < 0 ? begun : fault;
         int election = Next(from, static step => step.Event == nameof(TraceKind.ElectionStarted));
-        int repair = Next(from, static step => step is { Event: TraceEvents.Restart or TraceEvents.Resume } or { Event: TraceEvents.Network, IsFaulty: false });
+        int repair = fault < 0 ? -1 : Next(from, static step => step is { Event: TraceEvents.Restart or TraceEvents.Resume } or { Event: TraceEvents.Network, IsFaulty: false });
         (string Name, int Step, string? Told)[] found =
         [
             (fault < 0 ? "" : FaultOf(trace[fault])!, fault, null),
@@ -53,7 +53,7 @@ internal static class LessonStops
             ("commit", Next(election < 0 ? from : election, static step => step is { Event: TraceEvents.Commit, State.Role: Role.Leader }), TraceEvents.Commit),
             ("snapshot", Next(from, static step => step.Event == nameof(TraceKind.SnapshotSent)), nameof(TraceKind.SnapshotSent)),
             ("repair", repair, null),
-            ("conflict", Next(from, static step => step.Event == nameof(TraceKind.LogTruncated)), nameof(TraceKind.LogTruncated)),
+            ("conflict", Next(from, static step => step is { Event: nameof(TraceKind.LogTruncated), Why: null }), nameof(TraceKind.LogTruncated)),
         ];
 
         return

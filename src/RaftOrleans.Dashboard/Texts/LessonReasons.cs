@@ -13,7 +13,7 @@ internal static partial class LessonReasons
     {
         string why = step.Why ?? "";
         why = why.StartsWith(PreVote, StringComparison.Ordinal) && step.Event == nameof(TraceKind.VoteRefused) ? why[PreVote.Length..] : why;
-        string leads = step.State?.Role == Role.Leader ? $"{step.Node} leads, and a majority answers it" : $"{step.Node} hears from a leader";
+        string leads = step.State?.Role == Role.Leader ? $"{step.Node} is a leader itself" : $"{step.Node} hears from a leader";
         return why switch
         {
             "no leader was heard of for an election timeout" => $"{step.Node} has heard from no leader for an election timeout",
@@ -21,8 +21,11 @@ internal static partial class LessonReasons
             "this node does not lead any more" => $"{step.Node} does not lead any more",
             "no quorum has answered for an election timeout" => $"no majority has answered {step.Node} for an election timeout",
             "the previous entry does not match" => $"{step.Node} lacks the entry that comes before",
+
+            // The sender may have crashed or stepped down since.
+            _ when why.Split(' ') is [var leader, "leads", "term", var term] => $"{leader} was elected in term {term}",
             _ when Over().Match(why) is { Success: true } over =>
-                $"{step.Peer} {(step.Event == nameof(TraceKind.AppendRefused) ? "leads" : "asks for")} term {over.Groups["old"]}, "
+                $"{step.Peer} {(step.Event == nameof(TraceKind.AppendRefused) ? "sent the message in" : "asks for")} term {over.Groups["old"]}, "
                 + $"and {step.Node} is in term {over.Groups["own"]} already",
             _ when Logs().Match(why) is { Success: true } logs =>
                 $"{Log(step.Peer, logs.Groups["asked"].Value)}, {Log(step.Node, logs.Groups["own"].Value)}",

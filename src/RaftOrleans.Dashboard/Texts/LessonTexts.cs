@@ -98,7 +98,7 @@ public static partial class LessonTexts
 
     public static string Leader(TraceStep step) => $"{step.Node} leads term {step.State?.Term}: {step.Why}.";
 
-    public static string Follows(TraceStep step) => $"{step.Node} hears from {step.Peer}, which leads term {step.State?.Term}, and follows it.";
+    public static string Follows(TraceStep step) => $"{step.Node} hears from {step.Peer}, which was elected in term {step.State?.Term}, and follows it.";
 
     public static string WouldVote(TraceStep step) => $"{step.Node} would vote for {step.Peer}.";
 
@@ -124,7 +124,7 @@ public static partial class LessonTexts
         return $"{step.Node} {(isPreVote ? "would not vote" : "does not vote")} for {step.Peer}{term}: {LessonReasons.Of(step)}.";
     }
 
-    public static string VoteArrived(TraceStep step) => $"The vote of {step.Peer} reaches {step.Node}. {step.Node} has no majority yet.";
+    public static string VoteArrived(TraceStep step) => $"The vote of {step.Peer} reaches {step.Node}, which is still a candidate.";
 
     public static string Entries(TraceMessage message, IReadOnlyList<NodeId> receivers) =>
         $"{message.From} sends {(message.Count == 1 ? "entry" : "entries from")} {message.Previous + 1}{(message.Count == 1 ? "" : " on")} to {Words.List(receivers)}.";
@@ -151,7 +151,7 @@ public static partial class LessonTexts
         return $"{step.Node} refuses {(isHeartbeat ? "a heartbeat" : "entries")} of {step.Peer}: {LessonReasons.Of(step)}.{next}";
     }
 
-    public static string Truncated(TraceStep step) => $"{step.Node} removes its entries from {step.Index} on: they conflict with those of the leader.";
+    public static string Truncated(TraceStep step) => $"{RunWitness.Removal(step)}.";
 
     public static string Snapshot(TraceStep step) => step.Event switch
     {
@@ -164,6 +164,10 @@ public static partial class LessonTexts
         step.Why?.StartsWith("back to ", StringComparison.Ordinal) == true
             ? $"{step.Node} loses the entry with the new membership, and returns to the old one: {step.Why["back to ".Length..]}."
             : $"{step.Node} has a new membership in its log, and uses it at once: {step.Why}.";
+
+    /// <summary>The same for nodes with a bug, which may not use the membership that their log holds.</summary>
+    internal static string HoldsMembership(TraceStep step) =>
+        step.Why?.StartsWith("back to ", StringComparison.Ordinal) == true ? Membership(step) : $"{step.Node} has a new membership in its log: {step.Why}.";
 
     public static string Transfer(TraceStep step) => step.Event == nameof(TraceKind.TransferStarted)
         ? $"{step.Node} hands its leadership over to {step.Peer}."
@@ -192,7 +196,7 @@ public static partial class LessonTexts
 
     public static string Fault(TraceStep step) => step.Event switch
     {
-        TraceEvents.Crash => $"{step.Node} crashes. Everything that was not on its disk is lost.",
+        TraceEvents.Crash => $"{step.Node} crashes and loses what it had only in memory.",
         TraceEvents.Restart => $"{step.Node} starts again from its disk, as a follower.",
         TraceEvents.Pause => $"{step.Node} is paused and does not notice.",
         TraceEvents.Resume => $"{step.Node} continues as if no time had passed.",
@@ -204,7 +208,7 @@ public static partial class LessonTexts
     {
         if (step.Event != TraceEvents.Network)
         {
-            return $"{step.Node}'s {step.Why}.";
+            return $"{RunFaults.Describe(step)}.";
         }
 
         TraceStep[] links = [.. atOnce.Where(static other => other.Event == TraceEvents.Network)];
@@ -219,8 +223,8 @@ public static partial class LessonTexts
         { Function: OperationFunction.Read } => $"Client {operation.Client} reads {operation.Key} and is answered {operation.Output ?? "that it is absent"}.",
         { IsOpen: true } => $"Client {operation.Client} changes {operation.Key} to {operation.Value ?? "absent"}, and does not learn whether it was done.",
         { Function: OperationFunction.Append } => $"Client {operation.Client} is told that {operation.Value} was appended to {operation.Key}.",
-        { Function: OperationFunction.Cas } =>
-            $"Client {operation.Client} is told that {operation.Key} {(operation.Output == "false" ? "was not" : "was")} {operation.From ?? "absent"}.",
+        { Function: OperationFunction.Cas, Output: "false" } => $"Client {operation.Client} is told that {operation.Key} was not {operation.From ?? "absent"}.",
+        { Function: OperationFunction.Cas } => $"Client {operation.Client} is told that {operation.Key} was {operation.From ?? "absent"} and is now {operation.Value ?? "absent"}.",
         _ => $"Client {operation.Client} is told that {operation.Key} is now {operation.Value ?? "absent"}.",
     };
 

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>Words of the page that searches for runs which violate a property.</summary>
-public static class SearchTexts
+public static partial class SearchTexts
 {
     public const string Title = "Search";
     public const string Rules = "Known bugs of Raft implementations";
@@ -54,7 +54,7 @@ public static class SearchTexts
 
     public static string FoundIn(long seed) => $"Seed {seed} fails";
 
-    public static string Shrinking(int runs, SearchPlan plan) => $"Making it smaller, {runs} runs so far: {Count(plan.Nodes, "node")}, {Count(plan.Schedule?.Count ?? 0, "fault")}";
+    public static string Shrinking(int runs, SearchPlan plan) => $"Making it smaller, {runs} runs so far: {Count(plan.Nodes, "node")}, {Count(plan.Schedule?.Count ?? 0, "scheduled fault")}";
 
     public static string Nothing(SearchPlay play) => play switch
     {
@@ -79,7 +79,11 @@ public static class SearchTexts
         (isKnown ? "The smallest run known: " : $"Seed {finding.Run.Plan.Seed}: ")
         + $"{ChecksTexts.Name(finding.Violation.Property).ToLowerInvariant()} is violated";
 
-    public static string Size(FailingRun run) => $"It takes {KillTableDocument.Describe(run)}.";
+    public static string Size(SearchFinding finding)
+    {
+        string[] parts = [Count(finding.Run.Plan.Nodes, "node"), Count(finding.Run.Plan.Clients, "client"), .. finding.Lesson.Faults.DefaultIfEmpty("no fault")];
+        return $"It takes {string.Join(", ", parts[..^1])} and {parts[^1]}.";
+    }
 
     public static string Expected(IReadOnlyList<string> beyond) =>
         $"This is to be expected: {string.Join(", ", beyond)} {(beyond.Count == 1 ? "goes" : "go")} beyond Raft's model.";

@@ -110,12 +110,13 @@ public static class KillTableDocument
     /// <summary>How large a run is, in words.</summary>
     public static string Describe(FailingRun run)
     {
-        string size = $"{Plural.Of(run.Plan.Nodes, "node")}, {Plural.Of(run.Plan.Clients, "client")}, {Plural.Of(run.Plan.Schedule!.Count, "fault")}";
-
         // These are no single faults of the schedule.
-        size += run.Plan.Faults.HasFlag(FaultKinds.Clocks) ? ", drifting clocks" : "";
-        size += run.Plan.HasStuckDisk ? ", a stuck disk" : "";
-        return run.Plan.Faults.HasFlag(FaultKinds.YoungLeaders) ? $"{size}, faults aimed at new leaders" : size;
+        int scheduled = run.Plan.Schedule!.Count;
+        string others = (run.Plan.Faults.HasFlag(FaultKinds.Clocks) ? ", drifting clocks" : "")
+            + (run.Plan.HasStuckDisk ? ", a stuck disk" : "")
+            + (run.Plan.Faults.HasFlag(FaultKinds.YoungLeaders) ? $", {(scheduled > 0 ? "more " : "")}faults aimed at new leaders" : "");
+        string faults = scheduled == 0 && others.Length > 0 ? "" : $", {Plural.Of(scheduled, "fault")}";
+        return $"{Plural.Of(run.Plan.Nodes, "node")}, {Plural.Of(run.Plan.Clients, "client")}{faults}{others}";
     }
 
     /// <summary>The page.</summary>

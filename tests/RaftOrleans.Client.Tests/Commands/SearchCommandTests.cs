@@ -55,6 +55,20 @@ public sealed class SearchCommandTests : IDisposable
         Assert.Equal(2, Directory.GetFiles(_directory).Length);
     }
 
+    [Theory]
+    [InlineData("10-always-truncate", "n3 receives entries 2 to 5 from n1 once more", "they conflict")]
+    [InlineData("29-deposed-leader-appends", "n2 appends entry 6 for a client although it does not lead", "healed")]
+    [InlineData("43-copy-differs", "differ after entry 1", "probably")]
+    public async Task A_replay_gives_only_reasons_that_the_run_shows(string file, string shown, string invented)
+    {
+        Raft run = await RunAsync("replay", Path.Combine(AppContext.BaseDirectory, "broken-rules", $"{file}.json"));
+
+        string told = string.Join(' ', run.Lines.Select(static line => line.Trim()));
+        Assert.Contains(shown, told, StringComparison.Ordinal);
+        Assert.DoesNotContain(invented, told, StringComparison.Ordinal);
+        Assert.EndsWith(", as recorded", told, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task An_interrupted_search_prints_its_results_so_far_and_fails()
     {

@@ -5,14 +5,14 @@ using RaftOrleans.Verification;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>For each kind of sentence: what must have happened for it to be true.</summary>
-internal static class LessonRules
+internal static partial class LessonRules
 {
     private const string X = @"(?<x>n\d+(?:\.\d+)?)";
     private const string Y = @"(?<y>n\d+(?:\.\d+)?)";
     private const string Term = @"term (?<term>\d+)";
     private const string Entry = @"entry (?<index>\d+)";
 
-    public static IReadOnlyList<(Regex Form, Func<GroupCollection, TraceFacts, bool> IsTrue)> All { get; } =
+    private static IReadOnlyList<(Regex Form, Func<GroupCollection, TraceFacts, bool> IsTrue)> All { get; } =
     [
         // Processes.
         Rule(@"^(?<all>[^:]+) (begin as followers with|starts with an) empty disks?\.", static (it, facts) =>
@@ -20,12 +20,14 @@ internal static class LessonRules
         Rule(@"^(?<all>[^:]+) begins? as (a follower|followers) with the logs? that (is|are) on (its disk|their disks)(, (?<empty>.+) with (an )?empty disks?)?\.", static (it, facts) =>
             Nodes(it["all"]).All(node => facts.Has(TraceEvents.Start, node, static step => step.State is { Length: > 0, Role: Role.Follower }))
             && Nodes(it["empty"]).All(node => facts.Has(TraceEvents.Start, node, static step => step.State is { Length: 0 }))),
-        Rule($"^{X} crashes\\. Everything that was not on its disk is lost\\.$", static (it, facts) => facts.Has(TraceEvents.Crash, Of(it, "x"))),
+        Rule($"^{X} crashes and loses what it had only in memory\\.$", static (it, facts) => facts.Has(TraceEvents.Crash, Of(it, "x"))),
         Rule($"^{X} starts again from its disk, as a follower\\.$", static (it, facts) =>
             facts.Has(TraceEvents.Restart, Of(it, "x"), static step => step.State is { Role: Role.Follower })),
         Rule($"^{X} is paused and does not notice\\.$", static (it, facts) => facts.Has(TraceEvents.Pause, Of(it, "x"))),
         Rule($"^{X} continues as if no time had passed\\.$", static (it, facts) => facts.Has(TraceEvents.Resume, Of(it, "x"))),
-        Rule($"^{X} loses its disk\\.$", static (it, facts) => facts.Has(TraceEvents.Wipe, Of(it, "x"))),
+        Rule($"^{X} loses its disk\\.$", static (it, facts) =>
+            facts.Now.Any(step => step.Event == TraceEvents.Wipe
+                && $"{facts.Before(step).First(earlier => earlier.State is not null && earlier.Node.Number == step.Node.Number).Node}" == Of(it, "x"))),
 
         // Elections.
         Rule($"^The election timer of {X} runs out: \\k<x> has heard from no leader for an election timeout\\. First it only asks whether the others would vote for it in {Term}\\.$", static (it, facts) =>
@@ -45,14 +47,15 @@ internal static class LessonRules
             facts.Has(nameof(TraceKind.VoteRefused), Of(it, "x"), step => $"{step.Peer}" == Of(it, "y")
                 && step.Why!.StartsWith("PreVote", StringComparison.Ordinal) == (it["how"].Value == "would") && IsReason(it["why"].Value, step, facts))),
         Rule($"^{X} leads {Term}: (?<votes>\\d+) of \\d+ voted for it\\.$", static (it, facts) =>
-            facts.Has(TraceEvents.Leader, Of(it, "x"), step => step.State?.Term == Number(it, "term") && Votes(it, facts.Before(step)) == Number(it, "votes"))),
-        Rule($"^{X} hears from {Y}, which leads {Term}, and follows it\\.$", static (it, facts) =>
+            facts.Has(TraceEvents.Leader, Of(it, "x"), step => step.State?.Term == Number(it, "term") && Votes(it, step, facts).Contains(Number(it, "votes")))),
+        Rule($"^{X} hears from {Y}, which was elected in {Term}, and follows it\\.$", static (it, facts) =>
             facts.StateOf(Of(it, "x")).Term >= Number(it, "term") && HasLed(Of(it, "y"), Number(it, "term"), facts)),
-        Rule($"^{X} is a follower in {Term}: .+\\.$", static (it, facts) =>
-            facts.Has(TraceEvents.Role, Of(it, "x"), step => step.State is { Role: Role.Follower } state && state.Term == Number(it, "term"))),
+        Rule($"^{X} is a follower in {Term}: (?<why>.+)\\.$", static (it, facts) =>
+            facts.Has(TraceEvents.Role, Of(it, "x"), step => step.State is { Role: Role.Follower } state && state.Term == Number(it, "term")
+                && IsReasonToFollow(Of(it, "why"), step, facts))),
         Rule($"^{X} ignores that {Y} asks for votes: \\k<x> (?<why>.+)\\.$", static (it, facts) =>
             facts.Has(nameof(TraceKind.MessageIgnored), Of(it, "x"), step => $"{step.Peer}" == Of(it, "y")
-                && (it["why"].Value == "leads, and a majority answers it") == (step.State?.Role == Role.Leader))),
+                && (it["why"].Value == "is a leader itself") == (step.State?.Role == Role.Leader))),
         Rule($"^{X} does not listen to {Y}: it is for \\S+\\.$", static (it, facts) => facts.Has(nameof(TraceKind.MessageIgnored), Of(it, "x"))),
 
         // Logs.
@@ -68,8 +71,10 @@ internal static class LessonRules
         Rule($"^{X} refuses (?<what>entries|a heartbeat) of {Y}: (?<why>.+?)\\.( (?<next>.+)\\.)?$", static (it, facts) =>
             facts.Has(nameof(TraceKind.AppendRefused), Of(it, "x"), step => $"{step.Peer}" == Of(it, "y") && IsReason(it["why"].Value, step, facts)) && IsNext(it, facts)),
         Rule($"^{X} removes its entries from (?<index>\\d+) on: they conflict with those of the leader\\.$", static (it, facts) =>
-            facts.Has(nameof(TraceKind.LogTruncated), Of(it, "x"), step => step.Index == Number(it, "index"))
-            && facts.Now.Any(step => step.Event == TraceEvents.Recv && $"{step.Node}" == Of(it, "x") && step.Message is { Type: "AE", Count: > 0 })),
+            facts.Has(nameof(TraceKind.LogTruncated), Of(it, "x"), step => step.Index == Number(it, "index") && facts.HasChangedLog(step))),
+        Rule($"^A late message of {Y} with entr(y|ies \\d+ to) (?<last>\\d+) reaches {X}, which keeps its log up to {Entry}\\.$", static (it, facts) =>
+            facts.Has(TraceEvents.Recv, Of(it, "x"), step => step.Message!.Previous + step.Message.Count == Number(it, "last") && step.State?.Length == Number(it, "index")
+                && facts.Received(step).Any(earlier => earlier.Id > step.Message.Id))),
         Rule($"^{X} writes down its state up to {Entry}, and needs the entries before it no longer\\.$", static (it, facts) =>
             facts.Has(nameof(TraceKind.SnapshotTaken), Of(it, "x"), step => step.Index == Number(it, "index"))),
         Rule($"^{X} no longer has the entries that {Y} needs\\. It sends its state up to {Entry}\\.$", static (it, facts) =>
@@ -107,7 +112,12 @@ internal static class LessonRules
         Rule($"^Clock of {X}: .+\\.$", static (it, facts) => facts.Has(TraceEvents.Clock, Of(it, "x"))),
         Rule($"^Start one more node, {X}\\.$", static (it, facts) => facts.Has(TraceEvents.Start, Of(it, "x"))),
         Rule(@"^A safety property does not hold: .+\.$", static (_, facts) => facts.Now.Any(static step => step.Event == TraceEvents.Violation)),
+        .. OfBrokenRuns(),
     ];
+
+    /// <summary>A sentence that has no rule counts as false.</summary>
+    public static bool IsTrue(string words, TraceFacts facts) =>
+        All.Select(rule => rule.Form.Match(words) is { Success: true } match ? rule.IsTrue(match.Groups, facts) : (bool?)null).FirstOrDefault(static verdict => verdict is not null) == true;
 
     private static (Regex, Func<GroupCollection, TraceFacts, bool>) Rule(string form, Func<GroupCollection, TraceFacts, bool> isTrue) =>
         (new Regex(form, RegexOptions.ExplicitCapture, TimeSpan.FromSeconds(1)), isTrue);
@@ -127,9 +137,12 @@ internal static class LessonRules
     private static bool HasLed(string node, long term, TraceFacts facts) =>
         facts.Past.Any(step => step.Event == TraceEvents.Leader && $"{step.Node}" == node && step.State?.Term == term);
 
-    private static int Votes(GroupCollection it, IEnumerable<TraceStep> past) => 1 + past
-        .Where(step => step.Event == TraceEvents.Recv && $"{step.Node}" == Of(it, "x") && step.Message is { Type: "RVR", Ok: true } vote && vote.Term == Number(it, "term"))
-        .Select(static step => step.Message!.From).Distinct().Count();
+    /// <summary>The votes for a leader, with and without its own if it is being removed.</summary>
+    private static long[] Votes(GroupCollection it, TraceStep elected, TraceFacts facts)
+    {
+        int others = facts.Received(elected).Where(vote => vote is { Type: "RVR", Ok: true } && vote.Term == Number(it, "term")).DistinctBy(static vote => vote.From).Count();
+        return facts.VotersOf(Of(it, "x")).All(voters => voters.Contains(Of(it, "x"))) ? [others + 1] : [others, others + 1];
+    }
 
     private static string Logs(TraceStep vote, (long Index, long Term) asked)
     {
@@ -140,6 +153,14 @@ internal static class LessonRules
             : $"{candidate}, the log of {vote.Node} {(own.Length == 0 ? "is empty" : $"with entry {own.Length} of term {own.LastTerm}")}";
     }
 
+    /// <summary>A reason that names another node needs a message of that node.</summary>
+    private static bool IsReasonToFollow(string why, TraceStep step, TraceFacts facts) => why.Split(' ') switch
+    {
+        [var leader, "was", "elected", "in", "term", var term] => HasLed(leader, long.Parse(term), facts),
+        [.., var sender, "is", "in", "a", "higher", "term"] => $"{facts.Received(step).First().From}" == sender && facts.Received(step).First().Term == step.State?.Term,
+        _ => facts.StateBefore(step).Role != Role.Follower && facts.StateBefore(step).Term == step.State?.Term,
+    };
+
     /// <summary>Whether the reason for a refusal is true.</summary>
     private static bool IsReason(string why, TraceStep step, TraceFacts facts)
     {
@@ -149,7 +170,7 @@ internal static class LessonRules
             return own.Term == Number(voted.Groups, "term") && $"{own.Vote}" == (voted.Groups["who"].Value == "itself" ? $"{step.Node}" : voted.Groups["who"].Value);
         }
 
-        if (Regex.Match(why, $"^{step.Peer} (asks for|leads) term (?<old>\\d+), and {step.Node} is in term (?<own>\\d+) already$") is { Success: true } old)
+        if (Regex.Match(why, $"^{step.Peer} (asks for|sent the message in) term (?<old>\\d+), and {step.Node} is in term (?<own>\\d+) already$") is { Success: true } old)
         {
             return own.Term == Number(old.Groups, "own") && Number(old.Groups, "old") <= own.Term;
         }
@@ -175,7 +196,7 @@ internal static class LessonRules
     private static bool IsNext(GroupCollection it, TraceFacts facts)
     {
         TraceStep refusal = facts.Now.First(step => step.Event == nameof(TraceKind.AppendRefused) && $"{step.Node}" == Of(it, "x") && $"{step.Peer}" == Of(it, "y"));
-        TraceState sender = facts.Before(refusal).First(step => step.Node == refusal.Peer && step.State is not null).State!.Value;
+        TraceState sender = facts.Before(refusal).First(step => step.Node == refusal.Peer && (step.State is not null || step.Event == TraceEvents.Crash)).State ?? default;
         return it["next"].Value switch
         {
             "" => true,

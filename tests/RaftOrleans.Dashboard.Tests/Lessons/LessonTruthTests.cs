@@ -1,4 +1,3 @@
-using System.Text.RegularExpressions;
 using RaftOrleans.Lab;
 using RaftOrleans.Verification;
 using RaftOrleans.Web.Dashboard;
@@ -27,7 +26,7 @@ public sealed class LessonTruthTests
         {
             ScenarioResult result = ScenarioRunner.RunSimulated(scenario, new ScenarioRunOptions { Seed = seed, RecordsAll = true });
             Lesson lesson = Lesson.Of(scenario, result);
-            Assert.All(Told(lesson, result), line => Assert.True(line.IsTrue(), $"seed {seed}, step {line.Place}: {line.Words}"));
+            Assert.All(Told(lesson, result), line => Assert.True(LessonRules.IsTrue(line.Words, line.Facts), $"seed {seed}, step {line.Place}: {line.Words}"));
             if (seed == scenario.Seed)
             {
                 CheckStops(scenario, result, lesson);
@@ -95,19 +94,5 @@ public sealed class LessonTruthTests
         }
     }
 
-    private sealed record ToldLine(int Place, string Words, TraceFacts Facts)
-    {
-        public bool IsTrue()
-        {
-            foreach ((Regex form, Func<GroupCollection, TraceFacts, bool> isTrue) in LessonRules.All)
-            {
-                if (form.Match(Words) is { Success: true } match)
-                {
-                    return isTrue(match.Groups, Facts);
-                }
-            }
-
-            return false;
-        }
-    }
+    private sealed record ToldLine(int Place, string Words, TraceFacts Facts);
 }

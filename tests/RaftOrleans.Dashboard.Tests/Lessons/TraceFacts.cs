@@ -33,6 +33,18 @@ internal sealed class TraceFacts(IReadOnlyList<TraceStep> trace, int from, int t
     /// <summary>A step and all events before it, the latest first.</summary>
     public IEnumerable<TraceStep> Before(TraceStep step) => Past.SkipWhile(other => !ReferenceEquals(other, step));
 
+    /// <summary>The messages that the node of a step has received by then, the latest first.</summary>
+    public IEnumerable<TraceMessage> Received(TraceStep step) =>
+        Before(step).Where(other => other.Event == TraceEvents.Recv && other.Node == step.Node).Select(static other => other.Message!);
+
+    /// <summary>The state of a node before the input that has led to a step.</summary>
+    public TraceState StateBefore(TraceStep step) => Before(step).Where(other => other.Node == step.Node && other.State is not null)
+        .SkipWhile(static other => other.Event is not (TraceEvents.Recv or TraceEvents.Client or TraceEvents.Control or TraceEvents.Tick or TraceEvents.Timeout or TraceEvents.Synced))
+        .ElementAt(1).State!.Value;
+
+    /// <summary>Whether a log ended with an entry of another term before a step. Replacing a conflicting entry always has that effect.</summary>
+    public bool HasChangedLog(TraceStep step) => StateBefore(step).LastTerm != step.State!.Value.LastTerm;
+
     /// <summary>The end of a candidate's log when it asked for the vote that a step gives or refuses.</summary>
     public (long Index, long Term) LogAsked(TraceStep vote)
     {
@@ -62,7 +74,7 @@ internal sealed class TraceFacts(IReadOnlyList<TraceStep> trace, int from, int t
     }
 
     /// <summary>The voters as a node knows them; two groups while it needs both.</summary>
-    private IReadOnlyList<IReadOnlyList<string>> VotersOf(string node)
+    public IReadOnlyList<IReadOnlyList<string>> VotersOf(string node)
     {
         string? members = Past.FirstOrDefault(step => step.Event == nameof(TraceKind.MembershipChanged) && $"{step.Node}" == node)?.Why;
         return members is null

@@ -1,0 +1,62 @@
+using RaftOrleans.Lab;
+using RaftOrleans.Simulation;
+using RaftOrleans.Web.Dashboard;
+
+namespace RaftOrleans.Dashboard.Tests;
+
+/// <summary>The lesson of each broken rule is compared with its run, sentence by sentence.</summary>
+public sealed class BrokenRuleTruthTests
+{
+    /// <summary>The step that leads to the violation, where the ordinary sentences would hide it.</summary>
+    private static readonly Dictionary<int, string> Triggers = new()
+    {
+        [2] = "n2 commits entry 7, which is of an earlier term",
+        [9] = "confirms its log only up to entry 5",
+        [10] = "n3 receives entries 2 to 5 from n1 once more",
+        [14] = "from its state up to entry 0, although entry 20 was committed",
+        [16] = "n3 serves a read in term 1",
+        [28] = "n2 counts a reply that n3 sent in term 3",
+        [29] = "although it does not lead",
+        [32] = "n2 forgets that it has voted for n1",
+        [33] = "n1 counts the vote of n3 once more",
+        [35] = "no fault except one stalled disk",
+    };
+
+    public static TheoryData<int> Numbers => LongTests.AreWanted ? [.. BrokenRule.All.Select(static rule => rule.Number)] : [10, 25, 43];
+
+    [Theory]
+    [MemberData(nameof(Numbers))]
+    public void Every_sentence_is_shown_by_the_run(int number)
+    {
+        RecordedSearchRun run = KnownRuns.Find(BrokenRule.Find($"{number}")!)!.Record();
+        Lesson lesson = Lesson.Of(run);
+        Assert.Contains(run.Result.Violations, violation => violation.Property == run.Run.Violation?.Property);
+
+        int from = 0;
+        foreach (LessonMoment moment in lesson.Moments)
+        {
+            TraceFacts facts = new(run.Trace, from, moment.StepCount);
+            Assert.All(moment.Lines.Where(static line => line.Holds is null), line => Assert.True(
+                LessonRules.IsTrue(line.Words, facts) || IsAnswer(line.Words, moment.Time), $"{moment.Time.TotalSeconds} s: {line.Words}"));
+            from = moment.StepCount;
+        }
+
+        string all = string.Join('\n', lesson.Moments.SelectMany(static moment => moment.Lines).Select(static line => line.Words));
+        Assert.Contains(Triggers.GetValueOrDefault(number, " is violated: "), all, StringComparison.Ordinal);
+        Assert.DoesNotMatch("probably|all faults were healed|uses it at once", all);
+
+        bool IsAnswer(string words, TimeSpan time) => run.Result.History.Any(operation =>
+            (operation.Return ?? operation.Call) == time.Ticks && words == LessonTexts.Conflicting(operation));
+    }
+
+    [Theory]
+    [InlineData("always-truncate", "It takes 3 nodes, 3 clients and 3 crashes.")]
+    [InlineData("quorum-too-small", "It takes 2 nodes, 1 client and no fault.")]
+    public void The_summary_counts_the_faults_that_happen(string rule, string summary)
+    {
+        SearchFinding finding = SearchFinding.Of(KnownRuns.Find(BrokenRule.Find(rule)!)!, new SavedRuns(), new KeptFiles())!;
+
+        Assert.Equal(summary, SearchTexts.Size(finding));
+        Assert.DoesNotContain(finding.Lesson.Stops, static stop => stop.Name == "conflict");
+    }
+}
