@@ -57,6 +57,9 @@ steps:
 
 expect:
   - logs: equal
+    stop: answer
+    ask: So can a deposed leader serve old data?
+    say: Yes, if it answers from its own state alone. It cannot if a majority must first confirm that it still leads.
   - writes: kept
   - safety: holds
   - history: linearizable

@@ -72,6 +72,9 @@ expect:
     say: In the session the first command counts once, although it came three times.
   - logs: equal
   - writes: kept
+    stop: answer
+    ask: So who answers the client after the leader dies?
+    say: No node does until the client asks again. Then the new leader answers, in a session with the result that it has remembered.
   - safety: holds
   - history: linearizable
     say: What was applied in sessions was applied once. The checker takes a command that was sent again for one operation.

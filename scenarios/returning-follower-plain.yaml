@@ -22,8 +22,12 @@ steps:
   - mark: before
   - isolate: follower
     as: F
+    stop: cut
+    ask: A follower is about to be cut off from all others. What will it do?
     say: F is cut off. It hears no heartbeats and stands for election, again and again.
   - expect: { term: { of: F, since: before, atLeast: 4 } }
+    stop: term
+    ask: F cannot win, because no vote reaches it. What happens to its term?
     say: Its term climbs with every attempt. The others know nothing of it.
   - expect: { elections: { since: before, exactly: 0 } }
     say: Until here nothing has changed for the others; they still follow their leader.
@@ -31,6 +35,8 @@ steps:
   - heal: network
     say: F comes back, with a higher term than anybody's.
   - expect: { elections: { since: return, atLeast: 1 } }
+    stop: return
+    ask: The leader has worked well all along. What will it do when it hears the term of F?
     say: The leader sees the higher term and steps down. There has to be an election, although nothing was wrong with the leader.
   - expect: { leader: agreed }
     say: Somebody whose log is complete wins; F, whose log is behind, cannot.
@@ -39,6 +45,9 @@ steps:
 
 expect:
   - leader: agreed
+    stop: answer
+    ask: So how does a node return with a huge term?
+    say: Every election that it starts alone raises its term by one. With PreVote it would ask first, and keep its term.
   - logs: equal
   - writes: kept
   - safety: holds

@@ -9,24 +9,36 @@ internal static class ScenarioListPrinter
     {
         if (run.Json)
         {
-            run.Terminal.Json(new { scenarios = scenarios.Select(scenario => new { scenario.Number, scenario.Name, scenario.Title, scenario.Worlds }) });
+            // Scripts rely on the order by number, so the questions are a list of their own.
+            run.Terminal.Json(new
+            {
+                questions = LearnerQuestions.Arrange(scenarios).Where(static row => row.Question is not null).Select(static row => new { row.Question, row.Scenario.Name }),
+                scenarios = scenarios.Select(static scenario => new { scenario.Number, scenario.Name, scenario.Title, scenario.Worlds }),
+            });
             return;
         }
 
-        PrintTable(run.Terminal, ["number", "name", "world", "title"], scenarios.Select(static scenario => new[]
-        {
-            scenario.Number == 0 ? "" : $"{scenario.Number}", scenario.Name, ScenarioTeller.Where(scenario), scenario.Title,
-        }));
+        PrintLists(run.Terminal, scenarios, static subject => ["number", "name", "world", subject], static (_, scenario, subject) =>
+            [scenario.Number == 0 ? "" : $"{scenario.Number}", scenario.Name, ScenarioTeller.Where(scenario), subject]);
     }
 
     /// <summary>Prints each scenario with the label by which the menu finds it.</summary>
-    public static void PrintChoices(Terminal terminal, IReadOnlyList<Scenario> scenarios)
+    public static void PrintChoices(Terminal terminal, IReadOnlyList<Scenario> scenarios) =>
+        PrintLists(terminal, scenarios, static subject => ["number", subject, "world"], static (label, scenario, subject) =>
+            [label, subject, ScenarioTeller.Where(scenario)]);
+
+    /// <summary>Prints the questions, and then all scenarios by number.</summary>
+    private static void PrintLists(Terminal terminal, IReadOnlyList<Scenario> scenarios, Func<string, string[]> columns, Func<string, Scenario, string, string[]> cells)
     {
-        IReadOnlyList<string> labels = ScenarioLibrary.Labels(scenarios);
-        PrintTable(terminal, ["number", "title", "world"], scenarios.Zip(labels, static (scenario, label) => new[]
+        string[][] questions =
+            [.. LearnerQuestions.Arrange(scenarios).Where(static row => row.Question is not null).Select(row => cells(row.Label, row.Scenario, row.Question!))];
+        if (questions.Length > 0)
         {
-            label, scenario.Title, ScenarioTeller.Where(scenario),
-        }));
+            PrintTable(terminal, columns("question"), questions);
+            terminal.Line();
+        }
+
+        PrintTable(terminal, columns("title"), ScenarioLibrary.Labels(scenarios).Zip(scenarios, (label, scenario) => cells(label, scenario, scenario.Title)));
     }
 
     private static void PrintTable(Terminal terminal, string[] columns, IEnumerable<string[]> rows)

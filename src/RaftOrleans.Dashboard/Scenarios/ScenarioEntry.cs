@@ -9,10 +9,10 @@ public sealed partial record ScenarioEntry(string Number, Scenario Scenario)
     private const int PatienceMs = 1_000;
 
     /// <summary>The paragraphs of the lesson, without the line ends of the file.</summary>
-    public IReadOnlyList<string> Lesson { get; } =
-    [
-        .. Scenario.Lesson.ReplaceLineEndings("\n").Trim().Split("\n\n").Select(static paragraph => Gaps().Replace(paragraph, " ")),
-    ];
+    public IReadOnlyList<string> Lesson { get; } = Paragraphs(Scenario);
+
+    /// <summary>The learner's question that it answers, or null.</summary>
+    internal string? Question { get; init; }
 
     /// <summary>Sections of the paper and the dissertation in the lesson.</summary>
     public IReadOnlyList<string> Sections =>
@@ -41,8 +41,11 @@ public sealed partial record ScenarioEntry(string Number, Scenario Scenario)
         : world == ScenarioPlays.Simulated ? ScenarioTexts.NeedsSilo
         : Scenario.Group.BrokenRule is null ? ScenarioTexts.NeedsSimulation : ScenarioTexts.NeedsBrokenRule;
 
+    internal static IReadOnlyList<string> Paragraphs(Scenario scenario) =>
+        [.. scenario.Lesson.ReplaceLineEndings("\n").Trim().Split("\n\n").Select(static paragraph => Gaps().Replace(paragraph, " "))];
+
     private bool Holds(string word) =>
-        $"{Number} {Scenario.Name} {Scenario.Title} {string.Join(' ', Scenario.Worlds)} {string.Join(' ', Scenario.Model.Keys)} {string.Join(' ', Lesson)}"
+        $"{Number} {Question} {Scenario.Name} {Scenario.Title} {string.Join(' ', Scenario.Worlds)} {string.Join(' ', Scenario.Model.Keys)} {string.Join(' ', Lesson)}"
             .Contains(word, StringComparison.OrdinalIgnoreCase);
 
     [GeneratedRegex(@"\s+", RegexOptions.None, PatienceMs)]
@@ -60,17 +63,10 @@ public static class ScenarioBook
 {
     private static readonly Lazy<Task<IReadOnlyList<ScenarioEntry>>> Read = new(static () => Task.Run(ReadAll));
 
-    /// <summary>The most famous of them, with which the list begins.</summary>
-    private const string First = "figure-8";
-
-    /// <summary>Figure 8 of the paper first, then the others in the order of their numbers.</summary>
+    /// <summary>Those that answer a learner's question first, then the others in the order of their numbers.</summary>
     /// <exception cref="ScenarioFormatException">A file is no valid scenario.</exception>
     public static Task<IReadOnlyList<ScenarioEntry>> ReadAsync() => Read.Value;
 
-    private static IReadOnlyList<ScenarioEntry> ReadAll()
-    {
-        IReadOnlyList<Scenario> scenarios = ScenarioLibrary.Shipped.LoadAll();
-        return [.. ScenarioLibrary.Labels(scenarios).Zip(scenarios, static (number, scenario) => new ScenarioEntry(number, scenario))
-            .OrderBy(static entry => entry.Scenario.Name != First)];
-    }
+    private static IReadOnlyList<ScenarioEntry> ReadAll() =>
+        [.. LearnerQuestions.Arrange(ScenarioLibrary.Shipped.LoadAll()).Select(static row => new ScenarioEntry(row.Label, row.Scenario) { Question = row.Question })];
 }

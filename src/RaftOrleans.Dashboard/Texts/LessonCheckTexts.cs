@@ -53,7 +53,7 @@ internal static partial class LessonCheckTexts
         ScenarioFact.Gap => $"the longest pause between two acknowledged writes {Fraction().Replace(found.Split(',')[0]["it ".Length..], " ${unit}")}",
         ScenarioFact.HasValue { Of: null } value => $"a client reads {value.Key}: {(value.Json is null ? "there is no such key" : value.Json)}",
         ScenarioFact.HasValue value =>
-            $"{value.Key} is {value.Json ?? "absent"} on {string.Join(", ", Answering().Matches(found).Select(static node => node.Value.TrimEnd(':')))}",
+            $"the key {value.Key} is {value.Json ?? "absent"} on {string.Join(", ", Answering().Matches(found).Select(static node => node.Value.TrimEnd(':')))}",
         ScenarioFact.IsLinearizable => $"the answers to {Number().Match(found).Value} operations fit one copy of the data",
         ScenarioFact.IsSafe => "no term had two leaders, and the committed entries are equal on all nodes",
         _ => found,
@@ -65,6 +65,9 @@ internal static partial class LessonCheckTexts
         {
             ScenarioQuantity.Term => "the highest term",
             ScenarioQuantity.Commit => "the commit index",
+            ScenarioQuantity.Applied => "the lastApplied",
+            ScenarioQuantity.NextIndex => "the nextIndex",
+            ScenarioQuantity.MatchIndex => "the matchIndex",
             ScenarioQuantity.Log => "the last entry",
             ScenarioQuantity.Snapshot => "the last entry in a snapshot",
             _ => "the number",
@@ -85,6 +88,9 @@ internal static partial class LessonCheckTexts
 
     private static string Read(string found) => found.StartsWith("it answers ", StringComparison.Ordinal)
         ? $"The client reads {found["it answers ".Length..]}."
+
+        // A client only guesses why its read has timed out.
+        : found.Contains("could not confirm in time", StringComparison.Ordinal) ? "The client reads no value: it gets no answer in time."
         : $"The client reads no value: {found}.";
 
     private static string Answer(string found, string applied, string what) => found == "applied" ? applied : $"{what} is {found}.";

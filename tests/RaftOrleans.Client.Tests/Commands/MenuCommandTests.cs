@@ -15,6 +15,7 @@ public sealed class MenuCommandTests
         Assert.Contains(run.Lines, line => line.TrimStart().StartsWith("12a One follower is cut off", StringComparison.Ordinal));
         Assert.Contains(run.Lines, line => line.TrimStart().StartsWith("7b An entry of an earlier term", StringComparison.Ordinal) || line.TrimStart().StartsWith("7a An entry of an earlier term", StringComparison.Ordinal));
         Assert.Contains(run.Lines, line => line.TrimStart().StartsWith("40 ", StringComparison.Ordinal) && line.EndsWith(" orleans", StringComparison.Ordinal));
+        Assert.Matches(@"7a +Why is an old entry on a majority not committed\?", run.Lines.First(line => line.Any(char.IsAsciiDigit)));
         Assert.Equal("a number, l the list, q quit:", run.Lines[^1].Trim());
     }
 
@@ -76,7 +77,7 @@ public sealed class MenuCommandTests
     [Fact]
     public async Task After_the_last_one_there_is_no_next_one()
     {
-        Raft run = await AnswerAsync("follower-read", "n", "L", "q");
+        Raft run = await AnswerAsync("two-against-two", "n", "L", "q");
 
         run.EndsWith(0).Says("raft: that was the last one");
         Assert.Equal(2, run.Lines.Count(line => line.TrimStart().StartsWith("1 The leader of five nodes crashes", StringComparison.Ordinal)));

@@ -28,6 +28,7 @@ public sealed class ScenarioCommandTests
     {
         Raft run = (await Raft.RunAsync(Nobody, command)).Succeeds();
 
+        Assert.Equal(12, run.Lines.TakeWhile(line => !line.Contains("leader-crash", StringComparison.Ordinal)).Count(line => line.Contains('?', StringComparison.Ordinal)));
         Assert.Contains(run.Lines, line => line.Contains("1 leader-crash ", StringComparison.Ordinal));
         Assert.Contains(run.Lines, line => line.Contains("26 duplicates-and-reordering", StringComparison.Ordinal));
     }

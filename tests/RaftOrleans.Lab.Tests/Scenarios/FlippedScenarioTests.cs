@@ -58,6 +58,7 @@ public sealed class FlippedScenarioTests
         [
             "leader-crash", "leader-removed", "leadership-transfer", "options-while-running", "follower-read", "member-added-as-voter",
             "majorities-in-a-ring", "bridge-node", "clogged-links", "unsynced-suffix-lost", "lying-fsync", "corrupted-record", "lossy-wan-pipelining",
+            "all-restart",
         ];
 
         IEnumerable<string> silent = ScenarioLibrary.Shipped.LoadAll()
@@ -141,6 +142,7 @@ public sealed class FlippedScenarioTests
 
     [Theory]
     [Trait("Long", "all")]
+    [InlineData("all-restart", typeof(ScenarioAction.Process), "the commit index is exactly 0")]
     [InlineData("leader-crash", typeof(ScenarioAction.Process), "a node other than L leads")]
     [InlineData("split-leader-in-minority", typeof(ScenarioAction.Partition), "'set choice = \"tea\" via n2 (L)' is of unknown outcome")]
     [InlineData("no-quorum", typeof(ScenarioAction.Partition), "the number of acknowledged writes does not grow from 'split'")]

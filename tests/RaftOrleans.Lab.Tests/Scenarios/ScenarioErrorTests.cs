@@ -4,7 +4,7 @@ namespace RaftOrleans.Lab.Tests.Scenarios;
 public sealed class ScenarioErrorTests
 {
     private const string Facts =
-        "leader, role, term, commit, log, snapshot, process, inflight, voters, elections, acknowledged, gap, copies, logs, value, writes, history, safety";
+        "leader, role, term, commit, applied, nextIndex, matchIndex, log, snapshot, process, inflight, voters, elections, acknowledged, gap, copies, logs, value, writes, history, safety";
 
     private const string Actions = "mark, pick, set, delete, append, cas, get, crash, restart, pause, resume, stepDown, campaign, transfer, "
         + "snapshot, wipe, duplicate, loseRecords, addNode, members, partition, isolate, cut, link, disk, clog, release, slow, clock, openSession, options, heal, wait, expect";

@@ -70,7 +70,22 @@ public sealed class ShippedScenarioTests
 
     [Fact]
     public void The_experiments_are_there() => Assert.Empty(
-        Enumerable.Range(1, 44).Except(ScenarioLibrary.Shipped.LoadAll().Select(scenario => scenario.Number)));
+        Enumerable.Range(1, 52).Except(ScenarioLibrary.Shipped.LoadAll().Select(scenario => scenario.Number)));
+
+    [Fact]
+    public void Twelve_questions_begin_the_list_of_the_manual_and_each_has_a_lesson_of_at_most_six_stops()
+    {
+        string[] rows = [.. File.ReadLines(RepositoryFiles.Path("docs", "laboratory", "scenarios.md"))
+            .SkipWhile(static line => line != "## Built-in scenarios").Where(static line => line.Contains("| `", StringComparison.Ordinal))];
+
+        Assert.Equal(12, LearnerQuestions.All.Count);
+        Assert.All(LearnerQuestions.All, (asked, place) =>
+        {
+            Scenario scenario = ScenarioLibrary.Shipped.Load(asked.Scenario);
+            Assert.Equal($"| {scenario.Number} | `{scenario.Name}` | {(scenario.Worlds is [var only] ? only : "any")} | {asked.Question} |", rows[place]);
+            Assert.InRange(scenario.Steps.Concat(scenario.Expectations).Count(static step => step.Stop is not null), 3, 6);
+        });
+    }
 
     [Fact]
     public void The_documentation_lists_every_scenario_and_every_key()

@@ -216,7 +216,7 @@ internal sealed partial class ScenarioBuilder
                 return new ScenarioFact.HasRole(BuildNodes(((YamlMap)item)["of"]!, $"{path}.of"), Enumerated<Role>(((YamlMap)item).Text("is")));
             case "voters":
                 return new ScenarioFact.Voters(BuildNodes(item, path));
-            case "term" or "commit" or "log" or "snapshot" or "elections" or "acknowledged" or "inflight":
+            case "term" or "commit" or "log" or "snapshot" or "elections" or "acknowledged" or "inflight" or "applied" or "nextIndex" or "matchIndex":
                 return BuildMeasure(Enumerated<ScenarioQuantity>(name), (YamlMap)item, path);
             case "gap":
                 (TimeSpan? shortest, TimeSpan? longest) = BuildBounds((YamlMap)item, path, text => Time(text));

@@ -65,6 +65,9 @@ public abstract record ScenarioFact
                 {
                     ScenarioQuantity.Term => $"the term{of}",
                     ScenarioQuantity.Commit => $"the commit index{of}",
+                    ScenarioQuantity.Applied => $"lastApplied{of}",
+                    ScenarioQuantity.NextIndex => $"nextIndex{of}",
+                    ScenarioQuantity.MatchIndex => $"matchIndex{of}",
                     ScenarioQuantity.Log => $"the end of the log{of}",
                     ScenarioQuantity.Snapshot => $"the end of the snapshot{of}",
                     ScenarioQuantity.Inflight => "the number of messages under way to a follower",
@@ -76,6 +79,9 @@ public abstract record ScenarioFact
                     : $"{what} grows by {Bounds} from '{Since}' on";
             }
         }
+
+        /// <summary>Whether a value that is too large is worth waiting for.</summary>
+        internal bool CanFall => Quantity is ScenarioQuantity.NextIndex or ScenarioQuantity.MatchIndex;
 
         private string Bounds => InWords(AtLeast, AtMost, static number => number.ToString());
     }
@@ -169,7 +175,7 @@ public enum LeaderState
     IsNot,
 }
 
-/// <summary>Something that is counted; all but <see cref="Inflight"/> never fall while nodes run.</summary>
+/// <summary>Something that is counted; only what a leader keeps about its followers can fall while nodes run.</summary>
 public enum ScenarioQuantity
 {
     Term,
@@ -187,6 +193,15 @@ public enum ScenarioQuantity
     Elections,
 
     Acknowledged,
+
+    /// <summary>The last index that a state machine has applied.</summary>
+    Applied,
+
+    /// <summary>The next entry that the leader will send to a follower.</summary>
+    NextIndex,
+
+    /// <summary>The last entry that the leader knows a follower to hold.</summary>
+    MatchIndex,
 }
 
 /// <summary>An entry of the log: by its index, or as the n-th after the end of the longest log at a mark.</summary>

@@ -148,7 +148,7 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
     private static Finding Judge(ScenarioFact.Measure fact, long number, string words)
     {
         string wrong = InRange(number, fact.AtLeast, fact.AtMost);
-        return new Finding(wrong.Length == 0, words, wrong == "too much");
+        return new Finding(wrong.Length == 0, words, wrong == "too much" && !fact.CanFall);
     }
 
     private (long Value, NodeId Node) Highest(ScenarioFact.Measure fact, GroupStatus status)
@@ -156,10 +156,15 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
         IEnumerable<NodeStatus> nodes = fact.Of is null ? status.Nodes : Nodes(fact.Of, status);
         return nodes.Select(node => (Value: ValueOf(node), node.Id)).MaxBy(pair => pair.Value);
 
+        PeerStatus? AtLeader(NodeStatus node) => status.Leader.IsNone ? null : status.Node(status.Leader).Peers.FirstOrDefault(peer => peer.Id == node.Id);
+
         long ValueOf(NodeStatus node) => fact.Quantity switch
         {
             ScenarioQuantity.Term => node.Term,
             ScenarioQuantity.Commit => node.CommitIndex,
+            ScenarioQuantity.Applied => node.LastApplied,
+            ScenarioQuantity.NextIndex => AtLeader(node)?.NextIndex ?? 0,
+            ScenarioQuantity.MatchIndex => AtLeader(node)?.MatchIndex ?? 0,
             ScenarioQuantity.Snapshot => node.SnapshotIndex,
             ScenarioQuantity.Inflight => node.Health == NodeHealth.Running && node.Role == Role.Leader
                 ? node.Peers.Select(peer => peer.Inflight).DefaultIfEmpty().Max() : 0,
