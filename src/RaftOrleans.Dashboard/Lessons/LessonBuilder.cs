@@ -14,7 +14,6 @@ internal sealed partial class LessonBuilder
     private const int PatienceMs = 1_000;
 
     private readonly ScenarioResult _result;
-    private readonly Dictionary<int, ScenarioStep> _steps;
     private readonly LessonNarrator _narrator;
     private readonly LessonNames _names;
     private readonly List<LessonMoment> _moments = [];
@@ -31,7 +30,6 @@ internal sealed partial class LessonBuilder
     private LessonBuilder(Scenario scenario, ScenarioResult result)
     {
         _result = result;
-        _steps = scenario.Steps.Concat(scenario.Expectations).DistinctBy(static step => step.Line).ToDictionary(static step => step.Line);
         _narrator = new LessonNarrator(isBusy: scenario.Workload is not null, isBroken: scenario.Group.BrokenRule is not null);
         _names = new LessonNames(result.Names);
         _sayings = [scenario.Title];
@@ -42,9 +40,9 @@ internal sealed partial class LessonBuilder
     public static (IReadOnlyList<LessonMoment> Moments, int Start) Build(Scenario scenario, ScenarioResult result)
     {
         LessonBuilder builder = new(scenario, result);
-        foreach (TimelineEntry entry in result.Timeline)
+        foreach ((TimelineEntry entry, ScenarioStep step) in result.Timeline.Zip(scenario.Steps.Concat(scenario.Expectations)))
         {
-            builder.Tell(entry);
+            builder.Tell(entry, step);
         }
 
         if (result.Points is [.., var last])
@@ -62,9 +60,8 @@ internal sealed partial class LessonBuilder
             start);
     }
 
-    private void Tell(TimelineEntry entry)
+    private void Tell(TimelineEntry entry, ScenarioStep step)
     {
-        ScenarioStep step = _steps[entry.Line];
         RunPoint begun = entry.Begun!.Value;
         RunPoint done = entry.Done!.Value;
         TellUntil(begun);

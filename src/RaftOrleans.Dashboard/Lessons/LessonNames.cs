@@ -10,16 +10,19 @@ internal sealed partial class LessonNames
 {
     private const int PatienceMs = 1_000;
 
+    /// <summary>Scripts without capitals, such as Chinese, put no space around a name.</summary>
+    private const string InWord = @"[\w\--[\p{Lo}]]";
+
     private readonly IReadOnlyDictionary<string, NodeId> _names;
     private readonly Regex? _words;
 
     public LessonNames(IReadOnlyDictionary<string, NodeId> names)
     {
-        // Small letters and "A" are words of the language, too.
+        // Small letters and "A" are words of the language, too. So is the L of the French "L'ancien".
         string[] clear = [.. names.Keys.Where(static name => char.IsAsciiLetterUpper(name[0]) && name is not ("A" or "I"))];
         _names = names;
         _words = clear.Length == 0 ? null : new Regex(
-            $@"(?<![\w-])(?:{string.Join('|', clear.OrderByDescending(static name => name.Length).Select(Regex.Escape))})(?![\w-])",
+            $@"(?<!{InWord})(?:{string.Join('|', clear.OrderByDescending(static name => name.Length).Select(Regex.Escape))})(?!{InWord}|['’](?!s\b)\w)",
             RegexOptions.CultureInvariant,
             TimeSpan.FromMilliseconds(PatienceMs));
     }

@@ -3,16 +3,32 @@ namespace RaftOrleans.Web.Dashboard;
 /// <summary>A scenario that was run in a world of its own, with the recording that opens this world again.</summary>
 internal sealed record RecordedScenario(RunRecording Run, Scenario Scenario, ScenarioResult Result)
 {
-    /// <param name="recordsAll">See <see cref="ScenarioRunOptions.RecordsAll"/>.</param>
-    public static async ValueTask<RecordedScenario> MakeAsync(Scenario scenario, long seed, Breaks breaks, bool recordsAll = false)
+    /// <summary>A lesson keeps every step in memory, and repeats the run whenever the user goes back.</summary>
+    private const int MaxLessonEvents = 50_000;
+
+    /// <param name="isLesson">Whether to record every step of every node.</param>
+    /// <exception cref="LabException">The run is too long for a lesson.</exception>
+    public static async ValueTask<RecordedScenario> MakeAsync(Scenario scenario, long seed, Breaks breaks, bool isLesson = false)
     {
         RecordedScenario? made = null;
+        SimulatedLab? world = null;
+        int done = 0;
         await SimulatedLab.RunAsync(new SimulatedLabOptions { Seed = seed }, async lab =>
         {
-            ScenarioRunOptions options = new() { Seed = seed, Group = GroupSpecification.DefaultName, KeepGroup = true, RecordsAll = recordsAll };
+            world = lab;
+            ScenarioRunOptions options = new() { Seed = seed, Group = GroupSpecification.DefaultName, KeepGroup = true, RecordsAll = isLesson, Narrate = _ => done++ };
             ScenarioResult result = await ScenarioRunner.RunAsync(lab, scenario, options);
             made = new RecordedScenario(await lab.GetRecordingAsync(), scenario, result);
-        }, breaks);
+        }, isLesson ? breaks.Checking(CheckLength) : breaks);
         return made!;
+
+        void CheckLength()
+        {
+            if (world?.Point.Events > MaxLessonEvents)
+            {
+                int line = scenario.Steps.Concat(scenario.Expectations).Take(done + 1).Last().Line;
+                throw new LabException(LabFailure.Invalid, RunTexts.TooLong(line, MaxLessonEvents));
+            }
+        }
     }
 }

@@ -2,7 +2,7 @@ namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>The moment of a run that an address shows.</summary>
 /// <param name="Run">The text of a recording (<see cref="SavedRuns"/>), or null.</param>
-/// <param name="Scenario">The name of a scenario, or null.</param>
+/// <param name="Scenario">The name of a built-in scenario, the text of a user's own (<see cref="SavedRuns"/>), or null.</param>
 /// <param name="Seed">The seed; null for the scenario's own.</param>
 /// <param name="Time">The moment; null for the end of a recording, or the beginning of a scenario.</param>
 public sealed record RunAddress(string? Run, string? Scenario, long? Seed, TimeSpan? Time)

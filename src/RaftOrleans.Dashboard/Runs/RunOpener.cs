@@ -38,7 +38,7 @@ public sealed partial class RunOpener(SavedRuns runs, StateMachineRegistry machi
                 : new OpenedWorld(world, RunTexts.Copy(saved.Seed), []);
         }
 
-        (RunRecording run, Scenario scenario, ScenarioResult result) = await Task.Run(() => PlayAsync(address, cancellation), cancellation);
+        (RunRecording run, Scenario scenario, ScenarioResult result) = await Task.Run(() => PlayAsync(Load(address.Scenario!), address.Seed, cancellation), cancellation);
         Check(address.Time, run.Time);
         SimulatedLab lab = await Task.Run(() => SimulatedLab.OpenAsync(run, address.Time ?? TimeSpan.Zero, machines, cancellation), cancellation);
         await lab.Clock.SetSpeedAsync(PlayingSpeed, CancellationToken.None);
@@ -62,14 +62,15 @@ public sealed partial class RunOpener(SavedRuns runs, StateMachineRegistry machi
         return new OpenedWorld(world, last.Sayings[0], [new RunCaption(last.Time, last.Lines[^1].Words)]) { Lesson = lesson };
     }
 
-    private static Task<RecordedScenario> PlayAsync(RunAddress address, CancellationToken cancellation)
-    {
-        // Only scenarios of the program: an address must not name files.
-        string? name = Scenarios.FirstOrDefault(name => name == address.Scenario);
-        Scenario scenario = ScenarioLibrary.Shipped.Load(
-            name ?? throw new LabException(LabFailure.NotFound, RunTexts.NoScenario(address.Scenario!)));
-        return RecordedScenario.MakeAsync(scenario, address.Seed ?? scenario.Seed, Breaks.ForThisProgram(cancellation), recordsAll: true).AsTask();
-    }
+    /// <exception cref="LabException">The scenario cannot be a lesson.</exception>
+    internal static Task<RecordedScenario> PlayAsync(Scenario scenario, long? seed, CancellationToken cancellation) => scenario.Worlds.Contains(ScenarioPlays.Simulated)
+        ? RecordedScenario.MakeAsync(scenario, seed ?? scenario.Seed, Breaks.ForThisProgram(cancellation), isLesson: true).AsTask()
+        : throw new LabException(LabFailure.Unsupported, RunTexts.NeedsOrleans(scenario.Name));
+
+    /// <summary>An address holds a scenario or names a built-in one. It must not name files.</summary>
+    private Scenario Load(string text) => runs.LoadScenario(text) is { } source ? ScenarioFile.Parse(source, RunTexts.LinkedScenario)
+        : Scenarios.Contains(text) ? ScenarioLibrary.Shipped.Load(text)
+        : throw new LabException(LabFailure.NotFound, RunTexts.NoScenario(text));
 }
 
 /// <summary>A run that was opened from an address, as a world of its own.</summary>

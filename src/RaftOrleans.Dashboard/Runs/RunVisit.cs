@@ -46,7 +46,7 @@ public sealed partial class RunVisit(
     public bool IsAnotherWay { get; private set; }
 
     /// <summary>Whether the address works on this host only.</summary>
-    public bool IsForThisHost => _address.Run is { } run && SavedRuns.IsKept(run);
+    public bool IsForThisHost => (_address.Run ?? _address.Scenario) is { } run && SavedRuns.IsKept(run);
 
     /// <summary>What the address will name when the browser has reported all changes.</summary>
     private RunAddress Latest => RunAddress.From(state.GetLatestParameter);

@@ -1,13 +1,14 @@
 using System.Buffers.Text;
 using System.IO.Compression;
+using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json;
 
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>
-/// Gives each run a text for the address. A short run is the text itself, and opens anywhere; a long run is kept here under a name while
-/// the host runs.
+/// Gives each run, and each scenario file of a user, a text for the address. A short one is the text itself, and opens anywhere; a long one
+/// is kept here under a name while the host runs.
 /// </summary>
 public sealed class SavedRuns
 {
@@ -15,7 +16,7 @@ public sealed class SavedRuns
     private const int Limit = 50;
 
     private readonly Lock _lock = new();
-    private readonly OrderedDictionary<string, RunRecording> _kept = new(StringComparer.Ordinal);
+    private readonly OrderedDictionary<string, object> _kept = new(StringComparer.Ordinal);
 
     /// <summary>Whether a text works on this host only.</summary>
     public static bool IsKept(string text) => text.StartsWith(KeptSign);
@@ -29,10 +30,28 @@ public sealed class SavedRuns
         }
 
         // A run of the search to which nothing was done has no events yet.
-        string name = $"{KeptSign}{(run is { Events: 0, Search: { } search } ? search.EventHash : run.EventHash)}-{run.Events}";
+        return Keep($"{KeptSign}{(run is { Events: 0, Search: { } search } ? search.EventHash : run.EventHash)}-{run.Events}", run);
+    }
+
+    /// <exception cref="LabException">The text is invalid, or the run is not kept any more.</exception>
+    public RunRecording Load(string text) => IsKept(text) ? Kept<RunRecording>(text, RunTexts.NotKept) : RunText.Read(text);
+
+    /// <summary>The text for a scenario file's content. It is never the name of a built-in scenario.</summary>
+    internal string SaveScenario(string source) => RunText.Pack(source) is { Length: <= RunText.MaxChars } text
+        ? text
+        : Keep(KeptSign + Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(source)), 0, 16), source);
+
+    /// <summary>The content of a scenario file; null if the text is a name.</summary>
+    /// <exception cref="LabException">The text is invalid, or the file is not kept any more.</exception>
+    internal string? LoadScenario(string text) => IsKept(text) ? Kept<string>(text, RunTexts.ScenarioNotKept)
+        : RunText.IsPacked(text) ? RunText.Read(text, static source => source)
+        : null;
+
+    private string Keep(string name, object saved)
+    {
         lock (_lock)
         {
-            if (_kept.TryAdd(name, run) && _kept.Count > Limit)
+            if (_kept.TryAdd(name, saved) && _kept.Count > Limit)
             {
                 _kept.RemoveAt(0);
             }
@@ -41,17 +60,12 @@ public sealed class SavedRuns
         return name;
     }
 
-    /// <exception cref="LabException">The text is invalid, or the run is not kept any more.</exception>
-    public RunRecording Load(string text)
+    private T Kept<T>(string name, string missing)
+        where T : class
     {
-        if (!IsKept(text))
-        {
-            return RunText.Read(text);
-        }
-
         lock (_lock)
         {
-            return _kept.GetValueOrDefault(text) ?? throw new LabException(LabFailure.NotFound, RunTexts.NotKept);
+            return _kept.GetValueOrDefault(name) as T ?? throw new LabException(LabFailure.NotFound, missing);
         }
     }
 }
@@ -68,19 +82,25 @@ public static class RunText
     /// <summary>Marks a text in Deflate format. The first stored format used Brotli, which browsers lack, without a mark.</summary>
     private const char Deflate = '.';
 
-    public static string Write(RunRecording recording)
+    public static string Write(RunRecording recording) => Pack(recording.ToJson());
+
+    /// <exception cref="LabException">The text is not a recording.</exception>
+    public static RunRecording Read(string text) => Read(text, RunRecording.Parse);
+
+    internal static bool IsPacked(string text) => text is [Deflate, not ('.' or '/'), ..];
+
+    internal static string Pack(string content)
     {
         using MemoryStream packed = new();
         using (DeflateStream deflate = new(packed, CompressionLevel.SmallestSize, leaveOpen: true))
         {
-            deflate.Write(Encoding.UTF8.GetBytes(recording.ToJson()));
+            deflate.Write(Encoding.UTF8.GetBytes(content));
         }
 
         return Deflate + Base64Url.EncodeToString(packed.GetBuffer().AsSpan(0, (int)packed.Length));
     }
 
-    /// <exception cref="LabException">The text is not a recording.</exception>
-    public static RunRecording Read(string text)
+    internal static T Read<T>(string text, Func<string, T> parse)
     {
         try
         {
@@ -96,7 +116,7 @@ public static class RunText
                 }
             }
 
-            return RunRecording.Parse(Encoding.UTF8.GetString(json.GetBuffer(), 0, (int)json.Length));
+            return parse(Encoding.UTF8.GetString(json.GetBuffer(), 0, (int)json.Length));
         }
         catch (Exception exception) when (exception is FormatException or InvalidDataException or InvalidOperationException or LabException { InnerException: JsonException })
         {

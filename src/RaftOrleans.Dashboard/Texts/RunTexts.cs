@@ -14,6 +14,14 @@ public static class RunTexts
     public const string Private = "This is a world of your own. What you do here changes nothing for others.";
     public const string BackToLive = "Back to the live world";
     public const string Watch = "Watch a scenario";
+    internal const string ScenarioNotKept = "this scenario was too long for a link; open its file again on the Scenarios page";
+    internal const string LinkedScenario = "the scenario in the link";
+
+    internal static string NeedsOrleans(string name) =>
+        $"{name} runs in the orleans world only, and a lesson plays in the simulated world; run it with raft scenario run, or add simulated to its 'worlds'";
+
+    internal static string TooLong(int line, int maxEvents) =>
+        $"in line {line}, the run passes the {maxEvents:N0} events that a lesson may have; shorten its waits or its workload, or run it with raft scenario run";
 
     public static string Copy(long seed) => $"A saved run of seed {seed}";
 

@@ -29,6 +29,12 @@ public static class ScenarioTexts
     public const string NeedsSilo = "it is about silos, and needs one";
     public const string NeedsSimulation = "it needs what only the simulated world can do: choose what a disk or the network does at one moment";
     public const string NeedsBrokenRule = "a rule is broken in it, and nodes can be broken in the simulated world only";
+    internal const string OwnFile = "Open your own scenario file as a lesson";
+
+    internal static string Problem(ScenarioError error) =>
+        $"{error.File}, line {error.Line}, column {error.Column}: {(error.Key.Length == 0 ? "" : $"{error.Key}: ")}{error.Message}";
+
+    internal static string MoreProblems(int count) => $"and {count} more";
 
     public static string TooMany(int most) => $"{most} scenarios run here already; try again when one of them is over";
 

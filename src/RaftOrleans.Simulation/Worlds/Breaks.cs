@@ -19,6 +19,7 @@ internal sealed class Breaks
     private readonly CancellationToken _cancellation;
     private long _since = Stopwatch.GetTimestamp();
     private int _steps;
+    private Action? _check;
 
     private Breaks(bool isShared, TimeSpan? longest, CancellationToken cancellation) =>
         (_isShared, _longest, _cancellation) = (isShared, longest ?? Longest, cancellation);
@@ -39,12 +40,16 @@ internal sealed class Breaks
     /// <param name="cancellation">Ends the computation at its next step.</param>
     public static Breaks OnSharedThread(TimeSpan? longest = null, CancellationToken cancellation = default) => new(isShared: true, longest, cancellation);
 
+    /// <summary>The same breaks with a check before each step, which ends the computation by throwing.</summary>
+    public Breaks Checking(Action check) => new(_isShared, _longest, _cancellation) { _check = check };
+
     /// <summary>Counts a step of the computation.</summary>
     /// <returns>Whether it should take a break now.</returns>
     /// <exception cref="OperationCanceledException">The computation is no longer wanted.</exception>
     public bool IsDue()
     {
         _cancellation.ThrowIfCancellationRequested();
+        _check?.Invoke();
         return _isShared && ++_steps % StepsPerLook == 0 && Stopwatch.GetElapsedTime(_since) > _longest;
     }
 

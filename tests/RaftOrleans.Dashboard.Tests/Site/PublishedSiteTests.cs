@@ -66,6 +66,15 @@ public sealed class PublishedSiteTests : IAsyncLifetime
     }
 
     [PublishedSiteFact]
+    public async Task The_list_begins_with_the_questions_and_a_teachers_file_opens_as_a_lesson()
+    {
+        await using IBrowserContext teacher = await SharedBrowser.NewContextAsync();
+        IPage page = await OpenAsync(teacher, "?view=scenarios");
+        await Assertions.Expect(page.Locator(".book li.asked")).ToHaveCountAsync(12);
+        await TeachersFile.CorrectAndOpenAsync(page);
+    }
+
+    [PublishedSiteFact]
     public async Task A_search_in_a_worker_finds_a_known_bug_and_the_run_can_be_saved()
     {
         await using IBrowserContext student = await SharedBrowser.NewContextAsync();

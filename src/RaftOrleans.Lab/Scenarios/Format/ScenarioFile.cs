@@ -29,19 +29,38 @@ public static class ScenarioFile
 
     /// <exception cref="ScenarioFormatException">It is not a scenario; says everything that is wrong.</exception>
     /// <exception cref="IOException">It cannot be read.</exception>
-    public static Scenario Load(string path)
+    public static Scenario Load(string path) => Parse(Decoded(path, () => TextFile.Read(path, MaxBytes)), path);
+
+    /// <summary>Reads the text of an upload. It never reads more than the announced length.</summary>
+    /// <param name="file">Its name, for errors.</param>
+    /// <param name="length">The number of bytes that the sender has announced.</param>
+    /// <exception cref="ScenarioFormatException">It is too long, or it is not text.</exception>
+    internal static async Task<string> ReadTextAsync(Stream content, string file, long length, CancellationToken cancellationToken)
+    {
+        if (length > MaxBytes)
+        {
+            throw TooLong(file);
+        }
+
+        byte[] bytes = new byte[length];
+        int count = await content.ReadAtLeastAsync(bytes, bytes.Length, throwOnEndOfStream: false, cancellationToken);
+        return Decoded(file, () => TextFile.Decode(bytes.AsSpan(0, count)));
+    }
+
+    /// <param name="decode">Returns null for too many bytes.</param>
+    private static string Decoded(string file, Func<string?> decode)
     {
         try
         {
-            return TextFile.Read(path, MaxBytes) is { } text
-                ? Parse(text, path)
-                : throw new ScenarioFormatException([new ScenarioError(path, 1, 1, "", YamlReader.TooLong)]);
+            return decode() ?? throw TooLong(file);
         }
         catch (TextFormatException e)
         {
-            throw new ScenarioFormatException([new ScenarioError(path, e.Line, e.Column, "", e.Problem)]);
+            throw new ScenarioFormatException([new ScenarioError(file, e.Line, e.Column, "", e.Problem)]);
         }
     }
+
+    private static ScenarioFormatException TooLong(string file) => new([new ScenarioError(file, 1, 1, "", YamlReader.TooLong)]);
 
     /// <summary>The JSON schema of scenario files, for editors.</summary>
     public static string Schema()

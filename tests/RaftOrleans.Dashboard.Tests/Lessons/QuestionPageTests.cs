@@ -1,0 +1,35 @@
+using Microsoft.Playwright;
+
+namespace RaftOrleans.Dashboard.Tests;
+
+/// <summary>The questions with which the list of scenarios begins.</summary>
+public sealed class QuestionPageTests : DashboardTest
+{
+    private ILocator Stops => Page.Locator(".lesson .stops button");
+
+    [BrowserFact]
+    public async Task Each_of_the_first_twelve_scenarios_is_a_question_whose_lesson_answers_it()
+    {
+        string[] answers =
+        [
+            "(e) No.", "raises its term by one", "Yes, if it answers from its own state", "the new leader answers", "Only if a node that holds it",
+            "work it out from the logs", "settles all earlier entries", "whose term differs", "Replicated means", "a RequestVote that the node grants",
+            "nextIndex decides what to send", "just as safe",
+        ];
+        await VisitAsync("?view=scenarios");
+        for (int place = 0; place < answers.Length; place++)
+        {
+            ILocator question = Page.Locator(".book li .title").Nth(place);
+            await question.ClickAsync();
+            await Assertions.Expect(Page.Locator(".experiment .lesson-text b")).ToHaveTextAsync(await question.InnerTextAsync());
+            await Page.GetByText("Show me, step by step").ClickAsync();
+            await Page.WaitForURLAsync(static address => address.Contains("time=", StringComparison.Ordinal));
+            await Stops.Last.ClickAsync();
+            await Assertions.Expect(Stops.Last).ToHaveAttributeAsync("aria-current", "step");
+            Assert.InRange(await Stops.CountAsync(), 3, 6);
+            await ClickAsync("Next");
+            await Assertions.Expect(Page.Locator(".lesson .chapter")).ToContainTextAsync(answers[place]);
+            await Page.GetByText("End the lesson").ClickAsync();
+        }
+    }
+}
