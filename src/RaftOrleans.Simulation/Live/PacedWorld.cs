@@ -136,8 +136,8 @@ internal abstract class PacedWorld : IWorldTurn
     {
         TimeSpan due = _virtualAnchor + (Stopwatch.GetElapsedTime(_wallAnchor) * Speed);
 
-        // A world that cannot keep up does not try to catch up for ever: it is as fast as it goes.
-        if (due - _world.Now > TimeSpan.FromSeconds(1) * Math.Max(1, Speed))
+        // A world that cannot keep up does not try to catch up for ever: it is as fast as it goes. One that waits for a distant event is not behind.
+        if (due - (_world.NextEvent ?? _world.Now) > TimeSpan.FromSeconds(1) * Math.Max(1, Speed))
         {
             Anchor();
             due = _world.Now;
