@@ -188,6 +188,24 @@ public sealed class SimulatedWorldTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Every_step_reports_its_events_and_what_they_changed()
+    {
+        await _lab.Clock.PauseAsync();
+        await _lab.CreateGroupAsync(new GroupSpecification { Name = "new", NumberedNodes = true, Options = new() { PreVote = false } });
+
+        JsonElement fired = (await _host.SendAsync("/api/world/fire", """{"node": 2, "group": "new"}""")).GetProperty("report");
+
+        JsonElement timeout = fired.GetProperty("events").EnumerateArray().Last();
+        Assert.Equal("The election timer of node 2 expires", timeout.GetProperty("what").GetString());
+        Assert.Equal("Figure 2, Followers, section 5.2", timeout.GetProperty("rules")[0].GetProperty("source").GetString());
+        Assert.Equal("""{"group":"new","node":2,"variable":"currentTerm","before":"0","after":"1"}""", fired.GetProperty("changes")[1].GetRawText());
+        foreach ((string step, string body) in new[] { ("step", "{}"), ("step-message", "{}"), ("step-node", """{"node": "n1"}""") })
+        {
+            Assert.NotEmpty((await _host.SendAsync($"/api/world/{step}", body)).GetProperty("report").GetProperty("events").EnumerateArray());
+        }
+    }
+
+    [Fact]
     public async Task Groups_of_any_size_come_and_go()
     {
         await _host.SendAsync("/api/groups", """{"name": "one", "nodes": 1}""", HttpStatusCode.Created);

@@ -70,17 +70,21 @@ internal sealed class SteppingCommands : ICommandGroup
         return new FireRequest(await NodeArgument.FindAsync(await run.ConnectAsync(cancellation), name, cancellation), run.Settings.Group);
     }
 
-    /// <summary>Does a step and prints where the world stands.</summary>
+    /// <summary>Does a step and prints what happened and where the world stands.</summary>
     /// <param name="step">The last part of its route.</param>
     /// <param name="done">What was done, in words; the event that was stepped follows them.</param>
     internal static async Task<int> StepAsync(Invocation run, string step, object request, string done, CancellationToken cancellation)
     {
         RaftConnection connection = await run.ConnectAsync(cancellation);
         Answer<StepAnswer> answer = await connection.PostAsync<StepAnswer>($"/api/world/{step}", request, cancellation);
-        (double now, _, long events, PendingRow? stepped) = answer.Value;
+        (double now, _, long events, PendingRow? stepped, StepReportAnswer? report) = answer.Value;
         string what = stepped is null ? "" : $"{stepped.Id}: {Terminal.Clean(stepped.What)}";
         string begin = done.Length == 0 ? "" : $"{done}{what}; ";
-        return run.Done(begin + $"the world stands still at {now / 1000:0.000000} s, {events} events so far", answer);
+        return run.Show(answer, _ =>
+        {
+            StepPrinter.Print(run.Terminal, report, run.Settings.Group);
+            run.Terminal.Line(begin + $"the world stands still at {now / 1000:0.000000} s, {events} events so far");
+        });
     }
 
     private TimeSpan By(Invocation run) => run.Get(_by) switch

@@ -65,7 +65,7 @@ internal sealed class WorldCommands : ICommandGroup
 
         int events = run.Get(_events);
         return events is >= 1 and <= MaxSteps
-            ? ControlAsync(run, "step", new StepRequest(events), cancellation)
+            ? SteppingCommands.StepAsync(run, "step", new StepRequest(events), "", cancellation)
             : throw CommandException.Usage($"events is {events}, allowed is 1 to {MaxSteps}");
     }
 

@@ -11,6 +11,7 @@ internal sealed partial class OpenedSession(OpenedRun run, TraceTail events, Ter
 {
     private const int MaxSteps = 1_000_000;
     private readonly List<string> _answers = [];
+    private readonly List<StepReportAnswer> _steps = [];
     private string _group = run.Groups.ContainsKey("default") ? "default"
         : run.Groups.Keys.Order(StringComparer.Ordinal).FirstOrDefault() ?? "";
 
@@ -60,7 +61,8 @@ internal sealed partial class OpenedSession(OpenedRun run, TraceTail events, Ter
                 Help();
                 return;
             default:
-                GoOn(words);
+                _steps.Add(StepReportAnswer.Of(StepAccount.Of(Watch(words)), static _ => false));
+                StepPrinter.Print(terminal, _steps[^1], _group);
                 Tell();
                 return;
         }
@@ -77,6 +79,7 @@ internal sealed partial class OpenedSession(OpenedRun run, TraceTail events, Ter
         run.Recording.EventHash,
         Commands = run.Recording.Commands.Count,
         Answers = _answers,
+        Steps = _steps,
         Groups = run.Groups.Values.Select(group => new
         {
             Name = group.Settings.Name,
@@ -103,26 +106,24 @@ internal sealed partial class OpenedSession(OpenedRun run, TraceTail events, Ter
         var name => name,
     };
 
+    private WatchedStep Watch(string[] words) => words switch
+    {
+        ["step"] => Step(1),
+        ["step", var word] when word.IsWord("message") =>
+            StepWatcher.Watch(run.World, () => Require(run.World.StepMessage(), "no message arrives: is anything under way, and is anybody there?")),
+
+        // A bare number counts events, although it could name a node.
+        ["step", var what] when !char.IsAsciiDigit(what.FirstOrDefault()) && NodeId.TryParse(what, out NodeId node) =>
+            StepWatcher.Watch(run.World, () => Require(run.World.StepNode(run.Node(_group, node)), $"nothing happens to {node}")),
+        ["step", var count] => Step(Number(count, 1, MaxSteps)),
+        ["until", var text] => Until(text),
+        _ => StepWatcher.Watch(run.World, () => GoOn(words)),
+    };
+
     private void GoOn(string[] words)
     {
         switch (words)
         {
-            case ["step"]:
-                Step(1);
-                break;
-            case ["step", var word] when word.IsWord("message"):
-                Require(run.World.StepMessage(), "no message arrives: is anything under way, and is anybody there?");
-                break;
-            // A bare number counts events, although it could name a node.
-            case ["step", var what] when !char.IsAsciiDigit(what.FirstOrDefault()) && NodeId.TryParse(what, out NodeId node):
-                Require(run.World.StepNode(run.Node(_group, node)), $"nothing happens to {node}");
-                break;
-            case ["step", var count]:
-                Step(Number(count, 1, MaxSteps));
-                break;
-            case ["until", var text]:
-                Until(text);
-                break;
             case ["deliver", .. { Length: > 0 } ids]:
                 Each(ids, id => new WorldCommand.Deliver(GroupOf(id), id));
                 break;
@@ -249,15 +250,10 @@ internal sealed partial class OpenedSession(OpenedRun run, TraceTail events, Ter
         }
     }
 
-    private void Step(long count)
-    {
-        for (long left = count; left > 0; left--)
-        {
-            Require(run.World.Step(), "nothing will ever happen again");
-        }
-    }
+    private WatchedStep Step(long count) =>
+        StepWatcher.Repeat(run.World, count, () => run.World.Step() ? true : throw new LabException(LabFailure.TimedOut, "nothing will ever happen again"));
 
-    private void Until(string text)
+    private WatchedStep Until(string text)
     {
         if (!DurationArgument.TryParse(text, "s", out TimeSpan time) || time < run.World.Now)
         {
@@ -266,7 +262,9 @@ internal sealed partial class OpenedSession(OpenedRun run, TraceTail events, Ter
                 "to go back, open the file anew with --until");
         }
 
+        StepWatcher watcher = new(run.World);
         run.World.RunUntil(time);
+        return watcher.End(run.World);
     }
 
     private NodeId Node(string text) => text.IsWord(NodeArgument.Leader) ? Leader()

@@ -18,7 +18,7 @@ internal sealed class SimulatedClock(SimulatedLab lab, PacedWorld paced) : IWorl
         return lab.InTurnAsync(() =>
         {
             paced.SetPaused(true);
-            lab.Step(events);
+            lab.NoteStep(StepWatcher.Repeat(lab.World, events, lab.World.Step));
         });
     }
 
@@ -112,7 +112,12 @@ internal sealed class SimulatedStepping(SimulatedLab lab, PacedWorld? paced) : I
 
         return paced is null
             ? Task.FromException(new LabException(LabFailure.Unsupported, "a script drives virtual time: it cannot be taken elsewhere"))
-            : lab.InTurnAsync(paced, breaks => go(time, paced, breaks));
+            : lab.InTurnAsync(paced, async breaks =>
+            {
+                StepWatcher watcher = new(lab.World);
+                await go(time, paced, breaks);
+                lab.NoteStep(watcher.End(lab.World));
+            });
     }
 
     /// <summary>Does something with one thing that is pending.</summary>
@@ -128,14 +133,16 @@ internal sealed class SimulatedStepping(SimulatedLab lab, PacedWorld? paced) : I
     private Task StepAsync(Func<World, bool> step, string otherwise) => lab.InTurnAsync(() =>
     {
         paced?.SetPaused(true);
-        return step(lab.World) ? true : throw new LabException(LabFailure.TimedOut, otherwise);
+        bool isReached = false;
+        lab.NoteStep(StepWatcher.Watch(lab.World, () => isReached = step(lab.World)));
+        return isReached ? true : throw new LabException(LabFailure.TimedOut, otherwise);
     });
 
     private void Do(WorldCommand command)
     {
         Check(lab.World, lab.Groups, command);
         paced?.SetPaused(true);
-        lab.Do(command);
+        lab.NoteStep(StepWatcher.Watch(lab.World, () => lab.Do(command), command.Group));
     }
 
     private SimulatedNode Find(string group, NodeId node) => SimulatedLabGroup.FindNode(lab.Find(group), node);

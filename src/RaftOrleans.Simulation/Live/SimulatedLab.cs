@@ -243,10 +243,13 @@ public sealed partial class SimulatedLab : ILab, ITracingLab
         WorldCommand command, Action<ProposalAnswer>? proposed = null, Action<ReadAnswer>? read = null, Action<Message>? replied = null)
     {
         GoAnotherWay();
-        if (Carry(command, proposed, read, replied) is { } happened)
+        WatchIfStopped(command, () =>
         {
-            _metrics.Happened(command.Group, happened);
-        }
+            if (Carry(command, proposed, read, replied) is { } happened)
+            {
+                _metrics.Happened(command.Group, happened);
+            }
+        });
     }
 
     /// <summary>Records a command, carries it out, for the first time or again, and tells it. Only in a turn.</summary>
@@ -355,14 +358,6 @@ public sealed partial class SimulatedLab : ILab, ITracingLab
     {
         End = _known is { } known && known.Time > _world.Now ? known.Time : _world.Now,
     };
-
-    /// <summary>Handles events. Only in a turn.</summary>
-    internal void Step(int events)
-    {
-        while (events-- > 0 && _world.Step())
-        {
-        }
-    }
 
     private void NoteTime() => Volatile.Write(ref _now, _world.Now.Ticks);
 

@@ -57,12 +57,6 @@ public sealed partial class SimulatedGroup : IDurableLogs
     /// <summary>Gets what the nodes trace; set before the group starts, or null.</summary>
     public Action<TraceEvent>? Tracer { get; set; }
 
-    /// <summary>Gets the steps of a trace; set before the group starts, or null.</summary>
-    public Action<TraceStep>? Steps
-    {
-        set => Recorder = value is null ? null : new StepRecorder(value);
-    }
-
     /// <summary>Told of each violation when it is seen.</summary>
     public Action<Violation>? ViolationSeen { get; set; }
 

@@ -25,6 +25,9 @@ public sealed partial class World
         }
     }
 
+    /// <summary>Set during a step by hand.</summary>
+    internal StepWatcher? Watcher { get; set; }
+
     /// <summary>The pending event with a number, or null.</summary>
     public PendingEvent? FindPending(long id) => Pending.FirstOrDefault(pending => pending.Id == id);
 
@@ -58,7 +61,9 @@ public sealed partial class World
             throw new ArgumentException(problem, nameof(id));
         }
 
-        Log.Note(_queue.TakeOut(id)!.Value.Node!.Id, "loss by hand");
+        ScheduledEvent taken = _queue.TakeOut(id)!.Value;
+        Log.Note(taken.Node!.Id, "loss by hand");
+        Finish(in taken, EventFate.Dropped);
     }
 
     /// <summary>Lets a message take longer.</summary>
@@ -75,6 +80,7 @@ public sealed partial class World
         ScheduledEvent taken = _queue.TakeOut(id)!.Value;
         Log.Note(taken.Node!.Id, "delay by hand");
         Schedule(taken.At + by, taken.Kind, taken.Node, taken.Payload, taken.Number);
+        Finish(in taken, EventFate.Delayed);
     }
 
     /// <summary>Lets a message come twice: a copy of it arrives right after it.</summary>
@@ -95,6 +101,7 @@ public sealed partial class World
         ScheduledEvent message = _queue.Waiting(place);
         Log.Note(message.Node!.Id, "duplication by hand");
         Schedule(message.At, message.Kind, message.Node, message.Payload, message.Number);
+        Finish(in message, EventFate.Duplicated);
     }
 
     /// <summary>Makes a node's clock jump forward to its next deadline, and lets the node notice.</summary>
@@ -177,7 +184,11 @@ public sealed partial class World
             case ScheduledEventKind.DiskSync: taken.Node!.OnDiskSync(taken.Number); break;
             default: ((Action)taken.Payload!)(); break;
         }
+
+        Finish(in taken, EventFate.Happened);
     }
+
+    private void Finish(in ScheduledEvent taken, EventFate fate) => Watcher?.Finished(Describe(in taken), taken.Node, fate);
 
     private string? WhyNot(long id, string otherwise, params ReadOnlySpan<PendingKind> kinds) => FindPending(id) is not { } pending
         ? $"nothing of the number {id} is pending"
@@ -207,6 +218,7 @@ public sealed partial class World
         Repetition next = _repetitions.Dequeue();
         Now = next.At > Now ? next.At : Now;
         next.Action();
+        Watcher?.Repeated();
     }
 
     private readonly record struct Repetition(long AfterEvents, TimeSpan At, Action Action);

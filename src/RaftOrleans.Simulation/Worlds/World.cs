@@ -101,6 +101,7 @@ public sealed partial class World
             ScheduledEvent alarm = _alarms.Take();
             Now = alarm.At > Now ? alarm.At : Now;
             ((Action)alarm.Payload!)();
+            Finish(in alarm, EventFate.Happened);
             return true;
         }
 

@@ -13,7 +13,12 @@ namespace RaftOrleans.Web;
 /// <param name="Events">Events handled so far; null where time is real.</param>
 /// <param name="Seed">The seed of the world; null where time is real.</param>
 internal sealed record WorldAnswer(
-    string World, bool VirtualTime, bool Silos, string Storage, double NowMs, bool? IsPaused, double? Speed, long? Events, long? Seed);
+    string World, bool VirtualTime, bool Silos, string Storage, double NowMs, bool? IsPaused, double? Speed, long? Events, long? Seed)
+{
+    /// <summary>What happened; only in the answer to a step.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public StepReportAnswer? Report { get; init; }
+}
 
 /// <summary>The speed of virtual time.</summary>
 /// <param name="Speed">Virtual seconds per second of the wall clock; 0.001 to 1,000,000.</param>
@@ -73,4 +78,5 @@ internal sealed record SeekRequest([Allowed(0, 30 * Milliseconds.Day)] double Ti
 /// <param name="IsPaused">Whether it stands still, which it does after a step.</param>
 /// <param name="Events">Events handled so far.</param>
 /// <param name="Step">What was delivered or lost, or null where the step was something else.</param>
-internal sealed record StepAnswer(double NowMs, bool IsPaused, long Events, PendingRow? Step);
+/// <param name="Report">What happened, at which nodes, and what it changed.</param>
+internal sealed record StepAnswer(double NowMs, bool IsPaused, long Events, PendingRow? Step, StepReportAnswer? Report = null);

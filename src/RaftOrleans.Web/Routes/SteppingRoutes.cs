@@ -34,6 +34,11 @@ internal static class SteppingRoutes
             static (world, request, ended) => WithoutEvent(world.RewindAsync(TimeSpan.FromMilliseconds(request.TimeMs), ended))).Takes<SeekRequest>();
     }
 
+    /// <summary>Takes a step and returns what it has done.</summary>
+    public static async Task<StepReportAnswer?> ReportAsync(ApiCall call, Func<Task> step) => await StepAccount.TakeAsync(call.Lab, step, call.Ended) is { } report
+        ? StepReportAnswer.Of(report, await FindNumberedAsync(call, [.. report.Events.Select(static one => one.Group), .. report.Changes.Select(static one => one.Group)]))
+        : null;
+
     private static async Task<PendingStep?> WithoutEvent(Task step)
     {
         await step;
@@ -49,10 +54,11 @@ internal static class SteppingRoutes
         {
             TRequest request = await call.BodyAsync<TRequest>(isOptional: true);
             Require(call);
-            PendingStep? stepped = await step(call.Lab.Stepping, request, call.Ended);
+            PendingStep? stepped = null;
+            StepReportAnswer? report = await ReportAsync(call, async () => stepped = await step(call.Lab.Stepping, request, call.Ended));
             ClockStatus clock = await call.Lab.Clock.GetStatusAsync(call.Ended);
             return Json(new StepAnswer(
-                clock.Now.TotalMilliseconds, clock.IsPaused, clock.Events, stepped is null ? null : (await RowsAsync(call, [stepped]))[0]));
+                clock.Now.TotalMilliseconds, clock.IsPaused, clock.Events, stepped is null ? null : (await RowsAsync(call, [stepped]))[0], report));
         })
             .Answers<StepAnswer>()
             .Fails(400, 404, 409, 501);
@@ -66,13 +72,19 @@ internal static class SteppingRoutes
 
     private static async Task<IReadOnlyList<PendingRow>> RowsAsync(ApiCall call, IReadOnlyList<PendingStep> steps)
     {
+        Func<string, bool> isNumbered = await FindNumberedAsync(call, steps.Select(static step => step.Group));
+        return [.. steps.Select(step => PendingRow.Of(step, isNumbered(step.Group)))];
+    }
+
+    private static async Task<Func<string, bool>> FindNumberedAsync(ApiCall call, IEnumerable<string> groups)
+    {
         Dictionary<string, bool> isNumbered = new(StringComparer.Ordinal);
-        foreach (string group in steps.Select(static step => step.Group).Distinct(StringComparer.Ordinal))
+        foreach (string group in groups.Distinct(StringComparer.Ordinal))
         {
             isNumbered[group] = group.Length > 0 && await NumberedNodes.AreInAsync(call.Lab.Group(group), call.Ended);
         }
 
-        return [.. steps.Select(step => PendingRow.Of(step, isNumbered[step.Group]))];
+        return group => isNumbered[group];
     }
 
     private static async Task<IResult> RecordingAsync(ApiCall call)

@@ -7,7 +7,7 @@ internal static class WorldRoutes
 {
     public static void Map(ApiRoutes routes)
     {
-        routes.Get("/api/world", "What this world is, and how its time runs", LookAsync).Answers<WorldAnswer>();
+        routes.Get("/api/world", "What this world is, and how its time runs", static call => LookAsync(call)).Answers<WorldAnswer>();
         routes.Get("/api/silos", "The silos on which nodes live, and their nodes",
             static async call => Json(new SilosAnswer(await call.Lab.GetSilosAsync(call.Ended))))
             .Answers<SilosAnswer>()
@@ -33,13 +33,18 @@ internal static class WorldRoutes
                     + "the simulated world can");
             }
 
+            if (request is StepRequest)
+            {
+                return await LookAsync(call, await SteppingRoutes.ReportAsync(call, () => act(call.Lab.Clock, request, call.Ended)));
+            }
+
             await act(call.Lab.Clock, request, call.Ended);
             return await LookAsync(call);
         })
             .Answers<WorldAnswer>()
             .Fails(400, 501);
 
-    private static async Task<IResult> LookAsync(ApiCall call)
+    private static async Task<IResult> LookAsync(ApiCall call, StepReportAnswer? report = null)
     {
         LabCapabilities world = call.Lab.Capabilities;
         ClockStatus? clock = world.VirtualTime ? await call.Lab.Clock.GetStatusAsync(call.Ended) : null;
@@ -52,6 +57,9 @@ internal static class WorldRoutes
             clock?.IsPaused,
             clock?.Speed,
             clock?.Events,
-            clock?.Seed));
+            clock?.Seed)
+        {
+            Report = report,
+        });
     }
 }

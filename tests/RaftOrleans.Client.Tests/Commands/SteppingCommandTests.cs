@@ -54,6 +54,37 @@ public sealed class SteppingCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task A_step_prints_the_report_of_the_host()
+    {
+        await using StubServer server = await Canned.ServerAsync();
+        server.On("POST /api/world/step", StubAnswer.Json(
+            """
+            {"now_ms":5,"is_paused":true,"events":1,"report":{"is_complete":true,"changes":[],"events":[
+              {"at_ms":5,"group":"big","node":"n2","what":"n2 crashes","reactions":[],"changes":[],"rules":[]}]}}
+            """));
+
+        Assert.Equal("0.005000 s  [big] n2 crashes", (await Raft.RunAsync(server, "step")).Succeeds().Lines[0]);
+    }
+
+    [Fact]
+    public async Task The_steps_of_an_opened_run_name_event_changes_and_rules()
+    {
+        string file = Path.Combine(_directory, "paper.json");
+        SimulatedLab.Run(new SimulatedLabOptions { Seed = 1 }, async lab =>
+        {
+            await lab.CreateGroupAsync(new GroupSpecification { Name = "default", Options = PaperPreset.Options(isSimulated: true) });
+            FileOutput.WriteText(file, writer => writer.Write(lab.TryRecord()!.ToJson()));
+        });
+
+        Raft run = (await Raft.RunAsync(Nobody, "open", file, "--do", "fire n1", "--do", "step n2", "--do", "until 1s")).Succeeds();
+
+        Assert.Contains("0.000000 s  The election timer of n1 expires", run.Lines);
+        Assert.Contains("  currentTerm 0 -> 1, votedFor null -> n1", run.Lines);
+        Assert.Contains("  Figure 2, RequestVote 2, section 5.2: ", run.Out, StringComparison.Ordinal);
+        Assert.Contains("  n1: state candidate -> leader, ", run.Out, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task A_recorded_write_and_a_partition_are_shown_with_their_content()
     {
         RunRecording recording = RunRecording.Parse(await File.ReadAllTextAsync((await SavedAsync()).Recording));

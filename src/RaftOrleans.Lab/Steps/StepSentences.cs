@@ -1,0 +1,114 @@
+namespace RaftOrleans.Lab;
+
+/// <summary>The events of a step as sentences. The fields of messages have the names of the paper's figure 2.</summary>
+internal static class StepSentences
+{
+    public static string What(WatchedEvent happened) => happened.Cause is { } cause ? Of(cause, happened.Node?.Before.Status) : OfUnhandled(happened);
+
+    /// <summary>The decisions that no variable shows, then the messages.</summary>
+    public static IEnumerable<string> Reactions(WatchedEvent happened)
+    {
+        IEnumerable<string> messages = happened.Effects
+            .Where(static effect => effect.Message is not null)
+            .GroupBy(static effect => (effect.Event, Words: Of(effect.Message!)), static effect => effect.Message!.To)
+            .Select(static same => same.Key.Event switch
+            {
+                TraceEvents.Send => $"sends {same.Key.Words} to {string.Join(", ", same)}",
+                TraceEvents.Dup => $"the network duplicates the message to {string.Join(", ", same)}",
+                _ => $"the network loses the message to {string.Join(", ", same)}",
+            });
+        return happened.Effects.Select(Decision).OfType<string>().Concat(messages);
+    }
+
+    private static string Of(TraceStep cause, NodeStatus? before) => cause.Event switch
+    {
+        TraceEvents.Recv => $"{cause.Node} receives {Of(cause.Message!)} from {cause.Message!.From}",
+        TraceEvents.Drop => $"{Travelling(cause.Message!)} is lost: {(cause.State is null ? $"{cause.Node} has crashed" : cause.Why)}",
+        TraceEvents.Timeout => $"The election timer of {cause.Node} expires",
+        TraceEvents.Tick => before?.Role == Role.Leader ? $"The timer of leader {cause.Node} fires" : $"The timer of {cause.Node} fires",
+        TraceEvents.Synced => $"The disk of {cause.Node} finishes a write",
+        TraceEvents.Client => $"{cause.Node} receives a client's request ({cause.Why})",
+        TraceEvents.Start => $"{cause.Node} starts with an empty disk",
+        TraceEvents.Restart => $"{cause.Node} restarts from its disk",
+        TraceEvents.Crash => $"{cause.Node} crashes",
+        TraceEvents.Pause => $"{cause.Node} is paused",
+        TraceEvents.Resume => $"{cause.Node} continues",
+        TraceEvents.Wipe => $"{cause.Node} loses its disk",
+        TraceEvents.Network => $"The network changes: {cause.Why}",
+        TraceEvents.Disk => $"The disk of {cause.Node} changes: {cause.Why}",
+        TraceEvents.Clock => $"The clock of {cause.Node} changes: {cause.Why}",
+        TraceEvents.Violation => $"Violation of {cause.Why}",
+        _ => $"{cause.Node} receives an order from its host ({cause.Why})",
+    };
+
+    private static string OfUnhandled(WatchedEvent happened)
+    {
+        PendingEvent pending = happened.Unhandled!;
+        string? stopped = happened.Node?.After.Status switch
+        {
+            { Health: NodeHealth.Crashed } => "has crashed",
+            { Health: NodeHealth.Paused } => "is paused",
+            { StepTime.Ticks: > 0 } => "is busy",
+            _ => null,
+        };
+        return pending.Kind switch
+        {
+            PendingKind.Message => Travelling(TraceMessage.Of(pending.Message!)) + happened.Fate switch
+            {
+                EventFate.Dropped => " is dropped",
+                EventFate.Delayed => " is delayed",
+                EventFate.Duplicated => " is duplicated",
+                _ => $" arrives and waits, because {pending.Node} {stopped ?? "is busy"}",
+            },
+            PendingKind.Timer when stopped is null => $"An old deadline of {pending.Node} passes; its timer has been reset since",
+            PendingKind.Timer => $"A deadline of {pending.Node} passes, but the node {stopped}",
+            PendingKind.DiskSync when stopped is null => $"A write of {pending.Node} is due, but its disk is stalled or the node has restarted since",
+            PendingKind.DiskSync => $"A write of {pending.Node} is due, but the node {stopped}",
+            _ => "A timer of a client or of the simulation fires; it reaches no node",
+        };
+    }
+
+    private static string? Decision(TraceStep remark) => remark.Event switch
+    {
+        nameof(TraceKind.VoteRefused) => $"denies {remark.Peer} its vote: {remark.Why}",
+        nameof(TraceKind.VoteReceived) => $"counts the {remark.Why ?? "vote"} of {remark.Peer}",
+        nameof(TraceKind.AppendRefused) => $"rejects the request of {remark.Peer}: {remark.Why}",
+        nameof(TraceKind.LogTruncated) => $"deletes its entries from index {remark.Index} on",
+        nameof(TraceKind.MessageIgnored) => $"ignores the message: {remark.Why}",
+        nameof(TraceKind.ProposalRefused) or nameof(TraceKind.ReadRefused) => $"rejects the client's request: {remark.Why}",
+        nameof(TraceKind.SnapshotTaken) => $"takes a snapshot up to index {remark.Index}",
+        nameof(TraceKind.SnapshotInstalled) => $"installs a snapshot up to index {remark.Index}",
+        nameof(TraceKind.MembershipChanged) => $"uses a new membership: {remark.Why}",
+        TraceEvents.Leader => $"wins the election: {remark.Why}",
+        TraceEvents.Role when remark.State?.Role == Role.Follower => $"becomes a follower: {remark.Why}",
+        _ => null,
+    };
+
+    private static string Travelling(TraceMessage message) => $"{Of(message)} from {message.From} to {message.To}";
+
+    private static string Of(TraceMessage message)
+    {
+        string? ok = message.Ok?.ToString().ToLowerInvariant();
+        (string Name, object? Value)[] lastLog = [("lastLogIndex", message.LastLogIndex), ("lastLogTerm", message.LastLogTerm)];
+        return message.Type switch
+        {
+            "RV" => With("RequestVote", lastLog),
+            "PV" => With("PreVote", lastLog),
+            "RVR" => With("RequestVote reply", ("voteGranted", ok)),
+            "PVR" => With("PreVote reply", ("voteGranted", ok)),
+            "AE" => With(
+                "AppendEntries", ("prevLogIndex", message.Previous), ("prevLogTerm", message.PreviousTerm), ("entries", message.Count), ("leaderCommit", message.Commit)),
+            "AER" => With("AppendEntries reply", ("success", ok)),
+            "IS" => With("InstallSnapshot", ("lastIncludedIndex", message.LastLogIndex), ("offset", message.Bytes)),
+            "ISR" => With("InstallSnapshot reply"),
+            "RI" => With("ReadIndex"),
+            "RIR" => With("ReadIndex reply"),
+            "TN" => With("TimeoutNow"),
+            var own => With(own),
+        };
+
+        // The messages of a user's nodes have no known fields.
+        string With(string name, params (string Name, object? Value)[] fields) =>
+            $"{name} (term {message.Term}{string.Concat(fields.Where(static field => field.Value is not null).Select(static field => $", {field.Name} {field.Value}"))})";
+    }
+}
