@@ -37,6 +37,7 @@ internal static class IconShapes
         ["link"] = "M9.5 14.5L14.5 9.5M11 7.5L13 5.5A3.9 3.9 0 0 1 18.5 11L16.5 13M13 16.5L11 18.5A3.9 3.9 0 0 1 5.5 13L7.5 11",
         ["menu"] = "M4 7H20M4 12H20M4 17H20",
         ["monitoring"] = "M4 20V12M9.3 20V7M14.7 20V14M20 20V4",
+        ["more_horiz"] = $"{Circle(5, 12, 1)}{Circle(12, 12, 1)}{Circle(19, 12, 1)}",
         ["pause"] = "M8.5 5V19M15.5 5V19",
         ["play_arrow"] = "M8 5L19 12L8 19Z",
         ["play_circle"] = $"{Ring}M10 8.5L15.5 12L10 15.5Z",

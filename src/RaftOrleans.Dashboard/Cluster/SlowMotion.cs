@@ -6,7 +6,7 @@ namespace RaftOrleans.Web.Dashboard;
 /// something to wait for.
 /// </summary>
 /// <param name="left">Cancelled when the browser leaves, for which time is slow.</param>
-/// <param name="waiting">The speed while timers run down.</param>
+/// <param name="waiting">The speed while timers run down, with the default timeouts.</param>
 internal sealed class SlowMotion(ILab lab, ILabGroup group, CancellationToken left, double waiting = 0.1)
 {
     private const double WhileMoving = 0.003;
@@ -45,7 +45,10 @@ internal sealed class SlowMotion(ILab lab, ILabGroup group, CancellationToken le
         }
 
         SlowedTime time = SlowedTime.Of(lab.Clock);
-        double slow = Math.Min(waiting, before.Speed);
+
+        // Timers that are long enough to watch need less slowing.
+        double stretch = Math.Max(1, (await group.GetOptionsAsync()).ElectionTimeoutMin / RaftOptions.Default.ElectionTimeoutMin);
+        double slow = Math.Min(waiting * stretch, before.Speed);
         await time.SlowAsync(this, slow);
         try
         {

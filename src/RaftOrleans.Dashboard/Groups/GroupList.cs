@@ -9,9 +9,12 @@ public sealed partial record GroupList(IReadOnlyList<GroupStatus> Groups, int To
 {
     private const int AskedAtOnce = 32;
 
+    /// <summary>The faults in force, by the name of the group.</summary>
+    internal IReadOnlyDictionary<string, IReadOnlyList<string>> Faults { get; private init; } = new Dictionary<string, IReadOnlyList<string>>();
+
     /// <summary>Reads a page. It asks only the groups that it shows, unless it has to search for those in trouble.</summary>
     /// <param name="search">Text that names must contain, in any case.</param>
-    /// <param name="isTroubleOnly">Whether to list only groups without a leader or with a node that does not run.</param>
+    /// <param name="isTroubleOnly">Whether to list only groups without a leader or with a fault in force.</param>
     /// <param name="page">The number of the page, from 0.</param>
     public static async Task<GroupList> ReadAsync(
         ILab lab, string search, bool isTroubleOnly, int page, int rows, CancellationToken cancellationToken = default)
@@ -20,30 +23,32 @@ public sealed partial record GroupList(IReadOnlyList<GroupStatus> Groups, int To
         IEnumerable<string> names = all.Where(name => name.Contains(search.Trim(), StringComparison.OrdinalIgnoreCase))
             .OrderBy(SortKey, StringComparer.Ordinal);
         int skipped = isTroubleOnly ? page * rows : 0;
-        List<GroupStatus> found = [];
+        List<Row> found = [];
         foreach (string[] some in names.Skip((page * rows) - skipped).Chunk(AskedAtOnce))
         {
-            GroupStatus?[] groups = await Task.WhenAll(some.Select(name => FindAsync(lab.Group(name), cancellationToken)));
-            found.AddRange(groups.OfType<GroupStatus>().Where(group => !isTroubleOnly || IsInTrouble(group)));
+            Row?[] groups = await Task.WhenAll(some.Select(name => FindAsync(lab.Group(name), cancellationToken)));
+            found.AddRange(groups.OfType<Row>().Where(row => !isTroubleOnly || row.Status.Leader.IsNone || row.Faults.Count > 0));
             if (found.Count > skipped + rows)
             {
                 break;
             }
         }
 
-        return new GroupList([.. found.Skip(skipped).Take(rows)], all.Count, found.Count > skipped + rows);
+        return new GroupList([.. found.Skip(skipped).Take(rows).Select(static row => row.Status)], all.Count, found.Count > skipped + rows)
+        {
+            Faults = found.ToDictionary(static row => row.Status.Group, static row => row.Faults),
+        };
     }
 
     /// <summary>Pads the numbers in a name, so that they sort by value.</summary>
     internal static string SortKey(string name) => Digits().Replace(name, static digits => digits.Value.PadLeft(GroupSpecification.MaxNameLength, '0'));
 
-    private static bool IsInTrouble(GroupStatus group) => group.Leader.IsNone || group.Nodes.Any(static node => node.Health != NodeHealth.Running);
-
-    private static async Task<GroupStatus?> FindAsync(ILabGroup group, CancellationToken cancellationToken)
+    private static async Task<Row?> FindAsync(ILabGroup group, CancellationToken cancellationToken)
     {
         try
         {
-            return await group.GetStatusAsync(cancellationToken);
+            GroupStatus status = await group.GetStatusAsync(cancellationToken);
+            return new Row(status, FaultsInForce.Of(status, await group.GetNetworkAsync(cancellationToken)));
         }
         catch (LabException failure) when (failure.Reason == LabFailure.NotFound)
         {
@@ -54,4 +59,6 @@ public sealed partial record GroupList(IReadOnlyList<GroupStatus> Groups, int To
 
     [GeneratedRegex("[0-9]+", RegexOptions.None, 1_000)]
     private static partial Regex Digits();
+
+    private sealed record Row(GroupStatus Status, IReadOnlyList<string> Faults);
 }

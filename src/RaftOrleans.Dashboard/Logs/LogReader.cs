@@ -54,6 +54,10 @@ public sealed class LogReader(ILabGroup group)
             await TermAsync(node.Id, index, cancellation) == await TermAsync(other.Id, index, cancellation);
     }
 
+    /// <summary>Reads the part in which the longest log ends.</summary>
+    internal Task<LogWindow> ReadNewestAsync(GroupStatus status, int columns, CancellationToken cancellation) =>
+        ReadAsync(status, Math.Max(1, status.Nodes.Max(static node => node.LastIndex) - columns + 1), columns, cancellation);
+
     private static bool IsSame(NodeStatus before, NodeStatus now) => before.Id == now.Id
         && (before.Health, before.Term, before.FirstIndex, before.LastIndex, before.CommitIndex)
         == (now.Health, now.Term, now.FirstIndex, now.LastIndex, now.CommitIndex);

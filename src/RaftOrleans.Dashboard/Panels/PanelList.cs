@@ -13,19 +13,20 @@ public static class PanelList
         new(Cluster, ClusterTexts.Title, "hub", typeof(ClusterPanel), PanelPlace.Page),
         new("logs", LogTexts.Title, "view_column", typeof(LogPanel), PanelPlace.Page),
         new("messages", SpaceTimeTexts.Title, "timeline", typeof(SpaceTimePanel), PanelPlace.Page),
-        new("data", KeysTexts.Title, "database", typeof(KeysPanel), PanelPlace.Page),
-        new("checks", ChecksTexts.Title, "fact_check", typeof(ChecksPanel), PanelPlace.Page),
-        new("charts", ChartsTexts.Title, "monitoring", typeof(ChartsPanel), PanelPlace.Page),
-        new("groups", GroupTexts.Title, "tune", typeof(GroupsPanel), PanelPlace.Page) { IsApart = true },
+        new("data", KeysTexts.Title, "database", typeof(KeysPanel), PanelPlace.Page) { IsFolded = true },
+        new("checks", ChecksTexts.Title, "fact_check", typeof(ChecksPanel), PanelPlace.Page) { IsFolded = true },
+        new("charts", ChartsTexts.Title, "monitoring", typeof(ChartsPanel), PanelPlace.Page) { IsFolded = true },
+        new("groups", GroupTexts.Title, "tune", typeof(GroupsPanel), PanelPlace.Page) { IsFolded = true, IsApart = true },
         new("scenarios", ScenarioTexts.Title, "school", typeof(ScenariosPanel), PanelPlace.Page) { IsApart = true, IsCalm = true, HasLessons = true },
-        new("search", SearchTexts.Title, "bug_report", typeof(SearchPanel), PanelPlace.Page) { IsApart = true, IsCalm = true, HasLessons = true },
-        new("compare", ComparisonTexts.Title, "compare_arrows", typeof(ComparisonPanel), PanelPlace.Page) { IsApart = true, IsCalm = true },
+        new("search", SearchTexts.Title, "bug_report", typeof(SearchPanel), PanelPlace.Page) { IsFolded = true, IsApart = true, IsCalm = true, HasLessons = true },
+        new("compare", ComparisonTexts.Title, "compare_arrows", typeof(ComparisonPanel), PanelPlace.Page) { IsFolded = true, IsApart = true, IsCalm = true },
         new("lights", ChecksTexts.Strip, "traffic", typeof(ChecksStrip), PanelPlace.Strip),
         new("time", TimeTexts.Title, "schedule", typeof(TimeStrip), PanelPlace.Strip)
         {
             WhyNot = static world => world.VirtualTime ? null : TimeTexts.Unavailable,
         },
         new("keys", ClusterTexts.Keys, "keyboard", typeof(GroupKeys), PanelPlace.Strip),
+        new("step", TimeTexts.LastStep, "skip_next", typeof(StepPanel), PanelPlace.Beside),
         new("selection", SelectionTexts.Title, "ads_click", typeof(SelectionPanel), PanelPlace.Beside),
         new("story", StoryTexts.Title, "history_edu", typeof(StoryPanel), PanelPlace.Beside),
     ];
@@ -53,6 +54,9 @@ public sealed record PanelDescription(string Name, string Title, string Icon, Ty
 
     /// <summary>Why a world cannot have the panel, or null. The page shows the reason instead.</summary>
     public Func<LabCapabilities, string?> WhyNot { get; init; } = static _ => null;
+
+    /// <summary>Whether the navigation lists the page only under "More".</summary>
+    internal bool IsFolded { get; init; }
 }
 
 public enum PanelPlace

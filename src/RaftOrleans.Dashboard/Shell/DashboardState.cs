@@ -79,6 +79,9 @@ public sealed class DashboardState : IDisposable
     /// <summary>Cancelled when the browser leaves.</summary>
     public CancellationToken Left => _left.Token;
 
+    /// <summary>Whether the <see cref="Problem"/> is that the group does not exist.</summary>
+    internal bool IsGroupMissing => _watch?.IsMissing == true;
+
     /// <summary>The parameters with the changes that the browser has not reported yet.</summary>
     private NameValueCollection LatestParameters => _address.LatestQuery == _address.Query ? _parameters : HttpUtility.ParseQueryString(_address.LatestQuery);
 

@@ -26,8 +26,8 @@ public static class StartWorld
     public static GroupSpecification Group { get; } = new()
     {
         Name = GroupSpecification.DefaultName,
-        Nodes = 5,
-        Options = RaftOptions.Default with { PreVote = false, CheckQuorum = false, LeaderStickiness = false, Leases = false },
+        Nodes = PaperPreset.Nodes,
+        Options = PaperPreset.PlainElections,
     };
 
     /// <summary>The same world, stopped at its first leader, as an address that opens it for one browser.</summary>

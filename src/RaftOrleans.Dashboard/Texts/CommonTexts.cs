@@ -37,6 +37,17 @@ public static class CommonTexts
     public const string Close = "Close";
     public const string KeysIntro = "Click a node, a link or a message to see what can be done with it. Keyboard shortcuts:";
 
+    internal const string MorePages = "More";
+    internal const string FewerPages = "Less";
+    internal const string Faults = "Faults in force";
+    internal const string Preset = "Preset";
+    internal const string StartPreset = "Slow motion";
+    internal const string PaperPreset = "Raft as in the paper";
+    internal const string ScenarioEnded = "This scenario run has ended, and its group is deleted.";
+
+    internal const string ScenarioAdvice =
+        "To see more of the next run, add --step, which waits at each stop, or --keep, which keeps the group. A run that is just starting appears here by itself.";
+
     /// <summary>The title of the browser's tab.</summary>
     public static string TitleOf(string page) => $"{page} - {Title}";
 
@@ -45,6 +56,8 @@ public static class CommonTexts
     public static string TakenBack(string refusal) => $"{refusal} any more, time was taken back to before it was made";
 
     public static string Seed(long seed) => $"seed {seed}";
+
+    internal static string WatchScenario(string run) => $"Watch the scenario {run}";
 }
 
 public static partial class Words

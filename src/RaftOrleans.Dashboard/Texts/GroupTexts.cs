@@ -33,6 +33,8 @@ public static partial class GroupTexts
         "Changes apply to all nodes while they run. With CheckQuorum, a leader that is cut off from the majority steps down: turn it off to write on "
         + "both sides of a split.";
 
+    internal const string FaultyOnly = "Only those in trouble: no leader, or a fault in force";
+
     /// <summary>The number of nodes, and how many of them run if not all do.</summary>
     public static string Running(GroupStatus group) =>
         group.Nodes.Count(static node => node.Health == NodeHealth.Running) is var running && running < group.Nodes.Count

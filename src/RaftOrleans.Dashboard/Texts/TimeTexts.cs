@@ -26,6 +26,8 @@ public static class TimeTexts
 
     public const string Unavailable = "it cannot be stopped here, nodes run in real time; start the host with --world simulated to stop, slow or rewind it";
 
+    internal const string LastStep = "Last step";
+
     public static string SpeedOf(double speed) => speed >= 100_000 ? "as fast as it goes" : speed == 1 ? "real time"
         : speed < 1 ? $"1/{Words.Number(Math.Round(1 / speed))} of real time"
         : $"{Words.Number(speed)} times real time";
@@ -47,4 +49,17 @@ public static class TimeTexts
         "disk_sync" => $"{step.Node}: its disk finishes a write",
         _ => "a client, a fault, or the end of a disk's stall",
     };
+
+    internal static string EventsOf(StepAccount step) =>
+        step.Events.Count == 1 ? "" : $"{(step.IsComplete ? "" : "the last ")}{step.Events.Count} events, newest first";
+
+    /// <param name="group">The group on the page. A step may reach any group of the world.</param>
+    internal static string What(StepEvent happened, string group) =>
+        happened.Group.Length == 0 || happened.Group == group ? happened.What : $"In group '{happened.Group}': {happened.What}";
+
+    internal static string[] Effects(StepEvent happened) =>
+    [
+        VariableChange.Describe(happened.Changes.Select(static change => (change.Name, change.Before, change.After))).Replace("->", "→", StringComparison.Ordinal),
+        .. happened.Reactions,
+    ];
 }

@@ -59,6 +59,9 @@ public sealed class GroupWatch
 
     public bool IsRunning { get; private set; }
 
+    /// <summary>Whether the latest sample failed because the group does not exist.</summary>
+    internal bool IsMissing { get; private set; }
+
     /// <summary>Calls the listener for each new sample until the result is disposed.</summary>
     public IDisposable Subscribe(Action listener)
     {
@@ -144,6 +147,7 @@ public sealed class GroupWatch
                 Later = clock is null ? [] : _story.Later(clock.Now, clock.End),
                 Options = await _group.GetOptionsAsync(),
                 UnderWay = clock is null ? [] : await GetUnderWayAsync(status.Time),
+                Step = clock is { IsPaused: true } ? await StepAccount.CurrentAsync(_lab, _group.Name) : null,
             };
             if (sample.Time < Latest?.Time && clock is not null)
             {
@@ -152,13 +156,14 @@ public sealed class GroupWatch
             }
 
             _history = (_history.Count >= HistoryLimit ? _history.RemoveAt(0) : _history).Add(sample);
-            Problem = null;
+            (Problem, IsMissing) = (null, false);
             _absence.Note(sample.Time);
         }
         catch (Exception exception)
         {
             // The next look tries again: a group may be created, and a silo may come back.
-            if (exception is LabException { Reason: LabFailure.NotFound })
+            IsMissing = exception is LabException { Reason: LabFailure.NotFound };
+            if (IsMissing)
             {
                 Forget();
                 Problem = await _absence.ExplainAsync(exception.Message);
@@ -231,6 +236,9 @@ public sealed record GroupSample(
 
     /// <summary>Speed of the world's time against the wall clock; 0 if it is stopped.</summary>
     public double Speed => Clock is null ? 1 : Clock.IsPaused ? 0 : Clock.Speed;
+
+    /// <summary>The step by hand that has led to this moment, or null.</summary>
+    internal StepAccount? Step { get; init; }
 }
 
 /// <summary>Explains why a group is missing after the world was taken to a moment before its creation.</summary>

@@ -25,7 +25,7 @@ public sealed class ChecksPageTests : DashboardTest
         await Assertions.Expect(Page.Locator(".check[data-property=Linearizability]")).ToContainTextAsync("one order explains all");
         foreach (PanelDescription page in PanelList.At(PanelPlace.Page))
         {
-            await Page.GetByRole(AriaRole.Navigation).GetByText(page.Title, new() { Exact = true }).ClickAsync();
+            await ShowPageAsync(page.Title);
             await Assertions.Expect(Page).ToHaveURLAsync(new System.Text.RegularExpressions.Regex($"view={page.Name}", default, TimeSpan.FromSeconds(1)));
             await Assertions.Expect(Lights).ToBeVisibleAsync(new() { Visible = page.Name is not ("start" or "scenarios" or "search" or "compare") });
             await Assertions.Expect(Lights.Locator(".light.holds")).ToHaveCountAsync(Properties);

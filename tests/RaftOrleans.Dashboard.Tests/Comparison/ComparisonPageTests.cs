@@ -10,7 +10,7 @@ public sealed class ComparisonPageTests : DashboardTest
     {
         await Page.SetViewportSizeAsync(1366, 900);
         await OpenAsync();
-        await Page.GetByRole(AriaRole.Link, new() { Name = "Compare" }).ClickAsync();
+        await ShowPageAsync("Compare");
         await Page.GetByLabel("Other option").SelectOptionAsync("PreVote");
         await Page.GetByLabel("Value").FillAsync("false");
         await ClickAsync("Compare");

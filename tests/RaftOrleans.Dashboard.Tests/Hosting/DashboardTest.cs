@@ -75,6 +75,21 @@ public abstract class DashboardTest : IAsyncLifetime
     private protected Task ClickAsync(string button) =>
         Page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = button, Exact = true }).First.ClickAsync();
 
+    /// <summary>Goes to a page by the navigation, which it unfolds if necessary.</summary>
+    private protected async Task ShowPageAsync(string title)
+    {
+        ILocator pages = Page.Locator("nav.pages");
+        ILocator link = pages.GetByRole(AriaRole.Link, new() { Name = title, Exact = true });
+        await pages.WaitForAsync();
+        if (await link.CountAsync() == 0)
+        {
+            await pages.GetByRole(AriaRole.Button).ClickAsync();
+        }
+
+        await link.ClickAsync();
+        await Assertions.Expect(link).ToHaveAttributeAsync("aria-current", "page");
+    }
+
     private protected void Forgive() => _complaints.Clear();
 
     private void AddIf(bool isBad, string complaint)

@@ -46,7 +46,7 @@ public sealed class RunFileTests : DashboardTest
         await Assertions.Expect(finding).ToContainTextAsync("the invariant does not hold since then");
         await finding.GetByRole(AriaRole.Link, new() { Name = "See it on the ring" }).ClickAsync();
         await Assertions.Expect(Page.Locator("svg.ring.placed")).ToBeVisibleAsync();
-        await Page.GetByRole(AriaRole.Link, new() { Name = "Data" }).ClickAsync();
+        await ShowPageAsync("Data");
         await Assertions.Expect(Page.Locator(".states")).ToContainTextAsync("sold");
     }
 

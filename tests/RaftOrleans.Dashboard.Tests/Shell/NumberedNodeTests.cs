@@ -21,7 +21,7 @@ public sealed class NumberedNodeTests : DashboardTest
         await Assertions.Expect(Page.Locator(".selection h2")).ToContainTextAsync("Node 2");
         foreach ((string page, string content) in new[] { ("Cluster", ".story li"), ("Messages", ".log-grid"), ("Data", ".states th"), ("Charts", "figure") })
         {
-            await Page.GetByRole(AriaRole.Navigation).GetByText(page).ClickAsync();
+            await ShowPageAsync(page);
             await Assertions.Expect(Page.Locator(content).First).ToBeVisibleAsync();
             Assert.DoesNotMatch(@"\bn[123]\b", await Page.InnerTextAsync("main"));
         }

@@ -20,8 +20,7 @@ public sealed class ProxyPathTests : DashboardTest
         await Assertions.Expect(Node("n2")).ToHaveAttributeAsync("aria-pressed", "true");
         foreach (PanelDescription page in PanelList.At(PanelPlace.Page))
         {
-            await Page.GetByRole(AriaRole.Navigation).GetByText(page.Title, new() { Exact = true }).ClickAsync();
-            await Assertions.Expect(Page.Locator("nav [aria-current=page]")).ToContainTextAsync(page.Title);
+            await ShowPageAsync(page.Title);
             await Assertions.Expect(Page).ToHaveURLAsync(new System.Text.RegularExpressions.Regex($"{BasePath}/\\?.*view={page.Name}", default, TimeSpan.FromSeconds(1)));
         }
 

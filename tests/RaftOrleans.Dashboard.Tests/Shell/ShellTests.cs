@@ -32,8 +32,7 @@ public sealed class ShellTests : DashboardTest
         Assert.Empty(await Page.Locator("nav.pages").EvaluateAsync<string[]>(PageScripts.Hidden, "a"));
         foreach (PanelDescription page in PanelList.At(PanelPlace.Page))
         {
-            await Page.GetByRole(AriaRole.Navigation).GetByText(page.Title, new() { Exact = true }).ClickAsync();
-            await Assertions.Expect(Page.Locator("nav [aria-current=page]")).ToContainTextAsync(page.Title);
+            await ShowPageAsync(page.Title);
             await FitsAsync(page.Title);
         }
 

@@ -50,6 +50,21 @@ public sealed class PublishedSiteTests : IAsyncLifetime
     }
 
     [PublishedSiteFact]
+    public async Task The_preset_of_the_paper_is_a_choice_on_the_first_screen()
+    {
+        await using IBrowserContext student = await SharedBrowser.NewContextAsync();
+        IPage page = await OpenAsync(student, "");
+        await page.GetByLabel("Preset").SelectOptionAsync("Raft as in the paper");
+        await Assertions.Expect(page.Locator(".variables tbody tr")).ToHaveCountAsync(5);
+        await Assertions.Expect(page.Locator(Leader)).ToHaveCountAsync(1);
+        await Assertions.Expect(page.Locator(".time-strip .speed")).ToHaveTextAsync("real time");
+
+        await page.Locator("nav.pages button").ClickAsync();
+        await page.GetByRole(AriaRole.Link, new() { Name = "Groups" }).ClickAsync();
+        await Assertions.Expect(page.GetByLabel("ElectionTimeoutMin")).ToHaveValueAsync("1.5s");
+    }
+
+    [PublishedSiteFact]
     public async Task A_scenario_runs_as_in_the_console_and_the_site_works_offline()
     {
         await using IBrowserContext student = await SharedBrowser.NewContextAsync();

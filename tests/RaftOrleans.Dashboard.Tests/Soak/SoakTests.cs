@@ -124,7 +124,7 @@ public sealed class SoakTests(ITestOutputHelper output) : DashboardTest
     /// <summary>Looks at a page for a while, as people do, and goes back to the ring.</summary>
     private async Task VisitAsync(PanelDescription panel)
     {
-        await Page.Locator("nav.pages a", new() { HasText = panel.Title }).ClickAsync();
+        await ShowPageAsync(panel.Title);
         await Task.Delay(Minute / 6);
         await Page.Locator("nav.pages a").First.ClickAsync();
         await Page.Locator("svg.ring.placed").WaitForAsync();

@@ -1,0 +1,66 @@
+using Microsoft.Playwright;
+using RaftOrleans.Consensus;
+using RaftOrleans.Lab;
+using RaftOrleans.Web.Dashboard;
+
+namespace RaftOrleans.Dashboard.Tests;
+
+/// <summary>What the frame around every page shows: navigation, faults, and scenarios that run on the host.</summary>
+public sealed class FrameTests : DashboardTest
+{
+    private protected override bool IsRealTime => true;
+
+    [BrowserFact]
+    public async Task Five_pages_are_listed_and_the_keyboard_unfolds_the_others()
+    {
+        ILocator links = Page.Locator("nav.pages a");
+        await OpenAsync();
+        await Assertions.Expect(links).ToHaveTextAsync(["Start", "Cluster", "Logs", "Messages", "Scenarios"]);
+        await Page.Locator("nav.pages button").PressAsync("Space");
+        await Assertions.Expect(links).ToHaveCountAsync(11);
+        await Page.Keyboard.PressAsync("Tab");
+        await Page.Keyboard.PressAsync("Enter");
+        await Assertions.Expect(Page.Locator("nav [aria-current=page]")).ToHaveTextAsync("Data");
+
+        await VisitAsync("?view=charts");
+        await Assertions.Expect(links).ToHaveTextAsync(["Start", "Cluster", "Logs", "Messages", "Scenarios", "Charts"]);
+    }
+
+    [BrowserFact]
+    public async Task Every_view_of_a_group_shows_its_faults_until_they_end()
+    {
+        const string fault = "cut n1 <-> n2";
+        await OpenAsync();
+        await Group.CutAsync(NodeId.Of(1), NodeId.Of(2));
+        foreach (string page in PanelList.At(PanelPlace.Page).Where(page => !page.IsApart).Select(page => page.Title).Append("Groups"))
+        {
+            await ShowPageAsync(page);
+            await Assertions.Expect(Page.GetByLabel("Faults in force").GetByText(fault)).ToBeInViewportAsync();
+        }
+
+        await Assertions.Expect(Page.Locator(".group-faults")).ToHaveTextAsync(fault);
+        Assert.Single((await GroupList.ReadAsync(Host.Lab, "", isTroubleOnly: true, page: 0, rows: 10)).Groups);
+        await Group.HealAsync();
+        await Assertions.Expect(Page.Locator(".faults-in-force, .group-faults")).ToHaveCountAsync(0);
+    }
+
+    [BrowserFact]
+    public async Task A_scenario_on_the_host_is_announced_shown_and_said_to_have_ended()
+    {
+        GroupSpecification run = new() { Name = "scenario-leader-crash-1", Nodes = 5 };
+        await OpenAsync("");
+        await Host.Lab.CreateGroupAsync(run);
+        await Page.GetByRole(AriaRole.Link, new() { Name = "Watch the scenario leader-crash-1" }).ClickAsync();
+        await Assertions.Expect(Page.Locator(".variables tbody tr")).ToHaveCountAsync(5);
+        await Assertions.Expect(Page.Locator(".scenario-notice")).ToHaveCountAsync(0);
+
+        await Host.Lab.DeleteGroupAsync(run.Name);
+        await Assertions.Expect(Page.Locator("main .notice")).ToContainTextAsync("This scenario run has ended");
+        await Assertions.Expect(Page.Locator(".toast")).ToHaveCountAsync(0);
+
+        await VisitAsync("?view=cluster&group=scenario-early");
+        await Assertions.Expect(Page.Locator("main .notice")).ToContainTextAsync("--step, which waits at each stop, or --keep");
+        await Host.Lab.CreateGroupAsync(run with { Name = "scenario-early" });
+        await Assertions.Expect(Page.Locator(".variables tbody tr")).ToHaveCountAsync(5);
+    }
+}
