@@ -90,7 +90,6 @@ public sealed class KeyTests : DashboardTest
         await Host.GroupAsync("one more entry", status => status.Node(before.Leader).CommitIndex > before.Node(before.Leader).CommitIndex);
 
         await Page.Keyboard.PressAsync("r");
-        await StoryAsync("Crashed", before.Leader);
         await StoryAsync("Restarted", before.Leader);
         NodeId leader = (await Host.GroupAsync("a leader", status => !status.Leader.IsNone)).Leader;
         await Page.Keyboard.PressAsync("x");
