@@ -11,6 +11,7 @@ public sealed class Lesson
     private const double ShortestSight = 0.005;
     private const double LongestSight = 1;
     private static readonly TimeSpan Close = TimeSpan.FromMilliseconds(20);
+    private static readonly string[] Variables = ["currentTerm", "votedFor", "commitIndex", "lastApplied", "nextIndex", "matchIndex"];
 
     private readonly IReadOnlyList<TraceStep> _trace;
     private StepHistory _history = new();
@@ -20,6 +21,7 @@ public sealed class Lesson
     {
         Moments = moments;
         Start = start;
+        NamesVariables = moments.SelectMany(static moment => moment.Sayings).Any(static saying => Variables.Any(name => saying.Contains(name, StringComparison.Ordinal)));
         Stops = [.. moments.Select(static (moment, place) => (moment.Stop, Place: place)).Where(static one => one.Stop is not null)
             .Select(static one => new LessonStop(one.Stop!, one.Place))];
         Nodes = [.. trace.Select(static step => step.Node.WithoutIncarnation()).Where(static node => node.IsMember).Distinct().Order()];
@@ -45,6 +47,9 @@ public sealed class Lesson
 
     /// <summary>All nodes of the run, also later ones.</summary>
     public IReadOnlyList<NodeId> Nodes { get; }
+
+    /// <summary>Whether its author speaks of a variable of the paper's figure 2.</summary>
+    internal bool NamesVariables { get; }
 
     /// <summary>Null for a run of the search.</summary>
     internal Scenario? Scenario { get; private init; }

@@ -32,4 +32,21 @@ public sealed class QuestionPageTests : DashboardTest
             await Page.GetByText("End the lesson").ClickAsync();
         }
     }
+
+    [BrowserFact]
+    public async Task The_lesson_on_nextIndex_and_matchIndex_shows_both_for_each_follower()
+    {
+        await Page.SetViewportSizeAsync(1366, 768);
+        await VisitAsync("?view=scenarios&scenario=next-and-match-index&lesson=1&stop=guess");
+        await ExpectAsync("nextIndex", "5", "5");
+        await ExpectAsync("matchIndex", "0", "0");
+        await ClickAsync("Rejected");
+        await ExpectAsync("nextIndex", "2", "3");
+        await ClickAsync("Accepted");
+        await ExpectAsync("matchIndex", "5", "0");
+        await Assertions.Expect(Page.Locator(".lesson [data-variable^=matchIndex]").Last).ToBeInViewportAsync(new() { Ratio = 0.99f });
+
+        Task ExpectAsync(string variable, params string[] values) =>
+            Assertions.Expect(Page.Locator($".lesson [data-variable^={variable}] div")).ToHaveTextAsync(values);
+    }
 }
