@@ -6,10 +6,17 @@ internal sealed record RecordedScenario(RunRecording Run, Scenario Scenario, Sce
     /// <summary>A lesson keeps every step in memory, and repeats the run whenever the user goes back.</summary>
     private const int MaxLessonEvents = 50_000;
 
+    private static readonly TimeSpan MaxLessonWaits = TimeSpan.FromMinutes(10);
+
     /// <param name="isLesson">Whether to record every step of every node.</param>
     /// <exception cref="LabException">The run is too long for a lesson.</exception>
     public static async ValueTask<RecordedScenario> MakeAsync(Scenario scenario, long seed, Breaks breaks, bool isLesson = false)
     {
+        if (isLesson)
+        {
+            CheckWaits(scenario);
+        }
+
         RecordedScenario? made = null;
         SimulatedLab? world = null;
         int done = 0;
@@ -28,6 +35,20 @@ internal sealed record RecordedScenario(RunRecording Run, Scenario Scenario, Sce
             {
                 int line = scenario.Steps.Concat(scenario.Expectations).Take(done + 1).Last().Line;
                 throw new LabException(LabFailure.Invalid, RunTexts.TooLong(line, MaxLessonEvents));
+            }
+        }
+    }
+
+    /// <summary>Refuses at once what a browser would take a long time to find out by running it.</summary>
+    private static void CheckWaits(Scenario scenario)
+    {
+        TimeSpan time = TimeSpan.Zero;
+        foreach (ScenarioStep step in scenario.Steps)
+        {
+            time = (step.At > time ? step.At.Value : time) + (step.Action is ScenarioAction.Wait(var wait) ? wait : TimeSpan.Zero);
+            if (time > MaxLessonWaits)
+            {
+                throw new LabException(LabFailure.Invalid, RunTexts.WaitsTooLong(step.Line, MaxLessonWaits));
             }
         }
     }

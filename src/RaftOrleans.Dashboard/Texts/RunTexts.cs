@@ -20,6 +20,9 @@ public static class RunTexts
     internal static string NeedsOrleans(string name) =>
         $"{name} runs in the orleans world only, and a lesson plays in the simulated world; run it with raft scenario run, or add simulated to its 'worlds'";
 
+    internal static string WaitsTooLong(int line, TimeSpan maximum) =>
+        $"in line {line}, the waits pass the {maximum.TotalMinutes:0} minutes that a lesson may have; shorten them, or run it with raft scenario run";
+
     internal static string TooLong(int line, int maxEvents) =>
         $"in line {line}, the run passes the {maxEvents:N0} events that a lesson may have; shorten its waits or its workload, or run it with raft scenario run";
 

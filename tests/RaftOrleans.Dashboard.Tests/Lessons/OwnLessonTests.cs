@@ -24,7 +24,8 @@ public sealed class OwnLessonTests : DashboardTest
             ([], "the file is empty"),
             (Encoding.Latin1.GetBytes(TeachersFile.Text), "save the file as UTF-8"),
             (TeachersFile.With("model:", "worlds: [orleans]\nmodel:"), "a lesson plays in the simulated world"),
-            (TeachersFile.With("{ campaign: n2 }", "{ wait: 1h }"), "in line 5, the run passes the 50,000 events"),
+            (TeachersFile.With("{ campaign: n2 }", "{ wait: 1h }"), "in line 5, the waits pass the 10 minutes"),
+            (TeachersFile.With("{ campaign: n2 }", "{ wait: 9m }"), "in line 5, the run passes the 50,000 events"),
         ];
         foreach ((byte[] content, string cause) in refused)
         {

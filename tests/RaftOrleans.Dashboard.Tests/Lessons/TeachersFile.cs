@@ -20,8 +20,12 @@ internal static class TeachersFile
           - leader: { not: L }
         """;
 
-    public static Task ChooseAsync(IPage page, byte[] content) => page.GetByLabel("Open your own scenario file")
-        .SetInputFilesAsync(new FilePayload { Name = "mine (1).yml", MimeType = "text/plain", Buffer = content });
+    public static async Task ChooseAsync(IPage page, byte[] content)
+    {
+        // Blazor listens to a new input a moment after it appears, and then gives it this property.
+        await page.WaitForFunctionAsync("() => document.querySelector('.own-file input:enabled')?._blazorInputFileNextFileId === 0");
+        await page.GetByLabel("Open your own scenario file").SetInputFilesAsync(new FilePayload { Name = "mine (1).yml", MimeType = "text/plain", Buffer = content });
+    }
 
     public static byte[] With(string part, string replacement) => Encoding.UTF8.GetBytes(Text.Replace(part, replacement, StringComparison.Ordinal));
 
