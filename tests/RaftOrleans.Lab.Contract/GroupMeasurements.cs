@@ -11,14 +11,18 @@ public sealed class GroupMeasurements : IDisposable
 
     public GroupMeasurements(string group)
     {
+        // Each silo has another meter of the same name, whose values depend on when it last surveyed its cluster.
+        Meter ofGroups = RaftMeter.Instruments[0].Meter;
+        _listener.InstrumentPublished = (instrument, listener) =>
+        {
+            if (instrument.Meter == ofGroups)
+            {
+                listener.EnableMeasurementEvents(instrument);
+            }
+        };
         _listener.SetMeasurementEventCallback<long>((instrument, value, attributes, _) => Add(instrument, value, attributes));
         _listener.SetMeasurementEventCallback<double>((instrument, value, attributes, _) => Add(instrument, value, attributes));
-
-        // Each silo has another meter of the same name, whose values depend on when it last surveyed its cluster.
-        foreach (Instrument instrument in RaftMeter.Instruments)
-        {
-            _listener.EnableMeasurementEvents(instrument);
-        }
+        _listener.Start();
 
         void Add(Instrument instrument, double value, ReadOnlySpan<KeyValuePair<string, object?>> attributes)
         {

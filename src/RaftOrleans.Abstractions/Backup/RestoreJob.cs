@@ -121,7 +121,7 @@ internal sealed class RestoreJob(IBackupCluster cluster, Guid run, TimeProvider 
         {
             throw new LabException(
                 failure.Reason,
-                $"the restore is incomplete: {failure.Message}. Repeat it when the silos run. If a silo or a disk is lost for good, start anew with: raft backup restore --replace",
+                $"the restore is incomplete: {failure.Message}. Repeat it when the silos run. If a silo or a disk is lost for good, repeat it with --replace, which starts anew",
                 failure);
         }
 

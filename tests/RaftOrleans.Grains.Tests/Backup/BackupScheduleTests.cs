@@ -50,7 +50,9 @@ public sealed class BackupScheduleTests
         Assert.InRange(measured["raft.backup.age"], 0, 180);
         Assert.True(File.Exists(foreign));
         string newest = Own().Max(StringComparer.Ordinal)!;
-        string prefix = $"raft-{(await BackupInfo.InspectAsync(newest)).Cluster.ToString("N")[..8]}-";
+        Guid identity = (await BackupInfo.InspectAsync(newest)).Cluster;
+        string prefix = $"raft-{identity.ToString("N")[..8]}-";
+        Assert.NotEqual(Guid.Empty, identity);
         Assert.StartsWith(directory.At(prefix), newest, StringComparison.Ordinal);
         Assert.Equal(0, new FileInfo(directory.At($"{prefix}lock")).Length);
 

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Logging;
 using RaftOrleans.Grains.Tests.Providers;
 using RaftOrleans.Lab;
@@ -97,6 +98,9 @@ public sealed class BackupTests
         await BackedUpCluster.UntilAsync(
             async () => (await cluster.Any.Get<IRaftCluster>().GetReportAsync())
                 .Warnings.Any(static warning => warning.Contains("repeat it", StringComparison.Ordinal)), "health says so");
+        IReadOnlyDictionary<string, HealthReportEntry> checks = (await cluster.Any.Get<HealthCheckService>().CheckHealthAsync()).Entries;
+        Assert.Contains("restore", checks[RaftHealthChecks.Cluster].Description, StringComparison.Ordinal);
+        Assert.Equal(HealthStatus.Healthy, checks[RaftHealthChecks.Ready].Status);
         IRaftGroups groups = cluster.Any.Get<IRaftGroups>();
         Assert.Contains("wait for a restore", (await GroupCondition.FindAsync(groups.Group(first.Name), CancellationToken.None)).Reason, StringComparison.Ordinal);
         Assert.StartsWith(

@@ -33,6 +33,22 @@ public sealed class UpgradeTests
         await application.WriteAsync(application[2]);
     }
 
+    [Fact]
+    public async Task The_silo_with_the_shortest_time_raises_the_version_for_all()
+    {
+        await using KeptApplication application = new() { Versions = Old };
+        await application.StartAsync(0, 1, 2);
+        await application.UntilHealthyAsync();
+        await application.WriteAsync(application[0]);
+        await RestartAsync(application, New, 0, 1);
+        await application.StopAsync(2);
+
+        await application.StartAsync(2, [("Raft:UpgradeAfter", "1s")]);
+
+        await application.UntilAsync(static report => report.ActiveVersion == 2, "the version rises");
+        await application.WriteAsync(application[0]);
+    }
+
     private static async Task RestartAsync(KeptApplication application, VersionRange program, params int[] silos)
     {
         application.Versions = program;
