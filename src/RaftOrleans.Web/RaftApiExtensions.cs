@@ -63,6 +63,7 @@ public static class RaftApiExtensions
         ClusterRoutes.Map(new ApiRoutes(routes, "Cluster"));
         WorldRoutes.Map(new ApiRoutes(routes, "World"));
         SteppingRoutes.Map(new ApiRoutes(routes, "World"));
+        new ScenarioRoutes().Map(new ApiRoutes(routes, "Scenarios"));
         MapGroup(routes.MapGroup("/api").WithMetadata(NumberedCalls.Mark), "");
         RouteGroupBuilder group = routes.MapGroup(ApiPaths.Group).WithMetadata(NumberedCalls.Mark);
         HealthRoutes.Map(new ApiRoutes(group, "Health of a group"));

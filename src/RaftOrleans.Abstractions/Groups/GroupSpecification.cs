@@ -45,6 +45,11 @@ public sealed record GroupSpecification
     /// <summary>Names a setting that only the simulated world supports, or null.</summary>
     public string? SimulatedOnly => BrokenRule is not null ? "break a rule" : Logs is not null ? "begin with a log" : null;
 
+    /// <summary>Whether the group belongs to the run of a scenario, and is deleted when its <see cref="IRunWatch"/> falls silent.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool IsTemporary { get; init; }
+
     /// <summary>Checks every part.</summary>
     /// <returns>One line per invalid part: its name, its value, the allowed range. Empty when all is valid.</returns>
     public IReadOnlyList<string> Validate()

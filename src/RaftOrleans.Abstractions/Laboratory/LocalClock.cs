@@ -81,6 +81,8 @@ internal sealed class LocalClock(Func<TimeSpan> worldTime)
 
         Int128 wide = (Int128)ticks * factor;
         Int128 wideWhole = wide / divisor;
-        return ((long)wideWhole, wideWhole * divisor < wide);
+
+        // By a clock that almost stands still, a deadline can lie beyond the range of times.
+        return ((long)Int128.Clamp(wideWhole, long.MinValue / 2, long.MaxValue / 2), wideWhole * divisor < wide);
     }
 }

@@ -17,6 +17,7 @@ internal sealed class Invocation : IAsyncDisposable
         Parsed = parsed;
         Use = new OptionUse(parsed, options, terminal);
         _options = options;
+        NamesHost = options.NamesHost(parsed, defaults);
         _settings = new(() => options.Read(parsed, host.Variable, defaults));
     }
 
@@ -30,6 +31,9 @@ internal sealed class Invocation : IAsyncDisposable
 
     /// <summary>Whether a JSON document is wanted instead of text.</summary>
     public bool Json => Get(_options.Json);
+
+    /// <inheritdoc cref="ConnectionSettings.IsNamed"/>
+    public bool NamesHost { get; }
 
     public ConnectionSettings Settings => _settings.Value;
 

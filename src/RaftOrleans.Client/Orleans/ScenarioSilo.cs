@@ -9,35 +9,25 @@ using RaftOrleans.Grains;
 namespace RaftOrleans.Client;
 
 /// <summary>
-/// A silo of its own in this process, for as long as scenarios run on it: alone, without a gateway, on a free loopback port. Disposing of
-/// the lab stops it.
+/// A silo of its own in this process, for as long as scenarios run on it: alone, without a gateway, on a free loopback port.
 /// </summary>
-internal sealed class ScenarioSilo : ILab, ITracingLab
+internal sealed class ScenarioSilo : IAsyncDisposable
 {
     private const int MaxAttempts = 5;
 
     private readonly IHost _host;
-    private readonly OrleansLab _lab;
 
     private ScenarioSilo(IHost host)
     {
         _host = host;
-        _lab = host.Services.GetRequiredService<OrleansLab>();
+        Lab = host.Services.GetRequiredService<OrleansLab>();
     }
 
-    public LabCapabilities Capabilities => _lab.Capabilities;
-
-    public TimeSpan Now => _lab.Now;
-
-    public IWorldClock Clock => _lab.Clock;
-
-    public IWorldStepping Stepping => _lab.Stepping;
-
-    public IStateMachineCatalog StateMachines => _lab.StateMachines;
+    public ILab Lab { get; }
 
     /// <summary>Starts one.</summary>
     /// <exception cref="CommandException">It does not start.</exception>
-    public static async Task<ILab> StartAsync(CancellationToken cancellation)
+    public static async Task<ScenarioSilo> StartAsync(CancellationToken cancellation)
     {
         OrleansAssemblies.Require("--on orleans");
         for (int attempt = 1; ; attempt++)
@@ -63,30 +53,9 @@ internal sealed class ScenarioSilo : ILab, ITracingLab
         }
     }
 
-    public Task<IReadOnlyList<string>> GetGroupsAsync(CancellationToken cancellation = default) => _lab.GetGroupsAsync(cancellation);
-
-    public Task<IReadOnlyList<LabSilo>> GetSilosAsync(CancellationToken cancellation = default) => _lab.GetSilosAsync(cancellation);
-
-    public Task CreateGroupAsync(GroupSpecification specification, CancellationToken cancellation = default) =>
-        _lab.CreateGroupAsync(specification, cancellation);
-
-    public Task DeleteGroupAsync(string group, CancellationToken cancellation = default) => _lab.DeleteGroupAsync(group, cancellation);
-
-    public ILabGroup Group(string group) => _lab.Group(group);
-
-    public Task<bool> WaitUntilAsync(Func<Task<bool>> condition, TimeSpan within, CancellationToken cancellation = default) =>
-        _lab.WaitUntilAsync(condition, within, cancellation);
-
-    public Task DelayAsync(TimeSpan time, CancellationToken cancellation = default) => _lab.DelayAsync(time, cancellation);
-
-    public void Trace(string group, Action<TraceStep> sink) => _lab.Trace(group, sink);
-
-    public Task<IDisposable> FollowAsync(string group, Action<TraceStep> sink, CancellationToken cancellation = default) =>
-        _lab.FollowAsync(group, sink, cancellation);
-
     public async ValueTask DisposeAsync()
     {
-        await _lab.DisposeAsync();
+        await Lab.DisposeAsync();
         await _host.StopAsync();
         _host.Dispose();
     }

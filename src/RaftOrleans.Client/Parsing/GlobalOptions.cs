@@ -98,9 +98,14 @@ internal sealed class GlobalOptions
                 ?? NullIfEmpty(variable("RAFT_CLUSTER_ID")) ?? ConnectionSettings.DefaultClusterId,
             ServiceId = NullIfEmpty(parsed.GetValue(ServiceId)) ?? defaults?.ServiceId
                 ?? NullIfEmpty(variable("RAFT_SERVICE_ID")) ?? ConnectionSettings.DefaultServiceId,
+            IsNamed = NamesHost(parsed, defaults),
             Security = Security.Read(parsed, variable, defaults?.Security),
         };
     }
+
+    /// <inheritdoc cref="ConnectionSettings.IsNamed"/>
+    public bool NamesHost(ParseResult parsed, ConnectionSettings? defaults) =>
+        (parsed.GetValue(Server) ?? parsed.GetValue(Gateway)) is not null || defaults is { IsNamed: true };
 
     private static Uri ReadServer(string? option, string? variable)
     {

@@ -26,6 +26,9 @@ public sealed record ConnectionSettings(Uri Server, string? Gateway, string Grou
 
     internal GatewaySecurity Security { get; init; } = new();
 
+    /// <summary>Whether the command, or the interactive mode around it, was given <c>--server</c> or <c>--gateway</c>.</summary>
+    internal bool IsNamed { get; init; }
+
     /// <summary>Everything but the token and the secret.</summary>
     public override string ToString() => $"{Target} group {Group}";
 }

@@ -61,6 +61,9 @@ internal static class Refusals
             : new RequestException(RequestFailure.TimedOut, text, "give it longer with --timeout");
     }
 
+    public static RequestException RunLost(string target, Exception? error) => new(
+        RequestFailure.NoServer, $"the connection to {target} broke during the run, so there is no verdict", "check that the host runs, and try again", error);
+
     /// <summary>Another program answers, or another version.</summary>
     public static RequestException NotRaft(string target, HttpResponseMessage response, Exception? inner) => new(
         RequestFailure.NoServer,

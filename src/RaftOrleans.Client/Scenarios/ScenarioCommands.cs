@@ -2,7 +2,7 @@ using System.CommandLine;
 
 namespace RaftOrleans.Client;
 
-/// <summary>Experiments as files: <c>scenario list</c>, <c>scenario show</c>, <c>scenario run</c>. They need no server.</summary>
+/// <summary>Experiments as files: <c>scenario list</c>, <c>scenario show</c>, <c>scenario run</c>.</summary>
 internal sealed class ScenarioCommands(ScenarioLibrary library) : ICommandGroup
 {
     /// <summary>Most problems of a file that are told: the first ones explain the rest.</summary>
@@ -10,11 +10,7 @@ internal sealed class ScenarioCommands(ScenarioLibrary library) : ICommandGroup
 
     private readonly Argument<string> _name = new("scenario") { Description = "Its name or number, or the path of a file", HelpName = "name or file" };
 
-    private readonly Option<string?> _on = new("--on")
-    {
-        Description = "The world: simulated (virtual time, the same seed gives the same run) or orleans (a silo in this process) [default: simulated, where it can run there]",
-        HelpName = "simulated|orleans",
-    };
+    private readonly ScenarioPlaces _places = new();
 
     private readonly Option<long?> _seed = new("--seed") { Description = "Everything random derives from it [default: the scenario's own]", HelpName = "n" };
 
@@ -52,14 +48,13 @@ internal sealed class ScenarioCommands(ScenarioLibrary library) : ICommandGroup
     public IEnumerable<Command> Create(CommandScope scope)
     {
         _name.CompletionSources.Add(_ => library.Files.Select(file => Path.GetFileNameWithoutExtension(file)));
-        _on.AcceptOnly(ScenarioPlayer.Simulated, ScenarioPlayer.Orleans);
-        var scenario = new Command("scenario", "Experiments with a lesson and a verdict; no server is needed");
+        var scenario = new Command("scenario", "Experiments with a lesson and a verdict, simulated or on the host");
         scenario.Add(scope.Handle(new Command("list", "List the scenarios"), Telling(ListAsync)));
         scenario.Add(scope.Handle(new Command("show", "Tell what a scenario is about and what it does") { _name }, Telling(ShowAsync)));
         scenario.Add(scope.Handle(
             new Command("run", "Run a scenario; exit code 1 where something it expects does not hold")
             {
-                _name, _on, _seed, _set, _break, _off, _report, _trace, _node, _out,
+                _name, _places.On, _places.Step, _places.Keep, _seed, _set, _break, _off, _report, _trace, _node, _out,
             },
             Telling(RunAsync)));
         yield return scope.Handle(scenario, Telling(ListAsync));
@@ -74,7 +69,7 @@ internal sealed class ScenarioCommands(ScenarioLibrary library) : ICommandGroup
     private Task<int> ShowAsync(Invocation run, CancellationToken cancellation)
     {
         Scenario scenario = Load(run);
-        string text = Reading(() => TextFile.Read(scenario.Source!));
+        string text = scenario.Text;
         if (run.Json)
         {
             run.Terminal.Json(new
@@ -133,20 +128,21 @@ internal sealed class ScenarioCommands(ScenarioLibrary library) : ICommandGroup
     {
         Scenario scenario = Changed(Load(run), run);
         long seed = run.Get(_seed) ?? scenario.Seed;
-        string world = run.Get(_on) ?? ScenarioPlayer.UsualWorld(scenario);
-        ScenarioTeller teller = new(run.Terminal, run.Json);
+        string world = _places.Of(scenario, run);
+        ScenarioPlayer player = new(run, _places);
         var files = new RunFiles(run.Get(_report), run.Get(_trace), scenario.Source);
         files.Prepare();
         using NodePool? nodes = NodeProgramOption.Open(run, _node);
-        if (nodes is not null && (world != ScenarioPlayer.Simulated || scenario.Group.BrokenRule is not null))
+        if (nodes is not null && (world != ScenarioPlaces.Simulated || scenario.Group.BrokenRule is not null))
         {
             throw CommandException.Usage("--node needs the simulated world and no broken rule");
         }
 
+        ScenarioRequest request = new(scenario.Text, seed, run.Get(_off), run.Get(_set), Record: files.AreWanted);
         (ScenarioResult result, StandardErrorLog? errors) = nodes is null
-            ? (await ScenarioPlayer.RunAsync(scenario, world, seed, teller, cancellation, files.AreWanted), null)
+            ? (await player.RunAsync(scenario, request, null, cancellation), null)
             : await nodes.Use(async programs => (
-                await ScenarioPlayer.RunAsync(scenario, world, seed, teller, cancellation, files.AreWanted, new GuestNodes(nodes.Name, programs.Of)),
+                await player.RunAsync(scenario, request, new GuestNodes(nodes.Name, programs.Of), cancellation),
                 programs.ReadStandardError()));
         if (errors is not null && !result.Held)
         {
@@ -172,13 +168,21 @@ internal sealed class ScenarioCommands(ScenarioLibrary library) : ICommandGroup
         string settings = string.Concat((run.Get(_set) ?? []).Select(setting => $" --set {FileOutput.Quoted(setting)}"));
         string broken = (run.Get(_off) ? " --off" : "") + (run.Get(_break) is { } bug ? $" --break {FileOutput.Quoted(bug)}" : "");
         string node = run.Get(_node) is { } program ? $" --node {FileOutput.Quoted(program)}" : "";
-        string on = world == ScenarioPlayer.Simulated ? "" : $" --on {world}";
+        string on = world == ScenarioPlaces.Simulated ? "" : $" --on {world}";
         string command = $"raft scenario run {FileOutput.Quoted(run.Get(_name))} --seed {seed}{settings}{broken}{node}{on}";
         return [command, $"raft diagram {scenario.Name}-{seed}.trace.ndjson -o {scenario.Name}-{seed}.svg"];
     }
 
     private static CommandException Broken(Scenario scenario, ScenarioResult result)
     {
+        if (result.Undecided is { } excuse)
+        {
+            return new CommandException(
+                ExitCode.Unknown,
+                $"{scenario.Name} has no verdict: {excuse}",
+                "this is not a failure of Raft; run it on an idle machine without --step, or in virtual time with --on simulated");
+        }
+
         List<ExpectationResult> broken = [.. result.Expectations.Where(expectation => expectation.Verdict == ScenarioVerdict.Broken)];
         ExpectationResult first = broken[0];
         string more = broken.Count == 1 ? "" : $"; {broken.Count - 1} more did not hold";
@@ -190,11 +194,14 @@ internal sealed class ScenarioCommands(ScenarioLibrary library) : ICommandGroup
 
     private Scenario Changed(Scenario scenario, Invocation run)
     {
-        if (run.Get(_off))
+        try
         {
-            scenario = scenario.Off is { } off
-                ? off.TakeFrom(scenario)
-                : throw CommandException.Usage($"--off: {scenario.Name} does not say what to take away", "take an option away with --set, or break a rule with --break");
+            scenario = ScenarioChanges.Apply(scenario, run.Get(_off), run.Get(_set) ?? []);
+        }
+        catch (LabException failure)
+        {
+            bool lacksOff = run.Get(_off) && scenario.Off is null;
+            throw CommandException.Usage($"--{failure.Message}", lacksOff ? "take an option away with --set, or break a rule with --break" : null);
         }
 
         if (run.Get(_break) is { } bug)
@@ -203,29 +210,6 @@ internal sealed class ScenarioCommands(ScenarioLibrary library) : ICommandGroup
                 ? ScenarioFile.WithBrokenRule(scenario, rule.Name)
                 : throw CommandException.Usage(
                     $"--break is '{bug}', allowed is a number from 1 to {BrokenRule.All.Count} or a name", "list them with: raft fuzz --break list");
-        }
-
-        return WithOptions(scenario, run.Get(_set) ?? []);
-    }
-
-    private static Scenario WithOptions(Scenario scenario, IReadOnlyList<string> settings)
-    {
-        foreach (string setting in settings)
-        {
-            int equals = setting.IndexOf('=', StringComparison.Ordinal);
-            if (equals < 1)
-            {
-                throw CommandException.Usage($"--set is '{setting}', which is not option=value, for example preVote=false");
-            }
-
-            try
-            {
-                scenario = ScenarioFile.WithOption(scenario, setting[..equals], setting[(equals + 1)..]);
-            }
-            catch (LabException failure)
-            {
-                throw CommandException.Usage($"--set: {failure.Message}");
-            }
         }
 
         return scenario;
@@ -278,9 +262,11 @@ internal sealed class ScenarioCommands(ScenarioLibrary library) : ICommandGroup
         where T : struct, Enum => value.ToString().ToLowerInvariant();
 }
 
-/// <summary>The numbered chooser of scenarios: <c>menu</c>. It needs no server.</summary>
+/// <summary>The numbered chooser of scenarios: <c>menu</c>.</summary>
 internal sealed class MenuCommands(ScenarioLibrary library) : ICommandGroup
 {
+    private readonly ScenarioPlaces _places = new();
+
     public MenuCommands()
         : this(ScenarioLibrary.Shipped)
     {
@@ -289,7 +275,8 @@ internal sealed class MenuCommands(ScenarioLibrary library) : ICommandGroup
     public IEnumerable<Command> Create(CommandScope scope)
     {
         yield return scope.Handle(
-            new Command("menu", "Choose scenarios by number, watch them, and see what happens without what makes them hold"), RunAsync);
+            new Command("menu", "Choose scenarios by number, watch them, and see what happens without what makes them hold") { _places.On, _places.Step, _places.Keep },
+            RunAsync);
     }
 
     private async Task<int> RunAsync(Invocation run, CancellationToken cancellation)
@@ -314,7 +301,16 @@ internal sealed class MenuCommands(ScenarioLibrary library) : ICommandGroup
             throw CommandException.Failed($"there are no scenarios in {library.Directory}");
         }
 
-        await new ScenarioMenu(run, scenarios).RunAsync(cancellation);
+        // They have their effect on each choice, and the user may make none.
+        run.Use.WarnIf(_places.Chosen(run) != ScenarioPlaces.Host, "without --on host", _places.Keep);
+        run.Use.NoteUsed(_places.Step, _places.Keep);
+        if (_places.Chosen(run) == ScenarioPlaces.Host)
+        {
+            // A missing host must end the menu, and not only each choice.
+            await (await run.ConnectAsync(cancellation)).GetAsync<GroupsAnswer>("/api/groups?limit=1", cancellation);
+        }
+
+        await new ScenarioMenu(run, scenarios, new ScenarioPlayer(run, _places)).RunAsync(cancellation);
         return ExitCode.Done;
     }
 }

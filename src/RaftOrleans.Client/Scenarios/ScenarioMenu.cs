@@ -7,6 +7,7 @@ namespace RaftOrleans.Client;
 internal sealed class ScenarioMenu
 {
     private readonly Invocation _run;
+    private readonly ScenarioPlayer _player;
     private readonly IReadOnlyList<Scenario> _scenarios;
     private readonly IReadOnlyList<string> _labels;
     private readonly LineEditor _editor;
@@ -16,9 +17,10 @@ internal sealed class ScenarioMenu
     /// <summary>Makes a menu.</summary>
     /// <param name="run">Where it reads and writes.</param>
     /// <param name="scenarios">The scenarios, in order.</param>
-    public ScenarioMenu(Invocation run, IReadOnlyList<Scenario> scenarios)
+    public ScenarioMenu(Invocation run, IReadOnlyList<Scenario> scenarios, ScenarioPlayer player)
     {
         _run = run;
+        _player = player;
         _scenarios = scenarios;
         _editor = new LineEditor(run.Host, new LineHistory(), static (_, cursor) => new Completion(cursor, []));
         _labels = ScenarioLibrary.Labels(scenarios);
@@ -39,10 +41,10 @@ internal sealed class ScenarioMenu
                     return;
                 }
             }
-            catch (CommandException failure)
+            catch (Exception failure) when (failure is CommandException or LabException)
             {
                 // One scenario cannot run here; there are others.
-                _run.Terminal.Complain(failure.Message, failure.Advice);
+                _run.Terminal.Complain(failure.Message, (failure as CommandException)?.Advice);
             }
         }
     }
@@ -105,10 +107,10 @@ internal sealed class ScenarioMenu
                     : throw CommandException.Usage("that was the last one");
             case "a" or "again" when _chosen is not null:
                 _seed++;
-                return await PlayAsync(Chosen, cancellation);
+                return await PlayAsync(isOff: false, cancellation);
             case "o" or "off" when _chosen is not null:
-                return Chosen.Off is { } off
-                    ? await PlayAsync(off.TakeFrom(Chosen), cancellation)
+                return Chosen.Off is not null
+                    ? await PlayAsync(isOff: true, cancellation)
                     : throw CommandException.Usage($"{Chosen.Name} does not say what to take away", "raft scenario run --set and --break do it by hand");
             default:
                 return await ChooseAsync(Find(answer), cancellation);
@@ -136,15 +138,15 @@ internal sealed class ScenarioMenu
     {
         _chosen = place;
         _seed = Chosen.Seed;
-        return PlayAsync(Chosen, cancellation);
+        return PlayAsync(isOff: false, cancellation);
     }
 
-    private async Task<bool> PlayAsync(Scenario scenario, CancellationToken cancellation)
+    private async Task<bool> PlayAsync(bool isOff, CancellationToken cancellation)
     {
-        ScenarioTeller teller = new(_run.Terminal, silent: false);
+        Scenario scenario = ScenarioChanges.Apply(Chosen, isOff, []);
         _run.Terminal.Lines(scenario.Lesson);
         _run.Terminal.Line();
-        await ScenarioPlayer.RunAsync(scenario, ScenarioPlayer.UsualWorld(scenario), _seed, teller, cancellation);
+        await _player.RunAsync(scenario, new ScenarioRequest(scenario.Text, _seed, isOff), null, cancellation);
         return true;
     }
 }

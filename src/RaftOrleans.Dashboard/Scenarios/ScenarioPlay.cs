@@ -39,19 +39,18 @@ public sealed class ScenarioPlay(Scenario scenario, string world, long seed, boo
         : IsOff ? new RunAddress(_run, null, Seed, Result.Began + time)
         : new RunAddress(null, Scenario.Name, Seed, Result.Began + time);
 
-    internal async Task PlayAsync(ILab host, string group, SavedRuns runs, KeptFiles files)
+    internal async Task PlayAsync(ILab host, SavedRuns runs, KeptFiles files)
     {
         ScenarioResult result = World == ScenarioPlays.Simulated
             ? await OwnThread.RunWithBreaksAsync(() => SimulateAsync(runs))
-            : await ScenarioRunner.RunAsync(host, Scenario, Options(group, host is ITracingLab), Stopped);
+            : await new LiveScenario(host, Scenario, Options(host is ITracingLab)) { Repeating = _ => _timeline = [] }.RunAsync(Stopped);
         Report = files.Keep(new KeptFile($"{Scenario.Name}-{Seed}.html", () => ReportOf(result)));
         Result = result;
     }
 
-    private ScenarioRunOptions Options(string group, bool recordsAll) => new()
+    private ScenarioRunOptions Options(bool recordsAll) => new()
     {
         Seed = Seed,
-        Group = group,
         RecordsAll = recordsAll,
         Narrate = entry =>
         {
@@ -66,7 +65,7 @@ public sealed class ScenarioPlay(Scenario scenario, string world, long seed, boo
         await SimulatedLab.RunAsync(new SimulatedLabOptions { Seed = Seed }, async lab =>
         {
             // The group has the same name as in runs that are opened from a link, and stays for them.
-            result = await ScenarioRunner.RunAsync(lab, Scenario, Options(GroupSpecification.DefaultName, true) with { KeepGroup = true }, Stopped);
+            result = await ScenarioRunner.RunAsync(lab, Scenario, Options(true) with { Group = GroupSpecification.DefaultName, KeepGroup = true }, Stopped);
             _run = IsOff ? runs.Save(await lab.GetRecordingAsync()) : null;
         });
         return result!;
@@ -75,7 +74,7 @@ public sealed class ScenarioPlay(Scenario scenario, string world, long seed, boo
     private string ReportOf(ScenarioResult result)
     {
         string off = IsOff ? " --off" : "";
-        string on = World == ScenarioPlays.Simulated ? "" : $" --on {World}";
+        string on = World == ScenarioPlays.Simulated ? "" : " --on host";
         return new RunReport(RunEvidence.Of(result, Scenario, [$"raft scenario run {Scenario.Name} --seed {Seed}{off}{on}"])).ToHtml();
     }
 }
@@ -91,7 +90,6 @@ public sealed class ScenarioPlays(ILab host, SavedRuns runs, KeptFiles files)
     public const int MostAtOnce = 2;
 
     private readonly Places _places = new(MostAtOnce);
-    private int _number;
 
     public string HostWorld => host.Capabilities.World;
 
@@ -103,8 +101,7 @@ public sealed class ScenarioPlays(ILab host, SavedRuns runs, KeptFiles files)
         Scenario changed = isOff && scenario.Off is { } off ? off.TakeFrom(scenario) : scenario;
         IDisposable place = _places.Take(ScenarioTexts.TooMany(MostAtOnce));
         ScenarioPlay play = new(changed, world, seed, isOff);
-        string group = $"scenario-{Interlocked.Increment(ref _number)}";
-        _ = play.RunAsync(place, () => play.PlayAsync(host, group, runs, files));
+        _ = play.RunAsync(place, () => play.PlayAsync(host, runs, files));
         return play;
     }
 }

@@ -49,7 +49,7 @@ public static class ScenarioTexts
     public static string Verdict(ScenarioResult result)
     {
         int held = result.Expectations.Count(static expectation => expectation.Verdict == ScenarioVerdict.Held);
-        return $"{(result.Held ? "Everything held" : "Not everything held")}: {held} of {result.Expectations.Count} expectations";
+        return $"{(result.Held ? "Everything held" : result.Undecided is { } excuse ? $"No verdict, because {excuse}" : "Not everything held")}: {held} of {result.Expectations.Count} expectations";
     }
 
     public static string Facts(ScenarioResult result) => $"{result.Duration.TotalSeconds:0.000} s of {(result.EventHash is null ? "real" : "virtual")} time, seed {result.Seed}, elections: {result.Elections}, acknowledged writes: {result.Operations.AcknowledgedWrites}"

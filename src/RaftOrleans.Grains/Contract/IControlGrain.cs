@@ -13,6 +13,19 @@ internal interface IControlGrain : IGrainWithStringKey
     [Alias("Delete")]
     Task Delete();
 
+    /// <summary>Tells a temporary group that its scenario still runs.</summary>
+    [AlwaysInterleave]
+    [Alias("RenewLease")]
+    Task RenewLease();
+
+    /// <summary>Turns a temporary group into an ordinary one.</summary>
+    [Alias("Keep")]
+    Task Keep();
+
+    /// <summary>Stops the clocks of a temporary group's nodes, so that no timer fires, or lets them continue.</summary>
+    [Alias("HoldClocks")]
+    Task HoldClocks(bool areHeld);
+
     /// <summary>Activates the nodes, and moves one if they are not spread over the silos.</summary>
     /// <returns>Whether nothing is left to do until a silo comes or goes.</returns>
     [AlwaysInterleave]

@@ -56,7 +56,7 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
 
     private bool Exists => State is { Group: not null, IsDeleting: false };
 
-    private FaultPlan Plan => new(State.PlanVersion, [.. State.Links], [.. State.Faults.Values]);
+    private FaultPlan Plan => new(State.PlanVersion, [.. State.Links], [.. _areClocksHeld ? _members.Select(WithHeldClock) : State.Faults.Values]);
 
     public override async Task OnActivateAsync(CancellationToken cancellationToken)
     {
@@ -75,6 +75,7 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
 
         ListMembers();
         ContinueEarlierMove();
+        WatchLease();
         _controls.Add(_name, this);
         _waking = WakeNodesAsync();
     }
@@ -100,6 +101,7 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
         GiveHomes();
         await _state.SaveAsync();
         ListMembers();
+        WatchLease();
         _held = LabEvents.Group(_clock.Now, "Created", $"{specification.Nodes} nodes");
         if (!_nodes.AreMany)
         {
@@ -176,13 +178,6 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
         return Exists && _members.Contains(node.WithoutIncarnation())
             ? new NodeConfiguration(State.Group!, ConditionOf(node), Plan, State.Incarnations.GetValueOrDefault(node.Number), home, Places, State.Identity)
             : null;
-    }
-
-    public async Task<GroupStatus> GetStatus()
-    {
-        CheckExists();
-        NodeStatus[] nodes = await Task.WhenAll(_members.Select(StatusAsync));
-        return new GroupStatus(_name, _clock.Now, nodes) { StateMachine = State.Group!.StateMachine, NumberedNodes = State.Group.NumberedNodes };
     }
 
     public Task Crash(NodeId node)
@@ -320,28 +315,6 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
                 LabFailure.Unavailable,
                 $"node {node} of group '{_name}' does not answer; what was asked of it holds as soon as it does: {error.Message}",
                 error);
-        }
-    }
-
-    private async Task<NodeStatus> StatusAsync(NodeId node)
-    {
-        try
-        {
-            NodeStatus status = await (await ReachAsync(node)).GetStatus().WaitAsync(_options.StatusTimeout);
-            _lastKnown[node] = status;
-
-            // A node that waits to be placed again answers from the silo that it is leaving.
-            return WithFaults(status.Health == NodeHealth.Unreachable ? status with { Silo = State.Homes.GetValueOrDefault(node.Number, status.Silo!) } : status);
-        }
-        catch (Exception error) when (error is TimeoutException or OrleansException or LabException)
-        {
-            NodeId id = new(node.Number, State.Incarnations.GetValueOrDefault(node.Number));
-            NodeStatus last = _lastKnown.GetValueOrDefault(node, new NodeStatus { Id = id, Health = NodeHealth.Unreachable });
-            return WithFaults(last with
-            {
-                Health = NodeHealth.Unreachable,
-                Silo = State.Homes.GetValueOrDefault(node.Number, last.Silo!),
-            });
         }
     }
 

@@ -6,7 +6,7 @@ namespace RaftOrleans.Grains;
 
 /// <summary>The lab over grains, one for each node. It works inside a silo and, through a gateway, from outside.</summary>
 /// <remarks>Time is the real one, since the Unix epoch: the silos have no other beginning in common.</remarks>
-public sealed class OrleansLab : ILab, IBareCall, IBareSync, ITracingLab, IGroupCensus
+public sealed class OrleansLab : ILab, IBareCall, IBareSync, ITracingLab, IGroupCensus, IRealTimeLab
 {
     private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(5);
     private static readonly TimeSpan LongestPause = TimeSpan.FromMilliseconds(50);
@@ -112,6 +112,9 @@ public sealed class OrleansLab : ILab, IBareCall, IBareSync, ITracingLab, IGroup
         _grains.GetControl(group).StayAwake().Ignore();
         return Task.FromResult(following);
     }
+
+    Task<IRunWatch> IRealTimeLab.WatchRunAsync(string group, bool traces, CancellationToken cancellation) =>
+        RunWatch.StartAsync(_grains, group, traces, cancellation);
 
     public async Task DeleteGroupAsync(string group, CancellationToken cancellation = default)
     {

@@ -13,6 +13,9 @@ internal sealed class WorkloadRunner(
     private Task _clients = Task.CompletedTask;
     private volatile bool _isOver;
 
+    /// <summary>Whether the clients begin no operation, so that the logs stay as they are while a user looks at them.</summary>
+    public bool IsPaused { get; set; }
+
     public void Start() => _clients = Task.WhenAll(Enumerable.Range(1, workload.Clients).Select(number => LiveAsync(number)));
 
     /// <summary>Begins no other operation, and waits for none.</summary>
@@ -32,7 +35,12 @@ internal sealed class WorkloadRunner(
         long? session = workload.Sessions ? await OpenSessionAsync() : null;
         for (long operation = 1; !_isOver; operation++)
         {
-            await lab.DelayAsync(workload.Think * (2 * random.NextDouble()), cancellation);
+            do
+            {
+                await lab.DelayAsync(workload.Think * (2 * random.NextDouble()), cancellation);
+            }
+            while (IsPaused && !_isOver);
+
             if (!_isOver)
             {
                 // Clients wait for one answer at a time, so what was given up before is over when the next one is applied.

@@ -45,7 +45,8 @@ internal static class Banner
         }
 
         string server = listeners.Main == ConsoleDefault ? "" : $" --server {listeners.Main}";
-        Line("Next", $"{Programs.Console} demo{server}");
+        Line("Next", $"{Programs.Console} scenario run leader-crash --on host{server}");
+        Line("", $"{Programs.Console} demo{server}");
         Line("", $"curl {(hasToken ? "-H 'Authorization: Bearer ...' " : "")}{listeners.Main}/api/status");
         Line("Stop", "Ctrl+C");
 

@@ -96,6 +96,7 @@ internal sealed class SiloHost(SiloSettings settings, TextWriter output, TextWri
             api.GroupOptions = settings.Raft;
         });
         builder.Services.AddRaftDashboard();
+        builder.Services.AddSingleton<Grains.DashboardAddress>(() => listeners.Main);
         if (settings.Telemetry.Otlp.Endpoint is not null)
         {
             builder.Services.AddSingleton(_ => new OtlpExport(settings.Telemetry));

@@ -18,6 +18,17 @@ internal sealed class EventStream(ILabGroup group, long after, bool follow, Time
     private static readonly byte[] Beginning = Encoding.UTF8.GetBytes("retry: 1000\n\n");
     private static readonly byte[] SignOfLife = Encoding.UTF8.GetBytes(":\n\n");
 
+    /// <summary>Sets the headers of an answer whose parts must reach the client at once.</summary>
+    public static void Begin(HttpContext http, string mediaType)
+    {
+        http.Response.ContentType = $"{mediaType}; charset=utf-8";
+        http.Response.Headers.CacheControl = "no-cache, no-store";
+
+        // nginx would otherwise hold events back until it has some kilobytes of them.
+        http.Response.Headers["X-Accel-Buffering"] = "no";
+        http.Features.Get<IHttpResponseBodyFeature>()?.DisableBuffering();
+    }
+
     public async Task ExecuteAsync(HttpContext httpContext)
     {
         HttpResponse response = httpContext.Response;
@@ -26,12 +37,7 @@ internal sealed class EventStream(ILabGroup group, long after, bool follow, Time
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(httpContext.RequestAborted, stopping);
         try
         {
-            response.ContentType = "text/event-stream; charset=utf-8";
-            response.Headers.CacheControl = "no-cache, no-store";
-
-            // nginx would otherwise hold events back until it has some kilobytes of them.
-            response.Headers["X-Accel-Buffering"] = "no";
-            httpContext.Features.Get<IHttpResponseBodyFeature>()?.DisableBuffering();
+            Begin(httpContext, "text/event-stream");
             await response.Body.WriteAsync(Beginning, ended.Token);
             await WriteEventsAsync(response, time, ended);
         }

@@ -9,29 +9,20 @@ public sealed class OrleansScenarioDefinition : ICollectionFixture<ScenarioSiloF
 /// <summary>One silo for all scenarios, each of which deletes its group.</summary>
 public sealed class ScenarioSiloFixture : IAsyncLifetime
 {
+    private ScenarioSilo _silo = null!;
+
     /// <summary>The silo of the scenarios.</summary>
-    public ILab Lab { get; private set; } = null!;
+    public ILab Lab => _silo.Lab;
 
-    public async Task InitializeAsync() => Lab = await ScenarioSilo.StartAsync(CancellationToken.None);
+    public async Task InitializeAsync() => _silo = await ScenarioSilo.StartAsync(CancellationToken.None);
 
-    public Task DisposeAsync() => Lab.DisposeAsync().AsTask();
+    public Task DisposeAsync() => _silo.DisposeAsync().AsTask();
 }
 
-/// <summary>
-/// The scenarios that are shipped also show what they say on a silo, in real time.
-/// </summary>
-/// <remarks>
-/// A machine that stands still for longer than an election timeout brings an election that the scenario did not ask for. Therefore what
-/// depends on time (who leads, what the term is, whether a write is done in time) has to hold in one of a few runs. What Raft promises at
-/// any speed has to hold in each of them.
-/// </remarks>
+/// <summary>The built-in scenarios also hold on a silo in real time, run as the console runs them.</summary>
 [Collection(nameof(OrleansScenarioTests))]
 public sealed class OrleansScenarioTests(ScenarioSiloFixture silo)
 {
-    private const int MaxRuns = 3;
-
-    private static readonly string[] AtAnySpeed = ["no safety property is violated", "the history is linearizable", "every acknowledged write"];
-
     /// <summary>Each shows another ability of the world. The largest run takes all there are, which takes some minutes.</summary>
     private static readonly string[] Sample =
     [
@@ -47,36 +38,38 @@ public sealed class OrleansScenarioTests(ScenarioSiloFixture silo)
     [MemberData(nameof(Names))]
     public async Task It_holds(string name)
     {
-        List<string> runs = [];
-        ILab lab = silo.Lab;
-        for (int run = 1; run <= MaxRuns; run++)
-        {
-            ScenarioResult result = await ScenarioRunner.RunAsync(lab, ScenarioLibrary.Shipped.Load(name));
+        ScenarioResult result = await Task.Run(
+            () => new LiveScenario(silo.Lab, ScenarioLibrary.Shipped.Load(name), new ScenarioRunOptions()).RunAsync(CancellationToken.None));
 
-            Assert.Equal("orleans", result.World);
-            Assert.Empty(await lab.GetGroupsAsync());
-            if (result.Held)
-            {
-                return;
-            }
-
-            ExpectationResult[] broken = [.. result.Expectations.Where(found => found.Verdict == ScenarioVerdict.Broken)];
-            runs.Add($"run {run}: {result.Stopped}\n{string.Join('\n', broken.AsEnumerable())}\n{string.Join('\n', result.Timeline)}");
-            Assert.True(
-                !broken.Any(found => AtAnySpeed.Any(promise => found.Expected.Contains(promise, StringComparison.Ordinal))),
-                runs[^1]);
-        }
-
-        Assert.Fail($"held in none of {MaxRuns} runs\n{string.Join('\n', runs)}");
+        Assert.True(result.Held, result.ToJson());
+        Assert.Equal("orleans", result.World);
+        Assert.Empty(await silo.Lab.GetGroupsAsync());
     }
 
     [Fact]
-    public void What_holds_at_any_speed_is_expected_by_scenarios_in_these_words()
+    public async Task No_timer_fires_during_a_stop()
     {
-        ScenarioResult[] results = [.. Sample.Take(3).Select(name => ScenarioRunner.RunSimulated(ScenarioLibrary.Shipped.Load(name)))];
+        Scenario scenario = ScenarioFile.Parse(
+            """
+            { name: held, title: t, lesson: l, model: { partition: covered }, group: { options: { preVote: false } },
+              steps: [{ isolate: all }, { mark: after, stop: look, say: s }], expect: [{ term: { since: after, atLeast: 1 } }] }
+            """,
+            "held.yaml");
+        ScenarioRunOptions options = new()
+        {
+            AtStop = async (_, cancellation) =>
+            {
+                long before = await TermsAsync();
+                await silo.Lab.DelayAsync(scenario.Group.Options.ElectionTimeoutMax * 4, cancellation);
 
-        Assert.All(AtAnySpeed, promise => Assert.Contains(
-            results, result => result.Expectations.Any(found => found.Expected.Contains(promise, StringComparison.Ordinal))));
+                // A timer that was due before the stop may still fire. Running clocks would begin nine elections or more.
+                Assert.InRange(await TermsAsync() - before, 0, 3);
+            },
+        };
+
+        Assert.True((await new LiveScenario(silo.Lab, scenario, options).RunAsync(CancellationToken.None)).Held);
+
+        async Task<long> TermsAsync() => (await silo.Lab.Group((await silo.Lab.GetGroupsAsync()).Single()).GetStatusAsync()).Nodes.Sum(static node => node.Term);
     }
 
     [Fact]
@@ -104,6 +97,6 @@ public sealed class OrleansScenarioTests(ScenarioSiloFixture silo)
         Raft raft = await Raft.RunAsync(new RunOptions("http://127.0.0.1:1"), "scenario", "run", "no-quorum", "--on", "orleans", "--json");
 
         Assert.Equal("orleans", raft.Json.GetProperty("world").GetString());
-        Assert.Equal(raft.Json.GetProperty("held").GetBoolean() ? 0 : 1, raft.ExitCode);
+        raft.EndsWith(ExitCode.Done);
     }
 }

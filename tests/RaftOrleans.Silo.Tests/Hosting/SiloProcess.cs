@@ -61,6 +61,10 @@ internal sealed partial class SiloProcess : IAsyncDisposable
     public static SiloProcess StartRegisters(IReadOnlyList<string> within, string arguments) =>
         Start(within, "RaftOrleans.RegisterSilo.dll", "appsettings.json", arguments, null, []);
 
+    /// <summary>Starts the console. It reads what <see cref="TypeAsync"/> sends.</summary>
+    public static SiloProcess StartConsole(string arguments) =>
+        Start([], Path.Combine(RepositoryTop.OutputOf("RaftOrleans.Client"), "raft.dll"), "", arguments, null, []);
+
     /// <summary>Starts a program as a container does, with all settings in the environment.</summary>
     public static SiloProcess StartContainer(IReadOnlyList<string> within, string program, IReadOnlyDictionary<string, string> environment) =>
         Start(within, program, "", "", null, [.. environment.Select(static variable => (variable.Key, variable.Value))]);
@@ -78,6 +82,7 @@ internal sealed partial class SiloProcess : IAsyncDisposable
         ProcessStartInfo start = new(command[0])
         {
             WorkingDirectory = directory,
+            RedirectStandardInput = true,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
             UseShellExecute = false,
@@ -192,6 +197,8 @@ internal sealed partial class SiloProcess : IAsyncDisposable
             await Task.Delay(10);
         }
     }
+
+    public Task TypeAsync(string text) => _process.StandardInput.WriteAsync(text);
 
     /// <summary>Whether the process is over.</summary>
     public bool HasExited => _process.HasExited;

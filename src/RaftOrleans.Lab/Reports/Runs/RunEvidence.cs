@@ -64,14 +64,19 @@ public sealed record RunEvidence
             facts.Add(("event hash", hash));
         }
 
-        string stopped = result.Stopped is null ? "" : $"; it stopped at {result.Stopped}";
+        if (result.StallMs is { } stall)
+        {
+            facts.Add(("longest stall of the machine", $"{stall:0} ms"));
+        }
+
+        string stopped = result.Undecided is { } excuse ? $"; {excuse}" : result.Stopped is null ? "" : $"; it stopped at {result.Stopped}";
         return new RunEvidence
         {
             Title = $"{(scenario.Number == 0 ? "" : $"{scenario.Number} ")}{scenario.Name}: {scenario.Title}",
             Lead = Unwrapped(scenario.Lesson),
             Held = result.Held,
             Verdict =
-                $"{scenario.Name} {(result.Held ? "holds" : "does not hold")}: {held} of {result.Expectations.Count} expectations{stopped}",
+                $"{scenario.Name} {result.Verdict}: {held} of {result.Expectations.Count} expectations{stopped}",
             Facts = facts,
             Expectations = result.Expectations,
             Timeline = result.Timeline,

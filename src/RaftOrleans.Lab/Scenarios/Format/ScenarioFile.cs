@@ -24,7 +24,7 @@ public static class ScenarioFile
         problems.ThrowIfAny();
         Scenario scenario = new ScenarioBuilder(problems).Build((YamlMap)item!);
         problems.ThrowIfAny();
-        return scenario with { Source = file };
+        return scenario with { Source = file, Text = text };
     }
 
     /// <exception cref="ScenarioFormatException">It is not a scenario; says everything that is wrong.</exception>

@@ -51,6 +51,9 @@ public sealed record Scenario
 
     /// <summary>The file it was read from, or null.</summary>
     public string? Source { get; init; }
+
+    /// <summary>The text that it was read from, which the console sends to the host.</summary>
+    internal string Text { get; init; } = "";
 }
 
 /// <summary>One step: its time, its action and the author's comment.</summary>

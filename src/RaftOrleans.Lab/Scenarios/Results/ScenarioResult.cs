@@ -28,7 +28,20 @@ public sealed record ScenarioResult
     [JsonIgnore]
     public TimeSpan Duration { get; init; }
 
-    public double DurationMs => Duration.TotalMilliseconds;
+    [JsonInclude]
+    public double DurationMs { get => Duration.TotalMilliseconds; private init => Duration = TimeSpan.FromMilliseconds(value); }
+
+    /// <summary>The longest stall of a process that could disturb the group, in milliseconds; null without one.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public double? StallMs { get; init; }
+
+    /// <summary>Why a run in real time that has not held says nothing about Raft, or null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Undecided { get; init; }
+
+    /// <summary>The group that a run on the host has left there, or null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? KeptGroup { get; init; }
 
     /// <summary>Identifies a run of the simulated world, as 16 hexadecimal digits.</summary>
     public string? EventHash { get; init; }
@@ -66,6 +79,9 @@ public sealed record ScenarioResult
     [JsonIgnore]
     public IReadOnlyList<NodeLog> Logs { get; init; } = [];
 
+    /// <summary>Completes a sentence that begins with the scenario's name.</summary>
+    internal string Verdict => Held ? "holds" : Undecided is null ? "does not hold" : "has no verdict";
+
     /// <summary>The result as JSON, with names in snake_case and times in milliseconds.</summary>
     public string ToJson() => JsonSerializer.Serialize(this, ReportJson.Options);
 }
@@ -74,7 +90,8 @@ public sealed record ScenarioResult
 /// <param name="Words">The property and the facts that conflict.</param>
 public sealed record ScenarioViolation(string Property, [property: JsonIgnore] TimeSpan Time, string Words)
 {
-    public double TimeMs => Time.TotalMilliseconds;
+    [JsonInclude]
+    public double TimeMs { get => Time.TotalMilliseconds; private init => Time = TimeSpan.FromMilliseconds(value); }
 }
 
 /// <param name="Place">Its place: <c>step 3</c> or <c>expectation 2</c>.</param>
@@ -84,7 +101,11 @@ public sealed record ScenarioViolation(string Property, [property: JsonIgnore] T
 public sealed record ExpectationResult(
     string Place, int Line, [property: JsonIgnore] TimeSpan Time, ScenarioVerdict Verdict, string Expected, string Found)
 {
-    public double TimeMs => Time.TotalMilliseconds;
+    [JsonInclude]
+    public double TimeMs { get => Time.TotalMilliseconds; private init => Time = TimeSpan.FromMilliseconds(value); }
+
+    /// <inheritdoc cref="Finding.IsViolation"/>
+    internal bool IsViolation { get; init; }
 
     public override string ToString() => Verdict == ScenarioVerdict.Held
         ? $"{Place} (line {Line}): {Expected}: {Found}"
@@ -99,7 +120,8 @@ public sealed record ExpectationResult(
 public sealed record TimelineEntry(
     string Place, int Line, [property: JsonIgnore] TimeSpan Time, string? Say, string What, ScenarioVerdict? Verdict, string? Found)
 {
-    public double TimeMs => Time.TotalMilliseconds;
+    [JsonInclude]
+    public double TimeMs { get => Time.TotalMilliseconds; private init => Time = TimeSpan.FromMilliseconds(value); }
 
     /// <summary>The question that <see cref="Say"/> answers, or null.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

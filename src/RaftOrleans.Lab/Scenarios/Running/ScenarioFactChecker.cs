@@ -189,9 +189,9 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
 
         void Consider(TimeSpan next)
         {
-            if (next - last > longest)
+            if (run.Between(last, next) > longest)
             {
-                longest = next - last;
+                longest = run.Between(last, next);
                 from = last;
             }
 
@@ -231,7 +231,7 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
         return result.Verdict switch
         {
             LinearizabilityVerdict.Linearizable => new Finding(true, $"{operations.Count} operations have an order that explains every answer"),
-            LinearizabilityVerdict.NotLinearizable => new Finding(false, result.Violation!.ToString()),
+            LinearizabilityVerdict.NotLinearizable => Finding.Violation(result.Violation!.ToString()),
             _ => new Finding(false, $"it is not known: {result.UnknownReason}"),
         };
     }
@@ -248,17 +248,17 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
     {
         if (run.Events.Violations is [(_, var violation), ..])
         {
-            return new Finding(false, violation);
+            return Finding.Violation(violation);
         }
 
         if (run.Events.SplitTerms is [var split, ..])
         {
-            return new Finding(false, split);
+            return Finding.Violation(split);
         }
 
         if (await _logs.FindConflictAsync(status) is { } conflict)
         {
-            return new Finding(false, conflict);
+            return Finding.Violation(conflict);
         }
 
         return run.Events.Lost is { } lost

@@ -30,6 +30,8 @@ internal sealed class ScenarioRun
     private readonly ScenarioFactChecker _facts;
     private readonly List<TraceStep> _trace = [];
     private readonly List<RunPoint> _points = [];
+    private readonly List<Interruption> _waits = [];
+    private WorkloadRunner? _workload;
 
     public ScenarioRun(ILab lab, Scenario scenario, ScenarioRunOptions options, CancellationToken cancellation)
     {
@@ -64,12 +66,25 @@ internal sealed class ScenarioRun
 
     public CancellationToken Cancellation { get; }
 
+    /// <summary>The watch on the silos, which also collects the trace; or null.</summary>
+    public IRunWatch? Watch { get; init; }
+
+    /// <summary>Whether this run has created its group.</summary>
+    public bool HasGroup { get; private set; }
+
+    /// <summary>The waits for the user. The times of a scenario do not count them.</summary>
+    public IReadOnlyList<Interruption> Waits => _waits;
+
     private TimeSpan Elapsed => Lab.Now - Begin;
 
     private RunPoint? Point => (Lab as SimulatedLab)?.Point;
 
     /// <summary>A time of the world as time since the beginning.</summary>
     public string Describe(TimeSpan time) => ScenarioDuration.Format(time - Begin);
+
+    /// <summary>The time between two moments of the world, without the waits for the user.</summary>
+    public TimeSpan Between(TimeSpan from, TimeSpan to) => to - from - TimeSpan.FromTicks(
+        _waits.Sum(wait => Math.Max(0, Math.Min(to.Ticks, (wait.From + wait.Length).Ticks) - Math.Max(from.Ticks, wait.From.Ticks))));
 
     public Moment Moment(string mark) => _moments[mark];
 
@@ -122,22 +137,25 @@ internal sealed class ScenarioRun
                 $"{Scenario.Name} runs in the {string.Join(" and the ", Scenario.Worlds)} world only, and this is the {Lab.Capabilities.World} one");
         }
 
-        if (_options.RecordsAll)
+        if (_options.RecordsAll && Watch is null)
         {
             Trace();
         }
 
-        await Lab.CreateGroupAsync(Scenario.Group with { Name = Group.Name }, Cancellation);
-        WorkloadRunner? workload = Scenario.Workload is { } load
+        // A cancelled creation would continue in the silos, and leave the group behind.
+        Cancellation.ThrowIfCancellationRequested();
+        await Lab.CreateGroupAsync(Scenario.Group with { Name = Group.Name }, CancellationToken.None);
+        HasGroup = true;
+        _workload = Scenario.Workload is { } load
             ? new WorkloadRunner(Lab, Group, Operations, load, Scenario.Group.Nodes, (ulong)_seed, Cancellation)
             : null;
         try
         {
             Begin = Lab.Now;
             await Events.StartAsync();
-            workload?.Start();
+            _workload?.Start();
             string? stopped = await RunAsync(Scenario.Steps, "step", null);
-            await (workload?.StopAsync() ?? Task.CompletedTask);
+            await (_workload?.StopAsync() ?? Task.CompletedTask);
             await Task.WhenAll(_background);
             stopped = await RunAsync(Scenario.Expectations, "expectation", stopped);
             TimeSpan duration = Elapsed;
@@ -148,7 +166,7 @@ internal sealed class ScenarioRun
         {
             // A run that ends early does not wait for them.
             Events.Cancel();
-            workload?.Cancel();
+            _workload?.Cancel();
             if (!_options.KeepGroup)
             {
                 await Lab.DeleteGroupAsync(Group.Name, CancellationToken.None);
@@ -185,9 +203,9 @@ internal sealed class ScenarioRun
         StepReport report;
         try
         {
-            if (step.At is { } at && at > Elapsed)
+            if (step.At - Between(Begin, Lab.Now) is { Ticks: > 0 } early)
             {
-                await Lab.DelayAsync(at - Elapsed, Cancellation);
+                await Lab.DelayAsync(early, Cancellation);
             }
 
             if (step.When is { } when)
@@ -201,8 +219,13 @@ internal sealed class ScenarioRun
                 condition = $"{found.Words}: ";
             }
 
+            await WaitAtStopAsync(step);
             begun = Point;
             report = await _actions.DoAsync(step);
+        }
+        catch (LabException e) when (Watch is not null && e.Reason == LabFailure.Unsupported)
+        {
+            throw new LabException(e.Reason, $"these silos cannot do {place} (line {step.Line}) of {Scenario.Name}: {e.Message}", e);
         }
         catch (LabException e)
         {
@@ -213,7 +236,7 @@ internal sealed class ScenarioRun
         if (report.Statement is { } statement)
         {
             verdict = report.Finding.Holds ? ScenarioVerdict.Held : ScenarioVerdict.Broken;
-            _expectations.Add(new ExpectationResult(place, step.Line, Elapsed, verdict.Value, statement, report.Finding.Words));
+            _expectations.Add(new ExpectationResult(place, step.Line, Elapsed, verdict.Value, statement, report.Finding.Words) { IsViolation = report.Finding.IsViolation });
         }
 
         string done = report.What.Length == 0 && report.Statement is not null ? report.Statement : report.What;
@@ -221,6 +244,22 @@ internal sealed class ScenarioRun
         string? facts = verdict is null ? null : report.Finding.Words;
         Tell(new TimelineEntry(place, step.Line, Elapsed, step.Say, what, verdict, facts) { Question = step.Question, Begun = begun });
         return null;
+    }
+
+    private async Task WaitAtStopAsync(ScenarioStep step)
+    {
+        if (_options.AtStop is not { } wait || ScenarioStops.At(Scenario, step) is not { } stop)
+        {
+            return;
+        }
+
+        TimeSpan from = Lab.Now;
+        _workload?.IsPaused = true;
+        await (Watch?.HoldClocksAsync(true) ?? Task.CompletedTask);
+        await wait(stop, Cancellation);
+        await (Watch?.HoldClocksAsync(false) ?? Task.CompletedTask);
+        _workload?.IsPaused = false;
+        _waits.Add(new Interruption(from, Lab.Now - from));
     }
 
     private string Stop(ScenarioStep step, string place, string statement, string words)
@@ -333,7 +372,13 @@ internal sealed class ScenarioRun
 /// <summary>Whether a fact holds, and what shows it.</summary>
 /// <param name="Words">The facts that show it, for a person.</param>
 /// <param name="IsFinal">Whether waiting cannot change it.</param>
-internal readonly record struct Finding(bool Holds, string Words, bool IsFinal = false);
+internal readonly record struct Finding(bool Holds, string Words, bool IsFinal = false)
+{
+    /// <summary>Whether it shows something that Raft rules out at any speed.</summary>
+    public bool IsViolation { get; private init; }
+
+    public static Finding Violation(string words) => new(false, words, IsFinal: true) { IsViolation = true };
+}
 
 internal sealed record Moment(GroupStatus Status, int Elections, int Acknowledged, TimeSpan Time);
 

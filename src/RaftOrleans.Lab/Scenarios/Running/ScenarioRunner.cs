@@ -45,4 +45,7 @@ public sealed record ScenarioRunOptions
 
     /// <summary>Told of each step when it is done, in order; or null.</summary>
     public Action<TimelineEntry>? Narrate { get; init; }
+
+    /// <summary>Awaited at each stop, before its action; or null. In a simulated world of its own it must block instead.</summary>
+    internal Func<ScenarioStop, CancellationToken, Task>? AtStop { get; init; }
 }

@@ -1,0 +1,129 @@
+using Spectre.Console;
+
+namespace RaftOrleans.Client;
+
+/// <summary>Prints a run of a scenario while it happens, except where a JSON document is wanted.</summary>
+internal sealed class ScenarioTeller(Invocation run)
+{
+    private const string Indent = "             ";
+
+    private bool _hasAsked;
+
+    public static string Heading(Scenario scenario)
+    {
+        string number = scenario.Number == 0 ? "" : $"{scenario.Number} ";
+        return Terminal.Clean($"{number}{scenario.Name}: {scenario.Title}");
+    }
+
+    /// <summary>The worlds that a scenario can run in, in a word.</summary>
+    public static string Where(Scenario scenario) =>
+        scenario.Worlds.Count == Scenario.AllWorlds.Count ? "any" : string.Join(", ", scenario.Worlds);
+
+    /// <param name="hint">One more line, or null.</param>
+    public void Begin(Scenario scenario, string world, long seed, string? hint)
+    {
+        if (run.Json)
+        {
+            return;
+        }
+
+        run.Terminal.MarkupLine($"[bold]{Markup.Escape(Heading(scenario))}[/]");
+        string broken = scenario.Group.BrokenRule is { } rule ? $", rule broken: {rule}" : "";
+        run.Terminal.Line($"{world} world, {Words.Count(scenario.Group.Nodes, "node")}, seed {seed}{broken}");
+        if (hint is not null)
+        {
+            run.Terminal.Line(Terminal.Clean(hint));
+        }
+
+        run.Terminal.Line();
+    }
+
+    /// <summary>Asks the question of a stop, and waits for Enter. At the end of the input the run continues.</summary>
+    public async Task WaitAsync(ScenarioStop stop, CancellationToken cancellation)
+    {
+        string question = Terminal.Clean($"stop {stop.Number} of {stop.Count}: {stop.Question}".TrimEnd()) + " [Enter]";
+        (run.Json ? run.Host.Error : run.Host.Out).WriteLine(question);
+        _hasAsked = true;
+        if (run.Sessions is null)
+        {
+            await Task.Run(run.Host.In.ReadLine, cancellation).WaitAsync(cancellation);
+            return;
+        }
+
+        // In the interactive mode, an interrupted read of standard input would take the next command.
+        while (run.Host.Keyboard?.ReadKey() is { Key: not ConsoleKey.Enter } key)
+        {
+            if (key is { Key: ConsoleKey.C, Modifiers: ConsoleModifiers.Control })
+            {
+                throw CommandException.Failed("interrupted");
+            }
+        }
+    }
+
+    public void Repeat(string reason) => (run.Json ? run.Host.Error : run.Host.Out).WriteLine($"no verdict: {Terminal.Clean(reason)}");
+
+    public void Tell(TimelineEntry entry)
+    {
+        if (run.Json)
+        {
+            return;
+        }
+
+        string time = $"{entry.Time.TotalSeconds,9:0.000} s  ";
+        foreach (string said in new[] { _hasAsked ? null : entry.Question, entry.Say }.OfType<string>())
+        {
+            run.Terminal.MarkupLine($"{Indent}[italic]{Markup.Escape(Terminal.Clean(said))}[/]");
+        }
+
+        _hasAsked = false;
+        switch (entry.Verdict)
+        {
+            case null when entry.What.Length == 0:
+                break;
+            case null:
+                run.Terminal.Line(time + Terminal.Clean(entry.What));
+                break;
+            case ScenarioVerdict.Held:
+                run.Terminal.MarkupLine($"{time}[green]held[/]    {Markup.Escape(Terminal.Clean(entry.What))}: {Escape(entry.Found)}");
+                break;
+            default:
+                run.Terminal.MarkupLine($"{time}[bold red]BROKEN[/]  {Markup.Escape(Terminal.Clean(entry.What))}: {Escape(entry.Found)}");
+                break;
+        }
+    }
+
+    public void End(ScenarioResult result)
+    {
+        if (run.Json)
+        {
+            return;
+        }
+
+        int held = result.Expectations.Count(expectation => expectation.Verdict == ScenarioVerdict.Held);
+        string verdict = $"[bold {(result.Held ? "green" : result.Undecided is null ? "red" : "yellow")}]{result.Verdict}[/]";
+        run.Terminal.Line();
+        run.Terminal.MarkupLine($"{Markup.Escape(Terminal.Clean(result.Scenario))} {verdict}: {held} of {result.Expectations.Count} expectations");
+        string time = result.EventHash is null ? "" : "virtual ";
+        string hash = result.EventHash is null ? "" : $", event hash {result.EventHash}";
+        run.Terminal.Line($"{result.Duration.TotalSeconds:0.000} s of {time}time, {Words.Count(result.Elections, "election")}, "
+            + $"{Words.Count(result.Operations.AcknowledgedWrites, "acknowledged write")}, seed {result.Seed}{hash}");
+        if (result is { Held: false, Violation: { } violation })
+        {
+            run.Terminal.Lines($"first violation: {violation.Words}");
+        }
+
+        if (result is { Undecided: not null } or { StallMs: not null })
+        {
+            run.Terminal.Line(Terminal.Clean(result.Undecided) is { Length: > 0 } excuse ? excuse : $"the machine stalled for up to {result.StallMs:0} ms during the run");
+        }
+
+        if (result.KeptGroup is { } group)
+        {
+            run.Terminal.Line(Terminal.Clean($"the group stays: use it with --group {group}, and delete it with: raft groups delete {group}"));
+        }
+    }
+
+    /// <summary>Facts may have several lines: those after the first are set below it.</summary>
+    private static string Escape(string? found) =>
+        string.Join('\n' + Indent, (found ?? "").ReplaceLineEndings("\n").Split('\n').Select(line => Markup.Escape(Terminal.Clean(line))));
+}

@@ -1,0 +1,98 @@
+namespace RaftOrleans.Lab;
+
+/// <summary>
+/// Runs a scenario on a lab that runs by itself and has other users: for the console, the dashboard and tests alike. It gives the run a group of
+/// its own, and distinguishes a stall of the machine from a failure of Raft.
+/// </summary>
+internal sealed class LiveScenario(ILab lab, Scenario scenario, ScenarioRunOptions options)
+{
+    /// <summary>How often a scenario runs at most while stalls spoil it.</summary>
+    public const int MaxRuns = 3;
+
+    /// <summary>Silos and consoles choose names without asking each other.</summary>
+    public string Group { get; } = $"scenario-{scenario.Name}-{Random.Shared.Next(1 << 24):x6}";
+
+    /// <summary>Called when the lab has accepted the scenario, with the address of a silo's dashboard or null.</summary>
+    public Action<string?>? Started { get; init; }
+
+    /// <summary>Called with the reason before the scenario starts again.</summary>
+    public Action<string>? Repeating { get; init; }
+
+    /// <summary>Says why a scenario needs the simulator, or returns null.</summary>
+    public static string? WhyNotLive(Scenario scenario) => scenario.Worlds.Contains("orleans") ? null
+        : $"{scenario.Name} needs the simulator, {(scenario.Group.SimulatedOnly is { } what ? $"because only that can {what}" : "as its key 'worlds' says")}";
+
+    /// <exception cref="LabException">The scenario cannot run on this lab.</exception>
+    public async Task<ScenarioResult> RunAsync(CancellationToken cancellation)
+    {
+        CheckWorld();
+        for (int run = 1; ; run++)
+        {
+            await using IRunWatch? watch = lab is IRealTimeLab real ? await real.WatchRunAsync(Group, options.RecordsAll, cancellation) : null;
+            (run == 1 ? Started : null)?.Invoke(watch?.Dashboard);
+            Scenario leased = scenario with { Group = scenario.Group with { IsTemporary = watch is not null } };
+            ScenarioRun attempt = new(lab, leased, options with { Group = Group, KeepGroup = true }, cancellation) { Watch = watch };
+            bool isKept = false;
+            try
+            {
+                ScenarioResult result = await JudgeAsync(attempt, await attempt.RunAsync(), watch);
+
+                // A user who steps through the run decides about another one.
+                if (result.Undecided is null || run == MaxRuns || options.AtStop is not null)
+                {
+                    await (options.KeepGroup && watch is not null ? watch.KeepGroupAsync() : Task.CompletedTask);
+                    isKept = options.KeepGroup;
+                    return result with { KeptGroup = isKept ? Group : null };
+                }
+
+                Repeating?.Invoke($"{result.Undecided}; run {run + 1} of {MaxRuns} follows");
+            }
+            catch (LabException failure) when (failure.Reason == LabFailure.NotFound)
+            {
+                throw new LabException(
+                    LabFailure.Unavailable, $"group '{Group}' was deleted during the run: by a command, or because the runner stalled for seconds", failure);
+            }
+            finally
+            {
+                await (attempt.HasGroup && !isKept ? DeleteGroupAsync() : Task.CompletedTask);
+            }
+        }
+    }
+
+    private void CheckWorld()
+    {
+        if (WhyNotLive(scenario) is { } reason)
+        {
+            throw new LabException(LabFailure.Unsupported, reason);
+        }
+
+        if (lab.Capabilities.VirtualTime && !scenario.Worlds.Contains(lab.Capabilities.World))
+        {
+            throw new LabException(LabFailure.Unsupported, $"{scenario.Name} needs grains; start the host without --world simulated");
+        }
+    }
+
+    private async Task<ScenarioResult> JudgeAsync(ScenarioRun run, ScenarioResult result, IRunWatch? watch)
+    {
+        IReadOnlyList<RunObservation> observed = watch is null ? [] : await watch.ReadAsync();
+        if (watch is not null)
+        {
+            result = result with { Trace = [.. TraceMerger.Merge(observed).Select(step => step with { Time = step.Time - result.Began })] };
+        }
+
+        return await Task.Run(
+            () => StallJudge.Judge(scenario, result, [.. observed.SelectMany(static process => process.Stalls)], run.Waits, run.Cancellation), run.Cancellation);
+    }
+
+    private async Task DeleteGroupAsync()
+    {
+        try
+        {
+            await lab.DeleteGroupAsync(Group, CancellationToken.None);
+        }
+        catch (LabException)
+        {
+            // It is gone, or a silo does not answer. In that case the group is deleted when its lease ends.
+        }
+    }
+}

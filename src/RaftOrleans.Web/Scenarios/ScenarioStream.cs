@@ -1,0 +1,112 @@
+using System.Text.Json;
+using System.Threading.Channels;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace RaftOrleans.Web;
+
+/// <summary>One run of a scenario, written to its client while it happens. A slow client does not delay the run, and a lost one cancels it.</summary>
+internal sealed class ScenarioStream
+{
+    private static readonly TimeSpan KeepAlive = TimeSpan.FromSeconds(1);
+
+    private readonly Channel<ScenarioUpdate> _updates = Channel.CreateUnbounded<ScenarioUpdate>();
+    private readonly TaskCompletionSource _cancelled = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly LiveScenario _scenario;
+    private readonly bool _records;
+    private volatile TaskCompletionSource? _stop;
+
+    public ScenarioStream(ILab lab, Scenario scenario, ScenarioRequest request)
+    {
+        ScenarioRunOptions options = new()
+        {
+            Seed = request.Seed,
+            KeepGroup = request.Keep,
+            RecordsAll = request.Record,
+            Narrate = step => Send(new ScenarioUpdate { Step = step }),
+            AtStop = request.Step ? WaitAsync : null,
+        };
+        _records = request.Record;
+        _scenario = new LiveScenario(lab, scenario, options)
+        {
+            Started = dashboard => Send(new ScenarioUpdate { Started = new ScenarioStart(Group, lab.Capabilities.World, dashboard) }),
+            Repeating = reason => Send(new ScenarioUpdate { Repeat = reason }),
+        };
+    }
+
+    public string Group => _scenario.Group;
+
+    /// <returns>Whether the run was waiting at a stop.</returns>
+    public bool Continue() => _stop?.TrySetResult() == true;
+
+    /// <summary>Completes when the group is deleted.</summary>
+    public Task CancelAsync()
+    {
+        _cancelled.TrySetResult();
+        return _ended.Task;
+    }
+
+    /// <exception cref="LabException">The lab has refused the scenario. Nothing is written then.</exception>
+    public async Task ServeAsync(HttpContext http)
+    {
+        ApiServices services = http.RequestServices.GetRequiredService<ApiServices>();
+        Task run = RunAsync(services.Stopping);
+        try
+        {
+            await _updates.Reader.WaitToReadAsync(http.RequestAborted);
+            EventStream.Begin(http, ScenarioUpdate.ContentType);
+            await using ITimer keepAlive = services.Time.CreateTimer(_ => Send(new ScenarioUpdate()), null, KeepAlive, KeepAlive);
+            await foreach (ScenarioUpdate update in _updates.Reader.ReadAllAsync(http.RequestAborted))
+            {
+                await WriteAsync(http, update);
+            }
+        }
+        catch (LabException failure) when (http.Response.HasStarted)
+        {
+            await WriteAsync(http, new ScenarioUpdate { Error = failure.Message });
+        }
+        finally
+        {
+            _cancelled.TrySetResult();
+            await run;
+        }
+    }
+
+    private static async Task WriteAsync(HttpContext http, ScenarioUpdate update)
+    {
+        await JsonSerializer.SerializeAsync(http.Response.Body, update, ScenarioUpdate.Json, http.RequestAborted);
+        await http.Response.WriteAsync("\n", http.RequestAborted);
+    }
+
+    private async Task RunAsync(CancellationToken stopping)
+    {
+        using var cancellation = CancellationTokenSource.CreateLinkedTokenSource(stopping);
+        try
+        {
+            Task<ScenarioResult> running = _scenario.RunAsync(cancellation.Token);
+            await Task.WhenAny(running, _cancelled.Task);
+            await cancellation.CancelAsync();
+            ScenarioResult result = await running;
+            Send(new ScenarioUpdate { Result = result, Record = _records ? ScenarioRecord.Of(result) : null });
+            _updates.Writer.Complete();
+        }
+        catch (Exception failure)
+        {
+            _updates.Writer.Complete(failure is OperationCanceledException
+                ? new LabException(LabFailure.Unavailable, stopping.IsCancellationRequested ? "the host is stopping" : "the run was cancelled")
+                : failure);
+        }
+
+        _ended.SetResult();
+    }
+
+    private Task WaitAsync(ScenarioStop stop, CancellationToken cancellation)
+    {
+        _stop = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        Send(new ScenarioUpdate { Stop = stop });
+        return _stop.Task.WaitAsync(cancellation);
+    }
+
+    private void Send(ScenarioUpdate update) => _updates.Writer.TryWrite(update);
+}
