@@ -60,11 +60,11 @@ fi
 [[ $steps == *try ]] || exit 0
 
 version=$(<"$feed/version")
-for package in RaftOrleans RaftOrleans.{Abstractions,Consensus,Dashboard,Simulation,Storage,Verification,Host,Tool}; do
+for package in RaftOrleans RaftOrleans.{Abstractions,Consensus,Dashboard,Lab,Simulation,Storage,Testing,Verification,Host,Tool}; do
   [ -f "$feed/$package.$version.nupkg" ] || fail "there is no package $package"
 done
 
-mkdir "$work/empty" "$work/app" "$work/test"
+mkdir "$work/empty" "$work/app" "$work/test" "$work/cluster"
 cd "$work/empty"
 quietly dotnet tool install RaftOrleans.Tool --version "$version" --add-source "$feed" --tool-path "$work/tools"
 PATH=$work/tools:$PATH
@@ -79,6 +79,7 @@ start "ready http" raft-silo --port 0 --node-ports off --Orleans:Endpoints:SiloP
 RAFT_SERVER=$(sed -n 's/^ready //p' <<<"$printed")
 export RAFT_SERVER
 expect "raft demo" echo "$printed"
+expect "leader-crash holds" raft scenario run leader-crash --on host
 expect "committed" raft set x 42
 crashed=$(raft crash leader | grep -o 'n[0-9]*$') || fail "no leader could be crashed"
 expect "42" raft get x
@@ -142,6 +143,18 @@ quietly dotnet build --output out
 run=$(dotnet out/app.dll | sed -n 's/^failed //p')
 expect 'Take {"count":' bash -c "raft replay '$run' || true"
 expect 'Take {"count":' raft open "$run" --do "log n1"
+
+# The test cluster, with a built-in scenario and a file beside the source.
+cd "$work/cluster"
+project Microsoft.NET.Sdk RaftOrleans.Testing
+cp "$top"/tests/RaftOrleans.Testing.Tests/follower-crash.yaml .
+cat >Program.cs <<'CSHARP'
+using RaftOrleans.Testing;
+
+Console.WriteLine($"{(await RaftTestCluster.RunScenarioAsync("follower-crash.yaml")).World} {(await RaftTestCluster.RunScenarioAsync("figure-8")).World}");
+CSHARP
+quietly dotnet build --output out
+expect "orleans simulated" dotnet out/app.dll
 
 # A sample with the package in place of the project, and with the dashboard. The silo before has left its port.
 cd "$work/app"

@@ -1,6 +1,5 @@
-using Microsoft.Extensions.DependencyInjection;
-using Orleans.TestingHost;
 using RaftOrleans;
+using RaftOrleans.Testing;
 using Xunit;
 
 namespace Tickets.Tests;
@@ -8,20 +7,20 @@ namespace Tickets.Tests;
 public sealed class HallTests
 {
     [Fact]
-    public async Task A_seat_stays_sold_when_a_silo_is_killed()
+    public async Task A_seat_stays_sold_when_its_leader_is_cut_off_and_when_a_silo_is_killed()
     {
-        InProcessTestClusterBuilder builder = new(initialSilosCount: 3);
-        builder.Options.ConfigureFileLogging = false;
-        builder.ConfigureHost(RaftTestHost.Setup(silos: 3));
-        builder.ConfigureHost(host => host.Services.AddRaftGroup<Hall>("opera"));
-        await using InProcessTestCluster cluster = builder.Build();
-        await cluster.DeployAsync();
-        IRaftGroup<Hall> hall = cluster.Client.ServiceProvider.GetRequiredService<IRaftGroup<Hall>>();
+        await using var cluster = await RaftTestCluster.StartAsync(
+            silos: 3, configure: test => test.ConfigureHost(host => host.Services.AddRaftGroup<Hall>("opera")));
+        var opera = cluster.Group("opera");
+        var hall = cluster.GetService<IRaftGroup<Hall>>();
         Assert.True((await hall.SendAsync(new Reserve("A1", "eve"))).Ok);
 
-        await cluster.KillSiloAsync(cluster.Silos[0]);
+        await opera.Control.IsolateAsync(await opera.WaitForLeaderAsync());
+        Assert.Equal("eve", (await hall.SendAsync(new Reserve("A1", "bob"))).Sale.Customer);
 
-        Reserved second = await hall.SendAsync(new Reserve("A1", "bob"));
-        Assert.Equal((false, "eve"), (second.Ok, second.Sale.Customer));
+        await opera.Control.HealAsync();
+        await cluster.KillSiloAsync(await opera.WaitForLeaderAsync());
+        Reserved third = await hall.SendAsync(new Reserve("A1", "ada"));
+        Assert.Equal((false, "eve"), (third.Ok, third.Sale.Customer));
     }
 }

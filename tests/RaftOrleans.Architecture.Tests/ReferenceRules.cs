@@ -22,6 +22,7 @@ internal static class ReferenceRules
         // An application that shows its cluster must not get the laboratory.
         ["ClusterDashboard"] = ["Abstractions"],
         ["Lab"] = ["Simulation"],
+        ["Testing"] = ["Lab", "Grains"],
         ["Dashboard"] = ["Lab"],
 
         // Serves the dashboard to browsers.
@@ -34,7 +35,7 @@ internal static class ReferenceRules
         ["Client"] = ["Lab", "Storage", "Grains", "Web"],
     };
 
-    private static readonly string[] MayUseOrleans = ["Grains", "Silo", "Client"];
+    private static readonly string[] MayUseOrleans = ["Grains", "Testing", "Silo", "Client"];
 
     /// <summary>The arrows from <paramref name="project"/> that the table does not have, one sentence each.</summary>
     /// <param name="project">The project's name.</param>

@@ -1,19 +1,17 @@
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging;
 using Orleans.Storage;
 using Orleans.TestingHost;
 using RaftOrleans.Lab;
 using RaftOrleans.Lab.Contract;
+using RaftOrleans.Testing;
 
 namespace RaftOrleans.Grains.Tests;
 
 /// <summary>Silos in this process, and the lab over them: of the first silo, or of a client outside.</summary>
-internal sealed class RaftCluster : IAsyncDisposable
+internal sealed class RaftCluster(RaftTestCluster cluster) : IAsyncDisposable
 {
-    private RaftCluster(InProcessTestCluster host) => Host = host;
-
     /// <summary>The silos.</summary>
-    public InProcessTestCluster Host { get; }
+    public InProcessTestCluster Host => cluster.Host;
 
     /// <summary>The lab inside the first silo.</summary>
     public OrleansLab Lab => Host.Silos[0].ServiceProvider.GetRequiredService<OrleansLab>();
@@ -32,19 +30,15 @@ internal sealed class RaftCluster : IAsyncDisposable
     public static async Task<RaftCluster> StartAsync(
         int silos, Action<RaftGrainsOptions>? configure = null, Action<ISiloBuilder>? configureSilo = null)
     {
-        InProcessTestClusterBuilder builder = new((short)silos);
-        builder.Options.ConfigureFileLogging = false;
-        builder.ConfigureSilo((_, silo) =>
+        return new RaftCluster(await RaftTestCluster.DeployAsync(silos, silo =>
         {
             silo.Services.AddSingleton(HighestMachine.Registry().Register(SlowlyWrittenMachine.Name, static () => new SlowlyWrittenMachine()));
+
+            // These tests are about the storage that a silo has by default.
+            silo.AddRaftGrains(static options => (options.StorageProvider, options.Silos) = (RaftGrainsOptions.MemoryProvider, 1));
             silo.AddRaftGrains(configure);
             configureSilo?.Invoke(silo);
-        });
-        builder.ConfigureHost(host => host.Logging.SetMinimumLevel(LogLevel.Critical));
-        builder.ConfigureClient(client => client.AddRaftGrains());
-        InProcessTestCluster host = builder.Build();
-        await host.DeployAsync();
-        return new RaftCluster(host);
+        }));
     }
 
     /// <summary>Runs a test that wants a lab of its own, and deletes the groups that it leaves.</summary>
@@ -64,9 +58,5 @@ internal sealed class RaftCluster : IAsyncDisposable
         }
     }
 
-    public async ValueTask DisposeAsync()
-    {
-        await Host.StopAllSilosAsync();
-        await Host.DisposeAsync();
-    }
+    public ValueTask DisposeAsync() => cluster.DisposeAsync();
 }

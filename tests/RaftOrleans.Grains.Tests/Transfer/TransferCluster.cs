@@ -1,8 +1,7 @@
 using System.Text;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging;
 using Orleans.Storage;
-using Orleans.TestingHost;
+using RaftOrleans.Testing;
 
 namespace RaftOrleans.Grains.Tests.Transfer;
 
@@ -14,23 +13,19 @@ public sealed class TransferCluster : IAsyncLifetime
         ("Default", 1), ("three", 3), ("three-2", 2), ("upgraded", 1), ("fresh", 2), ("used", 1), ("paged", 1), ("broken", 2), ("binary", 1), ("small", 1),
     ];
 
-    private InProcessTestCluster _host = null!;
+    private RaftTestCluster _cluster = null!;
 
-    public IServiceProvider Silo => _host.Silos[0].ServiceProvider;
+    public IServiceProvider Silo => _cluster.Host.Silos[0].ServiceProvider;
 
-    public IServiceProvider Client => _host.Client.ServiceProvider;
+    public IServiceProvider Client => _cluster.Client.ServiceProvider;
 
-    public IGrainFactory Grains => _host.Client;
+    public IGrainFactory Grains => _cluster.Client;
 
     public IRaftTransfer Transfer => Client.GetRequiredService<IRaftTransfer>();
 
     public async Task InitializeAsync()
     {
-        InProcessTestClusterBuilder builder = new(1);
-        builder.Options.ConfigureFileLogging = false;
-        builder.ConfigureHost(RaftTestHost.Setup());
-        builder.ConfigureHost(static host => host.Logging.SetMinimumLevel(LogLevel.Critical));
-        builder.ConfigureSilo(static (_, silo) =>
+        _cluster = await RaftTestCluster.DeployAsync(1, static silo =>
         {
             silo.AddMemoryGrainStorage("old").UseRaftReminders(static reminders => reminders.Nodes = 1);
             silo.Configure<ReminderOptions>(static reminders => reminders.RefreshReminderListPeriod = TimeSpan.FromSeconds(1));
@@ -47,14 +42,12 @@ public sealed class TransferCluster : IAsyncLifetime
                 });
             }
         });
-        _host = builder.Build();
-        await _host.DeployAsync();
 
         // In a silo, a transfer waits until the groups exist.
         await Silo.GetRequiredService<IRaftTransfer>().ExportAsync(Stream.Null);
     }
 
-    public async Task DisposeAsync() => await _host.DisposeAsync();
+    public async Task DisposeAsync() => await _cluster.DisposeAsync();
 
     public IGrainStorage Storage(string name) => Silo.GetRequiredKeyedService<IGrainStorage>(name);
 

@@ -1,0 +1,155 @@
+using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+using Orleans.TestingHost;
+
+namespace RaftOrleans.Testing;
+
+/// <summary>Silos with Raft on Orleans' TestingHost. The cluster also stands for its group <c>default</c>, a key-value store.</summary>
+public sealed class RaftTestCluster : RaftTestGroup, IAsyncDisposable
+{
+    private const int MaxSilos = 25;
+
+    private readonly ConcurrentDictionary<string, RaftTestGroup> _groups = new(StringComparer.Ordinal);
+
+    private RaftTestCluster(InProcessTestCluster host)
+        : base(host, GroupSpecification.DefaultName) => Host = host;
+
+    /// <summary>Orleans' test cluster.</summary>
+    public InProcessTestCluster Host { get; }
+
+    /// <summary>The Orleans client, which calls the application's grains.</summary>
+    public IClusterClient Client => Host.Client;
+
+    /// <summary>Starts silos, and waits until each group has a leader.</summary>
+    /// <param name="nodes">The number of nodes of the group <c>default</c>; 1 to 99.</param>
+    /// <param name="silos">The number of silos; 1 to 25.</param>
+    /// <param name="configureSilo">The application's set-up of each silo, such as its storage providers.</param>
+    /// <param name="configure">Any other set-up, such as services that the client needs too.</param>
+    /// <exception cref="ArgumentOutOfRangeException">A number is out of its range.</exception>
+    /// <exception cref="TimeoutException">A group has no leader in time.</exception>
+    public static async Task<RaftTestCluster> StartAsync(
+        int nodes = 3,
+        int silos = 1,
+        Action<ISiloBuilder>? configureSilo = null,
+        Action<InProcessTestClusterBuilder>? configure = null,
+        CancellationToken cancellationToken = default)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(nodes, 1);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(nodes, GroupSpecification.MaxNodes);
+        GroupSpecification own = new() { Name = GroupSpecification.DefaultName, Nodes = nodes };
+        RaftTestCluster cluster = await DeployAsync(silos, configureSilo + (silo => silo.Services.AddRaftGroup(own)), configure);
+        try
+        {
+            foreach (GroupSpecification group in cluster.Host.Silos[0].ServiceProvider.GetServices<GroupSpecification>())
+            {
+                await cluster.Group(group.Name).WaitForLeaderAsync(cancellationToken: cancellationToken);
+            }
+
+            return cluster;
+        }
+        catch
+        {
+            await cluster.DisposeAsync();
+            throw;
+        }
+    }
+
+    /// <summary>Runs a scenario on silos of its own, and throws unless it holds. A run that a stall of the machine spoils is repeated twice at most.</summary>
+    /// <param name="nameOrFile">A built-in scenario, or a file in the working directory, beside the test's source file, or in a folder above that.</param>
+    /// <param name="silos">The number of silos; 1 to 25.</param>
+    /// <param name="configureSilo">The application's set-up of each silo.</param>
+    /// <param name="sourceFile">The compiler sets it.</param>
+    /// <exception cref="FileNotFoundException">There is no such scenario.</exception>
+    /// <exception cref="ScenarioFormatException">The file is invalid; the message names the line.</exception>
+    /// <exception cref="InvalidOperationException">The scenario does not hold; the message has its steps.</exception>
+    /// <exception cref="TimeoutException">The machine has stalled in each run.</exception>
+    /// <remarks>A scenario that needs the simulator runs there, which <see cref="ScenarioResult.World"/> tells.</remarks>
+    public static async Task<ScenarioResult> RunScenarioAsync(
+        string nameOrFile,
+        int silos = 1,
+        Action<ISiloBuilder>? configureSilo = null,
+        [CallerFilePath] string sourceFile = "",
+        CancellationToken cancellationToken = default)
+    {
+        Scenario scenario = ScenarioTest.Load(nameOrFile, sourceFile);
+        if (LiveScenario.WhyNotLive(scenario) is not null)
+        {
+            return ScenarioTest.RequireHeld(scenario, ScenarioRunner.RunSimulated(scenario, cancellation: cancellationToken));
+        }
+
+        await using RaftTestCluster cluster = await DeployAsync(silos, configureSilo);
+
+        // The few threads of a test framework's context would delay the steps.
+        LiveScenario live = new(cluster.Lab, scenario, new ScenarioRunOptions());
+        return ScenarioTest.RequireHeld(scenario, await Task.Run(() => live.RunAsync(cancellationToken), cancellationToken));
+    }
+
+    /// <summary>A group that the application has registered.</summary>
+    public RaftTestGroup Group(string name) => name == Name ? this : _groups.GetOrAdd(name, _ => new RaftTestGroup(Host, name) { Timeout = Timeout });
+
+    /// <summary>A service of the client or, if the client lacks it, of a running silo.</summary>
+    /// <exception cref="InvalidOperationException">Neither has it.</exception>
+    public T GetService<T>()
+        where T : notnull => Client.ServiceProvider.GetService<T>() ?? SiloServices.GetRequiredService<T>();
+
+    /// <summary>Kills the silo on which a node was. Its grains and nodes start again on the other silos, the nodes with their disks.</summary>
+    /// <exception cref="ArgumentException">That silo does not run.</exception>
+    public Task KillSiloAsync(NodeStatus of, CancellationToken cancellationToken = default) => Host.KillSiloAsync(SiloOf(of), cancellationToken);
+
+    /// <summary>In every group, cuts the nodes on the silo of a node off from the others. Grain calls between the silos still pass.</summary>
+    /// <exception cref="ArgumentException">That silo does not run.</exception>
+    /// <exception cref="InvalidOperationException">It is the only silo.</exception>
+    public async Task IsolateSiloAsync(NodeStatus of, CancellationToken cancellationToken = default)
+    {
+        string silo = SiloOf(of).Name;
+        if (Host.GetActiveSilos().Count() == 1)
+        {
+            throw new InvalidOperationException($"{silo} is the only silo, so there is no link to cut; start the cluster with silos: 3");
+        }
+
+        foreach (ILabGroup group in (await Lab.GetGroupsAsync(cancellationToken)).Select(Lab.Group))
+        {
+            ILookup<bool, NodeId> isThere = (await group.GetStatusAsync(cancellationToken)).Nodes.ToLookup(node => node.Silo == silo, static node => node.Id);
+            await (isThere.Count == 2 ? group.CutLinksAsync([.. isThere[true]], [.. isThere[false]], oneWay: false, cancellationToken) : Task.CompletedTask);
+        }
+    }
+
+    /// <summary>Heals the network of every group.</summary>
+    public async Task HealAllAsync(CancellationToken cancellationToken = default) =>
+        await Task.WhenAll((await Lab.GetGroupsAsync(cancellationToken)).Select(group => Lab.Group(group).HealAsync(cancellationToken)));
+
+    /// <summary>Stops the silos.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        await Host.StopAllSilosAsync();
+        await Host.DisposeAsync();
+    }
+
+    /// <summary>Starts silos without the group <c>default</c>.</summary>
+    internal static async Task<RaftTestCluster> DeployAsync(int silos, Action<ISiloBuilder>? configureSilo, Action<InProcessTestClusterBuilder>? configure = null)
+    {
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(silos, MaxSilos);
+        InProcessTestClusterBuilder builder = new((short)silos);
+        builder.Options.ConfigureFileLogging = false;
+        builder.ConfigureHost(RaftTestHost.Setup(silos));
+        builder.ConfigureHost(static host => host.Logging.ClearProviders());
+        configure?.Invoke(builder);
+        builder.ConfigureSilo((_, silo) => configureSilo?.Invoke(silo));
+        InProcessTestCluster host = builder.Build();
+        try
+        {
+            await Task.Run(() => host.DeployAsync());
+            return new RaftTestCluster(host);
+        }
+        catch
+        {
+            await host.DisposeAsync();
+            throw;
+        }
+    }
+
+    private InProcessSiloHandle SiloOf(NodeStatus of) => Host.GetActiveSilos().FirstOrDefault(silo => silo.Name == of.Silo)
+        ?? throw new ArgumentException($"silo '{of.Silo}' of {of.Id} does not run; read the node's status again to find its new silo", nameof(of));
+}

@@ -1,0 +1,127 @@
+using System.Runtime.CompilerServices;
+using System.Text.Json;
+using Microsoft.Extensions.DependencyInjection;
+using Orleans.TestingHost;
+
+namespace RaftOrleans.Testing;
+
+/// <summary>One group of a <see cref="RaftTestCluster"/>.</summary>
+/// <remarks>A method that waits throws a <see cref="TimeoutException"/> with the status of the nodes, the faults in force and the last events.</remarks>
+public class RaftTestGroup
+{
+    /// <summary>A leader that is cut off never answers, so a request looks for the leader again after this time.</summary>
+    private static readonly TimeSpan AttemptTimeout = TimeSpan.FromSeconds(2);
+
+    private readonly InProcessTestCluster _host;
+
+    internal RaftTestGroup(InProcessTestCluster host, string name) => (_host, Name, Control) = (host, name, new RaftTestControl(this));
+
+    /// <summary>The name of the group.</summary>
+    public string Name { get; }
+
+    /// <summary>Injects faults through the group's control grain.</summary>
+    public RaftTestControl Control { get; }
+
+    /// <summary>How long each method waits at most; default 30 s.</summary>
+    public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>The nodes that followed the leader when <see cref="WaitForLeaderAsync"/> last returned.</summary>
+    public IReadOnlyList<NodeStatus> Followers { get; private set; } = [];
+
+    /// <summary>Any silo may be killed, so each call looks for one that runs.</summary>
+    internal IServiceProvider SiloServices => _host.GetActiveSilos().FirstOrDefault()?.ServiceProvider
+        ?? throw new InvalidOperationException("no silo runs; start one with Host.StartAdditionalSiloAsync");
+
+    internal OrleansLab Lab => SiloServices.GetRequiredService<OrleansLab>();
+
+    private KeyValueClient Store => new(Lab, Control.Group);
+
+    /// <summary>The status of every node.</summary>
+    public Task<GroupStatus> GetStatusAsync(CancellationToken cancellationToken = default) => Control.Group.GetStatusAsync(cancellationToken);
+
+    /// <summary>Waits for a leader that reaches a majority, and that all members follow which it reaches.</summary>
+    /// <param name="except">A node that does not count, such as the former leader.</param>
+    public async Task<NodeStatus> WaitForLeaderAsync(NodeStatus? except = null, CancellationToken cancellationToken = default)
+    {
+        Leadership found = await UntilAsync(
+            except is null ? "a leader" : $"a leader other than {except.Id}",
+            async () => await FindLeaderAsync(cancellationToken) is { } leadership && leadership.Leader.Id != except?.Id ? leadership : null,
+            cancellationToken);
+        Followers = found.Followers;
+        return found.Leader;
+    }
+
+    /// <summary>Waits until all running nodes have the same log, and have committed and applied all of it.</summary>
+    public Task WaitForEqualLogsAsync(CancellationToken cancellationToken = default) => UntilAsync(
+        "equal logs",
+        async () =>
+        {
+            GroupStatus status = await GetStatusAsync(cancellationToken);
+            bool isApplied = status.Nodes.All(static node => node.Health == NodeHealth.Running ? node.LastApplied == node.LastIndex : node.Health != NodeHealth.Unreachable);
+            Finding equal = await new LogComparer(Control.Group, static node => node.ToString(), cancellationToken).CheckEqualAsync(status);
+            return !equal.Holds ? throw new LabException(LabFailure.Unavailable, equal.Words) : isApplied ? status : null;
+        },
+        cancellationToken);
+
+    /// <summary>Waits until the status of the group meets a condition.</summary>
+    /// <param name="description">Names the condition after a timeout. The compiler sets it to the condition's code.</param>
+    public Task<GroupStatus> WaitUntilAsync(
+        Func<GroupStatus, bool> condition, [CallerArgumentExpression(nameof(condition))] string description = "", CancellationToken cancellationToken = default) =>
+        UntilAsync(description, async () => await GetStatusAsync(cancellationToken) is var status && condition(status) ? status : null, cancellationToken);
+
+    /// <summary>Sets a key to the JSON of a value, and waits until that is committed. It repeats the write if the leader changes.</summary>
+    /// <exception cref="LabException">The group is not a key-value store, or rejects the key or the value.</exception>
+    public Task SetAsync<T>(string key, T value, CancellationToken cancellationToken = default) => AskLeaderAsync(
+        $"the commit of '{key}'",
+        async leader =>
+        {
+            CommandOptions options = new() { Via = leader, Within = AttemptTimeout };
+            KeyValueAnswer answer = await Store.SetAsync(key, JsonSerializer.Serialize(value), options, cancellationToken);
+            bool isRejected = answer.Answer.Outcome is ProposalOutcome.Applied or ProposalOutcome.Refused;
+            return answer.IsDone ? answer : throw new LabException(isRejected ? LabFailure.Invalid : LabFailure.Unavailable, answer.Describe());
+        },
+        cancellationToken);
+
+    /// <summary>Reads a key linearizably. A missing key gives the default of the type.</summary>
+    /// <exception cref="LabException">The group is not a key-value store.</exception>
+    public async Task<T?> GetAsync<T>(string key, CancellationToken cancellationToken = default)
+    {
+        KeyValueRead read = await AskLeaderAsync(
+            $"the value of '{key}'",
+            async leader => await Store.GetAsync(key, via: leader, within: AttemptTimeout, cancellation: cancellationToken) is { IsAnswered: true } found ? found : null,
+            cancellationToken);
+        return read.Value is null ? default : JsonSerializer.Deserialize<T>(read.Value);
+    }
+
+    private Task<T> AskLeaderAsync<T>(string what, Func<NodeId, Task<T?>> ask, CancellationToken cancellation)
+        where T : class =>
+        UntilAsync(what, async () => await FindLeaderAsync(cancellation) is { } found ? await ask(found.Leader.Id) : null, cancellation);
+
+    private async Task<Leadership?> FindLeaderAsync(CancellationToken cancellation) =>
+        Leadership.Of(await GetStatusAsync(cancellation), await Control.Group.GetNetworkAsync(cancellation));
+
+    private async Task<T> UntilAsync<T>(string what, Func<Task<T?>> find, CancellationToken cancellation)
+        where T : class
+    {
+        T? found = null;
+        string reason = "";
+        await Lab.WaitUntilAsync(IsFoundAsync, Timeout, cancellation);
+        return found ?? throw new TimeoutException(
+            $"Group '{Name}' waited {Timeout.TotalSeconds:0.###} s for {what}{reason}.\n{await GroupReport.WriteAsync(Lab, Name, cancellation)}");
+
+        async Task<bool> IsFoundAsync()
+        {
+            try
+            {
+                (found, reason) = (await find(), "");
+            }
+            catch (LabException failure) when (failure.Reason is LabFailure.NotFound or LabFailure.Unavailable or LabFailure.TimedOut)
+            {
+                // The group is still being created, or has just lost a node or a silo.
+                reason = $": {failure.Message}";
+            }
+
+            return found is not null;
+        }
+    }
+}

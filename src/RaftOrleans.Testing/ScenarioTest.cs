@@ -1,0 +1,41 @@
+namespace RaftOrleans.Testing;
+
+/// <summary>Finds the scenario that a test names, and turns its result into the outcome of the test.</summary>
+internal static class ScenarioTest
+{
+    /// <remarks>Tests run in their output folder, to which a project copies no file unless it is told to.</remarks>
+    public static Scenario Load(string nameOrFile, string sourceFile)
+    {
+        ArgumentException.ThrowIfNullOrWhiteSpace(nameOrFile);
+        if (typeof(ScenarioTest).Assembly.GetManifestResourceStream(nameOrFile) is { } builtIn)
+        {
+            using StreamReader text = new(builtIn);
+            return ScenarioFile.Parse(text.ReadToEnd(), nameOrFile);
+        }
+
+        string[] folders = [Environment.CurrentDirectory, .. Above(sourceFile), .. Above(AppContext.BaseDirectory)];
+        return ScenarioFile.Load(folders.Select(folder => Path.Combine(folder, nameOrFile)).FirstOrDefault(File.Exists) ?? throw new FileNotFoundException(
+            $"'{nameOrFile}' is neither a built-in scenario nor a file in {folders[0]}, in {folders[1]} or above them; a file needs its extension", nameOrFile));
+    }
+
+    public static ScenarioResult RequireHeld(Scenario scenario, ScenarioResult result)
+    {
+        if (result.Held)
+        {
+            return result;
+        }
+
+        string details = string.Join('\n', (IEnumerable<string>)
+        [
+            .. result.Expectations.Where(static one => one.Verdict == ScenarioVerdict.Broken).Select(one => $"{scenario.Source}, {one}"),
+            "Steps:",
+            .. result.Timeline.Select(static step =>
+                FormattableString.Invariant($"{step.Time.TotalSeconds,9:0.000} s  {step.Verdict,-6}  {step.What}: {step.Found}").TrimEnd(':', ' ')),
+        ]);
+        throw result.Undecided is { } stall
+            ? new TimeoutException($"{scenario.Name} has no verdict after {LiveScenario.MaxRuns} runs: {stall}. Run fewer tests in parallel.\n{details}")
+            : new InvalidOperationException($"{scenario.Name} does not hold with seed {result.Seed}.\n{details}");
+    }
+
+    private static IEnumerable<string> Above(string path) => Path.GetDirectoryName(path) is { Length: > 0 } folder ? [folder, .. Above(folder)] : [];
+}

@@ -1,0 +1,63 @@
+namespace RaftOrleans.Testing.Tests;
+
+/// <summary>Raft in five tests. Each starts a silo on Orleans' TestingHost, in which every node is a grain.</summary>
+public sealed class Tour
+{
+    [Fact]
+    public async Task The_nodes_elect_one_leader()
+    {
+        await using var cluster = await RaftTestCluster.StartAsync(nodes: 3);
+        var leader = await cluster.WaitForLeaderAsync();
+        Assert.Equal(leader.Id, leader.VotedFor);
+        Assert.Equal(2, cluster.Followers.Count);
+        Assert.Contains(cluster.Followers, follower => follower.VotedFor == leader.Id);
+    }
+
+    [Fact]
+    public async Task A_write_is_replicated_to_every_log()
+    {
+        await using var cluster = await RaftTestCluster.StartAsync(nodes: 3);
+        await cluster.SetAsync("x", 42);
+        await cluster.WaitForEqualLogsAsync();
+        foreach (var node in (await cluster.GetStatusAsync()).Nodes)
+        {
+            Assert.Contains(await cluster.Control.Group.ReadLogAsync(node.Id, from: 1, count: 100), entry => entry is { Command: "SET x 42", Committed: true });
+        }
+    }
+
+    [Fact]
+    public async Task A_committed_write_survives_the_crash_of_its_leader()
+    {
+        await using var cluster = await RaftTestCluster.StartAsync(nodes: 3);
+        await cluster.SetAsync("x", 42);
+        var old = await cluster.WaitForLeaderAsync();
+        await cluster.Control.CrashAsync(old);
+        Assert.NotEqual(old.Id, (await cluster.WaitForLeaderAsync()).Id);
+        Assert.Equal(42, await cluster.GetAsync<int>("x"));
+    }
+
+    [Fact]
+    public async Task The_majority_continues_during_a_partition()
+    {
+        await using var cluster = await RaftTestCluster.StartAsync(nodes: 5);
+        var old = await cluster.WaitForLeaderAsync();
+        await cluster.Control.PartitionAsync([old, cluster.Followers[0]]);
+        var next = await cluster.WaitForLeaderAsync(except: old);
+        Assert.True(next.Term > old.Term);
+        await cluster.SetAsync("x", 1);
+        await cluster.Control.HealAsync();
+        await cluster.WaitForEqualLogsAsync();
+    }
+
+    [Fact]
+    public async Task A_restarted_node_catches_up()
+    {
+        await using var cluster = await RaftTestCluster.StartAsync(nodes: 3);
+        var follower = cluster.Followers[0];
+        await cluster.Control.CrashAsync(follower);
+        await cluster.SetAsync("x", 42);
+        await cluster.Control.RestartAsync(follower);
+        await cluster.WaitForEqualLogsAsync();
+        Assert.Contains(await cluster.Control.Group.ReadLogAsync(follower.Id, from: 1, count: 100), entry => entry.Command == "SET x 42");
+    }
+}
