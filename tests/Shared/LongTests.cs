@@ -1,3 +1,5 @@
+using Xunit.Sdk;
+
 namespace RaftOrleans.Tests;
 
 /// <summary>How much a run tests. The variable <c>RAFT_LONG_TESTS</c> selects one of three sizes.</summary>
@@ -25,9 +27,15 @@ internal static class LongTests
     public static IEnumerable<T> Sample<T>(IEnumerable<T> cases, int oneIn) => cases.Where((_, place) => AreWanted || place % oneIn == 0);
 }
 
-/// <summary>A test that takes long.</summary>
+/// <summary>A test that takes long. Its trait keeps it out of the usual run, which would print two lines for each skipped test.</summary>
 [AttributeUsage(AttributeTargets.Method)]
-internal sealed class LongFactAttribute : FactAttribute
+[TraitDiscoverer("Xunit.Sdk.TraitDiscoverer", "xunit.core")]
+internal sealed class LongFactAttribute : FactAttribute, ITraitAttribute
 {
-    public LongFactAttribute() => Skip = LongTests.Reason;
+    /// <summary>xunit reads the trait from the two arguments.</summary>
+    public LongFactAttribute(string trait = "Long", string value = "true") => (Trait, Value, Skip) = (trait, value, LongTests.Reason);
+
+    public string Trait { get; }
+
+    public string Value { get; }
 }

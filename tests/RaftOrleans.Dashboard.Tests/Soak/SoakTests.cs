@@ -11,6 +11,7 @@ namespace RaftOrleans.Dashboard.Tests;
 /// more and more memory.
 /// </summary>
 [Collection(nameof(MeasuredAlone))]
+[Trait("Long", "true")]
 public sealed class SoakTests(ITestOutputHelper output) : DashboardTest
 {
     /// <summary>The file that gets a line a minute.</summary>

@@ -41,6 +41,7 @@ public class MaelstromRunTests
     [InlineData("stale-reads", FaultKinds.Partitions)]
     [InlineData("early-acks", FaultKinds.Partitions)]
     [InlineData("no-disk", FaultKinds.Crashes)]
+    [Trait("Long", "true")]
     public void A_planted_bug_is_found(string bug, FaultKinds faults)
     {
         // The partitions of the first seed isolate the leader for longer than an election takes. Usually that is enough.

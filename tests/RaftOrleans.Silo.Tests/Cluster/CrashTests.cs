@@ -36,6 +36,7 @@ public sealed partial class CrashTests(ITestOutputHelper output)
     }
 
     [ClusterFact(IsLong = true)]
+    [Trait("Long", "true")]
     public async Task Nor_is_it_where_an_application_holds_groups_through_the_library()
     {
         string directory = Directory.CreateTempSubdirectory("silo-library-").FullName;

@@ -14,6 +14,7 @@ public sealed class FilesTests : IDisposable
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     [ClusterFact(IsLong = true)]
+    [Trait("Long", "true")]
     public async Task When_all_were_killed_groups_homes_and_data_are_there_again()
     {
         await using SiloCluster cluster = await SiloCluster.StartAsync(ClusterSettingsText.OnFiles(Shared), _directory);

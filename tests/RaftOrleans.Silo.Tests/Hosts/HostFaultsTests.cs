@@ -16,6 +16,7 @@ public sealed class HostFaultsTests(ITestOutputHelper output)
     private static readonly double[] FaultSeconds = [5, 2, 1, 1.5];
 
     [NetworkNamespaceFact]
+    [Trait("Long", "true")]
     public async Task Whatever_happens_to_a_host_nothing_acknowledged_is_lost_and_no_grain_is_active_twice()
     {
         await using RegisterCluster cluster = new();

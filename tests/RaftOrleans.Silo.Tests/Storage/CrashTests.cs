@@ -105,6 +105,7 @@ public sealed class CrashTests(ITestOutputHelper output) : IDisposable
     }
 
     [SmallDiskFact]
+    [Trait("Long", "true")]
     public async Task When_its_disk_is_full_it_says_so_and_goes_on_when_there_is_room()
     {
         await using SmallDisk disk = await SmallDisk.MountAsync(megabytes: 64);
