@@ -11,6 +11,8 @@ internal sealed class SlowMotion(ILab lab, ILabGroup group, CancellationToken le
 {
     private const double WhileMoving = 0.003;
 
+    private const double MaxWhileWaiting = 0.5;
+
     private static readonly TimeSpan Look = TimeSpan.FromMilliseconds(40);
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(40);
@@ -48,7 +50,7 @@ internal sealed class SlowMotion(ILab lab, ILabGroup group, CancellationToken le
 
         // Timers that are long enough to watch need less slowing.
         double stretch = Math.Max(1, (await group.GetOptionsAsync()).ElectionTimeoutMin / RaftOptions.Default.ElectionTimeoutMin);
-        double slow = Math.Min(waiting * stretch, before.Speed);
+        double slow = Math.Min(Math.Min(waiting * stretch, MaxWhileWaiting), before.Speed);
         await time.SlowAsync(this, slow);
         try
         {
