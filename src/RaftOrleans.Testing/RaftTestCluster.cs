@@ -22,6 +22,8 @@ public sealed class RaftTestCluster : RaftTestGroup, IAsyncDisposable
     /// <summary>The Orleans client, which calls the application's grains.</summary>
     public IClusterClient Client => Host.Client;
 
+    private bool HasOneSilo => Host.GetActiveSilos().Count() == 1;
+
     /// <summary>Starts silos, and waits until each group has a leader.</summary>
     /// <param name="nodes">The number of nodes of the group <c>default</c>; 1 to 99.</param>
     /// <param name="silos">The number of silos; 1 to 25.</param>
@@ -89,13 +91,15 @@ public sealed class RaftTestCluster : RaftTestGroup, IAsyncDisposable
     /// <summary>A group that the application has registered.</summary>
     public RaftTestGroup Group(string name) => name == Name ? this : _groups.GetOrAdd(name, _ => new RaftTestGroup(Host, name) { Timeout = Timeout });
 
-    /// <summary>A service of the client or, if the client lacks it, of a running silo.</summary>
-    /// <exception cref="InvalidOperationException">Neither has it.</exception>
+    /// <summary>A service of the client, or else of the only silo. A service of one of several silos would end when the test kills that silo.</summary>
+    /// <exception cref="InvalidOperationException">There is no such service.</exception>
     public T GetService<T>()
-        where T : notnull => Client.ServiceProvider.GetService<T>() ?? SiloServices.GetRequiredService<T>();
+        where T : notnull => Client.ServiceProvider.GetService<T>() ?? (HasOneSilo ? SiloServices.GetRequiredService<T>() : throw new InvalidOperationException(
+            $"the client has no {typeof(T)}; register it for silos and client with configure: test => test.ConfigureHost(...), or take it from Host.Silos"));
 
     /// <summary>Kills the silo on which a node was. Its grains and nodes start again on the other silos, the nodes with their disks.</summary>
     /// <exception cref="ArgumentException">That silo does not run.</exception>
+    /// <exception cref="InvalidOperationException">It is the only silo.</exception>
     public Task KillSiloAsync(NodeStatus of, CancellationToken cancellationToken = default) => Host.KillSiloAsync(SiloOf(of), cancellationToken);
 
     /// <summary>In every group, cuts the nodes on the silo of a node off from the others. Grain calls between the silos still pass.</summary>
@@ -104,11 +108,6 @@ public sealed class RaftTestCluster : RaftTestGroup, IAsyncDisposable
     public async Task IsolateSiloAsync(NodeStatus of, CancellationToken cancellationToken = default)
     {
         string silo = SiloOf(of).Name;
-        if (Host.GetActiveSilos().Count() == 1)
-        {
-            throw new InvalidOperationException($"{silo} is the only silo, so there is no link to cut; start the cluster with silos: 3");
-        }
-
         foreach (ILabGroup group in (await Lab.GetGroupsAsync(cancellationToken)).Select(Lab.Group))
         {
             ILookup<bool, NodeId> isThere = (await group.GetStatusAsync(cancellationToken)).Nodes.ToLookup(node => node.Silo == silo, static node => node.Id);
@@ -150,6 +149,8 @@ public sealed class RaftTestCluster : RaftTestGroup, IAsyncDisposable
         }
     }
 
-    private InProcessSiloHandle SiloOf(NodeStatus of) => Host.GetActiveSilos().FirstOrDefault(silo => silo.Name == of.Silo)
-        ?? throw new ArgumentException($"silo '{of.Silo}' of {of.Id} does not run; read the node's status again to find its new silo", nameof(of));
+    private InProcessSiloHandle SiloOf(NodeStatus of) => HasOneSilo
+        ? throw new InvalidOperationException("only one silo runs, so no other could continue; start the cluster with more, such as silos: 3")
+        : Host.GetActiveSilos().FirstOrDefault(silo => silo.Name == of.Silo)
+            ?? throw new ArgumentException($"silo '{of.Silo}' of {of.Id} does not run; read the node's status again to find its new silo", nameof(of));
 }

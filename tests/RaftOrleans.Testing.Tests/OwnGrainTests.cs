@@ -18,6 +18,7 @@ public sealed class OwnGrainTests
         await cluster.HealAllAsync();
         Assert.All(await NetworksAsync(), static network => Assert.Empty(network.Links));
 
+        Assert.Contains("ConfigureHost", Assert.Throws<InvalidOperationException>(cluster.GetService<ILocalSiloDetails>).Message, StringComparison.Ordinal);
         string home = await counter.GetSilo();
         await cluster.KillSiloAsync((await cluster.GetStatusAsync()).Nodes.Single(node => node.Silo == home));
         Assert.Equal(2, await counter.Increment());

@@ -24,6 +24,8 @@ public sealed class WaitTests
         Assert.Matches("for status => status.Nodes.Count == 4", await FailureAsync(cluster.WaitUntilAsync(status => status.Nodes.Count == 4)));
         Assert.Matches("no group 'defualt'.\nGroups:\n  default", await FailureAsync(cluster.Group("defualt").WaitForLeaderAsync()));
         await Assert.ThrowsAsync<InvalidOperationException>(() => cluster.IsolateSiloAsync(leader));
+        await Assert.ThrowsAsync<InvalidOperationException>(() => cluster.KillSiloAsync(leader));
+        Assert.Equal(leader.Silo, cluster.GetService<ILocalSiloDetails>().Name);
 
         cluster.Timeout = TimeSpan.FromSeconds(30);
         await cluster.Control.ResumeAsync(cluster.Followers[1]);
