@@ -73,17 +73,23 @@ public static class ForcedLeader
 
         if (status.Leader != node)
         {
-            throw new LabException(LabFailure.Conflict, WhyNot(status, node));
+            throw new LabException(LabFailure.Conflict, WhyNot(status, await group.GetNetworkAsync(cancellation), node));
         }
     }
 
-    private static string WhyNot(GroupStatus status, NodeId node)
+    private static string WhyNot(GroupStatus status, NetworkStatus network, NodeId node)
     {
         NodeStatus candidate = status.Node(node);
         string within = $"{node} does not lead after {MaxCampaigns} elections";
         if (candidate.Health != NodeHealth.Running)
         {
             return $"{within}: it is {candidate.Health.ToString().ToLowerInvariant()}";
+        }
+
+        NodeId[] cutOff = [.. status.Nodes.Select(static other => other.Id).Where(other => IsCut(node, other) || IsCut(other, node))];
+        if (cutOff.Length > 0 && !GroupMembers.IsMajority(GroupMembers.Of(status.Nodes), status.Nodes.Select(static other => other.Id).Except(cutOff)))
+        {
+            return $"{within}: it got no majority; its links to {string.Join(", ", cutOff)} are cut";
         }
 
         if (!status.Leader.IsNone)
@@ -95,5 +101,7 @@ public static class ForcedLeader
         }
 
         return $"{within}: {GroupMembers.WhyNoMajority(status) ?? "it got no majority; links may be cut"}";
+
+        bool IsCut(NodeId from, NodeId to) => network.Links.Any(link => link.IsCut && (link.From.Number, link.To.Number) == (from.Number, to.Number));
     }
 }

@@ -19,6 +19,16 @@ public sealed class TourTests
         Assert.All(Tour, static line => Assert.Matches("^raft( [-=A-Za-z0-9]+)+( +# [ -~]+)?$", line));
     }
 
+    [Fact]
+    public async Task A_user_who_skips_the_heal_learns_why_the_node_cannot_lead()
+    {
+        await using SimulatedHost host = await SimulatedHost.StartAsync();
+        await host.RaftAsync("force n2 leader");
+        await host.RaftAsync("isolate n1");
+
+        (await Raft.RunAsync(host.Options, "force", "n1", "leader")).EndsWith(1).Says("its links to n2, n3 are cut");
+    }
+
     [Theory]
     [Trait("Long", "true")]
     [InlineData(1)]
