@@ -168,7 +168,12 @@ internal sealed class ScenarioCommands(ScenarioLibrary library) : ICommandGroup
         string settings = string.Concat((run.Get(_set) ?? []).Select(setting => $" --set {FileOutput.Quoted(setting)}"));
         string broken = (run.Get(_off) ? " --off" : "") + (run.Get(_break) is { } bug ? $" --break {FileOutput.Quoted(bug)}" : "");
         string node = run.Get(_node) is { } program ? $" --node {FileOutput.Quoted(program)}" : "";
-        string on = world == ScenarioPlaces.Simulated ? "" : $" --on {world}";
+        string on = world switch
+        {
+            ScenarioPlaces.Simulated => "",
+            ScenarioPlaces.Host => run.Settings.Gateway is { } gateway ? $" --gateway {gateway}" : $" --server {run.Settings.Server}",
+            _ => $" --on {world}",
+        };
         string command = $"raft scenario run {FileOutput.Quoted(run.Get(_name))} --seed {seed}{settings}{broken}{node}{on}";
         return [command, $"raft diagram {scenario.Name}-{seed}.trace.ndjson -o {scenario.Name}-{seed}.svg"];
     }

@@ -25,6 +25,7 @@ public static class TimeTexts
     public const string RealTime = "Time runs as fast as real time";
 
     public const string Unavailable = "it cannot be stopped here, nodes run in real time; start the host with --world simulated to stop, slow or rewind it";
+    internal const string OfScenario = "real; with --step, the nodes' timers wait at each stop until you press Enter in the console";
 
     internal const string LastStep = "Last step";
 

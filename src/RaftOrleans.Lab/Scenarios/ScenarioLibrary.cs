@@ -57,7 +57,7 @@ public sealed class ScenarioLibrary(string directory)
     }
 
     /// <summary>Reads one scenario: of this library by its name or number, or any file by its path.</summary>
-    /// <param name="nameOrFile">A name, a number that only one scenario has, or a path.</param>
+    /// <param name="nameOrFile">A name, a number that only one scenario has, a label such as <c>7a</c>, or a path.</param>
     /// <exception cref="LabException">There is none, or there are several.</exception>
     /// <exception cref="ScenarioFormatException">The file is not a scenario.</exception>
     /// <exception cref="IOException">The file cannot be read.</exception>
@@ -81,8 +81,12 @@ public sealed class ScenarioLibrary(string directory)
         return int.TryParse(nameOrFile, NumberStyles.None, CultureInfo.InvariantCulture, out int number)
             ? LoadByNumber(number)
             : File.Exists(nameOrFile) ? ScenarioFile.Load(nameOrFile)
-            : throw new LabException(LabFailure.NotFound, $"there is no scenario '{nameOrFile}', there are: {Names()}");
+            : FindByLabel(nameOrFile) ?? throw new LabException(LabFailure.NotFound, $"there is no scenario '{nameOrFile}', there are: {Names()}");
     }
+
+    private Scenario? FindByLabel(string label) => label is [>= '1' and <= '9', ..] && LoadAll() is var all
+        ? Labels(all).Zip(all).FirstOrDefault(row => row.First.Equals(label, StringComparison.OrdinalIgnoreCase)).Second
+        : null;
 
     private Scenario LoadByNumber(int number)
     {

@@ -62,7 +62,7 @@ public sealed class HostScenarioTests : IAsyncLifetime, IDisposable
 
         Assert.InRange(result.GetProperty("timeline")[2].GetProperty("time_ms").GetDouble(), 1_000, result.GetProperty("duration_ms").GetDouble());
         Assert.Equal(["1"], (await _host.RaftAsync($"get x --group {result.GetProperty("kept_group")}")).Lines);
-        Assert.Matches("(?s)What clients saw.*Logs at the end.*Messages", await File.ReadAllTextAsync(Path.Combine(_directory.Path, "mine-1.html")));
+        Assert.Matches($"(?s)--server {_host.Options.Url}.*What clients saw.*Logs at the end.*Messages", await File.ReadAllTextAsync(Path.Combine(_directory.Path, "mine-1.html")));
     }
 
     [Theory]

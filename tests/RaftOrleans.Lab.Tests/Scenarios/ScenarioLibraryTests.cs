@@ -31,6 +31,9 @@ public sealed class ScenarioLibraryTests : IDisposable
         Assert.Equal(path, Library.Load("a").Source);
     }
 
+    [Fact]
+    public void A_scenario_is_found_by_the_label_that_lists_show() => Assert.Equal("returning-follower-prevote", ScenarioLibrary.Shipped.Load("10B").Name);
+
     [Theory]
     [InlineData("c", LabFailure.NotFound, "there is no scenario 'c', there are: a, b")]
     [InlineData("3", LabFailure.NotFound, "there is no scenario with the number 3, there are: a, b")]
