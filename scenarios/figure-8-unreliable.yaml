@@ -30,7 +30,9 @@ steps:
     say: Somebody leads.
   - wait: 30ms
     say: It brings its entries to some of the others.
-  - crash: leader
+  - when: { leader: any }
+    within: 30s
+    crash: leader
     as: L1
     say: It crashes.
   - when: { leader: any }
@@ -38,7 +40,9 @@ steps:
     say: Somebody leads.
   - wait: 40ms
     say: It brings its entries to some of the others.
-  - crash: leader
+  - when: { leader: any }
+    within: 30s
+    crash: leader
     as: L2
     say: It crashes.
   - restart: L1
@@ -48,7 +52,9 @@ steps:
     say: Somebody leads.
   - wait: 50ms
     say: It brings its entries to some of the others.
-  - crash: leader
+  - when: { leader: any }
+    within: 30s
+    crash: leader
     as: L3
     say: It crashes.
   - restart: L2
@@ -58,7 +64,9 @@ steps:
     say: Somebody leads.
   - wait: 60ms
     say: It brings its entries to some of the others.
-  - crash: leader
+  - when: { leader: any }
+    within: 30s
+    crash: leader
     as: L4
     say: It crashes.
   - restart: L3
@@ -68,7 +76,9 @@ steps:
     say: Somebody leads.
   - wait: 70ms
     say: It brings its entries to some of the others.
-  - crash: leader
+  - when: { leader: any }
+    within: 30s
+    crash: leader
     as: L5
     say: It crashes.
   - restart: L4
@@ -78,7 +88,9 @@ steps:
     say: Somebody leads.
   - wait: 80ms
     say: It brings its entries to some of the others.
-  - crash: leader
+  - when: { leader: any }
+    within: 30s
+    crash: leader
     as: L6
     say: It crashes.
   - restart: L5
