@@ -19,7 +19,7 @@ public sealed class PicturesTests : DashboardTest
     [PictureMaker]
     public async Task The_ring_with_two_leaders_to_be()
     {
-        await Page.SetViewportSizeAsync(1060, 1000);
+        await Page.SetViewportSizeAsync(1366, 680);
 
         // Both votes have just been sent; a little later they are half way.
         await VisitAsync(Split + "0.3711");
