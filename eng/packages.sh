@@ -103,6 +103,8 @@ project() {
     <ImplicitUsings>enable</ImplicitUsings>
     <TreatWarningsAsErrors>true</TreatWarningsAsErrors>
     <NuGetAudit>false</NuGetAudit>
+    <!-- A package source may lack the lowest version of an indirect dependency. -->
+    <NoWarn>NU1603</NoWarn>
     <RestoreAdditionalProjectSources>$feed</RestoreAdditionalProjectSources>
     <RestoreFallbackFolders>$(dotnet nuget locals global-packages --list | sed 's/^global-packages: //')</RestoreFallbackFolders>
     <RestorePackagesPath>$work/packages</RestorePackagesPath>
