@@ -92,15 +92,6 @@ public static class RaftSiloExtensions
         founders => (founders.Self, founders.Seat, founders.Secret) =
             (options.Self ?? founders.Self, options.Seat ?? founders.Seat, options.Secret ?? founders.Secret));
 
-    internal static void DeclareLostAfter(this ISiloBuilder silo, RaftSiloOptions options) => silo.Configure<ClusterMembershipOptions>(membership =>
-    {
-        membership.NumMissedProbesLimit = options.MissedProbes;
-        membership.ProbeTimeout = options.ProbeTimeout;
-
-        // Orleans would shorten it to a half between fast silos, and so probe twice as often and give a silo up in half the time.
-        membership.MinProbeTimeout = membership.MaxProbeTimeout = membership.ProbeTimeout;
-    });
-
     internal static void AddNodesAndDisks(this ISiloBuilder silo, RaftSiloOptions options, bool isClustered, WriteAheadLog? log)
     {
         silo.AddRaftNodes();

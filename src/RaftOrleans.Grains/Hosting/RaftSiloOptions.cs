@@ -45,7 +45,7 @@ public sealed class RaftSiloOptions
     public TimeSpan LostAfter
     {
         get => _lostAfter;
-        set => (_lostAfter, _probeTimeout) = (value, null);
+        set => (_lostAfter, _probeTimeout, SetsProbes) = (value, null, true);
     }
 
     /// <summary>
@@ -112,8 +112,11 @@ public sealed class RaftSiloOptions
     internal TimeSpan ProbeTimeout
     {
         get => _probeTimeout ?? (LostAfter / MissedProbes);
-        set => _probeTimeout = value;
+        set => (_probeTimeout, SetsProbes) = (value, true);
     }
+
+    /// <summary>Whether the user has set <see cref="LostAfter"/> or <see cref="ProbeTimeout"/>.</summary>
+    internal bool SetsProbes { get; private set; }
 
     /// <summary>Whether each node belongs to one silo although its disk is not in files.</summary>
     internal bool HasHomes { get; set; }

@@ -10,7 +10,16 @@ internal static class QuickMembership
     /// </summary>
     private static readonly TimeSpan SignOfLife = TimeSpan.FromSeconds(5);
 
-    public static void UseQuickMembership(this ISiloBuilder silo) => silo.Configure<ClusterMembershipOptions>(static membership =>
+    public static void DeclareLostAfter(this ISiloBuilder silo, RaftSiloOptions options) => silo.Configure<ClusterMembershipOptions>(membership =>
+    {
+        membership.NumMissedProbesLimit = options.MissedProbes;
+        membership.ProbeTimeout = options.ProbeTimeout;
+
+        // Orleans would shorten it to a half between fast silos, and so probe twice as often and give a silo up in half the time.
+        membership.MinProbeTimeout = membership.MaxProbeTimeout = membership.ProbeTimeout;
+    });
+
+    public static void UseQuickMembership(this ISiloBuilder silo) => silo.Services.SetDefaults<ClusterMembershipOptions>(static membership =>
     {
         membership.IAmAliveTablePublishTimeout = SignOfLife;
         membership.TableRefreshTimeout = SignOfLife;
