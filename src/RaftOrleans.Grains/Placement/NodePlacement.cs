@@ -35,15 +35,14 @@ internal sealed class NodePlacementStrategy : PlacementStrategy
 
 /// <summary>Places a node where its group's control wants it. While its home silo is down, calls fail and messages vanish.</summary>
 internal sealed class NodePlacementDirector(
-    IOptions<RaftGrainsOptions> options, SiloControls controls, ISiloStatusOracle silos, SiloNodes nodes)
+    IOptions<RaftGrainsOptions> options, SiloControls controls, ISiloStatusOracle silos, SiloNodes nodes, IClusterManifestProvider manifests)
     : IPlacementDirector
 {
     public async Task<SiloAddress> OnAddActivation(PlacementStrategy strategy, PlacementTarget target, IPlacementContext context)
     {
         (string group, NodeId node) = GrainKeys.Parse(target.GrainIdentity.Key.ToString()!);
         string? place = await controls.AskAsync(group, control => control.GetPlace(node));
-        SiloAddress[] there = context.GetCompatibleSilos(target);
-        if (Array.Find(there, silo => silos.TryGetSiloName(silo, out string? name) && name == place) is { } found)
+        if (context.FindSilo(target, silos, manifests, silo => silos.TryGetSiloName(silo, out string? name) && name == place) is { } found)
         {
             return found;
         }
@@ -51,6 +50,7 @@ internal sealed class NodePlacementDirector(
         if (place is null || options.Value.Placement == NodePlacement.Spread)
         {
             // A missing group has no placement, and a silo may have left since the control grain looked.
+            SiloAddress[] there = context.GetCompatibleSilos(target);
             return there[Random.Shared.Next(there.Length)];
         }
 
@@ -74,13 +74,23 @@ internal sealed class SiloPlacementStrategy : PlacementStrategy
 }
 
 /// <summary>Puts a grain on the silo whose address is its key, up to a slash; without that silo the grain cannot be reached.</summary>
-internal sealed class SiloPlacementDirector : IPlacementDirector
+internal sealed class SiloPlacementDirector(ISiloStatusOracle silos, IClusterManifestProvider manifests) : IPlacementDirector
 {
     public Task<SiloAddress> OnAddActivation(PlacementStrategy strategy, PlacementTarget target, IPlacementContext context)
     {
         string address = target.GrainIdentity.Key.ToString()!.Split('/')[0];
         return Task.FromResult(
-            Array.Find(context.GetCompatibleSilos(target), silo => silo.Endpoint.ToString() == address)
+            context.FindSilo(target, silos, manifests, silo => silo.Endpoint.ToString() == address)
                 ?? throw new SiloUnavailableException($"the silo at {address} is not there"));
     }
+}
+
+internal static class WantedSilo
+{
+    /// <summary>Finds an active silo, unless it is known to lack the grain's class.</summary>
+    /// <remarks>Orleans calls a new silo compatible only when it has fetched its manifest, which may be seconds after the silo has become active.</remarks>
+    public static SiloAddress? FindSilo(
+        this IPlacementContext context, PlacementTarget target, ISiloStatusOracle silos, IClusterManifestProvider manifests, Predicate<SiloAddress> isWanted) =>
+        Array.Find(silos.GetActiveSilos(), silo => isWanted(silo) && !manifests.Current.Silos.ContainsKey(silo))
+            ?? Array.Find(context.GetCompatibleSilos(target), isWanted);
 }
