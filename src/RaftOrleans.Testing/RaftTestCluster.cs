@@ -22,9 +22,9 @@ public sealed class RaftTestCluster : RaftTestGroup, IAsyncDisposable
     /// <summary>The Orleans client, which calls the application's grains.</summary>
     public IClusterClient Client => Host.Client;
 
-    private bool HasOneSilo => Host.GetActiveSilos().Count() == 1;
+    private bool HasOneSilo => RunningSilos.Count() == 1;
 
-    /// <summary>Starts silos, and waits until each group has a leader.</summary>
+    /// <summary>Starts silos, and waits until each group is spread over them and has a leader.</summary>
     /// <param name="nodes">The number of nodes of the group <c>default</c>; 1 to 99.</param>
     /// <param name="silos">The number of silos; 1 to 25.</param>
     /// <param name="configureSilo">The application's set-up of each silo, such as its storage providers.</param>
@@ -46,6 +46,8 @@ public sealed class RaftTestCluster : RaftTestGroup, IAsyncDisposable
         {
             foreach (GroupSpecification group in cluster.Host.Silos[0].ServiceProvider.GetServices<GroupSpecification>())
             {
+                await cluster.Group(group.Name).WaitForWholeStatusAsync(cancellationToken);
+                await cluster.Group(group.Name).WaitUntilSpreadAsync(cancellationToken);
                 await cluster.Group(group.Name).WaitForLeaderAsync(cancellationToken: cancellationToken);
             }
 
@@ -100,18 +102,35 @@ public sealed class RaftTestCluster : RaftTestGroup, IAsyncDisposable
     /// <summary>Kills the silo on which a node was. Its grains and nodes start again on the other silos, the nodes with their disks.</summary>
     /// <exception cref="ArgumentException">That silo does not run.</exception>
     /// <exception cref="InvalidOperationException">It is the only silo.</exception>
-    public Task KillSiloAsync(NodeStatus of, CancellationToken cancellationToken = default) => Host.KillSiloAsync(SiloOf(of), cancellationToken);
+    public async Task KillSiloAsync(NodeStatus of, CancellationToken cancellationToken = default)
+    {
+        await Host.KillSiloAsync(SiloOf(of), cancellationToken);
+
+        // Until the others and the client have noticed, they would send the test's next call to that silo.
+        await Host.WaitForLivenessToStabilizeAsync(didKill: true).WaitAsync(cancellationToken);
+    }
 
     /// <summary>In every group, cuts the nodes on the silo of a node off from the others. Grain calls between the silos still pass.</summary>
     /// <exception cref="ArgumentException">That silo does not run.</exception>
-    /// <exception cref="InvalidOperationException">It is the only silo.</exception>
+    /// <exception cref="InvalidOperationException">There is nothing to cut: no group has nodes both on that silo and on another.</exception>
     public async Task IsolateSiloAsync(NodeStatus of, CancellationToken cancellationToken = default)
     {
         string silo = SiloOf(of).Name;
-        foreach (ILabGroup group in (await Lab.GetGroupsAsync(cancellationToken)).Select(Lab.Group))
+        bool hasCut = false;
+        foreach (RaftTestGroup group in (await Lab.GetGroupsAsync(cancellationToken)).Select(Group))
         {
-            ILookup<bool, NodeId> isThere = (await group.GetStatusAsync(cancellationToken)).Nodes.ToLookup(node => node.Silo == silo, static node => node.Id);
-            await (isThere.Count == 2 ? group.CutLinksAsync([.. isThere[true]], [.. isThere[false]], oneWay: false, cancellationToken) : Task.CompletedTask);
+            ILookup<bool, NodeId> isThere = (await group.WaitForWholeStatusAsync(cancellationToken)).Nodes.ToLookup(node => node.Silo == silo, static node => node.Id);
+            if (isThere.Count == 2)
+            {
+                await group.Control.Group.CutLinksAsync([.. isThere[true]], [.. isThere[false]], oneWay: false, cancellationToken);
+                hasCut = true;
+            }
+        }
+
+        if (!hasCut)
+        {
+            throw new InvalidOperationException(
+                $"no group has nodes both on silo '{silo}' and on another, so there is no link to cut.\n{await GroupReport.WriteAsync(Lab, Name, cancellationToken)}");
         }
     }
 
@@ -140,6 +159,9 @@ public sealed class RaftTestCluster : RaftTestGroup, IAsyncDisposable
         try
         {
             await Task.Run(() => host.DeployAsync());
+
+            // Orleans continues after 100 ms, even if the silos do not know each other yet.
+            await Task.WhenAll(host.Silos.Select(static silo => silo.ServiceProvider.GetRequiredService<IClusterMembershipService>().Refresh().AsTask()));
             return new RaftTestCluster(host);
         }
         catch
@@ -151,6 +173,6 @@ public sealed class RaftTestCluster : RaftTestGroup, IAsyncDisposable
 
     private InProcessSiloHandle SiloOf(NodeStatus of) => HasOneSilo
         ? throw new InvalidOperationException("only one silo runs, so no other could continue; start the cluster with more, such as silos: 3")
-        : Host.GetActiveSilos().FirstOrDefault(silo => silo.Name == of.Silo)
+        : RunningSilos.FirstOrDefault(silo => silo.Name == of.Silo)
             ?? throw new ArgumentException($"silo '{of.Silo}' of {of.Id} does not run; read the node's status again to find its new silo", nameof(of));
 }

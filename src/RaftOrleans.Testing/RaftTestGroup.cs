@@ -29,10 +29,13 @@ public class RaftTestGroup
     public IReadOnlyList<NodeStatus> Followers { get; private set; } = [];
 
     /// <summary>Any silo may be killed, so each call looks for one that runs.</summary>
-    internal IServiceProvider SiloServices => _host.GetActiveSilos().FirstOrDefault()?.ServiceProvider
+    internal IServiceProvider SiloServices => RunningSilos.FirstOrDefault()?.ServiceProvider
         ?? throw new InvalidOperationException("no silo runs; start one with Host.StartAdditionalSiloAsync");
 
     internal OrleansLab Lab => SiloServices.GetRequiredService<OrleansLab>();
+
+    /// <summary>Orleans' <c>GetActiveSilos</c> appends to a log that is not thread-safe.</summary>
+    private protected IEnumerable<InProcessSiloHandle> RunningSilos => _host.Silos.Where(static silo => silo.IsActive);
 
     private KeyValueClient Store => new(Lab, Control.Group);
 
@@ -45,7 +48,8 @@ public class RaftTestGroup
     {
         Leadership found = await UntilAsync(
             except is null ? "a leader" : $"a leader other than {except.Id}",
-            async () => await FindLeaderAsync(cancellationToken) is { } leadership && leadership.Leader.Id != except?.Id ? leadership : null,
+            async () => await FindWholeStatusAsync(cancellationToken) is { } status
+                && Leadership.Of(status, await Control.Group.GetNetworkAsync(cancellationToken)) is { } leadership && leadership.Leader.Id != except?.Id ? leadership : null,
             cancellationToken);
         Followers = found.Followers;
         return found.Leader;
@@ -91,6 +95,25 @@ public class RaftTestGroup
             async leader => await Store.GetAsync(key, via: leader, within: AttemptTimeout, cancellation: cancellationToken) is { IsAnswered: true } found ? found : null,
             cancellationToken);
         return read.Value is null ? default : JsonSerializer.Deserialize<T>(read.Value);
+    }
+
+    /// <summary>Waits until the control has no node left to move. It may have placed them before its silo knew all others.</summary>
+    internal Task WaitUntilSpreadAsync(CancellationToken cancellation) => UntilAsync(
+        "its nodes to spread over the silos",
+        async () => await GrainCall.Run(SiloServices.GetRequiredService<IGrainFactory>().GetControl(Name).Wake(), "the control", cancellation) ? this : null,
+        cancellation);
+
+    internal Task<GroupStatus> WaitForWholeStatusAsync(CancellationToken cancellation) =>
+        UntilAsync("the status of all nodes", () => FindWholeStatusAsync(cancellation), cancellation);
+
+    /// <returns>Null if a node is silent that no fault of the test explains: it is starting or moving, or the machine is busy.</returns>
+    private async Task<GroupStatus?> FindWholeStatusAsync(CancellationToken cancellation)
+    {
+        GroupStatus status = await GetStatusAsync(cancellation);
+        return status.Nodes.Any(IsLate) ? null : status;
+
+        bool IsLate(NodeStatus node) => node.Health == NodeHealth.Unreachable && node.Disk == DiskFaults.None && node.StepTime == TimeSpan.Zero
+            && (node.Silo is null || RunningSilos.Any(silo => silo.Name == node.Silo));
     }
 
     private Task<T> AskLeaderAsync<T>(string what, Func<NodeId, Task<T?>> ask, CancellationToken cancellation)
