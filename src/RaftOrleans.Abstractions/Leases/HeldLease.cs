@@ -1,9 +1,9 @@
 namespace RaftOrleans;
 
-/// <summary>The time until which this silo may use its lease, and the activations that end with it. Thread-safe.</summary>
+/// <summary>The time until which this silo may use its lease, and the activations that depend on it. Thread-safe.</summary>
 /// <remarks>
-/// When the time is up while the group elects a leader, the activations pause instead of ending. Only a doubt lets another silo replace them,
-/// so they continue if the next answer shows that there was none.
+/// Calls wait when the time is up. Only a doubt lets another silo replace the activations, so after an election without one the same lease
+/// continues. Otherwise the lease is lost, and an activation answers again once it has rewritten its entry under the next one.
 /// </remarks>
 internal sealed class HeldLease : IDisposable
 {
@@ -14,26 +14,31 @@ internal sealed class HeldLease : IDisposable
     private readonly long _origin;
     private readonly Func<LeaseEnd> _whyLate;
     private readonly Func<bool> _mayPause;
+    private readonly Func<bool> _isCutOff;
     private readonly Action<LeaseEnd, int>? _ended;
     private readonly ITimer _timer;
     private readonly Lock _lock = new();
     private readonly LinkedList<LeaseClaim> _claims = [];
     private TaskCompletionSource _begun = new();
     private TaskCompletionSource? _emptied;
-    private TaskCompletionSource? _pause; // completes when the activations continue or end
+    private TaskCompletionSource? _waiting; // completes when calls continue or fail
     private TimeSpan _doubtedAt = TimeSpan.MinValue; // when the latest doubt was first seen
     private TimeSpan _extendedFrom;
     private TimeSpan _maxLength; // no version that the group has or may still get names a shorter lease
     private long _endTicks;
+    private volatile int _number; // of the current lease, or of the next one if there is none
+    private int _endedBefore; // the activations of all earlier leases were told to end
     private bool _isHeld;
+    private bool _isPaused;
     private bool _hasBegun; // whether _begun is completed, or about to be
     private bool _isClosed;
 
     /// <param name="whyLate">Says why the lease was not extended in time.</param>
     /// <param name="mayPause">Says whether the silo still reaches a majority of the nodes.</param>
-    public HeldLease(TimeProvider time, LeaseOptions options, Func<LeaseEnd> whyLate, Func<bool> mayPause)
+    /// <param name="isCutOff">Says whether the silo runs and does not reach the group.</param>
+    public HeldLease(TimeProvider time, LeaseOptions options, Func<LeaseEnd> whyLate, Func<bool> mayPause, Func<bool> isCutOff)
     {
-        _mayPause = mayPause;
+        (_mayPause, _isCutOff) = (mayPause, isCutOff);
         (_time, _origin, _whyLate, _ended, _maxLength) = (time, time.GetTimestamp(), whyLate, options.Ended, options.Length);
         _timer = time.CreateTimer(_ => EndIfOver(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
@@ -55,7 +60,7 @@ internal sealed class HeldLease : IDisposable
         LeaseClaim claim = new(activation);
         lock (_lock)
         {
-            claim.Place = _claims.AddLast(claim);
+            (claim.Place, claim.Lease) = (_claims.AddLast(claim), _number);
         }
 
         return claim;
@@ -75,24 +80,45 @@ internal sealed class HeldLease : IDisposable
     }
 
     /// <summary>
-    /// Whether an activation may answer; it waits during a pause. It reads the clock, because a process that was frozen runs its calls before
+    /// Whether an activation may answer; it waits for a lease. It reads the clock, because a process that was frozen runs its calls before
     /// its timers.
     /// </summary>
     public async ValueTask<bool> CoversAsync(LeaseClaim claim)
     {
-        while (!HasTimeLeft && !claim.IsOver)
+        while (!Covers(claim))
         {
             EndIfOver();
-            if (Volatile.Read(ref _pause) is not { } pause)
+            Task? waiting = null;
+            Lazy<Task<bool>>? confirming = null;
+            lock (_lock)
             {
-                break;
+                if (claim.IsOver || _isClosed)
+                {
+                    return false;
+                }
+
+                if (!HasTimeLeft)
+                {
+                    waiting = (_waiting ??= new TaskCompletionSource()).Task;
+                }
+                else if (claim.Lease != _number)
+                {
+                    confirming = claim.Confirming ??= Confirmation(claim, _number);
+                }
             }
 
-            await pause.Task;
+            await (waiting ?? Task.CompletedTask);
+            if (confirming is not null && !await confirming.Value)
+            {
+                return false;
+            }
         }
 
-        return HasTimeLeft && !claim.IsOver;
+        return true;
     }
+
+    /// <summary>Whether an activation may answer without waiting. The time is read first, because the number rises before a new lease has any.</summary>
+    public bool Covers(LeaseClaim claim) => HasTimeLeft && claim.Lease == _number && !claim.IsOver;
 
     /// <summary>An answer has shown a doubt that was not known.</summary>
     public void Doubted()
@@ -129,31 +155,32 @@ internal sealed class HeldLease : IDisposable
     public void Extend(TimeSpan sent, TimeSpan length, bool isLatest)
     {
         TaskCompletionSource? begun = null;
-        List<LeaseClaim>? over;
+        bool isLost;
         lock (_lock)
         {
             // After a gap with a doubt, other silos may have replaced the activations.
             TimeSpan now = Now;
-            over = now.Ticks >= _endTicks && (_pause is null || _doubtedAt > _extendedFrom) ? TakeClaims() : null;
+            isLost = now.Ticks >= _endTicks && (!_isPaused || _doubtedAt > _extendedFrom) && Lose();
             _maxLength = isLatest ? length : _maxLength;
             TimeSpan end = sent + ((length < _maxLength ? length : _maxLength) * UsedShare);
             if (!_isClosed && end > now && end.Ticks > _endTicks)
             {
                 Volatile.Write(ref _endTicks, end.Ticks);
                 _timer.Change(ForTimer(end - now), Timeout.InfiniteTimeSpan);
-                (_isHeld, _hasBegun, begun, _extendedFrom) = (true, true, _begun, sent);
+                (_isHeld, _isPaused, _hasBegun, begun, _extendedFrom) = (true, false, true, _begun, sent);
             }
         }
 
-        Report(over, reason: null);
+        Report(isLost, [], reason: null);
         begun?.TrySetResult();
     }
 
     /// <summary>Ends or pauses the lease if its time is up; otherwise sets the timer for that.</summary>
     public void EndIfOver()
     {
-        List<LeaseClaim>? over = null;
+        (bool isLost, LeaseClaim[] ending) = (false, []);
         bool? mayPause = HasTimeLeft ? null : _mayPause();
+        bool isCutOff = mayPause == false && _isCutOff();
         lock (_lock)
         {
             if (_endTicks - Now.Ticks is var rest && (rest > 0 || mayPause is null))
@@ -162,28 +189,31 @@ internal sealed class HeldLease : IDisposable
             }
             else if (_isHeld && mayPause == true && _doubtedAt <= _extendedFrom)
             {
-                _pause ??= new TaskCompletionSource();
+                _isPaused = true;
                 HoldRegistrations();
             }
             else
             {
-                over = TakeClaims();
+                // A silo that is cut off would not learn that others activate its grains.
+                isLost = Lose();
+                ending = isCutOff && _endedBefore < _number ? TakeClaims(isFinal: false) : [];
             }
         }
 
-        Report(over, reason: null);
+        Report(isLost, ending, reason: null);
     }
 
-    /// <summary>Ends the lease now.</summary>
+    /// <summary>Ends the lease and its activations now.</summary>
     public void End(LeaseEnd reason)
     {
-        List<LeaseClaim>? over;
+        bool isLost;
+        LeaseClaim[] ending;
         lock (_lock)
         {
-            over = TakeClaims();
+            (isLost, ending) = (Lose(), TakeClaims(isFinal: true));
         }
 
-        Report(over, reason);
+        Report(isLost, ending, reason);
     }
 
     /// <summary>Ends the lease for good.</summary>
@@ -191,60 +221,86 @@ internal sealed class HeldLease : IDisposable
     /// <returns>A task that completes when all activations have ended.</returns>
     public Task CloseAsync(LeaseEnd? reason)
     {
-        List<LeaseClaim>? over;
+        bool isLost;
+        LeaseClaim[] ending;
         Task emptied;
         lock (_lock)
         {
-            _isClosed = true;
-            over = TakeClaims();
+            (_isClosed, isLost, ending) = (true, Lose(), TakeClaims(isFinal: true));
             emptied = _claims.Count == 0 ? Task.CompletedTask : (_emptied ??= new TaskCompletionSource()).Task;
         }
 
-        Report(reason is null ? null : over, reason);
+        Report(isLost && reason is not null, reason is null ? [] : ending, reason);
         return emptied;
     }
 
-    /// <returns>The claims that end now; null if there was no lease. Those that wait for the next lease then keep waiting.</returns>
-    private List<LeaseClaim>? TakeClaims()
+    /// <summary>The calls of one activation share the write, which starts outside the lock.</summary>
+    private Lazy<Task<bool>> Confirmation(LeaseClaim claim, int lease) => new(async () =>
+    {
+        bool isOwn = false;
+        bool isReplaced = await OtherLeases.TryAsync(async () => isOwn = await claim.Activation.ConfirmAsync()) && !isOwn;
+        lock (_lock)
+        {
+            (claim.Confirming, claim.Lease, claim.IsOver) = (null, isOwn ? lease : claim.Lease, claim.IsOver || isReplaced);
+        }
+
+        if (isReplaced)
+        {
+            claim.Activation.End();
+        }
+
+        return isOwn;
+    });
+
+    /// <returns>Whether there was a lease.</returns>
+    private bool Lose()
     {
         if (!_isHeld)
         {
-            return null;
+            return false;
         }
 
-        List<LeaseClaim> over = [.. _claims.Where(static claim => !claim.IsOver)];
-        over.ForEach(static claim => claim.IsOver = true);
-        _isHeld = false;
-        HoldRegistrations();
         Volatile.Write(ref _endTicks, 0);
-        return over;
+        (_isHeld, _isPaused, _number) = (false, false, _number + 1);
+        HoldRegistrations();
+        return true;
+    }
+
+    /// <param name="isFinal">Whether their calls in flight fail, instead of waiting for the next lease.</param>
+    /// <returns>The claims of lost leases whose activations end now. Those that wait for their first lease keep waiting.</returns>
+    private LeaseClaim[] TakeClaims(bool isFinal)
+    {
+        LeaseClaim[] ending = [.. _claims.Where(claim => claim.Lease < _number && !claim.IsOver)];
+        Array.ForEach(ending, claim => claim.IsOver = isFinal);
+        _endedBefore = _number;
+        return ending;
     }
 
     private void HoldRegistrations() => (_begun, _hasBegun) = (_hasBegun ? new TaskCompletionSource() : _begun, false);
 
-    /// <summary>Ends the activations of claims that are over, and releases the calls that a pause has held.</summary>
-    private void Report(List<LeaseClaim>? over, LeaseEnd? reason)
+    /// <summary>Ends activations, and releases the calls that need not wait any more.</summary>
+    private void Report(bool isLost, LeaseClaim[] ending, LeaseEnd? reason)
     {
-        if (over is not null)
+        if (isLost || ending.Length > 0)
         {
-            _ended?.Invoke(reason ?? _whyLate(), over.Count);
-            over.ForEach(static claim => claim.Activation.End());
+            _ended?.Invoke(reason ?? _whyLate(), ending.Length);
+            Array.ForEach(ending, static claim => claim.Activation.End());
         }
 
-        TaskCompletionSource? paused = null;
+        TaskCompletionSource? waiting = null;
         lock (_lock)
         {
-            if (!_isHeld || HasTimeLeft)
+            if (HasTimeLeft || _isClosed || reason is not null)
             {
-                (paused, _pause) = (_pause, null);
+                (waiting, _waiting) = (_waiting, null);
             }
         }
 
-        paused?.SetResult();
+        waiting?.SetResult();
     }
 }
 
-/// <summary>An activation's part in one lease. It does not pass to the next lease.</summary>
+/// <summary>An activation's part in the leases of its silo.</summary>
 internal sealed class LeaseClaim(IActivation activation)
 {
     private volatile bool _isOver;
@@ -253,6 +309,12 @@ internal sealed class LeaseClaim(IActivation activation)
 
     public LinkedListNode<LeaseClaim>? Place { get; set; }
 
+    /// <summary>The number of the lease under which its entry was written.</summary>
+    public int Lease { get; set; }
+
+    public Lazy<Task<bool>>? Confirming { get; set; }
+
+    /// <summary>Whether it must never answer again.</summary>
     public bool IsOver
     {
         get => _isOver;

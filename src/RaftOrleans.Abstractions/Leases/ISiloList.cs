@@ -28,6 +28,9 @@ internal enum SiloLife
 /// <summary>An activation of a grain on this silo.</summary>
 internal interface IActivation
 {
-    /// <summary>Begins to deactivate the grain, and leaves its entry in the directory.</summary>
+    /// <summary>Begins to deactivate the grain, and leaves its entry in the directory. It may be called again.</summary>
     void End();
+
+    /// <summary>Calls <see cref="LeasedDirectory.ConfirmAsync"/> for its entry.</summary>
+    Task<bool> ConfirmAsync();
 }

@@ -34,11 +34,12 @@ internal sealed class LeaseKeeper : IDisposable
     private bool _isRevoked;
     private int _looks; // in flight
     private TimeSpan _tickedAt;
+    private TimeSpan _silentSince; // the latest answer to a look, or the end of a stall
 
     public LeaseKeeper(DocumentClient group, ISiloList silos, TimeProvider time, LeaseOptions options)
     {
         (_group, _silos, _time, _options, _name) = (group, silos, time, options, LeaseRecord.Prefix + silos.Self);
-        Held = new HeldLease(time, options, WhyLate, MayPause);
+        Held = new HeldLease(time, options, WhyLate, MayPause, IsCutOff);
         Others = new OtherLeases(group, silos, () => Held.Now, options);
         _timer = time.CreateTimer(_ => Tick(), null, Timeout.InfiniteTimeSpan, Timeout.InfiniteTimeSpan);
     }
@@ -51,6 +52,8 @@ internal sealed class LeaseKeeper : IDisposable
     public TimeSpan Length => _options.Duties.FollowsLatency()
         ? new[] { _options.Length, _reads.Usual * CallsPerLease, _writes.Usual * CallsPerLease }.Max()
         : _options.Length;
+
+    private bool IsStalled => Held.Now - _tickedAt > _options.Length / 2;
 
     public void Start()
     {
@@ -127,6 +130,7 @@ internal sealed class LeaseKeeper : IDisposable
         bool hasRoom;
         lock (_lock)
         {
+            _silentSince = IsStalled ? Held.Now : _silentSince;
             _tickedAt = Held.Now;
             hasRoom = _looks < LooksPerLease;
             _looks += hasRoom ? 1 : 0;
@@ -147,6 +151,11 @@ internal sealed class LeaseKeeper : IDisposable
         {
             List<Document> documents = await InTime(ListAsync());
             _reads.Add(sent, Held.Now);
+            lock (_lock)
+            {
+                _silentSince = Held.Now;
+            }
+
             LookAtOwn(documents, known, sent);
             Others.Note(documents, sent);
         }
@@ -235,11 +244,21 @@ internal sealed class LeaseKeeper : IDisposable
     /// <summary>A process that has stood still knows nothing of the time in between.</summary>
     private bool MayPause() => _options.Duties.PausesForElections() && WhyLate() != LeaseEnd.Stalled && _group.Client.ReachesMajority(_options.Length / 2);
 
+    private bool IsCutOff()
+    {
+        bool reachesMajority = _group.Client.ReachesMajority(_options.Length / 2);
+        lock (_lock)
+        {
+            TimeSpan silence = Held.Now - _silentSince;
+            return !reachesMajority && !IsStalled && silence > _options.Length / 2 && silence > _options.LostAfter - _options.Length;
+        }
+    }
+
     private LeaseEnd WhyLate()
     {
         lock (_lock)
         {
-            return Held.Now - _tickedAt > _options.Length / 2 ? LeaseEnd.Stalled : _known.Version > _known.Renewal ? LeaseEnd.Doubted : LeaseEnd.Unanswered;
+            return IsStalled ? LeaseEnd.Stalled : _known.Version > _known.Renewal ? LeaseEnd.Doubted : LeaseEnd.Unanswered;
         }
     }
 

@@ -9,6 +9,9 @@ internal sealed record LeaseOptions
     /// <summary>How long a lease lasts while the group answers quickly.</summary>
     public required TimeSpan Length { get; init; }
 
+    /// <summary>The silence after which the cluster may declare a silo dead. A silo that is cut off ends its activations a lease earlier.</summary>
+    public TimeSpan LostAfter { get; init; }
+
     /// <summary>The limits for registrations and lookups.</summary>
     public ClientOptions Client { get; init; } = new();
 

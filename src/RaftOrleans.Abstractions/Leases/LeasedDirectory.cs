@@ -57,6 +57,21 @@ internal sealed class LeasedDirectory : IDisposable
         return null;
     }
 
+    /// <summary>Rewrites an entry under a new lease. A silo that has waited for the end of the previous lease can then no longer replace it.</summary>
+    /// <returns>False if the entry is gone or names another activation.</returns>
+    public async Task<bool> ConfirmAsync(string name, Func<ReadOnlyMemory<byte>, bool> isOwn)
+    {
+        while (await Entries.FindAsync(name) is { Version: > 0 } found && isOwn(found.Content))
+        {
+            if ((await Entries.PutAsync(name, found.Version, found.Content)).IsDone)
+            {
+                return true;
+            }
+        }
+
+        return false;
+    }
+
     /// <param name="removes">Whether the entry is the one to remove.</param>
     public async Task UnregisterAsync(string name, Func<ReadOnlyMemory<byte>, bool> removes, CancellationToken cancellationToken)
     {

@@ -94,7 +94,7 @@ internal sealed class OtherLeases(DocumentClient group, ISiloList silos, Func<Ti
         List<Document> revocations = documents.FindAll(static document => document.Name.StartsWith(LeaseRecord.RevokedPrefix, StringComparison.Ordinal));
         foreach ((string silo, Seen lease) in leases.Where(one => one.Silo != silos.Self))
         {
-            // No silo could write during an election, and a doubt would end the activations that have only paused for it.
+            // No silo could write during an election, and a doubt would end the leases that have only paused for it.
             Judge(silo, lease, unwritten: sent - (lease.Since > servedSince ? lease.Since : servedSince), revocations);
         }
 

@@ -15,6 +15,9 @@ internal sealed class GroupGrainDirectory(Lazy<SiloLeases> leases) : IGrainDirec
 
     public static string SiloOf(ReadOnlyMemory<byte> entry) => Read(entry, NoGrain).SiloAddress!.ToParsableString();
 
+    public static Task<bool> ConfirmAsync(LeasedDirectory directory, GrainAddress address) =>
+        directory.ConfirmAsync(NameOf(address.GrainId), found => Read(found, address.GrainId).Matches(address));
+
     public Task<GrainAddress?> Register(GrainAddress address) => Register(address, null, default);
 
     public Task<GrainAddress?> Register(GrainAddress address, GrainAddress? previousAddress) => Register(address, previousAddress, default);

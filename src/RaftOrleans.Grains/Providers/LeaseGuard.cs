@@ -1,7 +1,7 @@
 namespace RaftOrleans.Grains;
 
 /// <summary>
-/// Keeps calls from activations whose silo has lost its lease, and answers of these activations from their callers. A process that was frozen
+/// Holds calls to activations whose silo has no lease, and their answers, until it is known whether they still count. A process that was frozen
 /// goes on with its calls before its timers elapse, and other silos may have replaced its activations meanwhile.
 /// </summary>
 internal sealed class LeaseGuard(IEnumerable<SiloLeases> leases) : IIncomingGrainCallFilter

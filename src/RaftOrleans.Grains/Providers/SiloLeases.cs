@@ -1,6 +1,8 @@
 using System.Collections.Concurrent;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+using Orleans.Configuration;
 
 namespace RaftOrleans.Grains;
 
@@ -15,25 +17,28 @@ internal sealed partial class SiloLeases : ILifecycleParticipant<ISiloLifecycle>
 
     private readonly IGrainContextAccessor _contexts;
     private readonly ILogger _logger;
+    private readonly TimeSpan _timeout;
     private readonly ConcurrentDictionary<IGrainContext, LeaseClaim> _claims = new();
 
     public SiloLeases(string group, RaftGrainDirectoryOptions options, IServiceProvider services)
     {
+        _timeout = options.Timeout;
         _contexts = services.GetRequiredService<IGrainContextAccessor>();
         _logger = new GuardedLogger(services.GetRequiredService<ILogger<SiloLeases>>());
         Silos = new OrleansSiloList(services.GetRequiredService<ILocalSiloDetails>().SiloAddress, services.GetRequiredService<IClusterMembershipService>());
         ClusterMetrics? metrics = services.GetService<ClusterMetrics>();
+        ClusterMembershipOptions probes = services.GetRequiredService<IOptions<ClusterMembershipOptions>>().Value;
         Directory = new LeasedDirectory(
             client => GroupClients.ForProvider(services, group, client),
             Silos,
             GroupGrainDirectory.SiloOf,
             services.GetRequiredService<TimeProvider>(),
-            new LeaseOptions { Length = options.Lease, Client = options.Client, Ended = ReportEnd });
+            new LeaseOptions { Length = options.Lease, LostAfter = probes.ProbeTimeout * probes.NumMissedProbesLimit, Client = options.Client, Ended = ReportEnd });
 
         void ReportEnd(LeaseEnd reason, int activations)
         {
             metrics?.CountLostLease(reason);
-            LogOver(group, Explain(reason), activations);
+            LogOver(group, Explain(reason), activations > 0 ? $"It ends its {activations} activations in that grain directory" : "Calls wait until it has a new one");
         }
     }
 
@@ -53,20 +58,30 @@ internal sealed partial class SiloLeases : ILifecycleParticipant<ISiloLifecycle>
 
     public void Dispose() => Directory.Dispose();
 
-    /// <summary>Lets the activation that calls end with the lease.</summary>
+    /// <summary>Ties the activation that calls to the lease.</summary>
     public void Claim(GrainAddress address)
     {
         if (_contexts.GrainContext is { } activation && activation.GrainId == address.GrainId && !Holds(activation))
         {
-            ReleaseAfterwardsAsync(activation, _claims[activation] = Held.Claim(new Activation(activation))).Ignore();
+            ReleaseAfterwardsAsync(activation, _claims[activation] = Held.Claim(new Activation(activation, Directory))).Ignore();
         }
     }
 
     /// <summary>Whether an activation is in the directory, so that it may only answer under the lease.</summary>
     public bool Holds(IGrainContext activation) => _claims.ContainsKey(activation);
 
-    /// <summary>Whether an activation may answer: the lease that it was registered under is not over.</summary>
-    public ValueTask<bool> CoversAsync(IGrainContext activation) => _claims.TryGetValue(activation, out LeaseClaim? claim) ? Held.CoversAsync(claim) : new(false);
+    /// <summary>Whether an activation may answer. Without a lease, this waits for the next one as long as a call to the directory may take.</summary>
+    public async ValueTask<bool> CoversAsync(IGrainContext activation)
+    {
+        try
+        {
+            return _claims.TryGetValue(activation, out LeaseClaim? claim) && (Held.Covers(claim) || await Held.CoversAsync(claim).AsTask().WaitAsync(_timeout));
+        }
+        catch (TimeoutException)
+        {
+            return false;
+        }
+    }
 
     private static string Explain(LeaseEnd reason) => reason switch
     {
@@ -90,11 +105,13 @@ internal sealed partial class SiloLeases : ILifecycleParticipant<ISiloLifecycle>
         Held.Release(claim);
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "This silo has lost its lease in group '{Group}': {Reason}. It ends its {Count} activations in that grain directory")]
-    private partial void LogOver(string group, string reason, int count);
+    [LoggerMessage(Level = LogLevel.Warning, Message = "This silo has lost its lease in group '{Group}': {Reason}. {Consequence}")]
+    private partial void LogOver(string group, string reason, string consequence);
 
-    private sealed class Activation(IGrainContext context) : IActivation
+    private sealed class Activation(IGrainContext context, LeasedDirectory directory) : IActivation
     {
+        public Task<bool> ConfirmAsync() => GroupGrainDirectory.ConfirmAsync(directory, context.Address);
+
         /// <remarks>With this code, Orleans does not try to remove the entry of the activation.</remarks>
         public void End() => context.Deactivate(new DeactivationReason(
             DeactivationReasonCode.DirectoryFailure, "the silo has lost its lease in the grain directory, so others may activate the grain"));

@@ -7,9 +7,6 @@ namespace RaftOrleans.Grains.Tests.Providers;
 
 public class SiloLeasesTests
 {
-    /// <summary>A stall of the machine would end the default lease, and with it the activations, before the test does.</summary>
-    private static readonly (string, string) Lease = ("GrainDirectory:Default:Lease", "00:00:06");
-
     [Fact]
     public async Task A_silo_that_cannot_reach_the_majority_ends_its_activations_and_activates_grains_again_later()
     {
@@ -17,7 +14,7 @@ public class SiloLeasesTests
             1,
             ("GrainStorage:Default:ProviderType", "Memory"),
             ("GrainDirectory:Default:ProviderType", "Raft"),
-            ("GrainDirectory:Default:Nodes", "1"), Lease);
+            ("GrainDirectory:Default:Nodes", "1"));
         string name = Guid.NewGuid().ToString("N");
         INotebook notebook = cluster.Grains.GetGrain<INotebook>(name);
         await notebook.WriteAsync("one");
@@ -42,7 +39,7 @@ public class SiloLeasesTests
     public async Task The_cache_that_is_swept_for_a_leaving_silo_is_the_one_with_the_addresses_of_grains()
     {
         await using ApplicationCluster cluster = await ApplicationCluster.StartAsync(
-            1, ("GrainStorage:Default:ProviderType", "Memory"), ("GrainDirectory:Default:ProviderType", "Raft"), ("GrainDirectory:Default:Nodes", "1"), Lease);
+            1, ("GrainStorage:Default:ProviderType", "Memory"), ("GrainDirectory:Default:ProviderType", "Raft"), ("GrainDirectory:Default:Nodes", "1"));
         INotebook notebook = cluster.Grains.GetGrain<INotebook>(Guid.NewGuid().ToString("N"));
         await notebook.WriteAsync("one");
 
@@ -50,17 +47,22 @@ public class SiloLeasesTests
     }
 
     [Fact]
-    public async Task A_process_that_was_frozen_does_not_answer_for_grains_that_others_may_have_activated()
+    public async Task A_process_that_was_frozen_continues_with_its_activations_unless_others_have_taken_their_entries()
     {
         JumpingTime time = new();
         await using ApplicationCluster cluster = await ApplicationCluster.StartAsync(
-            1, 1, time, ("GrainStorage:Default:ProviderType", "Memory"), ("GrainDirectory:Default:ProviderType", "Raft"), ("GrainDirectory:Default:Nodes", "1"), Lease);
+            1, 1, time, ("GrainStorage:Default:ProviderType", "Memory"), ("GrainDirectory:Default:ProviderType", "Raft"), ("GrainDirectory:Default:Nodes", "1"));
         INotebook notebook = cluster.Grains.GetGrain<INotebook>(Guid.NewGuid().ToString("N"));
         await notebook.WriteAsync("one");
+
+        time.Jump(TimeSpan.FromSeconds(10));
+        Assert.Equal(["one"], await notebook.ReadAsync());
+        Assert.False(Notebook.Ends.ContainsKey(notebook.GetPrimaryKeyString()));
 
         // A call that had begun goes on when the process does.
         Task answer = notebook.WaitAsync();
         await ApplicationCluster.UntilAsync(() => Notebook.Waiting.ContainsKey(notebook.GetPrimaryKeyString()), "the call has begun");
+        await cluster.Service<SiloLeases>().Directory.Entries.DeleteAsync(LeasedDirectory.Prefix + notebook.GetGrainId(), DocumentCommand.AnyVersion);
         time.Jump(TimeSpan.FromSeconds(10));
         Notebook.Waiting[notebook.GetPrimaryKeyString()].SetResult();
         await Assert.ThrowsAsync<SiloUnavailableException>(() => answer);
@@ -79,7 +81,7 @@ public class SiloLeasesTests
     public async Task A_silo_whose_lease_is_revoked_ends_its_activations_and_gives_the_lease_back()
     {
         await using ApplicationCluster cluster = await ApplicationCluster.StartAsync(
-            1, ("GrainStorage:Default:ProviderType", "Memory"), ("GrainDirectory:Default:ProviderType", "Raft"), ("GrainDirectory:Default:Nodes", "1"), Lease);
+            1, ("GrainStorage:Default:ProviderType", "Memory"), ("GrainDirectory:Default:ProviderType", "Raft"), ("GrainDirectory:Default:Nodes", "1"));
         string name = Guid.NewGuid().ToString("N");
         await cluster.Grains.GetGrain<INotebook>(name).WriteAsync("one");
         SiloLeases leases = cluster.Host.Silos[0].ServiceProvider.GetRequiredKeyedService<SiloLeases>("default");
@@ -98,7 +100,7 @@ public class SiloLeasesTests
     public async Task A_silo_that_starts_ends_the_leases_of_its_earlier_processes()
     {
         await using ApplicationCluster cluster = await ApplicationCluster.StartAsync(
-            1, ("GrainDirectory:Default:ProviderType", "Raft"), ("GrainDirectory:Default:Nodes", "1"), Lease);
+            1, ("GrainDirectory:Default:ProviderType", "Raft"), ("GrainDirectory:Default:Nodes", "1"));
         SiloLeases leases = cluster.Host.Silos[0].ServiceProvider.GetRequiredKeyedService<SiloLeases>("default");
         SiloAddress silo = cluster.Host.Silos[0].SiloAddress;
         string past = $"silo/{SiloAddress.New(silo.Endpoint, silo.Generation - 1).ToParsableString()}";

@@ -89,8 +89,9 @@ internal sealed class SimulatedSilo : ISiloList
     }
 
     /// <summary>Whether a call would be answered now. Asking changes nothing, so that a frozen silo stays frozen.</summary>
-    public bool CouldAnswer(string grain) => !Process.IsDead && Held.HasTimeLeft
-        && _activations.GetValueOrDefault(grain) is { IsEnding: false, Claim.IsOver: false, IsRegistered: { IsCompletedSuccessfully: true, Result: true } };
+    public bool CouldAnswer(string grain) => !Process.IsDead
+        && _activations.GetValueOrDefault(grain) is { IsEnding: false, Claim: { } claim, IsRegistered: { IsCompletedSuccessfully: true, Result: true } }
+        && Held.Covers(claim);
 
     /// <summary>Deactivates an idle grain. As in Orleans, its entry goes after it has stopped answering.</summary>
     public async Task<bool> CollectAsync(string grain)
@@ -166,6 +167,8 @@ internal sealed class SimulatedSilo : ISiloList
         public Task<bool> IsRegistered { get; set; } = null!;
 
         public bool IsEnding { get; set; }
+
+        public Task<bool> ConfirmAsync() => silo.Directory.ConfirmAsync(LeasedDirectory.Prefix + grain, found => Text(found) == entry);
 
         /// <summary>Deactivation takes time, in which only the lease keeps the grain from answering.</summary>
         public void End() => silo.Process.After(silo.Process.Random.NextTime(TimeSpan.Zero, TimeSpan.FromSeconds(1)), () => silo.Remove(this));
