@@ -4,6 +4,8 @@ namespace RaftOrleans.Grains;
 /// <param name="local">The nodes of this silo; null in a client.</param>
 internal sealed class GrainTransport(string group, IGrainFactory grains, SiloNodes? local) : INodeTransport
 {
+    private static readonly TimeSpan ControlTimeout = TimeSpan.FromMilliseconds(250);
+
     private readonly IRaftNodeGrain?[] _nodes = new IRaftNodeGrain?[GroupSpecification.MaxNodes];
 
     /// <summary>Completes when the group exists. A provider is called while its silo starts, and must not call grains before that.</summary>
@@ -20,7 +22,18 @@ internal sealed class GrainTransport(string group, IGrainFactory grains, SiloNod
     public async Task<GroupShape> DescribeAsync()
     {
         await Ready;
-        (GroupSpecification? specification, NodePlaces places) = await GrainCall.Run(grains.GetControl(group).Describe, Control, CancellationToken.None);
+        Task<(GroupSpecification?, NodePlaces)> asking = GrainCall.Run(grains.GetControl(group).Describe, Control, CancellationToken.None);
+        while (local is not null && await Task.WhenAny(asking, Task.Delay(ControlTimeout)) != asking)
+        {
+            // The control, or its entry in the directory, may be on a silent silo. Orleans takes a minute to give that one up.
+            if (local.FindAny(group) is { KnowsSilentSilo: true, Shape: { } shape })
+            {
+                asking.Ignore();
+                return shape;
+            }
+        }
+
+        (GroupSpecification? specification, NodePlaces places) = await asking;
         GroupSpecification found = specification ?? throw NotFound();
         Found?.Invoke(found);
         return new GroupShape(places.Homes.Length, found.Options.MaxCommandBytes) { Vacant = places.Vacant };
@@ -54,7 +67,8 @@ internal sealed class GrainTransport(string group, IGrainFactory grains, SiloNod
 
     private LabException NotFound() => new(LabFailure.NotFound, $"there is no group '{group}'");
 
-    private IRaftNodeGrain Nearest(NodeId node) => local?.Find(group, node) is { IsLeader: true } leader ? leader.Calls : Grain(node);
+    /// <summary>Even a grain call within the silo may need a look-up in the part of the directory that a silent silo holds.</summary>
+    private IRaftNodeGrain Nearest(NodeId node) => local?.Find(group, node) is { } near && (near.IsLeader || near.KnowsSilentSilo) ? near.Calls : Grain(node);
 }
 
 /// <summary>Translates the replies of a <see cref="NodeProcess"/> for the client.</summary>

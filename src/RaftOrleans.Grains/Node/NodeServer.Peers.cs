@@ -12,6 +12,14 @@ internal sealed partial class NodeServer
     /// <summary>Whether a peer has not answered a greeting yet. May be asked from any thread.</summary>
     public bool IsGreeting => Array.Exists(_peers, static peer => peer is { IsBeingTold: true });
 
+    /// <summary>The group as this node last heard of it; null unless the node runs. May be asked from any thread.</summary>
+    public GroupShape? Shape => _greeting.IsRunning && _places is { } places && (_newestOptions ?? _environment?.Group.Options) is { } options
+        ? new GroupShape(places.Homes.Length, options.MaxCommandBytes) { Vacant = places.Vacant }
+        : null;
+
+    /// <summary>Whether any silo is silent that Orleans still sends calls to. May be asked from any thread.</summary>
+    public bool KnowsSilentSilo => _greeting.IsRunning && _links.Absent.Any();
+
     /// <summary>Users who watch a group want to see its heartbeats, and silos know nothing of the faults that a laboratory causes.</summary>
     private bool MustStayAwake =>
         _awakeUntil is not null || _trace.Recorder is not null || _environment is not { Network.HasFaults: false };
@@ -98,6 +106,7 @@ internal sealed partial class NodeServer
 
     private void SetPlaces(NodePlaces? places)
     {
+        _places = places ?? _places;
         for (int server = places?.Homes.Length ?? 0; server >= 1; server--)
         {
             if (server != _server.Number && !places!.Vacant.Contains(server))

@@ -52,6 +52,7 @@ internal sealed partial class NodeServer
     private NodeCondition? _condition;
     private FaultPlan _newestPlan = FaultPlan.None;
     private RaftOptions? _newestOptions;
+    private NodePlaces? _places;
     private int _wipes;
     private Peer?[] _peers = [];
     private volatile Greeting _greeting;

@@ -78,6 +78,8 @@ internal sealed class SiloNodes(ISiloStatusOracle silos, TimeProvider? time = nu
     /// <summary>See <see cref="Greeting.Stamp"/>.</summary>
     public long NextStamp() => Interlocked.Increment(ref _lastStamp);
 
+    public NodeServer? FindAny(string group) => _oneOfGroup.GetValueOrDefault(group);
+
     public NodeServer? Find(string key) => _nodes.GetValueOrDefault(key);
 
     public NodeServer? Find(string group, NodeId node) => _oneOfGroup.GetValueOrDefault(group)?.FindLocal(node);
