@@ -17,7 +17,6 @@ x-settings: &settings
   RAFT_Raft__Secret: ${RAFT_SECRET:?see the first lines of compose.yaml}
   RAFT_Raft__ProtectPorts: "true"
   RAFT_Raft__Data: /data
-  RAFT_Raft__LostAfter: 10s
 
 services:
   silo-1:

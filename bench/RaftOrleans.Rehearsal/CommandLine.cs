@@ -41,7 +41,7 @@ internal static class CommandLine
         Command command = new(name, description);
         Option<int> typed = Number("--groups", "The number of typed groups", groups, 1, 10_000);
         Option<int> calls = Number("--rate", "The typed commands, and also the grain calls, of each silo in a second", rate, 1, 10_000);
-        Option<string[]> settings = new("--set") { Description = "A setting for all silos, such as Raft:LostAfter=10s.", DefaultValueFactory = _ => [] };
+        Option<string[]> settings = new("--set") { Description = "A setting for all silos, such as Raft:ProtectPorts=true.", DefaultValueFactory = _ => [] };
         Option<DirectoryInfo> binaries = new Option<DirectoryInfo>("--binaries")
         {
             Description = "The build of this program that the silos run.",

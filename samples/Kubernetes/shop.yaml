@@ -91,8 +91,6 @@ spec:
             - { name: Raft__ProtectPorts, value: "true" }
             - { name: Raft__Members, value: "shop-0.shop-silos:11110,shop-1.shop-silos:11110,shop-2.shop-silos:11110" }
             - { name: Raft__Data, value: /data/raft }
-            # Pods share their machines, and can stall for seconds.
-            - { name: Raft__LostAfter, value: 10s }
             - { name: Logging__LogLevel__Microsoft.AspNetCore, value: Warning }
           # Holds a rollout until the next pod may stop. The pod listens only after the founding silos have met, so it gets an hour.
           startupProbe:

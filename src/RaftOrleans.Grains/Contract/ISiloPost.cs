@@ -35,6 +35,10 @@ internal interface ISiloPost : IGrainService
     [Alias("GetTraits")]
     Task<SiloTraits> GetTraits();
 
+    /// <summary>Asks a witness for <see cref="ClosedPorts"/>.</summary>
+    [Alias("SeesClosedPort")]
+    Task<bool> SeesClosedPort(SiloAddress silent);
+
     /// <summary>An operator has marked a silo, or taken a mark back.</summary>
     [Alias("ForgetMarks")]
     Task ForgetMarks();

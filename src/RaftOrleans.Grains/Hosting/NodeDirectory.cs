@@ -23,7 +23,14 @@ internal static class NodeDirectory
         }
 
         ServiceDescriptor[] added = Describe(silo.Configuration);
-        ServiceDescriptor directory = added.Single(static service => !service.IsKeyedService && service.ServiceType.IsAssignableTo(typeof(IGrainDirectory)));
+        services.TryAddEnumerable(ServiceDescriptor.Singleton<IGrainDirectoryResolver, OwnGrains>());
+        if (FindDirectory(added) is not { } directory)
+        {
+            // Another Orleans registers it in another way. Its public method still works, and the range lease stays.
+            AddDistributed(silo);
+            return;
+        }
+
         foreach (ServiceDescriptor service in added)
         {
             if (service == directory)
@@ -47,21 +54,30 @@ internal static class NodeDirectory
         }
 
         // The lease keeps the grains of a lost silo away for 30 s, in case that it still runs. Nodes do not need it, because disks fence them.
-        services.Configure<GrainDirectoryOptions>(options => options.RangeLeaseDuration = IsShared() ? options.RangeLeaseDuration : TimeSpan.Zero);
-        services.TryAddEnumerable(ServiceDescriptor.Singleton<IGrainDirectoryResolver, OwnGrains>());
+        services.SetDefaults<GrainDirectoryOptions>(options => options.RangeLeaseDuration = IsShared() ? options.RangeLeaseDuration : TimeSpan.Zero);
 
         bool IsShared() => services.Contains(directory);
     }
+
+    /// <returns>Null unless the services have the shape that this class can copy.</returns>
+    public static ServiceDescriptor? FindDirectory(ServiceDescriptor[] added) =>
+        Array.FindAll(added, static service => !service.IsKeyedService && service.ServiceType.IsAssignableTo(typeof(IGrainDirectory))) is [var directory]
+        && directory.ImplementationType == directory.ServiceType
+        && added.All(static service => service.ServiceType != typeof(ILifecycleParticipant<ISiloLifecycle>) || service.ImplementationFactory is not null)
+            ? directory
+            : null;
 
     /// <summary>Finds the services that Orleans registers for the directory. Their types are internal.</summary>
     private static ServiceDescriptor[] Describe(IConfiguration configuration)
     {
         Draft draft = new(new ServiceCollection(), configuration);
-#pragma warning disable ORLEANSEXP003 // Orleans' own tests run on this directory.
-        draft.AddDistributedGrainDirectory(OwnGrains.Directory);
-#pragma warning restore ORLEANSEXP003
+        AddDistributed(draft);
         return [.. draft.Services];
     }
+
+#pragma warning disable ORLEANSEXP003 // Orleans' own tests run on this directory.
+    private static void AddDistributed(ISiloBuilder silo) => silo.AddDistributedGrainDirectory(OwnGrains.Directory);
+#pragma warning restore ORLEANSEXP003
 
     private sealed record Draft(IServiceCollection Services, IConfiguration Configuration) : ISiloBuilder;
 

@@ -1,6 +1,7 @@
 using System.Net.Sockets;
 using System.Reflection;
 using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Connections.Features;
 using Orleans.Configuration;
 
 namespace RaftOrleans.Grains;
@@ -38,9 +39,11 @@ internal static class QuickRetransmission
         }
     }
 
-    /// <summary>The socket below a connection of Orleans, which does not offer it; null where there is none.</summary>
+    /// <summary>The socket below a connection; null if it has none or hides it, which costs only speed.</summary>
+    /// <remarks>Orleans' own transport does not offer the public feature.</remarks>
     public static Socket? SocketOf(ConnectionContext connection) =>
-        connection.GetType().GetField("_socket", BindingFlags.Instance | BindingFlags.NonPublic)?.GetValue(connection) as Socket;
+        connection.Features.Get<IConnectionSocketFeature>()?.Socket
+        ?? connection.GetType().GetField("_socket", BindingFlags.Instance | BindingFlags.NonPublic)?.GetValue(connection) as Socket;
 
     private static void Add(IConnectionBuilder connections) => connections.Use(static next => connection =>
     {
@@ -59,7 +62,7 @@ internal static class QuickRetransmission
             socket.SetRawSocketOption(TcpLevel, option, BitConverter.GetBytes(value));
             return true;
         }
-        catch (SocketException)
+        catch (Exception failure) when (failure is SocketException or ObjectDisposedException)
         {
             return false;
         }

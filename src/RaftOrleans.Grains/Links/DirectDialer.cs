@@ -27,6 +27,9 @@ internal sealed partial class DirectDialer(
     private readonly ConcurrentDictionary<SiloLink, Line> _lines = new();
     private readonly ILogger _logger = new GuardedLogger(logger);
 
+    /// <summary>Whether the transport is Orleans' own. Any other, such as the one in memory of its TestingHost, makes the connections itself.</summary>
+    public bool UsesSockets => _transport?.GetType().Assembly == typeof(ConnectionOptions).Assembly;
+
     /// <summary>Called with each beat. A connection that is stuck makes its silo absent, and so gives way to calls.</summary>
     /// <param name="stop">Closes the connection.</param>
     public void Maintain(SiloLink link, CancellationToken stop)
@@ -72,12 +75,11 @@ internal sealed partial class DirectDialer(
         try
         {
             using CancellationTokenSource end = CancellationTokenSource.CreateLinkedTokenSource(stop, line.Closed);
-
-            // Other transports, such as the one in memory of Orleans' TestingHost, have no socket.
-            await using ConnectionContext connection = transport.GetType().Name == "SocketConnectionFactory"
+            await using ConnectionContext connection = UsesSockets
                 ? await ReceivingSocket.ConnectAsync(link.Address.Endpoint, end.Token)
                 : await transport.ConnectAsync(link.Address.Endpoint, end.Token);
             await using CancellationTokenRegistration abort = end.Token.Register(connection.Abort);
+            link.Connected();
             ConnectionBuilder builder = new(services);
             ((SiloConnectionOptions.ISiloConnectionBuilderOptions)options.Value).ConfigureSiloOutboundBuilder(builder);
             await builder.Run(secured => ReceiveAsync(secured.Transport, link, line, end.Token)).Build()(connection);
@@ -87,6 +89,7 @@ internal sealed partial class DirectDialer(
             LogFailed(_logger, link.Address, failure);
         }
 
+        link.Disconnected();
         await Task.Delay(RetryAfter, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _lines.TryRemove(link, out _);
     }

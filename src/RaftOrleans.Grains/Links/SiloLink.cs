@@ -28,6 +28,12 @@ internal sealed class SiloLink(SiloAddress address, string? name, SiloRoute rout
     /// <summary>Whether signs of life pass in both directions.</summary>
     public bool IsPresent { get; private set; } = true;
 
+    /// <summary>Whether the connection of the <see cref="DirectDialer"/> is open. It stays open while the other process stalls.</summary>
+    public bool IsConnected { get; private set; }
+
+    /// <summary>Whether the other end has closed a connection that was in use, since the dialer last connected.</summary>
+    public bool HasHungUp { get; private set; }
+
     /// <summary>Whether Orleans has declared the silo dead, which is final.</summary>
     public bool IsDead { get; private set; }
 
@@ -45,7 +51,15 @@ internal sealed class SiloLink(SiloAddress address, string? name, SiloRoute rout
     }
 
     /// <summary>The other process has probably ended. Unless it is heard before, the next beat finds it absent.</summary>
-    public void Doubt() => Volatile.Write(ref _sinceAnswered, MissedBeats * SiloLoad.MostSlowdown);
+    public void Doubt()
+    {
+        HasHungUp = true;
+        Volatile.Write(ref _sinceAnswered, MissedBeats * SiloLoad.MostSlowdown);
+    }
+
+    public void Connected() => (IsConnected, HasHungUp) = (true, false);
+
+    public void Disconnected() => IsConnected = false;
 
     /// <summary>Sends a sign of life.</summary>
     /// <returns>Whether <see cref="IsPresent"/> has changed.</returns>

@@ -30,11 +30,13 @@ internal sealed class SiloLinks(SiloNodes nodes, SiloPosts posts, SiloInbox inbo
     /// <summary>Completes when the next silo comes or goes.</summary>
     public Task Changed => _changed.Task;
 
-    /// <summary>The other silos that are there and have peers of this silo's nodes.</summary>
+    /// <summary>The other silos that are there, and are neighbours or have peers of this silo's nodes.</summary>
     public IEnumerable<SiloLink> Present => _links.Values.Where(static link => link.IsPresent);
 
     /// <summary>The other silos that are silent, although Orleans has not declared them dead.</summary>
     public IEnumerable<SiloLink> Absent => _links.Values.Where(static link => !link.IsPresent);
+
+    public SiloLink? Find(SiloAddress silo) => _links.GetValueOrDefault(silo);
 
     /// <summary>The link to another silo, which is watched from now on.</summary>
     public SiloLink To(SiloAddress silo) => _links.TryGetValue(silo, out SiloLink? link)
@@ -55,7 +57,7 @@ internal sealed class SiloLinks(SiloNodes nodes, SiloPosts posts, SiloInbox inbo
         PoolLag lag = new();
         using ManualResetEvent stopped = new(false);
         using CancellationTokenRegistration waking = stop.Register(() => stopped.Set());
-        HashSet<SiloAddress> active = [.. silos.GetActiveSilos()];
+        HashSet<SiloAddress> active = [];
         while (!stop.IsCancellationRequested)
         {
             bool hasChanged = !active.SetEquals(silos.GetActiveSilos());

@@ -4,7 +4,8 @@ using Orleans.Runtime.Services;
 namespace RaftOrleans.Grains;
 
 /// <summary>Takes what other silos send to this one, and hands it to the nodes.</summary>
-internal sealed class SiloPost(GrainId id, Silo silo, ILoggerFactory loggers, SiloNodes nodes, SiloLinks links, SiloInbox inbox, LocalSilo local)
+internal sealed class SiloPost(
+    GrainId id, Silo silo, ILoggerFactory loggers, SiloNodes nodes, SiloLinks links, SiloInbox inbox, LocalSilo local, ClosedPorts? ports = null)
     : GrainService(id, silo, loggers), ISiloPost
 {
     public Task Beat(SiloAddress sender, bool hearsReceiver, int slowdown)
@@ -33,6 +34,9 @@ internal sealed class SiloPost(GrainId id, Silo silo, ILoggerFactory loggers, Si
     public Task<SiloReport> Report() => Task.Run(local.ReportAsync);
 
     public Task<SiloTraits> GetTraits() => Task.FromResult(local.Traits);
+
+    public async Task<bool> SeesClosedPort(SiloAddress silent) =>
+        ports is not null && await Task.Run(() => ports.LookAsync(silent, CancellationToken.None)) is PortState.Refused or PortState.UnusedHere;
 
     public Task ForgetMarks()
     {

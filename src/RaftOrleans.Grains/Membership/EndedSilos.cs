@@ -24,6 +24,9 @@ internal sealed partial class EndedSilos(
     /// <summary>The founding silos are there by then, and the silo listens in the next stage.</summary>
     private const int Stage = ServiceLifecycleStage.RuntimeInitialize - 2;
 
+    /// <summary>Silos that restart at new addresses wait for three periods. Orleans' periods are longer, to spare a database.</summary>
+    private static readonly TimeSpan KeepAlivePeriod = TimeSpan.FromSeconds(5);
+
     private static readonly TimeSpan LookAgainAfter = TimeSpan.FromMilliseconds(200);
 
     /// <summary>A call to the list that takes this long shows that the founders were away.</summary>
@@ -41,16 +44,20 @@ internal sealed partial class EndedSilos(
 
     internal Func<IPEndPoint, CancellationToken, Task<PortState>> ProbeAsync { get; init; } = PortProbe.RunAsync;
 
-    public static void AddTo(IServiceCollection services) =>
+    public static void AddTo(IServiceCollection services)
+    {
         services.TryAddEnumerable(ServiceDescriptor.Singleton<ILifecycleParticipant<ISiloLifecycle>, EndedSilos>());
+        services.SetDefaults<ClusterMembershipOptions>(static membership => membership.IAmAliveTablePublishTimeout = membership.TableRefreshTimeout = KeepAlivePeriod);
+    }
 
     public void Participate(ISiloLifecycle lifecycle) => lifecycle.Subscribe(nameof(EndedSilos), Stage, async cancellation =>
     {
         if (await DeclareDeadAsync(cancellation))
         {
             // The port refuses connections until the others have noticed: by their probes, or because they have read the table again.
+            // Silos with a link to the earlier process do that often, and in a small cluster all have one.
             TimeSpan byProbes = options.Value.ProbeTimeout * options.Value.NumMissedProbesLimit;
-            TimeSpan byTable = options.Value.TableRefreshTimeout * 1.1;
+            TimeSpan byTable = _living.Count <= 2 * ClosedPorts.Neighbours ? ClosedPorts.Period * 1.5 : options.Value.TableRefreshTimeout * 1.1;
             await Task.Delay(byProbes < byTable ? byProbes : byTable, cancellation);
         }
     });

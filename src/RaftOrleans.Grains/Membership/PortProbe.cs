@@ -9,8 +9,11 @@ internal enum PortState
     /// <summary>A process accepts connections.</summary>
     Open,
 
-    /// <summary>The connection failed: the process has ended, its machine is off, or a firewall is in between.</summary>
+    /// <summary>The connection got no answer: the machine is off or busy, or the network is cut.</summary>
     Unreached,
+
+    /// <summary>The connection was refused: the process has ended, or a firewall is in between.</summary>
+    Refused,
 
     /// <summary>The address is one of this machine, and the operating system knows no listener on the port.</summary>
     UnusedHere,
@@ -33,7 +36,9 @@ internal static class PortProbe
         }
         catch (Exception failure) when (failure is SocketException or OperationCanceledException && !cancellation.IsCancellationRequested)
         {
-            return IsUnusedHere(endpoint) ? PortState.UnusedHere : PortState.Unreached;
+            return IsUnusedHere(endpoint) ? PortState.UnusedHere
+                : failure is SocketException { SocketErrorCode: SocketError.ConnectionRefused } ? PortState.Refused
+                : PortState.Unreached;
         }
     }
 

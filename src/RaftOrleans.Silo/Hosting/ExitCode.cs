@@ -3,7 +3,6 @@ namespace RaftOrleans.Silo;
 /// <summary>The exit codes of the program. Scripts rely on the numbers.</summary>
 internal static class ExitCode
 {
-    public const int Done = 0;
     public const int Failed = 1;
 
     /// <summary>The settings or the command line are wrong.</summary>

@@ -12,7 +12,8 @@ internal static class SiloProgram
                 await new SiloHost(Load(arguments), output, error).RunAsync();
             }
 
-            return ExitCode.Done;
+            // The library sets this when the cluster has declared the silo dead.
+            return Environment.ExitCode;
         }
         catch (HostException exception)
         {

@@ -202,8 +202,8 @@ internal sealed record ClusterSettings
     [Setting("The number of silos that must be there before the host creates the first groups.", Range = "1 to 100")]
     public int Silos { get; init; } = 1;
 
-    [Setting("The time that a silo has to answer the probe of another one.", Range = "100ms to 1m")]
-    public TimeSpan ProbeTimeout { get; init; } = TimeSpan.FromSeconds(2);
+    [Setting("The time that a silo has to answer the probe of another one. Orleans adapts it unless this key or the next is set.", Range = "100ms to 1m")]
+    public TimeSpan ProbeTimeout { get; init; } = TimeSpan.FromSeconds(5);
 
     [Setting("The number of probes without an answer after which a silo counts as lost.", Range = "1 to 100")]
     public int MissedProbes { get; init; } = 3;

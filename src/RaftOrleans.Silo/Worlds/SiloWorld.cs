@@ -91,7 +91,7 @@ internal sealed class SiloWorld(SiloSettings settings) : IWorld
         silo.AllowFaults ??= true;
         (silo.Name, silo.Port, silo.GatewayPort) = (_orleans.Name, _orleans.Endpoints.SiloPort, _orleans.Endpoints.GatewayPort);
         silo.Silos = settings.Cluster.Silos;
-        if (settings.Raw[SettingKeys.LostAfter] is not { Length: > 0 })
+        if (silo.SetsProbes && settings.Raw[SettingKeys.LostAfter] is not { Length: > 0 })
         {
             silo.ProbeTimeout = settings.Cluster.ProbeTimeout;
         }

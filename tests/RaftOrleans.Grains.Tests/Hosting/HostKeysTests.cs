@@ -11,7 +11,6 @@ namespace RaftOrleans.Grains.Tests.Hosting;
 public sealed class HostKeysTests
 {
     [Theory]
-    [InlineData("", 500, 3)]
     [InlineData("Raft:LostAfter=6s", 2_000, 3)]
     [InlineData("Raft:LostAfter=00:00:06", 2_000, 3)]
     [InlineData("Cluster:ProbeTimeout=00:00:04 Cluster:MissedProbes=5", 4_000, 5)]

@@ -5,9 +5,6 @@ namespace RaftOrleans.Silo.Tests;
 /// <summary>The text of a silo.json for three silos; each call is another cluster, so tests can share a database.</summary>
 internal static class ClusterSettingsText
 {
-    /// <summary>Timeouts that a loaded machine keeps.</summary>
-    private static readonly object Patient = new { ElectionTimeoutMin = "500ms", ElectionTimeoutMax = "1s", HeartbeatInterval = "100ms" };
-
     /// <summary>Silos say who leads in which term.</summary>
     private static readonly object Talkative =
         new { LogLevel = new Dictionary<string, string> { ["RaftOrleans.Grains"] = "Information" } };
@@ -23,7 +20,6 @@ internal static class ClusterSettingsText
             Cluster = new { Placement = placement, Silos = SiloCluster.Size },
             Storage = new { Provider = "Grain:disks" },
             ConnectionStrings = new { tests = PostgreSqlFactAttribute.ConnectionString },
-            Raft = Patient,
             Logging = Talkative,
             Orleans = new { ClusterId = cluster, ServiceId = cluster, Clustering = database, GrainStorage = new { disks = database } },
         });
@@ -60,7 +56,6 @@ internal static class ClusterSettingsText
     {
         Cluster = new { Placement = "Home", Silos = SiloCluster.Size },
         Storage = new { Provider = "File" },
-        Raft = Patient,
         Logging = Talkative,
         Orleans = new { Clustering = new { ProviderType = "Directory", Path = shared } },
     });

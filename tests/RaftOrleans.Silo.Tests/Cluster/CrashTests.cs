@@ -116,7 +116,6 @@ public sealed partial class CrashTests(ITestOutputHelper output)
                 await cluster.KillAsync([.. Enumerable.Range(0, SiloCluster.Size)]);
                 return "killed all silos";
             default:
-                // Now shorter, now longer than it takes the others to find out.
                 TimeSpan frozen = TimeSpan.FromSeconds(round / 3 % 2 == 0 ? 2 : 9);
                 cluster.Freeze(silo);
                 await Task.Delay(frozen);

@@ -19,7 +19,8 @@ public sealed class HostFaultsTests(ITestOutputHelper output)
     [Trait("Long", "true")]
     public async Task Whatever_happens_to_a_host_nothing_acknowledged_is_lost_and_no_grain_is_active_twice()
     {
-        await using RegisterCluster cluster = new();
+        // The subject is a silo that is declared dead while it still runs.
+        await using RegisterCluster cluster = new("--Raft:LostAfter=1.5s");
         try
         {
             await RunAsync(cluster);

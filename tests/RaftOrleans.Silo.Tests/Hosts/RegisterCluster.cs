@@ -6,16 +6,18 @@ namespace RaftOrleans.Silo.Tests;
 internal sealed class RegisterCluster : IAsyncDisposable
 {
     private const int Kill = 9;
+    private const int DeclaredDead = 75;
     private static readonly TimeSpan Patience = SiloProcess.Deadline * 3;
 
     private readonly string _directory = Directory.CreateTempSubdirectory("hosts-").FullName;
     private readonly TestHosts _hosts = new();
     private readonly SiloProcess?[] _silos = new SiloProcess?[TestHosts.Count];
+    private readonly string _settings;
     private readonly HttpClient[] _http;
     private readonly int[] _takenLosses = new int[TestHosts.Count];
     private readonly List<string>[] _endedLosses = [.. Enumerable.Range(0, TestHosts.Count).Select(static _ => new List<string>())];
 
-    public RegisterCluster() => _http = [.. Enumerable.Range(0, TestHosts.Count).Select(ClientOf)];
+    public RegisterCluster(string settings) => (_settings, _http) = (settings, [.. Enumerable.Range(0, TestHosts.Count).Select(ClientOf)]);
 
     /// <summary>Calls the silo of a host.</summary>
     public HttpClient HttpOf(int host) => _http[host];
@@ -28,6 +30,8 @@ internal sealed class RegisterCluster : IAsyncDisposable
     }
 
     public void SetFrozen(int host, bool isFrozen) => _silos[host]!.Freeze(isFrozen);
+
+    public Task UntilLoggedAsync(string text) => _silos[0]!.UntilAsync(() => Output.Contains(text, StringComparison.Ordinal), $"a silo logs '{text}'");
 
     /// <summary>Starts silos that have ended, as a service manager would, until all are healthy.</summary>
     /// <returns>How many were started.</returns>
@@ -113,6 +117,8 @@ internal sealed class RegisterCluster : IAsyncDisposable
     {
         if (_silos[host] is { } ended)
         {
+            int code = await ended.ExitAsync();
+            Assert.True(code is 128 + Kill or DeclaredDead, $"host {host + 1} has ended with code {code}\n{Output}");
             _endedLosses[host].AddRange(LossesOf(ended).Skip(_takenLosses[host]));
             _takenLosses[host] = 0;
             await ended.DisposeAsync();
@@ -122,7 +128,7 @@ internal sealed class RegisterCluster : IAsyncDisposable
         string members = string.Join(' ', Enumerable.Range(0, TestHosts.Count).Select(member => $"--Raft:Members:{member}={TestHosts.AddressOf(member)}:11110"));
         _silos[host] = SiloProcess.StartRegisters(
             TestHosts.Enter(host),
-            $"--urls http://unix:{SocketOf(host)} --Raft:Name=host-{host + 1} --Raft:Data={Path.Combine(_directory, $"host-{host + 1}")} {members}"
+            $"--urls http://unix:{SocketOf(host)} --Raft:Name=host-{host + 1} --Raft:Data={Path.Combine(_directory, $"host-{host + 1}")} {members} {_settings}"
             + " --Raft:Secret=a-secret-for-three-hosts --Raft:ProtectPorts=true --Logging:LogLevel:Default=Warning"
             + " --Orleans:GrainStorage:Default:ProviderType=Raft --Orleans:GrainDirectory:Default:ProviderType=Raft");
     }

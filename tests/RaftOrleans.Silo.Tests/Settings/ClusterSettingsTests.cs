@@ -5,7 +5,7 @@ public sealed class ClusterSettingsTests
     [Fact]
     public void Without_settings_nodes_are_spread_and_nobody_is_waited_for() =>
         Assert.Equal(
-            new ClusterSettings { Placement = SiloPlacement.Spread, Silos = 1, ProbeTimeout = TimeSpan.FromSeconds(2), MissedProbes = 3 }, Read());
+            new ClusterSettings { Placement = SiloPlacement.Spread, Silos = 1, ProbeTimeout = TimeSpan.FromSeconds(5), MissedProbes = 3 }, Read());
 
     [Fact]
     public void All_of_them_can_be_set() => Assert.Equal(

@@ -21,7 +21,7 @@ public sealed class LibrarySettingsTests
         ClusterOptions cluster = Get<ClusterOptions>(silo);
         ClusterMembershipOptions membership = Get<ClusterMembershipOptions>(silo);
         Assert.Equal(("raft", "RaftOrleans", "silo-11111"), (cluster.ClusterId, cluster.ServiceId, Get<SiloOptions>(silo).SiloName));
-        Assert.Equal((TimeSpan.FromSeconds(2), 3), (membership.ProbeTimeout, membership.NumMissedProbesLimit));
+        Assert.Equivalent(new ClusterMembershipOptions(), membership);
         Assert.Equal((1, RaftGrainsOptions.MemoryProvider), (Get<RaftGrainsOptions>(silo).Silos, Get<RaftGrainsOptions>(silo).StorageProvider));
     }
 
