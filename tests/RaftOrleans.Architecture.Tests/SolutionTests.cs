@@ -4,13 +4,13 @@ namespace RaftOrleans.Architecture.Tests;
 public class SolutionTests
 {
     [Fact]
-    public void Every_project_is_in_the_solution()
+    public void Every_project_is_in_the_solution_except_those_that_need_Aspire()
     {
         var solution = File.ReadAllText(Path.Combine(Repository.Top, "RaftOrleans.sln"));
         var missing = new[] { "src", "tests", "bench", "samples", "eng" }
             .SelectMany(directory => Repository.Files(directory, "*.csproj"))
             .Where(project => !solution.Contains(Path.GetFileName(project), StringComparison.Ordinal));
 
-        Assert.Empty(missing);
+        Assert.Equal(Repository.Files(Path.Combine("samples", "Aspire"), "*.csproj"), missing);
     }
 }
