@@ -1,4 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
+using Orleans.Configuration;
 using Orleans.Storage;
 using Orleans.TestingHost;
 using RaftOrleans.Lab;
@@ -33,6 +34,9 @@ internal sealed class RaftCluster(RaftTestCluster cluster) : IAsyncDisposable
         return new RaftCluster(await RaftTestCluster.DeployAsync(silos, silo =>
         {
             silo.Services.AddSingleton(HighestMachine.Registry().Register(SlowlyWrittenMachine.Name, static () => new SlowlyWrittenMachine()));
+
+            // Files belong to one service, and the test host would draw a new ID for the cluster that opens them next.
+            silo.Services.PostConfigure<ClusterOptions>(static ids => ids.ServiceId = ClusterOptions.DefaultServiceId);
 
             // These tests are about the storage that a silo has by default.
             silo.AddRaftGrains(static options => (options.StorageProvider, options.Silos) = (RaftGrainsOptions.MemoryProvider, 1));
