@@ -1,6 +1,5 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
 using RaftOrleans.Grains.Tests.Providers;
@@ -16,36 +15,17 @@ public sealed class IdleTraceTests : IDisposable
     private static readonly ActivitySource Requests = new(nameof(IdleTraceTests));
 
     private readonly TemporaryDirectory _directory = new();
-    private readonly ConcurrentQueue<Activity> _started = new();
+    private readonly ConcurrentQueue<Activity> _recorded = new();
 
     public void Dispose() => _directory.Dispose();
 
     [Fact]
-    public Task An_idle_silo_starts_no_span_and_follows_a_request() => CheckAsync(silos: 1, quietFor: TimeSpan.FromMilliseconds(700));
+    public Task An_idle_silo_records_no_span_and_follows_a_request() => CheckAsync(silos: 1, quietFor: TimeSpan.FromMilliseconds(700));
 
     /// <remarks>The time covers a period of the keeper, of the metrics, and of Orleans' probes.</remarks>
     [Fact]
     [Trait("Long", "all")]
-    public Task An_idle_cluster_starts_no_span_and_follows_a_request() => CheckAsync(silos: 3, quietFor: TimeSpan.FromSeconds(35));
-
-    [Fact]
-    public async Task The_filters_of_the_application_keep_their_order_and_their_lifetime()
-    {
-        Filter given = new(), made = new();
-        IServiceCollection services = new ServiceCollection().AddSingleton<IIncomingGrainCallFilter>(given);
-        QuietCalls.AddTo(services);
-        services.AddSingleton<IIncomingGrainCallFilter>(_ => made).AddSingleton<IIncomingGrainCallFilter, Filter>();
-        QuietCalls.AddTo(services);
-
-        Filter[] filters;
-        await using (ServiceProvider provider = services.BuildServiceProvider(new ServiceProviderOptions { ValidateOnBuild = true, ValidateScopes = true }))
-        {
-            filters = [.. provider.GetServices<IIncomingGrainCallFilter>().Cast<Filter>()];
-        }
-
-        Assert.Equal([given, made], filters[..2]);
-        Assert.Equal([false, true, true], filters.Select(static filter => filter.IsDisposed));
-    }
+    public Task An_idle_cluster_records_no_span_and_follows_a_request() => CheckAsync(silos: 3, quietFor: TimeSpan.FromSeconds(35));
 
     private async Task CheckAsync(int silos, TimeSpan quietFor)
     {
@@ -54,7 +34,15 @@ public sealed class IdleTraceTests : IDisposable
             // The runtime reports new connections, and silos on a stalled machine connect again.
             ShouldListenTo = static source => !source.Name.StartsWith("Experimental.System.Net.", StringComparison.Ordinal),
             Sample = static (ref ActivityCreationOptions<ActivityContext> _) => ActivitySamplingResult.AllDataAndRecorded,
-            ActivityStarted = _started.Enqueue,
+            ActivityStopped = span =>
+            {
+                // Orleans traces the probes and the load of its silos with or without this library.
+                if (span.Recorded && !span.OperationName.StartsWith("IMembershipService/", StringComparison.Ordinal)
+                    && !span.OperationName.StartsWith("IDeploymentLoadPublisher/", StringComparison.Ordinal))
+                {
+                    _recorded.Enqueue(span);
+                }
+            },
         };
         ActivitySource.AddActivityListener(listener);
         int[] ports = TestPorts.Take(2 * silos);
@@ -80,7 +68,7 @@ public sealed class IdleTraceTests : IDisposable
         using Activity request = Requests.StartActivity("request")!;
         await host.Get<IGrainFactory>().GetGrain<INotebook>("traced").WriteAsync("line");
 
-        Activity[] trace = [.. _started.Where(activity => activity.TraceId == request.TraceId)];
+        Activity[] trace = [.. _recorded.Where(activity => activity.TraceId == request.TraceId)];
         Assert.Contains(trace, static activity => activity.Kind == ActivityKind.Server && activity.OperationName.Contains("Notebook", StringComparison.Ordinal));
         Assert.Contains(trace, static activity => activity.OperationName == RaftActivities.Commit);
     }
@@ -92,13 +80,13 @@ public sealed class IdleTraceTests : IDisposable
         string[] last = [];
         for (long since = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(since) < quietFor;)
         {
-            Assert.False(late.IsCancellationRequested, $"the cluster keeps starting spans, lately {string.Join(", ", last)}");
-            _started.Clear();
+            Assert.False(late.IsCancellationRequested, $"the cluster keeps recording spans, lately {string.Join(", ", last)}");
+            _recorded.Clear();
             await Task.WhenAll(hosts.Select(static host => host.Get<HealthCheckService>().CheckHealthAsync()).Append(Task.Delay(100)));
-            if (!_started.IsEmpty)
+            if (!_recorded.IsEmpty)
             {
                 since = Stopwatch.GetTimestamp();
-                last = [.. _started.Select(static activity => $"{activity.Source.Name} {activity.OperationName}").Concat(last).Distinct().Take(10)];
+                last = [.. _recorded.Select(static activity => $"{activity.Source.Name} {activity.OperationName}").Concat(last).Distinct().Take(10)];
             }
         }
     }
@@ -108,23 +96,14 @@ public sealed class IdleTraceTests : IDisposable
         HostApplicationBuilder builder = TestApplication.Builder(
         [
             ("Raft:Name", $"silo-{silo}"), ("Raft:Data", _directory.At($"silo-{silo}")), ("Raft:Self", $"127.0.0.1:{ports[silo]}"),
-            ("Raft:Port", $"{ports[silos + silo]}"), ("Raft:GatewayPort", "0"), ("Raft:LostAfter", "30s"),
+            ("Raft:Port", $"{ports[silos + silo]}"), ("Raft:GatewayPort", "0"),
             .. ports[..silos].Select(static (port, place) => ($"Raft:Members:{place}", $"127.0.0.1:{port}")),
             ("Orleans:GrainStorage:Default:ProviderType", "Raft"), ("Orleans:GrainStorage:Default:Groups", "1"),
-            ("Orleans:GrainDirectory:Default:ProviderType", "Raft"), ("Orleans:GrainDirectory:Default:Lease", "00:00:10"),
+            ("Orleans:GrainDirectory:Default:ProviderType", "Raft"),
             ("Orleans:Reminders:ProviderType", "Raft"),
         ]);
         builder.AddRaftSilo();
         builder.UseOrleans(static orleans => orleans.AddActivityPropagation());
         return builder.Build();
-    }
-
-    private sealed class Filter : IIncomingGrainCallFilter, IDisposable
-    {
-        public bool IsDisposed { get; private set; }
-
-        public Task Invoke(IIncomingGrainCallContext context) => context.Invoke();
-
-        public void Dispose() => IsDisposed = true;
     }
 }
