@@ -37,8 +37,19 @@ internal sealed class SharedSecret
 
     private readonly byte[] _key;
 
-    public SharedSecret(string secret) =>
-        _key = Rfc2898DeriveBytes.Pbkdf2(Encoding.UTF8.GetBytes(secret), Purpose, Iterations, HashAlgorithmName.SHA256, Size);
+    /// <summary>The key of the secret with the white space around it, which a silo of an earlier version has during an upgrade.</summary>
+    private readonly byte[] _untrimmedKey;
+    private volatile byte[] _callingKey;
+
+    /// <param name="secret">What files add to a text does not count: a byte order mark, and white space at its ends.</param>
+    public SharedSecret(string secret)
+    {
+        string trimmed = secret.TrimStart('\uFEFF').Trim();
+        _untrimmedKey = KeyOf(secret);
+        _callingKey = _key = trimmed == secret || trimmed.Length < MinLength ? _untrimmedKey : KeyOf(trimmed);
+
+        static byte[] KeyOf(string text) => Rfc2898DeriveBytes.Pbkdf2(Encoding.UTF8.GetBytes(text), Purpose, Iterations, HashAlgorithmName.SHA256, Size);
+    }
 
     /// <summary>Makes the certificate of a listener, which lasts as long as the process.</summary>
     public static SslStreamCertificateContext NewCertificate()
@@ -93,9 +104,11 @@ internal sealed class SharedSecret
         byte[] mine = RandomNumberGenerator.GetBytes(Size);
         await output.WriteAsync(mine, cancellation);
         byte[] theirs = await ReadAsync(input, cancellation);
-        await output.WriteAsync(Prove(Caller, certificate, mine, theirs), cancellation);
-        if (!CryptographicOperations.FixedTimeEquals(await ReadAsync(input, cancellation, EarlierListener), Prove(Listener, certificate, mine, theirs)))
+        byte[] key = _callingKey;
+        await output.WriteAsync(Prove(key, Caller, certificate, mine, theirs), cancellation);
+        if (!CryptographicOperations.FixedTimeEquals(await ReadAsync(input, cancellation, EarlierListener), Prove(key, Listener, certificate, mine, theirs)))
         {
+            _callingKey = key == _key ? _untrimmedKey : _key;
             throw Mismatch();
         }
     }
@@ -110,13 +123,13 @@ internal sealed class SharedSecret
         byte[] mine = RandomNumberGenerator.GetBytes(Size);
         await output.WriteAsync(mine, cancellation);
         byte[] proof = await ReadAsync(input, cancellation);
-        bool isProven = CryptographicOperations.FixedTimeEquals(proof, Prove(Caller, certificate, theirs, mine));
+        byte[]? key = Array.Find([_key, _untrimmedKey], one => CryptographicOperations.FixedTimeEquals(proof, Prove(one, Caller, certificate, theirs, mine)));
 
         // Zeros let the caller tell a wrong secret from a listener that has stopped.
-        await output.WriteAsync(isProven ? Prove(Listener, certificate, theirs, mine) : new byte[Size], cancellation);
-        if (!isProven)
+        await output.WriteAsync(key is not null ? Prove(key, Listener, certificate, theirs, mine) : new byte[Size], cancellation);
+        if (key is null)
         {
-            throw CryptographicOperations.FixedTimeEquals(proof, Prove(EarlierCaller, certificate, theirs, mine))
+            throw CryptographicOperations.FixedTimeEquals(proof, Prove(_untrimmedKey, EarlierCaller, certificate, theirs, mine))
                 ? new AuthenticationException($"it runs an earlier RaftOrleans, which cannot work with this one. {EarlierSilos.Remedy}")
                 : Mismatch();
         }
@@ -133,9 +146,9 @@ internal sealed class SharedSecret
     private static AuthenticationException Mismatch() =>
         new($"the other end has another secret: {PortProtection.SecretSetting} must be the same for all silos and clients");
 
-    private byte[] Prove(byte role, byte[] certificate, byte[] caller, byte[] listener)
+    private static byte[] Prove(byte[] key, byte role, byte[] certificate, byte[] caller, byte[] listener)
     {
         byte[] proven = [role, .. SHA256.HashData(certificate), .. caller, .. listener];
-        return HMACSHA256.HashData(_key, proven);
+        return HMACSHA256.HashData(key, proven);
     }
 }

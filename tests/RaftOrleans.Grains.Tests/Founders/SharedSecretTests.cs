@@ -52,6 +52,42 @@ public sealed class SharedSecretTests : IDisposable
         await Task.WhenAny(Task.WhenAll(passing, returning));
     }
 
+    [Theory]
+    [InlineData("", "\n")]
+    [InlineData("\uFEFF", " \r\n")]
+    public async Task What_a_file_adds_to_a_secret_does_not_count(string start, string end)
+    {
+        SharedSecret saved = new(start + TestFounders.Secret + end);
+
+        Assert.True(await MeetAsync(saved, _secret));
+        Assert.True(await MeetAsync(_secret, saved));
+    }
+
+    /// <remarks>Earlier versions know only the whole text.</remarks>
+    [Fact]
+    public async Task A_rejected_caller_tries_the_secret_as_it_was_saved_and_a_listener_accepts_that()
+    {
+        SharedSecret saved = new($"{TestFounders.Secret}\n");
+        Assert.False(await MeetAsync(saved, new SharedSecret("another secret of some length")));
+
+        Assert.True(await MeetAsync(saved, saved));
+        Assert.False(await MeetAsync(saved, _secret));
+        Assert.True(await MeetAsync(saved, _secret));
+    }
+
+    private async Task<bool> MeetAsync(SharedSecret calling, SharedSecret listening)
+    {
+        (Stream caller, Stream listener) = await ConnectAsync();
+        await using (caller)
+        await using (listener)
+        {
+            Exception? failure = await Record.ExceptionAsync(() => Task.WhenAll(
+                calling.ProveAsCallerAsync(caller, caller, [], _deadline.Token), listening.ProveAsListenerAsync(listener, listener, [], _deadline.Token)));
+            Assert.True(failure is null or AuthenticationException, $"{failure}");
+            return failure is null;
+        }
+    }
+
     private static async Task<(Stream Caller, Stream Listener)> ConnectAsync()
     {
         using TcpListener listener = new(IPAddress.Loopback, 0);
