@@ -24,14 +24,21 @@ internal sealed partial class FounderListener(
     private int _connections;
     private int _strangers;
 
+    private string IfForwarded => $"If that address is forwarded to this silo, set {members.Section}:Listen to where it arrives";
+
     /// <summary>Finds the address to listen on. A name may come to lead here later, or by ways that this machine does not know.</summary>
     /// <exception cref="OrleansConfigurationException">This machine lacks the IP address of the founder.</exception>
     public async Task<IPAddress> ChooseAddressAsync(CancellationToken cancellation)
     {
+        if (members.Listen is { } listen)
+        {
+            return listen.Address;
+        }
+
         IPAddress? local = Array.Find(await members.Network.ResolveAsync(_address, cancellation), members.Network.IsLocal);
         if (!_address.IsName || _address.IsLoopback)
         {
-            return local ?? throw new OrleansConfigurationException($"this machine does not have the address of the founding silo {_address}");
+            return local ?? throw new OrleansConfigurationException($"this machine does not have the address of the founding silo {_address}. {IfForwarded}");
         }
 
         if (local is null)
@@ -55,7 +62,8 @@ internal sealed partial class FounderListener(
     /// <exception cref="OrleansConfigurationException">The port is taken.</exception>
     public Task Start(IPAddress local, CancellationToken stop)
     {
-        TcpListener listener = new(new IPEndPoint(local, _address.Port));
+        IPEndPoint endpoint = new(local, members.Listen is { Port: > 0 and var port } ? port : _address.Port);
+        TcpListener listener = new(endpoint);
         try
         {
             listener.Start();
@@ -64,8 +72,8 @@ internal sealed partial class FounderListener(
         {
             listener.Dispose();
             throw new OrleansConfigurationException(
-                $"cannot listen on {_address} for the other founding silos: {failure.Message}."
-                + $" If another silo of this machine is that member, set {members.Section}:Self={FoundingMembers.NoFounder}",
+                $"cannot listen on {endpoint} for the other founding silos: {failure.Message}."
+                + $" If another silo of this machine is that member, set {members.Section}:Self={FoundingMembers.NoFounder}. {IfForwarded}",
                 failure);
         }
 

@@ -41,6 +41,9 @@ internal sealed record FoundingMembers(IReadOnlyList<FounderAddress> Addresses, 
     /// <summary>The address that the settings give a seat that this silo takes; null to choose one.</summary>
     public FounderAddress? Seat { get; private init; }
 
+    /// <summary>Where the settings let this silo's member listen; port 0 stands for the member's own. Null to listen where it is reached.</summary>
+    public IPEndPoint? Listen { get; private init; }
+
     /// <summary>Whether other machines may reach a seat, which needs a secret.</summary>
     public bool HasSecret { get; private init; }
 
@@ -78,6 +81,7 @@ internal sealed record FoundingMembers(IReadOnlyList<FounderAddress> Addresses, 
             Network = network ?? MachineNetwork.Real,
             Section = section,
             Seat = seat,
+            Listen = isSilo ? ListenOf(options) : null,
             HasSecret = options.Secret is { Length: > 0 },
             Record = record,
             Seats = seats,
@@ -101,6 +105,15 @@ internal sealed record FoundingMembers(IReadOnlyList<FounderAddress> Addresses, 
         int self = members.FindSelf(recorded);
         return members with { Self = self, MayBeFounder = self == 0 && addresses.Exists(static address => address.IsName) };
     }
+
+    /// <exception cref="OrleansConfigurationException">The setting is malformed, or would open a port without a secret.</exception>
+    public static IPEndPoint? ListenOf(RaftClusteringOptions options) =>
+        options.Listen?.Trim() is not { Length: > 0 } text ? null
+        : !IPEndPoint.TryParse(text, out IPEndPoint? listen) || text.All(char.IsAsciiDigit)
+            ? throw Wrong(options.Section, nameof(options.Listen), $"is '{text}', allowed is an IP address with or without a port, as 0.0.0.0 or 0.0.0.0:11110")
+        : !IPAddress.IsLoopback(listen.Address) && options.Secret is not { Length: > 0 }
+            ? throw Wrong(options.Section, nameof(options.Secret), $"is missing, and other machines can reach {text}: set at least {MinSecret} characters")
+        : listen;
 
     /// <returns>The numbers of the founders whose hosts resolve to this machine now.</returns>
     public async Task<int[]> FindNamesHereAsync(CancellationToken cancellation) =>

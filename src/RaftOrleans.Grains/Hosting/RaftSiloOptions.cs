@@ -9,7 +9,7 @@ namespace RaftOrleans;
 /// </remarks>
 public sealed class RaftSiloOptions
 {
-    private TimeSpan _lostAfter = TimeSpan.FromSeconds(1.5);
+    private TimeSpan _lostAfter = TimeSpan.FromSeconds(15);
     private TimeSpan? _probeTimeout;
 
     /// <summary>
@@ -39,8 +39,8 @@ public sealed class RaftSiloOptions
     public int? Silos { get; set; }
 
     /// <summary>
-    /// How long a silo may be silent before the others take it for lost and activate its grains; 1 s to 5 min. A silo that was only slow has to
-    /// start again then. Default: 1.5 s.
+    /// How long a silo may be silent before the others declare it dead; 1 s to 5 min. Unless it is set, Orleans' own probes decide. It replaces the
+    /// application's options for probes, with a warning. A silo whose process has ended is declared dead at once in either case.
     /// </summary>
     public TimeSpan LostAfter
     {
@@ -95,6 +95,9 @@ public sealed class RaftSiloOptions
     /// the environment Development.
     /// </summary>
     public bool? AllowFaults { get; set; }
+
+    /// <inheritdoc cref="RaftClusteringOptions.Listen"/>
+    public string? Listen { get; set; }
 
     /// <summary>The pause between two verifications of the silo's files; 100 ms to 30 days, or 0 for never. Default: 1 h.</summary>
     public TimeSpan VerifyInterval { get; set; } = RaftGrainsOptions.DefaultVerifyInterval;

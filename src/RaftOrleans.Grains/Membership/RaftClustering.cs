@@ -1,9 +1,14 @@
+using System.Net;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
 using Orleans.Messaging;
 using Orleans.Providers;
+using Orleans.Serialization;
 using RaftOrleans.Grains;
 
 [assembly: RegisterProvider(RaftClustering.Type, "Clustering", "Silo", typeof(RaftClustering))]
@@ -16,36 +21,86 @@ internal sealed class RaftClustering : IProviderBuilder<ISiloBuilder>, IProvider
 {
     public const string Type = "Raft";
 
-    public void Configure(ISiloBuilder builder, string? name, IConfigurationSection configurationSection)
-    {
-        builder.UseRaftClustering(options => Read(configurationSection, options));
-        builder.Services.NameCluster(builder.Configuration);
-
-        // Without the section, the application may still set up nodes and files in its code.
-        if (builder.Configuration.GetSection(RaftSiloSettings.Section).Exists())
-        {
-            builder.EnsureRaftSilo();
-        }
-    }
+    public void Configure(ISiloBuilder builder, string? name, IConfigurationSection configurationSection) =>
+        SiloStart.Wish(builder, static wishes => wishes with { ConfiguredFounders = true })
+            .Warnings.AddRange(ProviderBuilders.FindUnknown(configurationSection, typeof(RaftClusteringOptions), SecretSetting.FileKey));
 
     public void Configure(IClientBuilder builder, string? name, IConfigurationSection configurationSection)
     {
         builder.UseRaftClustering(options => Read(configurationSection, options));
-        builder.Services.NameCluster(builder.Configuration);
+        PlannedOptions.NameCluster(builder.Services);
     }
 
-    public static void Read(IConfigurationSection section, RaftClusteringOptions options)
+    public static void AddTo(ISiloBuilder silo)
+    {
+        silo.Services.AddTransient<IConfigurationValidator, NodesRequired>();
+        EndedSilos.AddTo(silo.Services);
+        AddFounders(silo.Services, isSilo: true);
+        silo.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, FoundingLifecycle>();
+        silo.Services.AddHealthChecks().Add(new HealthCheckRegistration(
+            "raft founders", static provider => new GroupHealthCheck(provider.GetRequiredService<FoundingGroup>().Group), null, null));
+        silo.Services.AddOptions<EndpointOptions>().PostConfigure<IOptions<RaftClusteringOptions>>(static (endpoints, founders) =>
+        {
+            if (FoundingMembers.ListenOf(founders.Value) is { } listen)
+            {
+                endpoints.SiloListeningEndpoint ??= new IPEndPoint(listen.Address, endpoints.SiloPort);
+                endpoints.GatewayListeningEndpoint ??= endpoints.GatewayPort == 0 ? null : new IPEndPoint(listen.Address, endpoints.GatewayPort);
+            }
+        });
+    }
+
+    public static void AddTo(IClientBuilder client)
+    {
+        // In development, Orleans checks that it can serialize the calls of all grains that it has loaded, and it loads those of this assembly.
+        client.Services.AddSerializer(LabTypeCodec.AddTo);
+        AddFounders(client.Services, isSilo: false);
+        client.Services.AddSingleton<IGatewayListProvider, FounderGateways>();
+        PortProtection.AddTo(client);
+    }
+
+    public static void Read(IConfigurationSection section, RaftClusteringOptions options, List<string>? errors = null)
     {
         options.Members = ListOf(section.GetSection(nameof(options.Members)));
         options.Self = section[nameof(options.Self)];
         options.Seat = section[nameof(options.Seat)];
-        options.Secret = section[nameof(options.Secret)];
+        options.Listen = section[nameof(options.Listen)];
+        options.Secret = SecretSetting.Read(section, errors);
     }
 
     /// <summary>Reads a list, or a text with commas, which is easier to set in an environment variable.</summary>
     public static List<string> ListOf(IConfigurationSection members) => members.Value is { Length: > 0 } text
         ? [.. text.Split(',', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries)]
         : [.. members.GetChildren().Select(static member => member.Value ?? "")];
+
+    private static void AddFounders(IServiceCollection services, bool isSilo)
+    {
+        AskedProvider asked = AskedProvider.Clustering("Members").AddTo(services);
+        services.AddSingleton(provider => new FoundingGroup(
+            MembersOf(provider, isSilo), provider.GetService<WriteAheadLog>(), provider.GetRequiredService<ILogger<FoundingGroup>>()));
+        services.AddSingleton<IMembershipTable>(provider => asked.Created(new DocumentMembershipTable(
+            new LeavingDocuments(
+                provider.GetRequiredService<FoundingGroup>().SiloDocuments,
+                provider.GetService<IHostApplicationLifetime>()?.ApplicationStopping ?? CancellationToken.None),
+            provider.GetRequiredService<IOptions<ClusterOptions>>())));
+    }
+
+    private static FoundingMembers MembersOf(IServiceProvider services, bool isSilo)
+    {
+        RaftClusteringOptions options = services.GetRequiredService<IOptions<RaftClusteringOptions>>().Value;
+        FoundingMembers members = FoundingMembers.Of(options, isSilo, services.GetService<MachineNetwork>(), services.GetService<WriteAheadLog>());
+        if (!isSilo)
+        {
+            return members;
+        }
+
+        EndpointOptions endpoints = services.GetRequiredService<IOptions<EndpointOptions>>().Value;
+        return members with
+        {
+            SiloAddress = endpoints.AdvertisedIPAddress,
+            SiloPort = endpoints.SiloPort,
+            SiloName = services.GetRequiredService<IOptions<SiloOptions>>().Value.SiloName,
+        };
+    }
 }
 
 /// <summary>Stops a silo that cannot host nodes. The others would place nodes and parts of their grain directory on it all the same.</summary>

@@ -27,6 +27,12 @@ public sealed class RaftClusteringOptions
     /// </summary>
     public string? Secret { get; set; }
 
+    /// <summary>
+    /// The IP address on which this silo listens, such as <c>0.0.0.0</c>, where the others reach it through another one. With <c>:port</c>, its
+    /// member listens on that port. By default it listens where it is reached.
+    /// </summary>
+    public string? Listen { get; set; }
+
     /// <summary>The section that messages name.</summary>
     internal string Section { get; set; } = Grains.RaftSiloSettings.OrleansClustering;
 }

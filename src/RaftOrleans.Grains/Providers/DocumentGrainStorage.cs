@@ -7,7 +7,8 @@ namespace RaftOrleans.Grains;
 /// <summary>Grain storage in documents, one for each state of a grain. The ETag is the version of the document.</summary>
 /// <param name="nameOf">Names the document of a state, by the state's name and its grain.</param>
 internal sealed class DocumentGrainStorage(
-    IDocuments documents, IGrainStorageSerializer serializer, IActivatorProvider activators, Func<string, GrainId, string> nameOf) : IGrainStorage
+    IDocuments documents, IGrainStorageSerializer serializer, IActivatorProvider activators, Func<string, GrainId, string> nameOf)
+    : IGrainStorage, ILifecycleParticipant<ISiloLifecycle>
 {
     /// <summary>No document ever has this version.</summary>
     private const long ForeignVersion = long.MaxValue;
@@ -16,6 +17,11 @@ internal sealed class DocumentGrainStorage(
     public bool DeletesOnClear { get; init; } = true;
 
     public IGrainStorageSerializer Serializer => serializer;
+
+    /// <summary>A storage of the same name that this one replaces has made Orleans expect this interface.</summary>
+    public void Participate(ISiloLifecycle lifecycle)
+    {
+    }
 
     /// <returns>Null unless the documents are in memory.</returns>
     public LocalHead? FindLocalHead(GrainId node) =>

@@ -16,8 +16,31 @@ internal static class ProviderBuilders
     /// <summary>The value of <c>ProviderType</c>.</summary>
     public const string Type = "Raft";
 
+    /// <summary>Records that the configuration names a provider, and notes its mistyped keys.</summary>
+    /// <returns>Sets the options of the provider.</returns>
+    public static Action<TOptions> Read<TOptions>(ISiloBuilder silo, IConfigurationSection section)
+        where TOptions : class
+    {
+        SiloStart.Wish(silo, static wishes => wishes with { Provider = true, ConfiguredProvider = true }).Warnings.AddRange(
+            [.. FindUnknown(section, typeof(TOptions)), .. FindUnknown(section.GetSection(nameof(RaftProviderOptions.Raft)), typeof(RaftOptions))]);
+        return section.WithTimes().Bind;
+    }
+
+    /// <summary>One line for each key of a section that is no property of its options. Aspire adds <c>ServiceKey</c>.</summary>
+    public static IEnumerable<string> FindUnknown(IConfigurationSection section, Type options, params string[] others)
+    {
+        string[] known = [.. options.GetProperties().Where(static option => option.CanWrite).Select(static option => option.Name), .. others];
+        return section.GetChildren().ExceptBy([.. known, "ProviderType", "ServiceKey"], static key => key.Key, StringComparer.OrdinalIgnoreCase).Select(key =>
+            $"{key.Path} is no setting and has no effect; {(Spelling.Nearest(key.Key, known) is { } meant ? $"did you mean {meant}?" : $"allowed are {string.Join(", ", known)}")}");
+    }
+
+    /// <summary>The paths of the sections that name a provider of this library.</summary>
+    public static IEnumerable<string> FindIn(IConfiguration configuration) => configuration.GetSection("Orleans:GrainStorage").GetChildren()
+        .Concat(configuration.GetSection("Orleans:GrainDirectory").GetChildren()).Append(configuration.GetSection("Orleans:Reminders"))
+        .Where(static section => section["ProviderType"] == Type).Select(static section => section.Path);
+
     /// <summary>Rewrites times such as <c>5s</c> to the only form that .NET binds.</summary>
-    public static IConfiguration WithTimes(this IConfigurationSection section) => new ConfigurationBuilder()
+    private static IConfigurationRoot WithTimes(this IConfigurationSection section) => new ConfigurationBuilder()
         .AddInMemoryCollection(section.AsEnumerable(makePathsRelative: true).Select(static setting => DurationText.TryParse(setting.Value, out TimeSpan time)
             ? new(setting.Key, time.ToString("c", CultureInfo.InvariantCulture))
             : setting))
@@ -26,20 +49,14 @@ internal static class ProviderBuilders
 
 internal sealed class GrainStorageBuilder : IProviderBuilder<ISiloBuilder>
 {
-    public void Configure(ISiloBuilder builder, string? name, IConfigurationSection configurationSection)
-    {
-        builder.PrepareForProvider();
-        builder.AddRaftGrainStorage(name!, configurationSection.WithTimes().Bind);
-    }
+    public void Configure(ISiloBuilder builder, string? name, IConfigurationSection configurationSection) =>
+        builder.AddRaftGrainStorage(name!, ProviderBuilders.Read<RaftGrainStorageOptions>(builder, configurationSection));
 }
 
 internal sealed class RemindersBuilder : IProviderBuilder<ISiloBuilder>
 {
-    public void Configure(ISiloBuilder builder, string? name, IConfigurationSection configurationSection)
-    {
-        builder.PrepareForProvider();
-        builder.UseRaftReminders(configurationSection.WithTimes().Bind);
-    }
+    public void Configure(ISiloBuilder builder, string? name, IConfigurationSection configurationSection) =>
+        builder.UseRaftReminders(ProviderBuilders.Read<RaftProviderOptions>(builder, configurationSection));
 }
 
 internal sealed class GrainDirectoryBuilder : IProviderBuilder<ISiloBuilder>
@@ -48,7 +65,6 @@ internal sealed class GrainDirectoryBuilder : IProviderBuilder<ISiloBuilder>
     public void Configure(ISiloBuilder builder, string? name, IConfigurationSection configurationSection)
     {
         const string all = GrainDirectoryAttribute.DEFAULT_GRAIN_DIRECTORY;
-        builder.PrepareForProvider();
-        builder.AddRaftGrainDirectory(all.Equals(name, StringComparison.OrdinalIgnoreCase) ? all : name!, configurationSection.WithTimes().Bind);
+        builder.AddRaftGrainDirectory(all.Equals(name, StringComparison.OrdinalIgnoreCase) ? all : name!, ProviderBuilders.Read<RaftGrainDirectoryOptions>(builder, configurationSection));
     }
 }

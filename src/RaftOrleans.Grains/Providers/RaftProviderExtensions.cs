@@ -43,7 +43,9 @@ public static class RaftProviderExtensions
         silo.Services.AddTransient<IConfigurationValidator>(services => new StorageCircleValidator(
             name, services.GetRequiredService<IOptions<RaftGrainsOptions>>()));
         silo.Services.TryAddEnumerable(ServiceDescriptor.Singleton<ILifecycleParticipant<ISiloLifecycle>, SerializerWarmUp>());
-        silo.Services.AddGrainStorage(name, (services, _) => new DocumentGrainStorage(
+        AskedProvider asked = new AskedProvider(typeof(IGrainStorage), name, $"grain storage '{name}'", "AddMemoryGrainStorage").AddTo(silo.Services);
+        silo.WarnUnlessExactly(name, ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME, asked);
+        silo.Services.AddGrainStorage<IGrainStorage>(name, (services, _) => asked.Created(new DocumentGrainStorage(
             new StorageGroups(
                 name, [.. layout.Groups.Select(group => options.Open(group, services, options.QuotaOfGroup))], options.Raft.MaxCommandBytes - CommandOverhead),
             options.GrainStorageSerializer ?? services.GetRequiredKeyedService<IGrainStorageSerializer>(name),
@@ -51,7 +53,7 @@ public static class RaftProviderExtensions
             StorageGroups.NameOf)
         {
             DeletesOnClear = options.DeleteStateOnClear,
-        });
+        }));
         return silo;
     }
 
@@ -70,9 +72,10 @@ public static class RaftProviderExtensions
         configure?.Invoke(options);
         silo.AddProviderGroups("reminders", options, group);
         silo.AddReminders();
-        silo.Services.AddSingleton<IReminderTable>(services => new GroupReminders(
+        AskedProvider asked = new AskedProvider(typeof(IReminderTable), null, "reminder table", "UseInMemoryReminderService").AddTo(silo.Services);
+        silo.Services.AddSingleton<IReminderTable>(services => asked.Created(new GroupReminders(
             options.Open(group, services),
-            () => services.GetRequiredService<GroupMaker>().WhenMade(group).WaitAsync(services.GetRequiredService<ProviderStop>().Token)));
+            () => services.GetRequiredService<GroupMaker>().WhenMade(group).WaitAsync(services.GetRequiredService<ProviderStop>().Token))));
         return silo;
     }
 
@@ -100,9 +103,12 @@ public static class RaftProviderExtensions
             SiloWorker.Add<LeavingSilos>(silo.Services);
         }
 
+        AskedProvider asked = new AskedProvider(typeof(IGrainDirectory), name, $"grain directory '{name}'", "AddDistributedGrainDirectory").AddTo(silo.Services);
+        silo.WarnUnlessExactly(name, GrainDirectoryAttribute.DEFAULT_GRAIN_DIRECTORY, asked);
+
         // Orleans makes the directory before it can make what the group needs.
-        silo.Services.AddGrainDirectory(name, (services, _) => new GroupGrainDirectory(
-            new Lazy<SiloLeases>(() => services.GetRequiredKeyedService<SiloLeases>(name))));
+        silo.Services.AddGrainDirectory(name, (services, _) => asked.Created(new GroupGrainDirectory(
+            new Lazy<SiloLeases>(() => services.GetRequiredKeyedService<SiloLeases>(name)))));
         return silo;
     }
 
@@ -110,6 +116,14 @@ public static class RaftProviderExtensions
     /// <inheritdoc cref="AddRaftGrainDirectory" path="/param"/>
     public static ISiloBuilder AddRaftGrainDirectoryAsDefault(this ISiloBuilder silo, Action<RaftGrainDirectoryOptions>? configure = null) =>
         silo.AddRaftGrainDirectory(GrainDirectoryAttribute.DEFAULT_GRAIN_DIRECTORY, configure);
+
+    private static void WarnUnlessExactly(this ISiloBuilder silo, string name, string forAll, AskedProvider asked)
+    {
+        if (name != forAll && name.Equals(forAll, StringComparison.OrdinalIgnoreCase))
+        {
+            SiloStart.Of(silo.Services, silo.Configuration).Warnings.Add($"Only grains that name the {asked.What} use it; the name for all grains is '{forAll}'");
+        }
+    }
 
     /// <summary>Lets the silos make the groups of a provider.</summary>
     private static void AddProviderGroups(this ISiloBuilder silo, string provider, RaftProviderOptions options, params string[] groups)
@@ -120,13 +134,10 @@ public static class RaftProviderExtensions
             throw new OrleansConfigurationException($"{provider}: {string.Join("; ", errors)}");
         }
 
-        silo.AddRaftNodes();
+        SiloStart.Wish(silo, static wishes => wishes with { Provider = true });
         silo.Services.TryAddSingleton<ProviderStop>();
         silo.Services.TryAddEnumerable(
-        [
-            ServiceDescriptor.Singleton<ILifecycleParticipant<ISiloLifecycle>, ProviderStop>(services => services.GetRequiredService<ProviderStop>()),
-            ServiceDescriptor.Singleton<ILifecycleParticipant<ISiloLifecycle>, MemoryWarning>(),
-        ]);
+            ServiceDescriptor.Singleton<ILifecycleParticipant<ISiloLifecycle>, ProviderStop>(services => services.GetRequiredService<ProviderStop>()));
         foreach (string group in groups)
         {
             silo.Services.AddRaftGroup(options.Describe(group)).AddSingleton(new RequiredMachine(group, StateMachineRegistry.Documents));

@@ -79,7 +79,7 @@ internal sealed class PortCaller(PortSecret secret, RejectionLog log)
         await next(connection);
     }
 
-    /// <summary>Orleans logs failed connections in categories that <see cref="RaftLogFilters"/> silences.</summary>
+    /// <summary>Orleans logs failed connections in categories that <see cref="HostLogFilters"/> silences.</summary>
     private AuthenticationException Logged(ConnectionContext connection, AuthenticationException refusal)
     {
         log.Failed(connection.RemoteEndPoint, refusal.Message);

@@ -59,7 +59,8 @@ internal sealed class PortProtection
         // A test cluster has no ports, and its hosts may read the settings that the application has for production.
         if (!services.Any(static service => service.ServiceType == typeof(TestClusterPart)))
         {
-            services.Configure<PortProtection>(ports => (ports.IsOn, ports.Secret) = (IsSet(configuration[Setting]), configuration[SecretSetting]));
+            services.Configure<PortProtection>(ports => (ports.IsOn, ports.Secret) =
+                (IsSet(configuration[Setting]), Grains.SecretSetting.Read(configuration.GetSection(RaftSiloSettings.Section))));
         }
 
         services.AddOptions<RaftClusteringOptions>().PostConfigure<IOptions<PortProtection>>(

@@ -1,6 +1,7 @@
 using System.Buffers;
 using System.Diagnostics.CodeAnalysis;
 using System.Text.Json;
+using Microsoft.Extensions.DependencyInjection;
 using Orleans.Serialization;
 using Orleans.Serialization.Buffers;
 using Orleans.Serialization.Cloning;
@@ -18,6 +19,26 @@ internal sealed class LabTypeCodec : IGeneralizedCodec, IGeneralizedCopier, ITyp
     public const string Alias = "RaftOrleans.LabType";
 
     private static readonly JsonSerializerOptions Options = new() { IgnoreReadOnlyProperties = true };
+
+    /// <summary>Adds the codecs of this library ahead of the application's, which may accept every type.</summary>
+    public static void AddTo(ISerializerBuilder serializer)
+    {
+        IServiceCollection services = serializer.Services;
+        if (services.Any(static service => service.ServiceType == typeof(LabTypeCodec)))
+        {
+            return;
+        }
+
+        LabTypeCodec records = new();
+        services.AddSingleton(records).AddSingleton<ITypeFilter>(records);
+        foreach (object codec in (object[])[records, new OwnListCodec()])
+        {
+            services.Insert(0, new ServiceDescriptor(typeof(IGeneralizedCodec), codec));
+            services.Insert(0, new ServiceDescriptor(typeof(IGeneralizedCopier), codec));
+        }
+
+        serializer.Configure(static options => options.WellKnownTypeAliases[Alias] = typeof(LabTypeCodec));
+    }
 
     public bool IsSupportedType(Type type) =>
         type == typeof(LabTypeCodec)

@@ -27,6 +27,7 @@ internal sealed class TestHostSetup : IProviderBuilder<ISiloBuilder>, IProviderB
     public static void AddTo(IHostApplicationBuilder host, TestClusterPart part)
     {
         host.Services.AddSingleton(part);
+        SiloStart.Of(host.Services, host.Configuration).Wish(static wishes => wishes with { TestCluster = true });
         host.Configuration.AddInMemoryCollection([new($"{RaftSiloSettings.OrleansClustering}:ProviderType", Type)]);
 
         // Orleans reads its section only once, and an earlier call of the test may have caused that.

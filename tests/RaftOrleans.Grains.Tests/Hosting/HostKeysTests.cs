@@ -14,7 +14,7 @@ public sealed class HostKeysTests
     [InlineData("Raft:LostAfter=6s", 2_000, 3)]
     [InlineData("Raft:LostAfter=00:00:06", 2_000, 3)]
     [InlineData("Cluster:ProbeTimeout=00:00:04 Cluster:MissedProbes=5", 4_000, 5)]
-    [InlineData("Cluster:MissedProbes=6", 500, 6)]
+    [InlineData("Cluster:MissedProbes=6", 5_000, 6)]
     [InlineData("Cluster:ProbeTimeout=4s Cluster:MissedProbes=6 Raft:LostAfter=6s", 1_000, 6)]
     public void Both_kinds_of_keys_set_the_probes(string keys, int milliseconds, int missed)
     {

@@ -51,8 +51,8 @@ public sealed class ProviderSiloTests
     }
 
     [Fact]
-    public void Messages_may_be_as_large_as_the_states_of_a_provider_need() => Assert.Contains(
-        $"SiloMessagingOptions.MaxMessageBodySize = {37 << 20}",
+    public void A_lower_limit_for_messages_stays() => Assert.Contains(
+        $"SiloMessagingOptions.MaxMessageBodySize = {1 << 20}",
         OptionsOf(static silo => OwnClustering(silo.Configure<SiloMessagingOptions>(static messaging => messaging.MaxMessageBodySize = 1 << 20)), Storage));
 
     [Fact]

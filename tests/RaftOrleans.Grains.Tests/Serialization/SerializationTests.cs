@@ -13,9 +13,28 @@ public sealed class SerializationTests : IDisposable
     private static readonly NodeId N2 = NodeId.Of(2);
 
     private readonly ServiceProvider _services =
-        new ServiceCollection().AddSerializer(RaftGrainsExtensions.AddLabTypes).BuildServiceProvider();
+        new ServiceCollection().AddSerializer(LabTypeCodec.AddTo).BuildServiceProvider();
 
     public void Dispose() => _services.Dispose();
+
+    [Fact]
+    public void Records_and_lists_of_the_library_pass_a_serializer_that_accepts_everything()
+    {
+        using ServiceProvider services = new ServiceCollection()
+            .AddSerializer(static serializer => serializer.AddJsonSerializer(static _ => true)).AddSerializer(LabTypeCodec.AddTo).BuildServiceProvider();
+
+        Check([N1]);
+        Check([N1, N2]);
+        Check([new GroupSpecification { Name = "one" }]);
+        Check(RaftSiloKeys.Names);
+
+        // The reader has no such serializer, as the console has none.
+        void Check<T>(IReadOnlyList<T> list)
+        {
+            Assert.Equal(list, services.GetRequiredService<DeepCopier>().Copy(list));
+            Assert.Equivalent(list, _services.GetRequiredService<Serializer>().Deserialize<IReadOnlyList<T>>(services.GetRequiredService<Serializer>().SerializeToArray(list)));
+        }
+    }
 
     [Fact]
     public void A_frame_comes_back_as_it_was()

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
 
 namespace RaftOrleans.Grains.Tests.Storage;
 
@@ -19,7 +20,10 @@ public sealed class DataDirectoryTests
         IConfiguration configuration = new ConfigurationBuilder()
             .AddCommandLine([.. settings.Split(' '), $"Raft:Data={directory.Path}", "Storage:Fsync=Never"]).Build();
 
-        Exception? refusal = Record.Exception(() => RaftSiloExtensions.Read(configuration, configure: null).Log!.Dispose());
+        SiloStart start = SiloStart.Of(new ServiceCollection(), configuration);
+        start.Wish(static wishes => wishes with { Silo = true });
+
+        Exception? refusal = Record.Exception(() => start.Open()!.Dispose());
 
         Assert.Equal(isSetAside, File.Exists(directory.At("damaged/00000001.log")));
         if (isSetAside)

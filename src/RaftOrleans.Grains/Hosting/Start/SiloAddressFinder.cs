@@ -15,7 +15,7 @@ namespace RaftOrleans.Grains;
 /// <param name="members">The founders, with <paramref name="self"/> first.</param>
 /// <param name="self">The founder that the settings name as this silo, or null.</param>
 internal sealed class SiloAddressFinder(
-    IReadOnlyList<FounderAddress> members, FounderAddress? self, MachineNetwork network, ILogger logger, CancellationToken stopping)
+    IReadOnlyList<FounderAddress> members, FounderAddress? self, bool listensElsewhere, MachineNetwork network, ILogger logger, CancellationToken stopping)
     : IPostConfigureOptions<EndpointOptions>
 {
     public static void AddTo(IServiceCollection services, RaftSiloOptions options)
@@ -27,6 +27,7 @@ internal sealed class SiloAddressFinder(
         services.Insert(0, ServiceDescriptor.Singleton<IPostConfigureOptions<EndpointOptions>>(provider => new SiloAddressFinder(
             [.. members.Union(StoredSeats(provider))],
             self,
+            options.Listen is not null,
             provider.GetService<MachineNetwork>() ?? MachineNetwork.Real,
             new GuardedLogger(provider.GetRequiredService<ILogger<SiloAddressFinder>>()),
             provider.GetService<IHostApplicationLifetime>()?.ApplicationStopping ?? CancellationToken.None)));
@@ -41,7 +42,7 @@ internal sealed class SiloAddressFinder(
             IPAddress[][] hosts = network.ResolveAsync(members, stopping).GetAwaiter().GetResult();
 
             // A silo that listens elsewhere is behind a translation of addresses, and its name has the outer one.
-            IPAddress? outer = self is not null && options.SiloListeningEndpoint is not null ? hosts[0].FirstOrDefault() : null;
+            IPAddress? outer = self is not null && (listensElsewhere || options.SiloListeningEndpoint is not null) ? hosts[0].FirstOrDefault() : null;
             if ((outer ?? Choose([.. hosts.SelectMany(static host => host)])) is { } address)
             {
                 options.AdvertisedIPAddress = address;

@@ -1,12 +1,13 @@
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
 namespace RaftOrleans.Grains;
 
-/// <summary>Keeps the log quiet where a lost silo or a busy machine is the reason: groups go on, and callers learn the outcome.</summary>
-internal static class RaftLogFilters
+/// <summary>Keeps the log of <c>raft-silo</c> quiet where a lost silo or a busy machine is the reason: groups go on, and callers learn the outcome.</summary>
+internal static class HostLogFilters
 {
-    /// <summary>Adds the filters. A rule of the application for one of these categories counts instead if it is added later.</summary>
-    public static ILoggingBuilder AddRaftFilters(this ILoggingBuilder logging) => logging
+    /// <summary>Adds the filters as defaults. A level that the user sets for one of these categories counts instead.</summary>
+    public static void AddTo(IServiceCollection services) => services.SetDefaults<LoggerFilterOptions>(static logging => logging
 
         // Nodes send to silos that have just gone, and each message would be a line with a stack trace.
         .AddFilter("Orleans.Messaging", LogLevel.Critical)
@@ -27,5 +28,5 @@ internal static class RaftLogFilters
         .AddFilter("Orleans.Runtime.Watchdog", LogLevel.Error)
 
         // The silo recommends the server garbage collector, whose pauses are too long here.
-        .AddFilter("Orleans.Runtime.Silo", LogLevel.Error);
+        .AddFilter("Orleans.Runtime.Silo", LogLevel.Error));
 }

@@ -39,7 +39,8 @@ internal sealed class SiloPorts(IOptions<EndpointOptions> endpoints) : IConfigur
                 {
                     SocketError.AddressAlreadyInUse => $"another process uses {endpoint}; choose another port with {RaftSiloSettings.Section}:{setting}",
                     SocketError.AddressNotAvailable =>
-                        $"this machine does not have the address {endpoint.Address} of {RaftSiloSettings.Section}:{nameof(RaftSiloOptions.Address)}",
+                        $"this machine does not have the address {endpoint.Address} of {RaftSiloSettings.Section}:{nameof(RaftSiloOptions.Address)};"
+                        + $" if it is forwarded here, set {RaftSiloSettings.Section}:{nameof(RaftSiloOptions.Listen)} to an address of this machine",
                     _ => $"it cannot listen on {endpoint} ({RaftSiloSettings.Section}:{setting}): {failure.Message}",
                 });
             }

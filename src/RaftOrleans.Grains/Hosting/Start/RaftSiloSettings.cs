@@ -37,6 +37,7 @@ internal sealed record RaftSiloSettings(string Name, IPAddress? Address, int Por
         Require(gatewayPort is >= 0 and <= LastPort, nameof(GatewayPort), gatewayPort, "1 to 65535, 0 for none");
         Require(port != gatewayPort && port != self?.Port, nameof(Port), port, "a port that neither the gateway nor the member has");
         Require(seat?.Port != port && seat?.Port != gatewayPort, nameof(options.Seat), options.Seat, "a port that neither the silo nor its gateway has");
+        Require(options.Listen is null || members.Length > 0 || own is { HasFounders: true }, nameof(options.Listen), options.Listen, "no value without Members");
         Require(options.Silos is null or (>= 1 and <= 1_000), nameof(options.Silos), options.Silos, "1 to 1000");
         Require(
             options.LostAfter >= TimeSpan.FromSeconds(1) && options.LostAfter <= TimeSpan.FromMinutes(5), nameof(options.LostAfter), options.LostAfter,
@@ -47,7 +48,7 @@ internal sealed record RaftSiloSettings(string Name, IPAddress? Address, int Por
         Require(options.HoldsNodes || isClustered || own is not null, nameof(options.HoldsNodes), false, "true, because the silo is alone");
         Require(members.Length == 0 || options.Cluster is null, nameof(options.Cluster), options.Cluster, "either a directory or Members, not both");
         Require(
-            self is null || members.Contains(self), nameof(options.Self), options.Self, $"one of the members {string.Join(", ", options.Members)}");
+            self is null || members.Contains(self) || own is { HasFounders: true }, nameof(options.Self), options.Self, $"one of the members {string.Join(", ", options.Members)}");
         Require(
             options.Self is not null || !members.GroupBy(static member => member.Host).Any(static same => same.Count() > 1 && IsHere(same.First())),
             nameof(options.Self), options.Self, $"the own member, or {FoundingMembers.NoFounder}, where several of them are on this machine");
@@ -115,3 +116,8 @@ internal sealed record RaftSiloSettings(string Name, IPAddress? Address, int Por
     /// <summary>Whether a member is on this machine, as far as that is known without a name server.</summary>
     private static bool IsHere(FounderAddress member) => member.IsLoopback || (!member.IsName && MachineNetwork.Real.IsLocal(IPAddress.Parse(member.Host)));
 }
+
+/// <summary>Says that the application chooses the clustering, possibly in code that has not run yet.</summary>
+/// <param name="IsConfigured">Whether the section <c>Orleans:Clustering</c> names it.</param>
+/// <param name="HasFounders">Whether the code names founding silos.</param>
+internal sealed record OwnClustering(bool IsConfigured, bool HasFounders);

@@ -4,14 +4,15 @@ using Microsoft.Extensions.Configuration;
 namespace RaftOrleans.Grains;
 
 /// <summary>Reads the options of a silo from the section <c>Raft</c>. Where that is silent, the keys of Orleans and of <c>raft-silo</c> count.</summary>
-/// <param name="errors">Gets a line for each malformed value and each unknown key. A line begins with the key.</param>
-internal sealed class RaftSiloKeys(IConfiguration configuration, List<string> errors)
+/// <param name="errors">Gets a line for each malformed value. A line begins with the key.</param>
+/// <param name="unknown">Gets a line for each unknown key of the section; null if those are errors too.</param>
+internal sealed class RaftSiloKeys(IConfiguration configuration, List<string> errors, List<string>? unknown = null)
 {
     private const string Section = RaftSiloSettings.Section;
     private const string GrainStoragePrefix = "Grain:";
 
     /// <summary>The keys of the silo. The section also has those of <see cref="GroupKeys"/>.</summary>
-    public static IReadOnlyList<string> Names { get; } = [.. typeof(RaftSiloOptions).GetProperties().Select(static property => property.Name)];
+    public static IReadOnlyList<string> Names { get; } = [.. typeof(RaftSiloOptions).GetProperties().Select(static property => property.Name), SecretSetting.FileKey];
 
     public RaftSiloOptions Read()
     {
@@ -29,7 +30,8 @@ internal sealed class RaftSiloKeys(IConfiguration configuration, List<string> er
             Members = RaftClustering.ListOf(section.GetSection(nameof(options.Members))),
             Self = section[nameof(options.Self)],
             Seat = section[nameof(options.Seat)],
-            Secret = section[nameof(options.Secret)],
+            Listen = section[nameof(options.Listen)] is { Length: > 0 } listen ? listen : null,
+            Secret = SecretSetting.Read(section, errors),
             ProtectPorts = Value<bool>(PortProtection.Setting, static text => bool.TryParse(text, out bool isOn) ? isOn : null, "true or false") ?? false,
             AllowFaults = Value<bool>(FaultGate.Setting, static text => bool.TryParse(text, out bool allows) ? allows : null, "true or false"),
             HasHomes = nameof(NodePlacement.Home).Equals(configuration["Cluster:Placement"], StringComparison.OrdinalIgnoreCase),
@@ -50,7 +52,7 @@ internal sealed class RaftSiloKeys(IConfiguration configuration, List<string> er
         foreach (IConfigurationSection child in section.GetChildren().Where(child => !known.Contains(child.Key, StringComparer.OrdinalIgnoreCase)))
         {
             string meant = Spelling.Nearest(child.Key, known) is { } nearest ? $" (did you mean {Section}:{nearest}?)" : "";
-            errors.Add($"{child.Path} is no setting, allowed are {string.Join(", ", Names)} and the options of groups, such as {GroupOptions.Names[0]}{meant}");
+            (unknown ?? errors).Add($"{child.Path} is no setting, allowed are {string.Join(", ", Names)} and the options of groups, such as {GroupOptions.Names[0]}{meant}");
         }
     }
 
@@ -68,9 +70,9 @@ internal sealed class RaftSiloKeys(IConfiguration configuration, List<string> er
         if (options.Members.Count == 0 && RaftClustering.Type.Equals(clustering["ProviderType"], StringComparison.OrdinalIgnoreCase))
         {
             RaftClusteringOptions founders = new();
-            RaftClustering.Read(clustering, founders);
+            RaftClustering.Read(clustering, founders, errors);
             (options.Members, options.Self, options.Secret) = (founders.Members, options.Self ?? founders.Self, options.Secret ?? founders.Secret);
-            options.Seat ??= founders.Seat;
+            (options.Seat, options.Listen) = (options.Seat ?? founders.Seat, options.Listen ?? founders.Listen);
         }
     }
 
@@ -134,7 +136,7 @@ internal sealed class RaftSiloKeys(IConfiguration configuration, List<string> er
     {
         IReadOnlyList<string> known = RaftBackupOptions.Names;
         errors.AddRange(section.GetChildren().Where(child => !known.Contains(child.Key, StringComparer.OrdinalIgnoreCase)).Append(section.Value is { Length: > 0 } ? section : null)
-            .OfType<IConfigurationSection>().Select(unknown => $"{unknown.Path} is no setting; {section.Path} has {string.Join(", ", known)}"));
+            .OfType<IConfigurationSection>().Select(other => $"{other.Path} is no setting; {section.Path} has {string.Join(", ", known)}"));
         options.Directory = section[nameof(options.Directory)] is { Length: > 0 } directory ? directory : null;
         options.Restore = section[nameof(options.Restore)] is { Length: > 0 } archive ? archive : null;
         options.Interval = Value($"{section.Path}:{nameof(options.Interval)}", Time, "a time such as 1h or 01:00:00") ?? options.Interval;

@@ -1,0 +1,98 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+using Orleans.Serialization.Serializers;
+using Orleans.Storage;
+
+namespace RaftOrleans.Grains;
+
+/// <summary>The services of a silo that hosts Raft nodes. The application gets <see cref="IRaftGroups"/>, which cannot cause faults.</summary>
+internal static class NodeServices
+{
+    public static void AddTo(ISiloBuilder silo)
+    {
+        IServiceCollection services = silo.Services;
+        services.AddOptions<RaftGrainsOptions>()
+            .PostConfigure<IServiceProvider>(static (options, provider) => options.ChoosePlacement(provider.GetService<WriteAheadLog>() is not null));
+        services.AddTransient<IConfigurationValidator, RaftGrainsOptionsValidator>();
+        FaultGate.AddTo(silo);
+        QuietCalls.AddTo(services);
+        services.TryAddSingleton<StateMachineRegistry>();
+        services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, StateMachineCollector>();
+        services.TryAddSingleton<StepTraces>();
+        services.TryAddSingleton(SiloLab.Find);
+        services.TryAddSingleton<IRaftGroups>(static provider => provider.GetRequiredService<SiloLab>().Lab);
+        services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, TrialCall>();
+        services.AddSingleton<ISiloWarnings, MemoryWarning>().AddTransient<IConfigurationValidator, MemoryWarning>();
+        Admission.AddTo(services);
+        SiloWorker.Add<WakeUpService>(services);
+        SiloWorker.Add<GroupMaker>(services);
+        services.AddSingleton<GroupFit>().AddFromExisting<ILifecycleParticipant<ISiloLifecycle>, GroupFit>();
+        services.AddSingleton<SiloNodes>();
+        services.AddHealthChecks().AddCheck<NodesHealthCheck>(NodesHealthCheck.Name);
+        services.AddSingleton<LocalSilo>();
+        services.AddSingleton<SiloHosts>();
+        services.AddSingleton<ClusterWatch>();
+        services.TryAddSingleton<IRaftCluster, RaftCluster>();
+        services.TryAddSingleton<IRaftBackup, RaftBackup>();
+        StartRestore.AddTo(services);
+        SiloWorker.Add<BackupSchedule>(services);
+        ClusterChecks.AddTo(services);
+        services.TryAddSingleton<IRaftTransfer, RaftTransfer>();
+        services.AddSingleton<SiloControls>().AddFromExisting<ISiloWarnings, SiloControls>();
+        services.AddSingleton<FeedPlaces>();
+        silo.AddGrainService<SiloPost>();
+        services.AddSingleton<SiloPosts>();
+        services.AddSingleton<SiloInbox>();
+        services.AddSingleton<LinkCalls>();
+        services.AddSingleton<DirectDialer>();
+        PortProtection.AddTo(silo);
+        DirectListener.AddTo(services);
+        SiloWorker.Add<SiloLinks>(services);
+        SiloWorker.Add<LeaderBalancer>(services);
+        SiloWorker.Add<LogTrimmer>(services);
+        SiloWorker.Add<QuotaWatch>(services);
+        services.AddFromExisting<ISiloWarnings, QuotaWatch>();
+        ClusterSampler.AddTo(services);
+        services.AddSingleton<HandoverService>();
+        services.AddFromExisting<ILifecycleParticipant<ISiloLifecycle>, HandoverService>();
+        services.AddPlacementDirector<NodePlacementStrategy, NodePlacementDirector>();
+        services.AddPlacementDirector<SiloPlacementStrategy, SiloPlacementDirector>();
+        services.AddKeyedSingleton<IGrainStorageSerializer>(
+            KeyedService.AnyKey, (provider, _) => new RecordSerializer(provider.GetRequiredService<IGrainStorageSerializer>()));
+        services.AddSingleton<MemoryDocuments>();
+        services.AddKeyedSingleton<IGrainStorage>(RaftGrainsOptions.MemoryProvider, static (provider, name) => new DocumentGrainStorage(
+            provider.GetRequiredService<MemoryDocuments>(),
+            provider.GetRequiredKeyedService<IGrainStorageSerializer>(name),
+            provider.GetRequiredService<IActivatorProvider>(),
+            StorageGroups.NameOf));
+    }
+
+    public static void AddFilesTo(IServiceCollection services, Func<WriteAheadLog> open)
+    {
+        // Made by a factory, so that it belongs to the services and ends with them.
+        services.AddSingleton(_ => open());
+        services.AddSingleton(ClusterDocuments.Find);
+        services.AddSingleton(static provider => new FileDisks(
+            provider.GetRequiredService<WriteAheadLog>(),
+            provider.GetRequiredService<ClusterDocuments>().Documents,
+            provider.GetRequiredService<ILocalSiloDetails>(),
+            provider.GetRequiredService<ClusterDocuments>().HasAllDisks));
+        services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, DataDirectory>();
+        SiloWorker.Add<FileWatch>(services);
+        services.AddFromExisting<ISiloWarnings, FileWatch>();
+        SiloWorker.Add<DiskWatch>(services);
+        services.AddFromExisting<ISiloWarnings, DiskWatch>();
+        services.AddSingleton<LoneSiloGuard>();
+        services.AddFromExisting<ILifecycleParticipant<ISiloLifecycle>, LoneSiloGuard>();
+        services.AddKeyedSingleton<IGrainStorage>(RaftGrainsOptions.FileProvider, static (provider, name) => new DocumentGrainStorage(
+            provider.GetRequiredService<ClusterDocuments>().Documents,
+            provider.GetRequiredKeyedService<IGrainStorageSerializer>(name),
+            provider.GetRequiredService<IActivatorProvider>(),
+            static (stateName, grain) => $"{stateName}/{grain.Key}"));
+    }
+
+    private static void AddFromExisting<TService, TImplementation>(this IServiceCollection services)
+        where TService : class
+        where TImplementation : TService =>
+        services.AddSingleton<TService>(static provider => provider.GetRequiredService<TImplementation>());
+}

@@ -1,0 +1,92 @@
+using Microsoft.Extensions.Diagnostics.HealthChecks;
+using static RaftOrleans.Grains.Tests.Hosting.ExistingApplication;
+
+namespace RaftOrleans.Grains.Tests.Hosting;
+
+/// <summary>The way and order of the set-up do not matter, and the start reports what does not fit.</summary>
+public sealed class OneStartTests : IDisposable
+{
+    private readonly ExistingApplication _application = new();
+
+    public void Dispose() => _application.Dispose();
+
+    [Theory]
+    [InlineData("data members", "raft-silo storage tuned")]
+    [InlineData($"{RaftStorage} members", "raft-silo-with-data orleans lab")]
+    [InlineData("Raft:LostAfter=9s", "data members storage")]
+    [InlineData("data", "storage files lab")]
+    public void Every_order_of_the_lines_gives_the_same_silo(string settings, string lines)
+    {
+        string[] all = lines.Split(' ');
+        SiloPicture first = Picture($"{settings} {lines}");
+
+        foreach (string order in from a in all from b in all.Except([a]) from c in all.Except([a, b]) select $"{a} {b} {c}")
+        {
+            AssertSame(first, Picture($"{settings} {order}"));
+        }
+    }
+
+    [Theory]
+    [InlineData("data")]
+    [InlineData("data members Raft:Zone=east")]
+    public void Code_and_configuration_give_the_same_silo(string settings) => AssertSame(
+        Picture($"{settings} {RaftStorage} Orleans:Reminders:ProviderType=Raft Orleans:GrainDirectory:Default:ProviderType=Raft orleans"),
+        Picture($"{settings} storage reminders directory"));
+
+    [Theory]
+    [InlineData("data localhost storage")]
+    [InlineData($"data members {RaftStorage} json orleans raft-silo")]
+    public async Task A_state_survives_a_restart(string lines)
+    {
+        await _application.RunAsync(lines, static (_, notebook) => notebook.WriteAsync("kept"));
+
+        await _application.RunAsync(lines, static async (_, notebook) => Assert.Equal(["kept"], await notebook.ReadAsync()));
+    }
+
+    [Theory]
+    [InlineData($"data {RaftStorage} memory", "Raft is set up as the grain storage 'Default', .* by MemoryGrainStorage. Remove that line")]
+    [InlineData("data reminders memory-reminders", "reminder table, .* by InMemoryReminderTable")]
+    [InlineData("data directory own-directory", "grain directory 'default', but a later registration")]
+    [InlineData("data members raft-silo localhost", @"clustering \(Members\), .* UseLocalhostClustering")]
+    [InlineData("storage data-unannounced", "Raft:Data is set, but the silo was set up without it. Set it above")]
+    [InlineData($"raft-silo {RaftStorage}", "Orleans:GrainStorage:Default:ProviderType is Raft, but the silo was set up without it")]
+    [InlineData("members storage", "Raft:Data is not set")]
+    [InlineData($"Raft:Dta=data {RaftStorage} orleans", "did you mean Raft:Data")]
+    public void What_would_lose_data_is_refused_with_both_sides(string lines, string message) =>
+        Assert.Matches(message, Assert.Throws<OrleansConfigurationException>(() => _application.Check(lines)).Message);
+
+    [Theory]
+    [InlineData("data memory storage", "Raft is the grain storage 'Default', and replaces another one")]
+    [InlineData("data database storage", "Raft is the grain storage 'Default', and replaces another one")]
+    [InlineData("data members localhost raft-silo", "Raft is the clustering .* UseLocalhostClustering")]
+    [InlineData("Raft:Dta=data storage", "did you mean Raft:Data")]
+    [InlineData($"{RaftStorage} Orleans:GrainStorage:Default:Grups=2 orleans", "Default:Grups is no setting and has no effect; did you mean Groups")]
+    [InlineData($"{RaftStorage} Orleans:GrainStorage:Default:Raft:PreVot=false orleans", "did you mean PreVote")]
+    [InlineData("Orleans:GrainStorage:DEFAULT:ProviderType=Raft orleans", "the name for all grains is 'Default'")]
+    [InlineData("Raft:Name=one tuned raft-silo", "Raft:Name is 'one', but the application's code sets SiloOptions.SiloName to 'shop-a', which counts")]
+    [InlineData("tuned storage", "MaxMessageBodySize to 4194304, but its Raft groups may send")]
+    public void Other_conflicts_and_mistyped_options_get_a_warning(string lines, string message) => Assert.Matches(message, _application.Check(lines));
+
+    [Theory]
+    [InlineData($"data members {RaftStorage} raft-silo storage reminders directory")]
+    [InlineData("data storage wrapper")]
+    [InlineData("data Orleans:Name=a Raft:Name=b Orleans:Endpoints:SiloPort=1 raft-silo")]
+    public void A_set_up_without_a_conflict_gets_no_warning(string lines) => Assert.DoesNotContain("Raft", _application.Check(lines), StringComparison.Ordinal);
+
+    [Fact]
+    public Task Health_says_that_state_is_only_in_memory() => _application.RunAsync("raft-silo", static async (host, _) =>
+    {
+        HealthReportEntry health = (await host.Get<HealthCheckService>().CheckHealthAsync()).Entries[RaftHealthChecks.Cluster];
+
+        Assert.Equal(HealthStatus.Degraded, health.Status);
+        Assert.Matches("only in memory.* set Raft:Data", health.Description);
+    });
+
+    private static void AssertSame(SiloPicture expected, SiloPicture found)
+    {
+        Assert.Equal(expected.Options, found.Options);
+        Assert.Equal(expected.Services, found.Services);
+    }
+
+    private SiloPicture Picture(string lines) => SiloPicture.Of(_application, lines, typeof(RaftGrainsOptions), typeof(RaftClusteringOptions));
+}
