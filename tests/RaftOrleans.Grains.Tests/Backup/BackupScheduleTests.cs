@@ -1,6 +1,6 @@
 using System.Diagnostics.Metrics;
 using System.Globalization;
-using Microsoft.Extensions.Hosting;
+using RaftOrleans.Testing;
 
 namespace RaftOrleans.Grains.Tests.Backup;
 
@@ -12,7 +12,7 @@ public sealed class BackupScheduleTests
     {
         using TemporaryDirectory directory = new();
         await using BackedUpCluster cluster = await new BackedUpCluster(3, ("Raft:Backup:Directory", directory.Path), ("Raft:Backup:Interval", "2s")).StartAsync();
-        await BackedUpCluster.UntilAsync(() => Task.FromResult(Directory.GetFiles(directory.Path, "*.backup").Length >= 3), "three backups are saved");
+        await cluster.UntilAsync(() => Directory.GetFiles(directory.Path, "*.backup").Length >= 3, "three backups are saved");
         await cluster.StopAsync();
 
         DateTime[] times =
@@ -32,11 +32,11 @@ public sealed class BackupScheduleTests
         await using BackedUpCluster cluster =
             await new BackedUpCluster(1, ("Raft:Backup:Directory", directory.Path), ("Raft:Backup:Interval", "1s"), ("Raft:Backup:Keep", "2")).StartAsync();
         HashSet<string> seen = [];
-        await BackedUpCluster.UntilAsync(
+        await cluster.UntilAsync(
             () =>
             {
                 seen.UnionWith(Own());
-                return Task.FromResult(seen.Count >= 3 && Own().Length == 2);
+                return seen.Count >= 3 && Own().Length == 2;
             },
             "the first backup is deleted");
 
@@ -64,19 +64,19 @@ public sealed class BackupScheduleTests
     {
         using TemporaryDirectory directory = new();
         HeldCreation creation = new();
-        using IHost host = creation.Build(TestApplication.Lone(("Raft:Backup:Directory", directory.At("backups")), ("Raft:Backup:Interval", "1s")));
-        await host.StartAsync();
+        await using FoundedCluster cluster = new(founders: 0, TestPorts.Take);
+        await cluster.StartAsync(0, creation.Build(TestApplication.Lone(("Raft:Backup:Directory", directory.At("backups")), ("Raft:Backup:Interval", "1s"))));
 
         // The schedule creates its directory in every round, and would save in its second.
         for (int round = 0; round < 4; round++)
         {
-            await BackedUpCluster.UntilAsync(() => Task.FromResult(Directory.Exists(directory.At("backups"))), "a round has begun");
+            await cluster.UntilAsync(() => Directory.Exists(directory.At("backups")), "a round has begun");
             Directory.Delete(directory.At("backups"));
         }
 
         creation.Allow();
-        await BackedUpCluster.UntilAsync(() => Task.FromResult(Saved().Length > 0), "a backup is saved");
-        await host.StopAsync();
+        await cluster.UntilAsync(() => Saved().Length > 0, "a backup is saved");
+        await cluster.StopAsync();
         Assert.Equal(HeldCreation.Group, Assert.Single((await BackupInfo.InspectAsync(Saved().Min(StringComparer.Ordinal)!)).Groups).Name);
 
         string[] Saved() => Directory.GetFiles(directory.Path, "*.backup", SearchOption.AllDirectories);

@@ -32,7 +32,7 @@ public sealed class BackupTests
         }
 
         highest = await restored.WriteAsync(3);
-        await BackedUpCluster.UntilAsync(() => HaveAllNodesAllEntriesAsync(restored), "the last silo has all writes");
+        await restored.UntilAsync(() => HaveAllNodesAllEntriesAsync(restored), "the last silo has all writes");
         await restored.StopAsync();
         RaftRecovery recovery = await RaftRecovery.PlanAsync([restored.DataOf(2)]);
         Assert.True(recovery.KnowsAllGroups);
@@ -74,7 +74,7 @@ public sealed class BackupTests
 
         await using IRaftLockHandle held = await cluster.Any.Get<IRaftLocks>().AcquireAsync("job");
         await cluster.Backups.RestoreFromStreamAsync(backup, new RestoreOptions { Replace = true });
-        await BackedUpCluster.UntilAsync(() => Task.FromResult(held.Lost.IsCancellationRequested), "the holder notices");
+        await cluster.UntilAsync(() => held.Lost.IsCancellationRequested, "the holder notices");
         await cluster.StopAsync();
         await cluster.StartAsync();
         Assert.Equal((1, "1"), await cluster.ValuesAsync());
@@ -95,9 +95,7 @@ public sealed class BackupTests
         GrainBackupCluster calls = new(cluster.Any.Get<IGrainFactory>(), CancellationToken.None);
         GroupSpecification first = cluster.Any.Services.GetServices<GroupSpecification>().First(group => group.Name == saved.Groups[0].Name);
         await calls.BeginAsync(new RestoreOrder(first, saved.Id, (await calls.FindAsync("sum"))!.Mark!.Run, (await calls.FindAsync(first.Name))!.Identity));
-        await BackedUpCluster.UntilAsync(
-            async () => (await cluster.Any.Get<IRaftCluster>().GetReportAsync())
-                .Warnings.Any(static warning => warning.Contains("repeat it", StringComparison.Ordinal)), "health says so");
+        await cluster.UntilAsync(static report => report.Warnings.Any(static warning => warning.Contains("repeat it", StringComparison.Ordinal)), "health says so");
         IReadOnlyDictionary<string, HealthReportEntry> checks = (await cluster.Any.Get<HealthCheckService>().CheckHealthAsync()).Entries;
         Assert.Contains("restore", checks[RaftHealthChecks.Cluster].Description, StringComparison.Ordinal);
         Assert.Equal(HealthStatus.Healthy, checks[RaftHealthChecks.Ready].Status);
@@ -140,8 +138,7 @@ public sealed class BackupTests
     public async Task A_cluster_with_data_runs_without_the_backup_of_its_settings_and_logs_an_error()
     {
         using WatchedLog log = new();
-        await using BackedUpCluster cluster =
-            await new BackedUpCluster(1) { AddSum = services => services.AddSingleton<ILoggerProvider>(log).AddRaftGroup<BackedUpCluster.Sum>("sum") }.StartAsync();
+        await using BackedUpCluster cluster = await new BackedUpCluster(1) { Application = host => host.Logging.AddProvider(log) }.StartAsync();
         string file = cluster.PathOf("a.backup");
         await cluster.WriteAsync(1);
         await cluster.Backups.SaveAsync(file);
@@ -173,7 +170,7 @@ public sealed class BackupTests
 
         await using BackedUpCluster restored = await new BackedUpCluster(1, reminders).StartAsync(("Raft:Backup:Restore", old.PathOf("a.backup")));
 
-        await BackedUpCluster.UntilAsync(() => Task.FromResult(Notebook.Reminders.GetValueOrDefault(key) > before + 1), "the reminder fires");
+        await restored.UntilAsync(() => Notebook.Reminders.GetValueOrDefault(key) > before + 1, "the reminder fires");
     }
 
     [Fact]

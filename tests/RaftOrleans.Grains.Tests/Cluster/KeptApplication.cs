@@ -4,19 +4,16 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
 using Orleans.Storage;
 using RaftOrleans.Lab;
+using RaftOrleans.Testing;
 
 namespace RaftOrleans.Grains.Tests.Cluster;
 
 /// <summary>The silos of an application with files, typed groups and a grain storage. The first three found the cluster.</summary>
-internal sealed class KeptApplication(params (string Key, string Value)[] settings) : IAsyncDisposable
+internal sealed class KeptApplication(params (string Key, string Value)[] settings) : FoundedCluster(
+    founders: 3, TestPorts.Take, [("Orleans:GrainStorage:Default:ProviderType", "Raft"), ("Orleans:GrainStorage:Default:Groups", "2"), .. settings])
 {
-    private const int MaxSilos = 6;
+    private const int MaxNodes = 6;
 
-    private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(3);
-
-    private readonly TemporaryDirectory _directory = new();
-    private readonly int[] _ports = TestPorts.Take(2 * MaxSilos);
-    private readonly IHost?[] _silos = new IHost?[MaxSilos];
     private readonly ConcurrentDictionary<string, long> _acknowledged = new(StringComparer.Ordinal);
 
     public static IReadOnlyList<string> Groups { get; } = [.. Enumerable.Range(1, LongTests.Count(3, 3, 200)).Select(static number => $"sum-{number}")];
@@ -26,56 +23,6 @@ internal sealed class KeptApplication(params (string Key, string Value)[] settin
 
     /// <summary>The program with which the next silo starts.</summary>
     public VersionRange Versions { get; set; } = VersionRange.Current;
-
-    public IHost Any => _silos.First(static silo => silo is not null)!;
-
-    public IRaftCluster Cluster => Any.Get<IRaftCluster>();
-
-    public IHost this[int silo] => _silos[silo]!;
-
-    public static string NameOf(int silo) => $"silo-{silo}";
-
-    public string DataOf(int silo) => _directory.At(NameOf(silo));
-
-    public Task StartAsync(params int[] silos) => Task.WhenAll(silos.Select(silo => StartAsync(silo, [])));
-
-    public async Task StartAsync(int silo, (string Key, string Value)[] own)
-    {
-        // Orleans would end the process of the tests if a busy machine got a silo declared dead.
-        HostApplicationBuilder builder = TestApplication.Builder(
-        [
-            ("Raft:Name", NameOf(silo)), ("Raft:Data", DataOf(silo)), ("Raft:Self", silo < 3 ? $"127.0.0.1:{_ports[silo]}" : "none"), ("Raft:LostAfter", "30s"),
-            ("Raft:Port", $"{_ports[MaxSilos + silo]}"), ("Raft:GatewayPort", "0"), ("Raft:Members", string.Join(',', _ports[..3].Select(static port => $"127.0.0.1:{port}"))),
-            ("Orleans:GrainStorage:Default:ProviderType", "Raft"), ("Orleans:GrainStorage:Default:Groups", "2"), .. settings, .. own,
-            .. Zones.Skip(silo).Take(1).Select(static zone => ("Raft:Zone", $"{zone}")),
-        ]);
-        builder.AddRaftSilo();
-        builder.Services.PostConfigure<RaftGrainsOptions>(static options => options.Keeper = options.Keeper with { BalanceAfter = TimeSpan.FromSeconds(1) });
-        VersionRange versions = Versions;
-        builder.Services.PostConfigure<RaftGrainsOptions>(options => options.Versions = versions);
-        foreach (string group in Groups)
-        {
-            builder.Services.AddRaftGroup<Sum>(group);
-        }
-
-        IHost host = builder.Build();
-        try
-        {
-            await host.StartAsync();
-            _silos[silo] = host;
-        }
-        catch (OrleansConfigurationException)
-        {
-            await ((IAsyncDisposable)host).DisposeAsync();
-            throw;
-        }
-    }
-
-    public async Task StopAsync(int silo)
-    {
-        using IHost? host = Interlocked.Exchange(ref _silos[silo], null);
-        await (host?.StopAsync() ?? Task.CompletedTask);
-    }
 
     /// <summary>Writes once to each group and to the storage, and checks that all earlier writes are there.</summary>
     public Task WriteAsync(IHost silo) => Parallel.ForEachAsync(Groups, async (group, stop) =>
@@ -105,24 +52,6 @@ internal sealed class KeptApplication(params (string Key, string Value)[] settin
         await changing;
     }
 
-    public Task<ClusterReport> UntilAsync(Func<ClusterReport, bool> condition, string what) => UntilAsync(report => Task.FromResult(condition(report)), what);
-
-    public async Task<ClusterReport> UntilAsync(Func<ClusterReport, Task<bool>> condition, string what)
-    {
-        using CancellationTokenSource late = new(Timeout);
-        while (true)
-        {
-            ClusterReport report = await Cluster.GetReportAsync();
-            if (await condition(report))
-            {
-                return report;
-            }
-
-            Assert.False(late.IsCancellationRequested, $"waited until {what}: {report.Summary}; {string.Join("; ", report.Silos)}; {string.Join("; ", report.Repairs)}");
-            await Task.Delay(100);
-        }
-    }
-
     public Task<ClusterReport> UntilHealthyAsync() => UntilAsync(static report => report is { Health: ClusterHealth.Healthy, Repairs.Count: 0 }, "the cluster is healthy");
 
     /// <summary>Waits until a survey shows something that the report leaves out.</summary>
@@ -131,33 +60,41 @@ internal sealed class KeptApplication(params (string Key, string Value)[] settin
     /// <summary>Whether the files of a running silo hold a disk of a typed group.</summary>
     public async Task<bool> HasDisksAsync(int silo) => (await Task.WhenAll(
         from name in Groups
-        from number in Enumerable.Range(1, MaxSilos)
+        from number in Enumerable.Range(1, MaxNodes)
         select new FileNodeStorage(this[silo].Get<WriteAheadLog>(), $"{name}/n{number}").PeekAsync())).Any(static disk => disk != default);
 
     /// <summary>Repeats a command while the cluster does not answer, as the console does.</summary>
-    public async Task CommandAsync(Func<IRaftCluster, Task> command)
-    {
-        using CancellationTokenSource late = new(Timeout);
-        while (true)
+    public Task CommandAsync(Func<IRaftCluster, Task> command) => UntilAsync(
+        async () =>
         {
             try
             {
                 await command(Cluster);
-                return;
+                return true;
             }
-            catch (LabException failure) when (failure.Reason is LabFailure.TimedOut or LabFailure.Unavailable && !late.IsCancellationRequested)
+            catch (LabException failure) when (failure.Reason is LabFailure.TimedOut or LabFailure.Unavailable)
             {
-                await Task.Delay(100);
+                return false;
             }
-        }
-    }
+        },
+        "the cluster answers");
 
     public async Task<HealthStatus> CheckAsync(string check) => (await Any.Get<HealthCheckService>().CheckHealthAsync(registration => registration.Tags.Contains(check))).Entries[check].Status;
 
-    public async ValueTask DisposeAsync()
+    protected override void Configure(HostApplicationBuilder builder, int silo)
     {
-        await Task.WhenAll(Enumerable.Range(0, MaxSilos).Select(StopAsync));
-        _directory.Dispose();
+        if (silo < Zones.Length)
+        {
+            builder.Configuration["Raft:Zone"] = $"{Zones[silo]}";
+        }
+
+        base.Configure(builder, silo);
+        VersionRange versions = Versions;
+        builder.Services.PostConfigure<RaftGrainsOptions>(options => options.Versions = versions);
+        foreach (string group in Groups)
+        {
+            builder.Services.AddRaftGroup<Sum>(group);
+        }
     }
 
     public sealed record Increment : ICommand<long>;

@@ -21,7 +21,7 @@ public sealed class SelfRepairTests
         await application.CommandAsync(static cluster => cluster.SetMaintenanceAsync(isOn: true));
         await application.StopAsync(2);
         await application.UntilAsync(report => report is { Health: ClusterHealth.Degraded, LossesSurvived: 0 } && report.GroupsInTrouble == report.Groups, "all groups miss a node");
-        await application.UntilAsync(async _ => await application.CheckAsync(RaftHealthChecks.Rollout) == HealthStatus.Degraded, "a rollout must wait");
+        await application.UntilAsync(async () => await application.CheckAsync(RaftHealthChecks.Rollout) == HealthStatus.Degraded, "a rollout must wait");
         Directory.Delete(application.DataOf(2), recursive: true);
         await application.StartAsync(2);
         ClusterReport waiting = await application.UntilAsync(
@@ -43,7 +43,7 @@ public sealed class SelfRepairTests
         // Only the two new disks are left.
         await application.StopAsync(0);
         await application.WriteAsync(application[1]);
-        await application.UntilAsync(async _ => await application.CheckAsync(RaftHealthChecks.Ready) == HealthStatus.Healthy, "the silo may get traffic");
+        await application.UntilAsync(async () => await application.CheckAsync(RaftHealthChecks.Ready) == HealthStatus.Healthy, "the silo may get traffic");
     }
 
     [Fact]
@@ -98,11 +98,13 @@ public sealed class SelfRepairTests
     public async Task A_cluster_grows_to_five_silos_in_three_zones_shrinks_to_three_others_and_restarts()
     {
         await using KeptApplication application = new() { Zones = "xxyzz" };
+        application.Application = static host =>
+            host.Services.PostConfigure<RaftGrainsOptions>(static options => options.Keeper = options.Keeper with { BalanceAfter = TimeSpan.FromSeconds(1) });
         await application.StartAsync(0, 1, 2);
         await application.UntilHealthyAsync();
         LabException unknown = await Assert.ThrowsAsync<LabException>(() => application.CommandAsync(static cluster => cluster.DrainAsync("silo-9")));
         Assert.Equal(LabFailure.NotFound, unknown.Reason);
-        await application.UntilAsync(_ => application.HasDisksAsync(0), "the first silo has stored something");
+        await application.UntilAsync(() => application.HasDisksAsync(0), "the first silo has stored something");
 
         await application.UnderLoadAsync(2, async () =>
         {
@@ -114,7 +116,7 @@ public sealed class SelfRepairTests
             await application.CommandAsync(static cluster => cluster.DrainAsync("silo-0"));
             await application.CommandAsync(static cluster => cluster.RemoveAsync("silo-1"));
             await application.UntilAsync(static report => report.Silos.Count(static silo => silo.MayGo) == 2, "both may go");
-            await application.UntilAsync(async _ => !await application.HasDisksAsync(0), "the disks of the moved nodes are deleted");
+            await application.UntilAsync(async () => !await application.HasDisksAsync(0), "the disks of the moved nodes are deleted");
             await Task.WhenAll(application.StopAsync(0), application.StopAsync(1));
         });
         await application.UntilAsync(static report => report.Silos.All(static silo => silo.Name != "silo-1"), "the removed silo is forgotten");
@@ -122,7 +124,7 @@ public sealed class SelfRepairTests
         await application.CommandAsync(static cluster => cluster.SetMaintenanceAsync(isOn: true));
         await application.UntilHealthyAsync();
         NodeId moved = await StoreMoveOfEarlierVersionAsync(application);
-        await Task.WhenAll(Enumerable.Range(2, 3).Select(application.StopAsync));
+        await application.StopAsync();
         await application.StartAsync(2, 3, 4);
         await application.UntilSeenAsync(view => view.Find(KeptApplication.Groups[0])?.Membership.IsVoter(moved) == true, "the move is continued");
         ClusterReport report = await application.UntilHealthyAsync();
@@ -144,7 +146,7 @@ public sealed class SelfRepairTests
         IGrainStorage storage = application.Any.Services.GetRequiredKeyedService<IGrainStorage>(RaftGrainsOptions.FileProvider);
         StoredDocument<ControlState> record = new(storage, "raft-control", GrainKeys.RecordsOfControl(KeptApplication.Groups[0]), static () => { });
         await application.UntilAsync(
-            async _ =>
+            async () =>
             {
                 await record.LoadAsync();
                 return record.Value.Replacement is null;

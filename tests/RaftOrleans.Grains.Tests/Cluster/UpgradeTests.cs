@@ -23,7 +23,7 @@ public sealed class UpgradeTests
         await application.UntilAsync(static report => report is { ActiveVersion: 1, Upgrade: "version 2 waits: silo 'silo-2' has the old program" }, "it says why");
 
         await RestartAsync(application, New, 2);
-        await application.UntilAsync(async _ => await TryFinishAsync(application.Cluster) == 2, "the version rises");
+        await application.UntilAsync(async () => await TryFinishAsync(application.Cluster) == 2, "the version rises");
         await application.StopAsync(2);
         Assert.Contains("it is too old", await RefusalAsync(application, Old, 2), StringComparison.Ordinal);
         Assert.Contains("it is too old: the cluster has version 2", await RefusalAsync(application, Old, 3), StringComparison.Ordinal);

@@ -6,46 +6,48 @@ using RaftOrleans.Lab.Contract;
 
 namespace RaftOrleans.Grains.Tests.Copies;
 
-public sealed class CopiesInSilosTests(ThreeApplications silos) : IClassFixture<ThreeApplications>
+public sealed class CopiesInSilosTests(SharedApplications shared) : IClassFixture<SharedApplications>
 {
     private static readonly byte[] Add = "add"u8.ToArray();
+
+    private readonly ThreeApplications _silos = shared.Silos;
 
     [Fact]
     public async Task A_handler_that_reads_the_clock_is_reported_after_its_only_command_with_the_property()
     {
         using GroupMeasurements measured = new("stamps");
 
-        await silos.Service<IRaftGroup<Stamps>>().SendAsync(new Stamp());
+        await _silos.Any.Get<IRaftGroup<Stamps>>().SendAsync(new Stamp());
 
         // This check wakes no group.
-        await silos.UntilHealthAsync(1, "raft-nodes", HealthStatus.Degraded, "differ in 'Last' after entry");
-        await silos.UntilHealthAsync(2, "raft stamps", HealthStatus.Degraded, "differ in 'Last' after entry");
-        Assert.Contains(silos.Logged, static line => line.StartsWith("Error", StringComparison.Ordinal) && line.Contains("'stamps' reports that copies differ", StringComparison.Ordinal));
+        await _silos.UntilHealthAsync(1, "raft-nodes", HealthStatus.Degraded, "differ in 'Last' after entry");
+        await _silos.UntilHealthAsync(2, "raft stamps", HealthStatus.Degraded, "differ in 'Last' after entry");
+        Assert.Contains(_silos.Logged, static line => line.StartsWith("Error", StringComparison.Ordinal) && line.Contains("'stamps' reports that copies differ", StringComparison.Ordinal));
         Assert.InRange(measured.Sums["raft.copies.differences"], 1, 3);
-        Assert.Equal(2, await silos.Service<IRaftGroup<Stamps>>().SendAsync(new Stamp()));
+        Assert.Equal(2, await _silos.Any.Get<IRaftGroup<Stamps>>().SendAsync(new Stamp()));
     }
 
     [Fact]
     public async Task A_node_whose_copy_differs_keeps_its_evidence_and_is_replaced()
     {
-        IRaftGroup group = silos.Group("drifting");
+        IRaftGroup group = _silos.Group("drifting");
         await SendAsync(group);
-        NodeId wrong = (await silos.NodeOnAsync(1, "drifting")).Id;
+        NodeId wrong = (await _silos.NodeOnAsync(1, "drifting")).Id;
         await UntilSumAsync(group, wrong, 3);
         await group.TakeSnapshotAsync(wrong);
 
         // Only this copy drifts, and only once.
-        TallyFaults faults = silos.Faults(1, "drifting");
+        TallyFaults faults = _silos.Faults(1, "drifting");
         int applied = 0;
         faults.Applying = _ => faults.Drift = applied++ == 0 ? 100 : 0;
         long index = await SendAsync(group);
 
-        await silos.UntilAsync(async () => (await silos.NodeOnAsync(1, "drifting")).Id == wrong.NextIncarnation(), () => "no node was replaced");
-        await silos.UntilHealthAsync(0, "raft drifting", HealthStatus.Healthy);
+        await _silos.UntilAsync(async () => (await _silos.NodeOnAsync(1, "drifting")).Id == wrong.NextIncarnation(), "the node is replaced");
+        await _silos.UntilHealthAsync(0, "raft drifting", HealthStatus.Healthy);
         Assert.True(GroupMembers.Of((await group.GetStatusAsync()).Nodes).Contains(wrong.NextIncarnation()));
         await UntilSumAsync(group, wrong.NextIncarnation(), 6);
 
-        WriteAheadLog log = silos.Service<WriteAheadLog>(1);
+        WriteAheadLog log = _silos[1].Get<WriteAheadLog>();
         Assert.Equal(3, Replay(await new FileNodeStorage(log, $"drifting@files/{wrong}").ReadAsync(), index - 1));
         Assert.Equal(6, Replay(await new FileNodeStorage(log, $"drifting@files/{wrong}").ReadAsync(), index));
         Assert.Equal(106, Replay(await new FileNodeStorage(log, $"drifting@state/{wrong}").ReadAsync(), index));
@@ -62,7 +64,7 @@ public sealed class CopiesInSilosTests(ThreeApplications silos) : IClassFixture<
     public async Task A_query_that_runs_out_of_memory_fails_once_and_ends_no_node()
     {
         int asked = 0;
-        IRaftGroup group = silos.Group("asked");
+        IRaftGroup group = _silos.Group("asked");
         await SendAsync(group);
         ForAll("asked", faults => faults.Asking = query =>
         {
@@ -74,62 +76,62 @@ public sealed class CopiesInSilosTests(ThreeApplications silos) : IClassFixture<
 
         Assert.Contains("OutOfMemoryException", failure.Message, StringComparison.Ordinal);
         Assert.Equal(1, asked);
-        await silos.UntilHealthAsync(0, "raft asked", HealthStatus.Healthy);
+        await _silos.UntilHealthAsync(0, "raft asked", HealthStatus.Healthy);
     }
 
     [Fact]
     public async Task A_snapshot_that_cannot_be_written_degrades_the_health_until_it_can()
     {
-        IRaftGroup group = silos.Group("unwritten");
+        IRaftGroup group = _silos.Group("unwritten");
         await SendAsync(group);
-        NodeId node = (await silos.NodeOnAsync(2, "unwritten")).Id;
+        NodeId node = (await _silos.NodeOnAsync(2, "unwritten")).Id;
         await UntilSumAsync(group, node, 3);
-        silos.Faults(2, "unwritten").Writing = static () => throw new IOException("too deep");
+        _silos.Faults(2, "unwritten").Writing = static () => throw new IOException("too deep");
 
         await group.TakeSnapshotAsync(node);
 
-        await silos.UntilHealthAsync(0, "raft unwritten", HealthStatus.Degraded, "its snapshot cannot be written, so its log grows: IOException: too deep");
-        silos.Faults(2, "unwritten").Writing = null;
-        await silos.UntilHealthAsync(0, "raft unwritten", HealthStatus.Healthy);
-        Assert.NotEqual(0, (await silos.NodeOnAsync(2, "unwritten")).SnapshotIndex);
+        await _silos.UntilHealthAsync(0, "raft unwritten", HealthStatus.Degraded, "its snapshot cannot be written, so its log grows: IOException: too deep");
+        _silos.Faults(2, "unwritten").Writing = null;
+        await _silos.UntilHealthAsync(0, "raft unwritten", HealthStatus.Healthy);
+        Assert.NotEqual(0, (await _silos.NodeOnAsync(2, "unwritten")).SnapshotIndex);
     }
 
     [Fact]
     public async Task A_node_that_stops_for_its_version_makes_only_its_own_silo_unhealthy()
     {
-        IRaftGroup group = silos.Group("versioned");
-        TallyFaults old = silos.Faults(2, "versioned");
+        IRaftGroup group = _silos.Group("versioned");
+        TallyFaults old = _silos.Faults(2, "versioned");
         old.Applying = static _ => throw new NewerVersionException("update this silo");
 
         await group.ProposeAsync(Add, within: TestGroup.Patience);
 
-        await silos.UntilHealthAsync(2, "raft-nodes", HealthStatus.Unhealthy, "update this silo");
-        await silos.UntilHealthAsync(0, "raft versioned", HealthStatus.Degraded, "update this silo");
-        Assert.Equal(HealthStatus.Unhealthy, (await silos.HealthAsync(2, "raft versioned")).Status);
-        Assert.NotEqual(HealthStatus.Unhealthy, (await silos.HealthAsync(0, "raft-nodes")).Status);
+        await _silos.UntilHealthAsync(2, "raft-nodes", HealthStatus.Unhealthy, "update this silo");
+        await _silos.UntilHealthAsync(0, "raft versioned", HealthStatus.Degraded, "update this silo");
+        Assert.Equal(HealthStatus.Unhealthy, (await _silos.HealthAsync(2, "raft versioned")).Status);
+        Assert.NotEqual(HealthStatus.Unhealthy, (await _silos.HealthAsync(0, "raft-nodes")).Status);
 
         old.Applying = null;
-        await silos.RestartAsync(2, "versioned");
-        await silos.UntilHealthAsync(2, "raft versioned", HealthStatus.Healthy);
-        Assert.Equal(0, (await silos.NodeOnAsync(2, "versioned")).Id.Incarnation);
+        await _silos.RestartAsync(2, "versioned");
+        await _silos.UntilHealthAsync(2, "raft versioned", HealthStatus.Healthy);
+        Assert.Equal(0, (await _silos.NodeOnAsync(2, "versioned")).Id.Incarnation);
     }
 
     [Fact]
     public async Task A_group_that_a_command_has_stopped_continues_with_a_version_that_survives_the_command()
     {
-        IRaftGroup group = silos.Group("poisoned");
+        IRaftGroup group = _silos.Group("poisoned");
         await SendAsync(group);
         ForAll("poisoned", static faults => faults.Applying = static command => _ = command == "huge" ? new List<string>(int.MaxValue) : null);
         await group.ProposeAsync("huge"u8.ToArray(), within: TestGroup.Patience);
-        await silos.UntilHealthAsync(0, "raft poisoned", HealthStatus.Unhealthy, "which is no majority; n");
+        await _silos.UntilHealthAsync(0, "raft poisoned", HealthStatus.Unhealthy, "which is no majority; n");
 
         ForAll("poisoned", static faults => faults.Applying = null);
         for (int silo = 0; silo < 3; silo++)
         {
-            await silos.RestartAsync(silo, "poisoned");
+            await _silos.RestartAsync(silo, "poisoned");
         }
 
-        await silos.UntilHealthAsync(0, "raft poisoned", HealthStatus.Healthy);
+        await _silos.UntilHealthAsync(0, "raft poisoned", HealthStatus.Healthy);
         Assert.Equal(7, Tally.SumIn((await group.ReadAsync(ReadOnlyMemory<byte>.Empty, within: TestGroup.Patience)).Result));
     }
 
@@ -168,10 +170,10 @@ public sealed class CopiesInSilosTests(ThreeApplications silos) : IClassFixture<
         return answer.Index;
     }
 
-    private void ForAll(string group, Action<TallyFaults> change) => Array.ForEach([0, 1, 2], silo => change(silos.Faults(silo, group)));
+    private void ForAll(string group, Action<TallyFaults> change) => Array.ForEach([0, 1, 2], silo => change(_silos.Faults(silo, group)));
 
-    private Task UntilSumAsync(IRaftGroup group, NodeId node, long sum) => silos.UntilAsync(
+    private Task UntilSumAsync(IRaftGroup group, NodeId node, long sum) => _silos.UntilAsync(
         async () => await group.ReadAsync(ReadOnlyMemory<byte>.Empty, ReadConsistency.Stale, node) is { Outcome: ReadOutcome.Answered } answer
             && Tally.SumIn(answer.Result) == sum,
-        () => $"{node} does not have the sum {sum}");
+        $"{node} has the sum {sum}");
 }

@@ -5,6 +5,7 @@ using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
 using RaftOrleans.Lab;
+using RaftOrleans.Testing;
 
 namespace RaftOrleans.Grains.Tests.Founders;
 
@@ -162,28 +163,20 @@ public sealed class MemberNamesTests : IDisposable
     [LongFact]
     public async Task Founders_whose_names_appear_one_by_one_and_a_further_silo_become_one_cluster()
     {
-        string[] members = [.. TestPorts.Take(3).Select(static (port, i) => $"host{i}:{port}")];
         TestNetwork network = new("host0=127.0.0.1");
-        IHost[] silos = [.. members.Append("none").Select(self => Build(network, string.Join(',', members), self))];
-        try
+        await using FoundedCluster silos = new(founders: 3, TestPorts.Take, ("Raft:Secret", TestFounders.Secret))
         {
-            Task starting = Task.WhenAll(silos.Select(static silo => silo.StartAsync()));
-            await _log.UntilAsync($"{members[1]} cannot be reached: its name does not resolve");
-            network.Name("host1", IPAddress.Loopback);
-            network.Name("host2", IPAddress.Loopback);
-            await starting.WaitAsync(TestGroup.Patience * 2);
+            HostOf = static silo => $"host{silo}",
+            Application = host => host.Logging.AddProvider(_log).Services.AddSingleton<MachineNetwork>(network),
+        };
+        Task starting = silos.StartAsync(0, 1, 2, 3);
+        await _log.UntilAsync($"{silos.SelfOf(1)} cannot be reached: its name does not resolve");
+        network.Name("host1", IPAddress.Loopback);
+        network.Name("host2", IPAddress.Loopback);
+        await starting;
 
-            MembershipTableData list = await silos[3].Get<IMembershipTable>().ReadAllAsync(CancellationToken.None);
-            Assert.Equal(4, list.Members.Count(static member => member.Item1.Status == SiloStatus.Active));
-        }
-        finally
-        {
-            // A graceful stop would hand everything over to silos that are about to stop, too.
-            using CancellationTokenSource late = new(TimeSpan.FromSeconds(1));
-            await ((Task)Task.WhenAll(silos.Select(silo => silo.StopAsync(late.Token))))
-                .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
-            Array.ForEach(silos, static silo => silo.Dispose());
-        }
+        MembershipTableData list = await silos[3].Get<IMembershipTable>().ReadAllAsync(CancellationToken.None);
+        Assert.Equal(4, list.Members.Count(static member => member.Item1.Status == SiloStatus.Active));
     }
 
     private static IPAddress AddressOf(IHost silo) => silo.Get<IOptions<EndpointOptions>>().Value.AdvertisedIPAddress;
@@ -209,10 +202,7 @@ public sealed class MemberNamesTests : IDisposable
     private IHost Build(TestNetwork network, string members, string? self = null, params (string Key, string Value)[] more)
     {
         HostApplicationBuilder builder = TestApplication.Lone(
-        [
-            ("Raft:Members", members), ("Raft:Secret", TestFounders.Secret), ("Raft:LostAfter", "1m"),
-            ("Raft:Data", _directory.At(self?.Split(':')[0] ?? "data")), .. more,
-        ]);
+            [("Raft:Members", members), ("Raft:Secret", TestFounders.Secret), ("Raft:Data", _directory.At("data")), .. more]);
         builder.Configuration["Raft:Self"] = self;
         builder.Services.AddSingleton<MachineNetwork>(network);
         builder.AddRaftSilo();

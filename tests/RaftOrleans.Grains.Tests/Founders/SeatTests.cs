@@ -1,7 +1,6 @@
-using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
+using RaftOrleans.Testing;
 
 namespace RaftOrleans.Grains.Tests.Founders;
 
@@ -112,43 +111,14 @@ public sealed class SeatTests
     [Trait("Long", "all")]
     public async Task A_silo_of_an_application_takes_a_seat_and_keeps_it_across_a_restart()
     {
-        using TemporaryDirectory directory = new();
-        int[] ports = TestPorts.Take(8);
-        string[] members = [.. ports[4..7].Select(static port => $"127.0.0.1:{port}")];
-
-        await RunAsync([0, 1, 2, 3], silos => RepeatAsync(late => silos[3].Get<FoundingGroup>().TakeSeatAsync(NodeId.Of(1), late)));
+        await using FoundedCluster silos = new(founders: 3, TestPorts.Take, ("Raft:Seat", $"127.0.0.1:{TestPorts.Take(1)[0]}"));
+        await silos.StartAsync(0, 1, 2, 3);
+        await RepeatAsync(late => silos[3].Get<FoundingGroup>().TakeSeatAsync(NodeId.Of(1), late));
+        await silos.StopAsync();
 
         // The group has no majority without the moved seat.
-        await RunAsync([2, 3], async silos => Assert.Equal(
-            new NodeId(1, 1), (await silos[1].Get<FoundingGroup>().Node!.AskAsync(new StatusQuestion(), default)).Status!.Id));
-
-        async Task RunAsync(int[] numbers, Func<IHost[], Task> work)
-        {
-            IHost[] silos = [.. numbers.Select(Build)];
-            try
-            {
-                await Task.WhenAll(silos.Select(static silo => silo.StartAsync())).WaitAsync(TestGroup.Patience * 4);
-                await work(silos);
-            }
-            finally
-            {
-                await Task.WhenAll(silos.Select(static silo => silo.StopAsync()));
-                Array.ForEach(silos, static silo => silo.Dispose());
-            }
-        }
-
-        IHost Build(int silo)
-        {
-            HostApplicationBuilder builder = TestApplication.Lone(
-            [
-                ("Raft:Members", string.Join(',', members)), ("Raft:Self", members.ElementAtOrDefault(silo) ?? "none"),
-                ("Raft:Name", $"silo-{silo}"), ("Raft:Data", directory.At($"silo-{silo}")), ("Raft:LostAfter", "1m"),
-                ("Raft:Port", $"{ports[silo]}"), ("Raft:GatewayPort", "0"), ("Raft:Seat", $"127.0.0.1:{ports[7]}"),
-            ]);
-            builder.AddRaftSilo();
-            builder.Logging.SetMinimumLevel(LogLevel.None);
-            return builder.Build();
-        }
+        await silos.StartAsync(2, 3);
+        Assert.Equal(new NodeId(1, 1), (await silos[3].Get<FoundingGroup>().Node!.AskAsync(new StatusQuestion(), default)).Status!.Id);
     }
 
     /// <summary>Only its files show that a node has stored a snapshot.</summary>

@@ -6,6 +6,7 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Orleans.Configuration;
 using RaftOrleans.Grains.Tests.Typed;
+using RaftOrleans.Testing;
 
 namespace RaftOrleans.Grains.Tests.Security;
 
@@ -20,47 +21,33 @@ public sealed class ProtectedPortsTests : IDisposable
     [LongFact]
     public async Task One_setting_protects_silos_their_direct_connections_and_clients()
     {
-        using TemporaryDirectory directory = new();
-        int[] ports = TestPorts.Take(5);
-        string founder = $"127.0.0.1:{ports[0]}";
-        using IHost first = Silo("first", founder, ports[1], ports[2]);
-        using IHost second = Silo("second", "none", ports[3], ports[4]);
-        await first.StartAsync();
-        await second.StartAsync();
+        await using FoundedCluster silos = new(founders: 1, TestPorts.Take, ("Raft:Silos", "2"), ("Raft:Secret", Secret), ("Raft:ProtectPorts", "true"));
+        silos.Application = host => host.Logging.AddProvider(_log).SetMinimumLevel(LogLevel.Warning).Services.AddRaftGroup<Hall>("opera", nodes: 2);
+        await silos.StartAsync(0, 1);
+        (IHost first, IHost second) = (silos[0], silos[1]);
         using IHost client = Client(("Raft:Secret", Secret), ("Raft:ProtectPorts", "true"));
         using IHost unprotected = Client(("Orleans:Clustering:Secret", Secret));
 
         await client.StartAsync();
         Assert.True((await client.Get<IRaftGroup<Hall>>().SendAsync(new Reserve("A1", "eve"))).IsNew);
         SiloLink[] links = [LinkOf(first, second), LinkOf(second, first)];
-        Assert.True(await first.Get<SiloLab>().Lab.WaitUntilAsync(() => Task.FromResult(links.All(static link => link.Route.IsDirect)), TestGroup.Patience));
+        await silos.UntilAsync(() => links.All(static link => link.Route.IsDirect), "the links are direct");
         Assert.False((await second.Get<IRaftGroup<Hall>>().SendAsync(new Reserve("A1", "bob"))).IsNew);
 
         Exception refusal = await Assert.ThrowsAnyAsync<Exception>(() => unprotected.StartAsync());
         Assert.StartsWith("the silo requires the secret", Assert.IsType<AuthenticationException>(refusal.GetBaseException()).Message, StringComparison.Ordinal);
         await _log.UntilAsync("was rejected: it does not use the secret");
-        Assert.Equal(PortGreeting.Protected.ToArray(), await AnswerAsync(ports[1], DirectRecords.Hello("a direct connection")));
+        Assert.Equal(PortGreeting.Protected.ToArray(), await AnswerAsync(silos.PortOf(0), DirectRecords.Hello("a direct connection")));
 
         await client.StopAsync();
-        await second.StopAsync();
-        await first.StopAsync();
+        await silos.StopAsync(1);
 
         static SiloLink LinkOf(IHost from, IHost to) => from.Get<SiloLinks>().To(to.Get<ILocalSiloDetails>().SiloAddress);
-
-        IHost Silo(string name, string self, int port, int gateway)
-        {
-            HostApplicationBuilder builder = TestApplication.Builder(
-                ("Raft:Members", founder), ("Raft:Self", self), ("Raft:Name", name), ("Raft:Data", directory.At(name)), ("Raft:Port", $"{port}"),
-                ("Raft:GatewayPort", $"{gateway}"), ("Raft:Silos", "2"), ("Raft:LostAfter", "1m"), ("Raft:Secret", Secret), ("Raft:ProtectPorts", "true"));
-            builder.AddRaftSilo().Services.AddRaftGroup<Hall>("opera", nodes: 2);
-            builder.Logging.AddProvider(_log).SetMinimumLevel(LogLevel.Warning);
-            return builder.Build();
-        }
 
         IHost Client(params (string Key, string Value)[] settings)
         {
             HostApplicationBuilder builder = TestApplication.Builder(
-                [("Orleans:Clustering:ProviderType", "Raft"), ("Orleans:Clustering:Members", founder), .. settings]);
+                [("Orleans:Clustering:ProviderType", "Raft"), ("Orleans:Clustering:Members", silos.Members), .. settings]);
             int attempts = 0;
             builder.UseOrleansClient(orleans => orleans.AddRaftGrains().UseConnectionRetryFilter(
                 (failure, _) => Task.FromResult(failure.GetBaseException() is not AuthenticationException && ++attempts < 20)));

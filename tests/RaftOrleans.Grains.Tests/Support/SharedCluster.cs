@@ -10,9 +10,7 @@ public abstract class SharedCluster(int silos) : IAsyncLifetime
     /// <summary>Its world as the tests of the contract use it, from inside the first silo.</summary>
     public WorldUnderTest World => WorldOf(Cluster.Lab);
 
-    /// <summary>These silos lose no node, so only a stall of the machine makes one late. The lab itself waits for 15 s.</summary>
-    public virtual async Task InitializeAsync() =>
-        Cluster = await RaftCluster.StartAsync(silos, static options => options.NodeTimeout = TimeSpan.FromSeconds(14), Configure);
+    public virtual async Task InitializeAsync() => Cluster = await RaftCluster.StartAsync(silos, configureSilo: Configure);
 
     public virtual async Task DisposeAsync() => await Cluster.DisposeAsync();
 

@@ -1,32 +1,30 @@
 using System.Numerics;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
-using Microsoft.Extensions.Hosting;
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
+using RaftOrleans.Testing;
 
 namespace RaftOrleans.Grains.Tests.Typed;
 
 /// <summary>Three silos of an application, with files and default options, are updated and rolled back one by one.</summary>
 [Trait("Long", "true")]
-public sealed class RolloutTests : IAsyncLifetime, IDisposable
+public sealed class RolloutTests : IAsyncLifetime
 {
     private const string Group = "ledger";
 
-    private readonly TemporaryDirectory _directory = new();
-    private readonly int[] _ports = TestPorts.Take(6);
-    private readonly IHost?[] _silos = new IHost?[3];
+    private FoundedCluster Silos { get; } = new(founders: 3, TestPorts.Take);
 
     [Fact]
     public async Task A_new_property_waits_for_all_nodes_and_no_rollback_drops_it()
     {
         await Task.WhenAll(StartAsync<V1.Ledger>(0), StartAsync<V2.Ledger>(1), StartAsync<V2.Ledger>(2));
         await UntilAgreedAsync(hasFee: false);
-        IRaftGroup<V2.Ledger> updated = _silos[1]!.Get<IRaftGroup<V2.Ledger>>();
-        Assert.Equal(100, await _silos[0]!.Get<IRaftGroup<V1.Ledger>>().SendAsync(new V1.Add(100)));
+        IRaftGroup<V2.Ledger> updated = Silos[1].Get<IRaftGroup<V2.Ledger>>();
+        Assert.Equal(100, await Silos[0].Get<IRaftGroup<V1.Ledger>>().SendAsync(new V1.Add(100)));
         Assert.Equal(200, await updated.SendAsync(new V2.Add(100)));
         Assert.Contains("does not know 'fee' in the command 'Add' yet; update the application on its silo first", await RefusalAsync(), StringComparison.Ordinal);
 
-        await StopAsync(0);
+        await Silos.StopAsync(0);
         Assert.Contains("does not answer, and may not know 'fee' in the command 'Add' yet", await RefusalAsync(), StringComparison.Ordinal);
         Assert.Equal(300, await updated.SendAsync(new V2.Add(100)));
 
@@ -36,14 +34,14 @@ public sealed class RolloutTests : IAsyncLifetime, IDisposable
 
         // Every node takes its first snapshot by itself.
         await Parallel.ForAsync(0, 10_100, new ParallelOptions { MaxDegreeOfParallelism = 200 }, async (_, stop) => await updated.SendAsync(new V2.Add(1), stop));
-        await UntilAsync(async () => (await Raw.GetStatusAsync()).Nodes.All(static node => node.SnapshotIndex > 0), "all nodes have a snapshot");
-        await StopAsync(0);
+        await Silos.UntilAsync(async () => (await Raw.GetStatusAsync()).Nodes.All(static node => node.SnapshotIndex > 0), "all nodes have a snapshot");
+        await Silos.StopAsync(0);
         await StartAsync<V1.Ledger>(0);
         await UntilHealthAsync(0, HealthStatus.Unhealthy, "the property 'fees' of Ledger");
         await UntilHealthAsync(1, HealthStatus.Degraded, "update this silo");
         Assert.Equal(10_586, await updated.SendAsync(new V2.Add(100, Fee: 7)));
 
-        await Task.WhenAll(Enumerable.Range(0, 3).Select(StopAsync));
+        await Silos.StopAsync();
         await Task.WhenAll(Enumerable.Range(0, 3).Select(StartAsync<V2.Ledger>));
         await UntilHealthAsync(0, HealthStatus.Healthy);
         ReadOnlyMemory<byte> query = TypedMachine.Define<V2.Ledger>().EncodeQuery(["whole-state"]);
@@ -51,7 +49,7 @@ public sealed class RolloutTests : IAsyncLifetime, IDisposable
         {
             // A read that names its node is sent once, and a node refuses it until it has heard of the leader.
             ReadAnswer answer = default;
-            await UntilAsync(
+            await Silos.UntilAsync(
                 async () => (answer = await Raw.ReadAsync(query, ReadConsistency.Linearizable, node.Id, TestGroup.Patience)).Outcome == ReadOutcome.Answered,
                 $"{node.Id} answers");
             Assert.Equal("""{"fees":14,"sum":10586}""", System.Text.Encoding.UTF8.GetString(answer.Result.Span));
@@ -66,64 +64,35 @@ public sealed class RolloutTests : IAsyncLifetime, IDisposable
         await Task.WhenAll(Enumerable.Range(0, 3).Select(StartAsync<V2.Ledger>));
         await UntilAgreedAsync(hasFee: true);
 
-        await StopAsync(0);
+        await Silos.StopAsync(0);
         await StartAsync<V1.Ledger>(0);
         await UntilAgreedAsync(hasFee: false);
 
-        await Assert.ThrowsAsync<RaftCommandException>(() => _silos[1]!.Get<IRaftGroup<V2.Ledger>>().SendAsync(new V2.Add(100, Fee: 7)));
-        Assert.Equal(100, await _silos[0]!.Get<IRaftGroup<V1.Ledger>>().SendAsync(new V1.Add(100)));
+        await Assert.ThrowsAsync<RaftCommandException>(() => Silos[1].Get<IRaftGroup<V2.Ledger>>().SendAsync(new V2.Add(100, Fee: 7)));
+        Assert.Equal(100, await Silos[0].Get<IRaftGroup<V1.Ledger>>().SendAsync(new V1.Add(100)));
         await UntilHealthAsync(0, HealthStatus.Healthy);
     }
 
     public Task InitializeAsync() => Task.CompletedTask;
 
-    public Task DisposeAsync() => Task.WhenAll(Enumerable.Range(0, 3).Select(StopAsync));
+    public async Task DisposeAsync() => await Silos.DisposeAsync();
 
-    public void Dispose() => _directory.Dispose();
-
-    private IRaftGroup Raw => _silos[1]!.Get<IRaftGroups>().Group(Group);
-
-    private static async Task UntilAsync(Func<Task<bool>> condition, string what)
-    {
-        using CancellationTokenSource late = new(TimeSpan.FromMinutes(1));
-        while (!await condition())
-        {
-            Assert.False(late.IsCancellationRequested, $"waited until {what}");
-            await Task.Delay(50);
-        }
-    }
+    private IRaftGroup Raw => Silos[1].Get<IRaftGroups>().Group(Group);
 
     /// <summary>No command is sent meanwhile: the silos note what their nodes know when they start.</summary>
-    private Task UntilAgreedAsync(bool hasFee) => UntilAsync(
+    private Task UntilAgreedAsync(bool hasFee) => Silos.UntilAsync(
         async () => await Raw.ReadAsync(MessageBytes.Write(TypedWords.Vocabulary, "{}"u8)) is { Outcome: ReadOutcome.Answered } answer
             && HandlerAnswer.Read<NodeWords>(answer.Result).Agreed?.Has("Add:fee") == hasFee,
         $"the fee is {(hasFee ? "allowed" : "forbidden")}");
 
-    private Task UntilHealthAsync(int silo, HealthStatus status, string text = "") => UntilAsync(
-        async () => (await _silos[silo]!.Get<HealthCheckService>().CheckHealthAsync(static check => check.Name == $"raft {Group}")).Entries.Single().Value is var health
-            && health.Status == status && health.Description!.Contains(text, StringComparison.Ordinal),
-        $"silo {silo} is {status} {text}");
+    private Task UntilHealthAsync(int silo, HealthStatus status, string text = "") => Silos.UntilHealthAsync(silo, $"raft {Group}", status, text);
 
     private async Task StartAsync<TState>(int silo)
         where TState : class, new()
     {
-        // Orleans would end the process of the tests if a busy machine got a silo declared dead.
-        HostApplicationBuilder builder = TestApplication.Builder(
-        [
-            ("Raft:Name", $"silo-{silo}"), ("Raft:Data", _directory.At($"silo-{silo}")), ("Raft:Self", $"127.0.0.1:{_ports[silo]}"), ("Raft:LostAfter", "00:00:30"),
-            ("Raft:Port", $"{_ports[3 + silo]}"), ("Raft:GatewayPort", "0"), .. _ports[..3].Select(static (port, place) => ($"Raft:Members:{place}", $"127.0.0.1:{port}")),
-        ]);
-        builder.AddRaftSilo();
-        builder.Services.AddRaftGroup<TState>(Group);
-        IHost host = _silos[silo] = builder.Build();
-        await host.StartAsync();
-        await host.Get<GroupMaker>().WhenMade(Group);
-    }
-
-    private async Task StopAsync(int silo)
-    {
-        using IHost? host = Interlocked.Exchange(ref _silos[silo], null);
-        await (host?.StopAsync() ?? Task.CompletedTask);
+        Silos.Application = static host => host.Services.AddRaftGroup<TState>(Group);
+        await Silos.StartAsync(silo);
+        await Silos.UntilGroupsExistAsync();
     }
 
     private static class V1
