@@ -9,6 +9,9 @@ internal sealed class SiloLink(SiloAddress address, string? name, SiloRoute rout
     /// <summary>Beats without a sign of life, after which the silo is absent. A pause of this silo counts as one beat, however long it is.</summary>
     public const int MissedBeats = 5;
 
+    /// <summary>A process that seems to have ended gets fewer beats, because Orleans logs each one that fails.</summary>
+    private const int BeatsPerRetry = 10;
+
     private int _sinceHeard;
     private int _sinceAnswered;
 
@@ -67,7 +70,12 @@ internal sealed class SiloLink(SiloAddress address, string? name, SiloRoute rout
     {
         // An absent silo must not seem to be back only because the limit has risen.
         int limit = MissedBeats * (IsPresent ? Math.Max(slowdown, Slowdown) : 1);
-        route.Beat(Interlocked.Increment(ref _sinceHeard) <= limit, slowdown);
+        int unheard = Interlocked.Increment(ref _sinceHeard);
+        if (unheard <= limit || IsConnected || !HasHungUp || unheard % BeatsPerRetry == 0)
+        {
+            route.Beat(unheard <= limit, slowdown);
+        }
+
         bool wasPresent = IsPresent;
         IsPresent = Interlocked.Increment(ref _sinceAnswered) <= limit;
         return IsPresent != wasPresent;

@@ -15,6 +15,9 @@ internal sealed partial class DeadSiloStop(IFatalErrorHandler orleans, IServiceP
     /// <summary>How long the host may exceed its own timeout for a stop.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(5);
 
+    /// <summary>The other silos ignore a dead one, so a step of its stop that needs them never completes.</summary>
+    private static readonly TimeSpan SiloTimeout = TimeSpan.FromSeconds(2);
+
     private ITimer? _deadline;
 
     internal TimeProvider Time { get; init; } = TimeProvider.System;
@@ -63,7 +66,16 @@ internal sealed partial class DeadSiloStop(IFatalErrorHandler orleans, IServiceP
         lifetime.ApplicationStopped.Register(Dispose);
 
         // The application's callbacks must not run inside Orleans' membership.
-        Task.Run(lifetime.StopApplication).Ignore();
+        Task.Run(() => StopAsync(lifetime)).Ignore();
+    }
+
+    /// <summary>Other silos have taken over its grains, so the silo does not wait for the rest of the application to stop first.</summary>
+    private async Task StopAsync(IHostApplicationLifetime lifetime)
+    {
+        using CancellationTokenSource limit = new(SiloTimeout, Time);
+        Task stopping = services.GetService<Silo>()?.StopAsync(limit.Token) ?? Task.CompletedTask;
+        lifetime.StopApplication();
+        await stopping;
     }
 
     [LoggerMessage(

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Grains;
 
 /// <summary>Stops the grains of the application before the nodes of Raft groups, which they need to write their last state.</summary>
-internal sealed class ProviderStop(IGrainFactory grains, ILocalSiloDetails silo) : ILifecycleParticipant<ISiloLifecycle>, IDisposable
+internal sealed class ProviderStop(IGrainFactory grains, ISiloStatusOracle silo) : ILifecycleParticipant<ISiloLifecycle>, IDisposable
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
 
@@ -30,7 +30,9 @@ internal sealed class ProviderStop(IGrainFactory grains, ILocalSiloDetails silo)
     private async Task StopAsync(CancellationToken cancellation)
     {
         // This ends all grains that are idle. Nodes are never idle, and grains that still work are stopped together with them.
-        Task collection = grains.GetGrain<IManagementGrain>(0).ForceActivationCollection([silo.SiloAddress], TimeSpan.Zero, cancellation);
+        Task collection = silo.CurrentStatus == SiloStatus.Dead || cancellation.IsCancellationRequested
+            ? Task.CompletedTask
+            : grains.GetGrain<IManagementGrain>(0).ForceActivationCollection([silo.SiloAddress], TimeSpan.Zero, cancellation);
         await collection.WaitAsync(Patience, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _stop.CancelAfter(Patience);
         await _nodesStop.CancelAsync();

@@ -38,7 +38,8 @@ internal sealed partial class SiloLeases : ILifecycleParticipant<ISiloLifecycle>
         void ReportEnd(LeaseEnd reason, int activations)
         {
             metrics?.CountLostLease(reason);
-            LogOver(group, Explain(reason), activations > 0 ? $"It ends its {activations} activations in that grain directory" : "Calls wait until it has a new one");
+            bool ends = activations > 0 || reason == LeaseEnd.Revoked;
+            LogOver(group, Explain(reason), ends ? $"It ends its {activations} activations in that grain directory" : "Calls wait until it has a new one");
         }
     }
 
@@ -88,7 +89,7 @@ internal sealed partial class SiloLeases : ILifecycleParticipant<ISiloLifecycle>
         LeaseEnd.Stalled => "this process was paused or had no free thread for most of the lease",
         LeaseEnd.Doubted => "a renewal was late, and the group did not commit the next one in time",
         LeaseEnd.Revoked => "the cluster has declared this silo dead",
-        LeaseEnd.Forgotten => "the group no longer has the latest renewal; it was restored or recreated",
+        LeaseEnd.Forgotten => "the group no longer has the latest renewal; it was restored or recreated, or this silo was declared dead",
         _ => "it has reached no leader in time",
     };
 

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Logging;
 namespace RaftOrleans.Grains;
 
 /// <summary>Hands leaderships over to other silos before this one stops, which saves an election timeout (dissertation, 3.10).</summary>
-internal sealed partial class HandoverService(SiloLab groups, SiloNodes nodes, ILocalSiloDetails silo, ILogger<HandoverService> logger)
+internal sealed partial class HandoverService(SiloLab groups, SiloNodes nodes, ISiloStatusOracle silo, ILogger<HandoverService> logger)
     : ILifecycleParticipant<ISiloLifecycle>
 {
     private const int AtOnce = 32;
@@ -18,6 +18,11 @@ internal sealed partial class HandoverService(SiloLab groups, SiloNodes nodes, I
 
     private async Task StopAsync(CancellationToken cancellation)
     {
+        if (silo.CurrentStatus == SiloStatus.Dead)
+        {
+            return;
+        }
+
         using CancellationTokenSource limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         limit.CancelAfter(Patience);
         await Parallel.ForEachAsync(nodes.LedGroups, new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = limit.Token }, HandOverAsync)
@@ -28,7 +33,7 @@ internal sealed partial class HandoverService(SiloLab groups, SiloNodes nodes, I
     {
         try
         {
-            await Handover.RunAsync(groups.Lab.Group(group), silo.Name, Patience, cancellation);
+            await Handover.RunAsync(groups.Lab.Group(group), silo.SiloName, Patience, cancellation);
         }
         catch (Exception error) when (error is LabException or OrleansException or OperationCanceledException)
         {
