@@ -120,7 +120,7 @@ groups:
         expr: increase(raft_leases_lost_total[10m]) > 0
         labels: { severity: warning }
         annotations:
-          summary: "Silo {{ $labels.raft_silo }} has lost its lease ({{ $labels.raft_kind }}) and ended its activations."
+          summary: "Silo {{ $labels.raft_silo }} has lost its lease ({{ $labels.raft_kind }}), so calls to its grains have waited or failed."
           action: Look for pauses of the process, processor limits and network faults.
 
       - alert: RaftBackupOverdue
