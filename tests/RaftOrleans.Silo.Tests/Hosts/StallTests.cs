@@ -20,6 +20,7 @@ public sealed class StallTests
         await using RegisterCluster cluster = new("--Logging:LogLevel:RaftOrleans.Grains.ClosedPorts=Information");
         await cluster.SettledAsync();
         Guid[] activations = await CallGrainsAsync();
+        await WriteAsync(2, "group/key");
 
         for (int host = 1; host < TestHosts.Count; host++)
         {
