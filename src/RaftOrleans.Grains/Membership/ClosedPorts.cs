@@ -124,6 +124,6 @@ internal sealed partial class ClosedPorts(
         async Task<bool> AskAsync(SiloAddress witness) => await services.GetRequiredService<SiloPosts>().Of(witness).SeesClosedPort(silo).WaitAsync(WitnessTimeout, stop);
     }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "The silo {Silo} is declared dead, because its connection and its port are closed")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "The silo {Silo} is declared dead, because its connection and its port are closed")]
     private partial void LogEnded(SiloAddress silo);
 }

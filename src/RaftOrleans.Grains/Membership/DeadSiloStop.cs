@@ -12,6 +12,8 @@ internal sealed partial class DeadSiloStop(IFatalErrorHandler orleans, IServiceP
     /// <summary>EX_TEMPFAIL of sysexits.h: a restart helps.</summary>
     public const int ExitCode = 75;
 
+    private const string Sentence = "The cluster has declared this silo dead, so the application stops with exit code 75; restart it to join again";
+
     /// <summary>How long the host may exceed its own timeout for a stop.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(5);
 
@@ -50,6 +52,14 @@ internal sealed partial class DeadSiloStop(IFatalErrorHandler orleans, IServiceP
             return;
         }
 
+        if (!lifetime.ApplicationStarted.IsCancellationRequested)
+        {
+            // A cancelled start throws in Main, which aborts the process. A logger would have no time to write.
+            Console.Error.WriteLine(Sentence);
+            Exit(ExitCode);
+            return;
+        }
+
         // A dead silo must not run on, even if the program never stops its host, or the stop hangs.
         TimeSpan timeout = services.GetRequiredService<IOptions<HostOptions>>().Value.ShutdownTimeout;
         timeout = timeout >= TimeSpan.Zero && timeout < TimeSpan.FromDays(1) ? timeout : new HostOptions().ShutdownTimeout;
@@ -61,7 +71,7 @@ internal sealed partial class DeadSiloStop(IFatalErrorHandler orleans, IServiceP
         }
 
         GuardedLogger logger = new(services.GetRequiredService<ILogger<DeadSiloStop>>());
-        LogDead(logger, ExitCode);
+        LogDead(logger);
         SetExitCode(ExitCode);
         lifetime.ApplicationStopped.Register(Dispose);
 
@@ -78,7 +88,6 @@ internal sealed partial class DeadSiloStop(IFatalErrorHandler orleans, IServiceP
         await stopping;
     }
 
-    [LoggerMessage(
-        Level = LogLevel.Critical, Message = "The cluster has declared this silo dead, so the application stops with exit code {ExitCode}; restart it to join again")]
-    private static partial void LogDead(ILogger logger, int exitCode);
+    [LoggerMessage(Level = LogLevel.Critical, Message = Sentence)]
+    private static partial void LogDead(ILogger logger);
 }

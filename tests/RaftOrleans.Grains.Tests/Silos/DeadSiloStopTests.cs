@@ -7,6 +7,21 @@ namespace RaftOrleans.Grains.Tests.Silos;
 
 public sealed class DeadSiloStopTests
 {
+    [Fact]
+    public void A_silo_that_is_declared_dead_during_its_start_exits_at_once()
+    {
+        HostApplicationBuilder builder = TestApplication.Builder();
+        builder.Services.AddSingleton(Substitute.For<ISiloStatusOracle>());
+        using IHost host = builder.Build();
+        host.Get<ISiloStatusOracle>().CurrentStatus.Returns(SiloStatus.Dead);
+        List<int> exits = [];
+        using DeadSiloStop handler = new(Substitute.For<IFatalErrorHandler>(), host.Services) { Exit = exits.Add };
+
+        handler.OnFatalException();
+
+        Assert.Equal([75], exits);
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

@@ -49,7 +49,7 @@ public sealed class FilesTests : IDisposable
 
         string? name = null;
         await cluster.UntilAsync(
-            async () => (name = (await cluster.GetAsync(0, "/api/members")).GetProperty("voters").EnumerateArray()
+            async () => (name = (await cluster.ReadAsync(0, "/api/members")).GetProperty("voters").EnumerateArray()
                 .Select(voter => voter.GetString()!).SingleOrDefault(voter => voter.Contains('.'))) is not null,
             "a new member replaces the node without its disk");
         Assert.Contains(cluster.Errors, line => line.Contains($"{log} is damaged at byte 0", StringComparison.Ordinal));

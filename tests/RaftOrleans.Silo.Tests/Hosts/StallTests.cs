@@ -17,7 +17,7 @@ public sealed class StallTests
     [Trait("Long", "true")]
     public async Task A_frozen_silo_keeps_its_activations_and_a_killed_one_is_replaced_without_Orleans_probes()
     {
-        await using RegisterCluster cluster = new("--Logging:LogLevel:RaftOrleans.Grains.ClosedPorts=Information");
+        await using RegisterCluster cluster = new(settings: "");
         await cluster.SettledAsync();
         Guid[] activations = await CallGrainsAsync();
         await WriteAsync(2, "group/key");
