@@ -18,7 +18,7 @@ internal sealed partial class TypedMachine<TState>
         long bytes = 0;
         foreach (StatePart one in new ValueWriter(Model.Values.State, default).WriteParts(StateShape, _state))
         {
-            part(one.Name).Write(one.Json.Written);
+            part(one.Label).Write(one.Json.Written);
             bytes += one.Json.Length;
         }
 

@@ -8,6 +8,8 @@ namespace RaftOrleans;
 /// </content>
 internal sealed partial class TypedMachine<TState>
 {
+    private NodeWords Vocabulary => new([.. Model.KnownWords.Order(StringComparer.Ordinal)], _agreed) { Removed = Model.RemovedWords is [] ? null : Model.RemovedWords };
+
     /// <exception cref="NewerVersionException">This version would drop or change a part of the message.</exception>
     private static object Read(MessageHandler<TState> handler, ValueReader reader) =>
         ReadWhole(reader, Model.Values.Messages.Of(handler.Message), out string why) ?? throw Unknown(handler.Name, why, RemovalAdvice(reader));
@@ -36,7 +38,9 @@ internal sealed partial class TypedMachine<TState>
     }
 
     private static string RemovalAdvice(ValueReader reader) =>
-        reader is { UnknownValue: null, UnknownMember: not null } ? ", or name the property by [RemovedProperties] if it was removed on purpose" : "";
+        reader.UnknownValue is not null ? ", or declare the value as before if this version has renamed, changed or removed it"
+        : reader.UnknownMember is not null ? ", or name the property by [RemovedProperties] if it was removed on purpose"
+        : "";
 
     /// <summary>Replaces the agreed words, unless another agreement has come between.</summary>
     private byte[] Agree(ReadOnlyMemory<byte> json)

@@ -114,7 +114,7 @@ internal sealed partial class TypedMachine<TState> : IComparableStateMachine, ID
             {
                 TypedWords.WholeState => new ValueWriter(Model.Values.State, default).WriteRoot(StateShape, _state),
                 TypedWords.KnownCommands => HandlerAnswer.Of(Model.Handlers.Commands),
-                TypedWords.Vocabulary => HandlerAnswer.Of(new NodeWords([.. Model.KnownWords.Order(StringComparer.Ordinal)], _agreed)),
+                TypedWords.Vocabulary => HandlerAnswer.Of(Vocabulary),
                 TypedWords.StateBytes => HandlerAnswer.Of(_gauge.Size.Bytes),
                 TypedWords.Trial => HandlerAnswer.Of(Try(message.Json)),
                 _ => Answer(Model.Handlers.Find(message.Name, isQuery: true) ?? throw Unknown(message.Name, "is not known"), message),

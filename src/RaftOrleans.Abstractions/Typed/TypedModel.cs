@@ -49,8 +49,15 @@ internal sealed class TypedModel<TState>
 
     /// <summary>All commands, and all words in them.</summary>
     public IReadOnlySet<string> KnownWords => field ??= Handlers.All.Where(static handler => !handler.IsQuery)
-        .SelectMany(handler => Qualify(handler.Name, Words.Of(Values.Messages.Of(handler.Message), Values.Messages)))
+        .SelectMany(handler => Qualify(handler.Name, Words.Of(Values.Messages.Of(handler.Message), Values.Messages).Known))
         .ToHashSet(StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>The properties of commands that <see cref="RemovedPropertiesAttribute"/> names.</summary>
+    public string[] RemovedWords => field ??=
+    [
+        .. Handlers.All.Where(static handler => !handler.IsQuery)
+            .SelectMany(handler => Qualify(handler.Name, Words.Of(Values.Messages.Of(handler.Message), Values.Messages).Removed).Skip(1)).Order(StringComparer.Ordinal),
+    ];
 
     public StateMachineDefinition Definition => LazyInitializer.EnsureInitialized(ref field, () => TypedWords.Define(this));
 

@@ -105,7 +105,7 @@ internal static class TypedWords
         where TState : class, new()
     {
         Shape shape = model.Values.Messages.Of(handler.Message);
-        string[] members = [.. ((shape as ObjectShape)?.Members ?? []).Select(static member => $"\"{member.Name}\": {TypeText.Of(member.Shape.Type)}")];
+        string[] members = [.. ((shape as ObjectShape)?.Written ?? []).Select(static member => $"\"{member.Name}\": {TypeText.Of(member.Shape.Type)}")];
         string form = members.Length == 0 ? handler.Name : $"{handler.Name} <json>";
         string meaning = members.Length == 0 ? "Has no parts" : $"{{{string.Join(", ", members)}}}";
         return handler.IsQuery ? StateMachineOperation.Query(form, meaning, Encode) : StateMachineOperation.Command(form, meaning, Encode);

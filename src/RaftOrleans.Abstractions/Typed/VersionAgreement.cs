@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using RaftOrleans.Lab;
 
 namespace RaftOrleans;
@@ -13,7 +14,14 @@ internal sealed record AgreedWords(long Revision, string[] Words)
 }
 
 /// <summary>What a node says of its version.</summary>
-internal sealed record NodeWords(string[] Known, AgreedWords? Agreed);
+internal sealed record NodeWords(string[] Known, AgreedWords? Agreed)
+{
+    /// <summary>The properties that it skips with all that is in them; null for none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string[]? Removed { get; init; }
+
+    public bool HasRemoved(string word) => Removed?.Contains(word, StringComparer.OrdinalIgnoreCase) == true;
+}
 
 /// <summary>What the members of a group have said at one time.</summary>
 /// <param name="Nodes">The answer of each member; null where it was silent.</param>
@@ -22,27 +30,61 @@ internal sealed record VersionSurvey(IReadOnlyList<(NodeId Id, NodeWords? Words)
 {
     public bool IsComplete => Nodes.All(static node => node.Words is not null);
 
+    private IEnumerable<NodeWords> Answers => Nodes.Select(static node => node.Words).OfType<NodeWords>();
+
     /// <summary>
     /// The next agreement, or null if the present one stays. Any node can take a word away. A word is added only when all members have answered,
     /// because a silent one may come back with an old version. The first agreement has nothing else to go by than those that answer.
     /// </summary>
     public AgreedWords? Decide()
     {
-        string[][] known = [.. Nodes.Select(static node => node.Words?.Known).OfType<string[]>()];
-        IEnumerable<string> candidates = Agreed is null || IsComplete ? known.FirstOrDefault() ?? [] : Agreed.Words;
-        string[] common = [.. known.Aggregate(candidates, static (all, words) => all.Intersect(words, StringComparer.OrdinalIgnoreCase)).Order(StringComparer.Ordinal)];
-        return Agreed is not null && common.Length == Agreed.Words.Length && common.All(Agreed.Has) ? null : new AgreedWords((Agreed?.Revision ?? 0) + 1, common);
+        HashSet<string> common = new(Agreed?.Words ?? [], StringComparer.OrdinalIgnoreCase);
+        common.UnionWith(Agreed is null || IsComplete ? Answers.SelectMany(static node => node.Known) : []);
+        foreach (NodeWords node in Answers)
+        {
+            common.IntersectWith(AcceptedBy(node));
+        }
+
+        // A node that skips a property cannot refuse a word in it, so no other node may have a reason to.
+        common.ExceptWith([.. Answers.SelectMany(static node => node.Removed ?? []).Where(removed => !common.IsSupersetOf(ReadWithin(removed)))]);
+        return Agreed is not null && common.SetEquals(Agreed.Words) ? null : new AgreedWords((Agreed?.Revision ?? 0) + 1, [.. common.Order(StringComparer.Ordinal)]);
     }
 
     /// <summary>Why a word is not agreed on, with the remedy.</summary>
     public string Explain(string word, string group)
     {
         string what = word.Split(':', 2) is [var command, var part] ? $"'{part}' in the command '{command}'" : $"the command '{word}'";
-        NodeId old = Nodes.FirstOrDefault(node => node.Words?.Known.Contains(word, StringComparer.OrdinalIgnoreCase) == false).Id;
+        NodeId old = Nodes.FirstOrDefault(node => node.Words is { } words && !words.HasRemoved(word) && !AcceptedBy(words).Contains(word, StringComparer.OrdinalIgnoreCase)).Id;
         return !old.IsNone ? $"{old} of group '{group}' does not know {what} yet; update the application on its silo first"
+            : IsComplete ? $"a newer version of the application has removed {what} of group '{group}'; update the application that sends it"
             : $"{Nodes.FirstOrDefault(static node => node.Words is null).Id} of group '{group}' does not answer, and may not know {what} yet;"
                 + " start its silo with this version of the application, or replace the node";
     }
+
+    /// <summary>A property and the words that can stand in its value, as far as they are among some words. See <see cref="Words"/> for their form.</summary>
+    private static HashSet<string> Within(string property, string[] words)
+    {
+        HashSet<string> found = new(words.Where(word => word.Equals(property, StringComparison.OrdinalIgnoreCase)), StringComparer.OrdinalIgnoreCase);
+        string command = property[..(property.IndexOf(':', StringComparison.Ordinal) + 1)];
+        for (Queue<string> open = new(found); open.TryDequeue(out string? outer);)
+        {
+            // A stored name may have dots of its own, so the member can begin after any of them.
+            string[] starts = [$"{outer}=", .. Enumerable.Range(1, outer.Length).Where(at => outer[at - 1] is ':' or '.').Select(at => $"{command}{outer[at..]}.")];
+            foreach (string inner in words.Where(word => Array.Exists(starts, start => word.StartsWith(start, StringComparison.OrdinalIgnoreCase))).Where(found.Add))
+            {
+                open.Enqueue(inner);
+            }
+        }
+
+        return found;
+    }
+
+    /// <summary>The words of a removed property on the nodes that still read it.</summary>
+    private IEnumerable<string> ReadWithin(string removed) => Answers.Where(node => !node.HasRemoved(removed)).SelectMany(node => Within(removed, node.Known));
+
+    /// <summary>The words that a node reads or skips. Agreed ones stay when all nodes skip them, because an older sender may have no node.</summary>
+    private IEnumerable<string> AcceptedBy(NodeWords node) =>
+        node.Known.Concat((node.Removed ?? []).SelectMany(removed => ReadWithin(removed).Concat(Within(removed, Agreed?.Words ?? []))));
 }
 
 /// <summary>Asks the members of a typed group what they know, and writes what all of them know into the log.</summary>

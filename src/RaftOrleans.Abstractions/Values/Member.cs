@@ -12,6 +12,7 @@ internal sealed class Member(ObjectShape owner, MemberInfo storage, MemberInfo d
     private readonly PropertyInfo? _property = storage as PropertyInfo;
     private Sampled? _sampled;
     private InitialForms? _written;
+    private bool? _isCache;
 
     /// <summary>Its name in JSON.</summary>
     public string Name => name;
@@ -32,6 +33,13 @@ internal sealed class Member(ObjectShape owner, MemberInfo storage, MemberInfo d
 
     /// <summary>Whether code of the application gets and sets it.</summary>
     public bool IsProperty => _field is null;
+
+    /// <summary>Whether it holds the value of an ignored property. It is never written, but read: the last release stored it, and handlers have seen it.</summary>
+    public bool IsOmitted { get; init; }
+
+    /// <summary>Whether a getter, <c>ToString</c> or <c>GetHashCode</c> fills it, so that merely looking at its object changes it.</summary>
+    public bool IsCache => _isCache ??= _field is { IsInitOnly: false } && DeclaringType.GetMethods(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
+        .Any(method => (method.Name is nameof(ToString) or nameof(GetHashCode) || method.Name.StartsWith("get_", StringComparison.Ordinal)) && MethodCode.Sets(method, _field));
 
     /// <summary>Whether it keeps the object that the constructor has given it.</summary>
     public bool IsReadOnly => _field is { IsInitOnly: true };

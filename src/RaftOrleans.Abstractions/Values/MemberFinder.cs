@@ -13,12 +13,16 @@ internal sealed class MemberFinder
     private readonly ObjectShape _owner;
     private readonly List<Member> _members = [];
 
+    /// <summary>The properties of the classes that were visited, which are all that can use the fields of the current one.</summary>
+    private readonly List<PropertyInfo> _properties = [];
+
     public MemberFinder(ObjectShape owner, Type? until)
     {
         _owner = owner;
         List<PropertyInfo> coded = [];
         for (Type? level = owner.Type; level is not null && level != until; level = level.BaseType)
         {
+            _properties.AddRange(level.GetProperties(Declared).Where(static one => one.GetIndexParameters() is []));
             FieldInfo[] fields = level.GetFields(Declared);
             List<PropertyInfo> properties = [.. level.GetProperties(Declared).Where(static one => one.GetMethod is not null && one.GetIndexParameters() is [])];
             foreach (FieldInfo field in fields.OrderBy(static field => field.Name, StringComparer.Ordinal))
@@ -46,6 +50,10 @@ internal sealed class MemberFinder
 
     /// <summary>The fields that are not stored.</summary>
     public List<FieldInfo> Ignored { get; } = [];
+
+    /// <summary>The omitted members that a constructor may compute from the stored ones.</summary>
+    public IEnumerable<Member> Derived => Members.Where(member => member.IsOmitted && !IsParameter(member.CodeName.TrimStart('_'))
+        && _owner.Type.GetConstructors(Declared).Any(constructor => MethodCode.Sets(constructor, member.Field!)));
 
     private static bool IsIgnored(MemberInfo member) => member.GetCustomAttribute<JsonIgnoreAttribute>() is { Condition: JsonIgnoreCondition.Always };
 
@@ -76,7 +84,32 @@ internal sealed class MemberFinder
 
         properties.RemoveAll(one => one == property);
         bool isNamedItself = property is null || field.IsDefined(typeof(JsonPropertyNameAttribute)) || property.PropertyType != field.FieldType;
-        Add(field, isNamedItself ? field : property!, property?.Name ?? (isGenerated ? name : field.Name));
+        Add(field, isNamedItself ? field : property!, property?.Name ?? (isGenerated ? name : field.Name), property is null ? FindIgnoredOwner(field, name) : null);
+    }
+
+    /// <summary>The ignored property whose value a field holds; null if there is none, or if something else asks for the field to be stored.</summary>
+    private PropertyInfo? FindIgnoredOwner(FieldInfo field, string name)
+    {
+        if (field.IsPublic || field.IsDefined(typeof(JsonIncludeAttribute)) || field.IsDefined(typeof(JsonPropertyNameAttribute)) || !_properties.Exists(IsIgnored))
+        {
+            return null;
+        }
+
+        // In a state and its answers, a mere getter is a view of data that would be lost. Secrets can only come in by messages.
+        List<PropertyInfo> owners = _properties.FindAll(property => Holds(field, name, property));
+        return owners.TrueForAll(IsIgnored)
+            ? owners.Find(property => _owner.Catalog.Use == ValueUse.Message || property.SetMethod is not null || MethodCode.Sets(property.GetMethod, field))
+            : null;
+    }
+
+    /// <summary>Whether a field holds the value of a property, and is not just something that the property computes with.</summary>
+    private bool Holds(FieldInfo field, string name, PropertyInfo property)
+    {
+        bool isNamesake = property.Name.Equals(name, StringComparison.OrdinalIgnoreCase);
+        bool isSet = MethodCode.Sets(property.SetMethod, field) || MethodCode.Refers(property.SetMethod, field);
+        return MethodCode.Loads(property.GetMethod, field)
+            ? isNamesake || isSet || MethodCode.OnlyReturns(property, field) || (IsParameter(property.Name) && !IsParameter(name))
+            : isNamesake && isSet;
     }
 
     /// <summary>Whether a field of a message is an event, or a private tool such as a <see cref="Lazy{T}"/> that only the constructor can create.</summary>
@@ -87,14 +120,16 @@ internal sealed class MemberFinder
                 && !_owner.Type.GetConstructors(Declared).SelectMany(static one => one.GetParameters()).Any(one => field.FieldType.IsAssignableFrom(one.ParameterType))));
 
     /// <summary>Whether a setter or a constructor takes the value of a property.</summary>
-    private bool IsRestored(PropertyInfo property) => property.SetMethod is not null || _owner.Type.GetConstructors()
-        .Any(constructor => constructor.GetParameters().Any(parameter => property.Name.Equals(parameter.Name, StringComparison.OrdinalIgnoreCase)));
+    private bool IsRestored(PropertyInfo property) => property.SetMethod is not null || IsParameter(property.Name);
+
+    private bool IsParameter(string name) => _owner.Type.GetConstructors()
+        .Any(constructor => constructor.GetParameters().Any(parameter => name.Equals(parameter.Name, StringComparison.OrdinalIgnoreCase)));
 
     /// <summary>A collection that the state itself shows is a part of it, also if its field is ignored.</summary>
     private bool IsFilled(PropertyInfo property) =>
         _owner.Type == _owner.Catalog.Types.State && property.PropertyType != typeof(string) && property.PropertyType.IsAssignableTo(typeof(IEnumerable));
 
-    private void Add(MemberInfo storage, MemberInfo declared, string codeName)
+    private void Add(MemberInfo storage, MemberInfo declared, string codeName, PropertyInfo? ignored = null)
     {
         string name = declared.GetCustomAttribute<JsonPropertyNameAttribute>()?.Name ?? JsonNamingPolicy.CamelCase.ConvertName(WithoutPrefix(codeName));
 
@@ -104,6 +139,7 @@ internal sealed class MemberFinder
             name = $"_{name}";
         }
 
-        _members.Add(new Member(_owner, storage, declared, codeName, name));
+        codeName = ignored is not null && IsParameter(ignored.Name) ? ignored.Name : codeName;
+        _members.Add(new Member(_owner, storage, declared, codeName, name) { IsOmitted = ignored is not null });
     }
 }

@@ -12,6 +12,9 @@ internal static class MethodCode
     /// <summary><c>ldarg.0</c>, <c>ldfld</c>.</summary>
     private static readonly byte[] LoadOwnField = [0x02, 0x7B];
 
+    /// <summary><c>ldarg.0</c>, <c>ldflda</c>.</summary>
+    private static readonly byte[] LoadOwnAddress = [0x02, 0x7C];
+
     /// <summary><c>stfld</c>.</summary>
     private static readonly byte[] StoreField = [0x7D];
 
@@ -23,18 +26,30 @@ internal static class MethodCode
         property.PropertyType.IsAssignableFrom(field.FieldType) && CodeOf(property.GetMethod!).Length <= MaxPlainGetterBytes
         && Operands(property.GetMethod!, LoadOwnField).Distinct().ToArray() is [var loaded] && IsSame(loaded, field);
 
-    /// <summary>Whether a constructor sets a field, itself or by what it calls in its class and its base classes.</summary>
-    public static bool Sets(ConstructorInfo constructor, FieldInfo field)
+    /// <summary>Whether a getter returns a field as it is. The second form is that of a block in a debug build.</summary>
+    public static bool OnlyReturns(PropertyInfo property, FieldInfo field) =>
+        property.GetMethod is { } getter && CodeOf(getter) is [_, _, _, _, _, _, 0x2A] or [0x00, _, _, _, _, _, _, 0x0A, 0x2B, 0x00, 0x06, 0x2A] && Returns(property, field);
+
+    /// <summary>Whether a method sets a field, itself or by what it calls in its class and its base classes.</summary>
+    public static bool Sets(MethodBase? method, FieldInfo field) => Reaches(method, StoreField, field);
+
+    /// <summary>The same for reading a field.</summary>
+    public static bool Loads(MethodBase? method, FieldInfo field) => Reaches(method, LoadOwnField, field) || Refers(method, field);
+
+    /// <summary>The same for taking a reference to a field.</summary>
+    public static bool Refers(MethodBase? method, FieldInfo field) => Reaches(method, LoadOwnAddress, field);
+
+    private static bool Reaches(MethodBase? first, byte[] instructions, FieldInfo field)
     {
-        HashSet<MethodBase> reached = [constructor];
+        HashSet<MethodBase> reached = first is null ? [] : [first];
         for (Queue<MethodBase> open = new(reached); open.TryDequeue(out MethodBase? method);)
         {
-            if (Operands(method, StoreField).Any(stored => IsSame(stored, field)))
+            if (Operands(method, instructions).Any(used => IsSame(used, field)))
             {
                 return true;
             }
 
-            foreach (MethodBase called in Operands(method, Call).OfType<MethodBase>().Where(called => called.DeclaringType!.IsAssignableFrom(constructor.DeclaringType)))
+            foreach (MethodBase called in Operands(method, Call).OfType<MethodBase>().Where(called => called.DeclaringType!.IsAssignableFrom(first!.DeclaringType)))
             {
                 if (reached.Add(called))
                 {

@@ -10,6 +10,7 @@ namespace RaftOrleans.Values;
 internal sealed class ObjectShape : Shape
 {
     private readonly List<FieldInfo> _ignored;
+    private readonly Member[] _derived;
     private readonly bool _hasProperties;
     private readonly HashSet<string> _removed;
     private bool? _isFlat;
@@ -25,18 +26,24 @@ internal sealed class ObjectShape : Shape
         MemberFinder found = new(this, framework);
         Members = found.Members;
         _ignored = found.Ignored;
-        Construction = new Construction(type, Members, _ignored);
+        _derived = [.. found.Derived];
+        Construction = new Construction(type, Members, [.. _ignored, .. _derived.Select(static member => member.Field!)]);
         _hasProperties = Array.Exists(Members, static member => member.IsProperty);
         _removed = new(
             type.GetCustomAttributes<RemovedPropertiesAttribute>(inherit: true).SelectMany(static one => one.Names).Select(static name => name.TrimStart('_')),
             StringComparer.OrdinalIgnoreCase);
-        RunsCode = _hasProperties || (_ignored.Count > 0 && Construction.HasParameters)
+        RunsCode = _hasProperties || (_ignored.Count + _derived.Length > 0 && Construction.HasParameters)
             || type.IsAssignableTo(typeof(IJsonOnDeserialized)) || type.IsAssignableTo(typeof(IJsonOnSerializing));
     }
 
     public ShapeCatalog Catalog { get; }
 
     public Member[] Members { get; }
+
+    public IEnumerable<Member> Written => Members.Where(static member => !member.IsOmitted);
+
+    /// <summary>The names of the members that earlier versions had, and that a reader skips.</summary>
+    public IEnumerable<string> Removed => _removed.Where(name => IndexOf(name) < 0);
 
     public Construction Construction { get; }
 
@@ -85,7 +92,14 @@ internal sealed class ObjectShape : Shape
 
         foreach (Member member in Members)
         {
-            writer.WriteMember(member, value);
+            if (member.IsOmitted)
+            {
+                writer.Omit(member);
+            }
+            else
+            {
+                writer.WriteMember(member, value);
+            }
         }
 
         (value as IJsonOnSerialized)?.OnSerialized();
@@ -171,7 +185,7 @@ internal sealed class ObjectShape : Shape
             : null;
     }
 
-    private int IndexOf(string name) => Array.FindIndex(Members, member => member.Name == name) is >= 0 and int exact
+    public int IndexOf(string name) => Array.FindIndex(Members, member => member.Name == name) is >= 0 and int exact
         ? exact
         : Array.FindIndex(Members, member => member.Name.Equals(name, StringComparison.OrdinalIgnoreCase));
 
@@ -211,7 +225,9 @@ internal sealed class ObjectShape : Shape
             if (constructs)
             {
                 bool needsArguments = isTyped || _ignored.Count > 0;
-                Construct(target, needsArguments ? values : [.. values.Select((value, at) => Construction.IsParameter(at) ? StandIn(value) : null)], isRead, mustSucceed: needsArguments && Construction.IsRepeatable);
+                bool mustSucceed = needsArguments && Construction.IsRepeatable;
+                bool derives = Array.Exists(_derived, member => !isRead[Array.IndexOf(Members, member)]);
+                Construct(target, needsArguments || derives ? values : [.. values.Select((value, at) => Construction.IsParameter(at) ? StandIn(value) : null)], isRead, mustSucceed);
             }
 
             // Properties first: a setter must not have the last word about a stored field. What a user has typed is the constructor's to correct.
@@ -220,6 +236,11 @@ internal sealed class ObjectShape : Shape
                 if (isRead[at] && !(constructs && Construction.IsParameter(at) && (isTyped || Members[at].IsProperty)))
                 {
                     Members[at].Set(target, values[at]);
+                }
+                else if (!isRead[at] && !Construction.IsRepeatable && Members[at] is { IsOmitted: true, Shape: ScalarShape })
+                {
+                    // The constructor may have put an invented argument there.
+                    Members[at].Set(target, null);
                 }
                 else if (!isRead[at] && Members[at].BeginsWithCulture)
                 {

@@ -72,7 +72,7 @@ internal sealed class TypeCheck
             VisitPlace(element, shape is ViewShape ? null : $"{place}[]", place, isRequired);
         }
 
-        foreach (Member member in (shape as ObjectShape)?.Members ?? [])
+        foreach (Member member in (shape as ObjectShape)?.Written ?? [])
         {
             VisitMember(member, $"{place}.{member.CodeName}", isRequired);
         }

@@ -71,17 +71,24 @@ internal sealed partial class ValueReader
         return MeetsValue(name, isKnown: type is not null) ? catalog.Of(type!) : null;
     }
 
-    private object? FindStatic(string name, Shape shape)
+    /// <summary>The constant with a name; null if it is unknown, or no longer has the content that is stored at the offset.</summary>
+    private object? FindStatic(string name, Shape shape, int offset)
     {
         object? held = shape is ObjectShape one ? one.Statics.Find(name) : catalog.Types.FindStatic(name, shape.Type);
-        MeetsValue(name, isKnown: held is not null);
-        return held;
+        if (!MeetsValue(name, isKnown: held is not null))
+        {
+            return null;
+        }
+
+        // A version whose constant is equal skips the content, so no version may note the words in there.
+        _place = _place with { IsListed = false };
+        return shape is not ObjectShape content || Stored.Holds(offset, held!, content) ? held : null;
     }
 
     private HashSet<string> ReadDefaults()
     {
         HashSet<string> words = new(StringComparer.OrdinalIgnoreCase);
-        Utf8JsonReader json = new(document.Span, Options);
+        Utf8JsonReader json = new(document.Span, StoredJson.Options);
         if (json.Read() && MoveTo(ref json, Marks.Defaults))
         {
             while (json.Read() && json.TokenType == JsonTokenType.String)

@@ -8,12 +8,7 @@ internal sealed partial class ValueReader(ShapeCatalog catalog, ReadOnlyMemory<b
     /// <summary>More than any writer nests.</summary>
     private const int MaxDepth = 600;
 
-    private static readonly JsonReaderOptions Options = new() { MaxDepth = int.MaxValue, AllowMultipleValues = true };
-
     private Dictionary<int, object>? _objects;
-
-    /// <summary>Where the objects with ids begin; found at the first reference to one that was not read yet.</summary>
-    private Dictionary<int, int>? _offsets;
 
     /// <summary>Objects that were allocated for a reference, and whose members stand elsewhere.</summary>
     private Queue<(object Target, Shape Shape, int Offset, Place Place)>? _unread;
@@ -29,6 +24,8 @@ internal sealed partial class ValueReader(ShapeCatalog catalog, ReadOnlyMemory<b
 
     /// <summary>How much work waits for the end of the document.</summary>
     public int Postponed => _postponed?.Count ?? 0;
+
+    private StoredJson Stored => field ??= new StoredJson(document);
 
     public static void Expect(JsonTokenType found, JsonTokenType expected)
     {
@@ -48,7 +45,7 @@ internal sealed partial class ValueReader(ShapeCatalog catalog, ReadOnlyMemory<b
     {
         try
         {
-            Utf8JsonReader json = new(document.Span, Options);
+            Utf8JsonReader json = new(document.Span, StoredJson.Options);
             json.Read();
             object? root = member.IsEmpty || MoveTo(ref json, member) ? Read(ref json, shape) : throw new ValueException("is missing");
             if (member.IsEmpty && json.Read())
@@ -72,7 +69,7 @@ internal sealed partial class ValueReader(ShapeCatalog catalog, ReadOnlyMemory<b
     /// <summary>Reads a document that is the value of a member.</summary>
     public object? ReadAlone(Member member, object? owner)
     {
-        Utf8JsonReader json = new(document.Span, Options);
+        Utf8JsonReader json = new(document.Span, StoredJson.Options);
         object? value = ReadMember(ref json, member, owner);
         Finish();
         return value;
@@ -231,7 +228,7 @@ internal sealed partial class ValueReader(ShapeCatalog catalog, ReadOnlyMemory<b
     private object? ReadAt(int offset, Shape shape, object? target)
     {
         (int start, _start) = (_start, offset);
-        Utf8JsonReader json = new(document.Span[offset..], Options);
+        Utf8JsonReader json = new(document.Span[offset..], StoredJson.Options);
         json.Read();
         object? value = ReadMarked(ref json, shape, new Destination(null, null, target), isReferenced: true);
         _start = start;
@@ -246,7 +243,7 @@ internal sealed partial class ValueReader(ShapeCatalog catalog, ReadOnlyMemory<b
             return declared is ObjectShape ? throw new ValueException("is no JSON object") : ReadContent(ref json, declared.Default ?? declared, 0, null, destination);
         }
 
-        int level = json.CurrentDepth;
+        (int level, int offset) = (json.CurrentDepth, _start + (int)json.TokenStartIndex);
         bool isReference = TryEnter(ref json, Marks.Ref);
         int id = isReference || TryEnter(ref json, Marks.Id) ? json.GetInt32() : 0;
         if (id != 0 && !isReferenced && _objects?.GetValueOrDefault(id) is { } known)
@@ -265,7 +262,7 @@ internal sealed partial class ValueReader(ShapeCatalog catalog, ReadOnlyMemory<b
             return SkipRest(ref json, level, Follow(id, shape));
         }
 
-        if (TryEnter(ref json, Marks.Static) && FindStatic(json.GetString()!, shape) is { } held)
+        if (TryEnter(ref json, Marks.Static) && FindStatic(json.GetString()!, shape, offset) is { } held)
         {
             return SkipRest(ref json, level, held);
         }
@@ -304,11 +301,7 @@ internal sealed partial class ValueReader(ShapeCatalog catalog, ReadOnlyMemory<b
     /// <summary>Finds an object that stands later, or in a property that this version has removed.</summary>
     private object? Follow(int id, Shape shape)
     {
-        if (!(_offsets ??= FindIds()).TryGetValue(id, out int offset))
-        {
-            throw new ValueException($"refers to the object {id}, which is missing");
-        }
-
+        int offset = Stored.OffsetOf(id);
         if (shape is not ObjectShape { Identity: Identity.BeforeContent } one)
         {
             return ReadAt(offset, shape, null);
@@ -318,21 +311,6 @@ internal sealed partial class ValueReader(ShapeCatalog catalog, ReadOnlyMemory<b
         Remember(id, target);
         (_unread ??= []).Enqueue((target, shape, offset, _place));
         return target;
-    }
-
-    private Dictionary<int, int> FindIds()
-    {
-        Dictionary<int, int> offsets = [];
-        Utf8JsonReader json = new(document.Span, Options);
-        for (int start = 0; json.Read(); start = json.TokenType == JsonTokenType.StartObject ? (int)json.TokenStartIndex : start)
-        {
-            if (json.TokenType == JsonTokenType.PropertyName && json.ValueTextEquals(Marks.Id) && json.Read())
-            {
-                offsets[json.GetInt32()] = start;
-            }
-        }
-
-        return offsets;
     }
 
     private object? ReadComparer(ref Utf8JsonReader json, Shape shape, Destination destination)

@@ -32,6 +32,16 @@ internal sealed partial class ValueWriter
         return root.All;
     }
 
+    /// <summary>Leaves out a member that the last release wrote, so that nodes of both can still compare their parts.</summary>
+    public void Omit(Member member)
+    {
+        _values++;
+        if (_part is { IsRoot: false } && member.Shape is not ScalarShape { IsMutable: false })
+        {
+            _part.SetApart();
+        }
+    }
+
     private bool IsRepeatedInParts(int size) => _part is not null && size is >= 0 and <= MaxRepeatedValues && _depth < MaxInlineDepth;
 
     private void UsePart(StatePart? part)
@@ -69,6 +79,7 @@ internal sealed class StatePart
     private readonly Dictionary<Member, StatePart> _members = [];
     private readonly string _first;
     private readonly int _length;
+    private bool _isApart;
 
     public StatePart(string state) => (Name, _first, _all) = (state, "", new() { [""] = this });
 
@@ -76,12 +87,18 @@ internal sealed class StatePart
 
     public string Name { get; }
 
+    /// <summary>Nodes compare the parts that have the same label.</summary>
+    public string Label => _all[_first]._isApart ? $"{Name} (without ignored members)" : Name;
+
     public JsonOutput Json { get; } = new();
 
     public bool IsRoot => _length == 0;
 
     /// <summary>All parts of the state. The root has content only where it is a collection or has a converter.</summary>
     public IEnumerable<StatePart> All => _all.Values.Where(static part => !part.IsRoot || part.Json.Length > "{}".Length);
+
+    /// <summary>Changes the labels within this property of the state. A node that writes an ignored member meets shared objects in other parts.</summary>
+    public void SetApart() => _all[_first]._isApart = true;
 
     public StatePart Of(Member member)
     {

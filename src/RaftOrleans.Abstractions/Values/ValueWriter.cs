@@ -40,6 +40,9 @@ internal sealed partial class ValueWriter(ShapeCatalog catalog, WriteMode mode)
 
     public WriteMode Mode => mode;
 
+    /// <summary>Gets the shapes of classes and structs by the offsets of their JSON, if it is set.</summary>
+    public Dictionary<int, ObjectShape>? Objects { get; init; }
+
     public ValueUse Use => catalog.Use;
 
     /// <summary>Whether code of the application takes part in reading, so that only reading proves that it works.</summary>
@@ -222,6 +225,7 @@ internal sealed partial class ValueWriter(ShapeCatalog catalog, WriteMode mode)
                 }
 
                 (Json.Length, _lacksIds, _seen, _defaults) = (0, false, null, null);
+                Objects?.Clear();
                 open(this, root);
                 WriteMore();
                 RequireNoneHidden();
@@ -339,6 +343,11 @@ internal sealed partial class ValueWriter(ShapeCatalog catalog, WriteMode mode)
         }
 
         using Level level = Open('{');
+        if (Objects is not null && shape is ObjectShape members)
+        {
+            Objects[Json.Length - 1] = members;
+        }
+
         if (marks.Id != 0)
         {
             Json.Name(Marks.Id);

@@ -17,10 +17,11 @@ internal static class Words
     /// <summary>Whether <see cref="Of"/> lists the words within a value with this <c>$type</c>. Every version decides that alike, knowing the type or not.</summary>
     public static bool AreListed(Type declared, string type) => !ApplicationTypes.IsOfFramework(declared) && ApplicationTypes.IsPlain(type);
 
-    /// <summary>All words that a <see cref="ValueReader"/> can note in a value of a shape.</summary>
-    public static HashSet<string> Of(Shape root, ShapeCatalog catalog)
+    /// <summary>All words that a <see cref="ValueReader"/> can note in a value of a shape: those that it reads, and the properties that it skips.</summary>
+    public static (HashSet<string> Known, HashSet<string> Removed) Of(Shape root, ShapeCatalog catalog)
     {
         HashSet<string> words = [];
+        HashSet<string> removed = [];
         HashSet<(Shape, string, string)> seen = [];
         Stack<(Shape Shape, string Holder, string Member)> open = new([(root, "", "")]);
         while (open.TryPop(out (Shape Shape, string Holder, string Member) place) && seen.Count < MaxPlaces)
@@ -44,6 +45,7 @@ internal static class Words
                 open.Push((member.Shape, current, member.Name));
             }
 
+            removed.UnionWith(((shape as ObjectShape)?.Removed ?? []).Select(name => OfMember(current, name)));
             bool hasDerived = shape.HasSubtypes && current.Length > 0 && !ApplicationTypes.IsOfFramework(shape.Type);
             foreach (Type type in hasDerived ? catalog.Types.DerivedFrom(shape.Type).Where(static type => !type.IsGenericTypeDefinition) : [])
             {
@@ -55,6 +57,6 @@ internal static class Words
             }
         }
 
-        return words;
+        return (words, removed);
     }
 }

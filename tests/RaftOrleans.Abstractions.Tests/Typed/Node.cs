@@ -47,6 +47,14 @@ internal sealed class Node<TState>
 
     public Node<TState> Restore(string snapshot) => Restore(Encoding.UTF8.GetBytes(snapshot));
 
+    /// <summary>Restores a snapshot of today's format with this state in it.</summary>
+    public Node<TState> RestoreState(ReadOnlySpan<byte> json)
+    {
+        using MemoryStream output = new();
+        new TypedSnapshot(Model.Name, json.Length, IsOrdinal: true, Agreed: null).Write(output, json);
+        return Restore(output.ToArray());
+    }
+
     public Node<TState> Restart() => Restore(Snapshot());
 
     /// <summary>What the nodes compare.</summary>
