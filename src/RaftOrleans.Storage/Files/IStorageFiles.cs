@@ -12,6 +12,9 @@ public interface IStorageFiles : IDisposable
     /// <summary>The bytes of the disk; null if they are unknown.</summary>
     internal (long Free, long Total)? Space => null;
 
+    /// <summary>Distinguishes this use of the directory from all others (see <see cref="OwnFiles"/>); 0 where nothing does.</summary>
+    internal long Opening => 0;
+
     /// <summary>The names of all files in ordinal order.</summary>
     IReadOnlyList<string> List();
 

@@ -206,9 +206,12 @@ internal static class LogEnd
     public static void Write(IStorageFiles files, Guid log, int segment, long sequence)
     {
         FrameWriter frame = new();
-        new SegmentStart(log, segment, 0, 0).Write(frame);
+        new SegmentStart(log, segment, PreviousLength: files.Opening, 0).Write(frame);
         files.Replace(Name, TemporaryName, file => file.Write(0, frame.Complete(FrameKind.Start, sequence, sequence, segment)));
     }
+
+    /// <summary>The <see cref="IStorageFiles.Opening"/> that has written the file. It stands in a field that earlier versions ignore here.</summary>
+    public static long OpeningOf(SegmentStart end) => end.PreviousLength;
 
     /// <summary>Reads the file. Returns null if it is missing or unreadable.</summary>
     public static (Guid Log, int Segment, long Sequence)? Read(IStorageFiles files)

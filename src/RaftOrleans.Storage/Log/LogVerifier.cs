@@ -17,7 +17,7 @@ internal sealed class LogVerifier(WriteAheadLog log, IStorageFiles files, Func<i
 
     /// <summary>Verifies files. Those of the log come first, because all nodes depend on them.</summary>
     /// <param name="isWanted">Chooses the files by name.</param>
-    /// <exception cref="IOException">The log has failed.</exception>
+    /// <exception cref="IOException">The log has failed, or the files are those of another one.</exception>
     /// <exception cref="StorageDamagedException">The log has failed, and cannot be read again.</exception>
     public async IAsyncEnumerable<DamagedFile> VerifyAsync(Func<string, bool> isWanted)
     {
@@ -74,7 +74,7 @@ internal sealed class LogVerifier(WriteAheadLog log, IStorageFiles files, Func<i
         }
         catch (Exception failure) when (failure is StorageDamagedException or IOException or UnauthorizedAccessException)
         {
-            return failure.Message;
+            return log.FindForeignFiles() is { } foreign ? throw new IOException(foreign, failure) : failure.Message;
         }
     }
 

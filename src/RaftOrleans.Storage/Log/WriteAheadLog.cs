@@ -53,6 +53,7 @@ public sealed partial class WriteAheadLog : IDisposable
         }
 
         Id = _log.Id;
+        (files as OwnFiles)?.Claim(Id);
         _writer = new Thread(Write) { Name = "raft write-ahead log", IsBackground = true };
         _writer.UnsafeStart();
     }
@@ -88,7 +89,7 @@ public sealed partial class WriteAheadLog : IDisposable
     internal static WriteAheadLog Open(string directory, WriteAheadLogOptions? options, bool replacesDamaged)
     {
         DirectoryFiles files = DirectoryFiles.Take(directory);
-        return Open(files, options, files.IsLocked, replacesDamaged);
+        return Open(new OwnFiles(files), options, files.IsLocked, replacesDamaged);
     }
 
     /// <summary>Opens a log in any files, which are disposed with it.</summary>
@@ -154,6 +155,10 @@ public sealed partial class WriteAheadLog : IDisposable
 
         return request.Answer;
     }
+
+    /// <summary>Looks whether the directory now holds other files than the log has opened. All writes fail from then on.</summary>
+    /// <returns>The finding with its remedy, or null.</returns>
+    internal string? FindForeignFiles() => (_files as OwnFiles)?.FindRefusal();
 
     /// <summary>A number for the opening of a stream.</summary>
     internal long NewClaim() => Interlocked.Increment(ref _lastClaim);

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using RaftOrleans.Consensus;
@@ -45,6 +46,26 @@ public sealed class FileWatchTests
         using IHost second = await StartAsync(directory, log);
         Assert.Equal(["A1", "A2"], (await second.Get<IRaftGroup<Hall>>().AskAsync(new WhatIsSold())).Keys);
         await second.StopAsync();
+    }
+
+    [LongFact]
+    public async Task A_silo_reports_the_files_of_another_log_and_leaves_them_alone_when_it_stops()
+    {
+        using TemporaryDirectory directory = new(), volume = new();
+        WriteAheadLog.Open(volume.Path).Dispose();
+        WatchedLog log = new();
+        using (IHost silo = await StartAsync(directory, log))
+        {
+            await silo.Get<IRaftGroup<Hall>>().SendAsync(new Reserve("A1", "eve"));
+            File.Copy(volume.At("log.end"), directory.At("arriving"));
+            File.Move(directory.At("arriving"), directory.At("log.end"), overwrite: true);
+
+            await log.UntilAsync($"Critical: {directory.Path}: the data directory now holds the log");
+            Assert.NotEqual(HealthStatus.Healthy, (await silo.Get<HealthCheckService>().CheckHealthAsync()).Status);
+            await silo.StopAsync();
+        }
+
+        Assert.Equal(await File.ReadAllBytesAsync(volume.At("log.end")), await File.ReadAllBytesAsync(directory.At("log.end")));
     }
 
     private static string Damage(TemporaryDirectory directory, string pattern)

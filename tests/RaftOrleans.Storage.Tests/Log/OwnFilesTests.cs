@@ -1,0 +1,125 @@
+using System.Security.Cryptography;
+using RaftOrleans.Consensus;
+
+namespace RaftOrleans.Storage.Tests;
+
+/// <summary>Other files appear at the path of an open log, as when a volume is mounted late.</summary>
+public sealed class OwnFilesTests : IDisposable
+{
+    private static readonly WriteAheadLogOptions Small = new() { SegmentBytes = WriteAheadLogOptions.MinSegmentBytes, Fsync = FsyncPolicy.Never };
+
+    private readonly TemporaryDirectory _path = new();
+    private readonly TemporaryDirectory _volume = new();
+
+    public void Dispose()
+    {
+        _path.Dispose();
+        _volume.Dispose();
+    }
+
+    [Theory]
+    [InlineData("another log")]
+    [InlineData("another log without its end")]
+    [InlineData("an older copy")]
+    [InlineData("a copy that has run since")]
+    public async Task No_work_of_a_log_changes_other_files(string kind)
+    {
+        Func<WriteAheadLog, Task>[] works =
+        [
+            VerifyAsync,
+            static log => new LogDocuments(log).WriteAsync("needs a new segment", 0, new byte[Small.SegmentBytes]),
+            static log => log.WriteSnapshotAsync("g/n1", 1, new Snapshot(new LogPosition(1, 1), Membership.Of(NodeId.Of(1)), 0, default)),
+        ];
+        foreach (Func<WriteAheadLog, Task>? work in works.Append(null))
+        {
+            await FillVolumeAsync(kind);
+            using (WriteAheadLog log = WriteAheadLog.Open(_path.Path, Small))
+            {
+                Mount();
+                if (work is not null)
+                {
+                    Assert.Contains("mounted late", (await Assert.ThrowsAnyAsync<IOException>(() => work(log))).Message, StringComparison.Ordinal);
+
+                    // The first write meets the open segment, and the second would read the directory again.
+                    await Assert.ThrowsAsync<StorageFailedException>(() => new LogDocuments(log).WriteAsync("first", 0, default));
+                    await Assert.ThrowsAsync<StorageFailedException>(() => new LogDocuments(log).WriteAsync("second", 0, default));
+                }
+            }
+
+            Assert.Equal(ContentOf(_volume), ContentOf(_path));
+            Assert.Equal(["order"], LogInspection.Of(_path.Path).Documents.Keys);
+        }
+    }
+
+    [Fact]
+    public async Task A_single_segment_of_another_log_is_not_taken_for_damage()
+    {
+        await FillVolumeAsync("another log");
+        using WriteAheadLog log = WriteAheadLog.Open(_path.Path, Small);
+        string name = SegmentStart.NameOf(1);
+        File.Delete(_path.At(name));
+        File.Copy(_volume.At(name), _path.At(name));
+
+        await Assert.ThrowsAsync<IOException>(() => VerifyAsync(log));
+
+        Assert.Equal(await File.ReadAllBytesAsync(_volume.At(name)), await File.ReadAllBytesAsync(_path.At(name)));
+    }
+
+    [Fact]
+    public async Task An_emptied_directory_is_still_written_again()
+    {
+        using (WriteAheadLog log = WriteAheadLog.Open(_path.Path, Small))
+        {
+            await new LogDocuments(log).WriteAsync("order", 0, default);
+            Mount();
+            await VerifyAsync(log);
+        }
+
+        Assert.Equal(["order"], LogInspection.Of(_path.Path).Documents.Keys);
+    }
+
+    private static async Task VerifyAsync(WriteAheadLog log) =>
+        await new LogVerifier(log, log.Files, static _ => ValueTask.CompletedTask).VerifyAsync(static _ => true).ToListAsync();
+
+    private static List<string> NamesIn(TemporaryDirectory directory)
+    {
+        using DirectoryFiles files = DirectoryFiles.LookAt(directory.Path);
+        return [.. files.List()];
+    }
+
+    private static List<string> ContentOf(TemporaryDirectory directory) =>
+        NamesIn(directory).ConvertAll(name => $"{name} {Convert.ToHexString(SHA256.HashData(File.ReadAllBytes(directory.At(name))))}");
+
+    private static void Empty(TemporaryDirectory directory) => NamesIn(directory).ForEach(name => File.Delete(directory.At(name)));
+
+    /// <summary>Open files stay the old ones, and the names lead to those of the volume.</summary>
+    private void Mount()
+    {
+        Empty(_path);
+        NamesIn(_volume).ForEach(name => File.Copy(_volume.At(name), _path.At(name)));
+    }
+
+    private async Task FillVolumeAsync(string kind)
+    {
+        Empty(_path);
+        Empty(_volume);
+        using (WriteAheadLog log = WriteAheadLog.Open(_volume.Path, Small))
+        {
+            await new LogDocuments(log).WriteAsync("order", 0, default);
+        }
+
+        switch (kind)
+        {
+            case "another log without its end":
+                File.Delete(_volume.At(LogEnd.Name));
+                break;
+            case "an older copy":
+                Mount();
+                break;
+            case "a copy that has run since":
+                Mount();
+                WriteAheadLog.Open(_volume.Path, Small).Dispose();
+                break;
+        }
+    }
+}
