@@ -1,15 +1,16 @@
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
 namespace RaftOrleans.Grains;
 
-/// <summary>Takes a starting silo through the version gate. Its nodes and controls wait for that.</summary>
+/// <summary>Takes a starting silo through the version gate and the check of its service. Its nodes and controls wait for that.</summary>
 /// <remarks>
 /// With founding silos or a shared directory, a refused silo ends before Orleans starts. Other shared data needs a running silo, which
 /// <see cref="LateRefusal"/> then stops.
 /// </remarks>
-internal sealed class Admission(SiloGate gate, EarlierSilos earlier, IServiceProvider services, ILogger<Admission> logger)
+internal sealed class Admission(SiloGate gate, EarlierSilos earlier, ServiceIdentity service, IServiceProvider services, ILogger<Admission> logger)
     : ILifecycleParticipant<ISiloLifecycle>, IConfigurationValidator, IDisposable
 {
     private static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(200);
@@ -23,9 +24,10 @@ internal sealed class Admission(SiloGate gate, EarlierSilos earlier, IServicePro
 
     public static void AddTo(IServiceCollection services)
     {
-        services.AddSingleton<SiloGate>().AddSingleton<EarlierSilos>().AddSingleton<Admission>();
+        services.AddSingleton<SiloGate>().AddSingleton<EarlierSilos>().AddSingleton<ServiceIdentity>().AddSingleton<Admission>();
         services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(static provider => provider.GetRequiredService<Admission>());
         services.AddTransient<IConfigurationValidator>(static provider => provider.GetRequiredService<Admission>());
+        services.AddHostedService<BeforeFounders>();
         SiloWorker.Add<VersionWatch>(services);
     }
 
@@ -50,6 +52,14 @@ internal sealed class Admission(SiloGate gate, EarlierSilos earlier, IServicePro
         _stop.Dispose();
     }
 
+    private static void RequireService(string? refusal)
+    {
+        if (refusal is not null)
+        {
+            throw LateRefusal.AtStart(refusal);
+        }
+    }
+
     private void Require(string? refusal)
     {
         if (refusal is not null)
@@ -65,6 +75,7 @@ internal sealed class Admission(SiloGate gate, EarlierSilos earlier, IServicePro
     {
         if (gate.IsBoundToCluster)
         {
+            RequireService(await RetryAsync(() => service.CheckClusterAsync(cancellation), cancellation));
             Require(await JoinAsync(earlier.FindListeningAsync, cancellation));
         }
     }
@@ -78,22 +89,31 @@ internal sealed class Admission(SiloGate gate, EarlierSilos earlier, IServicePro
     /// <summary>The early join admits no silo: the version can still rise without it, until surveys can see it.</summary>
     private async Task<string?> AdmitAsync(CancellationToken stop)
     {
-        string? refusal = await JoinAsync(earlier.FindActiveAsync, stop);
+        string? refusal = await JoinAsync(earlier.FindActiveAsync, stop) ?? await RetryAsync(() => service.RecordAsync(stop), stop);
         _ = refusal is null ? _admitted.TrySetResult() : _admitted.TrySetCanceled(CancellationToken.None);
         return refusal;
     }
 
     /// <param name="findEarlier">Finds a running silo whose program has no gate. Only a cluster without a mark can have one.</param>
-    private async Task<string?> JoinAsync(Func<CancellationToken, Task<string?>> findEarlier, CancellationToken cancellation)
+    private Task<string?> JoinAsync(Func<CancellationToken, Task<string?>> findEarlier, CancellationToken cancellation)
+    {
+        // Another new silo creates the mark before it listens, so the mark is read last.
+        return RetryAsync(
+            async () => await IsUnmarkedAsync() && await findEarlier(cancellation) is { } silo && await IsUnmarkedAsync()
+                ? EarlierSilos.Explain(silo)
+                : await gate.Gate.JoinAsync(cancellation),
+            cancellation);
+
+        async Task<bool> IsUnmarkedAsync() => (await gate.ReadAsync(cancellation)).Mark is null;
+    }
+
+    private async Task<string?> RetryAsync(Func<Task<string?>> step, CancellationToken cancellation)
     {
         while (true)
         {
             try
             {
-                // Another new silo creates the mark before it listens, so the mark is read last.
-                return await IsUnmarkedAsync() && await findEarlier(cancellation) is { } silo && await IsUnmarkedAsync()
-                    ? EarlierSilos.Explain(silo)
-                    : await gate.Gate.JoinAsync(cancellation);
+                return await step();
             }
             catch (IOException failure)
             {
@@ -101,8 +121,23 @@ internal sealed class Admission(SiloGate gate, EarlierSilos earlier, IServicePro
                 await Task.Delay(RetryAfter, cancellation);
             }
         }
+    }
 
-        async Task<bool> IsUnmarkedAsync() => (await gate.ReadAsync(cancellation)).Mark is null;
+    /// <summary>The founding group starts at the first stage of the silo, so only the host can run a check earlier.</summary>
+    private sealed class BeforeFounders(ServiceIdentity service) : IHostedLifecycleService
+    {
+        public async Task StartingAsync(CancellationToken cancellationToken) =>
+            RequireService(await service.CheckFilesAsync() ?? await service.CheckFoundersAsync(cancellationToken));
+
+        public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+        public Task StartedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+        public Task StoppingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+        public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+        public Task StoppedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
     }
 }
 
