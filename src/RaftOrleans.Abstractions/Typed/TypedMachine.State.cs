@@ -5,6 +5,9 @@ internal sealed partial class TypedMachine<TState>
 {
     private static Shape StateShape => Model.Values.State.Of(typeof(TState));
 
+    /// <summary>A node of the last release that got a snapshot without the fields of ignored properties would differ from its like.</summary>
+    private WriteMode StateMode => new(KeepsOmitted: _agreed?.Has(TypedWords.Omits) == false);
+
     public void WriteSnapshot(Stream output)
     {
         using InvariantCulture culture = InvariantCulture.Enter();
@@ -61,7 +64,7 @@ internal sealed partial class TypedMachine<TState>
     private ReadOnlyMemory<byte> WriteState()
     {
         object state = _state;
-        ReadOnlyMemory<byte> json = ValueJson.Write(Model.Values.State, ref state, new WriteMode(ListsDefaults: true));
+        ReadOnlyMemory<byte> json = ValueJson.Write(Model.Values.State, ref state, StateMode with { ListsDefaults = true });
         Measured(json.Length);
         return json;
     }
@@ -106,7 +109,7 @@ internal sealed partial class TypedMachine<TState>
         try
         {
             object state = _state;
-            ReadOnlyMemory<byte> json = ValueJson.Write(Model.Values.State, ref state, new WriteMode(IsOrdinal: true));
+            ReadOnlyMemory<byte> json = ValueJson.Write(Model.Values.State, ref state, StateMode with { IsOrdinal = true });
             (_state, _exactBytes) = ((TState)state, null);
             _gauge.Set(SizeOf(json.Length));
             if (Model.NeedsChecks)

@@ -50,6 +50,7 @@ internal sealed class TypedModel<TState>
     /// <summary>All commands, and all words in them.</summary>
     public IReadOnlySet<string> KnownWords => field ??= Handlers.All.Where(static handler => !handler.IsQuery)
         .SelectMany(handler => Qualify(handler.Name, Words.Of(Values.Messages.Of(handler.Message), Values.Messages).Known))
+        .Append(TypedWords.Omits)
         .ToHashSet(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>The properties of commands that <see cref="RemovedPropertiesAttribute"/> names.</summary>

@@ -28,6 +28,9 @@ internal static class TypedWords
     /// <summary>The query for a <see cref="QuotaTrial"/>. A whole command follows it in place of JSON.</summary>
     public const string Trial = "$try";
 
+    /// <summary>The word that nodes know if they neither store nor compare the fields of ignored properties.</summary>
+    public const string Omits = "$omits";
+
     /// <summary>Deeper than any value is written.</summary>
     private const int MaxDepth = 2_000;
 

@@ -34,7 +34,7 @@ internal sealed class Member(ObjectShape owner, MemberInfo storage, MemberInfo d
     /// <summary>Whether code of the application gets and sets it.</summary>
     public bool IsProperty => _field is null;
 
-    /// <summary>Whether it holds the value of an ignored property. It is never written, but read: the last release stored it, and handlers have seen it.</summary>
+    /// <summary>Whether it holds the value of an ignored property. It is not written, but read: the last release stored it, and handlers have seen it.</summary>
     public bool IsOmitted { get; init; }
 
     /// <summary>Whether a getter, <c>ToString</c> or <c>GetHashCode</c> fills it, so that merely looking at its object changes it.</summary>

@@ -92,7 +92,7 @@ internal sealed class ObjectShape : Shape
 
         foreach (Member member in Members)
         {
-            if (member.IsOmitted)
+            if (member.IsOmitted && !(writer.Mode.KeepsOmitted && Catalog.IsKeepable(member.Shape)))
             {
                 writer.Omit(member);
             }

@@ -39,7 +39,7 @@ internal sealed class TypeCheck
     /// <summary>Whether every value of the type is kept, and orders text in the same way on every machine.</summary>
     public bool IsCertain { get; private set; } = true;
 
-    /// <param name="isRequired">False within a derived class, which may never stand in this place.</param>
+    /// <param name="isRequired">False within a derived class, which may never stand in this place, and within an omitted member.</param>
     /// <param name="isFixed">Whether the place holds the same object of this very shape for ever.</param>
     private void Visit(Shape shape, string place, bool isRequired, bool isFixed = false)
     {
@@ -72,9 +72,9 @@ internal sealed class TypeCheck
             VisitPlace(element, shape is ViewShape ? null : $"{place}[]", place, isRequired);
         }
 
-        foreach (Member member in (shape as ObjectShape)?.Written ?? [])
+        foreach (Member member in (shape as ObjectShape)?.Members ?? [])
         {
-            VisitMember(member, $"{place}.{member.CodeName}", isRequired);
+            VisitMember(member, $"{place}.{member.CodeName}", isRequired && !member.IsOmitted);
         }
 
         if (shape.HasSubtypes && !isFixed && (_path.Count > 1 || _catalog.Use == ValueUse.Answer))

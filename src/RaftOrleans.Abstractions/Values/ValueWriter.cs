@@ -8,7 +8,8 @@ namespace RaftOrleans.Values;
 /// <param name="IsProven">Whether each value with a converter of the application is read back and compared.</param>
 /// <param name="IsOrdinal">Whether comparers that depend on a culture are written as ordinal ones.</param>
 /// <param name="ListsDefaults">Whether the root gets <c>$defaults</c>.</param>
-internal readonly record struct WriteMode(bool IsProven = false, bool IsOrdinal = false, bool ListsDefaults = false);
+/// <param name="KeepsOmitted">Whether members are written in spite of <see cref="Member.IsOmitted"/>, as the last release did.</param>
+internal readonly record struct WriteMode(bool IsProven = false, bool IsOrdinal = false, bool ListsDefaults = false, bool KeepsOmitted = false);
 
 /// <summary>Writes a graph of objects as JSON from which a <see cref="ValueReader"/> creates an equal one, or throws a <see cref="ValueException"/>.</summary>
 /// <remarks>Plain values give plain JSON. <see cref="Marks"/> appear only where something is shared, derived, or has a comparer.</remarks>

@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Text;
+using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
 
@@ -49,6 +50,20 @@ public sealed class IgnoredPropertyTests
 
         Assert.Equal(("1", "2", "3"), (_node.State.Cards[0].Number, _node.State.Token, _node.State.Cards[1].Number));
         Assert.Contains("Pay:card.number", Node<Till>.Model.KnownWords);
+    }
+
+    [Fact]
+    public void Snapshots_keep_the_value_as_long_as_a_node_runs_the_last_release()
+    {
+        Agree(1, Node<Till>.Model.KnownWords.Where(static word => word != TypedWords.Omits));
+        _node.State.Cards.Add(new Card { Number = Secret, Pattern = new Regex(Secret) });
+        Assert.Equal(Secret, _node.Restart().State.Cards[0].Number);
+
+        Agree(2, Node<Till>.Model.KnownWords);
+        Assert.Null(_node.Restart().State.Cards[0].Number);
+
+        void Agree(int revision, IEnumerable<string> words) =>
+            _node.Apply(MessageBytes.Write(TypedWords.Agree, JsonSerializer.SerializeToUtf8Bytes(new AgreedWords(revision, [.. words]))));
     }
 
     [Fact]
