@@ -16,6 +16,11 @@ internal sealed class ServiceIdentity(SiloGate gate, IOptions<ClusterOptions> cl
     public const string SharedName = "cluster-service";
     public const string OwnName = "service";
 
+    private const int MaxQuestions = 5;
+
+    /// <summary>A closed port answers sooner. The first handshake of a busy process can take longer than a question for the status waits.</summary>
+    private static readonly TimeSpan SlowAnswer = TimeSpan.FromMilliseconds(900);
+
     private readonly string _id = cluster.Value.ServiceId;
     private readonly string? _former = services.GetService<IConfiguration>()?[FormerKey];
     private readonly WriteAheadLog? _log = services.GetService<WriteAheadLog>();
@@ -28,13 +33,13 @@ internal sealed class ServiceIdentity(SiloGate gate, IOptions<ClusterOptions> cl
     public async Task<string?> CheckFilesAsync() => Refuse(await ReadOwnAsync(), $"the data in {_log?.Path}", "its own Raft:Data");
 
     /// <summary>Asks running founders before a silo that is new to them claims a seat or hands its groups over.</summary>
-    /// <remarks>Without a leader they may need this silo to get one, so <see cref="CheckClusterAsync"/> has to decide later.</remarks>
+    /// <remarks>Without a majority they need this silo to answer, so <see cref="CheckClusterAsync"/> has to decide later.</remarks>
     public async Task<string?> CheckFoundersAsync(CancellationToken cancellation)
     {
         try
         {
             return Founders is { } founders && (gate.Gate.Identity == Guid.Empty || IdIn(await ReadOwnAsync()) is null)
-                && !(await founders.Group.GetStatusAsync(cancellation)).Leader.IsNone
+                && await CanAnswerAsync(founders, cancellation)
                 ? RefuseShared(await founders.Documents.ReadAsync(SharedName, cancellation))
                 : null;
         }
@@ -72,6 +77,20 @@ internal sealed class ServiceIdentity(SiloGate gate, IOptions<ClusterOptions> cl
         { Length: >= 20 } when id.All(char.IsAsciiLetterOrDigit) && id.Any(char.IsAsciiDigit) => " (probably generated, as by Aspire without WithServiceId or by a test cluster)",
         _ => "",
     };
+
+    private async Task<bool> CanAnswerAsync(FoundingGroup founders, CancellationToken cancellation)
+    {
+        for (int question = 1; ; question++)
+        {
+            long start = gate.Time.GetTimestamp();
+            GroupStatus status = await founders.Group.GetStatusAsync(cancellation);
+            bool canAnswer = !status.Leader.IsNone || status.Nodes.Count(static node => node.Health == NodeHealth.Running) > status.Nodes.Count / 2;
+            if (canAnswer || question == MaxQuestions || gate.Time.GetElapsedTime(start) < SlowAnswer)
+            {
+                return canAnswer;
+            }
+        }
+    }
 
     private async Task<string?> RecordSharedAsync(IDocuments shared)
     {
