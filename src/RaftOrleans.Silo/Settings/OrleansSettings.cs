@@ -23,7 +23,7 @@ internal sealed record OrleansSettings
     /// <summary>Whether the settings say how silos find each other. Otherwise this one is alone.</summary>
     public bool IsClustered { get; private init; }
 
-    /// <summary>The address of the silo; null until the names of the founding silos resolve.</summary>
+    /// <summary>The address of the silo; null until the names of the founding silos resolve, and if it listens on another one.</summary>
     public IPAddress? Address { get; private init; }
 
     /// <summary>Checks the section together with the other settings, and chooses port and name where users leave them open.</summary>
@@ -37,7 +37,7 @@ internal sealed record OrleansSettings
             Name = settings.Orleans.Name ?? string.Create(CultureInfo.InvariantCulture, $"silo-{port}"),
             Endpoints = settings.Orleans.Endpoints with { SiloPort = port },
             IsClustered = namesSilos || Has(SettingKeys.Clustering),
-            Address = RaftSiloSettings.Make(library, settings.Raw, []).Address,
+            Address = library.Listen is null && !Has($"{SettingKeys.Clustering}:{nameof(library.Listen)}") ? RaftSiloSettings.Make(library, settings.Raw, []).Address : null,
         };
         List<string> errors = [];
         bool hasFiles = orleans.IsClustered && settings.Storage.IsFile;

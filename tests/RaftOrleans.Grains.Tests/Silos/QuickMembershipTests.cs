@@ -9,10 +9,12 @@ namespace RaftOrleans.Grains.Tests.Silos;
 
 public sealed class QuickMembershipTests
 {
-    [Fact]
-    public void Without_LostAfter_and_Raft_clustering_the_membership_has_the_options_of_Orleans()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Without_LostAfter_and_Raft_clustering_the_membership_has_the_options_of_Orleans(bool isRepeated)
     {
-        using IHost host = Build(TestApplication.Lone(), isFirst: false, static silo => silo.UseQuickMembership());
+        using IHost host = Build(TestApplication.Lone(), isFirst: false, isRepeated ? QuickMembership.UseQuickMembership : static _ => { });
 
         Assert.Equivalent(new ClusterMembershipOptions(), host.Get<IOptions<ClusterMembershipOptions>>().Value);
         Assert.Single(host.Services.GetServices<ClosedPorts>());
