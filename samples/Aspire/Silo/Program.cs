@@ -9,7 +9,7 @@ builder.UseOrleans(silo => silo.AddRaftGrainStorageAsDefault().UseRaftReminders(
 
 // Aspire gives the exporter the address of its dashboard.
 builder.Services.AddOpenTelemetry().WithMetrics(metrics => metrics.AddMeter("RaftOrleans")).UseOtlpExporter();
-builder.Logging.AddFilter("Microsoft.AspNetCore", LogLevel.Warning);
+builder.Logging.AddOpenTelemetry(logs => logs.IncludeFormattedMessage = true).AddFilter("Microsoft.AspNetCore", LogLevel.Warning);
 WebApplication app = builder.Build();
 
 app.MapGet("/{customer}", (string customer, IGrainFactory grains) => grains.GetGrain<ICart>(customer).GetAsync());
