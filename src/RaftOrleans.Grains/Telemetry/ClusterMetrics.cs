@@ -88,7 +88,7 @@ internal sealed class ClusterMetrics
                 () => Enum.GetValues<LeaseEnd>().Select(reason =>
                     Measure(Interlocked.Read(ref _lostLeases[(int)reason]), RaftMeter.Kind, reason.ToString().ToLowerInvariant())),
                 "{lease}",
-                "Times the silo lost its lease in a grain directory and ended its activations, by reason"),
+                "Times the silo lost its lease in a grain directory, or ended its activations, by reason"),
             meter.CreateObservableCounter<long>(
                 "raft.storage.damaged",
                 () =>

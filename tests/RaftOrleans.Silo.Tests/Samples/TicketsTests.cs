@@ -11,7 +11,7 @@ public sealed class TicketsTests
     public async Task One_process_sells_a_seat_once_and_tells_of_each_sale()
     {
         string directory = Directory.CreateTempSubdirectory("tickets-").FullName;
-        await using (SampleProcess sample = await SampleProcess.StartAsync("Tickets", directory, $"--Raft:Port={TestPorts.Take(1)[0]}", "--Raft:GatewayPort=0"))
+        await using (SampleProcess sample = await SampleProcess.StartAsync("Tickets", directory, $"--Raft:Port={TestPorts.Take(1)[0]}", "--Raft:GatewayPort=0", "--Raft:Data=data"))
         {
             Assert.True((await sample.SendAsync(HttpMethod.Post, "/A1/eve")).GetProperty("ok").GetBoolean());
             JsonElement second = await sample.SendAsync(HttpMethod.Post, "/A1/bob");
