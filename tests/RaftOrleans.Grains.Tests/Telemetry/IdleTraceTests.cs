@@ -4,20 +4,18 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
 using RaftOrleans.Grains.Tests.Providers;
 using RaftOrleans.Lab;
+using RaftOrleans.Testing;
 
 namespace RaftOrleans.Grains.Tests.Telemetry;
 
 /// <summary>A listener hears the whole process, so no other test may run meanwhile.</summary>
 [CollectionDefinition(nameof(IdleTraceTests), DisableParallelization = true)]
 [Collection(nameof(IdleTraceTests))]
-public sealed class IdleTraceTests : IDisposable
+public sealed class IdleTraceTests
 {
     private static readonly ActivitySource Requests = new(nameof(IdleTraceTests));
 
-    private readonly TemporaryDirectory _directory = new();
     private readonly ConcurrentQueue<Activity> _recorded = new();
-
-    public void Dispose() => _directory.Dispose();
 
     [Fact]
     public Task An_idle_silo_records_no_span_and_follows_a_request() => CheckAsync(silos: 1, quietFor: TimeSpan.FromMilliseconds(700));
@@ -45,22 +43,17 @@ public sealed class IdleTraceTests : IDisposable
             },
         };
         ActivitySource.AddActivityListener(listener);
-        int[] ports = TestPorts.Take(2 * silos);
-        IHost[] hosts = [.. Enumerable.Range(0, silos).Select(silo => Build(silo, silos, ports))];
-        try
-        {
-            await Task.WhenAll(hosts.Select(static host => host.StartAsync()));
+        await using FoundedCluster cluster = new(
+            silos, TestPorts.Take, ("Orleans:GrainStorage:Default:ProviderType", "Raft"), ("Orleans:GrainStorage:Default:Groups", "1"),
+            ("Orleans:GrainDirectory:Default:ProviderType", "Raft"), ("Orleans:Reminders:ProviderType", "Raft"));
+        cluster.Application = static host => host.UseOrleans(static orleans => orleans.AddActivityPropagation());
+        int[] all = [.. Enumerable.Range(0, silos)];
+        await cluster.StartAsync(all);
 
-            // The first request starts timers and loops, which must not continue its trace.
-            await FollowRequestAsync(hosts[0]);
-            await UntilQuietAsync(hosts, quietFor);
-            await FollowRequestAsync(hosts[^1]);
-        }
-        finally
-        {
-            await Task.WhenAll(hosts.Select(static host => host.StopAsync()));
-            Array.ForEach(hosts, static host => host.Dispose());
-        }
+        // The first request starts timers and loops, which must not continue its trace.
+        await FollowRequestAsync(cluster[0]);
+        await UntilQuietAsync(Array.ConvertAll(all, silo => cluster[silo]), quietFor);
+        await FollowRequestAsync(cluster[silos - 1]);
     }
 
     private async Task FollowRequestAsync(IHost host)
@@ -89,21 +82,5 @@ public sealed class IdleTraceTests : IDisposable
                 last = [.. _recorded.Select(static activity => $"{activity.Source.Name} {activity.OperationName}").Concat(last).Distinct().Take(10)];
             }
         }
-    }
-
-    private IHost Build(int silo, int silos, int[] ports)
-    {
-        HostApplicationBuilder builder = TestApplication.Builder(
-        [
-            ("Raft:Name", $"silo-{silo}"), ("Raft:Data", _directory.At($"silo-{silo}")), ("Raft:Self", $"127.0.0.1:{ports[silo]}"),
-            ("Raft:Port", $"{ports[silos + silo]}"), ("Raft:GatewayPort", "0"),
-            .. ports[..silos].Select(static (port, place) => ($"Raft:Members:{place}", $"127.0.0.1:{port}")),
-            ("Orleans:GrainStorage:Default:ProviderType", "Raft"), ("Orleans:GrainStorage:Default:Groups", "1"),
-            ("Orleans:GrainDirectory:Default:ProviderType", "Raft"),
-            ("Orleans:Reminders:ProviderType", "Raft"),
-        ]);
-        builder.AddRaftSilo();
-        builder.UseOrleans(static orleans => orleans.AddActivityPropagation());
-        return builder.Build();
     }
 }
