@@ -18,6 +18,9 @@ internal sealed class GroupDirectoryGrain : Grain, IGroupDirectoryGrain
 
     /// <summary>The groups that are being created or deleted. Changes of different groups interleave.</summary>
     private readonly Dictionary<string, Task> _changing = new(StringComparer.Ordinal);
+
+    /// <summary>The groups whose deletion waits for a silo. Only their names remain, so that the deletion can be repeated.</summary>
+    private readonly HashSet<string> _halfDeleted = new(StringComparer.Ordinal);
     private HashSet<SiloAddress> _knownSilos = [];
 
     public GroupDirectoryGrain(IServiceProvider services, StateMachineRegistry machines, IOptions<RaftGrainsOptions> options, ISiloStatusOracle silos)
@@ -40,7 +43,8 @@ internal sealed class GroupDirectoryGrain : Grain, IGroupDirectoryGrain
 
     public Task<IReadOnlyList<string>> GetGroups() => Task.FromResult<IReadOnlyList<string>>([.. _names.All]);
 
-    public Task<IReadOnlyList<string>> GetLastingGroups() => Task.FromResult<IReadOnlyList<string>>([.. _names.All.Where(name => !_changing.ContainsKey(name))]);
+    public Task<IReadOnlyList<string>> GetLastingGroups() =>
+        Task.FromResult<IReadOnlyList<string>>([.. _names.All.Where(name => !_changing.ContainsKey(name) && !_halfDeleted.Contains(name))]);
 
     public Task<int> CountGroups() => Task.FromResult(_names.All.Count);
 
@@ -87,6 +91,16 @@ internal sealed class GroupDirectoryGrain : Grain, IGroupDirectoryGrain
         {
             // Its creation was cut short, or its control was lost with a silo.
         }
+        catch (LabException error) when (error.Reason == LabFailure.Unavailable)
+        {
+            // If the control could not even store the deletion, the group serves on.
+            if (await control.GetSpecification() is null)
+            {
+                _halfDeleted.Add(group);
+            }
+
+            throw;
+        }
 
         await _names.RemoveAsync(group);
     });
@@ -123,6 +137,7 @@ internal sealed class GroupDirectoryGrain : Grain, IGroupDirectoryGrain
         try
         {
             await change(GrainFactory.GetControl(group));
+            _halfDeleted.Remove(group);
         }
         finally
         {

@@ -18,4 +18,27 @@ public sealed class ClusterWatchTests
         Assert.NotNull(view.Find(HeldCreation.Group));
         await host.StopAsync();
     }
+
+    [LongFact]
+    public async Task A_group_whose_deletion_waits_for_a_silo_does_not_make_the_cluster_unhealthy()
+    {
+        await using KeptApplication application = new();
+        await application.StartAsync(0, 1, 2);
+        await application.UntilHealthyAsync();
+        IRaftGroups groups = application[0].Get<IRaftGroups>();
+        GroupSpecification leaving = new() { Name = "leaving", Nodes = 3 };
+        await groups.CreateGroupAsync(leaving);
+        int all = (await application.UntilHealthyAsync()).Groups;
+        await application.StopAsync(2);
+        await application.UntilAsync(report => report is { Health: ClusterHealth.Degraded } && report.GroupsInTrouble == all, "all groups miss a node");
+
+        Assert.Equal(LabFailure.Unavailable, (await Assert.ThrowsAsync<LabException>(() => groups.DeleteGroupAsync(leaving.Name))).Reason);
+
+        await application.UntilAsync(report => report is { Health: ClusterHealth.Degraded } && report.Groups == all - 1, "health omits the group");
+        await application.StartAsync(2);
+        await application.UntilHealthyAsync();
+        await groups.DeleteGroupAsync(leaving.Name);
+        await groups.CreateGroupAsync(leaving);
+        await application.UntilAsync(report => report is { Health: ClusterHealth.Healthy } && report.Groups == all, "the new group counts");
+    }
 }

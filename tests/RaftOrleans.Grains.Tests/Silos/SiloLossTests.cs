@@ -186,6 +186,21 @@ public class SiloLossTests
         Assert.Equal(["raft-document", "raft-groups"], storage.Names);
     }
 
+    [Fact]
+    public async Task A_group_whose_deletion_could_not_be_stored_still_counts_for_health_and_backups()
+    {
+        FaultyStorage storage = new();
+        await using RaftCluster cluster = await StartAsync(1, storage);
+        TestGroup group = await TestGroup.CreateAsync(cluster.Lab, nodes: 1);
+        await group.SetAsync("k", 1);
+
+        storage.FailAfter = 0;
+        await Assert.ThrowsAsync<LabException>(() => cluster.Lab.DeleteGroupAsync(group.Name));
+        storage.FailAfter = null;
+
+        Assert.Contains(group.Name, await cluster.Grains.GetDirectory().GetLastingGroups());
+    }
+
     private static Task<RaftCluster> StartAsync(int silos, FaultyStorage storage) => RaftCluster.StartAsync(
         silos,
         options =>
