@@ -33,7 +33,7 @@ internal static class ScenarioTest
                 FormattableString.Invariant($"{step.Time.TotalSeconds,9:0.000} s  {step.Verdict,-6}  {step.What}: {step.Found}").TrimEnd(':', ' ')),
         ]);
         throw result.Undecided is { } stall
-            ? new TimeoutException($"{scenario.Name} has no verdict after {LiveScenario.MaxRuns} runs: {stall}. Run fewer tests in parallel.\n{details}")
+            ? new TimeoutException($"{scenario.Name} has no verdict: {stall}. Run fewer tests in parallel.\n{details}")
             : new InvalidOperationException($"{scenario.Name} does not hold with seed {result.Seed}.\n{details}");
     }
 

@@ -29,4 +29,5 @@ internal interface IRunWatch : IAsyncDisposable
 internal sealed record RunObservation(IReadOnlyList<TraceStep> Steps, IReadOnlyList<Interruption> Stalls);
 
 /// <summary>A period in which a run made no progress, in the world's time.</summary>
-internal sealed record Interruption(TimeSpan From, TimeSpan Length);
+/// <param name="IsLoss">Whether a silo has not answered at all. Otherwise a process has measured its own delay.</param>
+internal sealed record Interruption(TimeSpan From, TimeSpan Length, bool IsLoss = false);

@@ -91,8 +91,7 @@ internal sealed class RunWatch : IRunWatch
         }
         catch (LabException)
         {
-            // For the scenario, a silo that is lost has stalled since its last answer.
-            silo.Add(new RunObservation([], [new Interruption(silo.AnsweredAt!.Value, _clock.Peek() - silo.AnsweredAt.Value)]));
+            silo.Add(new RunObservation([], [new Interruption(silo.AnsweredAt!.Value, _clock.Peek() - silo.AnsweredAt.Value, IsLoss: true)]));
         }
         finally
         {

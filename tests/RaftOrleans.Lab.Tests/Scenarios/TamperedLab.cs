@@ -5,7 +5,7 @@ using RaftOrleans.Simulation;
 namespace RaftOrleans.Lab.Tests.Scenarios;
 
 /// <summary>A lab that is not always honest: what a scenario expects has to find out.</summary>
-internal sealed class TamperedLab(ILab inner) : ILab
+internal class TamperedLab(ILab inner) : ILab
 {
     /// <summary>Answers a proposal instead of the group, or null to let the group answer. Gets its number, from 1.</summary>
     public Func<int, ProposalAnswer?> Propose { get; init; } = static _ => null;
@@ -18,6 +18,9 @@ internal sealed class TamperedLab(ILab inner) : ILab
 
     /// <summary>Changes an event.</summary>
     public Func<LabEvent, LabEvent> Event { get; init; } = static labEvent => labEvent;
+
+    /// <summary>Thrown instead of deleting a group, or null.</summary>
+    public LabException? DeletionFailure { get; init; }
 
     public LabCapabilities Capabilities => inner.Capabilities with { World = "tampered" };
 
@@ -36,7 +39,8 @@ internal sealed class TamperedLab(ILab inner) : ILab
     public Task CreateGroupAsync(GroupSpecification specification, CancellationToken cancellation = default) =>
         inner.CreateGroupAsync(specification, cancellation);
 
-    public Task DeleteGroupAsync(string group, CancellationToken cancellation = default) => inner.DeleteGroupAsync(group, cancellation);
+    public Task DeleteGroupAsync(string group, CancellationToken cancellation = default) =>
+        DeletionFailure is null ? inner.DeleteGroupAsync(group, cancellation) : throw DeletionFailure;
 
     public ILabGroup Group(string group) => new TamperedGroup(this, inner.Group(group));
 

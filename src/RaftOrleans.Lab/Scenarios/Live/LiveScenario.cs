@@ -32,7 +32,7 @@ internal sealed class LiveScenario(ILab lab, Scenario scenario, ScenarioRunOptio
             (run == 1 ? Started : null)?.Invoke(watch?.Dashboard);
             Scenario leased = scenario with { Group = scenario.Group with { IsTemporary = watch is not null } };
             ScenarioRun attempt = new(lab, leased, options with { Group = Group, KeepGroup = true }, cancellation) { Watch = watch };
-            bool isKept = false;
+            bool mustDelete = true;
             try
             {
                 ScenarioResult result = await JudgeAsync(attempt, await attempt.RunAsync(), watch);
@@ -41,8 +41,15 @@ internal sealed class LiveScenario(ILab lab, Scenario scenario, ScenarioRunOptio
                 if (result.Undecided is null || run == MaxRuns || options.AtStop is not null)
                 {
                     await (options.KeepGroup && watch is not null ? watch.KeepGroupAsync() : Task.CompletedTask);
-                    isKept = options.KeepGroup;
-                    return result with { KeptGroup = isKept ? Group : null };
+                    mustDelete = !options.KeepGroup;
+                    return result with { KeptGroup = options.KeepGroup ? Group : null };
+                }
+
+                // The next run needs the name of the group.
+                mustDelete = false;
+                if (!await DeleteGroupAsync())
+                {
+                    return result;
                 }
 
                 Repeating?.Invoke($"{result.Undecided}; run {run + 1} of {MaxRuns} follows");
@@ -54,7 +61,7 @@ internal sealed class LiveScenario(ILab lab, Scenario scenario, ScenarioRunOptio
             }
             finally
             {
-                await (attempt.HasGroup && !isKept ? DeleteGroupAsync() : Task.CompletedTask);
+                await (attempt.HasGroup && mustDelete ? DeleteGroupAsync() : Task.CompletedTask);
             }
         }
     }
@@ -84,15 +91,17 @@ internal sealed class LiveScenario(ILab lab, Scenario scenario, ScenarioRunOptio
             () => StallJudge.Judge(scenario, result, [.. observed.SelectMany(static process => process.Stalls)], run.Waits, run.Cancellation), run.Cancellation);
     }
 
-    private async Task DeleteGroupAsync()
+    /// <returns>False if a silo does not answer. The silos then delete the group when its lease has ended and that silo is back.</returns>
+    private async Task<bool> DeleteGroupAsync()
     {
         try
         {
             await lab.DeleteGroupAsync(Group, CancellationToken.None);
+            return true;
         }
-        catch (LabException)
+        catch (LabException failure)
         {
-            // It is gone, or a silo does not answer. In that case the group is deleted when its lease ends.
+            return failure.Reason == LabFailure.NotFound;
         }
     }
 }

@@ -12,7 +12,7 @@ internal static class StallJudge
         // A heartbeat may be this late without an election. Its sender and its receiver can each use up half of that.
         RaftOptions options = scenario.Group.Options;
         TimeSpan harmless = (options.ElectionTimeoutMin - options.HeartbeatInterval) / 2;
-        result = result with { StallMs = Longest(stalls, result.Duration)?.TotalMilliseconds };
+        result = result with { StallMs = Longest(stalls.Where(static one => !one.IsLoss), result.Duration)?.TotalMilliseconds };
         ExpectationResult[] broken = [.. result.Expectations.Where(static expectation => expectation.Verdict == ScenarioVerdict.Broken)];
         if (broken.Length == 0 || result.Violation is not null || broken.Any(static expectation => expectation.IsViolation))
         {
@@ -22,6 +22,7 @@ internal static class StallJudge
         ExpectationResult first = broken[0];
         string? excuse = (Longest(stalls, first.Time), Longest(waits, first.Time)) switch
         {
+            _ when Longest(stalls.Where(static one => one.IsLoss), first.Time) is not null => $"a silo was lost before {first.Place} failed",
             ({ } stall, var wait) when !(wait > stall) => $"the machine stalled for {stall.TotalMilliseconds:0} ms before {first.Place} failed",
             (_, { } wait) => $"the run waited for {wait.TotalSeconds:0.0} s at a stop before {first.Place} failed",
             _ when result.World == "simulated" => $"the host's virtual time ran on between the steps before {first.Place} failed",
@@ -29,7 +30,7 @@ internal static class StallJudge
         };
         return excuse is null || FailsInSimulator() ? result : result with { Undecided = excuse };
 
-        TimeSpan? Longest(IReadOnlyList<Interruption> all, TimeSpan before) => all
+        TimeSpan? Longest(IEnumerable<Interruption> all, TimeSpan before) => all
             .Where(one => one.Length >= harmless && one.From + one.Length > result.Began && one.From < result.Began + before)
             .Max(static one => (TimeSpan?)one.Length);
 
