@@ -115,6 +115,7 @@ internal sealed class ExistingApplication : IDisposable
             call.IsRaftCall() || (call.TargetId.IsSystemTarget() && call.Grain is not SiloPost) || (call.Grain is INotebook && RequestContext.Get("user") is not null)
                 ? call.Invoke()
                 : Reject()),
+        "usual-ports" => silo.ConfigureEndpoints(IPAddress.Loopback, EndpointOptions.DEFAULT_SILO_PORT, EndpointOptions.DEFAULT_GATEWAY_PORT),
         "tuned" => silo.ConfigureEndpoints(IPAddress.Parse("127.0.0.2"), Ports[2], gatewayPort: 0)
             .Configure<SiloOptions>(static named => named.SiloName = "shop-a")
             .Configure<ClusterOptions>(static cluster => cluster.ClusterId = "default")

@@ -1,3 +1,5 @@
+using Microsoft.Extensions.Options;
+using Orleans.Configuration;
 using static RaftOrleans.Grains.Tests.Hosting.ExistingApplication;
 
 namespace RaftOrleans.Grains.Tests.Hosting;
@@ -37,6 +39,20 @@ public sealed class GuestTests : IDisposable
     public void Every_default_yields_to_the_application(string lines) => Assert.Equal(
         SiloPicture.Of(_application, "Logging:LogLevel:Polly=Information own-clustering tuned").Options,
         SiloPicture.Of(_application, $"Logging:LogLevel:Polly=Information data members {RaftStorage} {lines}").Options);
+
+    [Theory]
+    [InlineData("usual-ports raft-silo", 11111, 30000)]
+    [InlineData("raft-silo usual-ports", 11111, 30000)]
+    [InlineData("data members storage usual-ports", 11111, 30000)]
+    [InlineData("data own-clustering usual-ports storage", 11111, 30000)]
+    [InlineData("raft-silo localhost", 5001, 5002)]
+    [InlineData("localhost storage", 5001, 5002)]
+    public void Ports_in_code_count_also_if_they_are_the_usual_ones_unless_localhost_clustering_sets_them(string lines, int silo, int gateway)
+    {
+        EndpointOptions endpoints = _application.Build($"Raft:Port=5001 Raft:GatewayPort=5002 {lines}").Get<IOptions<EndpointOptions>>().Value;
+
+        Assert.Equal((silo, gateway), (endpoints.SiloPort, endpoints.GatewayPort));
+    }
 
     [Theory]
     [InlineData("autofac")]

@@ -27,7 +27,8 @@ internal static class SiloIdentity
 
         services.Complete<SiloOptions>((named, provider) => named.SiloName =
             (named.SiloName is null || named.SiloName == orleans["Name"] ? options.Name : null) ?? named.SiloName ?? DefaultName(plan, settings, provider)!);
-        services.Complete<EndpointOptions>((endpoints, _) =>
+        services.SetDefaults<EndpointOptions>(endpoints => (endpoints.SiloPort, endpoints.GatewayPort) = (port ?? endpoints.SiloPort, gateway ?? endpoints.GatewayPort));
+        services.Complete<EndpointOptions>((endpoints, provider) =>
         {
             // A line that has lost to Raft's clustering must not keep the silo on loopback.
             bool isLeftover = plan.HasDefaults && !plan.MayBeAlone && AskedProvider.IsContested(services, typeof(IMembershipTable), key: null)
@@ -38,9 +39,12 @@ internal static class SiloIdentity
             }
 
             // UseLocalhostClustering sets Orleans' default ports again, which is no choice of the user.
-            endpoints.SiloPort = (IsOpen(endpoints.SiloPort, EndpointOptions.DEFAULT_SILO_PORT, nameof(endpoints.SiloPort)) ? port : null) ?? endpoints.SiloPort;
-            endpoints.GatewayPort =
-                (IsOpen(endpoints.GatewayPort, EndpointOptions.DEFAULT_GATEWAY_PORT, nameof(endpoints.GatewayPort)) ? gateway : null) ?? endpoints.GatewayPort;
+            bool mayBeReset = provider.GetService<LoneClustering>() is not { IsAlone: true }
+                && services.Any(static one => one.ServiceType == typeof(IConfigureOptions<DevelopmentClusterMembershipOptions>));
+            endpoints.SiloPort = Choose(endpoints.SiloPort, port, EndpointOptions.DEFAULT_SILO_PORT, nameof(endpoints.SiloPort));
+            endpoints.GatewayPort = Choose(endpoints.GatewayPort, gateway, EndpointOptions.DEFAULT_GATEWAY_PORT, nameof(endpoints.GatewayPort));
+
+            int Choose(int found, int? planned, int usual, string key) => (IsOpen(found, mayBeReset ? usual : null, key) ? planned : null) ?? found;
 
             bool IsOpen(object? value, object? unset, string key) => isLeftover || Equals(value, unset) || $"{value}" == orleans[$"Endpoints:{key}"];
         });
