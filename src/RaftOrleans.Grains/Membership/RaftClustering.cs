@@ -130,21 +130,3 @@ internal sealed class FoundingLifecycle(FoundingGroup founders) : ILifecyclePart
         });
     }
 }
-
-/// <summary>Lets clients of Orleans find gateways by the list of silos.</summary>
-internal sealed class FounderGateways(IMembershipTable silos, IOptions<GatewayOptions> options) : IGatewayListProvider
-{
-    public TimeSpan MaxStaleness => options.Value.GatewayListRefreshPeriod;
-
-    public bool IsUpdatable => true;
-
-    public Task InitializeGatewayListProvider() => Task.CompletedTask;
-
-    public async Task<IList<Uri>> GetGateways() =>
-    [
-        .. (await silos.ReadAllAsync(CancellationToken.None)).Members
-            .Select(static member => member.Item1)
-            .Where(static silo => silo.Status == SiloStatus.Active && silo.ProxyPort > 0)
-            .Select(static silo => SiloAddress.New(silo.SiloAddress.Endpoint.Address, silo.ProxyPort, silo.SiloAddress.Generation).ToGatewayUri()),
-    ];
-}

@@ -28,6 +28,24 @@ public class RaftClusteringTests
         await client.StopAsync();
     }
 
+    [LongFact]
+    public async Task A_client_with_another_cluster_ID_is_told_the_remedy()
+    {
+        await using FoundedCluster cluster = new(founders: 1, TestPorts.Take);
+        await cluster.StartAsync(0);
+        using WatchedLog log = new();
+        HostApplicationBuilder builder = TestApplication.Builder();
+        builder.Logging.AddProvider(log).SetMinimumLevel(LogLevel.Warning);
+        builder.UseOrleansClient(client => client
+            .UseRaftClustering(raft => raft.Members = [cluster.Members])
+            .UseConnectionRetryFilter(static (failure, _) => Task.FromResult(failure is IOException)));
+        using IHost host = builder.Build();
+
+        await Assert.ThrowsAsync<SiloUnavailableException>(() => host.StartAsync());
+
+        Assert.Matches("no silo has joined the cluster 'default'. Set Orleans:ClusterId .* 'raft'", string.Join('\n', log.Take()));
+    }
+
     [Fact]
     public async Task A_silo_that_cannot_host_nodes_does_not_join()
     {
