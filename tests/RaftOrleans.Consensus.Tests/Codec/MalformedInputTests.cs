@@ -74,7 +74,7 @@ public class MalformedInputTests
         Prop.ForAll(Gen.ArrayOf(Gen.Frequency((3, small), (1, any))).ToArbitrary(), bytes =>
         {
             DecodeOrRefuse(decode, [CodecLimits.Version, .. bytes]);
-        }).Check(Config.QuickThrowOnFailure.WithMaxTest(1000));
+        }).Check(Quiet.Config.WithMaxTest(1000));
     }
 
     [Theory]

@@ -13,7 +13,7 @@ public class MessageBatchTests
             byte[] bytes = Encode(messages);
             Assert.Equal(messages.Select(Fields.Of), MessageBatch.Decode(bytes).Select(Fields.Of));
             Assert.InRange(bytes.Length, 1, MessageBatch.EstimateSize(messages));
-        }).QuickCheckThrowOnFailure();
+        }).Check(Quiet.Config);
 
     [Fact]
     public void A_list_is_encoded_like_an_array()

@@ -12,21 +12,21 @@ public class MessageCodecTests
         Prop.ForAll(CodecGenerators.Message.ToArbitrary(), static message =>
         {
             Assert.Equal(Fields.Of(message), Fields.Of(MessageCodec.Decode(Encode(message))));
-        }).Check(Config.QuickThrowOnFailure.WithMaxTest(1000));
+        }).Check(Quiet.Config.WithMaxTest(1000));
 
     [Fact]
     public void Only_equal_messages_have_equal_bytes() =>
         Prop.ForAll(CodecGenerators.Message.ToArbitrary(), CodecGenerators.Message.ToArbitrary(), static (one, other) =>
         {
             Assert.Equal(Fields.Of(one) == Fields.Of(other), Encode(one).AsSpan().SequenceEqual(Encode(other)));
-        }).QuickCheckThrowOnFailure();
+        }).Check(Quiet.Config);
 
     [Fact]
     public void The_estimated_size_is_never_too_small() =>
         Prop.ForAll(CodecGenerators.Message.ToArbitrary(), static message =>
         {
             Assert.InRange(Encode(message).Length, 1, MessageCodec.EstimateSize(message));
-        }).QuickCheckThrowOnFailure();
+        }).Check(Quiet.Config);
 
     [Fact]
     public void The_samples_cover_every_type_of_message()

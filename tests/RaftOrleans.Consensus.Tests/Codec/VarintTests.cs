@@ -18,7 +18,7 @@ public class VarintTests
             Assert.Equal(size, Varint.TryRead(bytes, out ulong read));
             Assert.Equal(value, read);
             Assert.Equal(0, Varint.TryRead(bytes.AsSpan(0, size - 1), out _));
-        }).Check(Config.QuickThrowOnFailure.WithMaxTest(1000));
+        }).Check(Quiet.Config.WithMaxTest(1000));
 
     [Theory]
     [InlineData(0, 0)]

@@ -14,7 +14,7 @@ internal static class ForAll
     /// <param name="size">The size of the largest value.</param>
     public static void Of<T>(Gen<T> values, Action<T> check, int tests = 200, int size = 100) =>
         Prop.ForAll(values.ToArbitrary(), check).Check(
-            Config.QuickThrowOnFailure
+            Quiet.Config
                 .WithMaxTest(tests)
                 .WithEndSize(size)
                 .WithReplay(FSharpOption<Replay>.Some(new Replay(new Rnd(20140619, 7), FSharpOption<int>.None))));

@@ -60,7 +60,7 @@ public class AgreementTests
                 CheckViolation(result.Violation!, input.NullIsAbsent);
             }
         });
-        Check.One(Config.QuickThrowOnFailure.WithMaxTest(HistoriesPerFlavour), property);
+        Check.One(Config.QuickThrowOnFailure.WithQuietOnSuccess(true).WithMaxTest(HistoriesPerFlavour), property);
 
         // A test in which a verdict never occurs would not check it. The rarest one occurs in a tenth of the histories on average.
         Assert.True(yes > HistoriesPerFlavour / 20, $"only {yes} of {HistoriesPerFlavour} histories were linearizable");

@@ -129,7 +129,7 @@ public class KeyValueMalformedCommandTests
             KeyValueStore third = new();
             third.Restore(one.Snapshot());
             Assert.Equal(other.Snapshot(), third.Snapshot());
-        }).Check(Config.QuickThrowOnFailure.WithMaxTest(500));
+        }).Check(Quiet.Config.WithMaxTest(500));
     }
 
     [Fact]

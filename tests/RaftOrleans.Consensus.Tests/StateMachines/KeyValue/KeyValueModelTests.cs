@@ -55,7 +55,7 @@ public class KeyValueModelTests
 
             Assert.Equal(model.Select(ToEntry), store.List());
             Assert.Equal(model.Count, store.Count);
-        }).Check(Config.QuickThrowOnFailure.WithMaxTest(1000));
+        }).Check(Quiet.Config.WithMaxTest(1000));
 
     [Fact]
     public void The_same_commands_give_the_same_results_and_the_same_snapshot() =>
@@ -78,7 +78,7 @@ public class KeyValueModelTests
             }
 
             Assert.Equal(one.Snapshot(), other.Snapshot());
-        }).QuickCheckThrowOnFailure();
+        }).Check(Quiet.Config);
 
     private static KeyValueEntry ToEntry(KeyValuePair<string, string> pair) => new(pair.Key, pair.Value);
 
