@@ -27,7 +27,7 @@ internal sealed class SlowMotion(ILab lab, ILabGroup group, CancellationToken le
     {
         long term = (await group.GetStatusAsync()).Nodes.Max(static node => node.Term);
         await ShowAsync(cause, [MessageKind.Vote, MessageKind.VoteReply], (status, network) =>
-            (!status.Leader.IsNone && status.Node(status.Leader).Term > term) || !GroupMembers.CanElect(status, network));
+            (!status.Leader.IsNone && status.Node(status.Leader).Term > term) || !GroupMembers.CanElect(status, network), startsSlowest: true);
     }
 
     /// <summary>Writes, and completes when every running node that the leader reaches has its log.</summary>
@@ -37,7 +37,8 @@ internal sealed class SlowMotion(ILab lab, ILabGroup group, CancellationToken le
     public Task ShowCatchingUpAsync(Func<Task> cause) => ShowAsync(cause, [MessageKind.Append], IsReplicated);
 
     /// <param name="followed">The messages for which time is slowest.</param>
-    private async Task ShowAsync(Func<Task> cause, MessageKind[] followed, Func<GroupStatus, NetworkStatus, bool> isOver)
+    /// <param name="startsSlowest">A forced candidate asks for votes at once, and would win before the first look.</param>
+    private async Task ShowAsync(Func<Task> cause, MessageKind[] followed, Func<GroupStatus, NetworkStatus, bool> isOver, bool startsSlowest = false)
     {
         ClockStatus before = await lab.Clock.GetStatusAsync();
         if (before.IsPaused || before.Speed <= WhileMoving)
@@ -51,7 +52,7 @@ internal sealed class SlowMotion(ILab lab, ILabGroup group, CancellationToken le
         // Timers that are long enough to watch need less slowing.
         double stretch = Math.Max(1, (await group.GetOptionsAsync()).ElectionTimeoutMin / RaftOptions.Default.ElectionTimeoutMin);
         double slow = Math.Min(Math.Min(waiting * stretch, MaxWhileWaiting), before.Speed);
-        await time.SlowAsync(this, slow);
+        await time.SlowAsync(this, startsSlowest ? WhileMoving : slow);
         try
         {
             await cause();

@@ -86,6 +86,18 @@ public sealed class SharedTimeTests : IAsyncLifetime
         await AssertTimeRunsAsync();
     }
 
+    [Fact]
+    public async Task Time_is_slow_enough_for_votes_before_an_election_begins()
+    {
+        await ElectAsync();
+        double speed = 1;
+
+        await new SlowMotion(_lab, Group, new CancellationToken(canceled: true)).ShowElectionAsync(async () => speed = (await _lab.Clock.GetStatusAsync()).Speed);
+
+        Assert.InRange(speed, 0, 0.01);
+        await AssertTimeRunsAsync();
+    }
+
     [Theory]
     [InlineData(StateMachineRegistry.KeyValue, ClusterTexts.NobodyLeads)]
     [InlineData("counter", ClusterTexts.NoKeyValue)]
