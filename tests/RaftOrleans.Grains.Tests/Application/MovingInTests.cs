@@ -11,7 +11,7 @@ namespace RaftOrleans.Grains.Tests.Application;
 /// <summary>The code of docs/library/moving-in.md, on the older <see cref="IHostBuilder"/>.</summary>
 public sealed class MovingInTests
 {
-    [LongFact]
+    [Fact]
     public async Task A_moved_application_keeps_states_and_reminders_and_both_kinds_of_clients_find_it()
     {
         await using FoundedCluster cluster = new(founders: 1, TestPorts.Take);

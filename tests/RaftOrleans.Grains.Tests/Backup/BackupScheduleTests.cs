@@ -4,7 +4,6 @@ using RaftOrleans.Testing;
 
 namespace RaftOrleans.Grains.Tests.Backup;
 
-[Trait("Long", "true")]
 public sealed class BackupScheduleTests
 {
     [Fact]

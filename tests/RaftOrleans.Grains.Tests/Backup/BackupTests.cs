@@ -6,7 +6,6 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Backup;
 
-[Trait("Long", "true")]
 public sealed class BackupTests
 {
     [Fact]

@@ -66,7 +66,6 @@ public sealed class RecoveryTests : IDisposable
     }
 
     [Fact]
-    [Trait("Long", "true")]
     public async Task A_recovered_silo_does_not_join_its_old_cluster_and_can_be_recovered_again()
     {
         (string, string)[] shared = [("Raft:Cluster", _directory.At("shared")), ("Raft:Silos", "1")];
@@ -87,7 +86,7 @@ public sealed class RecoveryTests : IDisposable
         async Task<string> RefusalAsync() => (await Assert.ThrowsAsync<OrleansConfigurationException>(() => cluster.StartAsync(0, []))).Message;
     }
 
-    [LongFact]
+    [Fact]
     public async Task A_recovered_silo_does_not_wait_beside_a_founder_with_old_files()
     {
         await using TestFounders founders = new(3) { CallPatience = null };

@@ -19,7 +19,7 @@ public sealed class ClusterWatchTests
         await host.StopAsync();
     }
 
-    [LongFact]
+    [Fact]
     public async Task A_group_whose_deletion_waits_for_a_silo_does_not_make_the_cluster_unhealthy()
     {
         await using KeptApplication application = new();

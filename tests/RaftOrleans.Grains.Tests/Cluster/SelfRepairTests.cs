@@ -7,7 +7,6 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Cluster;
 
 /// <summary>An operator who only starts and stops processes, and believes what health says.</summary>
-[Trait("Long", "true")]
 public sealed class SelfRepairTests
 {
     [Fact]

@@ -135,7 +135,7 @@ public sealed class CopiesInSilosTests(SharedApplications shared) : IClassFixtur
         Assert.Equal(7, Tally.SumIn((await group.ReadAsync(ReadOnlyMemory<byte>.Empty, within: TestGroup.Patience)).Result));
     }
 
-    [LongFact]
+    [Fact]
     public async Task A_founder_whose_copy_differs_comes_back_as_a_new_member()
     {
         await using TestFounders founders = new(3);

@@ -37,7 +37,7 @@ public class FoundingGroupTests
         Assert.Equal(0, (await founders[3].Documents.ReadAsync("list")).Version);
     }
 
-    [LongFact]
+    [Fact]
     public async Task A_founder_without_its_disk_comes_back_as_a_new_member()
     {
         await using TestFounders founders = new(3);
@@ -62,7 +62,7 @@ public class FoundingGroupTests
         await founders.UntilMembersAreAsync("n1 n2 n3.2");
     }
 
-    [LongFact]
+    [Fact]
     public async Task A_single_founder_can_become_three()
     {
         await using TestFounders founders = new(3) { Count = 1 };
@@ -78,7 +78,7 @@ public class FoundingGroupTests
         Assert.Equal("one", Text(await founders[3].Documents.ReadAsync("list")));
     }
 
-    [LongFact]
+    [Fact]
     public async Task A_founder_with_the_files_of_another_cluster_takes_no_part()
     {
         await using TestFounders others = new(3);
@@ -101,7 +101,7 @@ public class FoundingGroupTests
         Assert.Contains(founders.Logged, static line => line.Contains("move their files away, and keep those", StringComparison.Ordinal));
     }
 
-    [LongFact]
+    [Fact]
     public async Task What_a_silo_has_known_alone_is_known_to_all()
     {
         await using TestFounders founders = new(1);
@@ -122,7 +122,7 @@ public class FoundingGroupTests
         }
     }
 
-    [LongFact]
+    [Fact]
     public async Task Founders_wait_for_all_before_the_first_start_and_say_for_which()
     {
         await using TestFounders founders = new(3);
@@ -164,7 +164,7 @@ public class FoundingGroupTests
         static bool IsRejection(string line) => line.Contains("was rejected: the other end has another secret", StringComparison.Ordinal);
     }
 
-    [LongFact]
+    [Fact]
     public async Task Founders_that_lose_one_disk_after_the_other_lose_no_document()
     {
         const int seed = 1;
@@ -192,7 +192,7 @@ public class FoundingGroupTests
         }
     }
 
-    [LongFact]
+    [Fact]
     public async Task Calls_end_where_no_majority_answers()
     {
         await using TestFounders founders = new(3) { CallPatience = null };
@@ -204,7 +204,7 @@ public class FoundingGroupTests
         await Assert.ThrowsAsync<IOException>(() => founders[1].Documents.WriteAsync("list", 0, default).WaitAsync(TestFounders.Patience / 2));
     }
 
-    [LongFact]
+    [Fact]
     public async Task Founders_of_which_a_majority_has_lost_its_disks_stand_still_and_say_what_to_do()
     {
         await using TestFounders founders = new(3) { CallPatience = null };

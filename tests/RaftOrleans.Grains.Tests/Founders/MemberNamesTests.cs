@@ -160,7 +160,7 @@ public sealed class MemberNamesTests : IDisposable
             message => message == $"b:{port} cannot be reached: its name resolves to founding silo number 1, not 2");
     }
 
-    [LongFact]
+    [Fact]
     public async Task Founders_whose_names_appear_one_by_one_and_a_further_silo_become_one_cluster()
     {
         TestNetwork network = new("host0=127.0.0.1");

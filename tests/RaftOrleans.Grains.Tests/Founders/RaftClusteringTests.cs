@@ -7,7 +7,7 @@ namespace RaftOrleans.Grains.Tests.Founders;
 
 public class RaftClusteringTests
 {
-    [LongFact]
+    [Fact]
     public async Task Three_founders_a_further_silo_and_a_client_find_each_other_by_settings_alone()
     {
         await using FoundedCluster cluster = new(founders: 3, TestPorts.Take);
@@ -28,7 +28,7 @@ public class RaftClusteringTests
         await client.StopAsync();
     }
 
-    [LongFact]
+    [Fact]
     public async Task A_client_with_another_cluster_ID_is_told_the_remedy()
     {
         await using FoundedCluster cluster = new(founders: 1, TestPorts.Take);

@@ -33,7 +33,7 @@ public sealed class SeatTests
         Assert.Contains("Append silos to Raft:Members until there are 3", refusal.Message, StringComparison.Ordinal);
     }
 
-    [LongFact]
+    [Fact]
     public async Task The_cluster_outlives_all_silos_of_its_settings()
     {
         await using TestFounders silos = new(7) { Count = 3 };
@@ -79,7 +79,7 @@ public sealed class SeatTests
         await silos.UntilMembersAreAsync("n1.1 n2.1 n3.2 n4.1");
     }
 
-    [LongFact]
+    [Fact]
     public async Task A_founder_with_a_damaged_snapshot_is_renewed_only_while_the_others_have_a_majority()
     {
         await using TestFounders silos = new(3) { SnapshotEntries = 5 };
@@ -108,7 +108,6 @@ public sealed class SeatTests
     }
 
     [Fact]
-    [Trait("Long", "all")]
     public async Task A_silo_of_an_application_takes_a_seat_and_keeps_it_across_a_restart()
     {
         await using FoundedCluster silos = new(founders: 3, TestPorts.Take, ("Raft:Seat", $"127.0.0.1:{TestPorts.Take(1)[0]}"));

@@ -8,7 +8,7 @@ namespace RaftOrleans.Grains.Tests.Hosting;
 
 public sealed class GroupFitTests
 {
-    [LongFact]
+    [Fact]
     public async Task Settings_that_do_not_fit_the_existing_groups_stop_the_start_and_create_no_group()
     {
         using TemporaryDirectory directory = new();

@@ -12,7 +12,6 @@ namespace RaftOrleans.Grains.Tests.Hosting;
 public sealed class NodeDirectoryTests
 {
     [Theory]
-    [Trait("Long", "true")]
     [InlineData(GrainDirectoryAttribute.DEFAULT_GRAIN_DIRECTORY, true)]
     [InlineData(GrainDirectoryAttribute.DEFAULT_GRAIN_DIRECTORY, false)]
     [InlineData("orders", false)]

@@ -11,7 +11,7 @@ public sealed class QuotaTests
 {
     private const int Value = 20_000;
 
-    [LongFact]
+    [Fact]
     public async Task A_quota_rejects_growth_only_and_a_setting_changes_it()
     {
         using TemporaryDirectory directory = new();
@@ -43,7 +43,7 @@ public sealed class QuotaTests
         await raised.StopAsync();
     }
 
-    [LongFact]
+    [Fact]
     public async Task Without_a_setting_the_groups_share_a_part_of_the_memory()
     {
         using TemporaryDirectory directory = new();
@@ -65,7 +65,7 @@ public sealed class QuotaTests
     }
 
     /// <summary>With ample memory no quota is written, so the files are like those of a version without quotas.</summary>
-    [LongFact]
+    [Fact]
     public async Task Data_far_beyond_the_default_opens_and_can_be_read_and_deleted()
     {
         const int count = 10;

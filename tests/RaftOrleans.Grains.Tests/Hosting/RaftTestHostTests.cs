@@ -9,7 +9,7 @@ namespace RaftOrleans.Grains.Tests.Hosting;
 /// <summary>The sample <c>Tickets.Tests</c> shows the usual way.</summary>
 public sealed class RaftTestHostTests
 {
-    [LongFact]
+    [Fact]
     public async Task The_startup_code_of_an_application_runs_unchanged_and_its_data_outlives_all_silos()
     {
         InProcessTestClusterBuilder builder = new(1);

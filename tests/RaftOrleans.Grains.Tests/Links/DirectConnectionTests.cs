@@ -13,7 +13,7 @@ namespace RaftOrleans.Grains.Tests.Links;
 [Collection(nameof(ThreeSilos))]
 public class DirectConnectionTests(ThreeSilos silos)
 {
-    [LongFact]
+    [Fact]
     public async Task A_group_works_by_calls_while_its_direct_connections_are_closed_and_they_come_back()
     {
         await using TestGroup group = await TestGroup.CreateAsync(silos.Cluster.Lab);

@@ -36,7 +36,7 @@ public class NodeProcessTests(OneSilo silo)
         Assert.Equal(ProposalOutcome.Unknown, (await proposal).Outcome);
     }
 
-    [LongFact]
+    [Fact]
     public async Task A_node_that_the_runtime_deactivates_while_a_client_waits_comes_back()
     {
         await using TestGroup group = await TestGroup.CreateAsync(_lab);

@@ -38,7 +38,7 @@ public class ApplicationTests
         await ApplicationCluster.UntilAsync(() => names.Select(CountOf).Zip(before).All(count => count.First > count.Second), "each reminder has come again");
     }
 
-    [LongFact]
+    [Fact]
     public async Task The_last_silo_writes_what_its_grains_write_when_they_are_deactivated()
     {
         await using ApplicationCluster cluster = await ApplicationCluster.StartAsync(1, Settings);

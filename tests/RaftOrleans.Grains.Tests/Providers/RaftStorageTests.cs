@@ -63,7 +63,7 @@ public sealed class RaftStorageTests(OneApplication application)
         await storage.WriteStateAsync("notes", _grain, new GrainState<Notes>(new Notes()));
     }
 
-    [LongFact]
+    [Fact]
     public async Task A_state_of_several_megabytes_comes_back()
     {
         IGrainStorage storage = Storage("Default");

@@ -77,7 +77,7 @@ public class SiloLeasesTests
         Assert.NotEqual(0, lost);
     }
 
-    [LongFact]
+    [Fact]
     public async Task A_silo_whose_lease_is_revoked_ends_its_activations_and_gives_the_lease_back()
     {
         await using ApplicationCluster cluster = await ApplicationCluster.StartAsync(

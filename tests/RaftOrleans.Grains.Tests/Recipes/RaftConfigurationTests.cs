@@ -47,7 +47,6 @@ public sealed class RaftConfigurationTests : IDisposable
     }
 
     [Theory]
-    [Trait("Long", "true")]
     [InlineData("10", 10, HealthStatus.Healthy)]
     [InlineData("1O", 5, HealthStatus.Degraded)]
     public async Task A_hosted_service_finds_the_values_when_it_starts(string stored, int seats, HealthStatus health)
@@ -65,7 +64,7 @@ public sealed class RaftConfigurationTests : IDisposable
         await host.StopAsync();
     }
 
-    [LongFact]
+    [Fact]
     public async Task Without_a_majority_the_host_starts_after_the_timeout_and_gets_the_values_later()
     {
         using (IHost first = await StartAsync())

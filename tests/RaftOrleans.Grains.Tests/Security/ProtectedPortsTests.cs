@@ -18,7 +18,7 @@ public sealed class ProtectedPortsTests : IDisposable
 
     public void Dispose() => _log.Dispose();
 
-    [LongFact]
+    [Fact]
     public async Task One_setting_protects_silos_their_direct_connections_and_clients()
     {
         await using FoundedCluster silos = new(founders: 1, TestPorts.Take, ("Raft:Silos", "2"), ("Raft:Secret", Secret), ("Raft:ProtectPorts", "true"));
@@ -57,7 +57,6 @@ public sealed class ProtectedPortsTests : IDisposable
     }
 
     [Theory]
-    [Trait("Long", "true")]
     [InlineData("true", "", "Raft:Secret is not set; to protect the ports it must have at least 16 characters")]
     [InlineData("true", "short", "Raft:Secret has 5 characters")]
     [InlineData("yes", Secret, "Raft:ProtectPorts is 'yes'")]

@@ -4,7 +4,7 @@ namespace RaftOrleans.Grains.Tests.Silos;
 
 public class LogTrimmerTests
 {
-    [LongFact]
+    [Fact]
     public async Task A_sleeping_group_on_a_crowded_silo_drops_its_log_and_keeps_its_state()
     {
         await using RaftCluster cluster = await RaftCluster.StartAsync(1);

@@ -8,7 +8,6 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Silos;
 
 /// <summary>Which silo a node is on, when silos come, go, and are told to stop.</summary>
-[Trait("Long", "true")]
 public class PlacementTests
 {
     private const string Shared = "shared";

@@ -14,7 +14,7 @@ public class SiloLossTests
 {
     private const string Shared = "shared";
 
-    [LongFact]
+    [Fact]
     public async Task Nodes_are_spread_over_the_silos()
     {
         await using RaftCluster cluster = await StartAsync(3, new FaultyStorage());
@@ -52,7 +52,7 @@ public class SiloLossTests
         Assert.Equal("20", await group.GetAsync("k20", leader));
     }
 
-    [LongFact]
+    [Fact]
     public async Task After_a_restart_of_all_silos_the_groups_continue_without_a_client()
     {
         FaultyStorage storage = new();
@@ -145,7 +145,6 @@ public class SiloLossTests
     }
 
     [Theory]
-    [Trait("Long", "true")]
     [InlineData(1)]
     [InlineData(2)]
     public async Task A_wiped_node_is_another_member_even_where_its_disk_could_not_be_cleared(int succeeding)

@@ -14,7 +14,7 @@ public sealed class SilosOnFilesTests : IDisposable
 
     public void Dispose() => _directory.Dispose();
 
-    [LongFact]
+    [Fact]
     public async Task A_group_that_was_made_before_its_silos_were_there_spreads_over_them_and_forgets_nothing()
     {
         FaultyStorage storage = new();
@@ -37,7 +37,7 @@ public sealed class SilosOnFilesTests : IDisposable
         Assert.Equal("1", await group.GetAsync("k"));
     }
 
-    [LongFact]
+    [Fact]
     public async Task A_second_silo_does_not_join_where_each_would_know_groups_of_its_own()
     {
         await using RaftCluster cluster = await StartAsync(silo => silo.AddRaftFiles(NewLog()));

@@ -48,7 +48,6 @@ public class SleepingGroupsTests(ThreeSilos silos)
     }
 
     [Fact]
-    [Trait("Long", "true")]
     public async Task Groups_sleep_without_a_lost_silo_and_give_it_leaders_when_it_is_back()
     {
         const int groups = 45;

@@ -21,7 +21,7 @@ public sealed class FileWatchTests
             isNearlyFull ? $"its disk is nearly full: {free} MiB of {total} MiB are free" : null,
             DiskWatch.WarningOf(free * MiB, total * MiB, largest * MiB));
 
-    [LongFact]
+    [Fact]
     public async Task A_silo_restarts_with_all_its_data_after_bits_were_flipped_while_it_ran()
     {
         using TemporaryDirectory directory = new();
@@ -48,7 +48,7 @@ public sealed class FileWatchTests
         await second.StopAsync();
     }
 
-    [LongFact]
+    [Fact]
     public async Task A_silo_reports_the_files_of_another_log_and_leaves_them_alone_when_it_stops()
     {
         using TemporaryDirectory directory = new(), volume = new();

@@ -21,7 +21,6 @@ public class GrainNodeStorageClearTests
     }
 
     [Theory]
-    [Trait("Long", "true")]
     [InlineData(false)]
     [InlineData(true)]
     public async Task Wherever_a_deletion_is_cut_short_the_disk_is_as_good_as_new(bool takesEffect)
@@ -128,7 +127,6 @@ public class GrainNodeStorageClearTests
     }
 
     [Theory]
-    [Trait("Long", "true")]
     [InlineData(ClearedRecord.IsGone)]
     [InlineData(ClearedRecord.HasTag)]
     [InlineData(ClearedRecord.Exists)]

@@ -27,7 +27,7 @@ public sealed class ServiceIdentityTests : IDisposable
         await RunAsync(Silo("one", "shop"), RequireSoldAsync);
     }
 
-    [LongFact]
+    [Fact]
     public async Task Older_data_takes_the_ID_of_the_first_start_that_succeeds()
     {
         await RunAsync(Silo("one", "forgotten"), static async silo =>
@@ -48,7 +48,7 @@ public sealed class ServiceIdentityTests : IDisposable
         Assert.Contains("the service 'shop'", await RefusalOfAsync(Silo("one", "forgotten")), StringComparison.Ordinal);
     }
 
-    [LongFact]
+    [Fact]
     public async Task A_backup_can_be_restored_under_another_ID()
     {
         await RunAsync(Silo("one", "shop"), async silo =>
@@ -60,14 +60,14 @@ public sealed class ServiceIdentityTests : IDisposable
         await RunAsync(Silo("two", "staging", ("Raft:Backup:Restore", _directory.At("backup"))), RequireSoldAsync);
     }
 
-    [LongFact]
+    [Fact]
     public Task A_new_founder_of_another_service_stores_nothing_and_joins_once_it_is_corrected()
     {
         string[] seats = [.. TestPorts.Take(2).Select(static port => $"127.0.0.1:{port}")];
         return RefuseAndJoinAsync([("Raft:Members", seats[0])], [("Raft:Members", string.Join(',', seats)), ("Raft:Self", seats[1])]);
     }
 
-    [LongFact]
+    [Fact]
     public Task A_shared_directory_refuses_another_service_in_the_same_way() =>
         RefuseAndJoinAsync([("Raft:Cluster", _directory.At("shared"))], [("Raft:Cluster", _directory.At("shared"))]);
 

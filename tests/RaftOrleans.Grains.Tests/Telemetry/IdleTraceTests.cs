@@ -22,7 +22,6 @@ public sealed class IdleTraceTests
 
     /// <remarks>The time covers a period of the keeper, of the metrics, and of Orleans' probes.</remarks>
     [Fact]
-    [Trait("Long", "all")]
     public Task An_idle_cluster_records_no_span_and_follows_a_request() => CheckAsync(silos: 3, quietFor: TimeSpan.FromSeconds(35));
 
     private async Task CheckAsync(int silos, TimeSpan quietFor)

@@ -7,7 +7,7 @@ namespace RaftOrleans.Grains.Tests.Typed;
 /// <summary>A version that renames everything, and keeps the stored names as the manual says.</summary>
 public sealed class RenameTests
 {
-    [LongFact]
+    [Fact]
     public async Task Renamed_classes_members_and_values_are_read_from_the_snapshot_and_the_log()
     {
         using TemporaryDirectory directory = new();

@@ -7,7 +7,6 @@ using RaftOrleans.Testing;
 namespace RaftOrleans.Grains.Tests.Typed;
 
 /// <summary>Three silos of an application, with files and default options, are updated and rolled back one by one.</summary>
-[Trait("Long", "true")]
 public sealed class RolloutTests : IAsyncLifetime
 {
     private const string Group = "ledger";
