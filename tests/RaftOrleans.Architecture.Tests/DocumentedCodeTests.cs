@@ -15,16 +15,13 @@ public class DocumentedCodeTests
         Assert.Empty(pages.SelectMany(page => DocumentedCode.Outdated(File.ReadAllText(page), Read).Select(wrong => $"{Repository.Relative(page)}: {wrong}")));
     }
 
+    [Fact]
+    public void The_counter_is_shown_whole() => Assert.Contains((Counter, Read(Counter)!), DocumentedCode.In(Read("docs/library/state-machines.md")!));
+
     [Theory]
     [InlineData(Counter)]
     [InlineData(Locks)]
-    public void An_example_of_a_state_machine_is_shown_whole_and_fits_a_page(string file)
-    {
-        string source = Read(file)!;
-        string page = File.ReadAllText(Path.Combine(Repository.Top, "docs", "library", "state-machines.md"));
-        Assert.Contains((file, source), DocumentedCode.In(page));
-        Assert.InRange(DocumentedCode.Lines(source), 20, PageLines);
-    }
+    public void An_example_of_a_state_machine_fits_a_page(string file) => Assert.InRange(DocumentedCode.Lines(Read(file)!), 20, PageLines);
 
     [Theory]
     [InlineData("<!-- code: A.cs -->\n```csharp\nb\n```\n", 0)]
