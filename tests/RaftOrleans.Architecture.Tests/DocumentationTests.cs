@@ -57,6 +57,32 @@ public partial class DocumentationTests
     public void Headings_have_the_anchors_that_GitHub_gives_them(string page, string anchors) =>
         Assert.Equal(anchors.Split(' '), Anchors.Of(page));
 
+    [Fact]
+    public void Only_the_guarantees_and_the_internals_name_tests()
+    {
+        string[] pages =
+        [
+            .. Repository.Files("docs", "*.md").Select(Repository.Relative)
+                .Where(page => page != "docs/library/guarantees.md" && !page.StartsWith("docs/internals/", StringComparison.Ordinal)),
+        ];
+
+        Assert.Contains("docs/library/start.md", pages);
+        Assert.Empty(pages.SelectMany(page => TestsNamedIn(Read(page)).Select(test => $"{page}: {test}")));
+    }
+
+    [Theory]
+    [InlineData("`QuotaTests` checks this.", "QuotaTests")]
+    [InlineData("It holds (`GroupContract.A_write_is_applied_once`).", "GroupContract A_write_is_applied_once")]
+    [InlineData("- A list\n  that ends in QuotaTests", "QuotaTests")]
+    [InlineData("```\ncode\n```\nQuotaTests\n```\ncode\n```\n", "QuotaTests")]
+    [InlineData("<!-- code: tests/TourTests.cs -->\n```csharp\nvoid A_follower_catches_up() { }\n```\n", "")]
+    [InlineData("Run it:\n\n    dotnet test --filter CrashTests\n", "")]
+    [InlineData("A [test](../tests/TourTests.cs) in `Tickets.Tests` reads `RAFT_TLS_CA` and `Raft__Data`.", "")]
+    public void Names_of_tests_are_found_in_text_but_not_in_code_or_addresses(string page, string names) =>
+        Assert.Equal(names, string.Join(' ', TestsNamedIn(page)));
+
+    private static IEnumerable<string> TestsNamedIn(string page) => TestNames().Matches(CodeAndAddresses().Replace(page, " ")).Select(match => match.Value);
+
     private static string Read(string path) => File.ReadAllText(Path.Combine(Repository.Top, path));
 
     [GeneratedRegex(@"public virtual [\w<>, ]+ (\w+)\(")]
@@ -64,6 +90,14 @@ public partial class DocumentationTests
 
     [GeneratedRegex(@"`(\w+)`")]
     private static partial Regex Names();
+
+    /// <summary>A test class, or a method whose words are joined by underscores.</summary>
+    [GeneratedRegex(@"\b[A-Z](\w+(Tests|Contract)|[a-z]*(_[A-Za-z0-9]+){2,})\b")]
+    private static partial Regex TestNames();
+
+    /// <summary>Examples, commands, comments and the targets of links, which may need the name of a test.</summary>
+    [GeneratedRegex(@"^```.*?^```|^ {4}[^\n]*|<!--.*?-->|\]\([^)]*\)", RegexOptions.Multiline | RegexOptions.Singleline)]
+    private static partial Regex CodeAndAddresses();
 
     /// <summary>Links without a scheme: the path, which is empty within a page, and the anchor.</summary>
     [GeneratedRegex(@"\]\(([^)#:\s]*)(?:#([^)]*))?\)")]
