@@ -11,10 +11,14 @@ if [ $# -lt 2 ]; then
 fi
 
 export DOTNET_NOLOGO=1 DOTNET_CLI_TELEMETRY_OPTOUT=1
-name=RaftOrleans.Rehearsal
-output=artifacts/bin/$name/release
 
-build() { dotnet build "$1/bench/$name" -c Release -v quiet -p:RunAnalyzers=false </dev/null >&2; }
+# Builds the rehearsals of a tree into its folder 'program'. Older commits have a project of their own for them.
+build() {
+  local project=RaftOrleans.SideBySide
+  if [ -d "$1/bench/RaftOrleans.Rehearsal" ]; then project=RaftOrleans.Rehearsal; fi
+  dotnet build "$1/bench/$project" -c Release -v quiet -p:RunAnalyzers=false </dev/null >&2
+  mv "$1/artifacts/bin/$project/release" "$1/program"
+}
 
 for commit in "$1" "$2"; do
   if ! git -C "$root" rev-parse --quiet --verify "$commit^{commit}" >/dev/null; then
@@ -33,4 +37,4 @@ git -C "$root" archive "$1" | tar -x -C "$work/old"
 git -C "$root" archive "$2" | tar -x -C "$work/new"
 build "$work/old"
 build "$work/new"
-"$work/new/$output/$name" upgrade --old "$work/old/$output" "${@:3}"
+"$work/new/program/RaftOrleans.Rehearsal" upgrade --old "$work/old/program" "${@:3}"

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using RaftOrleans.Rehearsal;
 using static RaftOrleans.SideBySide.WorkspaceCommands;
 
 namespace RaftOrleans.SideBySide;
@@ -12,6 +13,7 @@ internal static class CommandLine
         {
             Failover(), Growth(), Snapshot(),
         };
+        Array.ForEach([.. HostCommands.Create(), .. RehearsalCommands.Create()], root.Add);
         AddCalls(root);
         return InvokeAsync(root, args);
     }

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using RaftOrleans.Benchmarks;
 
 namespace RaftOrleans.SideBySide;
 

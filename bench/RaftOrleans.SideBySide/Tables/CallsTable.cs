@@ -1,4 +1,3 @@
-using RaftOrleans.Peers;
 using static RaftOrleans.SideBySide.Markdown;
 
 namespace RaftOrleans.SideBySide;
@@ -128,18 +127,16 @@ internal sealed class CallsTable(Workspace workspace, string[] systemNames, stri
             Cell? ours = Array.Find(cells, static cell => cell.System is RaftSilos);
             foreach (Cell cell in cells)
             {
-                Throughput rates = new();
-                cell.Rounds.ForEach(round => rates.Add((round.Rate, round.Failed)));
                 (string ratio, string goal) = Compare(cell.Row, ours, cell);
                 Line(
                     cell.Row.Title,
                     cell.System.Title,
-                    $"{rates}",
+                    new Sample(cell.Rounds.Select(static round => round.Rate)).MedianAndRange(0),
                     Figure(cell.Median(static round => round.P50), 2),
                     Figure(cell.Median(static round => round.P99), 1),
                     Figure(cell.Median(static round => round.ProcessorMicroseconds), 0),
                     Figure(cell.Median(static round => round.DiskKilobytes), 1),
-                    $"{rates.Failed:N0}",
+                    $"{cell.Rounds.Sum(static round => round.Failed):N0}",
                     Figure(cell.Median(static round => round.OthersPercent), 0),
                     ratio,
                     goal);

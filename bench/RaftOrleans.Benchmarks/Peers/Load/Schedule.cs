@@ -1,7 +1,7 @@
 using System.Diagnostics;
 using System.Runtime;
 
-namespace RaftOrleans.Peers;
+namespace RaftOrleans.Benchmarks;
 
 /// <summary>Runs callers that each wait for one write before they make the next.</summary>
 internal sealed class Schedule(TimeSpan time, int runs, CancellationToken cancellation)

@@ -1,4 +1,4 @@
-namespace RaftOrleans.Peers;
+namespace RaftOrleans.Benchmarks;
 
 /// <summary>Many groups, with and without TCP between the nodes and to the callers.</summary>
 internal static class SiloTable

@@ -1,8 +1,7 @@
-using RaftOrleans.Benchmarks;
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
 
-namespace RaftOrleans.Peers;
+namespace RaftOrleans.Benchmarks;
 
 /// <summary>Groups of node grains whose state machine does nothing.</summary>
 internal sealed class GrainGroups(int count)

@@ -1,28 +1,16 @@
 using System.Diagnostics;
 
-namespace RaftOrleans.Benchmarks;
+namespace RaftOrleans.SideBySide;
 
 /// <summary>What many groups of three cost in one host with files. All calls go over HTTP.</summary>
 internal static class GroupsTable
 {
     private static readonly TimeSpan IdleTime = TimeSpan.FromSeconds(15);
 
-    public static async Task WriteAsync(TextWriter output, string program, int groups)
+    public static async Task WriteAsync(TextWriter output, Workspace workspace, string program, int groups)
     {
-        DirectoryInfo data = Directory.CreateTempSubdirectory("groups-");
-        try
-        {
-            using HostProcess host = new(program, "--data", data.FullName);
-            await MeasureAsync(output, host, groups);
-        }
-        finally
-        {
-            data.Delete(recursive: true);
-        }
-    }
-
-    private static async Task MeasureAsync(TextWriter output, HostProcess host, int groups)
-    {
+        using ProcessSet processes = new(workspace, "groups");
+        using HostProcess host = new(processes, "host", program, "--data", Path.Combine(processes.Home, "data"));
         output.WriteLine($"| {groups:N0} groups of three | measured |\n|---|---:|");
         output.WriteLine($"| the empty host is ready | {await SecondsAsync(host.StartAsync):0.0} s |");
         output.WriteLine($"| groups created | {groups / await SecondsAsync(() => host.CreateGroupsAsync(groups)):N0} a second |");

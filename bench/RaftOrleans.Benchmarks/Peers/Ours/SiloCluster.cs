@@ -6,7 +6,7 @@ using Orleans.Configuration;
 using RaftOrleans.Grains;
 using RaftOrleans.Storage;
 
-namespace RaftOrleans.Peers;
+namespace RaftOrleans.Benchmarks;
 
 /// <summary>Silos and clients in this process, which talk by TCP on loopback.</summary>
 internal sealed class SiloCluster(int silos) : IAsyncDisposable

@@ -1,4 +1,4 @@
-namespace RaftOrleans.Peers;
+namespace RaftOrleans.Benchmarks;
 
 /// <summary>Makes one write and returns whether it was committed and applied.</summary>
 /// <param name="caller">The number of the caller, from 0.</param>

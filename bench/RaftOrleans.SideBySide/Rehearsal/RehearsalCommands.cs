@@ -3,32 +3,30 @@ using static RaftOrleans.SideBySide.WorkspaceCommands;
 
 namespace RaftOrleans.Rehearsal;
 
-/// <summary>One command for each scenario. Tables go to standard output, progress to standard error.</summary>
-internal static class CommandLine
+/// <summary>The commands that operate an application under load as its manual says, and exit with 1 if a promise is broken.</summary>
+internal static class RehearsalCommands
 {
-    public static Task<int> RunAsync(string[] args)
+    public static Command[] Create()
     {
         Option<int> rounds = Number("--rounds", "How often each silo restarts", 5, 1, 99);
         Option<DirectoryInfo> old = new Option<DirectoryInfo>("--old") { Description = "The build of this program that the silos run first.", Required = true }.AcceptExistingOnly();
         Option<int> disasters = Number("--rounds", "How many clusters are destroyed", 20, 1, 99);
         Option<int[]> sizes = new("--megabytes") { Description = "The size of the grain states; repeat it for several.", DefaultValueFactory = _ => [100, 1_000] };
-        return InvokeAsync(
-            new RootCommand("Operates an application under load as its manual says, and exits with 1 if a promise is broken.")
-            {
-                Scenario("repair", "Damages each disk in turn, and then goes from three silos to five and to another three.", groups: 1_000, rate: 30, [],
-                    static (_, workspace, setup) => RepairScenario.RunAsync(workspace, setup)),
-                Scenario("rollout", "Restarts three silos in turn, on Raft providers and on PostgreSQL.", groups: 10, rate: 200, [rounds],
-                    (parsed, workspace, setup) => RolloutScenario.RunAsync(workspace, setup, parsed.GetValue(rounds))),
-                Scenario("upgrade", "Takes three silos from an old build to that of --binaries, back, and forward again.", groups: 10, rate: 50, [old],
-                    (parsed, workspace, setup) => UpgradeScenario.RunAsync(workspace, setup, parsed.GetRequiredValue(old).FullName)),
-                Scenario("backup", "Saves three silos during transactions, destroys them, and restores the backup on five.", [disasters],
-                    (parsed, workspace, setup) => DisasterScenario.RunAsync(workspace, setup, parsed.GetValue(disasters), hasBackup: true)),
-                Scenario("recover", "Destroys two of three silos during transactions, and recovers from the third.", [disasters],
-                    (parsed, workspace, setup) => DisasterScenario.RunAsync(workspace, setup, parsed.GetValue(disasters), hasBackup: false)),
-                Scenario("backup-size", "Measures time and memory of a backup and its restore.", [sizes],
-                    (parsed, workspace, setup) => BackupSizeScenario.RunAsync(workspace, setup, parsed.GetRequiredValue(sizes))),
-            },
-            args);
+        return
+        [
+            Scenario("repair", "Damages each disk in turn, and then goes from three silos to five and to another three.", groups: 1_000, rate: 30, [],
+                static (_, workspace, setup) => RepairScenario.RunAsync(workspace, setup)),
+            Scenario("rollout", "Restarts three silos in turn, on Raft providers and on PostgreSQL.", groups: 10, rate: 200, [rounds],
+                (parsed, workspace, setup) => RolloutScenario.RunAsync(workspace, setup, parsed.GetValue(rounds))),
+            Scenario("upgrade", "Takes three silos from an old build to that of --binaries, back, and forward again.", groups: 10, rate: 50, [old],
+                (parsed, workspace, setup) => UpgradeScenario.RunAsync(workspace, setup, parsed.GetRequiredValue(old).FullName)),
+            Scenario("backup", "Saves three silos during transactions, destroys them, and restores the backup on five.", [disasters],
+                (parsed, workspace, setup) => DisasterScenario.RunAsync(workspace, setup, parsed.GetValue(disasters), hasBackup: true)),
+            Scenario("recover", "Destroys two of three silos during transactions, and recovers from the third.", [disasters],
+                (parsed, workspace, setup) => DisasterScenario.RunAsync(workspace, setup, parsed.GetValue(disasters), hasBackup: false)),
+            Scenario("backup-size", "Measures time and memory of a backup and its restore.", [sizes],
+                (parsed, workspace, setup) => BackupSizeScenario.RunAsync(workspace, setup, parsed.GetRequiredValue(sizes))),
+        ];
     }
 
     /// <summary>A scenario of the <see cref="BankProgram"/>, whose groups and load are fixed.</summary>

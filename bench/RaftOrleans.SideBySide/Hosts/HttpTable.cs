@@ -2,7 +2,7 @@ using System.Text.Json;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.Extensions.Logging;
 
-namespace RaftOrleans.Benchmarks;
+namespace RaftOrleans.SideBySide;
 
 /// <summary>Requests a second over HTTP: the host beside a plain minimal API, and writes to many groups.</summary>
 internal static class HttpTable
@@ -10,21 +10,22 @@ internal static class HttpTable
     private const int Groups = 100;
     private static readonly string Write = JsonSerializer.Serialize(new { key = "x", value = new string('x', 64) });
 
-    public static async Task WriteAsync(TextWriter output, string program)
+    public static async Task WriteAsync(TextWriter output, Workspace workspace, string program)
     {
-        await CompareAsync(output, program);
+        await CompareAsync(output, workspace, program);
         output.WriteLine($"\n| silos | storage | writes/s of 256 callers to {Groups} groups |\n|---:|---|---:|");
         foreach ((int silos, bool hasFiles) in new[] { (1, false), (1, true), (3, false), (3, true) })
         {
-            output.WriteLine($"| {silos} | {(hasFiles ? "files" : "memory")} | {await MeasureGroupsAsync(program, silos, hasFiles):N0} |");
+            output.WriteLine($"| {silos} | {(hasFiles ? "files" : "memory")} | {await MeasureGroupsAsync(workspace, program, silos, hasFiles):N0} |");
         }
     }
 
-    private static async Task CompareAsync(TextWriter output, string program)
+    private static async Task CompareAsync(TextWriter output, Workspace workspace, string program)
     {
         await using WebApplication plain = await StartPlainAsync(static logging => logging.SetMinimumLevel(LogLevel.Warning));
         await using WebApplication silent = await StartPlainAsync(static logging => logging.ClearProviders());
-        using HostProcess host = new(program);
+        using ProcessSet processes = new(workspace, "http");
+        using HostProcess host = new(processes, "host", program);
         await host.StartAsync();
         (string Name, WrkLoad Load)[] rows =
         [
@@ -34,7 +35,7 @@ internal static class HttpTable
             ("host, committed write", new(host.Http.BaseAddress!, ["/api/set"], Write)),
             ("host, empty", new(host.Http.BaseAddress!, ["/health/live"])),
         ];
-        double[] rates = await WrkLoad.MeasureAsync(8, [.. rows.Select(static row => row.Load)]);
+        double[] rates = await WrkLoad.MeasureAsync(processes, 8, [.. rows.Select(static row => row.Load)]);
         output.WriteLine("| endpoint | requests/s | ratio |\n|---|---:|---:|");
         for (int row = 0; row < rows.Length; row++)
         {
@@ -53,16 +54,20 @@ internal static class HttpTable
         return app;
     }
 
-    private static async Task<double> MeasureGroupsAsync(string program, int silos, bool hasFiles)
+    private static async Task<double> MeasureGroupsAsync(Workspace workspace, string program, int silos, bool hasFiles)
     {
-        DirectoryInfo data = Directory.CreateTempSubdirectory("http-");
+        using ProcessSet processes = new(workspace, "http-groups");
         string[] cluster = silos == 1 ? [] :
         [
             $"--Cluster:Silos={silos}", "--Cluster:Placement=Home",
-            "--Orleans:Clustering:ProviderType=Directory", $"--Orleans:Clustering:Path={Path.Combine(data.FullName, "cluster")}",
+            "--Orleans:Clustering:ProviderType=Directory", $"--Orleans:Clustering:Path={Path.Combine(processes.Home, "cluster")}",
         ];
-        string[] FilesOf(int silo) => hasFiles ? ["--data", Path.Combine(data.FullName, $"{silo}")] : [];
-        HostProcess[] hosts = [.. Enumerable.Range(1, silos).Select(silo => new HostProcess(program, [.. cluster, .. FilesOf(silo), $"--Orleans:Name=silo-{silo}"]))];
+        string[] FilesOf(int silo) => hasFiles ? ["--data", Path.Combine(processes.Home, $"{silo}")] : [];
+        HostProcess[] hosts =
+        [
+            .. Enumerable.Range(1, silos).Select(silo =>
+                new HostProcess(processes, $"{silo}", program, [.. cluster, .. FilesOf(silo), $"--Orleans:Name=silo-{silo}"])),
+        ];
         try
         {
             await Task.WhenAll(hosts.Select(static host => host.StartAsync()));
@@ -70,12 +75,11 @@ internal static class HttpTable
             IEnumerable<string> paths = Enumerable.Range(0, Groups).Select(static group => $"/api/groups/{HostProcess.GroupName(group)}/set");
 
             // Each process compiles its own code.
-            return (await WrkLoad.MeasureAsync(15 * silos, new WrkLoad(hosts[0].Http.BaseAddress!, paths, Write, connections: 256)))[0];
+            return (await WrkLoad.MeasureAsync(processes, 15 * silos, new WrkLoad(hosts[0].Http.BaseAddress!, paths, Write, connections: 256)))[0];
         }
         finally
         {
             Array.ForEach(hosts, static host => host.Dispose());
-            data.Delete(recursive: true);
         }
     }
 }

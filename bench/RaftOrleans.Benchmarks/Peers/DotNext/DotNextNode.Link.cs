@@ -4,7 +4,7 @@ using DotNext.IO.Log;
 using DotNext.Net.Cluster;
 using DotNext.Net.Cluster.Consensus.Raft;
 
-namespace RaftOrleans.Peers;
+namespace RaftOrleans.Benchmarks;
 
 internal sealed partial class DotNextNode
 {

@@ -1,21 +1,19 @@
 using System.Diagnostics;
 using System.Text.Json;
 
-namespace RaftOrleans.Benchmarks;
+namespace RaftOrleans.SideBySide;
 
 /// <summary>A host in a process of its own on loopback, which can be killed and started again with the same arguments.</summary>
+/// <param name="processes">The owner of its files and ports.</param>
+/// <param name="name">The name of its log.</param>
 /// <param name="program">The path of the published program <c>RaftOrleans.Silo</c>.</param>
 /// <param name="arguments">Its command line, without ports.</param>
-internal sealed class HostProcess(string program, params string[] arguments) : IDisposable
+internal sealed class HostProcess(ProcessSet processes, string name, string program, params string[] arguments) : IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(3);
+    private readonly int _siloPort = processes.Workspace.Ports.Next();
+    private Child? _child;
 
-    private static readonly LoopbackPorts Ports = new(first: 9_001);
-
-    private readonly int _siloPort = FreePort();
-    private Process? _process;
-
-    public HttpClient Http { get; } = new() { BaseAddress = new Uri($"http://127.0.0.1:{FreePort()}") };
+    public HttpClient Http { get; } = new() { BaseAddress = new Uri($"http://127.0.0.1:{processes.Workspace.Ports.Next()}") };
 
     public long Megabytes => Current.WorkingSet64 >> 20;
 
@@ -25,12 +23,10 @@ internal sealed class HostProcess(string program, params string[] arguments) : I
     {
         get
         {
-            _process!.Refresh();
-            return _process;
+            _child!.Process.Refresh();
+            return _child.Process;
         }
     }
-
-    public static int FreePort() => Ports.Next();
 
     public static string GroupName(int group) => $"g{group:00000}";
 
@@ -42,9 +38,8 @@ internal sealed class HostProcess(string program, params string[] arguments) : I
     public async Task StartAsync()
     {
         string[] ports = ["--port", $"{Http.BaseAddress!.Port}", "--node-ports", "off", $"--Orleans:Endpoints:SiloPort={_siloPort}", "--Orleans:Endpoints:GatewayPort=0"];
-        _process?.Dispose();
-        _process = Process.Start(new ProcessStartInfo(program, [.. ports, .. arguments]) { RedirectStandardOutput = true, UseShellExecute = false })!;
-        while (await _process.StandardOutput.ReadLineAsync().WaitAsync(Patience) is { } line)
+        _child = processes.Workspace.Start($"{processes.Name}-{name}", processes.Home, [program, .. ports, .. arguments], isRead: true);
+        while (await _child.Process.StandardOutput.ReadLineAsync().WaitAsync(Worker.Timeout) is { } line)
         {
             if (line.StartsWith("ready", StringComparison.Ordinal))
             {
@@ -52,14 +47,10 @@ internal sealed class HostProcess(string program, params string[] arguments) : I
             }
         }
 
-        throw new InvalidOperationException("the host ended before it was ready");
+        throw _child.Failure("has exited before it was ready");
     }
 
-    public void Kill()
-    {
-        _process?.Kill();
-        _process?.WaitForExit();
-    }
+    public void Kill() => _child?.Stop();
 
     public Task CreateGroupsAsync(int groups) => ForGroupsAsync(groups, group => PostAsync("/api/groups", new { name = GroupName(group) }));
 
@@ -70,7 +61,7 @@ internal sealed class HostProcess(string program, params string[] arguments) : I
     public async Task<(int All, int Asleep)[]> UntilLeadersAsync(Func<(int All, int Asleep)[], bool> condition)
     {
         string last = "";
-        for (long start = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(start) < Patience; await Task.Delay(250))
+        for (long start = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(start) < Worker.Timeout; await Task.Delay(250))
         {
             using HttpResponseMessage response = await Http.GetAsync("/api/groups?after=~&timeout_ms=2000");
             last = await response.Content.ReadAsStringAsync();
@@ -85,13 +76,12 @@ internal sealed class HostProcess(string program, params string[] arguments) : I
             }
         }
 
-        throw new TimeoutException($"the leaders are not as wanted after {Patience}: {last}");
+        throw new TimeoutException($"the leaders are not as wanted after {Worker.Timeout}: {last}");
     }
 
     public void Dispose()
     {
         Kill();
-        _process?.Dispose();
         Http.Dispose();
     }
 

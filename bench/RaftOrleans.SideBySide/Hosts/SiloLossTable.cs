@@ -2,7 +2,7 @@ using System.Diagnostics;
 using System.Net.Http.Json;
 using System.Text.Json;
 
-namespace RaftOrleans.Benchmarks;
+namespace RaftOrleans.SideBySide;
 
 /// <summary>Three hosts with files and many groups. One after the other is killed and started again while a client writes.</summary>
 internal sealed class SiloLossTable(TextWriter output, HostProcess[] hosts, int groups)
@@ -17,10 +17,10 @@ internal sealed class SiloLossTable(TextWriter output, HostProcess[] hosts, int 
     private int _writes;
     private int _failures;
 
-    public static async Task WriteAsync(TextWriter output, string program, int groups, TimeSpan time)
+    public static async Task WriteAsync(TextWriter output, Workspace workspace, string program, int groups, TimeSpan time)
     {
-        DirectoryInfo data = Directory.CreateTempSubdirectory("silos-");
-        string[] members = [.. Enumerable.Range(0, 3).Select(static _ => $"127.0.0.1:{HostProcess.FreePort()}")];
+        using ProcessSet processes = new(workspace, "losses");
+        string[] members = Array.ConvertAll(processes.NextPorts(3), static port => $"127.0.0.1:{port}");
         string[] shared =
         [
             "--Cluster:Placement=Home", "--Cluster:Silos=3", "--Orleans:Clustering:ProviderType=Raft",
@@ -29,7 +29,8 @@ internal sealed class SiloLossTable(TextWriter output, HostProcess[] hosts, int 
         HostProcess[] hosts =
         [
             .. members.Select((member, place) => new HostProcess(
-                program, [.. shared, $"--Orleans:Clustering:Self={member}", $"--Orleans:Name=silo-{place + 1}", "--data", Path.Combine(data.FullName, $"{place}")])),
+                processes, $"{place + 1}", program,
+                [.. shared, $"--Orleans:Clustering:Self={member}", $"--Orleans:Name=silo-{place + 1}", "--data", Path.Combine(processes.Home, $"{place}")])),
         ];
         try
         {
@@ -38,7 +39,6 @@ internal sealed class SiloLossTable(TextWriter output, HostProcess[] hosts, int 
         finally
         {
             Array.ForEach(hosts, static host => host.Dispose());
-            data.Delete(recursive: true);
         }
     }
 

@@ -2,7 +2,7 @@ using System.Diagnostics;
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
 
-namespace RaftOrleans.Peers;
+namespace RaftOrleans.Benchmarks;
 
 /// <summary>One typed group on three silos, with and without the comparison of its copies.</summary>
 internal static class CopiesTable

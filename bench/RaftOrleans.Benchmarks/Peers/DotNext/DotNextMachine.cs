@@ -2,7 +2,7 @@ using DotNext.IO;
 using DotNext.Net.Cluster.Consensus.Raft.StateMachine;
 using RaftOptions = RaftOrleans.Consensus.RaftOptions;
 
-namespace RaftOrleans.Peers;
+namespace RaftOrleans.Benchmarks;
 
 /// <summary>Ignores every command, and lets the log compact as often as ours.</summary>
 /// <remarks>The empty state machine of dotNext gives its snapshots term 0, which does not match the logs of other nodes.</remarks>

@@ -2,7 +2,7 @@ using System.Net;
 using DotNext.Net.Cluster;
 using DotNext.Net.Cluster.Consensus.Raft;
 
-namespace RaftOrleans.Peers;
+namespace RaftOrleans.Benchmarks;
 
 /// <summary>The Raft engine of dotNext, with method calls as its transport.</summary>
 internal sealed partial class DotNextNode(EndPoint address) : RaftCluster<DotNextNode.Link>(new Settings())

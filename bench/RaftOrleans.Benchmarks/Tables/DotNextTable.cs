@@ -1,4 +1,4 @@
-namespace RaftOrleans.Peers;
+namespace RaftOrleans.Benchmarks;
 
 /// <summary>One group of node grains in a silo, side by side with one group of dotNext.</summary>
 internal static class DotNextTable

@@ -1,4 +1,4 @@
-namespace RaftOrleans.Peers;
+namespace RaftOrleans.Benchmarks;
 
 /// <summary>A new directory that is deleted after the measurement.</summary>
 internal sealed class ScratchDirectory(string parent) : IDisposable

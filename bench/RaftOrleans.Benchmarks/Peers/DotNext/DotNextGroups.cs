@@ -1,7 +1,7 @@
 using System.Net;
 using DotNext.Net.Cluster.Consensus.Raft;
 
-namespace RaftOrleans.Peers;
+namespace RaftOrleans.Benchmarks;
 
 /// <summary>Starts groups of dotNext nodes, and stops them together.</summary>
 internal sealed class DotNextGroups : IAsyncDisposable

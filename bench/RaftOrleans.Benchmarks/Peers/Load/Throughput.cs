@@ -1,4 +1,4 @@
-namespace RaftOrleans.Peers;
+namespace RaftOrleans.Benchmarks;
 
 /// <summary>The committed writes a second of several runs.</summary>
 internal sealed class Throughput

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 
-namespace RaftOrleans.Benchmarks;
+namespace RaftOrleans.SideBySide;
 
 /// <summary>Hands out free ports of loopback, each once.</summary>
 /// <param name="first">Choose it below the ports of outgoing connections, which could take the port of a server that is down.</param>

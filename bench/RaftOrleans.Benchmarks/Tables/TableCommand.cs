@@ -1,6 +1,6 @@
 using System.CommandLine;
 
-namespace RaftOrleans.Peers;
+namespace RaftOrleans.Benchmarks;
 
 /// <summary>A command that prints one table, with the options that all tables have.</summary>
 internal sealed class TableCommand : Command
