@@ -7,23 +7,13 @@ public sealed partial class World
     private const int StepLimit = 100_000;
 
     /// <summary>All pending events in order, without timers and writes of processes that have ended.</summary>
-    public IReadOnlyList<PendingEvent> Pending
-    {
-        get
-        {
-            List<PendingEvent> pending = [];
-            for (int place = 0; place < _queue.Count; place++)
-            {
-                ref readonly ScheduledEvent waiting = ref _queue.Waiting(place);
-                if (waiting.Node is null || waiting.Node.Expects(in waiting))
-                {
-                    pending.Add(Describe(in waiting));
-                }
-            }
-
-            return [.. pending.OrderBy(static one => one.At).ThenBy(static one => one.Id)];
-        }
-    }
+    public IReadOnlyList<PendingEvent> Pending =>
+    [
+        .. _queue.Waiting
+            .Where(static waiting => waiting.Node is null || waiting.Node.Expects(in waiting))
+            .Select(static waiting => Describe(in waiting))
+            .OrderBy(static one => one.At).ThenBy(static one => one.Id),
+    ];
 
     /// <summary>Set during a step by hand.</summary>
     internal StepWatcher? Watcher { get; set; }
@@ -47,7 +37,7 @@ public sealed partial class World
             throw new ArgumentException(problem, nameof(id));
         }
 
-        ScheduledEvent taken = _queue.TakeOut(id)!.Value;
+        ScheduledEvent taken = _queue.TakeOut(id);
         Log.Note(taken.Node!.Id, taken.Kind == ScheduledEventKind.Delivery ? "delivery by hand" : "sync by hand");
         Happen(in taken);
     }
@@ -61,7 +51,7 @@ public sealed partial class World
             throw new ArgumentException(problem, nameof(id));
         }
 
-        ScheduledEvent taken = _queue.TakeOut(id)!.Value;
+        ScheduledEvent taken = _queue.TakeOut(id);
         Log.Note(taken.Node!.Id, "loss by hand");
         Finish(in taken, EventFate.Dropped);
     }
@@ -77,7 +67,7 @@ public sealed partial class World
             throw new ArgumentException(problem, nameof(id));
         }
 
-        ScheduledEvent taken = _queue.TakeOut(id)!.Value;
+        ScheduledEvent taken = _queue.TakeOut(id);
         Log.Note(taken.Node!.Id, "delay by hand");
         Schedule(taken.At + by, taken.Kind, taken.Node, taken.Payload, taken.Number);
         Finish(in taken, EventFate.Delayed);
@@ -92,13 +82,7 @@ public sealed partial class World
             throw new ArgumentException(problem, nameof(id));
         }
 
-        int place = 0;
-        while (_queue.Waiting(place).Sequence != id)
-        {
-            place++;
-        }
-
-        ScheduledEvent message = _queue.Waiting(place);
+        ScheduledEvent message = _queue.Find(id);
         Log.Note(message.Node!.Id, "duplication by hand");
         Schedule(message.At, message.Kind, message.Node, message.Payload, message.Number);
         Finish(in message, EventFate.Duplicated);
@@ -114,12 +98,11 @@ public sealed partial class World
         }
 
         node.JumpToDeadline();
-        for (int place = 0; place < _queue.Count; place++)
+        foreach (ScheduledEvent waiting in _queue.Waiting)
         {
-            ref readonly ScheduledEvent waiting = ref _queue.Waiting(place);
             if (waiting.Kind == ScheduledEventKind.Timer && waiting.Node == node && node.Expects(in waiting))
             {
-                ScheduledEvent timer = _queue.TakeOut(waiting.Sequence)!.Value;
+                ScheduledEvent timer = _queue.TakeOut(waiting.Sequence);
                 Happen(in timer);
                 return;
             }
@@ -145,7 +128,7 @@ public sealed partial class World
         bool isIts = false;
         for (int left = StepLimit; left > 0 && !isIts && NextEvent is not null; left--)
         {
-            isIts = !IsRepetitionNext && !IsAlarmNext && _queue.Next.Node == node && node.Expects(in _queue.Next);
+            isIts = !IsRepetitionNext && !IsAlarmNext && _queue.Next.Node == node && node.Expects(_queue.Next);
             Step();
         }
 
