@@ -25,17 +25,15 @@ internal sealed class ConfigurationStore
     private readonly int _maxCount;
     private readonly List<ulong> _rows = [];
     private readonly List<(int Parent, int Move, int NextOfHeader)> _links = [];
-    private int[] _heads;
-    private int _headCount;
+
+    /// <summary>The latest row of each event and value.</summary>
+    private readonly Dictionary<(uint, uint), int> _heads = [];
 
     public ConfigurationStore(int slotWords, int optionalWords, int maxCount)
     {
-        const int firstHeads = 512;
         _slotWords = slotWords;
         _width = 1 + (2 * slotWords) + optionalWords;
         _maxCount = Math.Min(maxCount, Array.MaxLength / _width);
-        _heads = new int[firstHeads];
-        Array.Fill(_heads, None);
     }
 
     public int Width => _width;
@@ -54,9 +52,10 @@ internal sealed class ConfigurationStore
     /// <param name="passive">The slots of passive steps at its event.</param>
     public bool TryAdd(ReadOnlySpan<ulong> row, ReadOnlySpan<ulong> passive, int parent, int move)
     {
-        int bucket = FindBucket(row[0]);
+        (uint, uint) header = ((uint)(row[0] >> 32), (uint)row[0]);
+        int head = _heads.GetValueOrDefault(header, None);
         int comparisons = 0;
-        for (int other = _heads[bucket]; other != None && comparisons < MaxComparisons; other = _links[other].NextOfHeader, comparisons++)
+        for (int other = head; other != None && comparisons < MaxComparisons; other = _links[other].NextOfHeader, comparisons++)
         {
             if (IsAsGood(this[other], row, passive))
             {
@@ -64,15 +63,9 @@ internal sealed class ConfigurationStore
             }
         }
 
-        _headCount += _heads[bucket] == None ? 1 : 0;
         _rows.AddRange(row);
-        _links.Add((parent, move, _heads[bucket]));
-        _heads[bucket] = Count - 1;
-        if (_headCount * 2 > _heads.Length)
-        {
-            GrowHeads();
-        }
-
+        _links.Add((parent, move, head));
+        _heads[header] = Count - 1;
         return true;
     }
 
@@ -98,32 +91,5 @@ internal sealed class ConfigurationStore
         }
 
         return true;
-    }
-
-    private int FindBucket(ulong header)
-    {
-        const ulong multiplier = 0x9E3779B97F4A7C15;
-        int mask = _heads.Length - 1;
-        int bucket = (int)((header * multiplier) >> 32) & mask;
-        while (_heads[bucket] != None && _rows[_heads[bucket] * _width] != header)
-        {
-            bucket = (bucket + 1) & mask;
-        }
-
-        return bucket;
-    }
-
-    private void GrowHeads()
-    {
-        int[] old = _heads;
-        _heads = new int[old.Length * 2];
-        Array.Fill(_heads, None);
-        foreach (int head in old)
-        {
-            if (head != None)
-            {
-                _heads[FindBucket(_rows[head * _width])] = head;
-            }
-        }
     }
 }

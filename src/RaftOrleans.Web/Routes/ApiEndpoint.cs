@@ -1,4 +1,4 @@
-using System.Globalization;
+using System.Net;
 using System.Reflection;
 using System.Text;
 using System.Text.Unicode;
@@ -64,19 +64,9 @@ internal static class RequestAddress
         }
     }
 
-    private static ReadOnlySpan<byte> Decode(string target)
+    private static byte[] Decode(string target)
     {
         byte[] bytes = Encoding.UTF8.GetBytes(target);
-        int length = 0;
-        for (int i = 0; i < bytes.Length; i++)
-        {
-            bool isEscape = bytes[i] == '%' && i + 2 < bytes.Length && char.IsAsciiHexDigit((char)bytes[i + 1]) && char.IsAsciiHexDigit((char)bytes[i + 2]);
-            bytes[length++] = isEscape
-                ? byte.Parse(bytes.AsSpan(i + 1, 2), NumberStyles.HexNumber, CultureInfo.InvariantCulture)
-                : bytes[i];
-            i += isEscape ? 2 : 0;
-        }
-
-        return bytes.AsSpan(0, length);
+        return WebUtility.UrlDecodeToBytes(bytes, 0, bytes.Length);
     }
 }
