@@ -82,7 +82,6 @@ internal enum ContentKind
     LeaderOfTerm,
     CommittedEntry,
     KnownEntry,
-    Group,
 }
 
 /// <content>

@@ -12,9 +12,6 @@ internal sealed class Pool<T>
     private readonly T[]?[] _byNumber = new T[1 << 16][];
     private int _count;
 
-    /// <summary>How many numbers were given.</summary>
-    public int Count => _count;
-
     public T this[int number] => _byNumber[number / PartLength]![number % PartLength];
 
     /// <summary>The object with this fingerprint.</summary>
