@@ -106,7 +106,7 @@ internal class FoundedCluster(int founders, Func<int, int[]> takePorts, params (
     public Task UntilGroupsExistAsync() => Task.WhenAll(
         from host in _running.Values
         from specification in host.Services.GetServices<GroupSpecification>()
-        select host.Services.GetRequiredService<GroupMaker>().WhenMade(specification.Name)).WaitAsync(Timeout);
+        select host.Services.GetRequiredService<StartStages>().WhenCreated(specification.Name)).WaitAsync(Timeout);
 
     public Task<ClusterReport> UntilAsync(Func<ClusterReport, bool> condition, string what) => UntilAsync(
         () => Cluster.GetReportAsync(), condition, report => $"{what}: {report.Summary}; {string.Join("; ", report.Silos)}; {string.Join("; ", report.Repairs)}");

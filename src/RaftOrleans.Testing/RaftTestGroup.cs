@@ -100,7 +100,8 @@ public class RaftTestGroup
     /// <summary>Waits until the control has no node left to move. It may have placed them before its silo knew all others.</summary>
     internal Task WaitUntilSpreadAsync(CancellationToken cancellation) => UntilAsync(
         "its nodes to spread over the silos",
-        async () => await GrainCall.Run(SiloServices.GetRequiredService<IGrainFactory>().GetControl(Name).Wake(), "the control", cancellation) ? this : null,
+        async () => await GrainCall.Run(
+            SiloServices.GetRequiredService<IGrainFactory>().GetControl(Name).Wake(), "the control", SiloServices.GetClock(), cancellation) ? this : null,
         cancellation);
 
     internal Task<GroupStatus> WaitForWholeStatusAsync(CancellationToken cancellation) =>

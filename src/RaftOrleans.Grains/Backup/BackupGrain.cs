@@ -10,7 +10,8 @@ namespace RaftOrleans.Grains;
 [Immovable]
 [SiloPlacement]
 [GrainType("raft.backup")]
-internal sealed class BackupGrain(SiloNodes nodes, StateMachineRegistry machines, ILocalSiloDetails details) : Grain, IBackupGrain, IBackupHost
+internal sealed class BackupGrain(
+    SiloNodes nodes, StateMachineRegistry machines, ILocalSiloDetails details, [Clock] TimeProvider time) : Grain, IBackupGrain, IBackupHost
 {
     private static readonly TimeSpan IdleFor = TimeSpan.FromMinutes(3);
 
@@ -19,7 +20,7 @@ internal sealed class BackupGrain(SiloNodes nodes, StateMachineRegistry machines
 
     public string Name => details.Name;
 
-    public TimeProvider Time => TimeProvider.System;
+    public TimeProvider Time => time;
 
     private BackupSilo Silo
     {
@@ -61,7 +62,7 @@ internal sealed class BackupGrain(SiloNodes nodes, StateMachineRegistry machines
         return Task.CompletedTask;
     }
 
-    public IBackupSilo Peer(string address) => new RemoteBackupSilo(GrainFactory, address, this.GetPrimaryKeyString().Split('/')[1], CancellationToken.None);
+    public IBackupSilo Peer(string address) => new RemoteBackupSilo(GrainFactory, address, this.GetPrimaryKeyString().Split('/')[1], time, CancellationToken.None);
 
     public async Task<IReadOnlyList<CutLeader>> FindLeadersAsync(IReadOnlySet<string> groups) =>
         [.. (await Task.WhenAll(nodes.All.Where(node => node.IsLeader && groups.Contains(node.Group)).Select(static node => node.AsLeaderAsync())))

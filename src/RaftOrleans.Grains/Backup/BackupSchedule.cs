@@ -11,8 +11,8 @@ namespace RaftOrleans.Grains;
 /// </remarks>
 internal sealed partial class BackupSchedule(
     IRaftBackup backups, SiloGate gate, Admission admission, StartRestore restore, ClusterWatch watch, ClusterMetrics metrics,
-    IOptions<RaftGrainsOptions> options, ILogger<BackupSchedule> logger)
-    : SiloWorker
+    IOptions<RaftGrainsOptions> options, ILogger<BackupSchedule> logger, [Clock] TimeProvider time)
+    : SiloWorker(time)
 {
     private const string Ending = ".backup";
     private const string TimeFormat = "yyyyMMdd'T'HHmmss'Z'";
@@ -30,7 +30,7 @@ internal sealed partial class BackupSchedule(
             return;
         }
 
-        DateTimeOffset started = DateTimeOffset.UtcNow;
+        DateTimeOffset started = Time.GetUtcNow();
         metrics.SetBackup(started, _options.Interval);
         for (; !stop.IsCancellationRequested; await DelayAsync(_times.Period, stop))
         {
@@ -40,7 +40,7 @@ internal sealed partial class BackupSchedule(
                 DateTimeOffset? newest = Saved(directory).LastOrDefault()?.Time;
                 metrics.SetBackup(newest ?? started, _options.Interval);
 
-                if (_times.MayBegin(DateTimeOffset.UtcNow, started, newest, lacksGroups: watch.Missing.Any()) && !await restore.IsPendingAsync(stop))
+                if (_times.MayBegin(Time.GetUtcNow(), started, newest, lacksGroups: watch.Missing.Any()) && !await restore.IsPendingAsync(stop))
                 {
                     await Task.Run(() => SaveAsync(directory, stop), stop);
                 }
@@ -55,13 +55,13 @@ internal sealed partial class BackupSchedule(
     private async Task SaveAsync(string directory, CancellationToken stop)
     {
         await using FileStream? turn = TryLock(Path.Combine(directory, $"{Prefix}lock"));
-        if (turn is null || !_times.IsDue(DateTimeOffset.UtcNow, Saved(directory).LastOrDefault()?.Time))
+        if (turn is null || !_times.IsDue(Time.GetUtcNow(), Saved(directory).LastOrDefault()?.Time))
         {
             return;
         }
 
         Array.ForEach(Directory.GetFiles(directory, $"{Prefix}*{Ending}{WholeFile.PartialEnding}"), File.Delete);
-        string path = Path.Combine(directory, Prefix + DateTimeOffset.UtcNow.ToString(TimeFormat, CultureInfo.InvariantCulture) + Ending);
+        string path = Path.Combine(directory, Prefix + Time.GetUtcNow().ToString(TimeFormat, CultureInfo.InvariantCulture) + Ending);
         BackupInfo saved = await backups.SaveAsync(path, stop);
         metrics.SetBackup(saved.Time, _options.Interval);
         LogSaved(saved.Groups.Count, path);
@@ -92,7 +92,7 @@ internal sealed partial class BackupSchedule(
             out DateTimeOffset parsed)
             ? parsed
             : DateTimeOffset.MaxValue
-        where time <= DateTimeOffset.UtcNow + BackupTimes.MaxPeriod
+        where time <= Time.GetUtcNow() + BackupTimes.MaxPeriod
         orderby time
         select new SavedFile(path, time);
 

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Grains;
 
 /// <summary>Runs a <see cref="BackupJob"/> or a <see cref="RestoreJob"/> in the caller's process, off the scheduler of a grain that may have called.</summary>
-internal sealed class RaftBackup(IGrainFactory grains) : IRaftBackup
+internal sealed class RaftBackup(IGrainFactory grains, [Clock] TimeProvider time) : IRaftBackup
 {
     public Task<BackupInfo> SaveAsync(string path, CancellationToken cancellationToken = default) =>
         WholeFile.WriteAsync(path, file => SaveAsync(file, () => file.SetLength(file.Position = 0), cancellationToken));
@@ -21,12 +21,12 @@ internal sealed class RaftBackup(IGrainFactory grains) : IRaftBackup
     public Task<RestoreResult> RestoreFromStreamAsync(Stream source, RestoreOptions? options = null, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(source);
-        RestoreJob job = new(new GrainBackupCluster(grains, cancellationToken), Guid.NewGuid(), TimeProvider.System, BackupRules.Correct, cancellationToken);
+        RestoreJob job = new(new GrainBackupCluster(grains, time, cancellationToken), Guid.NewGuid(), time, BackupRules.Correct, cancellationToken);
         return Task.Run(() => job.RunAsync(source, options ?? new RestoreOptions()), cancellationToken);
     }
 
     private Task<BackupInfo> SaveAsync(Stream output, Action? restart, CancellationToken cancellationToken) => Task.Run(
-        () => new BackupJob(new GrainBackupCluster(grains, cancellationToken), TimeProvider.System, BackupRules.Correct, cancellationToken)
+        () => new BackupJob(new GrainBackupCluster(grains, time, cancellationToken), time, BackupRules.Correct, cancellationToken)
             .SaveAsync(Guid.NewGuid(), output, restart),
         cancellationToken);
 }

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Grains;
 
 /// <summary>Calls the <see cref="BackupGrain"/> of a silo.</summary>
-internal sealed class RemoteBackupSilo(IGrainFactory grains, string address, string job, CancellationToken cancellationToken) : IBackupSilo
+internal sealed class RemoteBackupSilo(IGrainFactory grains, string address, string job, TimeProvider time, CancellationToken cancellationToken) : IBackupSilo
 {
     private readonly IBackupGrain _grain = grains.GetGrain<IBackupGrain>($"{address}/{job}");
     private readonly string _whom = $"the silo at {address}";
@@ -28,10 +28,10 @@ internal sealed class RemoteBackupSilo(IGrainFactory grains, string address, str
 
     public Task SeedAsync(int build, RestoreMark? mark) => AwaitAsync(_grain.Seed(build, mark));
 
-    public Task EndAsync() => GrainCall.Run(_grain.End(), _whom, CancellationToken.None, Timeout.InfiniteTimeSpan);
+    public Task EndAsync() => GrainCall.Run(_grain.End(), _whom, time, CancellationToken.None, Timeout.InfiniteTimeSpan);
 
     /// <remarks>Orleans times each call out.</remarks>
-    private Task<T> AwaitAsync<T>(Task<T> call) => GrainCall.Run(call, _whom, cancellationToken, Timeout.InfiniteTimeSpan);
+    private Task<T> AwaitAsync<T>(Task<T> call) => GrainCall.Run(call, _whom, time, cancellationToken, Timeout.InfiniteTimeSpan);
 
-    private Task AwaitAsync(Task call) => GrainCall.Run(call, _whom, cancellationToken, Timeout.InfiniteTimeSpan);
+    private Task AwaitAsync(Task call) => GrainCall.Run(call, _whom, time, cancellationToken, Timeout.InfiniteTimeSpan);
 }

@@ -8,8 +8,9 @@ namespace RaftOrleans.Grains;
 /// <summary>Runs the <see cref="FirstRestore"/> of this silo, with the backup of <see cref="RaftBackupOptions.Restore"/> or what <see cref="RaftRecovery"/> has left.</summary>
 internal sealed partial class StartRestore(
     SiloGate gate, Admission admission, SiloNodes nodes, ILocalSiloDetails details, IOptions<RaftGrainsOptions> options, IServiceProvider services,
-    ILogger<StartRestore> logger)
-    : SiloWorker, IFirstRestoreHost
+    ILogger<StartRestore> logger,
+    [Clock] TimeProvider time)
+    : SiloWorker(time), IFirstRestoreHost
 {
     private const string RecordName = "restore";
 
@@ -19,8 +20,6 @@ internal sealed partial class StartRestore(
     private string? _awaited;
 
     public string Name => details.Name;
-
-    public TimeProvider Time => TimeProvider.System;
 
     public bool HasArchive => Archive is not null;
 

@@ -2,7 +2,7 @@ namespace RaftOrleans.Grains;
 
 /// <summary>Reaches the nodes of a group by grain calls, or directly if the leader is on this silo.</summary>
 /// <param name="local">The nodes of this silo; null in a client.</param>
-internal sealed class GrainTransport(string group, IGrainFactory grains, SiloNodes? local) : INodeTransport
+internal sealed class GrainTransport(string group, IGrainFactory grains, TimeProvider time, SiloNodes? local) : INodeTransport
 {
     private static readonly TimeSpan ControlTimeout = TimeSpan.FromMilliseconds(250);
 
@@ -22,8 +22,8 @@ internal sealed class GrainTransport(string group, IGrainFactory grains, SiloNod
     public async Task<GroupShape> DescribeAsync()
     {
         await Ready;
-        Task<(GroupSpecification?, NodePlaces)> asking = GrainCall.Run(grains.GetControl(group).Describe, Control, CancellationToken.None);
-        while (local is not null && await Task.WhenAny(asking, Task.Delay(ControlTimeout)) != asking)
+        Task<(GroupSpecification?, NodePlaces)> asking = GrainCall.Run(grains.GetControl(group).Describe, Control, time, CancellationToken.None);
+        while (local is not null && await Task.WhenAny(asking, Task.Delay(ControlTimeout, time)) != asking)
         {
             // The control, or its entry in the directory, may be on a silent silo. Orleans takes a minute to give that one up.
             if (local.FindAny(group) is { KnowsSilentSilo: true, Shape: { } shape })
@@ -61,7 +61,7 @@ internal sealed class GrainTransport(string group, IGrainFactory grains, SiloNod
     public bool IsAbsent(NodeId node) => local?.IsAbsent(group, node) == true;
 
     public Task<GroupStatus> GetStatusAsync(CancellationToken cancellationToken) =>
-        Ready.IsCompleted ? GrainCall.Run(grains.GetControl(group).GetStatus, Control, cancellationToken) : Task.FromException<GroupStatus>(NotFound());
+        Ready.IsCompleted ? GrainCall.Run(grains.GetControl(group).GetStatus, Control, time, cancellationToken) : Task.FromException<GroupStatus>(NotFound());
 
     public IRaftNodeGrain Grain(NodeId node) => _nodes[node.Number - 1] ??= grains.GetNode(group, node);
 

@@ -21,19 +21,18 @@ internal static class GroupClients
             services,
             group,
             options with { WhyMissing = $"it is not made yet: {nameof(RaftGrainsOptions.Silos)} is {silos}, and so many silos must be there first" },
-            services.GetRequiredService<GroupMaker>().WhenMade(group));
+            services.GetRequiredService<StartStages>().WhenCreated(group));
         services.GetRequiredService<ProviderStop>().Watch(client);
         return client;
     }
 
-    /// <summary>Deadlines run on real time, like Orleans' own, even if a test has replaced the clock of the grains.</summary>
     private static GroupClient Create(IServiceProvider services, string group, ClientOptions options, Task ready) => new(
         group,
-        new GrainTransport(group, services.GetRequiredService<IGrainFactory>(), services.GetService<SiloNodes>())
+        new GrainTransport(group, services.GetRequiredService<IGrainFactory>(), services.GetClock(), services.GetService<SiloNodes>())
         {
             Ready = ready,
             Links = GroupLinks.Of(group, services),
         },
-        ClientRuntime.Of(TimeProvider.System),
+        ClientRuntime.Of(services.GetClock()),
         options);
 }

@@ -18,6 +18,7 @@ internal sealed class GroupLinks(string group, IServiceProvider services)
     private static readonly TimeSpan LookUpTimeout = TimeSpan.FromSeconds(1);
 
     private readonly SiloNodes _nodes = services.GetRequiredService<SiloNodes>();
+    private readonly TimeProvider _time = services.GetClock();
     private readonly LinkCalls _calls = services.GetRequiredService<LinkCalls>();
     private readonly ConcurrentDictionary<int, LookUp> _lookUps = new();
     private readonly ConcurrentDictionary<ReadOnlyMemory<byte>[], LinkCall> _proposals = new();
@@ -75,9 +76,9 @@ internal sealed class GroupLinks(string group, IServiceProvider services)
         SiloLink? link = _nodes.FindLink(group, node);
         if (link is null && isLarge)
         {
-            if (!_lookUps.TryGetValue(node.Number, out LookUp? known) || TimeProvider.System.GetElapsedTime(known.At) > LookUpAfter)
+            if (!_lookUps.TryGetValue(node.Number, out LookUp? known) || _time.GetElapsedTime(known.At) > LookUpAfter)
             {
-                _lookUps[node.Number] = known = new LookUp(LookUpAsync(grain), TimeProvider.System.GetTimestamp(), known?.Latest);
+                _lookUps[node.Number] = known = new LookUp(LookUpAsync(grain), _time.GetTimestamp(), known?.Latest);
             }
 
             // Only the first look-up delays calls.
@@ -94,7 +95,7 @@ internal sealed class GroupLinks(string group, IServiceProvider services)
         try
         {
             IManagementGrain management = services.GetRequiredService<IGrainFactory>().GetGrain<IManagementGrain>(0);
-            SiloAddress? silo = await management.GetActivationAddress(grain).AsTask().WaitAsync(LookUpTimeout);
+            SiloAddress? silo = await management.GetActivationAddress(grain).AsTask().WaitAsync(LookUpTimeout, _time);
             return silo is null || silo.Equals(services.GetRequiredService<ILocalSiloDetails>().SiloAddress)
                 ? null
                 : services.GetRequiredService<SiloLinks>().To(silo);

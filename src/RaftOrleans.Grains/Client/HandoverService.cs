@@ -3,7 +3,7 @@ using Microsoft.Extensions.Logging;
 namespace RaftOrleans.Grains;
 
 /// <summary>Hands leaderships over to other silos before this one stops, which saves an election timeout (dissertation, 3.10).</summary>
-internal sealed partial class HandoverService(SiloLab groups, SiloNodes nodes, ISiloStatusOracle silo, ILogger<HandoverService> logger)
+internal sealed partial class HandoverService(SiloLab groups, SiloNodes nodes, ISiloStatusOracle silo, ILogger<HandoverService> logger, [Clock] TimeProvider time)
     : ILifecycleParticipant<ISiloLifecycle>
 {
     private const int AtOnce = 32;
@@ -23,8 +23,7 @@ internal sealed partial class HandoverService(SiloLab groups, SiloNodes nodes, I
             return;
         }
 
-        using CancellationTokenSource limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        limit.CancelAfter(Patience);
+        using TimeLimit limit = new(Patience, time, cancellation);
         await Parallel.ForEachAsync(nodes.LedGroups, new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = limit.Token }, HandOverAsync)
             .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }

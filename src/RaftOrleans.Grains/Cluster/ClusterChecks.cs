@@ -40,7 +40,7 @@ internal static class ClusterChecks
     }
 
     /// <summary>It asks no other silo. A group without a majority does not count while others have one, because no other silo would serve better.</summary>
-    private sealed class ReadyCheck(ClusterWatch watch, SiloNodes nodes) : IHealthCheck
+    private sealed class ReadyCheck(ClusterWatch watch, SiloNodes nodes, [Clock] TimeProvider time) : IHealthCheck
     {
         private static readonly TimeSpan ElectionTime = TimeSpan.FromSeconds(2);
         private static readonly TimeSpan LookAgainAfter = TimeSpan.FromMilliseconds(50);
@@ -51,7 +51,7 @@ internal static class ClusterChecks
         {
             for (TimeSpan waited = TimeSpan.Zero; watch.IsActive && IsCutOff && waited < ElectionTime; waited += LookAgainAfter)
             {
-                await Task.Delay(LookAgainAfter, cancellationToken);
+                await Task.Delay(LookAgainAfter, time, cancellationToken);
             }
 
             string? reason = !watch.IsActive ? "it is starting or stopping"

@@ -4,23 +4,18 @@ using Microsoft.Extensions.DependencyInjection;
 namespace RaftOrleans.Grains;
 
 /// <summary>Surveys the cluster for <see cref="ClusterMetrics"/>, but only while they have a listener.</summary>
-internal sealed class ClusterSampler(ClusterMetrics metrics, Func<Task<ClusterView>> survey) : SiloWorker
+internal sealed class ClusterSampler(ClusterMetrics metrics, ClusterSurvey survey, [Clock] TimeProvider time) : SiloWorker(time)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(10);
 
     private Task _surveying = Task.CompletedTask;
-
-    public ClusterSampler(ClusterMetrics metrics, IServiceProvider services)
-        : this(metrics, () => services.GetRequiredService<ClusterWatch>().SurveyAsync())
-    {
-    }
 
     public static void AddTo(IServiceCollection services)
     {
         services.AddMetrics().AddSingleton(static provider => new ClusterMetrics(
             provider.GetRequiredService<IMeterFactory>().Create(RaftMeter.Name, typeof(RaftMeter).Assembly.GetName().Version?.ToString(3)),
             provider.GetRequiredService<ILocalSiloDetails>().Name,
-            TimeProvider.System));
+            provider.GetClock()));
         Add<ClusterSampler>(services);
     }
 

@@ -4,7 +4,14 @@ namespace RaftOrleans.Grains;
 
 /// <summary>Surveys the cluster from this silo. It needs no other silo to answer, so it also works while the cluster does not.</summary>
 internal sealed class ClusterWatch(
-    LocalSilo local, SiloNodes nodes, SiloLinks links, SiloPosts posts, ISiloStatusOracle silos, IGrainFactory grains, IServiceProvider services)
+    LocalSilo local,
+    SiloNodes nodes,
+    SiloLinks links,
+    SiloPosts posts,
+    ISiloStatusOracle silos,
+    IGrainFactory grains,
+    IServiceProvider services,
+    [Clock] TimeProvider time)
 {
     /// <summary>A silo that takes longer to answer counts as away.</summary>
     public static readonly TimeSpan AnswerWithin = TimeSpan.FromSeconds(3);
@@ -24,7 +31,7 @@ internal sealed class ClusterWatch(
     /// <summary>The registered groups that this silo has not found or created yet.</summary>
     public IEnumerable<string> Missing => services.GetServices<GroupSpecification>()
         .Select(static group => group.Name)
-        .Where(name => !services.GetRequiredService<GroupMaker>().WhenMade(name).IsCompletedSuccessfully);
+        .Where(name => !services.GetRequiredService<StartStages>().WhenCreated(name).IsCompletedSuccessfully);
 
     /// <summary>The result of a survey that begins after this call. Callers at the same time share it.</summary>
     public Task<ClusterView> SurveyAsync()
@@ -39,12 +46,12 @@ internal sealed class ClusterWatch(
     }
 
     /// <returns>Null if there is no answer in time.</returns>
-    private static async Task<T?> AskAsync<T>(Func<Task<T>> question)
+    private async Task<T?> AskAsync<T>(Func<Task<T>> question)
         where T : class
     {
         try
         {
-            return await question().WaitAsync(AnswerWithin);
+            return await question().WaitAsync(AnswerWithin, time);
         }
         catch (Exception)
         {

@@ -10,11 +10,8 @@ internal sealed record GroupCondition(HealthStatus Status, string Reason)
     public static GroupCondition Healthy(NodeId leader) => new(HealthStatus.Healthy, $"{leader} leads, and all nodes run");
 
     /// <summary>Asks the group. This takes a few seconds at most.</summary>
-    public static Task<GroupCondition> FindAsync(IRaftGroup group, CancellationToken cancellation) => FindAsync(group, null, cancellation);
-
-    /// <summary>The same for the health of a silo.</summary>
     /// <param name="silo">The name of the silo that asks; null on a client.</param>
-    public static async Task<GroupCondition> FindAsync(IRaftGroup group, string? silo, CancellationToken cancellation)
+    public static async Task<GroupCondition> FindAsync(IRaftGroup group, string? silo, TimeProvider time, CancellationToken cancellation)
     {
         bool serves = false;
         try
@@ -22,7 +19,7 @@ internal sealed record GroupCondition(HealthStatus Status, string Reason)
             // The answer counts, since a busy node may be late with its status.
             ReadAnswer answer = await ProbeAsync(group, cancellation);
             serves = answer.Outcome == ReadOutcome.Answered;
-            GroupStatus status = await group.GetStatusAsync(cancellation).WaitAsync(Patience, cancellation);
+            GroupStatus status = await group.GetStatusAsync(cancellation).WaitAsync(Patience, time, cancellation);
             return serves ? Of(status, answer.Leader.IsNone ? status.Leader : answer.Leader, silo) : Unhealthy(GroupTrouble.Explain(status, "and a majority does not confirm it"));
         }
         catch (LabException failure) when (failure.Reason == LabFailure.NotFound)
@@ -74,7 +71,7 @@ internal sealed record GroupCondition(HealthStatus Status, string Reason)
 /// <summary>The health check of a group: healthy when it serves and all its nodes run, degraded when it serves without some or reports a problem.</summary>
 /// <param name="silo">The name of this silo, which is unhealthy if its own node has stopped for its version; null on a client.</param>
 /// <param name="watch">The survey that all checks of a silo share; null on a client.</param>
-internal sealed class GroupHealthCheck(IRaftGroup group, string? silo = null, ClusterWatch? watch = null) : IHealthCheck
+internal sealed class GroupHealthCheck(IRaftGroup group, TimeProvider time, string? silo = null, ClusterWatch? watch = null) : IHealthCheck
 {
     public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
     {
@@ -84,7 +81,7 @@ internal sealed class GroupHealthCheck(IRaftGroup group, string? silo = null, Cl
         // A query would wake each of a thousand idle groups at each check.
         GroupCondition condition = surveyed is { IsAsleep: true } && cluster!.TroubleOf(surveyed) is null
             ? GroupCondition.Healthy(surveyed.Leader)
-            : await GroupCondition.FindAsync(group, silo, cancellationToken);
+            : await GroupCondition.FindAsync(group, silo, time, cancellationToken);
         return new HealthCheckResult(
             condition.Status == HealthStatus.Unhealthy ? context.Registration.FailureStatus : condition.Status, condition.Reason);
     }

@@ -26,7 +26,8 @@ internal sealed partial class KeeperGrain : Grain, IKeeperGrain
     private readonly Keeper _keeper;
     private readonly RepairQueue _queue;
     private readonly GroupWaker _waker;
-    private readonly long _startedAt = TimeProvider.System.GetTimestamp();
+    private readonly TimeProvider _time;
+    private readonly long _startedAt;
     private TaskCompletionSource _news = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private HashSet<SiloAddress> _knownSilos = [];
     private Roster _roster = new();
@@ -37,14 +38,16 @@ internal sealed partial class KeeperGrain : Grain, IKeeperGrain
     public KeeperGrain(IServiceProvider services, IOptions<RaftGrainsOptions> options, ILogger<KeeperGrain> logger)
     {
         (_options, _logger) = (options.Value, new GuardedLogger(logger));
+        _time = services.GetClock();
+        _startedAt = _time.GetTimestamp();
         _watch = services.GetRequiredService<ClusterWatch>();
         _posts = services.GetRequiredService<SiloPosts>();
         _silos = services.GetRequiredService<ISiloStatusOracle>();
         _stored = new StoredDocument<StoredRoster>(
             services.GetRequiredKeyedService<IGrainStorage>(_options.StorageProvider), "raft-roster", GrainKeys.RecordsOfKeeper, DeactivateOnIdle);
         _keeper = new Keeper(_options.Keeper with { ReplaceAfter = _options.ReplaceAfter });
-        _queue = new RepairQueue(RepairAsync, done: Notify, TimeProvider.System);
-        _waker = new GroupWaker(group => GrainFactory.GetControl(group).Wake().WaitAsync(_options.NodeTimeout));
+        _queue = new RepairQueue(RepairAsync, done: Notify, _time);
+        _waker = new GroupWaker(group => GrainFactory.GetControl(group).Wake().WaitAsync(_options.NodeTimeout, _time));
     }
 
     private bool HasHomes => _options.Placement == NodePlacement.Home;
@@ -111,7 +114,7 @@ internal sealed partial class KeeperGrain : Grain, IKeeperGrain
         (_roster, _plan) = (roster, _plan is null ? null : _plan with { Obstacles = KeeperReport.None.Obstacles });
         _version++;
         _queue.Replace([]);
-        await Task.WhenAll(_silos.GetActiveSilos().Select(silo => _posts.Of(silo).ForgetMarks())).WaitAsync(_options.StatusTimeout)
+        await Task.WhenAll(_silos.GetActiveSilos().Select(silo => _posts.Of(silo).ForgetMarks())).WaitAsync(_options.StatusTimeout, _time)
             .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
         Notify();
     }
@@ -123,7 +126,7 @@ internal sealed partial class KeeperGrain : Grain, IKeeperGrain
         while (!_hasLeft)
         {
             _news = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-            long start = TimeProvider.System.GetTimestamp();
+            long start = _time.GetTimestamp();
             bool isCalm = false;
             try
             {
@@ -135,9 +138,9 @@ internal sealed partial class KeeperGrain : Grain, IKeeperGrain
                 LogFailed(failure);
             }
 
-            double rest = TimeProvider.System.GetElapsedTime(start).TotalSeconds * RestPerSurvey;
+            double rest = _time.GetElapsedTime(start).TotalSeconds * RestPerSurvey;
             TimeSpan pause = TimeSpan.FromSeconds(isCalm ? Math.Max(rest, CalmPeriod.TotalSeconds) : Math.Clamp(rest / 4, BusyPeriod.TotalSeconds, CalmPeriod.TotalSeconds));
-            await _news.Task.WaitAsync(pause).ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+            await _news.Task.WaitAsync(pause, _time).ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
@@ -151,7 +154,7 @@ internal sealed partial class KeeperGrain : Grain, IKeeperGrain
             return false;
         }
 
-        KeeperPlan plan = _keeper.Plan(view, TimeProvider.System.GetElapsedTime(_startedAt));
+        KeeperPlan plan = _keeper.Plan(view, _time.GetElapsedTime(_startedAt));
         foreach ((string silo, string obstacle) in plan.Obstacles.Where(one => _plan?.Obstacles.ContainsKey(one.Key) != true && HasHomes))
         {
             LogObstacle(silo, obstacle);

@@ -6,7 +6,13 @@ using Orleans.Storage;
 namespace RaftOrleans.Grains;
 
 /// <summary>What this silo contributes to the health and repair of the cluster.</summary>
-internal sealed class LocalSilo(SiloNodes nodes, SiloLinks links, ILocalSiloDetails silo, IOptions<RaftGrainsOptions> options, IServiceProvider services)
+internal sealed class LocalSilo(
+    SiloNodes nodes,
+    SiloLinks links,
+    ILocalSiloDetails silo,
+    IOptions<RaftGrainsOptions> options,
+    IServiceProvider services,
+    [Clock] TimeProvider time)
 {
     public SiloTraits Traits { get; } = new(silo.Name, options.Value.Zone, options.Value.HoldsNodes) { Versions = options.Value.Versions };
 
@@ -25,7 +31,7 @@ internal sealed class LocalSilo(SiloNodes nodes, SiloLinks links, ILocalSiloDeta
     public async Task<SiloReport> ReportAsync()
     {
         Task<NodeReport?> seat = Founders?.ReportAsync() ?? Task.FromResult<NodeReport?>(null);
-        NodeReport?[] reports = await Task.WhenAll(nodes.All.Select(static node => node.ReportAsync()).Append(seat));
+        NodeReport?[] reports = await Task.WhenAll(nodes.All.Select(ReportAsync).Append(seat));
         return new SiloReport(Traits, [.. reports.OfType<NodeReport>()])
         {
             // The link to an earlier process of a silo says nothing about the one that runs now.
@@ -48,7 +54,14 @@ internal sealed class LocalSilo(SiloNodes nodes, SiloLinks links, ILocalSiloDeta
     /// <inheritdoc cref="ISiloPost.RepairSeat"/>
     public async Task RepairSeatAsync(NodeRepair repair)
     {
-        using CancellationTokenSource limit = new(LongTimeout.Time / 2);
+        using CancellationTokenSource limit = new(LongTimeout.Time / 2, time);
         await (repair.From == repair.To ? Founders!.RenewAsync(repair.Node, limit.Token) : Founders!.TakeSeatAsync(repair.Node, limit.Token));
+    }
+
+    private async Task<NodeReport?> ReportAsync(NodeServer node)
+    {
+        NodeReport? report = await node.ReportAsync();
+        (long bytes, long quota) = services.GetRequiredService<QuotaWatch>().SizeOf(node);
+        return report is null ? null : report with { StateBytes = bytes, QuotaBytes = quota };
     }
 }

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using Microsoft.Extensions.Options;
 
 namespace RaftOrleans.Grains;
@@ -8,8 +7,9 @@ namespace RaftOrleans.Grains;
 internal sealed record LimitedGroup(string Name, bool IsTyped, long? Setting = null);
 
 /// <summary>Adds up the states on this silo, keeps the quotas in the logs of their groups up to date, and warns before a quota is reached.</summary>
-internal sealed class QuotaWatch(SiloNodes nodes, IEnumerable<LimitedGroup> groups, IOptions<RaftGrainsOptions> options, IServiceProvider services)
-    : SiloWorker, ISiloWarnings
+internal sealed class QuotaWatch(
+    SiloNodes nodes, IEnumerable<LimitedGroup> groups, IOptions<RaftGrainsOptions> options, IServiceProvider services, [Clock] TimeProvider time)
+    : SiloWorker(time), ISiloWarnings
 {
     private const int MaxWarnings = 5;
     private const int MaxTendedAtOnce = 32;
@@ -28,7 +28,7 @@ internal sealed class QuotaWatch(SiloNodes nodes, IEnumerable<LimitedGroup> grou
         StringComparer.Ordinal);
 
     private readonly List<WatchedGroup> _tended = [];
-    private readonly long _createdAt = Stopwatch.GetTimestamp();
+    private readonly long _createdAt = time.GetTimestamp();
     private volatile string[] _warnings = [];
     private long _lastBytes;
 
@@ -101,7 +101,7 @@ internal sealed class QuotaWatch(SiloNodes nodes, IEnumerable<LimitedGroup> grou
     private (QuotaPolicy Policy, long Bytes, List<Copy> Copies) Measure(long budget)
     {
         List<Copy> copies = [];
-        (long used, long bytes, bool isLoading) = (0, 0, Stopwatch.GetElapsedTime(_createdAt) < WakingTime);
+        (long used, long bytes, bool isLoading) = (0, 0, Time.GetElapsedTime(_createdAt) < WakingTime);
         foreach (NodeServer server in nodes.All)
         {
             isLoading |= server.IsLoading;

@@ -4,11 +4,11 @@ using Orleans.Concurrency;
 namespace RaftOrleans.Grains;
 
 /// <summary>The cluster as a silo or an Orleans client sees it.</summary>
-internal sealed class RaftCluster(IGrainFactory grains, IServiceProvider services) : IRaftCluster
+internal sealed class RaftCluster(IGrainFactory grains, IServiceProvider services, [Clock] TimeProvider time) : IRaftCluster
 {
     public async Task<ClusterReport> GetReportAsync(CancellationToken cancellationToken = default) => services.GetService<ClusterWatch>() is { } watch
         ? (await watch.SurveyAsync().WaitAsync(cancellationToken)).Report
-        : await GrainCall.Run(grains.GetGrain<ISurveyGrain>(0).GetReport(), "the cluster", cancellationToken);
+        : await GrainCall.Run(grains.GetGrain<ISurveyGrain>(0).GetReport(), "the cluster", time, cancellationToken);
 
     public Task DrainAsync(string silo, CancellationToken cancellationToken = default) => MarkAsync(silo, SiloMark.Drained, cancellationToken);
 
@@ -17,15 +17,15 @@ internal sealed class RaftCluster(IGrainFactory grains, IServiceProvider service
     public Task ResumeAsync(string silo, CancellationToken cancellationToken = default) => MarkAsync(silo, SiloMark.None, cancellationToken);
 
     public Task SetMaintenanceAsync(bool isOn, CancellationToken cancellationToken = default) =>
-        GrainCall.Run(grains.GetKeeper().SetMaintenance(isOn), "the keeper of the cluster", cancellationToken);
+        GrainCall.Run(grains.GetKeeper().SetMaintenance(isOn), "the keeper of the cluster", time, cancellationToken);
 
     public Task<int> FinishUpgradeAsync(CancellationToken cancellationToken = default) =>
-        GrainCall.Run(grains.GetGrain<ISurveyGrain>(0).FinishUpgrade(), "the cluster", cancellationToken);
+        GrainCall.Run(grains.GetGrain<ISurveyGrain>(0).FinishUpgrade(), "the cluster", time, cancellationToken);
 
     private Task MarkAsync(string silo, SiloMark mark, CancellationToken cancellationToken)
     {
         ArgumentNullException.ThrowIfNull(silo);
-        return GrainCall.Run(grains.GetKeeper().Mark(silo, mark), "the keeper of the cluster", cancellationToken);
+        return GrainCall.Run(grains.GetKeeper().Mark(silo, mark), "the keeper of the cluster", time, cancellationToken);
     }
 }
 

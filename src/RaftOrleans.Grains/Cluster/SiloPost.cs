@@ -1,11 +1,10 @@
 using Microsoft.Extensions.Logging;
-using Orleans.Runtime.Services;
 
 namespace RaftOrleans.Grains;
 
 /// <summary>Takes what other silos send to this one, and hands it to the nodes.</summary>
 internal sealed class SiloPost(
-    GrainId id, Silo silo, ILoggerFactory loggers, SiloNodes nodes, SiloLinks links, SiloInbox inbox, LocalSilo local, ClosedPorts? ports = null)
+    GrainId id, Silo silo, ILoggerFactory loggers, SiloNodes nodes, SiloLinks links, ILinkReceiver inbox, LocalSilo local, ClosedPorts? ports = null)
     : GrainService(id, silo, loggers), ISiloPost
 {
     public Task Beat(SiloAddress sender, bool hearsReceiver, int slowdown)
@@ -47,15 +46,4 @@ internal sealed class SiloPost(
     public Task DropNode(string group, NodeId node) => Task.Run(() => local.DropAsync(group, node));
 
     public Task RepairSeat(NodeRepair repair) => Task.Run(() => local.RepairSeatAsync(repair));
-}
-
-/// <summary>Addresses the <see cref="ISiloPost"/> of a silo.</summary>
-internal sealed class SiloPosts(IServiceProvider services, ISiloStatusOracle silos) : GrainServiceClient<ISiloPost>(services)
-{
-    public ISiloPost Of(SiloAddress silo) => GetGrainService(silo);
-
-    /// <returns>Null if no silo with this name is active.</returns>
-    public ISiloPost? Find(string name) => silos.GetActiveSilos().Where(silo => silos.TryGetSiloName(silo, out string? found) && found == name).Max() is { } address
-        ? Of(address)
-        : null;
 }

@@ -11,7 +11,9 @@ internal sealed record VersionedGroup(string Name, Func<IServiceProvider, Versio
 /// Lets the typed groups note what their nodes know when a silo starts. That is when it can change: the last updated silo allows the new commands,
 /// and a silo that was rolled back forbids them again.
 /// </summary>
-internal sealed partial class VersionAnnouncer(IEnumerable<VersionedGroup> groups, IServiceProvider services, ILogger<VersionAnnouncer> logger) : SiloWorker
+internal sealed partial class VersionAnnouncer(
+    IEnumerable<VersionedGroup> groups, IServiceProvider services, ILogger<VersionAnnouncer> logger, [Clock] TimeProvider time)
+    : SiloWorker(time)
 {
     /// <summary>The pauses double, so silent nodes are asked for about two minutes. After that their own silos announce them.</summary>
     private const int MaxAttempts = 11;
@@ -29,7 +31,7 @@ internal sealed partial class VersionAnnouncer(IEnumerable<VersionedGroup> group
     {
         try
         {
-            await services.GetRequiredService<GroupMaker>().WhenMade(group.Name).WaitAsync(stop);
+            await services.GetRequiredService<StartStages>().WhenCreated(group.Name).WaitAsync(stop);
             for (int attempt = 1; attempt <= MaxAttempts; attempt++)
             {
                 if ((await group.Find(services).UpdateAsync(mayBegin: attempt >= BeginsAtAttempt, stop).WaitAsync(stop)).IsComplete)
@@ -37,7 +39,7 @@ internal sealed partial class VersionAnnouncer(IEnumerable<VersionedGroup> group
                     return;
                 }
 
-                await Task.Delay(FirstPause * (1 << attempt), stop);
+                await Task.Delay(FirstPause * (1 << attempt), Time, stop);
             }
         }
         catch (Exception failure)

@@ -1,5 +1,3 @@
-using Orleans.Concurrency;
-
 namespace RaftOrleans.Grains;
 
 /// <summary>Turns what can go wrong with a grain call into what a person understands.</summary>
@@ -10,11 +8,11 @@ internal static class GrainCall
     private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(15);
     private static readonly TimeSpan FirstPatience = TimeSpan.FromSeconds(1);
 
-    public static async Task<T> Run<T>(Task<T> call, string whom, CancellationToken cancellation, TimeSpan? within = null)
+    public static async Task<T> Run<T>(Task<T> call, string whom, TimeProvider time, CancellationToken cancellation, TimeSpan? within = null)
     {
         try
         {
-            return await call.WaitAsync(within ?? Timeout, cancellation);
+            return await call.WaitAsync(within ?? Timeout, time, cancellation);
         }
         catch (TimeoutException error)
         {
@@ -27,18 +25,18 @@ internal static class GrainCall
         }
     }
 
-    public static Task Run(Task call, string whom, CancellationToken cancellation, TimeSpan? within = null) =>
-        Run(WithResult(call), whom, cancellation, within);
+    public static Task Run(Task call, string whom, TimeProvider time, CancellationToken cancellation, TimeSpan? within = null) =>
+        Run(WithResult(call), whom, time, cancellation, within);
 
     /// <summary>The same for a question that changes nothing, and so may be repeated.</summary>
-    public static Task<T> Run<T>(Func<Task<T>> question, string whom, CancellationToken cancellation) =>
-        Run(AskAsync(question, cancellation), whom, cancellation);
+    public static Task<T> Run<T>(Func<Task<T>> question, string whom, TimeProvider time, CancellationToken cancellation) =>
+        Run(AskAsync(question, time, cancellation), whom, time, cancellation);
 
     /// <summary>
     /// Asks a question that changes nothing, again where there is no answer for a while: a silo that is lost can take messages of others with it.
     /// </summary>
     /// <exception cref="TimeoutException">There is no answer to several questions.</exception>
-    public static async Task<T> AskAsync<T>(Func<Task<T>> question, CancellationToken cancellation = default)
+    public static async Task<T> AskAsync<T>(Func<Task<T>> question, TimeProvider time, CancellationToken cancellation = default)
     {
         List<Task<T>> asked = [];
         for (TimeSpan patience = FirstPatience; ; patience *= 2)
@@ -47,7 +45,7 @@ internal static class GrainCall
             {
                 // An earlier question may only have been slow.
                 asked.Add(question());
-                return await (asked is [var first] ? first : Task.WhenAny(asked).Unwrap()).WaitAsync(patience, cancellation);
+                return await (asked is [var first] ? first : Task.WhenAny(asked).Unwrap()).WaitAsync(patience, time, cancellation);
             }
             catch (TimeoutException) when (patience * 2 < Timeout)
             {
@@ -92,20 +90,4 @@ internal static class LongTimeout
     public const string Text = "00:02:00";
 
     public static TimeSpan Time { get; } = TimeSpan.Parse(Text);
-}
-
-/// <summary>A grain that does nothing: what a call to a grain costs by itself. Its key is the name of a group.</summary>
-[Alias("RaftOrleans.IEchoGrain")]
-internal interface IEchoGrain : IGrainWithStringKey
-{
-    [AlwaysInterleave]
-    [Alias("Echo")]
-    Task<long> Echo(long value);
-}
-
-[Reentrant]
-[GrainType("raft.echo")]
-internal sealed class EchoGrain : Grain, IEchoGrain
-{
-    public Task<long> Echo(long value) => Task.FromResult(value);
 }

@@ -16,7 +16,7 @@ internal static partial class LateRefusal
     /// <exception cref="OrleansConfigurationException">It has given one in time.</exception>
     public static async Task CheckAsync(Task<string?> check, IServiceProvider services, CancellationToken cancellation)
     {
-        await ((Task)check).WaitAsync(StartTimeout, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await ((Task)check).WaitAsync(StartTimeout, services.GetClock(), cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (check.IsCompletedSuccessfully && await check is { } reason)
         {
             throw AtStart(reason);

@@ -1,11 +1,11 @@
 namespace RaftOrleans.Grains;
 
 /// <summary>Stops the grains of the application before the nodes of Raft groups, which they need to write their last state.</summary>
-internal sealed class ProviderStop(IGrainFactory grains, ISiloStatusOracle silo) : ILifecycleParticipant<ISiloLifecycle>, IDisposable
+internal sealed class ProviderStop(IGrainFactory grains, ISiloStatusOracle silo, [Clock] TimeProvider time) : ILifecycleParticipant<ISiloLifecycle>, IDisposable
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
 
-    private readonly CancellationTokenSource _stop = new();
+    private readonly TimeLimit _stop = new(Timeout.InfiniteTimeSpan, time, CancellationToken.None);
     private readonly CancellationTokenSource _nodesStop = new();
 
     /// <summary>Ends the wait for a group that does not exist yet.</summary>
@@ -33,8 +33,8 @@ internal sealed class ProviderStop(IGrainFactory grains, ISiloStatusOracle silo)
         Task collection = silo.CurrentStatus == SiloStatus.Dead || cancellation.IsCancellationRequested
             ? Task.CompletedTask
             : grains.GetGrain<IManagementGrain>(0).ForceActivationCollection([silo.SiloAddress], TimeSpan.Zero, cancellation);
-        await collection.WaitAsync(Patience, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        _stop.CancelAfter(Patience);
+        await collection.WaitAsync(Patience, time, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _stop.Restart(Patience);
         await _nodesStop.CancelAsync();
     }
 }

@@ -5,7 +5,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace RaftOrleans.Grains;
 
 /// <summary>Work in the background while the silo is active. Work that fails starts again.</summary>
-internal abstract partial class SiloWorker : ILifecycleParticipant<ISiloLifecycle>, IDisposable
+internal abstract partial class SiloWorker(TimeProvider time) : ILifecycleParticipant<ISiloLifecycle>, IDisposable
 {
     private static readonly TimeSpan RestartAfter = TimeSpan.FromSeconds(1);
 
@@ -24,6 +24,8 @@ internal abstract partial class SiloWorker : ILifecycleParticipant<ISiloLifecycl
             return worker;
         });
 
+    public TimeProvider Time => time;
+
     /// <summary>Whether the silo has begun to stop.</summary>
     protected bool IsLeaving => _isLeaving;
 
@@ -41,8 +43,7 @@ internal abstract partial class SiloWorker : ILifecycleParticipant<ISiloLifecycl
     /// <summary>Does the work. Must end soon after <paramref name="stop"/> is cancelled.</summary>
     protected abstract Task RunAsync(CancellationToken stop);
 
-    protected static async Task DelayAsync(TimeSpan time, CancellationToken stop) =>
-        await Task.Delay(time, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+    protected async Task DelayAsync(TimeSpan pause, CancellationToken stop) => await time.PauseAsync(pause, stop);
 
     private Task StartAsync(CancellationToken cancellation)
     {

@@ -20,7 +20,7 @@ internal sealed partial class ControlGrain
     {
         try
         {
-            await GrainFactory.GetEventFeed(_name).Publish(new EventBatch([.. TakeHeld(), .. events])).WaitAsync(_options.NodeTimeout);
+            await GrainFactory.GetEventFeed(_name).Publish(new EventBatch([.. TakeHeld(), .. events])).WaitAsync(_options.NodeTimeout, _time);
         }
         catch (Exception error) when (error is TimeoutException or OrleansException)
         {

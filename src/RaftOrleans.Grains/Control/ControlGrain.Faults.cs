@@ -128,7 +128,7 @@ internal sealed partial class ControlGrain
         await _state.SaveAsync();
         FaultPlan plan = Plan;
         Task told = Task.WhenAll(_members.Select(node => GrainFactory.GetNode(_name, node).Apply(plan)));
-        await told.WaitAsync(_options.StatusTimeout).ConfigureAwait(
+        await told.WaitAsync(_options.StatusTimeout, _time).ConfigureAwait(
             ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
     }
 

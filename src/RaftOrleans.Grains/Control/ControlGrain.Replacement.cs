@@ -29,7 +29,8 @@ internal sealed partial class ControlGrain
             return RepairOutcome.Refused;
         }
 
-        await ContinueReplacementAsync().WaitAsync(AnswerWithin).ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+        await ContinueReplacementAsync().WaitAsync(AnswerWithin, _time)
+            .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
         return State.Replacement is not null ? RepairOutcome.InProgress : _wasAbandoned ? RepairOutcome.Abandoned : RepairOutcome.Ended;
     }
 
@@ -146,7 +147,7 @@ internal sealed partial class ControlGrain
 
             if (step is ReplacementStep.Wait || step.GetType() == last?.GetType())
             {
-                await Task.Delay(pause);
+                await Task.Delay(pause, _time);
                 pause = pause * 1.5 < MaxPause ? pause * 1.5 : MaxPause;
             }
 
@@ -182,7 +183,7 @@ internal sealed partial class ControlGrain
                 await (_disks?.ForgetAsync(GrainKeys.Of(_name, former.Node), former.Node.Incarnation) ?? Task.CompletedTask);
                 if (ServiceProvider.GetRequiredService<SiloPosts>().Find(former.Silo) is { } silo)
                 {
-                    await silo.DropNode(_name, former.Node).WaitAsync(_options.NodeTimeout);
+                    await silo.DropNode(_name, former.Node).WaitAsync(_options.NodeTimeout, _time);
                     State.Leftovers.Remove(former);
                 }
             }

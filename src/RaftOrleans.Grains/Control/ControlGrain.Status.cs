@@ -14,7 +14,7 @@ internal sealed partial class ControlGrain
     {
         try
         {
-            NodeStatus status = await (await ReachAsync(node)).GetStatus().WaitAsync(_options.StatusTimeout);
+            NodeStatus status = await (await ReachAsync(node)).GetStatus().WaitAsync(_options.StatusTimeout, _time);
             _lastKnown[node] = status;
 
             // A node that waits to be placed again answers from the silo that it is leaving.

@@ -25,10 +25,11 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
     private readonly SiloNodes _nodes;
     private readonly SiloHosts _hosts;
     private readonly ILogger _logger;
+    private readonly TimeProvider _time;
+    private readonly NodeClock _clock;
     private readonly string _name;
     private readonly Dictionary<NodeId, NodeStatus> _lastKnown = [];
     private Task<bool> _waking = Task.FromResult(true);
-    private NodeClock _clock = null!;
     private List<NodeId> _members = [];
     private bool _isCreating;
     private bool _hasLeft;
@@ -40,6 +41,8 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
         _nodes = services.GetRequiredService<SiloNodes>();
         _hosts = services.GetRequiredService<SiloHosts>();
         _logger = new GuardedLogger(logger);
+        _time = services.GetClock();
+        _clock = new NodeClock(_time);
         _options = options.Value;
         _traces = traces;
         _name = this.GetPrimaryKeyString();
@@ -60,7 +63,6 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
 
     public override async Task OnActivateAsync(CancellationToken cancellationToken)
     {
-        _clock = new NodeClock(ServiceProvider.GetKeyedService<TimeProvider>(TimeProviderNames.Grains) ?? TimeProvider.System);
         await ServiceProvider.GetRequiredService<Admission>().Admitted.WaitAsync(cancellationToken);
         await _state.LoadAsync();
         if (GiveHomes())
@@ -288,7 +290,7 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
     /// <returns>Whether these have answered.</returns>
     private async Task<bool> TellNodesAsync(Func<IRaftNodeGrain, Task> call, TimeSpan? within = null)
     {
-        Task told = Task.WhenAll(_members.Select(TellAsync)).WaitAsync(within ?? _options.NodeTimeout);
+        Task told = Task.WhenAll(_members.Select(TellAsync)).WaitAsync(within ?? _options.NodeTimeout, _time);
         await told.ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
         return told.IsCompletedSuccessfully;
 
@@ -307,7 +309,7 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
     {
         try
         {
-            await command(await ReachAsync(node)).WaitAsync(within ?? _options.NodeTimeout);
+            await command(await ReachAsync(node)).WaitAsync(within ?? _options.NodeTimeout, _time);
         }
         catch (Exception error) when (error is TimeoutException or OrleansException)
         {

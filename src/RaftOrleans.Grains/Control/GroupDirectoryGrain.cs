@@ -13,6 +13,7 @@ internal sealed class GroupDirectoryGrain : Grain, IGroupDirectoryGrain
     private readonly StateMachineCatalog _catalog;
     private readonly RaftGrainsOptions _options;
     private readonly ISiloStatusOracle _silos;
+    private readonly TimeProvider _time;
     private readonly GroupNames _names;
     private readonly GroupWaker _waker;
 
@@ -29,8 +30,9 @@ internal sealed class GroupDirectoryGrain : Grain, IGroupDirectoryGrain
         _catalog = new StateMachineCatalog(machines);
         _options = options.Value;
         _silos = silos;
+        _time = services.GetClock();
         _names = new GroupNames(services.GetRequiredKeyedService<IGrainStorage>(_options.StorageProvider), DeactivateOnIdle);
-        _waker = new GroupWaker(async group => !_names.All.Contains(group) || await GrainFactory.GetControl(group).Wake().WaitAsync(_options.NodeTimeout));
+        _waker = new GroupWaker(async group => !_names.All.Contains(group) || await GrainFactory.GetControl(group).Wake().WaitAsync(_options.NodeTimeout, _time));
     }
 
     public override Task OnActivateAsync(CancellationToken cancellationToken) => _names.LoadAsync();
@@ -151,7 +153,7 @@ internal sealed class GroupDirectoryGrain : Grain, IGroupDirectoryGrain
     {
         try
         {
-            (int all, int asleep) = await ServiceProvider.GetRequiredService<SiloPosts>().Of(silo).CountLeaders().WaitAsync(_options.StatusTimeout);
+            (int all, int asleep) = await ServiceProvider.GetRequiredService<SiloPosts>().Of(silo).CountLeaders().WaitAsync(_options.StatusTimeout, _time);
             return new LeaderCount(_silos.TryGetSiloName(silo, out string? name) ? name : silo.ToString(), all, asleep);
         }
         catch (Exception failure) when (failure is TimeoutException or OrleansException)

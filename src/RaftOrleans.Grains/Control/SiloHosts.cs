@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace RaftOrleans.Grains;
 
 /// <summary>Which silos take new nodes, and their zones, as far as this silo knows. The keeper corrects a placement that was made without news.</summary>
-internal sealed class SiloHosts(SiloNodes nodes, SiloPosts posts, ISiloStatusOracle silos, IGrainFactory grains)
+internal sealed class SiloHosts(SiloNodes nodes, SiloPosts posts, ISiloStatusOracle silos, IGrainFactory grains, [Clock] TimeProvider time)
 {
     private static readonly TimeSpan AskWithin = TimeSpan.FromSeconds(1);
 
@@ -14,7 +14,7 @@ internal sealed class SiloHosts(SiloNodes nodes, SiloPosts posts, ISiloStatusOra
     private volatile ImmutableDictionary<SiloAddress, SiloTraits> _traits = ImmutableDictionary<SiloAddress, SiloTraits>.Empty;
     private volatile ImmutableDictionary<string, SiloMark> _marks = ImmutableDictionary<string, SiloMark>.Empty;
     private Task _refreshing = Task.CompletedTask;
-    private (SiloAddress[] Active, long ValidUntil) _known = ([], 0);
+    private (SiloAddress[] Active, TimeSpan ValidUntil) _known = ([], TimeSpan.Zero);
 
     /// <summary>The active silos that take nodes, in order; all active ones if none does.</summary>
     public IReadOnlyList<string> Names => _marks.IsEmpty && Traits.All(static silo => silo.HoldsNodes) ? nodes.ActiveSilos
@@ -23,15 +23,17 @@ internal sealed class SiloHosts(SiloNodes nodes, SiloPosts posts, ISiloStatusOra
 
     public IEnumerable<SiloTraits> Traits => _traits.Values;
 
+    private TimeSpan Now => time.GetElapsedTime(0);
+
     /// <summary>Asks the other silos and the keeper if something may have changed. The task never fails.</summary>
     public Task RefreshAsync()
     {
         SiloAddress[] active = silos.GetActiveSilos();
         lock (_lock)
         {
-            if (active.Length > 1 && (Environment.TickCount64 >= _known.ValidUntil || !active.SequenceEqual(_known.Active)))
+            if (active.Length > 1 && (Now >= _known.ValidUntil || !active.SequenceEqual(_known.Active)))
             {
-                _known = (active, Environment.TickCount64 + (long)MarksLast.TotalMilliseconds);
+                _known = (active, Now + MarksLast);
                 Task earlier = _refreshing;
                 _refreshing = Task.Run(() => AskAsync(earlier, active));
             }
@@ -46,7 +48,8 @@ internal sealed class SiloHosts(SiloNodes nodes, SiloPosts posts, ISiloStatusOra
     {
         lock (_lock)
         {
-            _known.ValidUntil = Math.Min(_known.ValidUntil, Environment.TickCount64 + (long)after.TotalMilliseconds);
+            TimeSpan end = Now + after;
+            _known.ValidUntil = end < _known.ValidUntil ? end : _known.ValidUntil;
         }
     }
 
@@ -56,7 +59,7 @@ internal sealed class SiloHosts(SiloNodes nodes, SiloPosts posts, ISiloStatusOra
         SiloAddress[] unknown = [.. active.Where(silo => !_traits.ContainsKey(silo))];
         Task<SiloTraits>[] traits = Array.ConvertAll(unknown, silo => posts.Of(silo).GetTraits());
         Task<KeeperReport> keeper = grains.GetKeeper().GetReport();
-        Task all = Task.WhenAll([.. traits, keeper]).WaitAsync(AskWithin);
+        Task all = Task.WhenAll([.. traits, keeper]).WaitAsync(AskWithin, time);
         await all.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _traits = _traits.RemoveRange(_traits.Keys.Except(active)).SetItems(
             unknown.Zip(traits).Where(static one => one.Second.IsCompletedSuccessfully).Select(static one => KeyValuePair.Create(one.First, one.Second.Result)));

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Grains;
 
 /// <summary>Keeps a second silo from joining if each has its own list of groups: a group made twice would lose writes.</summary>
-internal sealed class LoneSiloGuard(ClusterDocuments documents, ISiloStatusOracle silos, ILocalSiloDetails silo, IGrainFactory grains)
+internal sealed class LoneSiloGuard(ClusterDocuments documents, ISiloStatusOracle silos, ILocalSiloDetails silo, IGrainFactory grains, [Clock] TimeProvider time)
     : ILifecycleParticipant<ISiloLifecycle>
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
@@ -32,11 +32,11 @@ internal sealed class LoneSiloGuard(ClusterDocuments documents, ISiloStatusOracl
     }
 
     /// <summary>A silo may be listed although it was killed, an earlier life of this one for instance. Then it does not answer.</summary>
-    private static async Task<bool> IsThereAsync(IDocumentsGrain other)
+    private async Task<bool> IsThereAsync(IDocumentsGrain other)
     {
         try
         {
-            await other.Read(nameof(LoneSiloGuard)).WaitAsync(Patience);
+            await other.Read(nameof(LoneSiloGuard)).WaitAsync(Patience, time);
             return true;
         }
         catch (Exception failure) when (failure is TimeoutException or OrleansException)

@@ -9,9 +9,6 @@ namespace RaftOrleans;
 /// <summary>Registers groups and state machines with the services of a silo or of a client.</summary>
 public static class RaftGroupExtensions
 {
-    /// <inheritdoc cref="LibraryDefaults.Options"/>
-    internal static readonly RaftOptions PatientOptions = LibraryDefaults.Options;
-
     /// <summary>Registers a group that replicates an object of the application.</summary>
     /// <remarks>
     /// The silos make the group once, when <see cref="RaftGrainsOptions.Silos"/> of them are there. <see cref="IRaftGroup{TState}"/> then comes
@@ -25,7 +22,7 @@ public static class RaftGroupExtensions
     /// <exception cref="InvalidOperationException">The class cannot be replicated; the message gives each reason with its remedy.</exception>
     public static IServiceCollection AddRaftGroup<TState>(this IServiceCollection services, string name, int nodes = 3)
         where TState : class, new() =>
-        services.AddRaftGroup<TState>(new GroupSpecification { Name = name, Nodes = nodes, Options = PatientOptions });
+        services.AddRaftGroup<TState>(new GroupSpecification { Name = name, Nodes = nodes, Options = LibraryDefaults.Options });
 
     /// <summary>The same with all that can be said of a group, its timeouts for instance. Its state machine is that of the state.</summary>
     /// <inheritdoc cref="AddRaftGroup{TState}(IServiceCollection, string, int)"/>
@@ -87,7 +84,10 @@ public static class RaftGroupExtensions
         services.AddHealthChecks().Add(new HealthCheckRegistration(
             $"raft {group.Name}",
             provider => new GroupHealthCheck(
-                provider.GetRequiredService<IRaftGroups>().Group(group.Name), provider.GetService<ILocalSiloDetails>()?.Name, provider.GetService<ClusterWatch>()),
+                provider.GetRequiredService<IRaftGroups>().Group(group.Name),
+                provider.GetClock(),
+                provider.GetService<ILocalSiloDetails>()?.Name,
+                provider.GetService<ClusterWatch>()),
             failureStatus: null,
             tags: null));
         return RaftGrainsExtensions.AddRaftGroup(services, group);

@@ -14,20 +14,6 @@ namespace RaftOrleans;
 /// <summary>Keeps what Orleans stores about grains in Raft groups: states, reminders, and where a grain is active.</summary>
 public static class RaftProviderExtensions
 {
-    /// <summary>Begins the names of all groups here, so that an application can use the words after it for its own.</summary>
-    private const string Prefix = "orleans-";
-
-    /// <summary>The name of a storage, a dash and a number follow it.</summary>
-    internal const string StoragePrefix = $"{Prefix}storage-";
-
-    internal const string RemindersGroup = $"{Prefix}reminders";
-
-    /// <summary>Begins the names of the groups of grain directories.</summary>
-    internal const string DirectoryPrefix = $"{Prefix}directory-";
-
-    /// <summary>Most bytes that the name of a document and its version add to a command.</summary>
-    internal const int CommandOverhead = 2 << 10;
-
     /// <summary>Adds grain storage in Raft groups. Grains use it by its name.</summary>
     /// <param name="name">The name, which is part of the groups' names: letters, digits, <c>-</c>, <c>_</c> or <c>.</c></param>
     /// <param name="configure">Changes the options.</param>
@@ -36,7 +22,7 @@ public static class RaftProviderExtensions
     {
         RaftGrainStorageOptions options = new();
         configure?.Invoke(options);
-        StorageLayout layout = new(name, $"{StoragePrefix}{name}-", Math.Clamp(options.Groups, 1, 64));
+        StorageLayout layout = new(name, $"{ProviderNames.StoragePrefix}{name}-", Math.Clamp(options.Groups, 1, 64));
         silo.AddProviderGroups($"grain storage '{name}'", options, [.. layout.InOrderOfCreation]);
         silo.Services.AddSingleton(layout);
         Array.ForEach(layout.Groups, group => silo.Services.AddSingleton(new LimitedGroup(group, IsTyped: false, options.QuotaOfGroup)));
@@ -47,7 +33,9 @@ public static class RaftProviderExtensions
         silo.WarnUnlessExactly(name, ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME, asked);
         silo.Services.AddGrainStorage<IGrainStorage>(name, (services, _) => asked.Created(new DocumentGrainStorage(
             new StorageGroups(
-                name, [.. layout.Groups.Select(group => options.Open(group, services, options.QuotaOfGroup))], options.Raft.MaxCommandBytes - CommandOverhead),
+                name,
+                [.. layout.Groups.Select(group => options.Open(group, services, options.QuotaOfGroup))],
+                options.Raft.MaxCommandBytes - StorageGroups.CommandOverhead),
             options.GrainStorageSerializer ?? services.GetRequiredKeyedService<IGrainStorageSerializer>(name),
             services.GetRequiredService<IActivatorProvider>(),
             StorageGroups.NameOf)
@@ -67,7 +55,7 @@ public static class RaftProviderExtensions
     /// <exception cref="OrleansConfigurationException">An option is not allowed.</exception>
     public static ISiloBuilder UseRaftReminders(this ISiloBuilder silo, Action<RaftProviderOptions>? configure = null)
     {
-        const string group = RemindersGroup;
+        const string group = ProviderNames.RemindersGroup;
         RaftProviderOptions options = new();
         configure?.Invoke(options);
         silo.AddProviderGroups("reminders", options, group);
@@ -75,7 +63,7 @@ public static class RaftProviderExtensions
         AskedProvider asked = new AskedProvider(typeof(IReminderTable), null, "reminder table", "UseInMemoryReminderService").AddTo(silo.Services);
         silo.Services.AddSingleton<IReminderTable>(services => asked.Created(new GroupReminders(
             options.Open(group, services),
-            () => services.GetRequiredService<GroupMaker>().WhenMade(group).WaitAsync(services.GetRequiredService<ProviderStop>().Token))));
+            () => services.GetRequiredService<StartStages>().WhenCreated(group).WaitAsync(services.GetRequiredService<ProviderStop>().Token))));
         return silo;
     }
 
@@ -88,7 +76,7 @@ public static class RaftProviderExtensions
     /// <exception cref="OrleansConfigurationException">The name or an option is not allowed.</exception>
     public static ISiloBuilder AddRaftGrainDirectory(this ISiloBuilder silo, string name, Action<RaftGrainDirectoryOptions>? configure = null)
     {
-        string group = DirectoryPrefix + name;
+        string group = ProviderNames.DirectoryPrefix + name;
         RaftGrainDirectoryOptions options = new();
         configure?.Invoke(options);
         silo.AddProviderGroups($"grain directory '{name}'", options, group);
@@ -116,6 +104,9 @@ public static class RaftProviderExtensions
     /// <inheritdoc cref="AddRaftGrainDirectory" path="/param"/>
     public static ISiloBuilder AddRaftGrainDirectoryAsDefault(this ISiloBuilder silo, Action<RaftGrainDirectoryOptions>? configure = null) =>
         silo.AddRaftGrainDirectory(GrainDirectoryAttribute.DEFAULT_GRAIN_DIRECTORY, configure);
+
+    private static GroupDocuments Open(this RaftProviderOptions options, string group, IServiceProvider services, long? quota = null) =>
+        new(GroupClients.ForProvider(services, group, options.Client), quota);
 
     private static void WarnUnlessExactly(this ISiloBuilder silo, string name, string forAll, AskedProvider asked)
     {

@@ -58,7 +58,8 @@ public static class RaftRecipes
             provider.GetRequiredService<IRaftLocks>(),
             provider.GetRequiredService<IServiceScopeFactory>(),
             provider.GetRequiredService<IOptions<RaftLockOptions>>(),
-            provider.GetRequiredService<ILogger<LeaderService<TService>>>()));
+            provider.GetRequiredService<ILogger<LeaderService<TService>>>(),
+            provider.GetClock()));
     }
 
     /// <summary>
@@ -87,6 +88,7 @@ public static class RaftRecipes
             provider.GetRequiredService<GuardedOptions>(),
             provider.GetRequiredService<IOptions<RaftGroupOptions>>().Value.Timeout,
             startsAfterOrleans,
+            provider.GetClock(),
             provider.GetRequiredService<ILogger<ConfigurationWatcher>>()));
         builder.Services.AddHostedService(static provider => provider.GetRequiredService<ConfigurationWatcher>());
         builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(static provider => provider.GetRequiredService<ConfigurationWatcher>());
@@ -106,5 +108,5 @@ public static class RaftRecipes
     }
 
     private static GroupSpecification GroupOf(string name, int nodes, string machine) =>
-        new() { Name = name, Nodes = nodes, StateMachine = machine, Options = RaftGroupExtensions.PatientOptions };
+        new() { Name = name, Nodes = nodes, StateMachine = machine, Options = LibraryDefaults.Options };
 }

@@ -6,8 +6,8 @@ namespace RaftOrleans.Grains;
 
 /// <summary>Wakes the groups and the keeper when a silo starts or is lost, and regularly in between: a grain exists only while it is called.</summary>
 internal sealed partial class WakeUpService(
-    IGrainFactory grains, IOptions<RaftGrainsOptions> options, ILogger<WakeUpService> logger, IServiceProvider services)
-    : SiloWorker
+    IGrainFactory grains, IOptions<RaftGrainsOptions> options, ILogger<WakeUpService> logger, IServiceProvider services, [Clock] TimeProvider time)
+    : SiloWorker(time)
 {
     private readonly FileDisks? _disks = services.GetService<FileDisks>();
     private readonly SiloLinks _links = services.GetRequiredService<SiloLinks>();
@@ -36,7 +36,7 @@ internal sealed partial class WakeUpService(
                 LogNotWoken(error);
             }
 
-            await changed.WaitAsync(options.Value.WakeInterval, stop).ConfigureAwait(
+            await changed.WaitAsync(options.Value.WakeInterval, Time, stop).ConfigureAwait(
                 ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
         }
     }

@@ -16,7 +16,13 @@ namespace RaftOrleans.Grains;
 /// </summary>
 /// <remarks>The receiver dials because only the dialer owns its socket, which a <see cref="ReceivingSocket"/> needs.</remarks>
 internal sealed partial class DirectDialer(
-    IServiceProvider services, ILocalSiloDetails self, SiloInbox inbox, IOptions<SiloConnectionOptions> options, IOptions<SiloMessagingOptions> messaging, ILogger<DirectDialer> logger)
+    IServiceProvider services,
+    ILocalSiloDetails self,
+    ILinkReceiver inbox,
+    IOptions<SiloConnectionOptions> options,
+    IOptions<SiloMessagingOptions> messaging,
+    ILogger<DirectDialer> logger,
+    [Clock] TimeProvider time)
 {
     /// <summary>A connection is stuck or lost if it brings nothing for so many beats, although its silo is present.</summary>
     public const int MaxSilentBeats = 50;
@@ -90,7 +96,7 @@ internal sealed partial class DirectDialer(
         }
 
         link.Disconnected();
-        await Task.Delay(RetryAfter, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await Task.Delay(RetryAfter, time, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         _lines.TryRemove(link, out _);
     }
 

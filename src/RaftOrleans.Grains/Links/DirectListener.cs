@@ -10,7 +10,7 @@ using Orleans.Configuration;
 namespace RaftOrleans.Grains;
 
 /// <summary>Takes the connections of a <see cref="DirectDialer"/> from the silo port and sends on them. It leaves all others to Orleans.</summary>
-internal sealed class DirectListener(ILocalSiloDetails self, ISiloStatusOracle silos, SiloLinks links)
+internal sealed class DirectListener(ILocalSiloDetails self, ISiloStatusOracle silos, SiloLinks links, [Clock] TimeProvider time)
 {
     private const int MaxHelloBytes = 4 << 10;
 
@@ -43,14 +43,14 @@ internal sealed class DirectListener(ILocalSiloDetails self, ISiloStatusOracle s
         if (await Task.WhenAny(ended, link.IsDead ? Task.CompletedTask : direct.Closed) != ended)
         {
             // A silo that was only paused still reads what is on its way.
-            await Task.WhenAny(ended, Task.Delay(DrainFor));
+            await Task.WhenAny(ended, Task.Delay(DrainFor, time));
         }
         else if (direct.IsOpen)
         {
             // The other process has probably ended. Its followers and callers look for the next leader, instead of waiting for its silence.
             direct.Close();
             link.Doubt();
-            LinkCalls.Abandon(link, "has closed the connection");
+            link.AbandonCalls("has closed the connection");
         }
 
         direct.Close();

@@ -4,7 +4,7 @@ namespace RaftOrleans.Grains;
 
 /// <summary>The way from this silo to another: whether that one is there, and the messages of all groups for it. Thread-safe.</summary>
 /// <param name="name">The name of the other silo, if it is known.</param>
-internal sealed class SiloLink(SiloAddress address, string? name, SiloRoute route)
+internal sealed class SiloLink(SiloAddress address, string? name, SiloRoute route, TimeProvider time)
 {
     /// <summary>Beats without a sign of life, after which the silo is absent. A pause of this silo counts as one beat, however long it is.</summary>
     public const int MissedBeats = 5;
@@ -23,7 +23,7 @@ internal sealed class SiloLink(SiloAddress address, string? name, SiloRoute rout
 
     public ISiloPost Post => route.Post;
 
-    public SiloTraffic Traffic { get; } = new(route);
+    public SiloTraffic Traffic { get; } = new(route, time);
 
     /// <summary>The calls of this silo that wait for an answer on the link, by number.</summary>
     public ConcurrentDictionary<long, LinkCall> OpenCalls { get; } = new();
@@ -82,4 +82,31 @@ internal sealed class SiloLink(SiloAddress address, string? name, SiloRoute rout
     }
 
     public void End() => (IsPresent, IsDead) = (false, true);
+
+    /// <summary>Removes a call from <see cref="OpenCalls"/>.</summary>
+    /// <returns>Null if it has its answer or has failed.</returns>
+    public LinkCall? TakeCall(long number) => OpenCalls.TryRemove(number, out LinkCall? call) ? call : null;
+
+    /// <summary>Fails the calls that wait for the silo.</summary>
+    /// <param name="reason">Follows the silo's name in the message.</param>
+    public void AbandonCalls(string reason = "is dead")
+    {
+        foreach ((long number, _) in OpenCalls)
+        {
+            TakeCall(number)?.SetException(new SiloUnavailableException($"silo {name ?? address.ToString()} {reason}"));
+        }
+    }
+
+    /// <summary>Fails the calls that have waited too long.</summary>
+    public void ExpireCalls(TimeSpan timeout)
+    {
+        foreach ((long number, LinkCall call) in OpenCalls)
+        {
+            if (time.GetElapsedTime(call.SentAt) > timeout)
+            {
+                Traffic.Withdraw(call.Lane, number);
+                TakeCall(number)?.SetException(new TimeoutException($"silo {name ?? address.ToString()} has not answered"));
+            }
+        }
+    }
 }

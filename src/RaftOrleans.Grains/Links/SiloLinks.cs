@@ -1,19 +1,17 @@
 using System.Collections.Concurrent;
+using Microsoft.Extensions.Options;
+using Orleans.Configuration;
 
 namespace RaftOrleans.Grains;
 
 /// <summary>
 /// Finds out once for each pair of silos whether the other one is there, so that idle groups need no heartbeats. After a change it has the
-/// nodes look at their peers again, a few at a time: thousands of elections at once would all time out.
+/// nodes look at their peers again.
 /// </summary>
-internal sealed class SiloLinks(SiloNodes nodes, SiloPosts posts, SiloInbox inbox, DirectDialer dialer, ISiloStatusOracle silos) : SiloWorker
+internal sealed class SiloLinks(
+    ILinkReceiver nodes, SiloPosts posts, DirectDialer dialer, ISiloStatusOracle silos, IOptions<SiloMessagingOptions> messaging, [Clock] TimeProvider time)
+    : SiloWorker(time)
 {
-    /// <summary>Most nodes that are woken and not asleep again, or start a peer. A node that is called does not wait for its turn.</summary>
-    private const int WokenAtOnce = 32;
-
-    /// <summary>How many beats a woken node keeps its place at most: its group may have work, or no leader.</summary>
-    private const int MostBeatsAwake = 20;
-
     public static readonly TimeSpan BeatPeriod = LinkEnd.TickPeriod;
 
     private readonly ConcurrentDictionary<SiloAddress, SiloLink> _links = new();
@@ -41,7 +39,8 @@ internal sealed class SiloLinks(SiloNodes nodes, SiloPosts posts, SiloInbox inbo
     /// <summary>The link to another silo, which is watched from now on.</summary>
     public SiloLink To(SiloAddress silo) => _links.TryGetValue(silo, out SiloLink? link)
         ? link
-        : _links.GetOrAdd(silo, new SiloLink(silo, silos.TryGetSiloName(silo, out string? name) ? name : null, new SiloRoute(posts.Of(silo), silos.SiloAddress)));
+        : _links.GetOrAdd(silo, new SiloLink(
+            silo, silos.TryGetSiloName(silo, out string? name) ? name : null, new SiloRoute(posts.Of(silo), silos.SiloAddress), Time));
 
     /// <summary>Grains still write while their silo stops, and a link that has lost a frame needs its ticks to continue.</summary>
     protected override int LastStage => ServiceLifecycleStage.RuntimeServices;
@@ -76,7 +75,7 @@ internal sealed class SiloLinks(SiloNodes nodes, SiloPosts posts, SiloInbox inbo
             if (told != _version && !IsLeaving && telling.IsCompleted)
             {
                 told = _version;
-                telling = Parallel.ForEachAsync(nodes.All, new ParallelOptions { MaxDegreeOfParallelism = WokenAtOnce, CancellationToken = stop }, TellAsync);
+                telling = nodes.WatchPeersAsync(this, stop);
             }
 
             long start = TimeProvider.System.GetTimestamp();
@@ -93,8 +92,8 @@ internal sealed class SiloLinks(SiloNodes nodes, SiloPosts posts, SiloInbox inbo
         {
             List<LinkItem> arrived = [];
             link.Traffic.Tick(_load.Slack, arrived);
-            inbox.Deliver(link, arrived);
-            inbox.ExpireCalls(link);
+            nodes.Deliver(link, arrived);
+            link.ExpireCalls(messaging.Value.ResponseTimeout);
             if (IsLeaving)
             {
                 // Without beats, the other silos wake the groups that are about to lose a node.
@@ -108,16 +107,7 @@ internal sealed class SiloLinks(SiloNodes nodes, SiloPosts posts, SiloInbox inbo
 
         link.End();
         dialer.Forget(link);
-        SiloInbox.Close(link);
+        link.AbandonCalls();
         return _links.TryRemove(link.Address, out _);
-    }
-
-    private async ValueTask TellAsync(NodeServer node, CancellationToken stop)
-    {
-        bool hasWoken = await node.WatchPeersAsync();
-        for (int beats = 0; (node.IsGreeting || (hasWoken && !node.IsAsleep)) && beats < MostBeatsAwake * Slowdown; beats++)
-        {
-            await DelayAsync(BeatPeriod, stop);
-        }
     }
 }

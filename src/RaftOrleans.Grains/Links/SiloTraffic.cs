@@ -1,15 +1,15 @@
 namespace RaftOrleans.Grains;
 
 /// <summary>Runs the <see cref="LinkEnd"/> towards another silo: gives it a lock and a clock, and sends its frames. Thread-safe.</summary>
-internal sealed class SiloTraffic(SiloRoute route) : IThreadPoolWorkItem
+internal sealed class SiloTraffic(SiloRoute route, TimeProvider time) : IThreadPoolWorkItem
 {
     private readonly Lock _lock = new();
     private readonly LinkEnd _end = new();
     private readonly List<LinkFrame> _frames = [];
-    private readonly long _createdAt = TimeProvider.System.GetTimestamp();
+    private readonly long _createdAt = time.GetTimestamp();
     private bool _isFlushQueued;
 
-    private TimeSpan Now => TimeProvider.System.GetElapsedTime(_createdAt);
+    private TimeSpan Now => time.GetElapsedTime(_createdAt);
 
     /// <summary>Sends messages together with those of the nodes that have their turns meanwhile.</summary>
     /// <param name="lane">See <see cref="NodeLane"/>.</param>

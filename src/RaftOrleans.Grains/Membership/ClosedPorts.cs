@@ -12,8 +12,13 @@ namespace RaftOrleans.Grains;
 /// look the same to one silo, so a majority must see it, unless the port is on this machine.
 /// </remarks>
 internal sealed partial class ClosedPorts(
-    IServiceProvider services, IClusterMembershipService membership, ILocalSiloDetails self, IOptions<ClusterMembershipOptions> options, ILogger<ClosedPorts> logger)
-    : SiloWorker
+    IServiceProvider services,
+    IClusterMembershipService membership,
+    ILocalSiloDetails self,
+    IOptions<ClusterMembershipOptions> options,
+    ILogger<ClosedPorts> logger,
+    [Clock] TimeProvider time)
+    : SiloWorker(time)
 {
     /// <summary>Each silo keeps links to so many of the next addresses, so that silos without nodes are watched too.</summary>
     public const int Neighbours = 2;
@@ -63,7 +68,7 @@ internal sealed partial class ClosedPorts(
 
     /// <summary>What this silo sees of another one.</summary>
     public async Task<PortState> LookAsync(SiloAddress silo, CancellationToken cancellation) => membership.CurrentSnapshot.Members.ContainsKey(silo)
-        ? await LookAsync(services.GetRequiredService<SiloLinks>().Find(silo), () => PortProbe.RunAsync(silo.Endpoint, cancellation))
+        ? await LookAsync(services.GetRequiredService<SiloLinks>().Find(silo), () => PortProbe.RunAsync(silo.Endpoint, Time, cancellation))
         : PortState.Unreached;
 
     protected override async Task RunAsync(CancellationToken stop)
@@ -100,7 +105,7 @@ internal sealed partial class ClosedPorts(
             }
 
             // Witnesses may notice the end a beat later, so the first pauses are short.
-            await changed.WaitAsync(silent.Length > 0 ? pause : Timeout.InfiniteTimeSpan, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await changed.WaitAsync(silent.Length > 0 ? pause : Timeout.InfiniteTimeSpan, Time, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             pause = changed.IsCompleted ? SiloLinks.BeatPeriod : pause * 4 < Period ? pause * 2 : Period;
         }
     }
@@ -121,7 +126,8 @@ internal sealed partial class ClosedPorts(
 
         bool IsListed() => membership.CurrentSnapshot.GetSiloStatus(silo) is not (SiloStatus.Dead or SiloStatus.None);
 
-        async Task<bool> AskAsync(SiloAddress witness) => await services.GetRequiredService<SiloPosts>().Of(witness).SeesClosedPort(silo).WaitAsync(WitnessTimeout, stop);
+        async Task<bool> AskAsync(SiloAddress witness) =>
+            await services.GetRequiredService<SiloPosts>().Of(witness).SeesClosedPort(silo).WaitAsync(WitnessTimeout, Time, stop);
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "The silo {Silo} is declared dead, because its connection and its port are closed")]

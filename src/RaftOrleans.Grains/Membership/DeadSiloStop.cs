@@ -7,7 +7,7 @@ namespace RaftOrleans.Grains;
 
 /// <summary>Stops the application in order when the cluster has declared its silo dead. Orleans would abort the process.</summary>
 /// <param name="orleans">Handles all other fatal errors.</param>
-internal sealed partial class DeadSiloStop(IFatalErrorHandler orleans, IServiceProvider services) : IFatalErrorHandler, IDisposable
+internal sealed partial class DeadSiloStop(IFatalErrorHandler orleans, IServiceProvider services, TimeProvider time) : IFatalErrorHandler, IDisposable
 {
     /// <summary>EX_TEMPFAIL of sysexits.h: a restart helps.</summary>
     public const int ExitCode = 75;
@@ -22,8 +22,6 @@ internal sealed partial class DeadSiloStop(IFatalErrorHandler orleans, IServiceP
 
     private ITimer? _deadline;
 
-    internal TimeProvider Time { get; init; } = TimeProvider.System;
-
     internal Action<int> SetExitCode { get; init; } = static code => Environment.ExitCode = code;
 
     internal Action<int> Exit { get; init; } = Environment.Exit;
@@ -35,7 +33,7 @@ internal sealed partial class DeadSiloStop(IFatalErrorHandler orleans, IServiceP
             && type.Assembly == typeof(IFatalErrorHandler).Assembly)
         {
             services[services.IndexOf(found)] = ServiceDescriptor.Singleton<IFatalErrorHandler>(
-                all => new DeadSiloStop((IFatalErrorHandler)ActivatorUtilities.CreateInstance(all, type), all));
+                all => new DeadSiloStop((IFatalErrorHandler)ActivatorUtilities.CreateInstance(all, type), all, all.GetClock()));
         }
     }
 
@@ -63,7 +61,7 @@ internal sealed partial class DeadSiloStop(IFatalErrorHandler orleans, IServiceP
         // A dead silo must not run on, even if the program never stops its host, or the stop hangs.
         TimeSpan timeout = services.GetRequiredService<IOptions<HostOptions>>().Value.ShutdownTimeout;
         timeout = timeout >= TimeSpan.Zero && timeout < TimeSpan.FromDays(1) ? timeout : new HostOptions().ShutdownTimeout;
-        ITimer deadline = Time.CreateTimer(_ => Exit(ExitCode), null, timeout + Grace, Timeout.InfiniteTimeSpan);
+        ITimer deadline = time.CreateTimer(_ => Exit(ExitCode), null, timeout + Grace, Timeout.InfiniteTimeSpan);
         if (Interlocked.CompareExchange(ref _deadline, deadline, null) is not null)
         {
             deadline.Dispose();
@@ -82,7 +80,7 @@ internal sealed partial class DeadSiloStop(IFatalErrorHandler orleans, IServiceP
     /// <summary>Other silos have taken over its grains, so the silo does not wait for the rest of the application to stop first.</summary>
     private async Task StopAsync(IHostApplicationLifetime lifetime)
     {
-        using CancellationTokenSource limit = new(SiloTimeout, Time);
+        using CancellationTokenSource limit = new(SiloTimeout, time);
         Task stopping = services.GetService<Silo>()?.StopAsync(limit.Token) ?? Task.CompletedTask;
         lifetime.StopApplication();
         await stopping;

@@ -18,7 +18,7 @@ namespace RaftOrleans.Grains;
 /// </para>
 /// </remarks>
 internal sealed partial class EndedSilos(
-    IMembershipTable table, ILocalSiloDetails silo, IOptions<ClusterMembershipOptions> options, ILogger<EndedSilos> logger)
+    IMembershipTable table, ILocalSiloDetails silo, IOptions<ClusterMembershipOptions> options, ILogger<EndedSilos> logger, [Clock] TimeProvider time)
     : ILifecycleParticipant<ISiloLifecycle>
 {
     /// <summary>The founding silos are there by then, and the silo listens in the next stage.</summary>
@@ -40,9 +40,8 @@ internal sealed partial class EndedSilos(
     private bool _wasBelievedIn;
     private long _joiningSince;
 
-    internal TimeProvider Time { get; init; } = TimeProvider.System;
-
-    internal Func<IPEndPoint, CancellationToken, Task<PortState>> ProbeAsync { get; init; } = PortProbe.RunAsync;
+    internal Func<IPEndPoint, CancellationToken, Task<PortState>> ProbeAsync { get; init; } =
+        (endpoint, cancellation) => PortProbe.RunAsync(endpoint, time, cancellation);
 
     public static void AddTo(IServiceCollection services)
     {
@@ -58,7 +57,7 @@ internal sealed partial class EndedSilos(
             // Silos with a link to the earlier process do that often, and in a small cluster all have one.
             TimeSpan byProbes = options.Value.ProbeTimeout * options.Value.NumMissedProbesLimit;
             TimeSpan byTable = _living.Count <= 2 * ClosedPorts.Neighbours ? ClosedPorts.Period * 1.5 : options.Value.TableRefreshTimeout * 1.1;
-            await Task.Delay(byProbes < byTable ? byProbes : byTable, cancellation);
+            await Task.Delay(byProbes < byTable ? byProbes : byTable, time, cancellation);
         }
     });
 
@@ -67,7 +66,7 @@ internal sealed partial class EndedSilos(
     /// <exception cref="OrleansConfigurationException">A silo lives, and this one has not reached it in Orleans' time to join.</exception>
     public async Task<bool> DeclareDeadAsync(CancellationToken cancellation)
     {
-        _joiningSince = Time.GetTimestamp();
+        _joiningSince = time.GetTimestamp();
         while (true)
         {
             try
@@ -89,20 +88,20 @@ internal sealed partial class EndedSilos(
                 _unreached.Clear();
             }
 
-            await Task.Delay(LookAgainAfter, cancellation);
+            await Task.Delay(LookAgainAfter, time, cancellation);
         }
 
-        bool IsLate() => Time.GetElapsedTime(_joiningSince) >= options.Value.MaxJoinAttemptTime;
+        bool IsLate() => time.GetElapsedTime(_joiningSince) >= options.Value.MaxJoinAttemptTime;
     }
 
     /// <summary>Waits for the list. While the founders are away no silo can write a keep-alive or join, so both times count anew.</summary>
     private async Task<T> CallAsync<T>(Task<T> call, long began)
     {
         T result = await call;
-        if (Time.GetElapsedTime(began) >= Outage)
+        if (time.GetElapsedTime(began) >= Outage)
         {
             _unreached.Clear();
-            _joiningSince = Time.GetTimestamp();
+            _joiningSince = time.GetTimestamp();
         }
 
         return result;
@@ -114,7 +113,7 @@ internal sealed partial class EndedSilos(
         while (true)
         {
             // The list shows each keep-alive that was written before this moment, however long the read and the probes take.
-            long asked = Time.GetTimestamp();
+            long asked = time.GetTimestamp();
             MembershipTableData found = await CallAsync(table.ReadAllAsync(cancellation), asked);
             Tuple<MembershipEntry, string>[] open =
                 [.. found.Members.Where(member => member.Item1.Status != SiloStatus.Dead && !_living.Contains(member.Item1.SiloAddress))];
@@ -135,7 +134,7 @@ internal sealed partial class EndedSilos(
 
             // Where another silo has changed the table meanwhile, the next round sees it.
             entry.Status = SiloStatus.Dead;
-            long began = Time.GetTimestamp();
+            long began = time.GetTimestamp();
             await CallAsync(table.UpdateRowAsync(entry, version, found.Version.Next(), cancellation), began);
         }
     }
@@ -163,7 +162,7 @@ internal sealed partial class EndedSilos(
         if (isKnown && seen.KeepAlive == other.IAmAliveTime)
         {
             // A cluster that lets machines pause for longer gives them that time here, too.
-            TimeSpan silence = Time.GetElapsedTime(seen.Since, asked);
+            TimeSpan silence = time.GetElapsedTime(seen.Since, asked);
             return silence >= options.Value.IAmAliveTablePublishTimeout * options.Value.NumMissedTableIAmAliveLimit
                 && silence >= options.Value.ProbeTimeout * options.Value.NumMissedProbesLimit;
         }
@@ -173,7 +172,7 @@ internal sealed partial class EndedSilos(
             LogUnreached(other.SiloAddress.Endpoint);
         }
 
-        _unreached[other.SiloAddress] = (other.IAmAliveTime, Time.GetTimestamp());
+        _unreached[other.SiloAddress] = (other.IAmAliveTime, time.GetTimestamp());
         return false;
     }
 

@@ -21,7 +21,7 @@ internal sealed partial class FounderGateways(
         if (list.Members.Count == 0)
         {
             // Orleans keeps trying for minutes, and only says that it finds no gateway.
-            LogUnknownCluster(new GuardedLogger(logger), cluster.Value.ClusterId, PlannedOptions.ClusterName);
+            LogUnknownCluster(new GuardedLogger(logger), cluster.Value.ClusterId, SettingNames.ClusterName);
         }
 
         return

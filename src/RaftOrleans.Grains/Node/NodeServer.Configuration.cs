@@ -12,7 +12,7 @@ internal sealed partial class NodeServer
     {
         try
         {
-            await _services.GetRequiredService<Admission>().Admitted;
+            await _services.GetRequiredService<StartStages>().Admitted.Task;
             if (await AskControlAsync() is not { } configuration)
             {
                 _state = NodeState.Absent;

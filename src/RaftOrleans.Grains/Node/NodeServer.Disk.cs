@@ -52,7 +52,7 @@ internal sealed partial class NodeServer
 
         IGrainStorage provider = _services.GetRequiredKeyedService<IGrainStorage>(_options.StorageProvider);
         GrainId records = GrainKeys.RecordsOfNode(_group, _server);
-        return new GrainNodeStorage(isCorrupt ? new DamagedReads(provider) : provider, records, _options.SegmentLimits, _id.Incarnation)
+        return new GrainNodeStorage(isCorrupt ? new DamagedReads(provider) : provider, records, SegmentLimits.Of(_options), _id.Incarnation)
         {
             LocalHead = provider is DocumentGrainStorage documents ? documents.FindLocalHead(records) : null,
         };
@@ -64,7 +64,7 @@ internal sealed partial class NodeServer
         : new GrainNodeStorage(
             _services.GetRequiredKeyedService<IGrainStorage>(_options.StorageProvider),
             GrainKeys.RecordsOfNode(group, _server),
-            _options.SegmentLimits,
+            SegmentLimits.Of(_options),
             _id.Incarnation);
 
     /// <summary>Whether a write has failed because another activation has opened the disk.</summary>

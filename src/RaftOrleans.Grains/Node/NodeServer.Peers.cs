@@ -183,7 +183,7 @@ internal sealed partial class NodeServer
         peer.IsBeingTold = true;
         try
         {
-            Meet(await peer.Grain.Greet(greeting).WaitAsync(_options.NodeTimeout));
+            Meet(await peer.Grain.Greet(greeting).WaitAsync(_options.NodeTimeout, _clock.Provider));
             peer.Told = greeting.Stamp;
         }
         catch (Exception failure) when (failure is TimeoutException or OrleansException)

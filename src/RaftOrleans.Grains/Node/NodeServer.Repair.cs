@@ -24,8 +24,7 @@ internal sealed partial class NodeServer
         NodeStatus status = _process is { Core: { } core, IsPaused: false }
             ? new NodeStatus { Id = _id, Health = NodeHealth.Running }.With(core, TimeSpan.MaxValue)
             : LastStatus() with { Id = _id };
-        (long bytes, long quota) = _services.GetRequiredService<QuotaWatch>().SizeOf(this);
-        return NodeReport.Of(_group, status, peer => FindPeer(peer)?.Home) with { HasFaults = environment.Network.HasFaults, StateBytes = bytes, QuotaBytes = quota };
+        return NodeReport.Of(_group, status, peer => FindPeer(peer)?.Home) with { HasFaults = environment.Network.HasFaults };
     }
 
     /// <summary>See <see cref="IRaftNodeGrain.Renew"/>. A disk ignores what an earlier incarnation has stored, so nothing is cleared here.</summary>

@@ -77,7 +77,7 @@ internal sealed partial class NodeServer
         _id = _server;
         _trace = services.GetRequiredService<StepTraces>().Of(_group);
         _greeting = NewGreeting(isRunning: false);
-        _clock = new NodeClock(services.GetKeyedService<TimeProvider>(TimeProviderNames.Grains) ?? TimeProvider.System);
+        _clock = new NodeClock(services.GetClock());
         _turns = new NodeTurns(error => LogFailed(_group, _id, error));
         _timer = new GrainNodeTimer(grain, _clock, _turns, OnTimer);
         _reporter = new EventReporter(_group, _grains, _clock, _timer, isHolding: _neighbours.AreMany)

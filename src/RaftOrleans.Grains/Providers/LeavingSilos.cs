@@ -8,7 +8,7 @@ namespace RaftOrleans.Grains;
 /// Orleans does that for its built-in directory. For any other it waits until the silo is dead, and the calls that reach the silo in its last moments fail.
 /// Its cache is not public; if a later Orleans keeps it elsewhere, only those calls fail again.
 /// </remarks>
-internal sealed class LeavingSilos(IClusterMembershipService membership, IServiceProvider services) : SiloWorker
+internal sealed class LeavingSilos(IClusterMembershipService membership, IServiceProvider services, [Clock] TimeProvider time) : SiloWorker(time)
 {
     private static readonly TimeSpan MinPause = TimeSpan.FromMilliseconds(50);
 
@@ -38,13 +38,13 @@ internal sealed class LeavingSilos(IClusterMembershipService membership, IServic
             // A grain that is still at work there is looked up and cached again.
             while (FindLeaving() is { Count: > 0 } leaving && !stop.IsCancellationRequested)
             {
-                long start = TimeProvider.System.GetTimestamp();
+                long start = Time.GetTimestamp();
                 foreach (GrainAddress address in cache.KeyValues.Select(static entry => entry.ActivationAddress).Where(address => leaving.Contains(address.SiloAddress)))
                 {
                     cache.Remove(address);
                 }
 
-                await DelayAsync(MinPause + (TimeProvider.System.GetElapsedTime(start) * RestPerSweep), stop);
+                await DelayAsync(MinPause + (Time.GetElapsedTime(start) * RestPerSweep), stop);
             }
         }
     }

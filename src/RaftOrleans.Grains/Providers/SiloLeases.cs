@@ -17,12 +17,13 @@ internal sealed partial class SiloLeases : ILifecycleParticipant<ISiloLifecycle>
 
     private readonly IGrainContextAccessor _contexts;
     private readonly ILogger _logger;
+    private readonly TimeProvider _time;
     private readonly TimeSpan _timeout;
     private readonly ConcurrentDictionary<IGrainContext, LeaseClaim> _claims = new();
 
     public SiloLeases(string group, RaftGrainDirectoryOptions options, IServiceProvider services)
     {
-        _timeout = options.Timeout;
+        (_time, _timeout) = (services.GetClock(), options.Timeout);
         _contexts = services.GetRequiredService<IGrainContextAccessor>();
         _logger = new GuardedLogger(services.GetRequiredService<ILogger<SiloLeases>>());
         Silos = new OrleansSiloList(services.GetRequiredService<ILocalSiloDetails>().SiloAddress, services.GetRequiredService<IClusterMembershipService>());
@@ -32,7 +33,7 @@ internal sealed partial class SiloLeases : ILifecycleParticipant<ISiloLifecycle>
             client => GroupClients.ForProvider(services, group, client),
             Silos,
             GroupGrainDirectory.SiloOf,
-            services.GetRequiredService<TimeProvider>(),
+            _time,
             new LeaseOptions { Length = options.Lease, LostAfter = probes.ProbeTimeout * probes.NumMissedProbesLimit, Client = options.Client, Ended = ReportEnd });
 
         void ReportEnd(LeaseEnd reason, int activations)
@@ -76,7 +77,7 @@ internal sealed partial class SiloLeases : ILifecycleParticipant<ISiloLifecycle>
     {
         try
         {
-            return _claims.TryGetValue(activation, out LeaseClaim? claim) && (Held.Covers(claim) || await Held.CoversAsync(claim).AsTask().WaitAsync(_timeout));
+            return _claims.TryGetValue(activation, out LeaseClaim? claim) && (Held.Covers(claim) || await Held.CoversAsync(claim).AsTask().WaitAsync(_timeout, _time));
         }
         catch (TimeoutException)
         {
@@ -96,7 +97,7 @@ internal sealed partial class SiloLeases : ILifecycleParticipant<ISiloLifecycle>
     private async Task StopAsync(CancellationToken cancellation)
     {
         await Directory.Leases.StopAsync(givesBack: Silos.HasOthers);
-        await Task.Delay(Silos.HasOthers ? ForwardingTime : TimeSpan.Zero, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await Task.Delay(Silos.HasOthers ? ForwardingTime : TimeSpan.Zero, _time, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     private async Task ReleaseAfterwardsAsync(IGrainContext activation, LeaseClaim claim)

@@ -3,7 +3,8 @@ using Microsoft.Extensions.Logging;
 namespace RaftOrleans.Grains;
 
 /// <summary>Looks at the data directory and its disk for health and metrics. Neither waits for the disk, which may hang.</summary>
-internal sealed partial class DiskWatch(WriteAheadLog log, ClusterMetrics metrics, ILogger<DiskWatch> logger) : SiloWorker, ISiloWarnings
+internal sealed partial class DiskWatch(
+    WriteAheadLog log, ClusterMetrics metrics, ILogger<DiskWatch> logger, [Clock] TimeProvider time) : SiloWorker(time), ISiloWarnings
 {
     /// <summary>A disk needs a tenth of its size free, but no more than this.</summary>
     private const long EnoughFreeBytes = 2L << 30;

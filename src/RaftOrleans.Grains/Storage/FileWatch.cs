@@ -1,12 +1,12 @@
-using System.Diagnostics;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
 namespace RaftOrleans.Grains;
 
 /// <summary>Verifies the files of a silo in the background and when it stops.</summary>
-internal sealed partial class FileWatch(WriteAheadLog log, ClusterMetrics metrics, IOptions<RaftGrainsOptions> options, ILogger<FileWatch> logger)
-    : SiloWorker, ISiloWarnings
+internal sealed partial class FileWatch(
+    WriteAheadLog log, ClusterMetrics metrics, IOptions<RaftGrainsOptions> options, ILogger<FileWatch> logger, [Clock] TimeProvider time)
+    : SiloWorker(time), ISiloWarnings
 {
     private const int BytesPerSecond = 16 << 20;
     private const int BytesBetweenPauses = 1 << 20;
@@ -26,23 +26,23 @@ internal sealed partial class FileWatch(WriteAheadLog log, ClusterMetrics metric
     private async Task WatchAsync(TimeSpan interval, CancellationToken stop)
     {
         long unpaused = 0;
-        for (long last = Stopwatch.GetTimestamp(); !stop.IsCancellationRequested;)
+        for (long last = Time.GetTimestamp(); !stop.IsCancellationRequested;)
         {
-            bool isRetry = _unrepaired.Length > 0 && Stopwatch.GetElapsedTime(last) < interval;
+            bool isRetry = _unrepaired.Length > 0 && Time.GetElapsedTime(last) < interval;
             await DelayAsync(_unrepaired.Length > 0 && RetryAfter < interval ? RetryAfter : interval, stop);
             await VerifyAsync(name => !isRetry || Array.Exists(_unrepaired, file => file.Name == name), PaceAsync, stop);
-            last = isRetry ? last : Stopwatch.GetTimestamp();
+            last = isRetry ? last : Time.GetTimestamp();
         }
 
         // The last moment at which the data is still in memory.
-        using CancellationTokenSource late = new(TimeAtStop);
+        using CancellationTokenSource late = new(TimeAtStop, Time);
         await VerifyAsync(static _ => true, static _ => ValueTask.CompletedTask, late.Token);
 
         async ValueTask PaceAsync(int bytes)
         {
             if ((unpaused += bytes) >= BytesBetweenPauses)
             {
-                await Task.Delay(TimeSpan.FromSeconds((double)unpaused / BytesPerSecond), stop);
+                await Task.Delay(TimeSpan.FromSeconds((double)unpaused / BytesPerSecond), Time, stop);
                 unpaused = 0;
             }
         }

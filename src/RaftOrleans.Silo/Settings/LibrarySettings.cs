@@ -10,7 +10,7 @@ internal static class LibrarySettings
     public static SiloSettings Read(SettingsReader reader, IConfigurationRoot raw, SiloSettings settings)
     {
         IEnumerable<string> backup = RaftBackupOptions.Names.Select(static name => $"{nameof(RaftSiloOptions.Backup)}:{name}");
-        string[] keys = [.. RaftSiloKeys.Names.Concat(backup).Select(static name => $"{RaftSiloSettings.Section}:{name}")];
+        string[] keys = [.. RaftSiloKeys.Names.Concat(backup).Select(static name => $"{SettingNames.Section}:{name}")];
         reader.Accept(keys);
         reader.Accept(reader.Places(SettingKeys.Members).Select(static place => FormattableString.Invariant($"{SettingKeys.Members}:{place}")));
         if (reader.IsEmptyList(SettingKeys.Members))

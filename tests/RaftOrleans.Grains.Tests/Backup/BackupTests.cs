@@ -91,7 +91,7 @@ public sealed class BackupTests
         await using BackedUpCluster cluster = await new BackedUpCluster(1).StartAsync();
         await cluster.Backups.RestoreAsync(file, new RestoreOptions { Groups = ["sum"] });
         await cluster.Group.SendAsync(new BackedUpCluster.Set(5));
-        GrainBackupCluster calls = new(cluster.Any.Get<IGrainFactory>(), CancellationToken.None);
+        GrainBackupCluster calls = new(cluster.Any.Get<IGrainFactory>(), TimeProvider.System, CancellationToken.None);
         GroupSpecification first = cluster.Any.Services.GetServices<GroupSpecification>().First(group => group.Name == saved.Groups[0].Name);
         await calls.BeginAsync(new RestoreOrder(first, saved.Id, (await calls.FindAsync("sum"))!.Mark!.Run, (await calls.FindAsync(first.Name))!.Identity));
         await cluster.UntilAsync(static report => report.Warnings.Any(static warning => warning.Contains("repeat it", StringComparison.Ordinal)), "health says so");
@@ -99,7 +99,8 @@ public sealed class BackupTests
         Assert.Contains("restore", checks[RaftHealthChecks.Cluster].Description, StringComparison.Ordinal);
         Assert.Equal(HealthStatus.Healthy, checks[RaftHealthChecks.Ready].Status);
         IRaftGroups groups = cluster.Any.Get<IRaftGroups>();
-        Assert.Contains("wait for a restore", (await GroupCondition.FindAsync(groups.Group(first.Name), CancellationToken.None)).Reason, StringComparison.Ordinal);
+        GroupCondition condition = await GroupCondition.FindAsync(groups.Group(first.Name), null, TimeProvider.System, CancellationToken.None);
+        Assert.Contains("wait for a restore", condition.Reason, StringComparison.Ordinal);
         Assert.StartsWith(
             "none of its running nodes has its data", (await cluster.Any.Get<ClusterWatch>().SurveyAsync()).Find(first.Name)!.Trouble(mustSurviveLoss: false),
             StringComparison.Ordinal);

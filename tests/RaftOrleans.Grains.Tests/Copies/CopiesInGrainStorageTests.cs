@@ -42,6 +42,6 @@ public sealed class CopiesInGrainStorageTests(OneSilo silo)
         Task<PersistentState> EvidenceAsync(string kind) => new GrainNodeStorage(
             services.GetRequiredKeyedService<IGrainStorage>(RaftGrainsOptions.MemoryProvider),
             GrainKeys.RecordsOfNode($"{group.Name}@{kind}", next),
-            new RaftGrainsOptions().SegmentLimits).ReadAsync();
+            SegmentLimits.Of(new RaftGrainsOptions())).ReadAsync();
     }
 }

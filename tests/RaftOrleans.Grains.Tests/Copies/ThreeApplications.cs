@@ -30,7 +30,7 @@ internal sealed class ThreeApplications() : FoundedCluster(founders: 3, TestPort
         foreach (string group in Tallies)
         {
             builder.Services.AddRaftStateMachine(new StateMachineDefinition { Name = group, Summary = "Adds.", Create = () => new Tally(Faults(silo, group)) });
-            builder.Services.AddServedGroup(new GroupSpecification { Name = group, StateMachine = group, Options = RaftGroupExtensions.PatientOptions });
+            builder.Services.AddServedGroup(new GroupSpecification { Name = group, StateMachine = group, Options = LibraryDefaults.Options });
         }
     }
 }

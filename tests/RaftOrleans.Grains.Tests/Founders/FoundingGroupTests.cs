@@ -27,7 +27,7 @@ public class FoundingGroupTests
         long? second = await client.Documents.WriteAsync("list", first.Value, "two"u8.ToArray());
         Assert.NotNull(second);
         await Repeated.UntilAsync(
-            () => GroupCondition.FindAsync(client.Group, CancellationToken.None),
+            () => GroupCondition.FindAsync(client.Group, null, TimeProvider.System, CancellationToken.None),
             static condition => condition.Status == HealthStatus.Degraded && condition.Reason.EndsWith("is unreachable", StringComparison.Ordinal));
         await founders.StartAsync(1);
 

@@ -45,5 +45,5 @@ public class FoundingMembersTests
     }
 
     private static FoundingMembers Of(string[] members, string? self, string? secret = null) =>
-        FoundingMembers.Of(new RaftClusteringOptions { Members = members, Self = self, Secret = secret }, isSilo: true);
+        FoundingMembers.Of(new RaftClusteringOptions { Members = members, Self = self, Secret = secret }, isSilo: true, TimeProvider.System);
 }

@@ -37,7 +37,7 @@ public sealed class MemberNamesTests : IDisposable
         using WriteAheadLog files = WriteAheadLog.Open(_directory.At("data"));
         await new FounderFiles(files).WriteRecordAsync(recorded == 0 ? null : new FoundingRecord(recorded, 0, [files.Id]));
 
-        FoundingMembers members = FoundingMembers.Of(options, isSilo: true, new TestNetwork(names) { Own = Own }, files);
+        FoundingMembers members = FoundingMembers.Of(options, isSilo: true, TimeProvider.System, new TestNetwork(names) { Own = Own }, files);
 
         Assert.Equal((self, keepsLooking), (members.Self, members.MayBeFounder));
     }
@@ -182,7 +182,7 @@ public sealed class MemberNamesTests : IDisposable
     private static IPAddress AddressOf(IHost silo) => silo.Get<IOptions<EndpointOptions>>().Value.AdvertisedIPAddress;
 
     private static FoundingMembers MembersOf(TestNetwork network, string members, string self) =>
-        FoundingMembers.Of(new RaftClusteringOptions { Members = members.Split(','), Self = self, Secret = TestFounders.Secret }, isSilo: true, network);
+        FoundingMembers.Of(new RaftClusteringOptions { Members = members.Split(','), Self = self, Secret = TestFounders.Secret }, isSilo: true, TimeProvider.System, network);
 
     /// <summary>Asks until the founder answers, which may take longer than one question on a busy machine.</summary>
     private static async Task<NodeStatus> StatusOfAsync(FoundingGroup client)

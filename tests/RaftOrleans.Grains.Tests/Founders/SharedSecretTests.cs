@@ -18,7 +18,7 @@ public sealed class SharedSecretTests : IDisposable
         (Stream caller, Stream listener) = await ConnectAsync();
 
         Stream[] ends = await Task.WhenAll(
-            _secret.ConnectAsync(caller, _deadline.Token), _secret.AcceptAsync(listener, SharedSecret.NewCertificate(), _deadline.Token));
+            _secret.ConnectAsync(caller, _deadline.Token), _secret.AcceptAsync(listener, SharedSecret.NewCertificate(TimeProvider.System), _deadline.Token));
 
         await ends[0].WriteAsync("hello"u8.ToArray(), _deadline.Token);
         byte[] received = new byte[5];
@@ -33,14 +33,14 @@ public sealed class SharedSecretTests : IDisposable
         (Stream caller, Stream before) = await ConnectAsync();
         (Stream behind, Stream listener) = await ConnectAsync();
         Task<Stream> calling = _secret.ConnectAsync(caller, _deadline.Token);
-        Task<Stream> accepting = _secret.AcceptAsync(listener, SharedSecret.NewCertificate(), _deadline.Token);
+        Task<Stream> accepting = _secret.AcceptAsync(listener, SharedSecret.NewCertificate(TimeProvider.System), _deadline.Token);
 
         // In between, the connection is decrypted and encrypted again, and every byte is passed on.
         using SslStream toCaller = new(before);
         using SslStream toListener = new(behind, leaveInnerStreamOpen: false, static (_, certificate, _, _) => certificate is not null);
         await Task.WhenAll(
             toCaller.AuthenticateAsServerAsync(
-                new SslServerAuthenticationOptions { ServerCertificateContext = SharedSecret.NewCertificate() }, _deadline.Token),
+                new SslServerAuthenticationOptions { ServerCertificateContext = SharedSecret.NewCertificate(TimeProvider.System) }, _deadline.Token),
             toListener.AuthenticateAsClientAsync(new SslClientAuthenticationOptions { TargetHost = "" }, _deadline.Token));
         Task passing = toCaller.CopyToAsync(toListener, _deadline.Token);
         Task returning = toListener.CopyToAsync(toCaller, _deadline.Token);

@@ -151,7 +151,7 @@ internal sealed class TestFounders : IAsyncDisposable, ILogger<FoundingGroup>
         string[] listed = Listed is null ? _members[..Count] : [.. Listed.Select(silo => _members[silo - 1])];
         string? own = _members.ElementAtOrDefault(number - 1);
         RaftClusteringOptions options = new() { Members = listed, Secret = secret, Self = listed.Contains(own) ? own : "none", Seat = own };
-        FoundingMembers members = FoundingMembers.Of(options, isSilo: true, files: files);
+        FoundingMembers members = FoundingMembers.Of(options, isSilo: true, TimeProvider.System, files: files);
         return members with
         {
             Options = Options with { SnapshotEntries = SnapshotEntries },

@@ -47,7 +47,7 @@ public sealed class FailingApplicationTests
 
         Assert.DoesNotContain(0, failures);
         isBroken = false;
-        await host.Get<GroupMaker>().WhenMade("late").WaitAsync(TestGroup.Patience);
+        await host.Get<StartStages>().WhenCreated("late").WaitAsync(TestGroup.Patience);
         await host.StopAsync();
 
         void Fail(int listener, IEnumerable<KeyValuePair<string, object?>> tags)
@@ -72,7 +72,7 @@ public sealed class FailingApplicationTests
         await host.StopAsync();
     }
 
-    private sealed class FailsOnce : SiloWorker
+    private sealed class FailsOnce() : SiloWorker(TimeProvider.System)
     {
         private int _runs;
 

@@ -54,7 +54,7 @@ public sealed class HostKeysTests
         using IHost host = builder.Build();
         await host.StartAsync();
 
-        RaftOptions expected = RaftGroupExtensions.PatientOptions with
+        RaftOptions expected = LibraryDefaults.Options with
         {
             ElectionTimeoutMax = TimeSpan.FromSeconds(2),
             HeartbeatInterval = TimeSpan.FromMilliseconds(70),
@@ -68,7 +68,7 @@ public sealed class HostKeysTests
 
         async Task<RaftOptions> OptionsOfAsync(string group)
         {
-            await host.Get<GroupMaker>().WhenMade(group).WaitAsync(TestGroup.Patience);
+            await host.Get<StartStages>().WhenCreated(group).WaitAsync(TestGroup.Patience);
             return await host.Get<IRaftGroups>().Group(group).GetOptionsAsync();
         }
     }

@@ -86,7 +86,7 @@ public sealed class QuotaTests
         OrleansLab lab = host.Get<SiloLab>().Lab;
         foreach ((string group, string entry) in new[] { ("orleans-storage-Default-1", "set the quota"), ("heap", TypedWords.Quota) })
         {
-            await host.Get<GroupMaker>().WhenMade(group).WaitAsync(TestGroup.Patience);
+            await host.Get<StartStages>().WhenCreated(group).WaitAsync(TestGroup.Patience);
             Assert.True(await lab.WaitUntilAsync(
                 async () => !(await lab.Group(group).GetStatusAsync()).Leader.IsNone && (await lab.Group(group).ReadLogAsync(NodeId.Of(1), 1, 1_000)).Any(line => $"{line}".Contains(entry, StringComparison.Ordinal)),
                 TestGroup.Patience));

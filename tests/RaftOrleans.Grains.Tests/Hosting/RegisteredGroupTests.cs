@@ -20,7 +20,7 @@ public sealed class RegisteredGroupTests
         Assert.Empty(await cluster.Lab.GetGroupsAsync());
 
         await cluster.Host.StartAdditionalSiloAsync();
-        await cluster.Host.Silos[0].ServiceProvider.GetRequiredService<GroupMaker>().WhenMade("notes").WaitAsync(TimeSpan.FromSeconds(30));
+        await cluster.Host.Silos[0].ServiceProvider.GetRequiredService<StartStages>().WhenCreated("notes").WaitAsync(TimeSpan.FromSeconds(30));
 
         GroupDocuments documents = new(TestGroup.ClientOf(cluster.Lab.Group("notes")));
         long? first = await documents.WriteAsync("a", 0, "one"u8.ToArray());

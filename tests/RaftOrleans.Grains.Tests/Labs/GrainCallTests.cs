@@ -7,7 +7,7 @@ public sealed class GrainCallTests
     {
         int asked = 0;
 
-        int answer = await GrainCall.AskAsync(() => ++asked == 1 ? new TaskCompletionSource<int>().Task : Task.FromResult(asked));
+        int answer = await GrainCall.AskAsync(() => ++asked == 1 ? new TaskCompletionSource<int>().Task : Task.FromResult(asked), TimeProvider.System);
 
         Assert.Equal(2, answer);
     }
@@ -18,7 +18,7 @@ public sealed class GrainCallTests
         TaskCompletionSource<int> slow = new();
         int asked = 0;
 
-        int answer = await GrainCall.AskAsync(() => ++asked > 1 && slow.TrySetResult(7) ? new TaskCompletionSource<int>().Task : slow.Task);
+        int answer = await GrainCall.AskAsync(() => ++asked > 1 && slow.TrySetResult(7) ? new TaskCompletionSource<int>().Task : slow.Task, TimeProvider.System);
 
         Assert.Equal((7, 2), (answer, asked));
     }

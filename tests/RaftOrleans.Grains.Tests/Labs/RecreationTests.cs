@@ -38,7 +38,7 @@ public class RecreationTests(ThreeSilos silos)
             IServiceProvider? silo = silos.Cluster.Host.Silos.Select(static one => one.ServiceProvider)
                 .FirstOrDefault(services => services.GetRequiredService<SiloNodes>().Find(GrainKeys.Of(group.Name, node)) is not null);
             Message heartbeat = new AppendEntries(NodeId.Of(2), node, term, NodeId.Of(2), LogPosition.Start, default, 0, 0);
-            silo?.GetRequiredService<SiloInbox>().Deliver(null!, [new LinkItem(NodeLane.Of(identity, GrainKeys.Of(group.Name, node)), [heartbeat])]);
+            silo?.GetRequiredService<ILinkReceiver>().Deliver(null!, [new LinkItem(NodeLane.Of(identity, GrainKeys.Of(group.Name, node)), [heartbeat])]);
         }
     }
 

@@ -35,7 +35,7 @@ public class DirectConnectionTests(ThreeSilos silos)
     {
         TlsOptions tls = new()
         {
-            LocalCertificate = SharedSecret.NewCertificate().TargetCertificate,
+            LocalCertificate = SharedSecret.NewCertificate(TimeProvider.System).TargetCertificate,
             OnAuthenticateAsClient = static (_, client) => client.TargetHost = "RaftOrleans",
         };
         tls.AllowAnyRemoteCertificate();
@@ -74,16 +74,16 @@ public class DirectConnectionTests(ThreeSilos silos)
         IServiceProvider silo = silos.Cluster.Host.Silos[0].ServiceProvider;
         ILocalSiloDetails self = silo.GetRequiredService<ILocalSiloDetails>();
         ISiloStatusOracle allAlive = Fake.Of<ISiloStatusOracle>((method, _) => method.Name == "get_SiloAddress" ? self.SiloAddress : false);
-        using SiloLinks links = new(null!, silo.GetRequiredService<SiloPosts>(), null!, null!, allAlive);
+        using SiloLinks links = new(null!, silo.GetRequiredService<SiloPosts>(), null!, allAlive, null!, TimeProvider.System);
         SiloAddress other = silos.Cluster.Host.Silos[1].SiloAddress;
         SiloLink link = links.To(other);
-        LinkCall call = link.OpenCalls[1] = new LinkCall(link, "rg/n1", 1);
+        LinkCall call = link.OpenCalls[1] = new LinkCall(link, "rg/n1", 1, sentAt: 0);
         Pipe pipe = new();
         await pipe.Writer.WriteAsync(DirectRecords.Hello(DirectRecords.Greeting(self.ClusterId, other, self.SiloAddress)));
         await pipe.Writer.CompleteAsync();
         await using QuietConnection connection = new() { Transport = new Ends(pipe.Reader, new Pipe().Writer) };
 
-        await new DirectListener(self, allAlive, links).ServeAsync(connection);
+        await new DirectListener(self, allAlive, links, TimeProvider.System).ServeAsync(connection);
 
         SiloUnavailableException failure = await Assert.ThrowsAsync<SiloUnavailableException>(() => call.Task);
         Assert.EndsWith("has closed the connection", failure.Message, StringComparison.Ordinal);
@@ -99,7 +99,7 @@ public class DirectConnectionTests(ThreeSilos silos)
         await using ServiceProvider services = new ServiceCollection().AddKeyedSingleton("silos", transport).BuildServiceProvider();
         DirectDialer dialer = ActivatorUtilities.CreateInstance<DirectDialer>(
             silos.Cluster.Host.Silos[0].ServiceProvider, services, Options.Create(new SiloConnectionOptions()));
-        SiloLink link = new(SiloAddress.Zero, "other", new SiloRoute(Fake.Of<ISiloPost>(static (_, _) => Task.CompletedTask), SiloAddress.Zero));
+        SiloLink link = new(SiloAddress.Zero, "other", new SiloRoute(Fake.Of<ISiloPost>(static (_, _) => Task.CompletedTask), SiloAddress.Zero), TimeProvider.System);
         dialer.Maintain(link, CancellationToken.None);
         Assert.Equal(DirectRecords.Kind.Hello, DirectRecords.PeekKind((await sent.Reader.ReadAsync()).Buffer));
         Assert.False(connection.Aborted.Task.IsCompleted);

@@ -1,6 +1,4 @@
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Options;
-using Orleans.Configuration;
 using RaftOrleans.Consensus;
 
 namespace RaftOrleans.Grains.Tests.Links;
@@ -41,15 +39,19 @@ public class LinkCallsTests(ThreeSilos silos)
     [Fact]
     public async Task A_call_without_an_answer_ends_at_the_timeout_or_with_its_silo()
     {
-        SiloLink link = new(SiloAddress.Zero, "other", new SiloRoute(Fake.Of<ISiloPost>(static (_, _) => Task.CompletedTask), SiloAddress.Zero));
+        ManualTime time = new();
+        TimeSpan timeout = TimeSpan.FromSeconds(30);
+        SiloLink link = new(SiloAddress.Zero, "other", new SiloRoute(Fake.Of<ISiloPost>(static (_, _) => Task.CompletedTask), SiloAddress.Zero), time);
         ReadRequest read = new(default, ReadConsistency.Stale);
-        LinkCalls hasty = new(null!, null!, Options.Create(new SiloMessagingOptions { ResponseTimeout = TimeSpan.FromTicks(-1) }));
-        LinkCall late = hasty.TryRead(link, "g/n1", read)!;
-        new LinkCalls(null!, null!, Options.Create(new SiloMessagingOptions())).Expire(link);
+        LinkCalls calls = new(null!, null!, time);
+        LinkCall late = calls.TryRead(link, "g/n1", read)!;
+        time.Advance(timeout);
+        link.ExpireCalls(timeout);
         Assert.False(late.Task.IsCompleted);
-        hasty.Expire(link);
-        LinkCall lost = hasty.TryRead(link, "g/n1", read)!;
-        LinkCalls.Abandon(link);
+        time.Advance(TimeSpan.FromTicks(1));
+        LinkCall lost = calls.TryRead(link, "g/n1", read)!;
+        link.ExpireCalls(timeout);
+        link.AbandonCalls();
 
         await Assert.ThrowsAsync<TimeoutException>(() => late.Task);
         await Assert.ThrowsAsync<SiloUnavailableException>(() => lost.Task);

@@ -11,7 +11,7 @@ public class SiloLinkTests
     {
         SiloAddress address = SiloAddress.New(IPAddress.Loopback, 11_111, 1);
         bool told = true;
-        SiloLink link = new(address, "other", new SiloRoute(Fake.Of<ISiloPost>((_, arguments) => Task.FromResult(told = (bool)arguments[1]!)), address));
+        SiloLink link = new(address, "other", new SiloRoute(Fake.Of<ISiloPost>((_, arguments) => Task.FromResult(told = (bool)arguments[1]!)), address), TimeProvider.System);
         for (int beat = 0; beat <= SiloLink.MissedBeats; beat++)
         {
             Assert.True(link.IsPresent);

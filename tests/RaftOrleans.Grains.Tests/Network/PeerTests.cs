@@ -5,7 +5,7 @@ namespace RaftOrleans.Grains.Tests.Network;
 
 public class PeerTests
 {
-    private readonly Peer _peer = new("g/n2", new FakeNodeGrain(), new SiloNodes(Fake.Of<ISiloStatusOracle>(static (_, _) => null)));
+    private readonly Peer _peer = new("g/n2", new FakeNodeGrain(), new SiloNodes(Fake.Of<ISiloStatusOracle>(static (_, _) => null), TimeProvider.System));
     private readonly SiloLink _one = LinkTo("one", 11_111);
     private readonly SiloLink _other = LinkTo("other", 11_112);
 
@@ -43,7 +43,7 @@ public class PeerTests
     }
 
     private static SiloLink LinkTo(string name, int port) =>
-        new(SiloAddress.New(IPAddress.Loopback, port, 1), name, new SiloRoute(Fake.Of<ISiloPost>(static (_, _) => Task.CompletedTask), SiloAddress.Zero));
+        new(SiloAddress.New(IPAddress.Loopback, port, 1), name, new SiloRoute(Fake.Of<ISiloPost>(static (_, _) => Task.CompletedTask), SiloAddress.Zero), TimeProvider.System);
 
     private void Hear(SiloLink silo, long stamp, bool isRunning) => _peer.Note(new Greeting(2, silo.Address, stamp, isRunning), silo);
 }

@@ -68,7 +68,7 @@ public sealed class PortHandshakeTests
         using WatchedLog watched = new();
         using ILoggerFactory loggers = LoggerFactory.Create(logging => logging.AddProvider(watched));
         ManualTime time = new();
-        RejectionLog log = new(loggers.CreateLogger<RejectionLog>()) { Time = time };
+        RejectionLog log = new(loggers.CreateLogger<RejectionLog>(), time);
 
         log.Rejected(new IPEndPoint(IPAddress.Loopback, 1), "a reason");
         log.Rejected(new IPEndPoint(IPAddress.Loopback, 2), "a reason");
@@ -114,7 +114,9 @@ public sealed class PortHandshakeTests
     private static ServiceProvider ServicesOf(string? secret, WatchedLog log) => new ServiceCollection()
         .AddLogging(logging => logging.AddProvider(log))
         .Configure<PortProtection>(ports => (ports.IsOn, ports.Secret) = (secret is not null, secret))
-        .AddSingleton<PortSecret>().AddSingleton(static services => new RejectionLog(services.GetRequiredService<ILogger<RejectionLog>>())).AddSingleton<PortCaller>().AddSingleton<PortListener>()
+        .AddKeyedSingleton(TimeProviderNames.Grains, TimeProvider.System)
+        .AddSingleton(static services => new RejectionLog(services.GetRequiredService<ILogger<RejectionLog>>(), TimeProvider.System))
+        .AddSingleton<PortSecret>().AddSingleton<PortCaller>().AddSingleton<PortListener>()
         .BuildServiceProvider();
 
     private static async Task<Exception?> RunAsync(

@@ -100,7 +100,7 @@ public sealed class ProtectedPortsTests : IDisposable
     {
         Assert.Empty(Warnings("127.0.0.1", static _ => { }));
         Assert.Empty(Warnings("192.0.2.1", static silo => silo.UseRaftSecret(Secret)));
-        Assert.Empty(Warnings("192.0.2.1", static silo => silo.UseTls(SharedSecret.NewCertificate().TargetCertificate)));
+        Assert.Empty(Warnings("192.0.2.1", static silo => silo.UseTls(SharedSecret.NewCertificate(TimeProvider.System).TargetCertificate)));
     }
 
     private static async Task<byte[]> AnswerAsync(int port, byte[] sent)

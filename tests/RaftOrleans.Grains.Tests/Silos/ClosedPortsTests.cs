@@ -34,7 +34,7 @@ public sealed class ClosedPortsTests
     public async Task A_firewall_or_a_cut_network_is_no_evidence_without_a_closed_connection()
     {
         SiloAddress address = SiloAddress.New(IPAddress.Loopback, 1, 1);
-        SiloLink link = new(address, "other", new SiloRoute(null!, address));
+        SiloLink link = new(address, "other", new SiloRoute(null!, address), TimeProvider.System);
         Assert.Equal(PortState.Open, await LookAsync(PortState.Refused));
 
         link.Connected();

@@ -15,7 +15,7 @@ public sealed class DeadSiloStopTests
         using IHost host = builder.Build();
         host.Get<ISiloStatusOracle>().CurrentStatus.Returns(SiloStatus.Dead);
         List<int> exits = [];
-        using DeadSiloStop handler = new(Substitute.For<IFatalErrorHandler>(), host.Services) { Exit = exits.Add };
+        using DeadSiloStop handler = new(Substitute.For<IFatalErrorHandler>(), host.Services, TimeProvider.System) { Exit = exits.Add };
 
         handler.OnFatalException();
 
@@ -36,7 +36,7 @@ public sealed class DeadSiloStopTests
         await host.StartAsync();
         ManualTime time = new();
         List<string> exits = [];
-        using DeadSiloStop handler = new(orleans, host.Services) { Time = time, SetExitCode = code => exits.Add($"set {code}"), Exit = code => exits.Add($"exit {code}") };
+        using DeadSiloStop handler = new(orleans, host.Services, time) { SetExitCode = code => exits.Add($"set {code}"), Exit = code => exits.Add($"exit {code}") };
 
         handler.OnFatalException(context: "another error");
         silos.CurrentStatus.Returns(SiloStatus.Dead);

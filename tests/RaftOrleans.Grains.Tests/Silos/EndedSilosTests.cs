@@ -28,10 +28,10 @@ public sealed class EndedSilosTests : IDisposable
         SiloAddress living = SiloAddress.New((IPEndPoint)listener.LocalEndpoint, 1);
         await AddAsync(_silos[0], _silos[1], living);
 
-        Assert.True(await Newcomer(PortProbe.RunAsync).DeclareDeadAsync(default).WaitAsync(TestGroup.Patience));
+        Assert.True(await Newcomer(ProbeAsync).DeclareDeadAsync(default).WaitAsync(TestGroup.Patience));
 
         Assert.Equal([SiloStatus.Dead, SiloStatus.Dead, SiloStatus.Active], await Task.WhenAll(_silos.Append(living).Select(StatusAsync)));
-        Assert.False(await Newcomer(PortProbe.RunAsync).DeclareDeadAsync(default));
+        Assert.False(await Newcomer(ProbeAsync).DeclareDeadAsync(default));
     }
 
     [Fact]
@@ -94,7 +94,17 @@ public sealed class EndedSilosTests : IDisposable
         ILocalSiloDetails self = Substitute.For<ILocalSiloDetails>();
         self.SiloAddress.Returns(SiloAddress.New(_silos[0].Endpoint, 2));
         self.DnsHostName.Returns("host");
-        return new(table ?? _table, self, Options.Create(_options), NullLogger<EndedSilos>.Instance) { Time = _time, ProbeAsync = probe };
+        return new(table ?? _table, self, Options.Create(_options), NullLogger<EndedSilos>.Instance, new WithRealPauses(_time)) { ProbeAsync = probe };
+    }
+
+    private static Task<PortState> ProbeAsync(IPEndPoint endpoint, CancellationToken cancellation) => PortProbe.RunAsync(endpoint, TimeProvider.System, cancellation);
+
+    /// <summary>The probes of these tests advance the clock, so the pause between two probes cannot wait for it.</summary>
+    private sealed class WithRealPauses(ManualTime time) : TimeProvider
+    {
+        public override long TimestampFrequency => time.TimestampFrequency;
+
+        public override long GetTimestamp() => time.GetTimestamp();
     }
 
     private async Task AddAsync(params SiloAddress[] silos)

@@ -37,7 +37,7 @@ public sealed class LoneSiloGuardTests
         });
         ILocalSiloDetails silo = Substitute.For<ILocalSiloDetails>();
         silo.SiloAddress.Returns(mine);
-        return new LoneSiloGuard(new ClusterDocuments(Substitute.For<IDocuments>(), isShared), silos, silo, Substitute.For<IGrainFactory>());
+        return new LoneSiloGuard(new ClusterDocuments(Substitute.For<IDocuments>(), isShared), silos, silo, Substitute.For<IGrainFactory>(), TimeProvider.System);
     }
 
     /// <summary>The documents of another silo, if it answers.</summary>

@@ -12,7 +12,7 @@ public sealed class OrleansInternalsTests
     {
         await using DefaultConnectionContext connection = new();
         await using ServiceProvider services = new ServiceCollection().BuildServiceProvider();
-        using LeavingSilos leaving = new(null!, services);
+        using LeavingSilos leaving = new(null!, services, TimeProvider.System);
 
         Assert.Null(QuickRetransmission.SocketOf(connection));
         Assert.Null(leaving.Cache);

@@ -135,8 +135,8 @@ public sealed class FileDisksTests : IDisposable
     {
         "directory" => new SharedDocuments(_directory.At("shared")),
         "log" => new LogDocuments(NewLog()),
-        "storage" => new StorageDocuments(new FaultyStorage()),
-        _ => new StorageDocuments(new FaultyStorage { Cleared = ClearedRecord.HasTag }),
+        "storage" => new StorageDocuments(new FaultyStorage(), TimeProvider.System),
+        _ => new StorageDocuments(new FaultyStorage { Cleared = ClearedRecord.HasTag }, TimeProvider.System),
     };
 
     private WriteAheadLog NewLog()

@@ -34,7 +34,7 @@ internal sealed class HeldCreation : IIncomingGrainCallFilter
         if (EndsDuringNextList && context.MethodName == nameof(IGroupDirectoryGrain.GetLastingGroups))
         {
             Allow();
-            await _host!.Get<GroupMaker>().WhenMade(Group);
+            await _host!.Get<StartStages>().WhenCreated(Group);
         }
     }
 }

@@ -79,7 +79,7 @@ public sealed class ClusterMetricsTests : IDisposable
     public async Task Without_a_listener_nothing_is_surveyed()
     {
         int surveys = 0;
-        using ClusterSampler sampler = new(_metrics, () => Task.FromResult(View(++surveys, "a")));
+        using ClusterSampler sampler = new(_metrics, () => Task.FromResult(View(++surveys, "a")), TimeProvider.System);
 
         await sampler.SampleAsync();
         Assert.Equal(0, surveys);
@@ -94,7 +94,7 @@ public sealed class ClusterMetricsTests : IDisposable
     {
         Scrape();
         _metrics.SetSurvey(View(groups: 1, "a", "b", "c"));
-        using ClusterSampler sampler = new(_metrics, static () => throw new LabException(LabFailure.Unavailable, "no answer"));
+        using ClusterSampler sampler = new(_metrics, static () => throw new LabException(LabFailure.Unavailable, "no answer"), TimeProvider.System);
 
         await sampler.SampleAsync();
 
@@ -112,7 +112,7 @@ public sealed class ClusterMetricsTests : IDisposable
 
         TaskCompletionSource<ClusterView> answer = new();
         int surveys = 0;
-        using ClusterSampler sampler = new(_metrics, SurveyAsync);
+        using ClusterSampler sampler = new(_metrics, SurveyAsync, TimeProvider.System);
         Task both = Task.WhenAll(sampler.SampleAsync(), sampler.SampleAsync());
         _time.Advance(TimeSpan.FromSeconds(1));
         AssertUnknown();

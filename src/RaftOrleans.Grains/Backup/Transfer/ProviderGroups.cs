@@ -27,7 +27,7 @@ internal sealed class ProviderGroups : IAsyncDisposable
         (_services, _groups) = (services, groups);
         _numbers = groups.Select(ParseGroup).OfType<(string Storage, int Number)>().ToLookup(static group => group.Storage, static group => group.Number, StringComparer.Ordinal);
         Storages = [.. _numbers.Select(static storage => storage.Key).Order(StringComparer.Ordinal)];
-        HasReminders = groups.Contains(RaftProviderExtensions.RemindersGroup);
+        HasReminders = groups.Contains(ProviderNames.RemindersGroup);
     }
 
     public IReadOnlyList<string> Storages { get; }
@@ -40,13 +40,13 @@ internal sealed class ProviderGroups : IAsyncDisposable
     public static async Task<ProviderGroups> FindAsync(IServiceProvider services, CancellationToken cancellationToken)
     {
         // An application may begin a transfer as soon as its silo has started, before the groups exist.
-        if (services.GetService<GroupMaker>() is { } maker)
+        if (services.GetService<StartStages>() is { } stages)
         {
             TimeSpan timeout = services.GetRequiredService<IOptions<RaftGroupOptions>>().Value.Timeout;
             foreach (string group in services.GetServices<GroupSpecification>().Select(static group => group.Name)
-                .Where(static group => group == RaftProviderExtensions.RemindersGroup || ParseGroup(group) is not null))
+                .Where(static group => group == ProviderNames.RemindersGroup || ParseGroup(group) is not null))
             {
-                await GrainCall.Run(maker.WhenMade(group), $"group '{group}' is not created yet, and", cancellationToken, timeout);
+                await GrainCall.Run(stages.WhenCreated(group), $"group '{group}' is not created yet, and", services.GetClock(), cancellationToken, timeout);
             }
         }
 
@@ -59,7 +59,7 @@ internal sealed class ProviderGroups : IAsyncDisposable
     {
         if (storage is null)
         {
-            return _reminders ??= await DescribeAsync([Open(RaftProviderExtensions.RemindersGroup)], cancellationToken);
+            return _reminders ??= await DescribeAsync([Open(ProviderNames.RemindersGroup)], cancellationToken);
         }
 
         if (_storages.TryGetValue(storage, out DocumentTarget? known))
@@ -79,14 +79,14 @@ internal sealed class ProviderGroups : IAsyncDisposable
             : _numbers[storage].Max();
         return _storages[storage] = await DescribeAsync([.. Enumerable.Range(1, count).Select(number => Open(GroupName(number)))], cancellationToken);
 
-        string GroupName(int number) => FormattableString.Invariant($"{RaftProviderExtensions.StoragePrefix}{storage}-{number}");
+        string GroupName(int number) => FormattableString.Invariant($"{ProviderNames.StoragePrefix}{storage}-{number}");
     }
 
     public async ValueTask DisposeAsync() => await Task.WhenAll(_opened.Values.Select(static group => group.Client.CloseAsync()));
 
     private static (string Storage, int Number)? ParseGroup(string group)
     {
-        const string prefix = RaftProviderExtensions.StoragePrefix;
+        const string prefix = ProviderNames.StoragePrefix;
         return group.StartsWith(prefix, StringComparison.Ordinal) && group.LastIndexOf('-') is var dash && dash >= prefix.Length
             && int.TryParse(group.AsSpan(dash + 1), NumberStyles.None, CultureInfo.InvariantCulture, out int number) && number > 0
             ? (group[prefix.Length..dash], number)
@@ -113,6 +113,6 @@ internal sealed class ProviderGroups : IAsyncDisposable
     {
         IRaftGroups cluster = _services.GetRequiredService<IRaftGroups>();
         RaftOptions[] options = await Task.WhenAll(groups.Select(group => cluster.Group(group.Client.Name).GetOptionsAsync(cancellationToken)));
-        return new DocumentTarget(groups, options.Min(static each => each.MaxCommandBytes) - RaftProviderExtensions.CommandOverhead);
+        return new DocumentTarget(groups, options.Min(static each => each.MaxCommandBytes) - StorageGroups.CommandOverhead);
     }
 }

@@ -27,11 +27,11 @@ public sealed class OrleansLab : ILab, IBareCall, IBareSync, ITracingLab, IGroup
         _nodes = new Lazy<SiloNodes?>(services.GetService<SiloNodes>);
         _linksOf = group => GroupLinks.Of(group, services);
         _log = services.GetService<WriteAheadLog>();
-        _clock = new NodeClock(services.GetKeyedService<TimeProvider>(TimeProviderNames.Grains) ?? TimeProvider.System);
+        _clock = new NodeClock(services.GetClock());
         Capabilities = new LabCapabilities("orleans", VirtualTime: false, Silos: true, DescribeStorage(services));
         StateMachines = services.GetService<StateMachineRegistry>() is { } registry
             ? new StateMachineCatalog(registry)
-            : new RemoteStateMachineCatalog(grains);
+            : new RemoteStateMachineCatalog(grains, _clock.Provider);
     }
 
     public LabCapabilities Capabilities { get; }
@@ -47,13 +47,13 @@ public sealed class OrleansLab : ILab, IBareCall, IBareSync, ITracingLab, IGroup
     public IStateMachineCatalog StateMachines { get; }
 
     public Task<IReadOnlyList<string>> GetGroupsAsync(CancellationToken cancellation = default) =>
-        GrainCall.Run(_grains.GetDirectory().GetGroups, "the list of groups", cancellation);
+        GrainCall.Run(_grains.GetDirectory().GetGroups, "the list of groups", _clock.Provider, cancellation);
 
     public Task<int> CountGroupsAsync(CancellationToken cancellation = default) =>
-        GrainCall.Run(_grains.GetDirectory().CountGroups, "the list of groups", cancellation);
+        GrainCall.Run(_grains.GetDirectory().CountGroups, "the list of groups", _clock.Provider, cancellation);
 
     public Task<IReadOnlyList<LeaderCount>> CountLeadersAsync(CancellationToken cancellation = default) =>
-        GrainCall.Run(_grains.GetDirectory().CountLeaders, "the list of groups", cancellation);
+        GrainCall.Run(_grains.GetDirectory().CountLeaders, "the list of groups", _clock.Provider, cancellation);
 
     public Task CreateGroupAsync(GroupSpecification specification, CancellationToken cancellation = default)
     {
@@ -62,13 +62,13 @@ public sealed class OrleansLab : ILab, IBareCall, IBareSync, ITracingLab, IGroup
             return Task.FromException(new LabException(LabFailure.Unsupported, $"only the simulated world can {what}"));
         }
 
-        return GrainCall.Run(_grains.GetDirectory().Create(specification), "the list of groups", cancellation);
+        return GrainCall.Run(_grains.GetDirectory().Create(specification), "the list of groups", _clock.Provider, cancellation);
     }
 
     public async Task<IReadOnlyList<LabSilo>> GetSilosAsync(CancellationToken cancellation = default)
     {
         MembershipEntry[] members = await GrainCall.Run(
-            _grains.GetGrain<IManagementGrain>(0).GetDetailedHosts(onlyActive: false, cancellation), "the list of silos", cancellation);
+            _grains.GetGrain<IManagementGrain>(0).GetDetailedHosts(onlyActive: false, cancellation), "the list of silos", _clock.Provider, cancellation);
         List<(string? Silo, string Node)> nodes =
         [
             .. (await GroupPage.ReadAsync(this, cancellation: cancellation)).Groups
@@ -114,12 +114,12 @@ public sealed class OrleansLab : ILab, IBareCall, IBareSync, ITracingLab, IGroup
     }
 
     Task<IRunWatch> IRealTimeLab.WatchRunAsync(string group, bool traces, CancellationToken cancellation) =>
-        RunWatch.StartAsync(_grains, group, traces, cancellation);
+        RunWatch.StartAsync(_grains, _clock.Provider, group, traces, cancellation);
 
     public async Task DeleteGroupAsync(string group, CancellationToken cancellation = default)
     {
         _traces?.End(group);
-        await GrainCall.Run(_grains.GetDirectory().Delete(group), "the list of groups", cancellation, LongTimeout.Time);
+        await GrainCall.Run(_grains.GetDirectory().Delete(group), "the list of groups", _clock.Provider, cancellation, LongTimeout.Time);
         if (_groups.TryRemove(group, out OrleansLabGroup? deleted))
         {
             deleted.Forget();
@@ -196,25 +196,4 @@ public sealed class OrleansLab : ILab, IBareCall, IBareSync, ITracingLab, IGroup
             $"synchronised every {options.FsyncInterval.TotalMilliseconds} ms: survives the end of the process, not the loss of power"),
         _ => "synchronised when the operating system likes: survives the end of the process, not the loss of power",
     };
-}
-
-/// <summary>The catalog as a client outside the silos sees it: the code of the state machines is in the silos, so they are asked.</summary>
-internal sealed class RemoteStateMachineCatalog(IGrainFactory grains) : IStateMachineCatalog
-{
-    private const string What = "the list of state machines";
-
-    public Task<IReadOnlyList<StateMachineDescription>> ListAsync(CancellationToken cancellation = default) =>
-        GrainCall.Run(grains.GetDirectory().GetStateMachines(), What, cancellation);
-
-    public Task<ReadOnlyMemory<byte>> EncodeCommandAsync(
-        string machine, IReadOnlyList<string> words, CancellationToken cancellation = default) =>
-        GrainCall.Run(grains.GetDirectory().EncodeCommand(machine, words), What, cancellation);
-
-    public Task<ReadOnlyMemory<byte>> EncodeQueryAsync(
-        string machine, IReadOnlyList<string> words, CancellationToken cancellation = default) =>
-        GrainCall.Run(grains.GetDirectory().EncodeQuery(machine, words), What, cancellation);
-
-    public Task<StateMachineResult> ReadResultAsync(
-        string machine, ReadOnlyMemory<byte> result, CancellationToken cancellation = default) =>
-        GrainCall.Run(grains.GetDirectory().ReadResult(machine, result), What, cancellation);
 }

@@ -34,7 +34,7 @@ internal sealed class OrleansLabGroup : GroupCalls, ILabGroup, IClientGroup, IRe
         _grains = grains;
         _clock = clock;
         _control = grains.GetControl(name);
-        _transport = new GrainTransport(name, grains, local) { Found = Found, Links = links };
+        _transport = new GrainTransport(name, grains, clock.Provider, local) { Found = Found, Links = links };
         Client = NewClient(new ClientOptions());
     }
 
@@ -119,10 +119,10 @@ internal sealed class OrleansLabGroup : GroupCalls, ILabGroup, IClientGroup, IRe
         await AskNode(await CheckAsync(node, cancellation), grain => Done(grain.Campaign(forced)), cancellation);
 
     public async Task<bool> DuplicateAsync(NodeId node, CancellationToken cancellation = default) => await GrainCall.Run(
-        Node(await CheckAsync(node, cancellation)).Duplicate(), $"node {node} of group '{Name}'", cancellation, LongTimeout.Time);
+        Node(await CheckAsync(node, cancellation)).Duplicate(), $"node {node} of group '{Name}'", _clock.Provider, cancellation, LongTimeout.Time);
 
     public async Task LoseRecordsAsync(NodeId node, CancellationToken cancellation = default) => await GrainCall.Run(
-        Node(await CheckAsync(node, cancellation)).LoseRecords(), $"node {node} of group '{Name}'", cancellation, LongTimeout.Time);
+        Node(await CheckAsync(node, cancellation)).LoseRecords(), $"node {node} of group '{Name}'", _clock.Provider, cancellation, LongTimeout.Time);
 
     public async Task TakeSnapshotAsync(NodeId node, CancellationToken cancellation = default) =>
         await AskNode(await CheckAsync(node, cancellation), grain => Done(grain.TakeSnapshot()), cancellation);
@@ -245,7 +245,7 @@ internal sealed class OrleansLabGroup : GroupCalls, ILabGroup, IClientGroup, IRe
             try
             {
                 Task<EventPage> page = feed.Read(after, EventsPerPage, isQuiet ? FollowQuietlyFor : follow ? FollowFor : TimeSpan.Zero);
-                return await GrainCall.Run(page, $"the event feed of group '{Name}'", cancellation);
+                return await GrainCall.Run(page, $"the event feed of group '{Name}'", _clock.Provider, cancellation);
             }
             catch (LabException error) when (follow && error.Reason is LabFailure.Unavailable or LabFailure.TimedOut)
             {
@@ -291,15 +291,15 @@ internal sealed class OrleansLabGroup : GroupCalls, ILabGroup, IClientGroup, IRe
 
     private IRaftNodeGrain Node(NodeId node) => _transport.Grain(node);
 
-    private Task Ask(Task call, CancellationToken cancellation) => GrainCall.Run(call, $"the control of group '{Name}'", cancellation);
+    private Task Ask(Task call, CancellationToken cancellation) => GrainCall.Run(call, $"the control of group '{Name}'", _clock.Provider, cancellation);
 
     private Task<T> Ask<T>(Task<T> call, CancellationToken cancellation) =>
-        GrainCall.Run(call, $"the control of group '{Name}'", cancellation);
+        GrainCall.Run(call, $"the control of group '{Name}'", _clock.Provider, cancellation);
 
-    private Task<T> Ask<T>(Func<Task<T>> question, CancellationToken cancellation) => Ask(GrainCall.AskAsync(question, cancellation), cancellation);
+    private Task<T> Ask<T>(Func<Task<T>> question, CancellationToken cancellation) => Ask(GrainCall.AskAsync(question, _clock.Provider, cancellation), cancellation);
 
     private Task<T> AskNode<T>(NodeId node, Func<IRaftNodeGrain, Task<T>> call, CancellationToken cancellation) =>
-        GrainCall.Run(call(Node(node)), $"node {node} of group '{Name}'", cancellation);
+        GrainCall.Run(call(Node(node)), $"node {node} of group '{Name}'", _clock.Provider, cancellation);
 
     private async ValueTask<GroupSpecification> SpecificationAsync(CancellationToken cancellation)
     {

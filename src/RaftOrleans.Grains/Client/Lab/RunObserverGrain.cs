@@ -27,10 +27,10 @@ internal delegate string DashboardAddress();
 [Immovable]
 [SiloPlacement]
 [GrainType("raft.run")]
-internal sealed class RunObserverGrain(FaultGate gate, StepTraces stepTraces) : Grain, IRunObserverGrain, IDisposable
+internal sealed class RunObserverGrain(FaultGate gate, StepTraces stepTraces, [Clock] TimeProvider time) : Grain, IRunObserverGrain, IDisposable
 {
     private readonly ConcurrentQueue<TraceStep> _steps = new();
-    private readonly StallMeter _meter = new(TimeProvider.System);
+    private readonly StallMeter _meter = new(time);
     private IDisposable? _following;
 
     public Task<string?> Begin(string group, bool traces)

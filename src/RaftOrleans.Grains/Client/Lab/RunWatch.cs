@@ -6,28 +6,33 @@ internal sealed class RunWatch : IRunWatch
     /// <summary>The trace of one silo ends here, which bounds the memory of a run that a user leaves waiting.</summary>
     private const int MaxSteps = 500_000;
 
-    private readonly PeriodicTimer _rounds = new(TimeSpan.FromMilliseconds(500));
-    private readonly StallMeter _ownStalls = new(TimeProvider.System);
-    private readonly NodeClock _clock = new(TimeProvider.System);
+    private readonly PeriodicTimer _rounds;
+    private readonly StallMeter _ownStalls;
+    private readonly NodeClock _clock;
     private readonly IControlGrain _control;
     private readonly WatchedSilo[] _silos;
 
-    private RunWatch(IControlGrain control, WatchedSilo[] silos) => (_control, _silos) = (control, silos);
+    private RunWatch(TimeProvider time, IControlGrain control, WatchedSilo[] silos)
+    {
+        (_control, _silos) = (control, silos);
+        (_rounds, _ownStalls, _clock) = (new PeriodicTimer(TimeSpan.FromMilliseconds(500), time), new StallMeter(time), new NodeClock(time));
+    }
 
     public string? Dashboard { get; private set; }
 
     /// <remarks>A silo of an earlier version has no observer. The run then fails here, so no such silo gets a temporary group.</remarks>
-    public static async Task<IRunWatch> StartAsync(IGrainFactory grains, string group, bool traces, CancellationToken cancellation)
+    public static async Task<IRunWatch> StartAsync(IGrainFactory grains, TimeProvider time, string group, bool traces, CancellationToken cancellation)
     {
         Dictionary<SiloAddress, SiloStatus> silos = await GrainCall.Run(
-            grains.GetGrain<IManagementGrain>(0).GetHosts(onlyActive: true, cancellation), "the list of silos", cancellation);
+            grains.GetGrain<IManagementGrain>(0).GetHosts(onlyActive: true, cancellation), "the list of silos", time, cancellation);
         Guid run = Guid.NewGuid();
         RunWatch? watch = null;
         try
         {
             watch = new RunWatch(
+                time,
                 grains.GetControl(group), [.. silos.Keys.Select(silo => new WatchedSilo(grains.GetGrain<IRunObserverGrain>($"{silo.Endpoint}/{run:N}")))]);
-            string?[] dashboards = await Task.WhenAll(watch._silos.Select(silo => GrainCall.Run(silo.Observer.Begin(group, traces), "a silo", cancellation)));
+            string?[] dashboards = await Task.WhenAll(watch._silos.Select(silo => GrainCall.Run(silo.Observer.Begin(group, traces), "a silo", time, cancellation)));
             watch.Dashboard = dashboards.Min(StringComparer.Ordinal);
             watch.WatchAsync().Ignore();
             return watch;
@@ -47,9 +52,9 @@ internal sealed class RunWatch : IRunWatch
     public async Task<IReadOnlyList<RunObservation>> ReadAsync() =>
         [.. await Task.WhenAll(_silos.Select(ReadAsync)), new RunObservation([], _ownStalls.Take())];
 
-    public Task HoldClocksAsync(bool areHeld) => GrainCall.Run(_control.HoldClocks(areHeld), "the control of the group", CancellationToken.None);
+    public Task HoldClocksAsync(bool areHeld) => GrainCall.Run(_control.HoldClocks(areHeld), "the control of the group", _clock.Provider, CancellationToken.None);
 
-    public Task KeepGroupAsync() => GrainCall.Run(_control.Keep(), "the control of the group", CancellationToken.None);
+    public Task KeepGroupAsync() => GrainCall.Run(_control.Keep(), "the control of the group", _clock.Provider, CancellationToken.None);
 
     public ValueTask DisposeAsync()
     {
@@ -86,7 +91,7 @@ internal sealed class RunWatch : IRunWatch
         try
         {
             silo.AnsweredAt ??= _clock.Peek();
-            silo.Add(await GrainCall.Run(silo.Observer.Take(), "a silo", CancellationToken.None));
+            silo.Add(await GrainCall.Run(silo.Observer.Take(), "a silo", _clock.Provider, CancellationToken.None));
             silo.AnsweredAt = _clock.Peek();
         }
         catch (LabException)

@@ -7,7 +7,7 @@ namespace RaftOrleans.Grains;
 
 /// <summary>Connects a <see cref="LeaderLoop"/> to the host: each run is a new hosted service in a scope of its own.</summary>
 internal sealed partial class LeaderService<TService>(
-    string name, IRaftLocks locks, IServiceScopeFactory scopes, IOptions<RaftLockOptions> options, ILogger<LeaderService<TService>> logger)
+    string name, IRaftLocks locks, IServiceScopeFactory scopes, IOptions<RaftLockOptions> options, ILogger<LeaderService<TService>> logger, TimeProvider time)
     : BackgroundService, ILeaderHost
     where TService : class, IHostedService
 {
@@ -43,7 +43,7 @@ internal sealed partial class LeaderService<TService>(
     public void Failed(Exception failure) => LogFailed(name, failure);
 
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        new LeaderLoop(name, locks, RaftLocks.SettingsOf(options.Value, _logger), TimeProvider.System, this).RunAsync(stoppingToken);
+        new LeaderLoop(name, locks, RaftLocks.SettingsOf(options.Value, _logger), time, this).RunAsync(stoppingToken);
 
     [LoggerMessage(Level = LogLevel.Information, Message = "This silo runs the leader service '{Name}' with token {Token}")]
     private partial void LogStarted(string name, long token);

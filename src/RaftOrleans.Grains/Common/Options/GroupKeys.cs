@@ -36,14 +36,14 @@ internal sealed class GroupKeys(IReadOnlyList<(PropertyInfo Option, object Value
 
     /// <returns>A line for each option that is out of its range.</returns>
     public IEnumerable<string> Validate() =>
-        ApplyTo(RaftGroupExtensions.PatientOptions).Validate().Select(static error => $"{RaftSiloSettings.Section}:{error}");
+        ApplyTo(LibraryDefaults.Options).Validate().Select(static error => $"{SettingNames.Section}:{error}");
 
     /// <summary>
     /// Changes a group that has the default options of typed groups, recipes, grain storage or reminders. Options that the application has
     /// chosen stay, and so do those of a grain directory, which must fit its lease.
     /// </summary>
     public GroupSpecification ApplyTo(GroupSpecification group) =>
-        group.Options == RaftGroupExtensions.PatientOptions || group.Options == new RaftProviderOptions().Raft
+        group.Options == LibraryDefaults.Options || group.Options == new RaftProviderOptions().Raft
             ? group with { Options = ApplyTo(group.Options) }
             : group;
 

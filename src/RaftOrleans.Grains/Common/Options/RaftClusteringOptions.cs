@@ -34,5 +34,5 @@ public sealed class RaftClusteringOptions
     public string? Listen { get; set; }
 
     /// <summary>The section that messages name.</summary>
-    internal string Section { get; set; } = Grains.RaftSiloSettings.OrleansClustering;
+    internal string Section { get; set; } = Grains.SettingNames.OrleansClustering;
 }

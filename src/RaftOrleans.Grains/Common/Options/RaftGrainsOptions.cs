@@ -1,7 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Options;
-using Orleans.Storage;
-
 namespace RaftOrleans.Grains;
 
 public sealed class RaftGrainsOptions
@@ -11,6 +7,9 @@ public sealed class RaftGrainsOptions
 
     /// <summary>Name of the provider that is added with a write-ahead log; see <see cref="RaftGrainsExtensions.AddRaftFiles(ISiloBuilder, WriteAheadLog)"/>.</summary>
     public const string FileProvider = "raft-files";
+
+    /// <summary>How many more leaders or nodes a silo of a laboratory may have than another one before any of them moves.</summary>
+    internal const int LabTolerance = 16;
 
     internal const string QuotaRange = "65536 bytes or more";
     internal const string VerifyIntervals = "100 ms to 30 days, or 0 for never";
@@ -82,12 +81,9 @@ public sealed class RaftGrainsOptions
     internal GroupKeys GroupKeys { get; set; } = GroupKeys.None;
 
     /// <summary>A moved node gets another number, so the few groups of a laboratory stay where their users know them.</summary>
-    internal KeeperOptions Keeper { get; set; } = new() { Tolerance = LeaderBalancer.Tolerance };
+    internal KeeperOptions Keeper { get; set; } = new() { Tolerance = LabTolerance };
 
     internal ulong SeedOrRandom => Seed is { } seed ? (ulong)seed : _randomSeed;
-
-    internal SegmentLimits SegmentLimits =>
-        new(SegmentEntries, SegmentBytes) { EnoughBytes = StorageProvider == MemoryProvider ? 1 << 10 : int.MaxValue };
 
     internal static bool IsZone(string? zone) => zone is null or { Length: > 0 and <= 100 };
 
@@ -130,34 +126,5 @@ public sealed class RaftGrainsOptions
         return errors;
 
         static bool IsTimeout(TimeSpan time) => time >= TimeSpan.FromMilliseconds(10) && time <= TimeSpan.FromMinutes(1);
-    }
-}
-
-/// <summary>Stops a silo with options that are not allowed before it starts, with all that is wrong in one message.</summary>
-internal sealed class RaftGrainsOptionsValidator(IOptions<RaftGrainsOptions> options, IServiceProvider services) : IConfigurationValidator
-{
-    public void ValidateConfiguration()
-    {
-        List<string> errors = [.. options.Value.Validate()];
-        if (services.GetKeyedService<IGrainStorage>(options.Value.StorageProvider) is null)
-        {
-            string name = options.Value.StorageProvider;
-            errors.Add($"{nameof(RaftGrainsOptions.StorageProvider)} is '{name}', and no grain storage provider has this name");
-        }
-
-        if (options.Value.Placement == NodePlacement.Spread && services.GetService<WriteAheadLog>() is { } log)
-        {
-            errors.Add(
-                $"{nameof(RaftGrainsOptions.Placement)} is {NodePlacement.Spread}, and the disks of nodes are in {log.Path} (AddRaftFiles), where"
-                + $" other silos do not find them; allowed is {NodePlacement.Home}, which is the default with files");
-        }
-
-        IEnumerable<string> typed = services.GetServices<LimitedGroup>().Where(static group => group.IsTyped).Select(static group => group.Name);
-        errors.AddRange(options.Value.Quotas.Keys.Except(typed, StringComparer.OrdinalIgnoreCase).Select(static group =>
-            $"{nameof(RaftGrainsOptions.Quotas)} names '{group}', which is not a registered typed group; a grain storage has the option {nameof(RaftGrainStorageOptions.QuotaBytes)}"));
-        if (errors.Count > 0)
-        {
-            throw new OrleansConfigurationException($"{nameof(RaftGrainsOptions)}: {string.Join("; ", errors)}");
-        }
     }
 }

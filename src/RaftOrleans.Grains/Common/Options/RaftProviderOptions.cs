@@ -22,15 +22,13 @@ public class RaftProviderOptions
     /// The options that each group gets when it is made. By default commands may have 16 MiB, and a silent leader is replaced after 0.5 to
     /// 1 s.
     /// </summary>
-    public RaftOptions Raft { get; set; } = RaftGroupExtensions.PatientOptions with { MaxCommandBytes = 16 << 20 };
+    public RaftOptions Raft { get; set; } = LibraryDefaults.Options with { MaxCommandBytes = 16 << 20 };
 
     /// <summary>Describes a group of the provider.</summary>
     internal GroupSpecification Describe(string group) =>
         new() { Name = group, Nodes = Nodes, Options = Raft, StateMachine = StateMachineRegistry.Documents };
 
     internal ClientOptions Client => new() { Timeout = Timeout, MaxWaitingCalls = MaxWaitingCalls };
-
-    internal GroupDocuments Open(string group, IServiceProvider services, long? quota = null) => new(GroupClients.ForProvider(services, group, Client), quota);
 
     /// <returns>One line per option that is out of its range; empty if all are valid.</returns>
     internal virtual List<string> Validate()

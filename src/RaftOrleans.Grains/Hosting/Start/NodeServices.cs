@@ -1,5 +1,9 @@
+using System.Net;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Options;
+using Orleans.Configuration;
 using Orleans.Serialization.Serializers;
 using Orleans.Storage;
 
@@ -14,7 +18,7 @@ internal static class NodeServices
         services.AddOptions<RaftGrainsOptions>()
             .PostConfigure<IServiceProvider>(static (options, provider) => options.ChoosePlacement(provider.GetService<WriteAheadLog>() is not null));
         services.AddTransient<IConfigurationValidator, RaftGrainsOptionsValidator>();
-        FaultGate.AddTo(silo);
+        AddFaultGate(silo);
         QuietCalls.AddTo(services);
         services.TryAddSingleton<StateMachineRegistry>();
         services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, StateMachineCollector>();
@@ -23,6 +27,7 @@ internal static class NodeServices
         services.TryAddSingleton<IRaftGroups>(static provider => provider.GetRequiredService<SiloLab>().Lab);
         services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, TrialCall>();
         services.AddSingleton<ISiloWarnings, MemoryWarning>().AddTransient<IConfigurationValidator, MemoryWarning>();
+        services.AddSingleton<StartStages>();
         Admission.AddTo(services);
         SiloWorker.Add<WakeUpService>(services);
         SiloWorker.Add<GroupMaker>(services);
@@ -32,17 +37,18 @@ internal static class NodeServices
         services.AddSingleton<LocalSilo>();
         services.AddSingleton<SiloHosts>();
         services.AddSingleton<ClusterWatch>();
+        services.AddSingleton<ClusterSurvey>(static provider => () => provider.GetRequiredService<ClusterWatch>().SurveyAsync());
         services.TryAddSingleton<IRaftCluster, RaftCluster>();
         services.TryAddSingleton<IRaftBackup, RaftBackup>();
         StartRestore.AddTo(services);
         SiloWorker.Add<BackupSchedule>(services);
         ClusterChecks.AddTo(services);
         services.TryAddSingleton<IRaftTransfer, RaftTransfer>();
-        services.AddSingleton<SiloControls>().AddFromExisting<ISiloWarnings, SiloControls>();
+        services.AddSingleton<SiloControls>().AddSingleton<ISiloWarnings, RestoreWarnings>();
         services.AddSingleton<FeedPlaces>();
         silo.AddGrainService<SiloPost>();
         services.AddSingleton<SiloPosts>();
-        services.AddSingleton<SiloInbox>();
+        services.AddSingleton<ILinkReceiver, SiloInbox>();
         services.AddSingleton<LinkCalls>();
         services.AddSingleton<DirectDialer>();
         PortProtection.AddTo(silo);
@@ -71,7 +77,7 @@ internal static class NodeServices
     {
         // Made by a factory, so that it belongs to the services and ends with them.
         services.AddSingleton(_ => open());
-        services.AddSingleton(ClusterDocuments.Find);
+        services.AddSingleton(FindDocuments);
         services.AddSingleton(static provider => new FileDisks(
             provider.GetRequiredService<WriteAheadLog>(),
             provider.GetRequiredService<ClusterDocuments>().Documents,
@@ -89,6 +95,40 @@ internal static class NodeServices
             provider.GetRequiredKeyedService<IGrainStorageSerializer>(name),
             provider.GetRequiredService<IActivatorProvider>(),
             static (stateName, grain) => $"{stateName}/{grain.Key}"));
+    }
+
+    /// <summary>The documents are where the silos find each other.</summary>
+    private static ClusterDocuments FindDocuments(IServiceProvider services)
+    {
+        if (services.GetService<FoundingGroup>() is { } founders)
+        {
+            return new ClusterDocuments(founders.Documents, IsShared: true, HasAllDisks: true);
+        }
+
+        if (services.GetService<SharedDocuments>() is { } directory)
+        {
+            return new ClusterDocuments(directory, IsShared: true, HasAllDisks: true);
+        }
+
+        string provider = services.GetRequiredService<IOptions<RaftGrainsOptions>>().Value.StorageProvider;
+        if (provider != RaftGrainsOptions.FileProvider)
+        {
+            return new ClusterDocuments(new StorageDocuments(services.GetRequiredKeyedService<IGrainStorage>(provider), services.GetClock()), IsShared: true);
+        }
+
+        IPEndPoint? primary = services.GetRequiredService<IOptions<DevelopmentClusterMembershipOptions>>().Value.PrimarySiloEndpoint;
+        return primary is null || primary.Equals(services.GetRequiredService<ILocalSiloDetails>().SiloAddress.Endpoint)
+            ? new ClusterDocuments(new LogDocuments(services.GetRequiredService<WriteAheadLog>()), IsShared: primary is not null)
+            : new ClusterDocuments(new PrimaryDocuments(services.GetRequiredService<IGrainFactory>(), primary), IsShared: true);
+    }
+
+    /// <summary>Registers the gate of a silo without <c>AddRaftSilo</c>. It is open by default if the application has asked for the lab.</summary>
+    private static void AddFaultGate(ISiloBuilder silo)
+    {
+        bool? allows = bool.TryParse(silo.Configuration[FaultGate.Setting], out bool set) ? set : null;
+        silo.Services.TryAddSingleton(services => new FaultGate(
+            allows ?? (services.GetService<IHostEnvironment>()?.IsDevelopment() == true
+                || services.GetRequiredService<IServiceProviderIsService>().IsService(typeof(OrleansLab)))));
     }
 
     private static void AddFromExisting<TService, TImplementation>(this IServiceCollection services)

@@ -9,15 +9,12 @@ namespace RaftOrleans.Grains;
 /// <summary>Passes a plan on to the options of Orleans and of the library. What the application sets in code counts instead.</summary>
 internal static class PlannedOptions
 {
-    /// <summary>The console looks for a cluster of this name behind a gateway.</summary>
-    public const string ClusterName = "raft";
-
     public static void AddTo(ISiloBuilder silo, SiloPlan plan)
     {
         IServiceCollection services = silo.Services;
         RaftSiloOptions options = plan.Options;
         services.SetDefaults<RaftGrainsOptions>((grains, provider) => Set(grains, plan, provider));
-        services.SetDefaults<RaftClusteringOptions>(founders => Set(founders, plan, silo.Configuration.GetSection(RaftSiloSettings.OrleansClustering)));
+        services.SetDefaults<RaftClusteringOptions>(founders => Set(founders, plan, silo.Configuration.GetSection(SettingNames.OrleansClustering)));
         if (plan.HasDefaults || plan.Wishes.ConfiguredFounders || HasEarlierName(plan))
         {
             NameCluster(services);
@@ -37,11 +34,12 @@ internal static class PlannedOptions
         }
     }
 
-    public static void NameCluster(IServiceCollection services) => services.SetDefaults<ClusterOptions>(static cluster => cluster.ClusterId = ClusterName);
+    public static void NameCluster(IServiceCollection services) =>
+        services.SetDefaults<ClusterOptions>(static cluster => cluster.ClusterId = SettingNames.ClusterName);
 
     /// <summary>The providers of an earlier version named the cluster, and its list of groups is stored under that name.</summary>
     private static bool HasEarlierName(SiloPlan plan) =>
-        plan is { Wishes.ConfiguredProvider: true, SharedDirectory: { } path } && Directory.Exists(Path.Combine(path, ClusterName));
+        plan is { Wishes.ConfiguredProvider: true, SharedDirectory: { } path } && Directory.Exists(Path.Combine(path, SettingNames.ClusterName));
 
     private static void Set(RaftClusteringOptions founders, SiloPlan plan, IConfigurationSection clustering)
     {
@@ -53,7 +51,7 @@ internal static class PlannedOptions
 
         if (options.Members.Count > 0)
         {
-            (founders.Section, founders.Members) = (founders.Members.Count > 0 ? founders.Section : RaftSiloSettings.Section, [.. options.Members]);
+            (founders.Section, founders.Members) = (founders.Members.Count > 0 ? founders.Section : SettingNames.Section, [.. options.Members]);
         }
 
         (founders.Self, founders.Seat) = (options.Self ?? founders.Self, options.Seat ?? founders.Seat);

@@ -38,7 +38,7 @@ internal sealed class RaftClustering : IProviderBuilder<ISiloBuilder>, IProvider
         AddFounders(silo.Services, isSilo: true);
         silo.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, FoundingLifecycle>();
         silo.Services.AddHealthChecks().Add(new HealthCheckRegistration(
-            "raft founders", static provider => new GroupHealthCheck(provider.GetRequiredService<FoundingGroup>().Group), null, null));
+            "raft founders", static provider => new GroupHealthCheck(provider.GetRequiredService<FoundingGroup>().Group, provider.GetClock()), null, null));
         silo.Services.AddOptions<EndpointOptions>().PostConfigure<IOptions<RaftClusteringOptions>>(static (endpoints, founders) =>
         {
             if (FoundingMembers.ListenOf(founders.Value) is { } listen)
@@ -80,6 +80,7 @@ internal sealed class RaftClustering : IProviderBuilder<ISiloBuilder>, IProvider
         services.AddSingleton<IMembershipTable>(provider => asked.Created(new DocumentMembershipTable(
             new LeavingDocuments(
                 provider.GetRequiredService<FoundingGroup>().SiloDocuments,
+                provider.GetClock(),
                 provider.GetService<IHostApplicationLifetime>()?.ApplicationStopping ?? CancellationToken.None),
             provider.GetRequiredService<IOptions<ClusterOptions>>())));
     }
@@ -87,7 +88,8 @@ internal sealed class RaftClustering : IProviderBuilder<ISiloBuilder>, IProvider
     private static FoundingMembers MembersOf(IServiceProvider services, bool isSilo)
     {
         RaftClusteringOptions options = services.GetRequiredService<IOptions<RaftClusteringOptions>>().Value;
-        FoundingMembers members = FoundingMembers.Of(options, isSilo, services.GetService<MachineNetwork>(), services.GetService<WriteAheadLog>());
+        FoundingMembers members = FoundingMembers.Of(
+            options, isSilo, services.GetClock(), services.GetService<MachineNetwork>(), services.GetService<WriteAheadLog>());
         if (!isSilo)
         {
             return members;
@@ -111,7 +113,7 @@ internal sealed class NodesRequired(IServiceProviderIsService services) : IConfi
         if (!services.IsService(typeof(SiloNodes)))
         {
             throw new OrleansConfigurationException(
-                $"the silo cannot start: {RaftSiloSettings.Section}:{nameof(RaftSiloOptions.Data)} is not set, and each silo with Raft clustering needs"
+                $"the silo cannot start: {SettingNames.Section}:{nameof(RaftSiloOptions.Data)} is not set, and each silo with Raft clustering needs"
                 + " a directory for the disks of its nodes; with UseRaftClustering, call AddRaftGrains and AddRaftFiles");
         }
     }

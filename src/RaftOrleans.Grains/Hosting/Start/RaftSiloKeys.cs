@@ -8,7 +8,7 @@ namespace RaftOrleans.Grains;
 /// <param name="unknown">Gets a line for each unknown key of the section; null if those are errors too.</param>
 internal sealed class RaftSiloKeys(IConfiguration configuration, List<string> errors, List<string>? unknown = null)
 {
-    private const string Section = RaftSiloSettings.Section;
+    private const string Section = SettingNames.Section;
     private const string GrainStoragePrefix = "Grain:";
 
     /// <summary>The keys of the silo. The section also has those of <see cref="GroupKeys"/>.</summary>
@@ -66,7 +66,7 @@ internal sealed class RaftSiloKeys(IConfiguration configuration, List<string> er
 
     private void ReadFounders(RaftSiloOptions options)
     {
-        IConfigurationSection clustering = configuration.GetSection(RaftSiloSettings.OrleansClustering);
+        IConfigurationSection clustering = configuration.GetSection(SettingNames.OrleansClustering);
         if (options.Members.Count == 0 && RaftClustering.Type.Equals(clustering["ProviderType"], StringComparison.OrdinalIgnoreCase))
         {
             RaftClusteringOptions founders = new();

@@ -8,8 +8,8 @@ namespace RaftOrleans.Grains;
 /// <param name="IsClustered">Whether there are other silos.</param>
 internal sealed record RaftSiloSettings(string Name, IPAddress? Address, int Port, int GatewayPort, bool IsClustered)
 {
-    public const string Section = "Raft";
-    public const string OrleansClustering = "Orleans:Clustering";
+    private const string Section = SettingNames.Section;
+    private const string OrleansClustering = SettingNames.OrleansClustering;
     private const int DefaultPort = 11_111;
     private const int DefaultGatewayPort = 30_000;
     private const int LastPort = 65_535;

@@ -15,7 +15,13 @@ namespace RaftOrleans.Grains;
 /// <param name="members">The founders, with <paramref name="self"/> first.</param>
 /// <param name="self">The founder that the settings name as this silo, or null.</param>
 internal sealed class SiloAddressFinder(
-    IReadOnlyList<FounderAddress> members, FounderAddress? self, bool listensElsewhere, MachineNetwork network, ILogger logger, CancellationToken stopping)
+    IReadOnlyList<FounderAddress> members,
+    FounderAddress? self,
+    bool listensElsewhere,
+    MachineNetwork network,
+    ILogger logger,
+    TimeProvider time,
+    CancellationToken stopping)
     : IPostConfigureOptions<EndpointOptions>
 {
     public static void AddTo(IServiceCollection services, RaftSiloOptions options)
@@ -30,13 +36,14 @@ internal sealed class SiloAddressFinder(
             options.Listen is not null,
             provider.GetService<MachineNetwork>() ?? MachineNetwork.Real,
             new GuardedLogger(provider.GetRequiredService<ILogger<SiloAddressFinder>>()),
+            provider.GetClock(),
             provider.GetService<IHostApplicationLifetime>()?.ApplicationStopping ?? CancellationToken.None)));
     }
 
     /// <exception cref="OperationCanceledException">The application stops before any name resolves.</exception>
     public void PostConfigure(string? name, EndpointOptions options)
     {
-        StartProgress progress = new(logger, TimeProvider.System);
+        StartProgress progress = new(logger, time);
         while (options.AdvertisedIPAddress is null)
         {
             IPAddress[][] hosts = network.ResolveAsync(members, stopping).GetAwaiter().GetResult();
@@ -51,9 +58,8 @@ internal sealed class SiloAddressFinder(
 
             progress.Waits(
                 $"until one of the founding silos {string.Join(", ", members)} resolves to a reachable address, which tells it its own;"
-                + $" {RaftSiloSettings.Section}:{nameof(RaftSiloOptions.Address)} can name that instead");
-            stopping.WaitHandle.WaitOne(FoundingMembers.ResolveAgainAfter);
-            stopping.ThrowIfCancellationRequested();
+                + $" {SettingNames.Section}:{nameof(RaftSiloOptions.Address)} can name that instead");
+            Task.Delay(FoundingMembers.ResolveAgainAfter, time, stopping).GetAwaiter().GetResult();
         }
     }
 

@@ -42,7 +42,7 @@ internal sealed record SiloPlan(SiloWishes Wishes)
         }
 
         // An application that sets up everything in code may have a section of this name for itself.
-        IConfigurationSection section = configuration.GetSection(RaftSiloSettings.Section);
+        IConfigurationSection section = configuration.GetSection(SettingNames.Section);
         bool ownsSection = wishes.Silo || wishes.ConfiguredProvider || (wishes.ConfiguredFounders && section.Exists());
         if (!ownsSection && !(section.Exists() && wishes.Files is null && (wishes.Provider || wishes.Lab || wishes.Founders)))
         {
@@ -63,7 +63,7 @@ internal sealed record SiloPlan(SiloWishes Wishes)
         }
 
         // Providers in code may keep a cluster in memory, as tests do.
-        bool isClustered = configuration.GetSection(RaftSiloSettings.OrleansClustering).Exists() && (ownsSection || options.Data is not null);
+        bool isClustered = configuration.GetSection(SettingNames.OrleansClustering).Exists() && (ownsSection || options.Data is not null);
         RaftSiloSettings settings = RaftSiloSettings.Make(options, keys, errors, hasDefaults ? null : new OwnClustering(isClustered, wishes.Founders));
         return errors.Count > 0
             ? new SiloPlan(wishes) { Errors = errors }

@@ -37,11 +37,11 @@ internal sealed class SiloPorts(IOptions<EndpointOptions> endpoints) : IConfigur
             {
                 errors.Add(failure.SocketErrorCode switch
                 {
-                    SocketError.AddressAlreadyInUse => $"another process uses {endpoint}; choose another port with {RaftSiloSettings.Section}:{setting}",
+                    SocketError.AddressAlreadyInUse => $"another process uses {endpoint}; choose another port with {SettingNames.Section}:{setting}",
                     SocketError.AddressNotAvailable =>
-                        $"this machine does not have the address {endpoint.Address} of {RaftSiloSettings.Section}:{nameof(RaftSiloOptions.Address)};"
-                        + $" if it is forwarded here, set {RaftSiloSettings.Section}:{nameof(RaftSiloOptions.Listen)} to an address of this machine",
-                    _ => $"it cannot listen on {endpoint} ({RaftSiloSettings.Section}:{setting}): {failure.Message}",
+                        $"this machine does not have the address {endpoint.Address} of {SettingNames.Section}:{nameof(RaftSiloOptions.Address)};"
+                        + $" if it is forwarded here, set {SettingNames.Section}:{nameof(RaftSiloOptions.Listen)} to an address of this machine",
+                    _ => $"it cannot listen on {endpoint} ({SettingNames.Section}:{setting}): {failure.Message}",
                 });
             }
         }

@@ -46,7 +46,7 @@ internal sealed class SiloStart
     public void Wish(Func<SiloWishes, SiloWishes> wish)
     {
         SiloWishes wishes = wish(Plan.Wishes);
-        KeyValuePair<string, string?>[] keys = [.. _configuration.GetSection(RaftSiloSettings.Section).AsEnumerable()];
+        KeyValuePair<string, string?>[] keys = [.. _configuration.GetSection(SettingNames.Section).AsEnumerable()];
         if (wishes != Plan.Wishes || !keys.SequenceEqual(Keys))
         {
             (Plan, Keys) = (SiloPlan.Resolve(wishes, _configuration), keys);
@@ -74,12 +74,12 @@ internal sealed class SiloStart
 
         try
         {
-            _opened ??= (data, Plan.Options.OpenData(() => DataDirectory.Open(Plan.Options, _configuration.GetSection(RaftSiloSettings.OrleansClustering))));
+            _opened ??= (data, Plan.Options.OpenData(() => DataDirectory.Open(Plan.Options, _configuration.GetSection(SettingNames.OrleansClustering))));
             return _opened.Value.Log;
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or StorageDamagedException)
         {
-            throw LateRefusal.AtStart($"{RaftSiloSettings.Section}:{nameof(RaftSiloOptions.Data)} is '{data}', which cannot be used: {failure.Message}");
+            throw LateRefusal.AtStart($"{SettingNames.Section}:{nameof(RaftSiloOptions.Data)} is '{data}', which cannot be used: {failure.Message}");
         }
     }
 

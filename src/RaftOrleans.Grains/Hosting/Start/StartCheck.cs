@@ -48,16 +48,16 @@ internal sealed partial class StartCheck(IServiceCollection registered, IService
 
         warnings.ForEach(LogConflict);
         RequireNone(errors);
-        if (services.GetRequiredService<IOptions<ClusterOptions>>().Value.ClusterId == PlannedOptions.ClusterName)
+        if (services.GetRequiredService<IOptions<ClusterOptions>>().Value.ClusterId == SettingNames.ClusterName)
         {
-            LogClusterId(PlannedOptions.ClusterName);
+            LogClusterId(SettingNames.ClusterName);
         }
     }
 
     private void FindUnread(IConfiguration configuration, List<string> errors, List<string> warnings)
     {
         const string remedy = "but the silo was set up without it. Set it above the first call of AddRaftSilo or UseOrleans; AddOrleans reads no configuration";
-        foreach ((string key, _) in configuration.GetSection(RaftSiloSettings.Section).AsEnumerable().Except(_start.Keys).Where(static one => one.Value is not null))
+        foreach ((string key, _) in configuration.GetSection(SettingNames.Section).AsEnumerable().Except(_start.Keys).Where(static one => one.Value is not null))
         {
             (VitalKeys.Contains(key, StringComparer.OrdinalIgnoreCase) ? errors : warnings).Add($"{key} is set, {remedy}");
         }

@@ -4,7 +4,7 @@ using Orleans.Concurrency;
 namespace RaftOrleans.Grains;
 
 /// <summary>Stops a silo whose call filters reject the calls of this library. Its groups would never be created, and each write would time out.</summary>
-internal sealed class TrialCall(IServiceProvider services) : ILifecycleParticipant<ISiloLifecycle>
+internal sealed class TrialCall(IServiceProvider services, [Clock] TimeProvider time) : ILifecycleParticipant<ISiloLifecycle>
 {
     private static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(200);
 
@@ -34,7 +34,7 @@ internal sealed class TrialCall(IServiceProvider services) : ILifecycleParticipa
             catch (Exception failure) when (failure is OrleansException or TimeoutException or OperationCanceledException or ObjectDisposedException)
             {
                 // That is the cluster, not a filter.
-                await Task.Delay(RetryAfter);
+                await Task.Delay(RetryAfter, time);
             }
             catch (Exception failure)
             {

@@ -11,9 +11,6 @@ using RaftOrleans.Grains;
 
 namespace RaftOrleans.Grains;
 
-/// <summary>Marks a host of a test cluster, and holds what all its hosts share.</summary>
-internal sealed record TestClusterPart(int Silos, IDocuments Disks);
-
 /// <summary>Adds Raft to a silo or client of a test cluster, and leaves clustering, names and ports to the test cluster.</summary>
 /// <remarks>
 /// The test cluster configures a host before it makes it a silo or a client. Orleans then calls the provider that the configuration names with
@@ -28,7 +25,7 @@ internal sealed class TestHostSetup : IProviderBuilder<ISiloBuilder>, IProviderB
     {
         host.Services.AddSingleton(part);
         SiloStart.Of(host.Services, host.Configuration).Wish(static wishes => wishes with { TestCluster = true });
-        host.Configuration.AddInMemoryCollection([new($"{RaftSiloSettings.OrleansClustering}:ProviderType", Type)]);
+        host.Configuration.AddInMemoryCollection([new($"{SettingNames.OrleansClustering}:ProviderType", Type)]);
 
         // Orleans reads its section only once, and an earlier call of the test may have caused that.
         if (host.Services.Any(static service => service.ServiceType == typeof(ILocalSiloDetails)))

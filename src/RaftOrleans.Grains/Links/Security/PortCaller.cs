@@ -8,7 +8,7 @@ using Orleans.Connections.Security;
 namespace RaftOrleans.Grains;
 
 /// <summary>The calling end of the handshake of <see cref="PortListener"/>. A refusal is an <see cref="AuthenticationException"/> that names the cause.</summary>
-internal sealed class PortCaller(PortSecret secret, RejectionLog log)
+internal sealed class PortCaller(PortSecret secret, RejectionLog log, [Clock] TimeProvider time)
 {
     private const string CallerHasNone = $"the silo requires the secret, but {PortProtection.Setting} is off here";
     private const string ListenerHasNone = $"the silo does not use the secret: {PortProtection.Setting} is off there";
@@ -67,7 +67,7 @@ internal sealed class PortCaller(PortSecret secret, RejectionLog log)
     {
         try
         {
-            using CancellationTokenSource limit = new(PortGreeting.Timeout);
+            using CancellationTokenSource limit = new(PortGreeting.Timeout, time);
             await step(connection, limit.Token);
         }
         catch (AuthenticationException refusal)

@@ -9,14 +9,14 @@ using Orleans.Connections.Security;
 namespace RaftOrleans.Grains;
 
 /// <summary>The listening end of the handshake on the silo port and the gateway port: the greeting, TLS, and the proof of the secret.</summary>
-internal sealed class PortListener(PortSecret secret, RejectionLog log)
+internal sealed class PortListener(PortSecret secret, RejectionLog log, [Clock] TimeProvider time)
 {
     private const string CallerHasNone = $"it does not use the secret; a silo or client needs {PortProtection.Setting}=true and"
         + $" {PortProtection.SecretSetting}, and the console needs RAFT_SECRET";
 
     private const string ListenerHasNone = $"it uses the secret, but {PortProtection.Setting} is off on this silo";
 
-    private readonly X509Certificate2? _certificate = secret.Value is null ? null : SharedSecret.NewCertificate().TargetCertificate;
+    private readonly X509Certificate2? _certificate = secret.Value is null ? null : SharedSecret.NewCertificate(time).TargetCertificate;
 
     public static void AddTo(IConnectionBuilder builder) => builder.ApplicationServices.GetRequiredService<PortListener>().Use(builder);
 
@@ -77,7 +77,7 @@ internal sealed class PortListener(PortSecret secret, RejectionLog log)
 
     private async Task<bool> PassesAsync(ConnectionContext connection, Func<IDuplexPipe, CancellationToken, Task<bool>> step)
     {
-        using CancellationTokenSource limit = new(PortGreeting.Timeout);
+        using CancellationTokenSource limit = new(PortGreeting.Timeout, time);
         try
         {
             return await step(connection.Transport, limit.Token);

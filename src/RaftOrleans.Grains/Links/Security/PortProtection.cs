@@ -13,8 +13,8 @@ namespace RaftOrleans.Grains;
 /// </remarks>
 internal sealed class PortProtection
 {
-    public const string Setting = $"{RaftSiloSettings.Section}:{nameof(RaftSiloOptions.ProtectPorts)}";
-    public const string SecretSetting = $"{RaftSiloSettings.Section}:{nameof(RaftSiloOptions.Secret)}";
+    public const string Setting = $"{SettingNames.Section}:{nameof(RaftSiloOptions.ProtectPorts)}";
+    public const string SecretSetting = $"{SettingNames.Section}:{nameof(RaftSiloOptions.Secret)}";
 
     public bool IsOn { get; set; }
 
@@ -53,14 +53,15 @@ internal sealed class PortProtection
             return false;
         }
 
-        services.AddSingleton<PortSecret>().AddSingleton<PortCaller>().AddSingleton(static provider => new RejectionLog(provider.GetRequiredService<ILogger<RejectionLog>>()));
+        services.AddSingleton<PortSecret>().AddSingleton<PortCaller>();
+        services.AddSingleton(static provider => new RejectionLog(provider.GetRequiredService<ILogger<RejectionLog>>(), provider.GetClock()));
         services.AddSingleton<IConfigurationValidator>(static provider => provider.GetRequiredService<PortSecret>());
 
         // A test cluster has no ports, and its hosts may read the settings that the application has for production.
         if (!services.Any(static service => service.ServiceType == typeof(TestClusterPart)))
         {
             services.Configure<PortProtection>(ports => (ports.IsOn, ports.Secret) =
-                (IsSet(configuration[Setting]), Grains.SecretSetting.Read(configuration.GetSection(RaftSiloSettings.Section))));
+                (IsSet(configuration[Setting]), Grains.SecretSetting.Read(configuration.GetSection(SettingNames.Section))));
         }
 
         services.AddOptions<RaftClusteringOptions>().PostConfigure<IOptions<PortProtection>>(

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging;
 namespace RaftOrleans.Grains;
 
 /// <summary>Logs why handshakes fail. Peers retry all the time, so each machine gets one line a minute for each cause.</summary>
-internal sealed partial class RejectionLog(ILogger logger)
+internal sealed partial class RejectionLog(ILogger logger, TimeProvider time)
 {
     /// <summary>The limit for all machines together, so that strangers fill neither the log nor the memory.</summary>
     public const int MaxLines = 100;
@@ -15,8 +15,6 @@ internal sealed partial class RejectionLog(ILogger logger)
     private readonly Lock _lock = new();
     private readonly HashSet<(IPAddress? Machine, string Reason)> _logged = [];
     private long _periodStart;
-
-    public TimeProvider Time { get; init; } = TimeProvider.System;
 
     public void Rejected(EndPoint? caller, string reason)
     {
@@ -38,10 +36,10 @@ internal sealed partial class RejectionLog(ILogger logger)
     {
         lock (_lock)
         {
-            if (_logged.Count == 0 || Time.GetElapsedTime(_periodStart) >= Period)
+            if (_logged.Count == 0 || time.GetElapsedTime(_periodStart) >= Period)
             {
                 _logged.Clear();
-                _periodStart = Time.GetTimestamp();
+                _periodStart = time.GetTimestamp();
             }
 
             return _logged.Count < MaxLines && _logged.Add(((peer as IPEndPoint)?.Address, reason));

@@ -22,13 +22,15 @@ internal sealed class SharedSecret
 
     public const int MinLength = 16;
 
+    public const string EarlierRemedy = "Stop all silos, and then start all with the new program; later upgrades need no stop";
+
     private const int Size = 32;
 
     /// <summary>The roles in a proof. Programs without a version gate have others, so they never exchange a message with this one.</summary>
     private const byte EarlierCaller = 1, Caller = 3, Listener = 4;
 
     /// <summary>Such a program closes the connection instead of answering a proof.</summary>
-    private const string EarlierListener = $". If that repeats, it runs an earlier RaftOrleans, which cannot work with this one. {EarlierSilos.Remedy}";
+    private const string EarlierListener = $". If that repeats, it runs an earlier RaftOrleans, which cannot work with this one. {EarlierRemedy}";
 
     /// <summary>Makes guesses costly for an attacker who has got a caller to connect.</summary>
     private const int Iterations = 100_000;
@@ -52,11 +54,11 @@ internal sealed class SharedSecret
     }
 
     /// <summary>Makes the certificate of a listener, which lasts as long as the process.</summary>
-    public static SslStreamCertificateContext NewCertificate()
+    public static SslStreamCertificateContext NewCertificate(TimeProvider time)
     {
         using ECDsa key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         CertificateRequest request = new("CN=RaftOrleans", key, HashAlgorithmName.SHA256);
-        DateTimeOffset now = DateTimeOffset.UtcNow;
+        DateTimeOffset now = time.GetUtcNow();
         using X509Certificate2 certificate = request.CreateSelfSigned(now.AddDays(-1), now.AddYears(100));
 
         // Windows cannot use the key of a certificate that was never exported.
@@ -130,7 +132,7 @@ internal sealed class SharedSecret
         if (key is null)
         {
             throw CryptographicOperations.FixedTimeEquals(proof, Prove(_untrimmedKey, EarlierCaller, certificate, theirs, mine))
-                ? new AuthenticationException($"it runs an earlier RaftOrleans, which cannot work with this one. {EarlierSilos.Remedy}")
+                ? new AuthenticationException($"it runs an earlier RaftOrleans, which cannot work with this one. {EarlierRemedy}")
                 : Mismatch();
         }
     }

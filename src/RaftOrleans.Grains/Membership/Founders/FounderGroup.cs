@@ -47,7 +47,7 @@ internal sealed class FounderGroup(FounderLinks founders, FoundingMembers member
 
     private static GroupClient NewClient(FounderLinks founders, FoundingMembers members, ClientOptions options)
     {
-        GroupClient client = new(GroupName, new FounderTransport(founders, members), ClientRuntime.Of(TimeProvider.System), options with { IsTraced = false });
+        GroupClient client = new(GroupName, new FounderTransport(founders, members), ClientRuntime.Of(members.Time), options with { IsTraced = false });
 
         // The settings may list fewer founders than the table has. A connection that ends makes up for a description that came too early.
         founders.Changed += (_, _) => client.Forget();

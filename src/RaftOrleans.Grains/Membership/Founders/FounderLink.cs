@@ -53,7 +53,7 @@ internal sealed class FounderLink(FoundingMembers members, FounderAddress addres
             {
                 null => true,
                 { IsCompletedSuccessfully: true } connected => connected.Result.Ended.IsCompleted,
-                { IsCompleted: true } => TimeProvider.System.GetElapsedTime(_failedAt) >= _pause,
+                { IsCompleted: true } => members.Time.GetElapsedTime(_failedAt) >= _pause,
                 _ => false,
             };
             if (mustConnect)
@@ -81,13 +81,12 @@ internal sealed class FounderLink(FoundingMembers members, FounderAddress addres
         FounderConnection? connection = null;
         try
         {
-            using CancellationTokenSource limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-            limit.CancelAfter(SharedSecret.Patience);
+            using TimeLimit limit = new(SharedSecret.Patience, members.Time, stop);
             IPAddress[] found = await members.Network.ResolveAsync(Address, limit.Token);
             await client.ConnectAsync(found.Length > 0 ? found : throw new IOException("its name does not resolve"), Address.Port, limit.Token);
             QuickRetransmission.ApplyTo(client.Client);
             Stream stream = await members.Secret.ConnectAsync(client.GetStream(), limit.Token);
-            connection = new FounderConnection(stream, OnReceived, stop);
+            connection = new FounderConnection(stream, OnReceived, members.Time, stop);
             if (Address.IsName)
             {
                 await RequireFounderAsync(connection, limit.Token);
@@ -100,7 +99,7 @@ internal sealed class FounderLink(FoundingMembers members, FounderAddress addres
         {
             connection?.Dispose();
             client.Dispose();
-            _failedAt = TimeProvider.System.GetTimestamp();
+            _failedAt = members.Time.GetTimestamp();
             _pause = _pause * 2 < LongestPause ? _pause * 2 : LongestPause;
             string reason = failure is OperationCanceledException ? "it does not answer" : failure.Message;
             throw Failure = new FounderAwayException($"{Address} cannot be reached: {reason}", failure);

@@ -35,7 +35,7 @@ internal sealed class FounderLinks : ISeatProcess
     /// <summary>The link to each seat, <c>n1</c> first; null for a number without a known seat.</summary>
     public IReadOnlyList<FounderLink?> BySeat => _bySeat;
 
-    public TimeProvider Time => TimeProvider.System;
+    public TimeProvider Time => _members.Time;
 
     /// <summary>Keeps the table of seats fresh from now on. An Orleans client has no start, so its first question calls this.</summary>
     public void Start() => _ = _refreshing.Value;

@@ -19,8 +19,8 @@ internal sealed partial class FounderListener(
     private readonly FounderAddress _address = address;
     private readonly ConcurrentDictionary<FounderConnection, bool> _admitted = new();
     private readonly ILogger _logger = logger;
-    private readonly RejectionLog _rejections = new(logger);
-    private readonly SslStreamCertificateContext _certificate = SharedSecret.NewCertificate();
+    private readonly RejectionLog _rejections = new(logger, members.Time);
+    private readonly SslStreamCertificateContext _certificate = SharedSecret.NewCertificate(members.Time);
     private int _connections;
     private int _strangers;
 
@@ -110,7 +110,7 @@ internal sealed partial class FounderListener(
                 catch (SocketException)
                 {
                     // The caller has gone again, or there are too many open files: the others stay.
-                    await Task.Delay(TimeSpan.FromMilliseconds(10), stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                    await Task.Delay(TimeSpan.FromMilliseconds(10), members.Time, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 }
                 catch (OperationCanceledException)
                 {
@@ -127,7 +127,7 @@ internal sealed partial class FounderListener(
         {
             if (isAdmitted && await AdmitAsync(socket, stop) is { } stream)
             {
-                using FounderConnection connection = new(stream, received, stop);
+                using FounderConnection connection = new(stream, received, members.Time, stop);
                 _admitted[connection] = true;
                 TellSeats(connection);
                 await connection.Ended;
@@ -154,8 +154,7 @@ internal sealed partial class FounderListener(
 
             socket.NoDelay = true;
             QuickRetransmission.ApplyTo(socket);
-            using CancellationTokenSource limit = CancellationTokenSource.CreateLinkedTokenSource(stop);
-            limit.CancelAfter(SharedSecret.Patience);
+            using TimeLimit limit = new(SharedSecret.Patience, members.Time, stop);
             return await members.Secret.AcceptAsync(new NetworkStream(socket, ownsSocket: true), _certificate, limit.Token);
         }
         catch (Exception failure) when (failure is AuthenticationException or IOException or OperationCanceledException)

@@ -16,7 +16,7 @@ internal sealed partial class FounderNode(
 
     private readonly ILogger _logger = logger;
     private readonly NodeTurns _turns = new(error => LogTurnFailed(logger, error));
-    private readonly NodeClock _clock = new(TimeProvider.System);
+    private readonly NodeClock _clock = new(members.Time);
     private NodeEnvironment? _environment;
     private NodeProcess? _process;
     private ServerPresence[]? _peers;
@@ -197,7 +197,7 @@ internal sealed partial class FounderNode(
 
     private async Task RetryAsync(NodeEnvironment environment)
     {
-        await Task.Delay(RetryAfter);
+        await Task.Delay(RetryAfter, members.Time);
         if (_environment == environment && _process is null)
         {
             await StartProcessAsync();

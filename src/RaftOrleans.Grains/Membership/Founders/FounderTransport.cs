@@ -36,7 +36,7 @@ internal sealed class FounderTransport(FounderLinks founders, FoundingMembers me
         IEnumerable<NodeStatus> named = nodes.Select(node => node.Health != NodeHealth.Unreachable
             ? node
             : node with { Id = known.LastOrDefault(member => member.Number == node.Id.Number, node.Id) });
-        return new GroupStatus(FounderGroup.GroupName, TimeProvider.System.GetUtcNow() - DateTimeOffset.UnixEpoch, [.. named])
+        return new GroupStatus(FounderGroup.GroupName, members.Time.GetUtcNow() - DateTimeOffset.UnixEpoch, [.. named])
         {
             StateMachine = StateMachineRegistry.Documents,
         };
@@ -65,7 +65,7 @@ internal sealed class FounderTransport(FounderLinks founders, FoundingMembers me
     /// <returns>Null if the founder has certainly not received the question.</returns>
     private async Task<FounderAnswer?> AskAsync(NodeId founder, FounderQuestion question, TimeSpan within)
     {
-        using CancellationTokenSource limit = new(within);
+        using CancellationTokenSource limit = new(within, members.Time);
         try
         {
             founders.Start();

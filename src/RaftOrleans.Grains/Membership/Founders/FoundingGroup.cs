@@ -21,12 +21,12 @@ internal sealed partial class FoundingGroup : IAsyncDisposable
     public FoundingGroup(FoundingMembers members, WriteAheadLog? log, ILogger<FoundingGroup> logger)
     {
         (_members, _files, _logger) = (members, new FounderFiles(log), new GuardedLogger(logger));
-        Progress = new StartProgress(_logger, TimeProvider.System);
+        Progress = new StartProgress(_logger, _members.Time);
         _links = new FounderLinks(members, _files, _stop.Token);
         Group = new FounderGroup(_links, members);
         Documents = new GroupDocuments(Group.Client);
         GroupDocuments unlimited = new(Group.NewClient(new ClientOptions { Timeout = ClientOptions.NoTimeout }));
-        _starting = new StartingDocuments(Documents, unlimited, members.Patience, ReportNoAnswer);
+        _starting = new StartingDocuments(Documents, unlimited, members.Patience, ReportNoAnswer, members.Time);
         _founder = new LocalFounder(members, log, this, _links, _logger, _stop.Token);
     }
 
@@ -139,7 +139,7 @@ internal sealed partial class FoundingGroup : IAsyncDisposable
 
                 GroupStatus status = await Group.GetStatusAsync(_stop.Token);
                 unheard.RemoveWhere(position => IsElsewhere(position, status));
-                await Task.Delay(FoundingMembers.ResolveAgainAfter, _stop.Token);
+                await Task.Delay(FoundingMembers.ResolveAgainAfter, _members.Time, _stop.Token);
             }
         }
         catch (Exception failure) when (!_stop.IsCancellationRequested)
@@ -167,7 +167,7 @@ internal sealed partial class FoundingGroup : IAsyncDisposable
         }
 
         // Half of the time is for a founder that does not answer.
-        using CancellationTokenSource limit = new(HandOverWithin * 2);
+        using CancellationTokenSource limit = new(HandOverWithin * 2, _members.Time);
         try
         {
             await Handover.RunAsync(Group, address, HandOverWithin, limit.Token);

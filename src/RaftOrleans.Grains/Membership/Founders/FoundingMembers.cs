@@ -5,7 +5,7 @@ namespace RaftOrleans.Grains;
 /// <summary>The founders of a cluster as this process knows them from its settings.</summary>
 /// <param name="Addresses">Where they listen, <c>n1</c> first. Once a seat has moved, they are only where a process asks first.</param>
 /// <param name="Self">The position of this silo among them, 1 or more; 0 if it has none.</param>
-internal sealed record FoundingMembers(IReadOnlyList<FounderAddress> Addresses, int Self, SharedSecret Secret)
+internal sealed record FoundingMembers(IReadOnlyList<FounderAddress> Addresses, int Self, SharedSecret Secret, TimeProvider Time)
 {
     /// <summary>The value of <see cref="RaftClusteringOptions.Self"/> for silos that are no founders.</summary>
     public const string NoFounder = "none";
@@ -19,7 +19,7 @@ internal sealed record FoundingMembers(IReadOnlyList<FounderAddress> Addresses, 
     private const int MinSecret = SharedSecret.MinLength;
 
     /// <summary>How the nodes behave. A lost leader must be replaced before the others want to write that its silo is dead.</summary>
-    public RaftOptions Options { get; init; } = RaftGroupExtensions.PatientOptions with { SleepAfter = SleepAfter };
+    public RaftOptions Options { get; init; } = LibraryDefaults.Options with { SleepAfter = SleepAfter };
 
     /// <summary>How long a question may take. Orleans tries again, and must not hang where a silo is cut off.</summary>
     public TimeSpan Patience { get; init; } = TimeSpan.FromSeconds(5);
@@ -27,7 +27,7 @@ internal sealed record FoundingMembers(IReadOnlyList<FounderAddress> Addresses, 
     public MachineNetwork Network { get; private init; } = MachineNetwork.Real;
 
     /// <summary>Where the user has written the settings.</summary>
-    public string Section { get; private init; } = RaftSiloSettings.OrleansClustering;
+    public string Section { get; private init; } = SettingNames.OrleansClustering;
 
     /// <summary>The address of this silo for other silos; null in a client.</summary>
     public IPAddress? SiloAddress { get; init; }
@@ -60,7 +60,7 @@ internal sealed record FoundingMembers(IReadOnlyList<FounderAddress> Addresses, 
     /// <param name="isSilo">Whether this process can be a founder.</param>
     /// <param name="files">The files of the silo; null if it has none.</param>
     /// <exception cref="OrleansConfigurationException">One is wrong.</exception>
-    public static FoundingMembers Of(RaftClusteringOptions options, bool isSilo, MachineNetwork? network = null, WriteAheadLog? files = null)
+    public static FoundingMembers Of(RaftClusteringOptions options, bool isSilo, TimeProvider time, MachineNetwork? network = null, WriteAheadLog? files = null)
     {
         string section = options.Section;
         if (options.Members.Count is 0 or > MaxMembers)
@@ -76,7 +76,7 @@ internal sealed record FoundingMembers(IReadOnlyList<FounderAddress> Addresses, 
 
         FounderAddress? seat = isSilo && options.Seat is { Length: > 0 } own ? Parse(own, section, nameof(options.Seat)) : null;
         (FoundingRecord? record, SeatTable seats) = new FounderFiles(isSilo ? files : null).Read();
-        FoundingMembers members = new(addresses, 0, SecretOf(seat is null ? addresses : [.. addresses, seat], options))
+        FoundingMembers members = new(addresses, 0, SecretOf(seat is null ? addresses : [.. addresses, seat], options), time)
         {
             Network = network ?? MachineNetwork.Real,
             Section = section,

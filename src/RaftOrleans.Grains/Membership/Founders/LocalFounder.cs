@@ -64,7 +64,7 @@ internal sealed partial class LocalFounder : IFounderProcess, IFounder
 
     public string? Address => (_listening?.Address ?? ConfiguredAddress)?.ToString();
 
-    public TimeProvider Time => TimeProvider.System;
+    public TimeProvider Time => _members.Time;
 
     public DocumentClient Shared => _cluster.Documents;
 

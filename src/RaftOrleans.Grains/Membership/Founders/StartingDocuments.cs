@@ -4,7 +4,7 @@ namespace RaftOrleans.Grains;
 /// <param name="limited">Serves the calls before and after the start.</param>
 /// <param name="unlimited">The same documents without a time limit. Repeating a limited call would never succeed on a slow enough machine.</param>
 /// <param name="reportAfter">The time between two calls of <paramref name="report"/> while a call waits.</param>
-internal sealed class StartingDocuments(IDocuments limited, GroupDocuments unlimited, TimeSpan reportAfter, Action report) : IDocuments, IDisposable
+internal sealed class StartingDocuments(IDocuments limited, GroupDocuments unlimited, TimeSpan reportAfter, Action report, TimeProvider time) : IDocuments, IDisposable
 {
     private CancellationTokenSource? _source;
     private CancellationToken _abandoned;
@@ -36,7 +36,7 @@ internal sealed class StartingDocuments(IDocuments limited, GroupDocuments unlim
 
     private async Task<T> WaitAsync<T>(Func<Task<T>> call)
     {
-        await using (TimeProvider.System.CreateTimer(_ => report(), null, reportAfter, reportAfter))
+        await using (time.CreateTimer(_ => report(), null, reportAfter, reportAfter))
         {
             while (true)
             {

@@ -15,9 +15,9 @@ internal sealed class Admission(SiloGate gate, EarlierSilos earlier, ServiceIden
 {
     private static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(200);
 
-    private readonly TaskCompletionSource _admitted = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _admitted = services.GetRequiredService<StartStages>().Admitted;
     private readonly CancellationTokenSource _stop = new();
-    private readonly StartProgress _progress = new(new GuardedLogger(logger), TimeProvider.System);
+    private readonly StartProgress _progress = new(new GuardedLogger(logger), gate.Time);
 
     /// <summary>Completes when the silo may use the data of its cluster, and fails if it may not.</summary>
     public Task Admitted => _admitted.Task;
@@ -118,7 +118,7 @@ internal sealed class Admission(SiloGate gate, EarlierSilos earlier, ServiceIden
             catch (IOException failure)
             {
                 _progress.Waits($"until it can join its cluster: {failure.Message}");
-                await Task.Delay(RetryAfter, cancellation);
+                await Task.Delay(RetryAfter, gate.Time, cancellation);
             }
         }
     }
@@ -142,7 +142,9 @@ internal sealed class Admission(SiloGate gate, EarlierSilos earlier, ServiceIden
 }
 
 /// <summary>Raises the version of the cluster when it is due, and expels silos whose programs have no gate.</summary>
-internal sealed class VersionWatch(SiloGate gate, Admission admission, EarlierSilos earlier, IOptions<RaftGrainsOptions> options) : SiloWorker
+internal sealed class VersionWatch(
+    SiloGate gate, Admission admission, EarlierSilos earlier, IOptions<RaftGrainsOptions> options, [Clock] TimeProvider time)
+    : SiloWorker(time)
 {
     protected override async Task RunAsync(CancellationToken stop)
     {

@@ -6,10 +6,8 @@ namespace RaftOrleans.Grains;
 
 /// <summary>Finds silos whose RaftOrleans has no version gate. They would misread what newer silos write, and they refuse nothing themselves.</summary>
 /// <remarks>Their founders also fail the handshake (<see cref="SharedSecret"/>), and they cannot read the list of silos (<see cref="MemberList"/>).</remarks>
-internal sealed partial class EarlierSilos(IServiceProvider services, ILogger<EarlierSilos> logger)
+internal sealed partial class EarlierSilos(IServiceProvider services, ILogger<EarlierSilos> logger, [Clock] TimeProvider time)
 {
-    public const string Remedy = "Stop all silos, and then start all with the new program; later upgrades need no stop";
-
     private static readonly TimeSpan ManifestsWithin = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan LookAgainAfter = TimeSpan.FromMilliseconds(50);
 
@@ -21,14 +19,14 @@ internal sealed partial class EarlierSilos(IServiceProvider services, ILogger<Ea
 
     private IClusterManifestProvider Manifests => services.GetRequiredService<IClusterManifestProvider>();
 
-    public static string Explain(string silo) => $"the silo at {silo} runs an earlier RaftOrleans, which cannot work with this one. {Remedy}";
+    public static string Explain(string silo) => $"the silo at {silo} runs an earlier RaftOrleans, which cannot work with this one. {SharedSecret.EarlierRemedy}";
 
     /// <summary>Before Orleans starts: a listed silo that accepts connections.</summary>
     public async Task<string?> FindListeningAsync(CancellationToken cancellation)
     {
         MembershipTableData list = await services.GetRequiredService<IMembershipTable>().ReadAllAsync(cancellation);
         SiloAddress[] listed = [.. list.Members.Select(static member => member.Item1).Where(static silo => silo.Status != SiloStatus.Dead).Select(static silo => silo.SiloAddress)];
-        PortState[] ports = await Task.WhenAll(listed.Select(silo => PortProbe.RunAsync(silo.Endpoint, cancellation)));
+        PortState[] ports = await Task.WhenAll(listed.Select(silo => PortProbe.RunAsync(silo.Endpoint, time, cancellation)));
         return listed.Where((_, place) => ports[place] == PortState.Open).FirstOrDefault()?.Endpoint.ToString();
     }
 
@@ -38,7 +36,7 @@ internal sealed partial class EarlierSilos(IServiceProvider services, ILogger<Ea
         ISiloStatusOracle silos = services.GetRequiredService<ISiloStatusOracle>();
         for (TimeSpan waited = TimeSpan.Zero; waited < ManifestsWithin && !silos.GetActiveSilos().All(Manifests.Current.Silos.ContainsKey); waited += LookAgainAfter)
         {
-            await Task.Delay(LookAgainAfter, cancellation);
+            await Task.Delay(LookAgainAfter, time, cancellation);
         }
 
         return In(Manifests.Current).FirstOrDefault()?.Endpoint.ToString();

@@ -6,6 +6,9 @@ using Orleans.Storage;
 
 namespace RaftOrleans.Grains;
 
+/// <summary>Surveys the cluster from this silo.</summary>
+internal delegate Task<ClusterView> ClusterSurvey();
+
 /// <summary>The <see cref="VersionGate"/> of this silo, with its shared document and its files.</summary>
 internal sealed partial class SiloGate : IGateProcess
 {
@@ -32,7 +35,7 @@ internal sealed partial class SiloGate : IGateProcess
 
     public VersionGate Gate { get; }
 
-    public TimeProvider Time => TimeProvider.System;
+    public TimeProvider Time => _services.GetClock();
 
     public bool IsBoundToCluster => _services.GetService<ClusterDocuments>() is { HasAllDisks: true };
 
@@ -68,7 +71,7 @@ internal sealed partial class SiloGate : IGateProcess
             // Orleans may not have told this silo yet of one that has just joined with the old program.
             MembershipTableData list = await _services.GetRequiredService<IMembershipTable>().ReadAllAsync(cancellationToken);
             await _services.GetRequiredService<IClusterMembershipService>().Refresh(new MembershipVersion(list.Version.Version), cancellationToken);
-            return await _services.GetRequiredService<ClusterWatch>().SurveyAsync();
+            return await _services.GetRequiredService<ClusterSurvey>()();
         },
         cancellationToken);
 
@@ -95,7 +98,7 @@ internal sealed partial class SiloGate : IGateProcess
         ?? _services.GetService<ClusterDocuments>()?.Documents
         ?? (_options.StorageProvider == RaftGrainsOptions.MemoryProvider
             ? _services.GetRequiredService<MemoryDocuments>()
-            : new StorageDocuments(_services.GetRequiredKeyedService<IGrainStorage>(_options.StorageProvider)));
+            : new StorageDocuments(_services.GetRequiredKeyedService<IGrainStorage>(_options.StorageProvider), Time));
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Version {Version} of the cluster is active; programs that do not support it cannot come back")]
     private partial void LogRisen(int version);

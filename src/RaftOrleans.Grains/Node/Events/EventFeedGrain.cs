@@ -27,14 +27,16 @@ internal sealed class EventFeedGrain : Grain, IEventFeedGrain
     private readonly FeedPlaces _places;
     private readonly bool _hasPlace;
     private readonly SiloNodes _nodes;
+    private readonly TimeProvider _time;
     private long? _toldAt;
     private Task _fetching = Task.CompletedTask;
     private TaskCompletionSource _more = new();
     private int _waiting;
     private bool _isClosed;
 
-    public EventFeedGrain(FeedPlaces places, SiloNodes nodes)
+    public EventFeedGrain(FeedPlaces places, SiloNodes nodes, [Clock] TimeProvider time)
     {
+        _time = time;
         _nodes = nodes;
         _places = places;
         _hasPlace = places.TryTake();
@@ -80,7 +82,7 @@ internal sealed class EventFeedGrain : Grain, IEventFeedGrain
         {
             // An empty answer is valid.
             _waiting++;
-            await _more.Task.WaitAsync(wait).ConfigureAwait(
+            await _more.Task.WaitAsync(wait, _time).ConfigureAwait(
                 ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
             _waiting--;
         }
@@ -112,9 +114,9 @@ internal sealed class EventFeedGrain : Grain, IEventFeedGrain
     private void NoteReader()
     {
         _events.Enlarge(Capacity);
-        if (!_isClosed && (_toldAt is not { } told || TimeProvider.System.GetElapsedTime(told) >= TellEvery))
+        if (!_isClosed && (_toldAt is not { } told || _time.GetElapsedTime(told) >= TellEvery))
         {
-            _toldAt = TimeProvider.System.GetTimestamp();
+            _toldAt = _time.GetTimestamp();
             _fetching = _fetching.IsCompleted ? FetchAsync() : _fetching;
         }
     }
@@ -125,7 +127,7 @@ internal sealed class EventFeedGrain : Grain, IEventFeedGrain
         IControlGrain control = GrainFactory.GetControl(this.GetPrimaryKeyString());
         try
         {
-            if (_nodes.HaveBeenMany && await control.TakeEvents().WaitAsync(TellEvery) is { Events.Length: > 0 } held)
+            if (_nodes.HaveBeenMany && await control.TakeEvents().WaitAsync(TellEvery, _time) is { Events.Length: > 0 } held)
             {
                 await Publish(held);
             }

@@ -197,7 +197,7 @@ internal sealed class EventReporter(string group, IGrainFactory grains, NodeCloc
         await earlier;
         try
         {
-            _isFeedShort = await grains.GetEventFeed(group).Publish(new EventBatch(events)).WaitAsync(Timeout);
+            _isFeedShort = await grains.GetEventFeed(group).Publish(new EventBatch(events)).WaitAsync(Timeout, clock.Provider);
             _hasFailed = false;
         }
         catch (Exception)

@@ -1,10 +1,10 @@
 namespace RaftOrleans.Grains;
 
 /// <summary>Hands leaderships over to silos that have far fewer, such as one that has come back. No group is without a leader for a timeout.</summary>
-internal sealed class LeaderBalancer(SiloNodes nodes, SiloLinks links) : SiloWorker
+internal sealed class LeaderBalancer(SiloNodes nodes, SiloLinks links, [Clock] TimeProvider time) : SiloWorker(time)
 {
     /// <summary>So many leaders more, or a twentieth, are no reason to act. In a small cluster, leaders stay where users have put them.</summary>
-    public const int Tolerance = 16;
+    public const int Tolerance = RaftGrainsOptions.LabTolerance;
 
     private const int MostPerRound = 200;
     private const int AtOnce = 8;
@@ -29,7 +29,7 @@ internal sealed class LeaderBalancer(SiloNodes nodes, SiloLinks links) : SiloWor
         try
         {
             int own = nodes.CountLeaders().All;
-            int surplus = own <= Tolerance ? 0 : own - (await link.Post.CountLeaders().WaitAsync(Period, stop)).All;
+            int surplus = own <= Tolerance ? 0 : own - (await link.Post.CountLeaders().WaitAsync(Period, Time, stop)).All;
             if (surplus <= Math.Max(Tolerance, own / 20))
             {
                 return;

@@ -4,7 +4,7 @@ namespace RaftOrleans.Grains;
 /// Has the sleeping nodes of a crowded silo replace their logs by snapshots. Each log may hold thousands of entries before its regular snapshot,
 /// and each election adds one, so thousands of idle groups would fill the memory.
 /// </summary>
-internal sealed class LogTrimmer(SiloNodes nodes) : SiloWorker
+internal sealed class LogTrimmer(SiloNodes nodes, [Clock] TimeProvider time) : SiloWorker(time)
 {
     public const int LeastEntries = 32;
 

@@ -1,8 +1,16 @@
 namespace RaftOrleans.Grains;
 
 /// <summary>Hands what has arrived from other silos to the nodes of this one.</summary>
-internal sealed class SiloInbox(SiloNodes nodes, LinkCalls calls, IGrainFactory grains)
+internal sealed class SiloInbox(SiloNodes nodes, LinkCalls calls, IGrainFactory grains, [Clock] TimeProvider time) : ILinkReceiver
 {
+    /// <summary>Most nodes that are woken and not asleep again, or start a peer. A node that is called does not wait for its turn.</summary>
+    private const int WokenAtOnce = 32;
+
+    /// <summary>How many beats a woken node keeps its place at most: its group may have work, or no leader.</summary>
+    private const int MostBeatsAwake = 20;
+
+    public int Count => nodes.Count;
+
     public void Deliver(SiloLink from, List<LinkItem> arrived)
     {
         foreach (LinkItem item in arrived)
@@ -19,11 +27,16 @@ internal sealed class SiloInbox(SiloNodes nodes, LinkCalls calls, IGrainFactory 
         }
     }
 
-    /// <inheritdoc cref="LinkCalls.Expire"/>
-    public void ExpireCalls(SiloLink link) => calls.Expire(link);
-
-    /// <summary>Nothing will come from a silo any more.</summary>
-    public static void Close(SiloLink link) => LinkCalls.Abandon(link);
+    /// <remarks>A few at a time: thousands of elections at once would all time out.</remarks>
+    public Task WatchPeersAsync(SiloLinks links, CancellationToken stop) =>
+        Parallel.ForEachAsync(nodes.All, new ParallelOptions { MaxDegreeOfParallelism = WokenAtOnce, CancellationToken = stop }, async (node, _) =>
+        {
+            bool hasWoken = await node.WatchPeersAsync();
+            for (int beats = 0; (node.IsGreeting || (hasWoken && !node.IsAsleep)) && beats < MostBeatsAwake * links.Slowdown; beats++)
+            {
+                await time.PauseAsync(SiloLinks.BeatPeriod, stop);
+            }
+        });
 
     private void Deliver(string key, MessageEnvelope envelope)
     {

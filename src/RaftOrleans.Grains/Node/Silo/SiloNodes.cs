@@ -5,14 +5,13 @@ namespace RaftOrleans.Grains;
 
 /// <summary>The nodes on this silo, and which of their peers cannot be reached because the silo where they are at home is not there.</summary>
 /// <param name="silos">The silos of the cluster.</param>
-internal sealed class SiloNodes(ISiloStatusOracle silos, TimeProvider? time = null)
+internal sealed class SiloNodes(ISiloStatusOracle silos, [Clock] TimeProvider time)
 {
     public const int Many = SiloLoad.FewestNodes;
 
     /// <summary>A node may move to another silo, and this silo is not informed.</summary>
     private static readonly TimeSpan TryAgainAfter = TimeSpan.FromSeconds(5);
 
-    private readonly TimeProvider _time = time ?? TimeProvider.System;
     private readonly ConcurrentDictionary<string, NodeServer> _nodes = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, NodeServer> _oneOfGroup = new(StringComparer.Ordinal);
     private ImmutableDictionary<string, (string Home, long Since)> _away = ImmutableDictionary<string, (string, long)>.Empty;
@@ -93,7 +92,7 @@ internal sealed class SiloNodes(ISiloStatusOracle silos, TimeProvider? time = nu
     /// <param name="home">The silo where it is at home, which is not there.</param>
     public void IsAway(string group, NodeId node, string home)
     {
-        (string Home, long Since) absence = (home, _time.GetTimestamp());
+        (string Home, long Since) absence = (home, time.GetTimestamp());
         ImmutableInterlocked.AddOrUpdate(ref _away, GrainKeys.Of(group, node), absence, (_, _) => absence);
     }
 
@@ -106,7 +105,7 @@ internal sealed class SiloNodes(ISiloStatusOracle silos, TimeProvider? time = nu
             return false;
         }
 
-        if (_time.GetElapsedTime(absence.Since) < TryAgainAfter && !IsThere(absence.Home))
+        if (time.GetElapsedTime(absence.Since) < TryAgainAfter && !IsThere(absence.Home))
         {
             return true;
         }

@@ -1,9 +1,7 @@
 using System.Buffers.Binary;
 using System.Net;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Options;
 using Orleans.Concurrency;
-using Orleans.Configuration;
 using Orleans.Storage;
 
 namespace RaftOrleans.Grains;
@@ -13,33 +11,7 @@ namespace RaftOrleans.Grains;
 /// <param name="HasAllDisks">
 /// Whether there is a note of every disk. The first stored format has notes only in shared directories, and its disks stay usable.
 /// </param>
-internal sealed record ClusterDocuments(IDocuments Documents, bool IsShared, bool HasAllDisks = false)
-{
-    /// <summary>Finds out by how the silos find each other.</summary>
-    public static ClusterDocuments Find(IServiceProvider services)
-    {
-        if (services.GetService<FoundingGroup>() is { } founders)
-        {
-            return new ClusterDocuments(founders.Documents, IsShared: true, HasAllDisks: true);
-        }
-
-        if (services.GetService<SharedDocuments>() is { } directory)
-        {
-            return new ClusterDocuments(directory, IsShared: true, HasAllDisks: true);
-        }
-
-        string provider = services.GetRequiredService<IOptions<RaftGrainsOptions>>().Value.StorageProvider;
-        if (provider != RaftGrainsOptions.FileProvider)
-        {
-            return new ClusterDocuments(new StorageDocuments(services.GetRequiredKeyedService<IGrainStorage>(provider)), IsShared: true);
-        }
-
-        IPEndPoint? primary = services.GetRequiredService<IOptions<DevelopmentClusterMembershipOptions>>().Value.PrimarySiloEndpoint;
-        return primary is null || primary.Equals(services.GetRequiredService<ILocalSiloDetails>().SiloAddress.Endpoint)
-            ? new ClusterDocuments(new LogDocuments(services.GetRequiredService<WriteAheadLog>()), IsShared: primary is not null)
-            : new ClusterDocuments(new PrimaryDocuments(services.GetRequiredService<IGrainFactory>(), primary), IsShared: true);
-    }
-}
+internal sealed record ClusterDocuments(IDocuments Documents, bool IsShared, bool HasAllDisks = false);
 
 /// <summary>The documents in the files of one silo, for the others; its key is the address of that silo. See <see cref="IDocuments"/>.</summary>
 [Alias("RaftOrleans.IDocumentsGrain")]
@@ -96,7 +68,7 @@ internal sealed class PrimaryDocuments(IGrainFactory grains, IPEndPoint primary)
 
 /// <summary>Documents as records of a grain storage provider that all silos reach.</summary>
 /// <remarks>A record begins with the version of its document, because the ETags of providers are texts of all kinds.</remarks>
-internal sealed class StorageDocuments(IGrainStorage provider) : IDocuments
+internal sealed class StorageDocuments(IGrainStorage provider, TimeProvider time) : IDocuments
 {
     private const string RecordName = "raft-document";
 
@@ -105,7 +77,7 @@ internal sealed class StorageDocuments(IGrainStorage provider) : IDocuments
     public async Task<long?> WriteAsync(string name, long version, ReadOnlyMemory<byte> bytes)
     {
         // By the clock, so that a document that was removed does not get an old version again.
-        long next = Math.Max(version + 1, DateTime.UtcNow.Ticks);
+        long next = Math.Max(version + 1, time.GetUtcNow().UtcTicks);
         byte[] content = new byte[sizeof(long) + bytes.Length];
         BinaryPrimitives.WriteInt64LittleEndian(content, next);
         bytes.CopyTo(content.AsMemory(sizeof(long)));

@@ -8,7 +8,7 @@ namespace RaftOrleans.Grains;
 /// there to read it, and at its next start a silo finds its earlier life in the list anyway.
 /// </remarks>
 /// <param name="leaving">Cancelled when the silo begins to stop.</param>
-internal sealed class LeavingDocuments(IDocuments documents, CancellationToken leaving) : IDocuments
+internal sealed class LeavingDocuments(IDocuments documents, TimeProvider time, CancellationToken leaving) : IDocuments
 {
     /// <summary>How long a silo that stops waits for the founders, which may be electing a leader.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
@@ -44,7 +44,7 @@ internal sealed class LeavingDocuments(IDocuments documents, CancellationToken l
 
         try
         {
-            return await asked.WaitAsync(Patience, CancellationToken.None);
+            return await asked.WaitAsync(Patience, time, CancellationToken.None);
         }
         catch (Exception failure) when (failure is IOException or TimeoutException)
         {

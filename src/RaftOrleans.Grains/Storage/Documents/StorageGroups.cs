@@ -8,6 +8,9 @@ namespace RaftOrleans.Grains;
 /// <param name="maxBytes">Most bytes of a document.</param>
 internal sealed class StorageGroups(string storage, IReadOnlyList<IDocuments> groups, int maxBytes) : IDocuments
 {
+    /// <summary>Most bytes that the name of a document and its version add to a command.</summary>
+    public const int CommandOverhead = 2 << 10;
+
     private readonly bool[] _isMarked = new bool[groups.Count];
     private volatile bool _isChecked;
 

@@ -103,6 +103,11 @@ internal readonly record struct SegmentLimits(int Entries, int Bytes)
     /// </summary>
     public int EnoughBytes { get; init; } = int.MaxValue;
 
+    public static SegmentLimits Of(RaftGrainsOptions options) => new(options.SegmentEntries, options.SegmentBytes)
+    {
+        EnoughBytes = options.StorageProvider == RaftGrainsOptions.MemoryProvider ? 1 << 10 : int.MaxValue,
+    };
+
     /// <summary>How many of these entries may be added.</summary>
     /// <param name="count">Entries that are there.</param>
     /// <param name="bytes">Bytes that are there.</param>

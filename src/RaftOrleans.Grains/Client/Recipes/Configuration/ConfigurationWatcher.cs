@@ -9,7 +9,8 @@ namespace RaftOrleans.Grains;
 /// <param name="timeout">How long the start waits.</param>
 /// <param name="startsAfterOrleans">Whether Orleans' hosted service was registered first.</param>
 internal sealed partial class ConfigurationWatcher(
-    IRaftGroups groups, GroupClient client, GroupConfigurationProvider provider, GuardedOptions options, TimeSpan timeout, bool startsAfterOrleans, ILogger logger)
+    IRaftGroups groups, GroupClient client, GroupConfigurationProvider provider, GuardedOptions options, TimeSpan timeout, bool startsAfterOrleans,
+    TimeProvider time, ILogger logger)
     : IHostedLifecycleService, ILifecycleParticipant<ISiloLifecycle>, IHealthCheck, IDisposable
 {
     private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(1);
@@ -69,7 +70,7 @@ internal sealed partial class ConfigurationWatcher(
     {
         try
         {
-            await _ready.Task.WaitAsync(timeout, cancellation);
+            await _ready.Task.WaitAsync(timeout, time, cancellation);
         }
         catch (TimeoutException)
         {
@@ -94,7 +95,7 @@ internal sealed partial class ConfigurationWatcher(
                     LogNotRead(failure);
                 }
 
-                await Task.Delay(RetryAfter, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                await Task.Delay(RetryAfter, time, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }
         }
 

@@ -7,12 +7,12 @@ namespace RaftOrleans.Grains;
 internal static class BackupSites
 {
     /// <summary>A grain directory lists activations, which end with their silos.</summary>
-    public static bool IsSaved(string group) => !group.StartsWith(RaftProviderExtensions.DirectoryPrefix, StringComparison.Ordinal);
+    public static bool IsSaved(string group) => !group.StartsWith(ProviderNames.DirectoryPrefix, StringComparison.Ordinal);
 
     public static async Task<BackupSite> DescribeAsync(IServiceProvider services)
     {
         IGrainFactory grains = services.GetRequiredService<IGrainFactory>();
-        IReadOnlyList<string> groups = await GrainCall.AskAsync(() => grains.GetDirectory().GetLastingGroups());
+        IReadOnlyList<string> groups = await GrainCall.AskAsync(() => grains.GetDirectory().GetLastingGroups(), services.GetClock());
         ISiloStatusOracle oracle = services.GetRequiredService<ISiloStatusOracle>();
         SortedDictionary<string, string> silos = new(StringComparer.Ordinal);
         foreach (SiloAddress silo in oracle.GetActiveSilos())

@@ -24,6 +24,7 @@ internal sealed class FounderConnection : IDisposable
     private static readonly TimeSpan Silence = TimeSpan.FromSeconds(5);
 
     private readonly Stream _stream;
+    private readonly TimeProvider _time;
     private readonly Action<FounderConnection, Frame> _received;
     private readonly Channel<Frame> _toSend = Channel.CreateUnbounded<Frame>(new UnboundedChannelOptions { SingleReader = true });
     private readonly ConcurrentDictionary<long, TaskCompletionSource<ReadOnlyMemory<byte>>> _questions = new();
@@ -32,10 +33,11 @@ internal sealed class FounderConnection : IDisposable
     private long _lastQuestion;
 
     /// <param name="received">Gets messages and questions, one after the other; an exception ends the connection.</param>
-    public FounderConnection(Stream stream, Action<FounderConnection, Frame> received, CancellationToken stop)
+    public FounderConnection(Stream stream, Action<FounderConnection, Frame> received, TimeProvider time, CancellationToken stop)
     {
         _stream = stream;
         _received = received;
+        _time = time;
         _stop = CancellationTokenSource.CreateLinkedTokenSource(stop);
         Ended = Task.Run(RunAsync, CancellationToken.None);
     }
@@ -113,7 +115,7 @@ internal sealed class FounderConnection : IDisposable
 
     private async Task SendSignsOfLifeAsync()
     {
-        using PeriodicTimer timer = new(SignOfLife);
+        using PeriodicTimer timer = new(SignOfLife, _time);
         while (await timer.WaitForNextTickAsync(_stop.Token))
         {
             Send(FrameKind.Alive, default);
@@ -143,7 +145,7 @@ internal sealed class FounderConnection : IDisposable
 
     private async Task ReadAsync()
     {
-        using CancellationTokenSource silence = CancellationTokenSource.CreateLinkedTokenSource(_stop.Token);
+        using TimeLimit silence = new(Silence, _time, _stop.Token);
         byte[] header = new byte[HeaderBytes];
         while (true)
         {
@@ -172,11 +174,11 @@ internal sealed class FounderConnection : IDisposable
         }
     }
 
-    private async Task FillAsync(Memory<byte> buffer, CancellationTokenSource silence)
+    private async Task FillAsync(Memory<byte> buffer, TimeLimit silence)
     {
         while (!buffer.IsEmpty)
         {
-            silence.CancelAfter(Silence);
+            silence.Restart(Silence);
             int read = await _stream.ReadAsync(buffer, silence.Token);
             buffer = read > 0 ? buffer[read..] : throw new EndOfStreamException();
         }

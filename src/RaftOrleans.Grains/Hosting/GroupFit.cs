@@ -4,7 +4,12 @@ namespace RaftOrleans.Grains;
 internal sealed record RequiredMachine(string Group, string Machine);
 
 /// <summary>Stops a silo whose settings do not fit the groups that the cluster has.</summary>
-internal sealed class GroupFit(IRaftGroups groups, IEnumerable<StorageLayout> storages, IEnumerable<RequiredMachine> machines, IServiceProvider services)
+internal sealed class GroupFit(
+    IRaftGroups groups,
+    IEnumerable<StorageLayout> storages,
+    IEnumerable<RequiredMachine> machines,
+    IServiceProvider services,
+    [Clock] TimeProvider time)
     : ILifecycleParticipant<ISiloLifecycle>, IDisposable
 {
     private static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(200);
@@ -67,7 +72,7 @@ internal sealed class GroupFit(IRaftGroups groups, IEnumerable<StorageLayout> st
             }
             catch (Exception failure) when (failure is LabException or OrleansException or TimeoutException)
             {
-                await Task.Delay(RetryAfter, stop);
+                await Task.Delay(RetryAfter, time, stop);
             }
         }
     }

@@ -24,10 +24,9 @@ internal static class PortProbe
 {
     private static readonly TimeSpan ConnectWithin = TimeSpan.FromSeconds(1);
 
-    public static async Task<PortState> RunAsync(IPEndPoint endpoint, CancellationToken cancellation)
+    public static async Task<PortState> RunAsync(IPEndPoint endpoint, TimeProvider time, CancellationToken cancellation)
     {
-        using CancellationTokenSource limit = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        limit.CancelAfter(ConnectWithin);
+        using TimeLimit limit = new(ConnectWithin, time, cancellation);
         try
         {
             using Socket socket = new(endpoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp);

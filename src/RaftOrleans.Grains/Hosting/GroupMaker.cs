@@ -10,22 +10,20 @@ internal sealed partial class GroupMaker(
     IRaftGroups groups,
     IEnumerable<GroupSpecification> specifications,
     GroupFit fit,
+    StartStages stages,
     StartRestore restore,
     IOptions<RaftGrainsOptions> options,
-    ILogger<GroupMaker> logger)
-    : SiloWorker
+    ILogger<GroupMaker> logger,
+    [Clock] TimeProvider time)
+    : SiloWorker(time)
 {
     /// <summary>A creation mostly waits for disks, and the silo is not ready until it has found all its groups.</summary>
     private const int AtOnce = 16;
 
     private static readonly TimeSpan Period = TimeSpan.FromMilliseconds(200);
 
-    private readonly ConcurrentDictionary<string, TaskCompletionSource> _made = new(StringComparer.Ordinal);
     private readonly ILogger _logger = new GuardedLogger(logger);
     private readonly ConcurrentQueue<GroupSpecification> _failed = new();
-
-    /// <summary>Completes when the group is there.</summary>
-    public Task WhenMade(string group) => MadeOf(group).Task;
 
     protected override async Task RunAsync(CancellationToken stop)
     {
@@ -59,13 +57,13 @@ internal sealed partial class GroupMaker(
                 await groups.CreateGroupAsync(options.Value.GroupKeys.ApplyTo(group), stop);
             }
 
-            MadeOf(group.Name).TrySetResult();
+            stages.Created(group.Name).TrySetResult();
             return true;
         }
         catch (LabException failure) when (failure.Reason == LabFailure.Invalid)
         {
             LogInvalid(group.Name, failure.Message);
-            MadeOf(group.Name).TrySetException(failure);
+            stages.Created(group.Name).TrySetException(failure);
             return true;
         }
         catch (Exception failure) when (failure is LabException or OrleansException or OperationCanceledException)
@@ -94,9 +92,6 @@ internal sealed partial class GroupMaker(
             return false;
         }
     }
-
-    private TaskCompletionSource MadeOf(string group) =>
-        _made.GetOrAdd(group, static _ => new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously));
 
     [LoggerMessage(Level = LogLevel.Error, Message = "Group '{Group}' cannot be made: {Reason}")]
     private partial void LogInvalid(string group, string reason);
