@@ -160,7 +160,9 @@ public partial class RaftNode
         CopyFinding? finding = _finding;
         if (CopyVerdicts.Compare(Membership, digests) is { } difference)
         {
-            finding = CopyVerdicts.Decide(difference, round.Index, _copy!.Build, finding, _now - _repairedAt < CopyVerdicts.ComesBackWithin);
+            // A new member has another name, so a difference of the same ones means that they were not replaced yet.
+            bool hasComeBack = _now - _repairedAt < CopyVerdicts.ComesBackWithin && !difference.Nodes.All(_repaired.Contains);
+            finding = CopyVerdicts.Decide(difference, round.Index, _copy!.Build, finding, hasComeBack);
             _differedAt = _now;
         }
         else if (finding is not null && compared == Membership.All.Count() && CopyVerdicts.IsOver(finding, Membership, _copy!.Build, _now - _differedAt))
@@ -182,7 +184,7 @@ public partial class RaftNode
         {
             Trace(finding is null ? TraceKind.CopiesAgree : TraceKind.CopiesDiffer, index: finding?.Index ?? LastApplied, reason: finding?.Text ?? "");
             _differedAt = _now;
-            _repairedAt = finding is { IsRepaired: true } ? _now : _repairedAt;
+            (_repairedAt, _repaired) = finding is { IsRepaired: true } ? (_now, finding.Differing) : (_repairedAt, _repaired);
         }
 
         _finding = finding;

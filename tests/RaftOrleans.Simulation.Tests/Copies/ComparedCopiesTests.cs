@@ -107,6 +107,24 @@ public class ComparedCopiesTests
     }
 
     [Fact]
+    public void A_difference_has_not_come_back_while_its_node_was_never_replaced()
+    {
+        TallyGroup test = new();
+        (SimulatedNode wrong, SimulatedNode away) = (test.Followers[0], test.Followers[1]);
+        test.FaultsOf(wrong).Drift = test.Later.Drift = 1;
+        test.Send();
+        test.Until(() => wrong.Process == ProcessState.Crashed);
+
+        test.Group.Pause(away.Id);
+        test.Send();
+        test.Until(() => test.Differences.Any(static difference => difference.Contains("no majority agrees", StringComparison.Ordinal)));
+        test.Group.Resume(away.Id);
+        test.Send();
+
+        test.Until(() => wrong.Id.Incarnation == 1);
+    }
+
+    [Fact]
     public void Restarts_and_snapshots_at_different_entries_raise_no_alarm()
     {
         TallyGroup test = new(new RaftOptions { CompareInterval = TimeSpan.FromMilliseconds(100), SnapshotTrailing = 0 });
