@@ -57,6 +57,10 @@ internal sealed class ClusterView
     /// <inheritdoc cref="SurveyedGroup.Trouble"/>
     public string? TroubleOf(SurveyedGroup group) => group.Trouble(MustSurviveLoss);
 
+    /// <summary>What the repair or move of a group waits for; null if it needs none, or that advances.</summary>
+    public string? WaitOf(SurveyedGroup group) => Reports.Select(report => report.Waits.GetValueOrDefault(group.Name)).FirstOrDefault(static wait => wait is not null)
+        ?? (Keeper.Repairs.Any(repair => repair.Group == group.Name) ? null : group.Placed.Select(member => WaitOf(group, member)).FirstOrDefault(static wait => wait is not null));
+
     public bool HasAnswered(string silo) => _reports.ContainsKey(silo);
 
     public bool IsActive(string silo) => HasAnswered(silo) || _active.Contains(silo, StringComparer.Ordinal);
@@ -76,6 +80,16 @@ internal sealed class ClusterView
 
     private string? WhyNeeded(string silo) => _reports.GetValueOrDefault(silo)?.WhyNeeded;
 
+    /// <summary>Why the keeper has not begun to replace a member that has failed.</summary>
+    private string? WaitOf(SurveyedGroup group, MemberView member) => member.State is not (MemberState.DiskLost or MemberState.Forgot or MemberState.Away) ? null
+        : !group.HasMajority ? "a majority"
+        : !group.IsSettled ? Replacement.Leader
+        : member.State == MemberState.Away && Keeper.Obstacles.ContainsKey(member.Silo!) ? $"silo '{member.Silo}' to return, or for another silo that can take {member.Id}"
+        : Keeper.Roster.IsInMaintenance ? "the end of maintenance"
+        : member.State == MemberState.Away ? $"silo '{member.Silo}' to return, or for Raft:ReplaceAfter to pass"
+        : !group.CanSpare(member) ? $"a majority of current copies without {member.Id}"
+        : "its turn";
+
     private ClusterReport Judge()
     {
         List<TroubledGroup> troubles =
@@ -84,7 +98,7 @@ internal sealed class ClusterView
                let trouble = TroubleOf(view)
                where trouble is not null
                orderby view.HasMajority, view.LossesSurvived
-               select new TroubledGroup(view.Name, view.HasMajority, view.LossesSurvived, trouble),
+               select new TroubledGroup(view.Name, view.HasMajority, view.LossesSurvived, WaitOf(view) is { } wait ? $"{trouble}; its repair waits for {wait}" : trouble),
         ];
         List<string> warnings =
         [
@@ -134,6 +148,8 @@ internal sealed class ClusterView
             .. troubles.Take(MaxReasons).Select(static group => $"group '{group.Name}': {group.Reason}"),
             .. troubles.Count > MaxReasons ? new[] { $"and {Plural.Of(troubles.Count - MaxReasons, "more group")}" } : [],
             .. warnings.Take(MaxReasons),
+            .. Reports.SelectMany(static report => report.Waits).Where(wait => Find(wait.Key) is { } group && TroubleOf(group) is null).Take(MaxReasons)
+                .Select(static wait => $"a move in group '{wait.Key}' waits for {wait.Value}"),
             .. Keeper.Roster.IsInMaintenance ? new[] { "maintenance is on, so nothing is repaired" } : [],
         ];
         return string.Join("; ", parts);

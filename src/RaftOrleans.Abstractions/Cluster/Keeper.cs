@@ -1,9 +1,9 @@
 namespace RaftOrleans.Lab;
 
-/// <summary>Decides which nodes are replaced, and where. It does nothing itself: a silo and the simulator carry out its plans.</summary>
+/// <summary>Decides which nodes are replaced, and where. It does nothing itself: the <see cref="KeeperLoop"/> carries out its plans.</summary>
 /// <remarks>
-/// A plan has at most one repair for each group. It may be out of date, or come from two keepers at once, so <see cref="Replacement"/> checks each
-/// repair against the group again.
+/// A plan has at most one repair for each group. It may be out of date, or come from two keepers at once, so the <see cref="RepairRanking"/> of
+/// the group has the last word.
 /// </remarks>
 internal sealed class Keeper(KeeperOptions options)
 {
@@ -29,7 +29,7 @@ internal sealed class Keeper(KeeperOptions options)
     private void Follow(ClusterView cluster, TimeSpan now)
     {
         SortedDictionary<string, (bool Answers, TimeSpan Since)> silos = new(StringComparer.Ordinal);
-        foreach (string silo in cluster.Silos)
+        foreach (string silo in cluster.Silos.Union(cluster.Find(ClusterView.Founders)?.Placed.Select(static member => member.Silo!) ?? []))
         {
             bool answers = cluster.HasAnswered(silo);
             silos[silo] = _silos.TryGetValue(silo, out (bool Answers, TimeSpan Since) known) && known.Answers == answers ? known : (answers, now);
@@ -80,7 +80,7 @@ internal sealed class Keeper(KeeperOptions options)
             foreach (SurveyedGroup group in Free)
             {
                 // A member that does not run leaves first, because the group may need all others for its majority.
-                foreach (MemberView member in group.Members.Where(static member => member.Silo is not null).OrderBy(static member => member.Runs))
+                foreach (MemberView member in group.Placed.OrderBy(static member => member.Runs))
                 {
                     if (WhyMustLeave(group, member) is { } reason && FindPlace(group, member, reason) is { } silo)
                     {
@@ -124,7 +124,7 @@ internal sealed class Keeper(KeeperOptions options)
             bool isDrained = mark is SiloMark.Drained or SiloMark.Removed || (mark == SiloMark.HoldsNone && group.Name != ClusterView.Founders && !IsInMaintenance);
             return isDrained && FindPlace(group, member, RepairReason.Drain) is not null ? RepairReason.Drain
                 : IsInMaintenance ? null
-                : _cluster.Rules.MustBeReplaced(member.State) ? member.State == MemberState.Forgot ? RepairReason.Forgot : RepairReason.DiskLost
+                : _cluster.Rules.MustBeReplaced(member.State) && group.CanSpare(member) ? member.State == MemberState.Forgot ? RepairReason.Forgot : RepairReason.DiskLost
                 : member.State == MemberState.Away && _away[member.Silo!] >= _options.ReplaceAfter ? RepairReason.SiloAway
                 : null;
         }
@@ -155,8 +155,7 @@ internal sealed class Keeper(KeeperOptions options)
             return silo;
 
             // Five nodes fit on three silos, but three do not fit on two.
-            bool IsSafe(string target) => !others.Contains(target, StringComparer.Ordinal) || group.LossesWith(
-                [.. group.Members.Select(one => one with { Silo = one == member ? target : one.Silo, State = MemberState.Current })]) > 0;
+            bool IsSafe(string target) => !others.Contains(target, StringComparer.Ordinal) || group.SurvivesLossWith(member, target);
         }
 
         private (MemberView Member, string Silo, RepairReason? Reason) FindBetterPlace(SurveyedGroup group, MemberView member, bool isCalm)

@@ -1,6 +1,6 @@
 namespace RaftOrleans.Lab;
 
-/// <summary>The decisions on which the safety of health, repair and drain rests. The search overrides one at a time to plant a bug.</summary>
+/// <summary>The decisions on which health, repair and drain rest. The search overrides one at a time to plant a bug.</summary>
 internal class KeeperRules
 {
     public static readonly KeeperRules Correct = new();
@@ -19,6 +19,12 @@ internal class KeeperRules
 
     /// <summary>A membership that is not committed may be rolled back, and a joint one still needs its old voters.</summary>
     public virtual bool IsFinal(NodeStatus leader) => leader.HasSettledMembership;
+
+    /// <summary>A repair that must wait may wait for good, such as for a silo that only a less urgent repair would replace.</summary>
+    public virtual bool MayBegin(bool isMoreUrgentWaiting) => true;
+
+    /// <summary>A replacement needs a leader, so it cannot end before the group has its majority again.</summary>
+    public virtual bool RegainsMajority(bool isReplacing) => true;
 
     /// <summary>A drained silo may go when no group needs it.</summary>
     public virtual bool MayGo(bool isNeeded, bool hasLeaders) => !isNeeded;

@@ -1,3 +1,5 @@
+using System.Collections.Immutable;
+
 namespace RaftOrleans.Lab;
 
 /// <summary>What a silo says about itself and its nodes, from its memory alone.</summary>
@@ -8,6 +10,9 @@ internal sealed record SiloReport(SiloTraits Silo, IReadOnlyList<NodeReport> Nod
 
     /// <summary>See <see cref="ISiloWarnings"/>.</summary>
     public IReadOnlyList<string> Warnings { get; init; } = [];
+
+    /// <summary>What the repairs of its controls wait for, by the name of the group.</summary>
+    public IReadOnlyDictionary<string, string> Waits { get; init; } = ImmutableDictionary<string, string>.Empty;
 
     /// <summary>Whether it could become a founding silo.</summary>
     public bool CanTakeSeat { get; init; }

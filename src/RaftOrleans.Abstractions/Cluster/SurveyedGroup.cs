@@ -3,6 +3,8 @@ namespace RaftOrleans.Lab;
 /// <summary>One group, put together from what the silos report about its nodes.</summary>
 internal sealed class SurveyedGroup
 {
+    private const string UnknownSilo = "(unknown)";
+
     private readonly List<(string Silo, NodeReport Node)> _nodes;
     private readonly NodeReport? _leader;
     private readonly KeeperRules _rules;
@@ -27,7 +29,7 @@ internal sealed class SurveyedGroup
         Members = [.. _possible.SelectMany(static members => members.All).Distinct().Select(member => Describe(member, cluster))];
         HasMajority = GroupMembers.IsMajority(Membership, Members.Where(static member => member.Runs).Select(static member => member.Id));
         _isConnected = FindProblems(cluster);
-        LossesSurvived = _leader is not null && _isConnected ? LossesWith(Members) : 0;
+        LossesSurvived = _leader is not null && _isConnected ? CountLosses() : 0;
     }
 
     public string Name { get; }
@@ -38,6 +40,11 @@ internal sealed class SurveyedGroup
     public long MembershipIndex { get; }
 
     public IReadOnlyList<MemberView> Members { get; }
+
+    /// <summary>The members with the silos that the keeper waits for. No record names the silo of a founder that was lost before a survey had seen it.</summary>
+    public IEnumerable<MemberView> Placed => Members
+        .Select(member => member.Silo is null && Name == ClusterView.Founders ? member with { Silo = UnknownSilo, State = MemberState.Away } : member)
+        .Where(static member => member.Silo is not null);
 
     public NodeId Leader => _leader?.Id ?? NodeId.None;
 
@@ -68,13 +75,24 @@ internal sealed class SurveyedGroup
             + " which has several of its nodes";
 
     /// <summary>Whether the group has a member on a silo, may have one there, or has not finished removing it.</summary>
-    public bool MayNeed(string silo) =>
-        Members.Count == 0 || Members.Any(member => member.Silo is null || member.Silo == silo) || (!IsSettled && Reporters.Contains(silo, StringComparer.Ordinal));
+    public bool MayNeed(string silo) => Members.Count == 0 || Members.Any(member => member.Silo is null || member.HasSuccessor || member.Silo == silo)
+        || (!IsSettled && Reporters.Contains(silo, StringComparer.Ordinal));
+
+    /// <summary>Whether the other members are a majority that has the recent entries.</summary>
+    public bool CanSpare(MemberView member) =>
+        GroupMembers.IsMajority(Membership, Members.Where(other => other != member && other.State == MemberState.Current).Select(static other => other.Id));
+
+    /// <summary>Whether the group survives the loss of any silo once a member is on another one, and all have caught up and vote.</summary>
+    public bool SurvivesLossWith(MemberView moved, string target)
+    {
+        string[] silos = [.. Members.Where(static member => member.Votes).Select(member => member == moved ? target : member.Silo ?? "")];
+        return silos.Length - silos.CountBy(static silo => silo).Max(static silo => silo.Value) >= SafetyRules.Standard.Quorum(silos.Length);
+    }
 
     /// <summary>How many silos can be lost, the fullest first, with a majority of copies left in each set of voters.</summary>
-    public int LossesWith(IReadOnlyList<MemberView> members) => _possible.SelectMany(SafetyRules.Standard.DecidingSets).Min(voters =>
+    private int CountLosses() => _possible.SelectMany(SafetyRules.Standard.DecidingSets).Min(voters =>
     {
-        List<MemberView> copies = [.. members.Where(member => voters.Contains(member.Id) && _rules.CountsAsCopy(member.State))];
+        List<MemberView> copies = [.. Members.Where(member => voters.Contains(member.Id) && _rules.CountsAsCopy(member.State))];
         int losses = -1;
         for (; copies.Count >= SafetyRules.Standard.Quorum(voters.Length); losses++)
         {
@@ -103,7 +121,7 @@ internal sealed class SurveyedGroup
             _ when known is { HasForgotten: true } => MemberState.Forgot,
             _ => (node.IsBehind && _leader is not null) || known is { IsBehind: true } || Membership.Joining.Contains(id) ? MemberState.Behind : MemberState.Current,
         };
-        return new MemberView(id, silo, votes, state) { Problem = node?.Problem };
+        return new MemberView(id, silo, votes, state) { Problem = node?.Problem, HasSuccessor = node is not null && node.Id != id };
     }
 
     /// <returns>Whether the voters reach each other.</returns>
@@ -142,6 +160,9 @@ internal sealed record MemberView(NodeId Id, string? Silo, bool Votes, MemberSta
 {
     /// <summary>See <see cref="NodeReport.Problem"/>.</summary>
     public string? Problem { get; init; }
+
+    /// <summary>Whether only a later incarnation has reported. <see cref="Silo"/> is then that one's, and the member may be on any other.</summary>
+    public bool HasSuccessor { get; init; }
 
     public bool Runs => State is MemberState.Current or MemberState.Behind or MemberState.Forgot;
 

@@ -38,7 +38,7 @@ internal sealed partial class Founding
         {
             try
             {
-                if (CopyRepair.Next(await process.Shared.Client.GetStatusAsync(cancellationToken), stopped) == RepairStep.Replace)
+                if (!RepairRanking.IsNeeded(await process.Shared.Client.GetStatusAsync(cancellationToken), stopped))
                 {
                     await RenewAloneAsync(stopped, cancellationToken);
                 }

@@ -18,6 +18,9 @@ internal sealed record SeatTable(IReadOnlyList<Guid> Logs, IReadOnlyList<Seat> S
     [JsonIgnore]
     public bool IsEmpty => Seats.Count == 0;
 
+    /// <summary>The name of the silo that a member is on; null if the table does not list that member.</summary>
+    public string? SiloOf(NodeId member) => Find(member.Number) is { } seat && seat.Incarnation == member.Incarnation ? seat.Silo : null;
+
     public Seat? Find(int number) => Seats.FirstOrDefault(seat => seat.Number == number);
 
     /// <summary>Takes the newest entry of each seat. The result does not depend on the order in which tables arrive.</summary>

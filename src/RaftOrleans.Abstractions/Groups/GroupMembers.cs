@@ -58,7 +58,7 @@ public static class GroupMembers
 /// <summary>A group that may refuse <see cref="ILabGroup.WipeAsync"/> as a fault, and still lets an operator replace a node.</summary>
 internal interface IRepairableGroup
 {
-    /// <summary>Removes the disk of a node. The caller has checked that the others have a majority without it.</summary>
+    /// <summary>Removes the disk of a node, and has the group replace it. The caller has checked that the others have a majority without it.</summary>
     Task<NodeId> WipeToReplaceAsync(NodeId node, CancellationToken cancellation);
 }
 
@@ -79,10 +79,8 @@ public static class ReplacedNode
         NodeId next = await (group is IRepairableGroup repairable ? repairable.WipeToReplaceAsync(node, cancellation) : group.WipeAsync(node, cancellation));
         await group.RestartAsync(next, cancellation);
 
-        // Until the wipe, the cluster may have been replacing the same node by itself.
-        MembershipChange change = ChangeFor(GroupMembers.Of((await group.GetStatusAsync(cancellation)).Nodes), next);
-        bool votes = !change.Voters.IsEmpty;
-        await ChangeAsync(lab, group, change, within, cancellation);
+        bool votes = !ChangeFor(GroupMembers.Of((await group.GetStatusAsync(cancellation)).Nodes), next).Voters.IsEmpty;
+        await ChangeAsync(lab, group, next, within, cancellation);
         bool isThere = await lab.WaitUntilAsync(
             async () => HasCaughtUp(await group.GetStatusAsync(cancellation), next, votes), within, cancellation);
         return isThere
@@ -102,8 +100,8 @@ public static class ReplacedNode
     }
 
     /// <summary>Changes the membership. A leader that has just been elected refuses that for a moment, as does one that changes it.</summary>
-    private static async Task ChangeAsync(
-        ILab lab, ILabGroup group, MembershipChange change, TimeSpan within, CancellationToken cancellation)
+    /// <remarks>The control of a silo makes the same change by itself, unless it runs an earlier version.</remarks>
+    private static async Task ChangeAsync(ILab lab, ILabGroup group, NodeId next, TimeSpan within, CancellationToken cancellation)
     {
         LabException? refusal = null;
         bool isDone = await lab.WaitUntilAsync(
@@ -111,7 +109,8 @@ public static class ReplacedNode
             {
                 try
                 {
-                    await group.ChangeMembershipAsync(change, within, cancellation);
+                    Membership members = GroupMembers.Of((await group.GetStatusAsync(cancellation)).Nodes);
+                    await (members.Contains(next) ? Task.CompletedTask : group.ChangeMembershipAsync(ChangeFor(members, next), within, cancellation));
                     return true;
                 }
                 catch (LabException refused) when (refused.Reason == LabFailure.Conflict)

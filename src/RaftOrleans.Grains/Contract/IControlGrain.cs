@@ -87,7 +87,7 @@ internal interface IControlGrain : IGrainWithStringKey
     [Alias("Wipe")]
     Task<NodeId> Wipe(NodeId node);
 
-    /// <summary>The same as the first step of a repair, which a silo also allows if it refuses faults.</summary>
+    /// <summary>The same as a repair: the next incarnation starts and becomes a member. A silo allows this also if it refuses faults.</summary>
     [ResponseTimeout(LongTimeout.Text)]
     [Alias("WipeToReplace")]
     Task<NodeId> WipeToReplace(NodeId node);
@@ -96,19 +96,10 @@ internal interface IControlGrain : IGrainWithStringKey
     [Alias("Replace")]
     Task Replace(NodeId node);
 
-    /// <summary>Begins a repair unless one is in progress, and waits some seconds for its end.</summary>
+    /// <inheritdoc cref="GroupControl.RepairAsync"/>
     [AlwaysInterleave]
     [Alias("Repair")]
     Task<RepairOutcome> Repair(NodeRepair repair);
-
-    /// <summary>The first part of <see cref="Repair"/>. It is a call of its own because it changes the stored state.</summary>
-    /// <returns>Whether a replacement is in progress now.</returns>
-    [Alias("BeginReplacement")]
-    Task<bool> BeginReplacement(NodeRepair repair);
-
-    /// <summary>The last part; see <see cref="ReplacementStep.End"/>.</summary>
-    [Alias("EndReplacement")]
-    Task EndReplacement(Replacement replacement, NodeId retired);
 
     /// <inheritdoc cref="IBackupCluster.FindAsync"/>
     [Alias("GetStanding")]
@@ -168,7 +159,7 @@ internal interface IControlGrain : IGrainWithStringKey
 /// <param name="Incarnation">How often the node has lost its disk.</param>
 /// <param name="Home">The silo where it belongs; null where any will do.</param>
 /// <param name="Places">The same of all nodes of the group.</param>
-/// <param name="Identity">See <see cref="ControlState.Identity"/>.</param>
+/// <param name="Identity">See <see cref="GroupRecord.Identity"/>.</param>
 [GenerateSerializer]
 [Immutable]
 [Alias("RaftOrleans.NodeConfiguration")]
@@ -189,17 +180,16 @@ internal sealed record NodeConfiguration(
 [Alias("RaftOrleans.NodePlaces")]
 internal sealed record NodePlaces([property: Id(0)] string?[] Homes, [property: Id(1)] int[] Vacant);
 
+/// <summary>A <see cref="RepairResult"/> in a grain call, which names its type. Earlier versions know it under this name only.</summary>
 internal enum RepairOutcome
 {
-    /// <summary>The plan is out of date, or the repair is not safe now.</summary>
-    Refused,
+    Refused = RepairResult.Refused,
 
-    InProgress,
+    InProgress = RepairResult.InProgress,
 
-    Ended,
+    Ended = RepairResult.Ended,
 
-    /// <summary>The new member has failed, and the old one stays.</summary>
-    Abandoned,
+    Abandoned = RepairResult.Abandoned,
 }
 
 /// <summary>A user's action on a node's process. It outlives the node's activation.</summary>

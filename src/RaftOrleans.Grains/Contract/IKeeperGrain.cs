@@ -23,10 +23,6 @@ internal interface IKeeperGrain : IGrainWithStringKey
 
     [Alias("SetMaintenance")]
     Task SetMaintenance(bool isOn);
-
-    /// <summary>Stores a change that the keeper has decided itself, unless an operator has changed the roster since.</summary>
-    [Alias("Store")]
-    Task Store(long version, Roster roster);
 }
 
 /// <summary>Surveys the cluster for an Orleans client. It runs on the silo that gets the call, so it does not depend on another one.</summary>

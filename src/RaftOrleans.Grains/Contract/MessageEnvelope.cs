@@ -9,7 +9,7 @@ namespace RaftOrleans.Grains;
 /// <see cref="MessageEnvelopeCodec"/> encodes them.
 /// </summary>
 /// <param name="messages">One message or more. Must not change any more.</param>
-/// <param name="identity">That of the sender's group; see <see cref="ControlState.Identity"/>.</param>
+/// <param name="identity">That of the sender's group; see <see cref="GroupRecord.Identity"/>.</param>
 [Immutable]
 internal sealed class MessageEnvelope(Message[] messages, long identity = 0)
 {

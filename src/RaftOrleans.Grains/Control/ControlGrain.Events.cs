@@ -10,7 +10,7 @@ internal sealed partial class ControlGrain
     {
         LeaveUnlessNeeded();
         List<LabEvent> events = [.. TakeHeld()];
-        await TellNodesAsync(async grain => events.AddRange((await grain.TakeEvents()).Events), _options.StatusTimeout);
+        await _nodes.TellAllAsync(async grain => events.AddRange((await grain.TakeEvents()).Events), _options.StatusTimeout);
         return new EventBatch([.. events.OrderBy(static happened => happened.Time)]);
     }
 
@@ -20,7 +20,7 @@ internal sealed partial class ControlGrain
     {
         try
         {
-            await GrainFactory.GetEventFeed(_name).Publish(new EventBatch([.. TakeHeld(), .. events])).WaitAsync(_options.NodeTimeout, _time);
+            await GrainFactory.GetEventFeed(_name).Publish(new EventBatch([.. TakeHeld(), .. events])).WaitAsync(_options.NodeTimeout, _clock.Provider);
         }
         catch (Exception error) when (error is TimeoutException or OrleansException)
         {

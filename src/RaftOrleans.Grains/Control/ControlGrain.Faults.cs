@@ -1,6 +1,6 @@
 namespace RaftOrleans.Grains;
 
-/// <content>Faults of the network, and of the nodes' disks, clocks and speed.</content>
+/// <content>The finer faults of the network, and those of the nodes' disks, clocks and speed.</content>
 internal sealed partial class ControlGrain
 {
     public Task<NetworkStatus> GetNetwork()
@@ -9,41 +9,24 @@ internal sealed partial class ControlGrain
         return Task.FromResult(new NetworkStatus([.. State.Links]));
     }
 
-    public Task Partition(IReadOnlyList<IReadOnlyList<NodeId>> sides)
-    {
-        CheckExists();
-        HashSet<NodeId> named = [];
-        foreach (NodeId node in sides.SelectMany(side => side))
-        {
-            Check(node);
-            if (!named.Add(node.WithoutIncarnation()))
-            {
-                throw new LabException(LabFailure.Invalid, $"node {node} is on more than one side");
-            }
-        }
-
-        NodeId[][] servers = [.. sides.Select(static side => side.Select(static node => node.WithoutIncarnation()).ToArray())];
-        return ChangeAsync("Partitioned", ShapeNames.Describe(sides), links => links.Partition(servers));
-    }
-
     public async Task<NodeId> PartitionInShape(PartitionShape shape, NodeId around)
     {
         CheckExists();
-        if (_members.Count < shape.FewestNodes())
+        if (Members.Count < shape.FewestNodes())
         {
-            throw ShapeNames.TooFewNodes(shape, _name, _members.Count);
+            throw ShapeNames.TooFewNodes(shape, _name, Members.Count);
         }
 
         if (around.IsNone)
         {
             NodeId leader = (await GetStatus()).Leader;
-            around = leader.IsNone ? _members[0] : leader;
+            around = leader.IsNone ? Members[0] : leader;
         }
 
         Check(around);
-        await ChangeAsync(
+        await ChangeLinksAsync(
             "Partitioned", ShapeNames.Describe(shape, around),
-            links => links.Cut(shape.CutPairs(_members, around.WithoutIncarnation())));
+            links => links.Cut(shape.CutPairs(Members, around.WithoutIncarnation())));
         return around;
     }
 
@@ -59,21 +42,13 @@ internal sealed partial class ControlGrain
     public Task SetLink(NodeId from, NodeId to, LinkFaults faults, bool oneWay) => ChangeLinkAsync(
         "LinkSet", from, to, oneWay, (links, one, other) => links.SetFaults(one, other, faults), faults);
 
-    public async Task Heal()
-    {
-        CheckExists();
-        State.Links = [];
-        Steps?.Done(_clock.Now, NodeId.None, TraceEvents.Network, "heal", isFaulty: false);
-        await PutIntoForceAsync(LabEvents.Network(_clock.Now, "Healed", "all links are well"));
-    }
-
     private Task IsolateAsync(NodeId node)
     {
         Check(node);
         NodeId server = node.WithoutIncarnation();
-        return ChangeAsync("Partitioned", ShapeNames.Describe(PartitionShape.Isolated, node), links =>
+        return ChangeLinksAsync("Partitioned", ShapeNames.Describe(PartitionShape.Isolated, node), links =>
         {
-            foreach (NodeId other in _members.Where(other => other != server))
+            foreach (NodeId other in Members.Where(other => other != server))
             {
                 links.Cut(server, other);
                 links.Cut(other, server);
@@ -95,7 +70,7 @@ internal sealed partial class ControlGrain
 
         faults?.Validate().ThrowIfAny();
         string details = $"{from} {(oneWay ? "->" : "<->")} {to}{(faults is null ? "" : $": {faults.Describe()}")}";
-        return ChangeAsync(what, details, links =>
+        return ChangeLinksAsync(what, details, links =>
         {
             change(links, one, other);
             if (!oneWay)
@@ -103,33 +78,6 @@ internal sealed partial class ControlGrain
                 change(links, other, one);
             }
         });
-    }
-
-    private async Task ChangeAsync(string what, string details, Action<LinkTable> change)
-    {
-        LinkTable links = new(_members, State.Links);
-        change(links);
-        State.Links = links.Links;
-        Steps?.Done(_clock.Now, NodeId.None, TraceEvents.Network, $"{what}: {details}", State.Links.Count > 0);
-        await PutIntoForceAsync(LabEvents.Network(_clock.Now, what, details));
-    }
-
-    /// <param name="change">Its time is taken before the nodes hear of it, so that it precedes its effects.</param>
-    private async Task PutIntoForceAsync(LabEvent change)
-    {
-        await PutIntoForceAsync();
-        await ReportAsync(change);
-    }
-
-    /// <summary>Completes when all nodes that can be reached know the faults; the others ask when they wake.</summary>
-    private async Task PutIntoForceAsync()
-    {
-        State.PlanVersion++;
-        await _state.SaveAsync();
-        FaultPlan plan = Plan;
-        Task told = Task.WhenAll(_members.Select(node => GrainFactory.GetNode(_name, node).Apply(plan)));
-        await told.WaitAsync(_options.StatusTimeout, _time).ConfigureAwait(
-            ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
     }
 
     public async Task SetDisk(NodeId node, DiskFaults faults)
@@ -143,7 +91,7 @@ internal sealed partial class ControlGrain
                 "the Orleans world writes a change whole or not at all, so it cannot be chosen what a crash leaves of it; the simulated world can");
         }
 
-        SetFaults(FaultsOf(node) with
+        NodeFaults next = State.FaultsOf(node) with
         {
             StalledUntil = faults.Stall == TimeSpan.Zero ? TimeSpan.Zero
                 : faults.Stall == DiskFaults.UntilMended ? TimeSpan.MaxValue
@@ -153,9 +101,9 @@ internal sealed partial class ControlGrain
             Full = faults.Full,
             Lie = faults.Lie,
             Corrupt = faults.Corrupt,
-        });
+        };
         Steps?.Done(_clock.Now, node, TraceEvents.Disk, faults.Describe(), faults != DiskFaults.None);
-        await PutIntoForceAsync();
+        await PutIntoForceAsync(state => state.With(next));
         await ReportAsync(LabEvents.Disk(_clock.Now, node, faults));
     }
 
@@ -163,8 +111,7 @@ internal sealed partial class ControlGrain
     {
         Check(node);
         StepTimes.Validate(step).ThrowIfAny();
-        SetFaults(FaultsOf(node) with { Step = step });
-        await PutIntoForceAsync();
+        await PutIntoForceAsync(state => state.With(state.FaultsOf(node) with { Step = step }));
         await ReportAsync(LabEvents.Slow(_clock.Now, node, step));
     }
 
@@ -172,25 +119,9 @@ internal sealed partial class ControlGrain
     {
         Check(node);
         faults.Validate().ThrowIfAny();
-        NodeFaults before = FaultsOf(node);
-        SetFaults(before with { Ahead = before.Ahead + faults.Offset, Drift = faults.DriftMillionths });
         Steps?.Done(_clock.Now, node, TraceEvents.Clock, faults.DescribeChange(), faults.DriftMillionths != 0);
-        await PutIntoForceAsync();
+        await PutIntoForceAsync(state => state.With(state.FaultsOf(node) with { Ahead = state.FaultsOf(node).Ahead + faults.Offset, Drift = faults.DriftMillionths }));
         await ReportAsync(LabEvents.Clock(_clock.Now, node, faults));
-    }
-
-    private NodeFaults FaultsOf(NodeId node) => State.Faults.GetValueOrDefault(node.Number, new NodeFaults(node.Number));
-
-    private void SetFaults(NodeFaults faults)
-    {
-        if (faults == new NodeFaults(faults.Number))
-        {
-            State.Faults.Remove(faults.Number);
-        }
-        else
-        {
-            State.Faults[faults.Number] = faults;
-        }
     }
 
     private NodeStatus WithFaults(NodeStatus status) => State.Faults.TryGetValue(status.Id.Number, out NodeFaults? faults)

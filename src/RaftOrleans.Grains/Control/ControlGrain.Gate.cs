@@ -5,8 +5,6 @@ namespace RaftOrleans.Grains;
 /// <content>Refuses calls that cause a fault, unless the <see cref="FaultGate"/> is open. Calls that end a fault always pass.</content>
 internal sealed partial class ControlGrain : IIncomingGrainCallFilter
 {
-    public Task<NodeId> WipeToReplace(NodeId node) => Wipe(node);
-
     Task IIncomingGrainCallFilter.Invoke(IIncomingGrainCallContext context)
     {
         if (FaultOf(context) is { } fault)

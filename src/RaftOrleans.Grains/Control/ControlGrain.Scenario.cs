@@ -25,19 +25,18 @@ internal sealed partial class ControlGrain
     public Task Keep()
     {
         CheckExists();
-        State.Group = State.Group! with { IsTemporary = false };
         _lease?.Dispose();
-        return _state.SaveAsync();
+        return ChangeAsync(static state => state with { Group = state.Group! with { IsTemporary = false } });
     }
 
     public Task HoldClocks(bool areHeld)
     {
         CheckExists();
         _areClocksHeld = areHeld && State.Group!.IsTemporary;
-        return PutIntoForceAsync();
+        return PutIntoForceAsync(static state => state);
     }
 
-    private NodeFaults WithHeldClock(NodeId node) => FaultsOf(node) with { Drift = 1 - Slowdown };
+    private NodeFaults WithHeldClock(NodeId node) => State.FaultsOf(node) with { Drift = 1 - Slowdown };
 
     /// <summary>Shows the time that an election timer has left when the clock continues.</summary>
     private NodeStatus WithTimeLeft(NodeStatus node) => node with { ElectionAt = _clock.Now + ((node.ElectionAt - _clock.Now) / Slowdown) };

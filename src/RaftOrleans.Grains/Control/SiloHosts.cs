@@ -21,7 +21,9 @@ internal sealed class SiloHosts(SiloNodes nodes, SiloPosts posts, ISiloStatusOra
         : nodes.ActiveSilos.Where(name => !_marks.ContainsKey(name) && !Traits.Any(silo => silo.Name == name && !silo.HoldsNodes)).ToList() is [_, ..] hosts ? hosts
         : nodes.ActiveSilos;
 
-    public IEnumerable<SiloTraits> Traits => _traits.Values;
+    public HostList Known => new(Names, Traits);
+
+    private IEnumerable<SiloTraits> Traits => _traits.Values;
 
     private TimeSpan Now => time.GetElapsedTime(0);
 

@@ -27,13 +27,13 @@ internal sealed partial class NodeServer
                 }
 
                 await _grains.GetControl(_group).Replace(stopped);
-                return;
             }
             catch (Exception error)
             {
                 _logger.LogNotReplaced(_group, stopped, error.Message);
-                await Task.Delay(HandOverAgainAfter, _clock.Provider);
             }
+
+            await Task.Delay(GroupControl.MarkAgainAfter, _clock.Provider);
         }
     }
 

@@ -13,7 +13,6 @@ namespace RaftOrleans.Grains;
 internal sealed partial class NodeServer
 {
     private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan HandOverAgainAfter = TimeSpan.FromSeconds(5);
 
     private readonly RaftNodeGrain _grain;
     private readonly IServiceProvider _services;

@@ -93,6 +93,7 @@ internal abstract class ApplicationWorkload
         new QuotaWorkload(),
         new UpgradeWorkload(),
         new BackupWorkload(),
+        new MixedWorkload(),
     ];
 
     /// <summary>Its name on the command line.</summary>

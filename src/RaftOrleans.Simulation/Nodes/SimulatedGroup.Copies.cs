@@ -3,42 +3,98 @@ namespace RaftOrleans.Simulation;
 /// <content>What follows when a node stops because its copy differs. The node's lost disk stays in the world.</content>
 public sealed partial class SimulatedGroup
 {
+    private ImmediateControl? _control;
+
     /// <summary>Whether a difference between copies is a violation, as in the search, instead of something to report and repair.</summary>
     internal bool MustAgree { get; set; }
 
-    /// <summary>A node has stopped for its copy, and is replaced as a silo would do it.</summary>
-    internal void Repair(NodeId stopped) => _world.After(Settings.Options.HeartbeatInterval, () =>
+    /// <summary>Told of a node that has stopped for its copy, if the group has a control on a simulated silo; otherwise null.</summary>
+    internal Action<NodeId>? Differs { get; set; }
+
+    internal void Repair(NodeId stopped) => (Differs ?? (_control ??= new ImmediateControl(this)).Mark)(stopped);
+
+    /// <summary>Runs the library's <see cref="GroupControl"/> for a group without silos. Its calls take no time and never fail, so no task outlasts a step.</summary>
+    private sealed class ImmediateControl(SimulatedGroup group) : IControlProcess
     {
-        GroupStatus status = new(Settings.Name, _world.Now, [.. _nodes.Select(node => SimulatedStatus.Of(node, _world.Now))]);
-        RepairStep step = _isStopped ? RepairStep.Done : CopyRepair.Next(status, stopped);
-        if (step == RepairStep.Restart)
+        private GroupRecord _stored = new() { Group = new GroupSpecification { Name = group.Settings.Name, Nodes = 0 } };
+        private bool _isDue;
+
+        /// <summary>The world's alarms pace the steps.</summary>
+        public TimeProvider Time => throw new NotSupportedException();
+
+        public bool HasHomes => false;
+
+        public IReadOnlyList<string> ActiveSilos => [];
+
+        public void Mark(NodeId stopped)
         {
-            Restart(stopped);
-        }
-        else if (step == RepairStep.Replace)
-        {
-            Replace(stopped, GroupMembers.Of(status.Nodes));
+            _stored = WithUsersChanges();
+            _stored = _stored with { Differing = _stored.Differing.SetItem(stopped.Number, stopped.Incarnation) };
+            StepLater();
         }
 
-        if (step is RepairStep.Replace or RepairStep.Wait)
-        {
-            Repair(stopped);
-        }
-    });
+        public Task<HostList> FindHostsAsync() => Task.FromResult(new HostList([], []));
 
-    private void Replace(NodeId stopped, Membership members)
-    {
-        SimulatedNode node = Node(stopped);
-        if (node.Id == stopped)
+        public Task<bool> IsInMaintenanceAsync() => Task.FromResult(false);
+
+        public long NewIdentity() => 1;
+
+        public Task StoreAsync(GroupRecord record) => Task.FromResult(_stored = record);
+
+        public Task VerifyRecordAsync() => Task.CompletedTask;
+
+        public Task<string?> FindDiskAsync(NodeId node) => Task.FromResult<string?>(null);
+
+        public Task<bool> DropDiskAsync(FormerMember former) => Task.FromResult(true);
+
+        public Task<NodeStatus?> GetStatusAsync(NodeId node) => Task.FromResult<NodeStatus?>(SimulatedStatus.Of(group.Node(node), group.World.Now));
+
+        public Task<bool> WakeNodesAsync() => Task.FromResult(true);
+
+        public Task StartAsync(NodeId node)
         {
-            Wipe(stopped);
-            node.Start();
+            group.Restart(node);
+            return Task.CompletedTask;
         }
 
-        if (Leader is { } leader)
+        public Task RenewAsync(NodeId node)
         {
-            // The next step sees whether the change was made.
-            ChangeMembership(leader.Id, ReplacedNode.ChangeFor(members, node.Id), static _ => { });
+            group.Wipe(node);
+            return StartAsync(node);
+        }
+
+        public Task RequestAsync(NodeId leader, LeaderRequest request)
+        {
+            group.Ask(leader, "change membership", request.Ask, static _ => { });
+            return Task.CompletedTask;
+        }
+
+        public void Log(Urgency urgency, string message) => group.World.Log.Note(NodeId.None, $"the group {message}");
+
+        /// <summary>Users add and wipe the nodes of such a group without its control.</summary>
+        private GroupRecord WithUsersChanges() => group.Members.Aggregate(_stored, static (record, node) =>
+            node.Number <= record.HighestNumber && node.Incarnation <= record.Current(node.Number).Incarnation ? record
+            : record.With(node) with { Replacement = record.Replacement?.New.Number == node.Number ? null : record.Replacement });
+
+        private void StepLater()
+        {
+            if (!_isDue)
+            {
+                _isDue = true;
+                group.World.After(group.Settings.Options.HeartbeatInterval, Step);
+            }
+        }
+
+        private void Step()
+        {
+            _isDue = false;
+            GroupControl control = new(group.Settings.Name, WithUsersChanges(), this, KeeperRules.Correct);
+            if (!group._isStopped && control.IsRepairing)
+            {
+                control.StepAsync().GetAwaiter().GetResult();
+                _stored = control.Record;
+                StepLater();
+            }
         }
     }
 }

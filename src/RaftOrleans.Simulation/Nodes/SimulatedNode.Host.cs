@@ -88,7 +88,8 @@ public sealed partial class SimulatedNode
         }
 
         /// <summary>With another broken rule the laboratory shows its consequences, which a repair would hide.</summary>
-        protected override bool Compares(RaftNode core) => server._group.Settings is { Guest: null } settings && !IsWatched(core.StateMachine)
+        protected override bool Compares(RaftNode core) => server._group.Settings is { Guest: null } settings
+            && (!IsWatched(core.StateMachine) || server._group.Differs is not null)
             && ((settings.Rules == SafetyRules.Standard && settings.Host == HostDuties.Standard) || !settings.Host.LeavesStateToLog());
 
         protected override void Write(StorageWrite write) => server._disk.Write(write);

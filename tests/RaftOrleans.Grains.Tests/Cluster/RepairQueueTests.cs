@@ -6,7 +6,7 @@ namespace RaftOrleans.Grains.Tests.Cluster;
 
 public sealed class RepairQueueTests
 {
-    private readonly Channel<(NodeRepair Repair, TaskCompletionSource<RepairOutcome> Outcome)> _begun = Channel.CreateUnbounded<(NodeRepair, TaskCompletionSource<RepairOutcome>)>();
+    private readonly Channel<(NodeRepair Repair, TaskCompletionSource<RepairResult> Outcome)> _begun = Channel.CreateUnbounded<(NodeRepair, TaskCompletionSource<RepairResult>)>();
     private readonly TaskFactory _turns = new(new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler);
     private readonly ManualTime _time = new();
     private readonly RepairQueue _queue;
@@ -14,7 +14,7 @@ public sealed class RepairQueueTests
     public RepairQueueTests() => _queue = new RepairQueue(
         repair =>
         {
-            TaskCompletionSource<RepairOutcome> outcome = new();
+            TaskCompletionSource<RepairResult> outcome = new();
             _begun.Writer.TryWrite((repair, outcome));
             return outcome.Task;
         },
@@ -27,7 +27,7 @@ public sealed class RepairQueueTests
         await _turns.StartNew(() => _queue.Replace([.. Enumerable.Range(0, 10).Select(RepairOf)]));
         Assert.Equal((8, 2), await CountsAsync());
 
-        await EndNextAsync(RepairOutcome.Ended);
+        await EndNextAsync(RepairResult.Ended);
 
         Assert.Equal((8, 1), await CountsAsync());
     }
@@ -36,7 +36,7 @@ public sealed class RepairQueueTests
     public async Task A_silo_on_which_a_new_member_has_failed_is_tried_again_only_after_a_rest()
     {
         await _turns.StartNew(() => _queue.Replace([RepairOf(0)]));
-        await EndNextAsync(RepairOutcome.Abandoned);
+        await EndNextAsync(RepairResult.Abandoned);
 
         await _turns.StartNew(() => _queue.Replace([RepairOf(0)]));
         Assert.Equal((0, 0), await CountsAsync());
@@ -47,9 +47,9 @@ public sealed class RepairQueueTests
 
     private static NodeRepair RepairOf(int group) => new($"group-{group}", NodeId.Of(1), "A", "B", RepairReason.Drain);
 
-    private async Task EndNextAsync(RepairOutcome outcome)
+    private async Task EndNextAsync(RepairResult outcome)
     {
-        TaskCompletionSource<RepairOutcome> next = (await _begun.Reader.ReadAsync()).Outcome;
+        TaskCompletionSource<RepairResult> next = (await _begun.Reader.ReadAsync()).Outcome;
         await _turns.StartNew(() => next.SetResult(outcome));
     }
 

@@ -154,8 +154,7 @@ public sealed class SelfRepairTests
         ControlState state = record.Value;
         int number = state.Homes.Keys.First();
         NodeId next = new(number, state.Incarnations.GetValueOrDefault(number) + 1);
-        (state.Moved, state.Incarnations[number], state.Conditions[number]) = ([number], next.Incarnation, NodeCondition.Crashed);
-        await record.SaveAsync();
+        await record.SaveAsync(state.With(next, NodeCondition.Crashed) with { Moved = [number], Incarnations = state.Incarnations.SetItem(number, next.Incarnation) });
         return next;
     }
 

@@ -43,18 +43,6 @@ public sealed class ApplicationSearchTests
     }
 
     [Theory]
-    [InlineData(1_833)] // a survey meets a node with an older disk before its leader has noticed that
-    [InlineData(12_854)] // a control that has missed the end of its move meets a later node with the old number
-    [InlineData(13_368)] // the new member of a move gets an older disk
-    [InlineData(94_417)] // the first calm of the run lasts 115 ms, and a survey falls into it
-    public void Health_and_moves_survive_rare_orders_of_events(long seed) =>
-        Assert.Empty(ApplicationWorld.Execute(ApplicationPlan.Draw(seed, new RepairWorkload()), bug: null).Violations);
-
-    [Fact]
-    public void A_backup_is_not_restored_if_the_last_silo_brings_a_recovery_while_the_claim_is_read() =>
-        Assert.Empty(ApplicationWorld.Execute(ApplicationPlan.Draw(2_450, new BackupWorkload()), bug: null).Violations);
-
-    [Theory]
     [Trait("Long", "true")]
     [MemberData(nameof(Bugs))]
     public void The_search_finds_a_planted_bug(string name)

@@ -65,6 +65,24 @@ public sealed class ClusterHealthTests
     }
 
     [Fact]
+    public void A_node_with_an_older_disk_is_no_copy_before_its_leader_has_noticed_that() =>
+        Assert.Equal(ClusterHealth.Degraded, new Reported("ABC", "ABC") { Unmatched = "C" }.View.Report.Health);
+
+    [Theory]
+    [InlineData("C", "", "", false, "silo 'C' to return, or for Raft:ReplaceAfter to pass")]
+    [InlineData("BC", "", "", false, "a majority")]
+    [InlineData("A", "", "C", false, "a majority")]
+    [InlineData("", "B", "C", false, "a majority of current copies without n3")]
+    [InlineData("", "", "C", true, "the end of maintenance")]
+    [InlineData("", "", "C", false, "its turn")]
+    public void Health_names_what_a_repair_waits_for(string away, string behind, string wiped, bool isInMaintenance, string wait)
+    {
+        Reported cluster = new("ABC", "ABC") { Away = away, Behind = behind, Wiped = wiped, Roster = new Roster { IsInMaintenance = isInMaintenance } };
+
+        Assert.EndsWith($"; its repair waits for {wait}", Assert.Single(cluster.View.Report.Troubles).Reason, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void A_group_that_promotes_its_third_voter_is_not_said_to_share_a_silo()
     {
         (NodeId a, NodeId b, NodeId c) = (NodeId.Of(1), NodeId.Of(2), NodeId.Of(3));
@@ -93,6 +111,18 @@ public sealed class ClusterHealthTests
 
         Assert.Equal(["A", null, "C"], view.Groups[0].Members.Select(static member => member.Silo));
         Assert.False(view.MayGo("D"));
+    }
+
+    [Fact]
+    public void A_silent_silo_may_not_go_while_another_has_only_claimed_its_seat()
+    {
+        (NodeId a, NodeId b, NodeId c) = (NodeId.Of(1), NodeId.Of(2), NodeId.Of(3));
+        NodeReport follower = new(ClusterView.Founders, c, IsRunning: true, Term: 1) { Membership = Membership.Of(a, b, c), IsSettled = true };
+        NodeReport leader = follower with { Id = a, Followers = [new(b, "B", true, false), new(c, "C", false, false)] };
+        NodeReport claim = follower with { Id = b.NextIncarnation(), Membership = Membership.None };
+        SiloReport[] reports = [new(new("A"), [leader]), new(new("C"), [follower]), new(new("D"), [claim])];
+
+        Assert.False(new ClusterView([ClusterView.Founders], ["A", "B", "C", "D"], reports, new KeeperReport(new Roster().With("B", SiloMark.Removed))).MayGo("B"));
     }
 
     [Fact]

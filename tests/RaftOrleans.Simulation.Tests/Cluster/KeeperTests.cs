@@ -55,25 +55,24 @@ public sealed class KeeperTests
         Assert.Equal(["n3 C>D Balance", "n3 C>D Balance"], new Reported("ABCD", "ABC", "ABC", "ABC", "ABC") { Zones = "xyzz" }.PlanAfter(Long));
     }
 
-    [Theory]
-    [InlineData(NodeHealth.Running, false, true)]
-    [InlineData(NodeHealth.Running, true, false)]
-    [InlineData(NodeHealth.Unreachable, false, false)]
-    public void A_node_gives_up_its_disk_only_while_the_others_are_a_current_majority(NodeHealth health, bool isBehind, bool begins)
+    [Fact]
+    public void A_lost_disk_that_the_group_cannot_spare_does_not_hold_up_the_replacement_of_a_silo() =>
+        Assert.Equal(["n5 E>F SiloAway"], new Reported("ABCDEF", "ABCDE") { Behind = "C", Wiped = "D", Away = "E" }.PlanAfter(Long));
+
+    [Fact]
+    public void A_member_that_was_lost_before_it_could_vote_moves_to_a_silo_that_has_another() =>
+        Assert.Equal(["n5 D>B SiloAway"], new Reported("ABCD", "AABCD") { Away = "D", Joining = "D" }.PlanAfter(Long));
+
+    [Fact]
+    public void A_founder_whose_silo_no_record_names_is_replaced_after_the_stated_time()
     {
-        (NodeId first, NodeId second, NodeId third) = (NodeId.Of(1), NodeId.Of(2), NodeId.Of(3));
-        NodeStatus leader = new()
-        {
-            Id = first,
-            Health = NodeHealth.Running,
-            Role = Role.Leader,
-            Membership = Membership.Of(first, second, third),
-            Peers = [new(second, 1, 2, "replicate", 0) { IsBehind = isBehind }, new(third, 1, 2, "replicate", 0) { HasForgotten = true }],
-        };
-        GroupStatus status = new("g", TimeSpan.Zero, [leader, new() { Id = second, Health = health }, new() { Id = third, Health = NodeHealth.Running, Silo = "C" }]);
+        (NodeId a, NodeId b, NodeId c) = (NodeId.Of(1), NodeId.Of(2), NodeId.Of(3));
+        NodeReport follower = new(ClusterView.Founders, b, IsRunning: true, Term: 1) { Membership = Membership.Of(a, b, c), IsSettled = true };
+        NodeReport leader = follower with { Id = a, Followers = [new(b, null, false, false), new(c, null, true, false)] };
+        SiloReport[] reports = [new(new("A"), [leader]), new(new("B"), [follower]), new(new("D"), []) { CanTakeSeat = true }];
+        (ClusterView view, Keeper keeper) = (new([ClusterView.Founders], ["A", "B", "D"], reports, KeeperReport.None), new(new KeeperOptions()));
 
-        Replacement? replacement = Replacement.Begin(new NodeRepair("g", third, "C", "C", RepairReason.Forgot), status, new NodeNumber[3], KeeperRules.Correct, out _);
-
-        Assert.Equal(begins ? third.NextIncarnation() : null, replacement?.New);
+        Assert.Empty(keeper.Plan(view, TimeSpan.Zero).Repairs);
+        Assert.Equal([(c, "D")], keeper.Plan(view, Long).Repairs.Select(static repair => (repair.Node, repair.To)));
     }
 }

@@ -18,6 +18,12 @@ internal sealed class Reported(string silos, params string[] groups)
     /// <summary>The silos whose nodes have lost their disks.</summary>
     public string Wiped { get; init; } = "";
 
+    /// <summary>The silos whose nodes do not vote yet.</summary>
+    public string Joining { get; init; } = "";
+
+    /// <summary>The silos whose nodes know themselves that they are no current copies, while their leaders do not.</summary>
+    public string Unmatched { get; init; } = "";
+
     /// <summary>Two silos that cannot reach each other.</summary>
     public string Cut { get; init; } = "";
 
@@ -36,6 +42,9 @@ internal sealed class Reported(string silos, params string[] groups)
 
     private static string NameOf(int place) => $"group-{place}";
 
+    private IEnumerable<NodeId> NodesOf(string homes, bool areJoining) =>
+        homes.Index().Where(home => Joining.Contains(home.Item) == areJoining).Select(static home => NodeId.Of(home.Index + 1));
+
     private SiloReport ReportOf(char silo) => new(
         new SiloTraits($"{silo}", Zones.Length == 0 ? null : $"{Zones[silos.IndexOf(silo)]}"),
         [.. groups.SelectMany((homes, group) => homes.Index().Where(home => home.Item == silo).Select(home => ReportOf(NameOf(group), homes, home.Index)))])
@@ -46,7 +55,8 @@ internal sealed class Reported(string silos, params string[] groups)
     private NodeReport ReportOf(string group, string homes, int place) => new(group, NodeId.Of(place + 1), IsRunning: !Wiped.Contains(homes[place]), Term: 1)
     {
         Stop = Wiped.Contains(homes[place]) ? NodeStop.DiskLost : NodeStop.None,
-        Membership = Membership.Of(Enumerable.Range(1, homes.Length).Select(NodeId.Of)),
+        Membership = Membership.Of(NodesOf(homes, areJoining: false)) with { Joining = [.. NodesOf(homes, areJoining: true)] },
+        IsBehind = Unmatched.Contains(homes[place]),
         IsSettled = true,
         Followers = place > 0 ? null : [.. homes.Index().Skip(1).Select(home => new FollowerReport(NodeId.Of(home.Index + 1), $"{home.Item}", Behind.Contains(home.Item), false))],
     };

@@ -44,7 +44,7 @@ internal static class NodeServices
         SiloWorker.Add<BackupSchedule>(services);
         ClusterChecks.AddTo(services);
         services.TryAddSingleton<IRaftTransfer, RaftTransfer>();
-        services.AddSingleton<SiloControls>().AddSingleton<ISiloWarnings, RestoreWarnings>();
+        services.AddSingleton<SiloControls>().AddSingleton<ControlReports>().AddFromExisting<ISiloWarnings, ControlReports>();
         services.AddSingleton<FeedPlaces>();
         silo.AddGrainService<SiloPost>();
         services.AddSingleton<SiloPosts>();

@@ -91,8 +91,7 @@ internal sealed partial class FounderNode(
     public async Task<NodeReport?> ReportAsync(SeatTable seats)
     {
         await _turns;
-        return _environment is null ? null : NodeReport.Of(
-            FounderGroup.GroupName, Status(), peer => seats.Find(peer.Number) is { } seat && seat.Incarnation == peer.Incarnation ? seat.Silo : null);
+        return _environment is null ? null : NodeReport.Of(FounderGroup.GroupName, Status(), seats.SiloOf);
     }
 
     void INodeReporter.Report(List<TraceEvent> trace, TimeSpan now)

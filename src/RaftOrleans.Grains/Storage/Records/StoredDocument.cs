@@ -25,9 +25,22 @@ internal sealed class StoredDocument<T>(IGrainStorage provider, string name, Gra
             : new T();
     }
 
-    /// <exception cref="LabException">The storage has failed. The value differs from the stored one, so its grain must start again.</exception>
-    public Task SaveAsync()
+    /// <summary>Reports a failure if the stored record is not the one that was loaded or saved last.</summary>
+    public async Task VerifyAsync()
     {
+        GrainState<StoredRecord> stored = new(new StoredRecord());
+        await provider.ReadStateAsync(name, grain, stored);
+        if (IsStored && stored.ETag != _record.ETag)
+        {
+            failed();
+        }
+    }
+
+    /// <param name="next">Replaces <see cref="Value"/>; null to store the changes that were made to that.</param>
+    /// <exception cref="LabException">The storage has failed. The value differs from the stored one, so its grain must start again.</exception>
+    public Task SaveAsync(T? next = null)
+    {
+        Value = next ?? Value;
         _record.State = new StoredRecord { Bytes = JsonSerializer.SerializeToUtf8Bytes(Value, Options) };
         return TryAsync(() => provider.WriteStateAsync(name, grain, _record));
     }

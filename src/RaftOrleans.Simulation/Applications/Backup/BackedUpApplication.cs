@@ -42,7 +42,7 @@ internal sealed class BackedUpApplication
     /// <summary>Writes without a pause for a moment.</summary>
     public void Hurry()
     {
-        _busyUntil = _run.Now + (Cluster.Kept.Lateness > 0 ? KeptCluster.MaxLatency : TimeSpan.FromMilliseconds(20));
+        _busyUntil = _run.Now + (Cluster.Kept.Calls.Lateness > 0 ? SimulatedCalls.MaxLatency : TimeSpan.FromMilliseconds(20));
         _idle.TrySetResult();
     }
 
@@ -55,7 +55,7 @@ internal sealed class BackedUpApplication
             Counts[document] += await WriteAsync(NameOf(document), Counts[document] + 1, goesOn) ? 1 : 0;
             if (_run.Now > _busyUntil && goesOn())
             {
-                await (Cluster.Groups.Contains(RestorableCluster.Locks) && _run.Random.Chance(0.4) ? TryAsync(TakeLockAsync) : Task.CompletedTask);
+                await (Cluster.Find(RestorableCluster.Locks) is not null && _run.Random.Chance(0.4) ? TryAsync(TakeLockAsync) : Task.CompletedTask);
                 await Task.WhenAny((_idle = new()).Task, _process.DelayAsync(_run.Random.NextTime(TimeSpan.Zero, TimeSpan.FromSeconds(1.5))));
             }
         }
@@ -121,7 +121,7 @@ internal sealed class BackedUpApplication
 
     private DocumentClient ClientOf(string group) => _clients.GetValueOrDefault(group) ?? (_clients[group] = new DocumentClient(new GroupClient(
         group,
-        new SimulatedTransport(_process, group, () => Cluster.Kept.Groups.Find(kept => kept.Name == group)?.Group),
+        new SimulatedTransport(_process, group, () => Cluster.Find(group)),
         _process,
         new ClientOptions { Timeout = TimeSpan.FromSeconds(3) })));
 }

@@ -21,7 +21,7 @@ internal sealed class BackupRun(ApplicationWorld run)
     {
         RestorableCluster old = new(run, silos: _random.Chance(0.7) ? 3 : 5, _others);
         SimulatedVersions? versions = _random.Chance(0.15) ? new(old.Kept, SimulatedVersions.ProgramFor(ClusterVersions.First), TimeSpan.FromSeconds(1)) : null;
-        old.CreateGroups();
+        await old.CreateGroupsAsync();
         Task healed = old.StartAsync();
         Task upgraded = versions is null ? Task.CompletedTask : new UpgradeOperator(old.Kept, versions).RunAsync(healed);
         Task calm = Task.WhenAll(healed, upgraded);
@@ -51,7 +51,7 @@ internal sealed class BackupRun(ApplicationWorld run)
         }
         else
         {
-            old.Destroy();
+            old.Kept.Destroy();
         }
 
         await RestoreAsync(application, backup, replaces || _random.Chance(0.5) ? null : await RecoverAsync(old, survivors), replaces);
@@ -93,8 +93,8 @@ internal sealed class BackupRun(ApplicationWorld run)
         using MemoryStream file = new();
         try
         {
-            BackupJob job =
-                new(new SimulatedBackupCalls(application.Cluster, process, _rules) { Holding = application.Hurry }, process.Time, _rules, CancellationToken.None);
+            SimulatedBackupCalls calls = new(application.Cluster.Kept, process, _rules) { Application = application.Cluster, Holding = application.Hurry };
+            BackupJob job = new(calls, process.Time, _rules, CancellationToken.None);
             await job.SaveAsync(NewId(), file, _random.Chance(0.5) || !mayFail ? () => file.SetLength(0) : null);
         }
         catch (LabException failure) when (mayFail)
@@ -129,9 +129,9 @@ internal sealed class BackupRun(ApplicationWorld run)
         using MemoryStream file = new();
         SurvivingGroup[] groups =
         [
-            .. from name in old.Groups
-               let copies = survivors.Where(one => one.Group == name).Select(static one => one.Copy)
-               select new SurvivingGroup(name, old.SpecificationOf(name), SurvivingCopies.Choose([.. copies], _rules)),
+            .. from registered in old.Registered.OrderBy(static one => one.Name, StringComparer.Ordinal)
+               let copies = survivors.Where(one => one.Group == registered.Name).Select(static one => one.Copy)
+               select new SurvivingGroup(registered.Name, registered, SurvivingCopies.Choose([.. copies], _rules)),
         ];
         await RecoveredArchive.WriteAsync(groups, areAll: true, file, NewId(), origin: Guid.Empty, NewProcess().Time.GetUtcNow(), CancellationToken.None);
         long[] recovered = await CountsInAsync(file.ToArray());
@@ -152,7 +152,7 @@ internal sealed class BackupRun(ApplicationWorld run)
         RestorableCluster cluster = application.Cluster = replaces ? application.Cluster : new RestorableCluster(run, silos: 1 + _random.NextInt32(5), _others);
         if (!replaces && !isAtFirstStart && _random.Chance(0.5))
         {
-            cluster.CreateGroups();
+            await cluster.CreateGroupsAsync();
         }
 
         SimulatedFirstStart? firstStart = isAtFirstStart ? new(cluster, backup, recovery) : null;
@@ -162,7 +162,7 @@ internal sealed class BackupRun(ApplicationWorld run)
         await (firstStart?.RunAsync() ?? RestoreByCommandAsync(cluster, recovery ?? backup, replaces, healed));
         isOver = true;
         await writing;
-        cluster.Kept.Lateness = 0;
+        cluster.Kept.Calls.Lateness = 0;
         if (cluster.Storage.Groups.All(cluster.IsRenewed))
         {
             await CheckDocumentsAsync(application, saved, highest);
@@ -198,7 +198,7 @@ internal sealed class BackupRun(ApplicationWorld run)
     private async Task<bool> TryRestoreAsync(RestorableCluster cluster, byte[] backup, bool replaces, bool mayFail)
     {
         SimulatedProcess process = NewProcess();
-        RestoreJob job = new(new SimulatedBackupCalls(cluster, process, _rules), NewId(), process.Time, _rules, CancellationToken.None);
+        RestoreJob job = new(new SimulatedBackupCalls(cluster.Kept, process, _rules) { Application = cluster }, NewId(), process.Time, _rules, CancellationToken.None);
         Task restore = job.RunAsync(new MemoryStream(backup), new RestoreOptions { Replace = replaces });
         if (mayFail && _random.Chance(0.6) && await Task.WhenAny(restore, run.DelayAsync(_random.NextTime(TimeSpan.Zero, TimeSpan.FromSeconds(2.5)))) != restore)
         {
@@ -209,8 +209,9 @@ internal sealed class BackupRun(ApplicationWorld run)
 
         try
         {
+            // The operator may also miss the answer.
             await restore;
-            return true;
+            return !mayFail || _random.Chance(0.7);
         }
         catch (LabException failure) when (mayFail && failure.Reason != LabFailure.Invalid)
         {
@@ -236,7 +237,7 @@ internal sealed class BackupRun(ApplicationWorld run)
     {
         SimulatedProcess process = NewProcess();
         GroupClient client = new(
-            RestorableCluster.Locks, new SimulatedTransport(process, RestorableCluster.Locks, () => cluster.Find(RestorableCluster.Locks)!.Group), process,
+            RestorableCluster.Locks, new SimulatedTransport(process, RestorableCluster.Locks, () => cluster.Find(RestorableCluster.Locks)), process,
             new ClientOptions());
         long held = BackedUpApplication.TokenIn((await client.AskWithoutLimitAsync("holder leader"u8.ToArray(), CancellationToken.None)).Result);
         run.Require(held == 0, LocksEnd, () => $"the lock still has its holder with token {held}");

@@ -1,13 +1,13 @@
 namespace RaftOrleans.Simulation;
 
-/// <summary>The calls of one backup or restore. They can be late or lost, and can take effect after their caller has given them up or has died.</summary>
-internal sealed class SimulatedBackupCalls(RestorableCluster cluster, SimulatedProcess caller, BackupRules rules) : IBackupCluster
+/// <summary>The calls of one backup or restore.</summary>
+internal sealed class SimulatedBackupCalls(KeptCluster cluster, SimulatedProcess caller, BackupRules rules) : IBackupCluster
 {
     private static readonly TimeSpan CallTimeout = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan CutTimeout = TimeSpan.FromSeconds(10);
 
-    private readonly KeptCluster _kept = cluster.Kept;
-    private readonly ApplicationWorld _run = cluster.Kept.Run;
+    private readonly KeptCluster _kept = cluster;
+    private readonly ApplicationWorld _run = cluster.Run;
 
     /// <summary>What the silos keep for this job, by their number and start.</summary>
     private readonly SortedDictionary<(int, int), BackupSilo> _silos = [];
@@ -15,61 +15,35 @@ internal sealed class SimulatedBackupCalls(RestorableCluster cluster, SimulatedP
     /// <summary>Called when leaders are asked to hold their commits.</summary>
     public Action? Holding { get; init; }
 
-    private RestorableCluster Cluster => cluster;
+    /// <summary>The application whose groups and storage the cluster has; null if it has registered none.</summary>
+    public RestorableCluster? Application { get; init; }
 
     /// <summary>Stands for the processes of silos, which outlive the caller.</summary>
     private SimulatedProcess Silos => field ??= new SimulatedProcess(_run.World, caller.Number);
 
-    public Task<ClusterReport> GetReportAsync() => CallAsync(caller, CallTimeout, async () =>
+    public Task<ClusterReport> GetReportAsync() => _kept.Calls.CallAsync(caller, 3 * CallTimeout, async () =>
         (await _kept.SurveyAsync()).Report is var report && _kept.Versions is null ? report with { ActiveVersion = ClusterVersions.Backup } : report);
 
-    public Task<BackupSite> DescribeAsync() => CallAsync(caller, CallTimeout, () => Task.FromResult(new BackupSite(
+    public Task<BackupSite> DescribeAsync() => _kept.Calls.CallAsync(caller, CallTimeout, () => Task.FromResult(new BackupSite(
         NumberedGuid.Of(1),
-        new(_kept.Silos.Where(silo => silo.IsActive(_run.Now)).ToDictionary(static silo => silo.Name, static silo => silo.Name), StringComparer.Ordinal),
-        [.. cluster.Groups],
-        cluster.Registered,
-        [.. RestorableCluster.Machines.Names],
-        [cluster.Storage])));
+        new(_kept.ActiveSilos.ToDictionary(static silo => silo), StringComparer.Ordinal),
+        [.. _kept.Groups.Select(static group => group.Name).Order(StringComparer.Ordinal)],
+        Application?.Registered ?? [],
+        [.. KeptCluster.Machines.Names],
+        Application is null ? [] : [Application.Storage])));
 
-    public IBackupSilo Silo(string address) => new Remote(this, from: null, _kept.Silos.Find(silo => silo.Name == address)!);
+    public IBackupSilo Silo(string address) => new Remote(this, from: null, _kept.Find(address));
 
-    public Task<GroupStanding?> FindAsync(string group) => CallAsync(caller, CallTimeout, () => Task.FromResult(cluster.StandingOf(group)));
+    public Task<GroupStanding?> FindAsync(string group) => CallAsync(group, static control => Task.FromResult(control.Standing));
 
-    public Task<RestoreMark> BeginAsync(RestoreOrder order) => CallAsync(caller, CallTimeout, () => Task.FromResult(cluster.Begin(order)));
+    public Task<RestoreMark> BeginAsync(RestoreOrder order) => CallAsync(order.Group.Name, control => control.BeginRestoreAsync(order));
 
-    public Task<RestoreProgress> FollowAsync(string group, RestoreMark mark) => CallAsync(caller, 2 * CallTimeout, () => cluster.FollowAsync(group, mark));
+    public Task<RestoreProgress> FollowAsync(string group, RestoreMark mark) => CallAsync(group, control => control.FollowRestoreAsync(mark.Identity));
 
-    private Task<T> CallAsync<T>(SimulatedProcess from, TimeSpan timeout, Func<Task<T>> effect, Func<bool>? isReached = null)
-    {
-        TaskCompletionSource<T> answer = new();
-        from.After(timeout, () => answer.TrySetException(new LabException(LabFailure.TimedOut, "a call has no answer")));
-        _run.Spawn(async () =>
-        {
-            if (!await _kept.TravelAsync() || isReached?.Invoke() == false)
-            {
-                return;
-            }
+    private Task<T> CallAsync<T>(string group, Func<GroupControl, Task<T>> call) =>
+        _kept.Group(group).Control.CallAsync(new SiloProcess(null, caller), 3 * CallTimeout, call);
 
-            Action reply;
-            try
-            {
-                T result = await effect();
-                reply = () => answer.TrySetResult(result);
-            }
-            catch (LabException failure)
-            {
-                reply = () => answer.TrySetException(failure);
-            }
-
-            if (await _kept.TravelAsync() && isReached?.Invoke() != false)
-            {
-                from.After(TimeSpan.Zero, reply);
-            }
-        });
-        return answer.Task;
-    }
-
-    private Task<T> CallAsync<T>(Host? from, KeptSilo to, TimeSpan timeout, Func<BackupSilo, Task<T>> call) => CallAsync(
+    private Task<T> CallAsync<T>(Host? from, KeptSilo to, TimeSpan timeout, Func<BackupSilo, Task<T>> call) => _kept.Calls.CallAsync(
         from is null ? caller : Silos,
         timeout,
         () =>
@@ -93,7 +67,7 @@ internal sealed class SimulatedBackupCalls(RestorableCluster cluster, SimulatedP
 
         public TimeProvider Time => calls.Silos.Time;
 
-        public IBackupSilo Peer(string address) => new Remote(calls, this, calls._kept.Silos.Find(other => other.Name == address)!);
+        public IBackupSilo Peer(string address) => new Remote(calls, this, calls._kept.Find(address));
 
         public Task<IReadOnlyList<CutLeader>> FindLeadersAsync(IReadOnlySet<string> groups) => Task.FromResult<IReadOnlyList<CutLeader>>(
         [
@@ -102,7 +76,7 @@ internal sealed class SimulatedBackupCalls(RestorableCluster cluster, SimulatedP
                from node in kept.Group.Nodes
                where kept.HomeOf(node.Id) == silo && node is { Process: ProcessState.Running, Core.Role: Role.Leader }
                let core = node.Core
-               select new CutLeader(calls.Cluster.SpecificationOf(kept.Name), input => (node.Core == core ? node : null)?.Input("backup", input)),
+               select new CutLeader(kept.Stored.Group!, input => (node.Core == core ? node : null)?.Input("backup", input)),
         ]);
 
         public Stream Open(GroupImage image)
@@ -113,7 +87,7 @@ internal sealed class SimulatedBackupCalls(RestorableCluster cluster, SimulatedP
             return bytes;
         }
 
-        public IStateMachine Create(string machine) => RestorableCluster.Machines.Create(machine);
+        public IStateMachine Create(string machine) => KeptCluster.Machines.Create(machine);
 
         public async Task<T> RunAsync<T>(Func<T> work)
         {
@@ -123,7 +97,7 @@ internal sealed class SimulatedBackupCalls(RestorableCluster cluster, SimulatedP
 
         public Task SeedAsync(string group, RestoreMark mark, Snapshot snapshot)
         {
-            calls.Cluster.Seed(IsAlive ? silo : throw new LabException(LabFailure.Unavailable, $"{silo} has stopped"), group, mark, snapshot);
+            calls._kept.Group(group).Node(mark.Seed).Seed(IsAlive ? silo : throw new LabException(LabFailure.Unavailable, $"{silo} has stopped"), mark, snapshot);
             return Task.CompletedTask;
         }
     }

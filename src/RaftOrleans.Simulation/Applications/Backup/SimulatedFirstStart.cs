@@ -98,11 +98,11 @@ internal sealed class SimulatedFirstStart
 
         public bool HasRecovery => founder.HasRecovery;
 
-        public bool HasEnoughSilos => Array.TrueForAll(start._founders, one => one.HasJoined && one.Silo.IsActive(_run.Now));
+        public bool HasEnoughSilos => Array.TrueForAll(start._founders, one => one.HasJoined && one.Silo.IsActive);
 
         /// <summary>A silo that is cut off counts as lost although it runs, so two silos can restore at once.</summary>
         public bool IsActive(string silo) =>
-            Array.Exists(start._founders, one => one.Silo.Name == silo && one.HasJoined && one.Silo.IsActive(_run.Now) && !_kept.IsCut(founder.Silo, one.Silo));
+            Array.Exists(start._founders, one => one.Silo.Name == silo && one.HasJoined && one.Silo.IsActive && !_kept.IsCut(founder.Silo, one.Silo));
 
         public async Task RunAsync()
         {
@@ -122,9 +122,9 @@ internal sealed class SimulatedFirstStart
         }
 
         public Task<(RestoreClaim? Claim, long Revision)> ReadAsync(CancellationToken cancellationToken) =>
-            _kept.AskSharedAsync(founder.Silo, process, () => start._shared);
+            _kept.Calls.AskSharedAsync(founder.Silo, process, () => start._shared);
 
-        public Task WriteAsync(RestoreClaim claim, long revision, CancellationToken cancellationToken) => _kept.AskSharedAsync(founder.Silo, process, () =>
+        public Task WriteAsync(RestoreClaim claim, long revision, CancellationToken cancellationToken) => _kept.Calls.AskSharedAsync(founder.Silo, process, () =>
         {
             _run.Note($"{founder.Silo} writes {claim} over revision {revision} of {start._shared.Revision}");
             return start._shared = revision == start._shared.Revision ? (claim, revision + 1) : start._shared;
@@ -137,7 +137,7 @@ internal sealed class SimulatedFirstStart
             if (founder.Archive is { } archive)
             {
                 _run.Require(archive == start._expected, RestoredFirst, () => $"{founder.Silo} restores a backup, and another silo has a recovery");
-                SimulatedBackupCalls calls = new(start._cluster, process, start._rules);
+                SimulatedBackupCalls calls = new(_kept, process, start._rules) { Application = start._cluster };
                 RestoreJob job = new(calls, NumberedGuid.Of(process.Number), Time, start._rules, cancellationToken);
                 await job.RunAsync(new MemoryStream(archive), new RestoreOptions());
                 (start._isRestored, founder.Archive, founder.HasRecovery) = (true, founder.HasRecovery ? null : archive, false);

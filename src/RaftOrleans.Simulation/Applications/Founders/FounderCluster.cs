@@ -9,7 +9,7 @@ internal sealed class FounderCluster
     public FounderCluster(ApplicationWorld run, int others = 0)
     {
         Run = run;
-        Seats = run.Plan.Nodes.Nodes;
+        (Seats, Options) = (run.Plan.Nodes.Nodes, run.Plan.Nodes.Options);
         string[] members = [.. Enumerable.Range(1, Seats).Select(static number => $"host {number}")];
         Machines =
         [
@@ -23,6 +23,11 @@ internal sealed class FounderCluster
     public ApplicationWorld Run { get; }
 
     public int Seats { get; }
+
+    public RaftOptions Options { get; init; }
+
+    /// <summary>Whether nothing gets from one machine to another; null if only <see cref="Faults"/> loses messages.</summary>
+    public Func<FounderMachine, FounderMachine, bool>? IsCut { get; init; }
 
     /// <summary>The first founders come first.</summary>
     public FounderMachine[] Machines { get; }
@@ -58,7 +63,7 @@ internal sealed class FounderCluster
     /// <param name="arrive">Gets null if no process runs.</param>
     public void Send(FounderMachine from, FounderMachine to, Action<SimulatedFounder?> arrive)
     {
-        if ((from == to ? TimeSpan.Zero : Faults.Travel(from.Number, to.Number)) is { } time)
+        if ((from == to ? TimeSpan.Zero : IsCut?.Invoke(from, to) == true ? null : Faults.Travel(from.Number, to.Number)) is { } time)
         {
             Run.World.After(time, () => arrive(to.Founder));
         }

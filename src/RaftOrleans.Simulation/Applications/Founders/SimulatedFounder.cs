@@ -38,7 +38,7 @@ internal sealed class SimulatedFounder : IFounderProcess, ISeatProcess
 
     public Guid Log => _disk.Log;
 
-    public string Name => $"silo {_machine.Number}";
+    public string Name => $"silo-{_machine.Number}";
 
     public string? Address => _isListening || _position > 0 ? _machine.Address : null;
 

@@ -1,17 +1,46 @@
 namespace RaftOrleans.Simulation;
 
-/// <summary>The silos and groups of one run of <see cref="RepairWorkload"/>, with the keeper and the surveys of the library.</summary>
-internal sealed class KeptCluster(ApplicationWorld run, KeeperOptions options)
+/// <summary>The silos and groups of a simulated cluster. The library's keeper and controls run in it, and only their surroundings are simulated.</summary>
+internal sealed class KeptCluster
 {
-    /// <summary>The longest time that a call between silos takes.</summary>
-    public static readonly TimeSpan MaxLatency = TimeSpan.FromMilliseconds(400);
-
-    /// <summary>How long a silo waits for a shared record. A late call can take effect afterwards.</summary>
-    public static readonly TimeSpan SharedTimeout = MaxLatency * 0.9;
+    /// <summary>The default of a silo.</summary>
+    private static readonly TimeSpan WakeInterval = TimeSpan.FromSeconds(5);
 
     private readonly SortedSet<(int, int)> _cuts = [];
-    private readonly List<NodeRepair> _running = [];
-    private int _keepers;
+    private readonly SortedDictionary<string, KeptGroup> _byName = new(StringComparer.Ordinal);
+    private readonly GroupWaker _waker;
+    private KeeperReport _keeper = KeeperReport.None;
+    private string[] _woken = [];
+
+    public KeptCluster(ApplicationWorld run)
+    {
+        (Run, Rules) = (run, run.Duties(KeeperRules.Correct));
+        (Calls, Keeper, Outside) = (new SimulatedCalls(this), SimulatedKeeper.Of(this), new SiloProcess(null, new SimulatedProcess(run.World, number: 0)));
+        _waker = new GroupWaker(group => Group(group).Control.CallAsync(Outside, SimulatedCalls.NodeTimeout, static control => control.WakeAsync()));
+        run.Spawn(async () =>
+        {
+            for (; ; await Outside.Process.DelayAsync(WakeInterval))
+            {
+                Wake();
+            }
+        });
+    }
+
+    public static StateMachineRegistry Machines { get; } = new();
+
+    public ApplicationWorld Run { get; }
+
+    /// <summary>Shorter than the defaults, so that repairs meet the faults.</summary>
+    public KeeperOptions Options { get; } = new() { ReplaceAfter = TimeSpan.FromSeconds(4), BalanceAfter = TimeSpan.FromSeconds(1) };
+
+    public KeeperRules Rules { get; }
+
+    public SimulatedCalls Calls { get; }
+
+    public SimulatedGrain<Roster, KeeperLoop> Keeper { get; }
+
+    /// <summary>The process of the operator.</summary>
+    public SiloProcess Outside { get; }
 
     /// <summary>Called before a fault or its end reaches the nodes.</summary>
     public Action? Applying { get; set; }
@@ -19,38 +48,61 @@ internal sealed class KeptCluster(ApplicationWorld run, KeeperOptions options)
     /// <summary>The programs and version gates of the silos; null in a run without them.</summary>
     public SimulatedVersions? Versions { get; set; }
 
-    public ApplicationWorld Run => run;
-
-    public KeeperOptions Options => options;
-
-    public KeeperRules Rules { get; } = run.Duties(KeeperRules.Correct);
+    /// <summary>The founding group; null in a run without one.</summary>
+    public KeptFounders? Founders { get; set; }
 
     public List<KeptSilo> Silos { get; } = [];
 
+    /// <summary>The groups whose controls have stored them, in that order.</summary>
     public List<KeptGroup> Groups { get; } = [];
 
-    public Roster Roster { get; set; } = new();
+    public Roster Roster => Keeper.Stored;
 
     /// <summary>The faults of all links that are not cut.</summary>
     public LinkFaults Noise { get; set; } = LinkFaults.None;
 
-    /// <summary>The share of calls between silos that are late or lost.</summary>
-    public double Lateness { get; set; }
-
-    /// <summary>The latest plan of the keeper; null after a survey that it could not use.</summary>
-    public KeeperPlan? Plan { get; private set; }
-
-    public bool IsIdle => Plan is { IsCalm: true, Repairs.Count: 0 } && _running.Count == 0 && Groups.TrueForAll(static group => group.Replacement is null);
+    public string[] ActiveSilos => [.. Silos.Where(static silo => silo.IsActive).Select(static silo => silo.Name)];
 
     /// <summary>The silos that run and take nodes.</summary>
     public IEnumerable<KeptSilo> Hosts => Silos.Where(silo => silo.IsUp && !Roster.Marks.ContainsKey(silo.Name));
 
+    public KeptSilo Find(string silo) => Silos.Find(one => one.Name == silo)!;
+
+    /// <summary>The group with a name, which need not exist.</summary>
+    public KeptGroup Group(string name) => _byName.GetValueOrDefault(name) ?? (_byName[name] = new KeptGroup(this, name));
+
     public KeptSilo AddSilo(string? zone)
     {
-        Silos.Add(new KeptSilo(Silos.Count + 1, zone));
-        run.Note($"{Silos[^1]} starts in zone {zone}");
-        Versions?.Follow();
+        Silos.Add(new KeptSilo(Run, Silos.Count + 1, zone));
+        Run.Note($"{Silos[^1]} starts in zone {zone}");
+        Follow();
         return Silos[^1];
+    }
+
+    /// <summary>Completes when the group is stored, and its nodes have been called.</summary>
+    public async Task<KeptGroup> CreateAsync(GroupSpecification specification)
+    {
+        KeptGroup group = Group(specification.Name);
+        while (!await SimulatedCalls.TryAsync(group.Control.CallAsync(Outside, SimulatedCalls.NodeTimeout, async control =>
+        {
+            await (control.Record.Exists ? Task.CompletedTask : control.CreateAsync(specification));
+            return await control.WakeAsync();
+        })))
+        {
+            await Outside.Process.DelayAsync(TimeSpan.FromMilliseconds(50));
+        }
+
+        return group;
+    }
+
+    /// <summary>All silos are lost for good.</summary>
+    public void Destroy()
+    {
+        Run.Note("the cluster is destroyed");
+        Silos.ForEach(silo => (silo.DownSince, silo.IsGone) = (Run.Now, true));
+        Outside.Kill();
+        Apply();
+        Groups.ForEach(group => Run.World.RemoveGroup(group.Group));
     }
 
     public bool IsCut(KeptSilo one, KeptSilo other) => _cuts.Contains((one.Number, other.Number)) || _cuts.Contains((other.Number, one.Number));
@@ -61,92 +113,65 @@ internal sealed class KeptCluster(ApplicationWorld run, KeeperOptions options)
         Apply();
     }
 
-    /// <summary>Makes the nodes and links follow the state of their silos.</summary>
+    /// <summary>Makes the processes, nodes and links follow the state of their silos.</summary>
     public void Apply()
     {
         Applying?.Invoke();
-        Versions?.Follow();
+        Follow();
         Groups.ForEach(static group => group.Apply());
     }
 
-    /// <summary>Waits as long as a call between silos takes.</summary>
-    /// <returns>False if the call is lost.</returns>
-    public async Task<bool> TravelAsync()
+    /// <summary>Asks the keeper, and then each silo at a moment of its own.</summary>
+    /// <param name="from">Null for the operator.</param>
+    public async Task<ClusterView> SurveyAsync(SiloProcess? from = null)
     {
-        bool isLate = run.Random.Chance(Lateness);
-        await run.DelayAsync(run.Random.NextTime(TimeSpan.Zero, isLate ? MaxLatency : TimeSpan.FromMilliseconds(3)));
-        return !isLate || run.Random.Chance(0.8);
+        from ??= Outside;
+        string[] groups = [.. Founders is null ? [] : new[] { ClusterView.Founders }, .. Groups.Select(static group => group.Name)];
+        KeeperReport? current = await SimulatedCalls.TryAsync(Keeper.CallAsync(from, SimulatedCalls.StatusTimeout, static keeper => Task.FromResult(keeper.Report)));
+        KeeperReport keeper = _keeper = current ?? _keeper;
+        SiloReport?[] reports = await Task.WhenAll(Silos.Where(silo => silo.IsUp && (from.Silo is null || !IsCut(from.Silo, silo))).ToArray().Select(ReportAsync));
+        await from.Process.DelayAsync(TimeSpan.Zero);
+        return new ClusterView(groups, ActiveSilos, reports.OfType<SiloReport>(), keeper, Rules) { Doubt = current is null ? "the keeper does not answer" : null };
     }
 
-    /// <summary>Uses a record that all silos share. It is in reach of a silo that reaches a majority of them.</summary>
-    /// <exception cref="IOException">It does not answer in time.</exception>
-    public Task<T> AskSharedAsync<T>(KeptSilo from, SimulatedProcess process, Func<T> effect)
+    /// <summary>Adds a line of the library to the log of the run. An error fails the run.</summary>
+    public void Log(Urgency urgency, string message)
     {
-        TaskCompletionSource<T> answer = new();
-        process.After(SharedTimeout, () => answer.TrySetException(new IOException("the shared record does not answer")));
-        run.Spawn(async () =>
+        Run.Require(urgency != Urgency.Error, "no exception", () => message);
+        Run.Note(message);
+    }
+
+    /// <summary>Wakes the groups and the keeper, as each silo does regularly and when another comes or goes.</summary>
+    public void Wake()
+    {
+        string[] running = [.. Silos.Where(static silo => silo.HasJoined).Select(static silo => silo.Name)];
+        (bool isSame, _woken) = (running.SequenceEqual(_woken), running);
+        _waker.Round([.. Groups.Select(static group => group.Name)], isForAll: true);
+        _ = Keeper.CallAsync(Outside, SimulatedCalls.NodeTimeout, keeper =>
         {
-            if (await TravelAsync() && 2 * Silos.Count(other => IsCut(from, other)) < Silos.Count)
+            if (!isSame)
             {
-                T result = effect();
-                if (await TravelAsync())
-                {
-                    process.After(TimeSpan.Zero, () => answer.TrySetResult(result));
-                }
+                keeper.SurveyNow();
             }
-        });
-        return answer.Task;
-    }
 
-    /// <summary>Asks each silo, at a moment of its own.</summary>
-    /// <param name="from">The silo that asks, which may be cut off from others; null for a caller that reaches all.</param>
-    public async Task<ClusterView> SurveyAsync(KeptSilo? from = null)
-    {
-        KeeperReport keeper = new(Roster) { Repairs = [.. _running] };
-        SiloReport?[] reports = await Task.WhenAll(Silos.Where(silo => silo.IsUp && (from is null || !IsCut(from, silo))).ToArray().Select(ReportAsync));
-        string[] active = [.. Silos.Where(silo => silo.IsActive(run.Now)).Select(static silo => silo.Name)];
-        return new ClusterView([.. Groups.Select(static group => group.Name)], active, reports.OfType<SiloReport>(), keeper, Rules);
-    }
-
-    /// <summary>Starts a keeper that knows nothing. The repairs that the one before has handed out continue.</summary>
-    public void StartKeeper()
-    {
-        _running.Clear();
-        int number = ++_keepers;
-        run.Spawn(async () =>
-        {
-            Keeper keeper = new(options);
-            while (number == _keepers)
-            {
-                ClusterView view = await SurveyAsync();
-                Plan = view.Keeper.Roster == Roster ? keeper.Plan(view, run.Now) : null;
-                Roster = Plan is null ? Roster : Roster.After(view);
-                foreach (NodeRepair repair in Plan?.Repairs ?? [])
-                {
-                    run.Spawn(() => RepairAsync(repair));
-                }
-
-                await run.DelayAsync(run.Random.NextTime(TimeSpan.FromMilliseconds(300), TimeSpan.FromSeconds(1.5)));
-            }
+            return Task.FromResult(true);
         });
     }
 
-    public void StopKeeper() => _keepers++;
-
-    private async Task RepairAsync(NodeRepair repair)
+    private void Follow()
     {
-        _running.Add(repair);
-        if (await TravelAsync() && Groups.Find(group => group.Name == repair.Group) is { } repaired)
+        Silos.ForEach(static silo => silo.Follow());
+        Versions?.Follow();
+        Founders?.Follow();
+        if (!Silos.Where(static silo => silo.HasJoined).Select(static silo => silo.Name).SequenceEqual(_woken))
         {
-            await Task.WhenAny(repaired.RepairAsync(repair), run.DelayAsync(TimeSpan.FromSeconds(10)));
+            Wake();
         }
-
-        _running.Remove(repair);
     }
 
     private async Task<SiloReport?> ReportAsync(KeptSilo silo)
     {
-        if (!await TravelAsync() || !silo.Answers)
+        if (!await Calls.TravelAsync() || !silo.Answers)
         {
             return null;
         }
@@ -154,48 +179,9 @@ internal sealed class KeptCluster(ApplicationWorld run, KeeperOptions options)
         SiloReport report = new(new SiloTraits(silo.Name, silo.Zone), [.. Groups.SelectMany(group => group.ReportsOf(silo))])
         {
             Unheard = [.. Silos.Where(other => IsCut(silo, other)).Select(static other => other.Name)],
+            Waits = GroupControl.WaitsOf(Groups.Select(group => group.Control.On(silo)).OfType<GroupControl>()),
         };
+        report = Founders?.Describe(silo, report) ?? report;
         return Versions?.Describe(silo, report) ?? report;
     }
-}
-
-/// <summary>A simulated silo. All its nodes share its fate.</summary>
-internal sealed class KeptSilo(int number, string? zone)
-{
-    /// <summary>Orleans counts a silo as active for so long after its end.</summary>
-    private static readonly TimeSpan LostAfter = TimeSpan.FromSeconds(1.5);
-
-    public int Number => number;
-
-    public string Name { get; } = FormattableString.Invariant($"silo-{number}");
-
-    public string? Zone => zone;
-
-    /// <summary>When its process ended; null while it runs.</summary>
-    public TimeSpan? DownSince
-    {
-        get;
-        set => (Stops, field) = (Stops + (field is null && value is not null ? 1 : 0), value);
-    }
-
-    /// <summary>How often its process has ended.</summary>
-    public int Stops { get; private set; }
-
-    /// <summary>Whether it never starts again.</summary>
-    public bool IsGone { get; set; }
-
-    /// <summary>Whether its nodes wait for the version gate.</summary>
-    public bool IsJoining { get; set; }
-
-    public bool IsFrozen { get; set; }
-
-    public bool IsDiskStalled { get; set; }
-
-    public bool IsUp => DownSince is null;
-
-    public bool Answers => IsUp && !IsFrozen;
-
-    public bool IsActive(TimeSpan now) => IsUp || now - DownSince < LostAfter;
-
-    public override string ToString() => Name;
 }

@@ -8,6 +8,7 @@ internal sealed class RepairChecks(KeptCluster cluster)
     public const string Drained = "drained";
     public const string Repaired = "repaired";
     public const string Proof = "proof";
+    private const string NamedWait = "named wait";
     private const string Spread = "spread";
 
     private static readonly TimeSpan Period = TimeSpan.FromMilliseconds(250);
@@ -18,8 +19,12 @@ internal sealed class RepairChecks(KeptCluster cluster)
     /// <summary>A copy may lack the entries of so many periods.</summary>
     private static readonly int LagPeriods = (int)(RaftNode.MaxLag / Period) + 1;
 
+    /// <summary>How long a repair may go without progress and without a named wait: the timeouts of a few calls.</summary>
+    private static readonly TimeSpan MaxSilence = TimeSpan.FromSeconds(30);
+
+    private readonly SortedDictionary<string, (long Progress, TimeSpan Since)> _silent = new(StringComparer.Ordinal);
     private readonly ApplicationWorld _run = cluster.Run;
-    private readonly Queue<long[]> _commits = new();
+    private readonly Queue<(GroupHistory History, long Index)[]> _commits = new();
     private TimeSpan _safeAt;
     private string _danger = "";
 
@@ -30,7 +35,7 @@ internal sealed class RepairChecks(KeptCluster cluster)
         cluster.Applying = Look;
         while (true)
         {
-            _commits.Enqueue([.. cluster.Groups.Select(static group => group.Group.CommittedIndex)]);
+            _commits.Enqueue([.. cluster.Groups.Select(static group => (group.History, group.Group.CommittedIndex))]);
             _ = _commits.Count > LagPeriods && _commits.TryDequeue(out _);
             Look();
             await _run.DelayAsync(Period);
@@ -44,17 +49,19 @@ internal sealed class RepairChecks(KeptCluster cluster)
             view.Report is { LossesSurvived: 0, Health: not ClusterHealth.Healthy } || view.Silos.Count < 3 || _run.Now - _safeAt <= Delay,
             TrueHealth,
             () => $"health is {view.Report.Health} ({view.Report.Summary}), and for {(_run.Now - _safeAt).TotalSeconds:0.0} s {_danger}");
+        RequireNamedWaits(view);
     }
 
     /// <summary>The operator was told that a silo may go, and stops it for good.</summary>
     public void Stopped(KeptSilo silo)
     {
+        _run.Require(cluster.Founders?.Holders.Contains(silo) != true, Drained, () => $"{silo} may go, and has a founding seat");
         foreach (KeptGroup group in cluster.Groups)
         {
             _run.Require(
-                !group.Committed.All.Any(member => group.Committed.IsVoter(member) && group.HomeOf(member) == silo),
+                !group.History.Committed.All.Any(member => group.History.Committed.IsVoter(member) && group.HomeOf(member) == silo),
                 Drained,
-                () => $"{silo} may go, and has one of the members {group.Committed} of group '{group.Name}'");
+                () => $"{silo} may go, and has one of the members {group.History.Committed} of group '{group.Name}'");
         }
     }
 
@@ -64,15 +71,15 @@ internal sealed class RepairChecks(KeptCluster cluster)
         KeptSilo[] hosts = [.. cluster.Hosts];
         foreach (KeptGroup group in cluster.Groups)
         {
-            KeptSilo[] homes = [.. group.Committed.All.Select(member => group.HomeOf(member)!)];
+            KeptSilo[] homes = [.. group.History.Committed.All.Select(member => group.HomeOf(member)!)];
             _run.Require(
-                group.Committed.Voters.Length == group.Group.Founders.Voters.Length && homes.Length == group.Committed.Voters.Length && homes.All(hosts.Contains)
+                group.History.Committed.Voters.Length == group.Stored.Group!.Nodes && homes.Length == group.History.Committed.Voters.Length && homes.All(hosts.Contains)
                     && homes.Distinct().Count() == Math.Min(homes.Length, hosts.Length) && Zones(homes) == Math.Min(homes.Length, Zones(hosts)),
                 Spread,
-                () => $"group '{group.Name}' has {group.Committed} on {Describe(homes)}, and the silos are {Describe(hosts)}");
+                () => $"group '{group.Name}' has {group.History.Committed} on {Describe(homes)}, and the silos are {Describe(hosts)}");
         }
 
-        int[] loads = [.. hosts.Select(silo => cluster.Groups.Sum(group => group.Committed.All.Count(member => group.HomeOf(member) == silo)))];
+        int[] loads = [.. hosts.Select(silo => cluster.Groups.Sum(group => group.History.Committed.All.Count(member => group.HomeOf(member) == silo)))];
         _run.Require(hosts[0].Zone is not null || loads.Max() - loads.Min() <= 1, Spread, () => $"the silos have {string.Join(", ", loads)} nodes");
 
         static int Zones(KeptSilo[] silos) => silos.DistinctBy(static silo => silo.Zone ?? silo.Name).Count();
@@ -80,21 +87,35 @@ internal sealed class RepairChecks(KeptCluster cluster)
         static string Describe(KeptSilo[] silos) => string.Join(", ", silos.Select(static silo => $"{silo} {silo.Zone}"));
     }
 
+    /// <summary>A stored repair advances, or health says what it waits for.</summary>
+    private void RequireNamedWaits(ClusterView view)
+    {
+        foreach (SurveyedGroup group in view.Groups.Where(static group => group.Name != ClusterView.Founders))
+        {
+            bool isSilent = view.Doubt is null && view.WaitOf(group) is null && cluster.Group(group.Name).Stored is { Replacement: not null } or { Differing.IsEmpty: false };
+            long progress = group.MembershipIndex;
+            (long Progress, TimeSpan Since) known = _silent.GetValueOrDefault(group.Name, (-1, default));
+            _silent[group.Name] = known = isSilent && known.Progress == progress ? known : (isSilent ? progress : -1, _run.Now);
+            _run.Require(_run.Now - known.Since < MaxSilence, NamedWait, () => $"the repair of group '{group.Name}' stalls, and health says: {view.Report.Summary}");
+        }
+    }
+
     private void Look()
     {
-        long[] old = _commits.Peek();
+        (GroupHistory History, long Index)[] old = _commits.Peek();
         for (int place = 0; place < cluster.Groups.Count; place++)
         {
             KeptGroup kept = cluster.Groups[place];
+            long needed = old[place].History == kept.History ? old[place].Index : 1;
             (NodeId Id, KeptSilo Home)[] copies =
             [
-                .. from id in kept.Committed.All
-                   where kept.Group.Node(id) is { Process: ProcessState.Running } node && node.Id == id && node.Core!.DurableIndex >= old[place]
+                .. from id in kept.History.Committed.All
+                   where kept.Group.Node(id) is { Process: ProcessState.Running } node && node.Id == id && node.Core!.DurableIndex >= needed
                    select (id, kept.HomeOf(id)!),
             ];
-            if (cluster.Silos.Find(lost => !CanElect(kept.Committed, [.. copies.Where(copy => copy.Home != lost)])) is { } silo)
+            if (cluster.Silos.Find(lost => !CanElect(kept.History.Committed, [.. copies.Where(copy => copy.Home != lost)])) is { } silo)
             {
-                _danger = $"the loss of {silo} has been able to stop group '{kept.Name}' with the members {kept.Committed}";
+                _danger = $"the loss of {silo} has been able to stop group '{kept.Name}' with the members {kept.History.Committed}";
                 return;
             }
         }

@@ -12,21 +12,29 @@ internal sealed class RepairFaults(KeptCluster cluster, RepairChecks checks, int
     private readonly ApplicationWorld _run = cluster.Run;
     private readonly DeterministicRandom _random = cluster.Run.World.RandomFor(RandomPurpose.Faults);
     private (KeptSilo Silo, List<(NodeId, PersistentState)>[] Groups)? _backup;
-    private TimeSpan _lostAt;
+    private TimeSpan _weakenedAt;
     private double _losses;
     private int _passing;
     private bool _isOlderCopyOpen;
     private bool _isOver;
+    private int _holds;
 
-    public bool LosesDisks { get; init; } = true;
+    public bool RestoresOlderCopies { get; init; } = true;
+
+    /// <summary>Whether health has said <c>Healthy</c>, and no disk was lost or given up since.</summary>
+    public bool IsWhole { get; private set; }
+
+    /// <summary>Whether the cluster must survive another loss.</summary>
+    public bool MayLose => IsWhole && _holds == 0 && !_isOver && !_isOlderCopyOpen;
 
     public string? NextZone() => zones == 0 ? null : FormattableString.Invariant($"zone-{_random.NextInt32(zones)}");
 
     /// <summary>Completes when all faults are healed, and enough silos run.</summary>
     public async Task RunAsync()
     {
-        Action[] kinds = [.. new[] { Crash, Freeze, Cut, StallDisk, Disturb, Delay, RestartKeeper, AddSilo, Drain, Maintain, BackUp }.Where(_ => _random.Chance(0.5))];
-        _losses = LosesDisks && _random.Chance(0.8) ? _random.NextDouble() : 0;
+        Action[] kinds = [.. new[] { Crash, Freeze, Cut, StallDisk, Disturb, Delay, Reactivate, AddSilo, Drain, Maintain, BackUp }.Where(_ => _random.Chance(0.5))];
+        cluster.Founders?.Replacing = Weaken;
+        _losses = _random.Chance(0.8) ? _random.NextDouble() : 0;
         TimeSpan interval = _random.NextTime(TimeSpan.FromMilliseconds(500), TimeSpan.FromSeconds(12));
         for (TimeSpan end = _run.Now + _run.Plan.Nodes.FaultTime; _run.Now < end; await _run.DelayAsync(_random.NextTime(TimeSpan.Zero, interval)))
         {
@@ -43,11 +51,37 @@ internal sealed class RepairFaults(KeptCluster cluster, RepairChecks checks, int
         }
 
         _run.Note("all faults are healed");
-        while (cluster.Hosts.Count() < 3)
+        Tidy();
+    }
+
+    /// <summary>Another fault is open, which the cluster need not survive together with a loss.</summary>
+    public void HoldLosses() => _holds++;
+
+    public void AllowLosses() => _holds--;
+
+    /// <summary>A replacement in place gives up a disk, which health notices only with its next survey.</summary>
+    public void Replacing(Replacement replacement)
+    {
+        if (replacement.IsInPlace)
         {
-            cluster.AddSilo(NextZone());
+            Weaken();
         }
     }
+
+    public void Weaken() => (IsWhole, _weakenedAt) = (false, _run.Now);
+
+    /// <summary>A silo loses its disk, and starts again unless it is gone.</summary>
+    public void Lose(KeptSilo silo, bool isGone)
+    {
+        _run.Note($"{silo} loses its disk");
+        Weaken();
+        Stop(silo, isGone || silo.IsGone);
+        cluster.Groups.ForEach(group => group.Restore(silo, []));
+        cluster.Founders?.LoseDisk(silo);
+        Later(TimeSpan.FromSeconds(3), () => Start(silo));
+    }
+
+    public void StallDisk(KeptSilo silo) => Switch($"stalled disk of {silo}", isOn => silo.IsDiskStalled = isOn);
 
     /// <summary>The operator reads a survey, and acts on it alone.</summary>
     public void Surveyed(ClusterView view)
@@ -58,25 +92,52 @@ internal sealed class RepairFaults(KeptCluster cluster, RepairChecks checks, int
             Stop(silo, isGone: true);
         }
 
+        if (_isOver && _passing == 0)
+        {
+            Tidy();
+        }
+
         if (view.Report is not { Health: ClusterHealth.Healthy, LossesSurvived: > 0 })
         {
             return;
         }
 
         _isOlderCopyOpen &= _passing > 0;
-        if (!_isOver && !_isOlderCopyOpen && _run.Now - _lostAt > TimeSpan.FromSeconds(1) && _random.Chance(_losses / 2))
+        IsWhole = _run.Now - _weakenedAt > TimeSpan.FromSeconds(1) && cluster.Founders is not { Moving: > 0 }
+            && cluster.Groups.TrueForAll(static group => group.Stored is { Replacement: not { IsInPlace: true }, Restore: not { IsDone: false } });
+        if (MayLose && _random.Chance(_losses / 2))
         {
-            Lose();
+            LoseAny();
         }
     }
 
-    private void Lose()
+    /// <summary>The operator ends the maintenance, and provides three silos that know the founders. A late call may undo that.</summary>
+    private void Tidy()
     {
-        _lostAt = _run.Now;
+        if (cluster.Roster.IsInMaintenance)
+        {
+            Order(static keeper => keeper.SetMaintenanceAsync(false));
+        }
+
+        foreach (KeptSilo silo in cluster.Founders?.Stranded.ToArray() ?? [])
+        {
+            Stop(silo);
+            Start(silo);
+        }
+
+        while (cluster.Hosts.Count() < 3)
+        {
+            cluster.AddSilo(NextZone());
+        }
+    }
+
+    private void LoseAny()
+    {
         if (_backup is { Silo.IsUp: true } backup && _passing == 0 && _random.Chance(0.7))
         {
             _run.Note($"{backup.Silo} gets an older copy of its files");
             (_isOlderCopyOpen, _backup) = (true, null);
+            Weaken();
             Stop(backup.Silo);
             cluster.Groups.Zip(backup.Groups).ToList().ForEach(one => one.First.Restore(backup.Silo, one.Second));
             Later(TimeSpan.FromSeconds(3), () => Start(backup.Silo));
@@ -84,12 +145,13 @@ internal sealed class RepairFaults(KeptCluster cluster, RepairChecks checks, int
         }
         else if (AnyRunning() is { } silo)
         {
-            _run.Note($"{silo} loses its disk");
-            Stop(silo, isGone: _random.Chance(0.3));
-            cluster.Groups.ForEach(group => group.Restore(silo, []));
-            Later(TimeSpan.FromSeconds(3), () => Start(silo));
+            Lose(silo, isGone: _random.Chance(0.3));
         }
     }
+
+    /// <summary>The operator tries a command once.</summary>
+    private void Order(Func<KeeperLoop, Task> command) =>
+        _ = cluster.Keeper.CallAsync(cluster.Outside, SimulatedCalls.NodeTimeout, keeper => SimulatedCalls.DoneAsync(command(keeper)));
 
     private KeptSilo? AnyRunning() => cluster.Silos.FindAll(static silo => silo.IsUp) is [_, ..] silos ? silos[_random.NextInt32(silos.Count)] : null;
 
@@ -161,15 +223,21 @@ internal sealed class RepairFaults(KeptCluster cluster, RepairChecks checks, int
         Switch("noise on all links", isOn => cluster.Noise = isOn ? noise : LinkFaults.None);
     }
 
-    private void Delay() => Switch("late calls", isOn => cluster.Lateness = isOn ? 0.5 * _random.NextDouble() : 0);
+    private void Delay() => Switch("late calls", isOn => cluster.Calls.Lateness = isOn ? 0.5 * _random.NextDouble() : 0);
 
-    private void Maintain() => Switch("maintenance", isOn => cluster.Roster = cluster.Roster with { IsInMaintenance = isOn });
+    private void Maintain() => Switch("maintenance", isOn => Order(keeper => keeper.SetMaintenanceAsync(isOn)));
 
-    private void RestartKeeper()
+    /// <summary>The keeper or the controls crash, or run on for a while beside their next activations.</summary>
+    private void Reactivate()
     {
-        _run.Note("the keeper and the controls are activated again");
-        cluster.StartKeeper();
-        cluster.Groups.ForEach(static group => group.DuplicateControl());
+        TimeSpan overlap = _random.Chance(0.5) ? TimeSpan.Zero : _random.NextTime(TimeSpan.Zero, TimeSpan.FromSeconds(5));
+        if (_random.Chance(0.5))
+        {
+            cluster.Keeper.Reactivate(overlap);
+        }
+
+        cluster.Groups.ForEach(group => group.Control.Reactivate(overlap));
+        cluster.Wake();
     }
 
     private void AddSilo()
@@ -185,8 +253,8 @@ internal sealed class RepairFaults(KeptCluster cluster, RepairChecks checks, int
         KeptSilo silo = cluster.Silos[_random.NextInt32(cluster.Silos.Count)];
         SiloMark mark = _random.Chance(0.5) ? SiloMark.Drained : SiloMark.Removed;
         _run.Note($"{silo} is {mark}");
-        cluster.Roster = cluster.Roster.With(silo.Name, mark);
+        Order(keeper => keeper.MarkAsync(silo.Name, mark));
     }
 
-    private void BackUp() => _backup = AnyRunning() is { } silo ? (silo, [.. cluster.Groups.Select(group => group.CopyOf(silo))]) : null;
+    private void BackUp() => _backup = RestoresOlderCopies && AnyRunning() is { } silo ? (silo, [.. cluster.Groups.Select(group => group.CopyOf(silo))]) : null;
 }

@@ -3,12 +3,12 @@ using System.Text.Json;
 namespace RaftOrleans.Simulation;
 
 /// <summary>
-/// Silos with several groups crash, lose disks, come, and are drained, while clients write. The library's survey, keeper and replacements look after the
+/// Silos with several groups crash, lose disks, come, and are drained, while clients write. The library's keeper and controls look after the
 /// groups, and an operator believes what health and drain say.
 /// </summary>
 internal sealed class RepairWorkload : ApplicationWorkload
 {
-    private static readonly TimeSpan RepairedWithin = TimeSpan.FromSeconds(90);
+    public static readonly TimeSpan RepairedWithin = TimeSpan.FromSeconds(90);
 
     public override string Name => "repair";
 
@@ -33,21 +33,64 @@ internal sealed class RepairWorkload : ApplicationWorkload
 
     public override async Task RunAsync(ApplicationWorld world)
     {
-        KeptCluster cluster = new(world, new KeeperOptions { ReplaceAfter = TimeSpan.FromSeconds(4), BalanceAfter = TimeSpan.FromSeconds(1) });
+        KeptCluster cluster = new(world);
         RepairChecks checks = new(cluster);
         RepairFaults faults = new(cluster, checks, zones: world.Random.Chance(0.7) ? 0 : 2 + world.Random.NextInt32(3));
-        Found(cluster, faults);
-        cluster.StartKeeper();
-        world.Spawn(checks.WatchAsync);
+        await FoundAsync(cluster, faults);
         Task healed = faults.RunAsync();
-        Task[] writers = [.. cluster.Groups.Select(group => WriteAsync(world, group, healed))];
+        Task settled = SettleAsync(cluster, checks, healed, view =>
+        {
+            faults.Surveyed(view);
+            return true;
+        });
+        await Task.WhenAll([settled, .. cluster.Groups.Select(group => WriteAsync(world, group, healed))]);
+    }
+
+    /// <summary>Starts the silos, and creates the groups.</summary>
+    /// <param name="hasFlaws">Whether copies may differ. Each group then has three nodes or more.</param>
+    internal static async Task FoundAsync(KeptCluster cluster, RepairFaults faults, int maxGroups = 3, bool hasFlaws = false)
+    {
+        // Some groups are created before all silos are there.
+        DeterministicRandom random = cluster.Run.Random;
+        int silos = 3 + random.NextInt32(3);
+        AddSilos(random.Chance(0.3) && cluster.Founders is null ? 1 + random.NextInt32(3) : silos);
+        for (int groups = 1 + random.NextInt32(maxGroups); groups > 0; groups--)
+        {
+            GroupSpecification specification = new()
+            {
+                Name = FormattableString.Invariant($"group-{groups}"),
+                Nodes = random.NextInt32(20) switch { 0 when !hasFlaws => 1, < 5 => 5, _ => 3 },
+                StateMachine = StateMachineRegistry.Counter,
+                Options = cluster.Run.Plan.Nodes.Options,
+            };
+            cluster.Group(specification.Name).Flawed = hasFlaws ? NodeId.None : null;
+            (await cluster.CreateAsync(specification)).Replacing += faults.Replacing;
+        }
+
+        AddSilos(silos);
+
+        void AddSilos(int count)
+        {
+            while (cluster.Silos.Count < count)
+            {
+                cluster.AddSilo(faults.NextZone());
+            }
+        }
+    }
+
+    /// <summary>Checks one survey after the other, until the faults have ended and the cluster has nothing left to repair.</summary>
+    /// <param name="surveyed">The operator reads a survey, and says whether it may be the last.</param>
+    internal static async Task SettleAsync(KeptCluster cluster, RepairChecks checks, Task healed, Func<ClusterView, bool> surveyed)
+    {
+        ApplicationWorld world = cluster.Run;
+        world.Spawn(checks.WatchAsync);
         for (TimeSpan end = TimeSpan.MaxValue; ; await world.DelayAsync(world.Random.NextTime(TimeSpan.Zero, TimeSpan.FromSeconds(1.5))))
         {
+            bool wasHealed = healed.IsCompleted;
             ClusterView view = await cluster.SurveyAsync();
             checks.Surveyed(view);
-            faults.Surveyed(view);
-            end = healed.IsCompleted && end == TimeSpan.MaxValue ? world.Now + RepairedWithin : end;
-            if (healed.IsCompleted && cluster.IsIdle && IsSettled(view, cluster))
+            end = wasHealed && end == TimeSpan.MaxValue ? world.Now + RepairedWithin : end;
+            if (surveyed(view) && wasHealed && IsSettled(view, cluster))
             {
                 break;
             }
@@ -59,60 +102,38 @@ internal sealed class RepairWorkload : ApplicationWorkload
         }
 
         checks.Settled();
-        await Task.WhenAll([healed, .. writers]);
-    }
-
-    internal static void Found(KeptCluster cluster, RepairFaults faults, int maxGroups = 3)
-    {
-        DeterministicRandom random = cluster.Run.Random;
-        for (int silos = 3 + random.NextInt32(3); silos > 0; silos--)
-        {
-            cluster.AddSilo(faults.NextZone());
-        }
-
-        // Some groups were created before all silos were there.
-        int first = random.Chance(0.3) ? 1 + random.NextInt32(3) : cluster.Silos.Count;
-        for (int groups = 1 + random.NextInt32(maxGroups); groups > 0; groups--)
-        {
-            (int nodes, int start) = (random.NextInt32(20) switch { 0 => 1, < 5 => 5, _ => 3 }, random.NextInt32(first));
-            SimulatedGroupSettings settings = new()
-            {
-                Name = FormattableString.Invariant($"group-{groups}"),
-                Options = cluster.Run.Plan.Nodes.Options,
-                StateMachine = static () => new CounterMachine(),
-            };
-            cluster.Groups.Add(new KeptGroup(cluster, settings, Enumerable.Range(start, nodes).Select(place => cluster.Silos[place % first])));
-        }
+        await healed;
     }
 
     /// <summary>A group of one node is never healthy.</summary>
-    private static bool IsSettled(ClusterView view, KeptCluster cluster) =>
-        view.Groups.All(group => group.IsSettled && group.IsComplete && (view.TroubleOf(group) is null || group.Members.Count == 1))
+    private static bool IsSettled(ClusterView view, KeptCluster cluster) => view is { Doubt: null, Report.IsInMaintenance: false }
+        && view.Groups.All(group => group.IsSettled && group.IsComplete && (view.TroubleOf(group) is null || group.Members.Count == 1))
         && view.Silos.SequenceEqual(cluster.Hosts.Select(static silo => silo.Name).Order(StringComparer.Ordinal), StringComparer.Ordinal)
         && !RepairsFor(view, cluster).Any();
 
     private static IEnumerable<NodeRepair> RepairsFor(ClusterView view, KeptCluster cluster) =>
         new Keeper(cluster.Options with { BalanceAfter = TimeSpan.Zero }).Plan(view, TimeSpan.Zero).Repairs
-            .Concat(view.Keeper.Repairs).Concat(cluster.Groups.Select(static group => group.Replacement?.Repair).OfType<NodeRepair>());
+            .Concat(view.Keeper.Repairs).Concat(cluster.Groups.Select(static group => group.Stored.Replacement?.Repair).OfType<NodeRepair>());
 
-    /// <summary>Adds one at a time. Each answer must count all earlier commands, and none twice.</summary>
+    /// <summary>Adds one at a time. Each answer must count all earlier commands since the last restore, and none twice.</summary>
     internal static async Task WriteAsync(ApplicationWorld world, KeptGroup group, Task healed)
     {
         SimulatedProcess process = new(world.World, (int)group.Group.Number);
         GroupClient client = new(group.Name, new SimulatedTransport(process, group.Name, () => group.Group), process, new ClientOptions());
         TimeSpan pause = world.Random.NextTime(TimeSpan.FromMilliseconds(300), TimeSpan.FromSeconds(4));
-        (long last, long sent) = (0, 0);
+        (long last, long sent, GroupHistory history) = (0, 0, group.History);
         for (bool isDone = false; !isDone;)
         {
             await process.DelayAsync(world.Random.NextTime(TimeSpan.Zero, pause));
-            bool isLast = healed.IsCompleted;
+            (bool isLast, GroupHistory before) = (healed.IsCompleted, group.History);
             try
             {
                 sent++;
                 using JsonDocument answer = JsonDocument.Parse(await client.SendAsync(CounterMachine.Add(1), CancellationToken.None));
                 long value = answer.RootElement.GetProperty("value").GetInt64();
-                world.Require(value > last && value <= sent, "acknowledged", () => $"command {sent} of group '{group.Name}' was answered {value} after {last}");
-                (last, isDone, world.CommittedElsewhere) = (value, isLast, world.CommittedElsewhere + 1);
+                world.Require(
+                    (value > last || history != group.History) && value <= sent, "acknowledged", () => $"command {sent} of group '{group.Name}' was answered {value} after {last}");
+                (last, history, isDone, world.CommittedElsewhere) = (value, before, isLast, world.CommittedElsewhere + 1);
             }
             catch (Exception failure) when (failure is TimeoutException or OutcomeUnknownException)
             {

@@ -72,12 +72,12 @@ internal sealed class SimulatedGate : IGateProcess
 
     public Guid NewIdentity() => NumberedGuid.Of(_process.Number);
 
-    public Task<(ClusterMark? Mark, long Revision)> ReadAsync(CancellationToken cancellationToken) => _cluster.AskSharedAsync(Silo, _process, () => Versions.Shared);
+    public Task<(ClusterMark? Mark, long Revision)> ReadAsync(CancellationToken cancellationToken) => _cluster.Calls.AskSharedAsync(Silo, _process, () => Versions.Shared);
 
     public Task<bool> TryWriteAsync(ClusterMark mark, long revision, CancellationToken cancellationToken)
     {
         bool isOrdered = _orders > 0;
-        return _cluster.AskSharedAsync(Silo, _process, () => Versions.TryWrite(mark, revision, isOrdered));
+        return _cluster.Calls.AskSharedAsync(Silo, _process, () => Versions.TryWrite(mark, revision, isOrdered));
     }
 
     /// <summary>The process can end before the mark is durable, or after that and before it learns of it.</summary>
@@ -85,17 +85,12 @@ internal sealed class SimulatedGate : IGateProcess
     {
         do
         {
-            await _process.DelayAsync(Silo.IsDiskStalled ? KeptCluster.SharedTimeout : _process.Random.NextTime(TimeSpan.Zero, MaxSyncTime));
+            await _process.DelayAsync(Silo.IsDiskStalled ? SimulatedCalls.SharedTimeout : _process.Random.NextTime(TimeSpan.Zero, MaxSyncTime));
         }
         while (Silo.IsDiskStalled);
         Versions.Store(Silo, mark);
         await _process.DelayAsync(_process.Random.NextTime(TimeSpan.Zero, MaxSyncTime));
     }
 
-    public async Task<ClusterView> SurveyAsync(CancellationToken cancellationToken)
-    {
-        ClusterView view = await _cluster.SurveyAsync(from: Silo);
-        await _process.DelayAsync(TimeSpan.Zero);
-        return view;
-    }
+    public Task<ClusterView> SurveyAsync(CancellationToken cancellationToken) => _cluster.SurveyAsync(new SiloProcess(Silo, _process));
 }

@@ -31,7 +31,7 @@ internal sealed class UpgradeOperator(KeptCluster cluster, SimulatedVersions ver
             }
         }
 
-        cluster.Lateness = 0;
+        cluster.Calls.Lateness = 0;
         await CompleteAsync();
     }
 

@@ -11,7 +11,7 @@ internal sealed class UpgradeWorkload : ApplicationWorkload
 
     public override IReadOnlyList<LibraryBug> Bugs { get; } =
     [
-        new("silent-silo-ignored", "the version rises although a silo does not answer", SimulatedVersions.WayBack, new IgnoresSilentSilo()),
+        new("silent-silo-ignored", "the version rises although a silo does not answer", SimulatedVersions.KnownFormats, new IgnoresSilentSilo()),
         new("join-leaves-mark", "a silo joins without rewriting the mark of the cluster", SimulatedVersions.WayBack, new LeavesMark()),
         new("old-program-admitted", "a silo joins although its program is too old", SimulatedVersions.KnownFormats, new AdmitsOldProgram()),
         new("version-used-early", "a silo uses the version of its program before it is active", SimulatedVersions.KnownFormats, new UsesOwnVersion()),
@@ -25,16 +25,14 @@ internal sealed class UpgradeWorkload : ApplicationWorkload
 
     public override async Task RunAsync(ApplicationWorld world)
     {
-        KeptCluster cluster = new(world, new KeeperOptions { ReplaceAfter = TimeSpan.FromSeconds(4), BalanceAfter = TimeSpan.FromSeconds(1) });
+        KeptCluster cluster = new(world);
         TimeSpan upgradeAfter = world.Random.Chance(0.25) ? TimeSpan.Zero : world.Random.NextTime(TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(3));
         SimulatedVersions versions = new(cluster, SimulatedVersions.ProgramFor(ClusterVersions.First), upgradeAfter);
 
-        // This operator restarts silos at any time, so no moment is safe for the loss of a disk.
-        RepairFaults faults = new(cluster, new RepairChecks(cluster), zones: 0) { LosesDisks = false };
-        RepairWorkload.Found(cluster, faults, maxGroups: world.Random.Chance(0.8) ? 1 : 2);
-        cluster.Lateness = world.Random.Chance(0.5) ? 0.3 * world.Random.NextDouble() : 0;
-        cluster.Apply();
-        cluster.StartKeeper();
+        // This operator restarts silos at any time, so no moment is safe for an older copy of a disk.
+        RepairFaults faults = new(cluster, new RepairChecks(cluster), zones: 0) { RestoresOlderCopies = false };
+        await RepairWorkload.FoundAsync(cluster, faults, maxGroups: world.Random.Chance(0.8) ? 1 : 2);
+        cluster.Calls.Lateness = world.Random.Chance(0.5) ? 0.3 * world.Random.NextDouble() : 0;
         Task healed = faults.RunAsync();
         Task upgraded = new UpgradeOperator(cluster, versions).RunAsync(healed);
         world.Spawn(() => SendAsync(world, versions));

@@ -1,9 +1,11 @@
-namespace RaftOrleans.Grains;
+using RaftOrleans.Lab;
 
-/// <summary>Carries out the repairs of a plan, a few at a time. It runs on the turns of one grain.</summary>
+namespace RaftOrleans;
+
+/// <summary>Carries out the repairs of a plan, a few at a time. All calls come on one thread at a time.</summary>
 /// <param name="repair">Must not throw.</param>
 /// <param name="done">Called when the plan is used up and one of its repairs has ended, so that the next plan may be better.</param>
-internal sealed class RepairQueue(Func<NodeRepair, Task<RepairOutcome>> repair, Action done, TimeProvider time)
+internal sealed class RepairQueue(Func<NodeRepair, Task<RepairResult>> repair, Action done, TimeProvider time)
 {
     /// <summary>A repair that is still in progress after so many answers continues without its place, so that it does not hold up the others.</summary>
     private const int MaxAnswers = 30;
@@ -36,7 +38,7 @@ internal sealed class RepairQueue(Func<NodeRepair, Task<RepairOutcome>> repair, 
             if (!_running.Exists(other => other.Group == next.Group))
             {
                 _running.Add(next);
-                RunAsync(next).Ignore();
+                _ = RunAsync(next);
             }
         }
     }
@@ -44,19 +46,19 @@ internal sealed class RepairQueue(Func<NodeRepair, Task<RepairOutcome>> repair, 
     private async Task RunAsync(NodeRepair one)
     {
         await Task.Yield();
-        RepairOutcome outcome = RepairOutcome.InProgress;
-        for (int answers = 0; outcome == RepairOutcome.InProgress && answers < MaxAnswers; answers++)
+        RepairResult outcome = RepairResult.InProgress;
+        for (int answers = 0; outcome == RepairResult.InProgress && answers < MaxAnswers; answers++)
         {
             outcome = await repair(one);
         }
 
-        if (outcome == RepairOutcome.Abandoned)
+        if (outcome == RepairResult.Abandoned)
         {
             _failed.Add((one.Group, one.To, time.GetTimestamp()));
         }
 
         _running.Remove(one);
-        _hasSucceeded |= outcome == RepairOutcome.Ended;
+        _hasSucceeded |= outcome == RepairResult.Ended;
         StartMore();
         if (_running.Count == 0 && _hasSucceeded)
         {

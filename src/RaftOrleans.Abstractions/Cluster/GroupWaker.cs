@@ -1,9 +1,9 @@
-namespace RaftOrleans.Grains;
+namespace RaftOrleans;
 
 /// <summary>
-/// Has groups activate their nodes, a few groups at a time: nothing else restarts a node that receives no calls. It runs on the turns of one grain.
+/// Has groups activate their nodes, a few groups at a time: nothing else restarts a node that receives no calls. All calls come on one thread at a time.
 /// </summary>
-/// <param name="wake">See <see cref="IControlGrain.Wake"/>.</param>
+/// <param name="wake">See <see cref="GroupControl.WakeAsync"/>.</param>
 internal sealed class GroupWaker(Func<string, Task<bool>> wake)
 {
     /// <summary>A busy silo answers later, and so gets fewer groups to start.</summary>
@@ -36,7 +36,7 @@ internal sealed class GroupWaker(Func<string, Task<bool>> wake)
 
         while (_workers < AtOnce && _due.Count > 0)
         {
-            WorkAsync().Ignore();
+            _ = WorkAsync();
         }
     }
 

@@ -1,0 +1,60 @@
+using RaftOrleans.Lab;
+
+namespace RaftOrleans;
+
+/// <content>Stores a <see cref="RestoreMark"/>, and gives the group the members that it names.</content>
+internal sealed partial class GroupControl
+{
+    /// <summary>May be asked from any thread.</summary>
+    public bool AwaitsRestore => Record is { Exists: true, Restore.IsDone: false };
+
+    /// <inheritdoc cref="IBackupCluster.FindAsync"/>
+    public GroupStanding? Standing => Record is { Exists: true } record ? new GroupStanding(record.Group!.StateMachine, record.Identity, record.Restore) : null;
+
+    /// <inheritdoc cref="IBackupCluster.BeginAsync"/>
+    public async Task<RestoreMark> BeginRestoreAsync(RestoreOrder order)
+    {
+        HostList hosts = await _process.FindHostsAsync();
+        RestoreMark? mark = null;
+        await ChangeAsync(record =>
+        {
+            record = record.IsDeleting ? throw new LabException(LabFailure.Conflict, $"group '{Name}' is being deleted; repeat the deletion, and then the restore")
+                : order.IsNewFor(Standing) ? Emptied(record, order, hosts)
+                : record;
+            mark = record.Restore;
+            return record;
+        });
+
+        // All must answer, because a majority of the old members would go on committing. A silo that is not active runs none.
+        await Task.WhenAll(mark!.Members.Where(node => Members.Contains(node.WithoutIncarnation())).Select(async node =>
+            await (await FindMissingHomeAsync(node) is null ? _process.RenewAsync(node) : Task.CompletedTask)));
+        return mark;
+    }
+
+    /// <summary>Looks at the nodes, and stores it if the restore with this identity is done.</summary>
+    public async Task<RestoreProgress> FollowRestoreAsync(long identity)
+    {
+        RestoreProgress progress = MarkOf(Record).ProgressIn(await GetStatusAsync());
+        await ChangeAsync(record => MarkOf(record) is { IsDone: false } mark && progress.IsDone ? record with { Restore = mark with { IsDone = true } } : record);
+        return progress;
+
+        RestoreMark MarkOf(GroupRecord record) => record is { Exists: true, Restore: { } mark } && mark.Identity == identity
+            ? mark
+            : throw new LabException(LabFailure.Conflict, $"group '{Name}' was deleted or restored again meanwhile");
+    }
+
+    /// <summary>Drops a replacement in progress, gives each node its next incarnation, and takes it off a silo that is gone.</summary>
+    private GroupRecord Emptied(GroupRecord record, RestoreOrder order, HostList hosts)
+    {
+        record = record.Replacement is { } dropped ? record.End(dropped.IsInPlace ? NodeId.None : dropped.New) : record with { Group = record.Group ?? order.Group };
+        NodeId[] members = [.. record.Nodes.Select(node => record.Current(node.Number).NextIncarnation())];
+        foreach (NodeId member in members)
+        {
+            bool isAway = record.Homes.TryGetValue(member.Number, out string? home) && !_process.ActiveSilos.Contains(home);
+            record = (isAway ? record.WithoutHome(member.Number) : record).With(member);
+        }
+
+        long identity = _process.NewIdentity();
+        return WithHomes(record, hosts) with { Identity = identity, Restore = order.MarkFor(members, identity) };
+    }
+}

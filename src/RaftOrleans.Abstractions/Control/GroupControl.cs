@@ -1,0 +1,205 @@
+using RaftOrleans.Lab;
+
+namespace RaftOrleans;
+
+/// <summary>Keeps the record of one group: its nodes and their silos, its repairs and its restore. The control grain runs it, and so does the simulator.</summary>
+/// <remarks>
+/// It decides, stores that, and then tells the nodes. A node that cannot be told asks when it is activated, so decisions hold even if its silo was gone.
+/// All calls come on one thread at a time, and may interleave where they wait. Changes are serialized, and questions see only what is stored.
+/// </remarks>
+internal sealed partial class GroupControl
+{
+    private static readonly TimeSpan FirstVerification = TimeSpan.FromSeconds(10);
+
+    private readonly IControlProcess _process;
+    private readonly KeeperRules _rules;
+    private readonly AsyncGate _changing = new();
+    private readonly Dictionary<NodeId, NodeStatus> _lastKnown = [];
+    private Task<bool> _waking = Task.FromResult(true);
+    private long _activatedAt;
+    private TimeSpan _verifyAfter = FirstVerification;
+    private bool _hasEnded;
+
+    public GroupControl(string name, GroupRecord stored, IControlProcess process, KeeperRules rules) =>
+        (Name, _process, _rules, Record) = (name, process, rules, stored.WithEarlierWipe());
+
+    public string Name { get; }
+
+    /// <summary>The stored record. It is ahead of the store only in what the next activation would find again. May be read from any thread.</summary>
+    public GroupRecord Record
+    {
+        get;
+        private set => (field, Members) = (value, value.Exists ? [.. value.Nodes] : []);
+    }
+
+    /// <summary>The nodes of the group, without their incarnations; none if it does not exist.</summary>
+    public IReadOnlyList<NodeId> Members { get; private set; } = [];
+
+    /// <summary>Finds the silos of the nodes, and begins to wake them.</summary>
+    public async Task ActivateAsync()
+    {
+        _activatedAt = _process.Time.GetTimestamp();
+        if (_process.HasHomes && Members.Any(node => !Record.Homes.ContainsKey(node.Number)))
+        {
+            HostList hosts = await _process.FindHostsAsync();
+            await ChangeAsync(record => WithHomes(record, hosts));
+        }
+
+        foreach (NodeId node in Members)
+        {
+            await FindHomeAsync(node);
+        }
+
+        _waking = _process.WakeNodesAsync();
+    }
+
+    /// <summary>The activation has ended, so the control changes nothing any more.</summary>
+    public void End() => _hasEnded = true;
+
+    /// <summary>Stores a change of the record, unless the function returns the same object.</summary>
+    /// <exception cref="LabException">The store has failed, which ends the activation.</exception>
+    public async Task ChangeAsync(Func<GroupRecord, GroupRecord> change)
+    {
+        await _changing.EnterAsync(CancellationToken.None);
+        try
+        {
+            GroupRecord next = !_hasEnded ? change(Record) : throw new LabException(LabFailure.Unavailable, $"the control of group '{Name}' is starting again");
+            if (!ReferenceEquals(next, Record))
+            {
+                await _process.StoreAsync(next);
+                Record = next;
+            }
+        }
+        finally
+        {
+            _changing.Leave();
+        }
+    }
+
+    /// <summary>Stores a new group. Its nodes start when they are called.</summary>
+    public async Task CreateAsync(GroupSpecification group)
+    {
+        HostList hosts = await _process.FindHostsAsync();
+        await ChangeAsync(record => record.Group is null
+            ? WithHomes(record with { Group = group, Identity = _process.NewIdentity() }, hosts)
+            : throw new LabException(LabFailure.Conflict, $"there is a group '{Name}' already"));
+    }
+
+    /// <summary>Stores one more node, which is no member yet.</summary>
+    public async Task<NodeId> AddNodeAsync()
+    {
+        HostList hosts = await _process.FindHostsAsync();
+        await ChangeAsync(record => record.HighestNumber < GroupSpecification.MaxNodes
+            ? WithHomes(record with { AddedNodes = record.AddedNodes + 1 }, hosts)
+            : throw new LabException(LabFailure.Conflict, $"a group may have {GroupSpecification.MaxNodes} nodes"));
+        return Members[^1];
+    }
+
+    /// <summary>Activates the nodes, and continues a repair or restore that was cut short.</summary>
+    /// <returns>Whether nothing is left to do until a silo comes or goes.</returns>
+    public async Task<bool> WakeAsync()
+    {
+        _ = VerifyAsync();
+
+        // The call that activates the control finds it at work.
+        bool haveAnswered = await (_waking.IsCompleted ? _process.WakeNodesAsync() : _waking);
+        if (IsRepairing || AwaitsRestore)
+        {
+            ContinueRepair();
+            return false;
+        }
+
+        return await SweepAsync() && haveAnswered;
+    }
+
+    /// <summary>Asks all nodes. One that does not answer has its last known status.</summary>
+    public async Task<GroupStatus> GetStatusAsync() => new(Name, TimeSpan.Zero, await Task.WhenAll(Members.Select(StatusOfAsync)));
+
+    /// <summary>The silo where a node is at home, or null. The silo that has its files may have another name by now.</summary>
+    public async Task<string?> FindHomeAsync(NodeId node)
+    {
+        string? home = _process.HasHomes ? Record.Homes.GetValueOrDefault(node.Number) : null;
+        if (home is null || _process.ActiveSilos.Contains(home))
+        {
+            return home;
+        }
+
+        NodeId owner = Record.Current(node.Number);
+        if (await _process.FindDiskAsync(owner) is { } found && _process.ActiveSilos.Contains(found)
+            && Record.Homes.GetValueOrDefault(node.Number) == home && Record.Current(node.Number) == owner)
+        {
+            // Stored with the next change; until then it is found again.
+            Record = Record with { Homes = Record.Homes.SetItem(node.Number, found) };
+        }
+
+        return Record.Homes.GetValueOrDefault(node.Number);
+    }
+
+    /// <returns>The home of a node if that silo is not there, otherwise null.</returns>
+    public async Task<string?> FindMissingHomeAsync(NodeId node) => await FindHomeAsync(node) is { } home && !_process.ActiveSilos.Contains(home) ? home : null;
+
+    /// <summary>Deletes the disks of former members whose silos are there. The shorter list is stored with the next change.</summary>
+    /// <returns>Whether nothing is left to do until a silo returns.</returns>
+    public async Task<bool> SweepAsync()
+    {
+        try
+        {
+            foreach (FormerMember former in Record.Leftovers)
+            {
+                if (await _process.DropDiskAsync(former))
+                {
+                    Record = Record with { Leftovers = Record.Leftovers.Remove(former) };
+                }
+            }
+
+            return true;
+        }
+        catch (LabException)
+        {
+            return false;
+        }
+    }
+
+    /// <summary>The activation before this one may write after this one has read, and only a write would reveal that. It does so soon or never, so the checks get rarer.</summary>
+    private async Task VerifyAsync()
+    {
+        TimeSpan age = _process.Time.GetElapsedTime(_activatedAt);
+        if (!_process.HasHomes || age < _verifyAfter)
+        {
+            return;
+        }
+
+        _verifyAfter = 2 * age;
+        await _changing.EnterAsync(CancellationToken.None);
+        Task verified = _process.VerifyRecordAsync();
+        await verified.ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+        _changing.Leave();
+        _verifyAfter = verified.IsCompletedSuccessfully ? _verifyAfter : age;
+    }
+
+    private GroupRecord WithHomes(GroupRecord record, HostList hosts)
+    {
+        foreach (NodeId node in _process.HasHomes && hosts.Names.Count > 0 ? record.Nodes.ToArray() : [])
+        {
+            record = record.Homes.ContainsKey(node.Number) ? record : record with { Homes = record.Homes.Add(node.Number, hosts.BestFor(Name, record.Homes.Values)) };
+        }
+
+        return record;
+    }
+
+    private async Task<NodeStatus> StatusOfAsync(NodeId node)
+    {
+        NodeStatus? status = await _process.GetStatusAsync(node);
+        if (status is not null)
+        {
+            _lastKnown[node] = status;
+        }
+
+        // A node that waits to be placed again answers from the silo that it is leaving.
+        NodeId current = Record.Current(node.Number);
+        status ??= _lastKnown.GetValueOrDefault(node) is { } last && last.Id == current
+            ? last with { Health = NodeHealth.Unreachable }
+            : new NodeStatus { Id = current, Health = NodeHealth.Unreachable };
+        return status.Health == NodeHealth.Unreachable ? status with { Silo = Record.Homes.GetValueOrDefault(node.Number, status.Silo!) } : status;
+    }
+}

@@ -1,0 +1,109 @@
+using System.Collections.Immutable;
+using System.Text.Json.Serialization;
+using RaftOrleans.Lab;
+
+namespace RaftOrleans;
+
+/// <summary>What the control of a group stores: which nodes the group has, where they are, and which change is in progress.</summary>
+/// <remarks>The public properties are the stored format. The control grain derives from it to store the injected faults too.</remarks>
+internal record GroupRecord
+{
+    /// <summary>Silos that never return would let the list grow.</summary>
+    private const int MaxLeftovers = 8;
+
+    public GroupSpecification? Group { get; init; }
+
+    /// <summary>A random number that tells the group from an earlier one with its name; 0 if an earlier version has created it.</summary>
+    public long Identity { get; init; }
+
+    public int AddedNodes { get; init; }
+
+    /// <summary>How often nodes have lost their disks, by the number of the node; 0 where one is not named.</summary>
+    public ImmutableSortedDictionary<int, int> Incarnations { get; init; } = ImmutableSortedDictionary<int, int>.Empty;
+
+    /// <summary>Names of the silos where nodes are at home, by the number of the node; empty where nodes are spread.</summary>
+    public ImmutableSortedDictionary<int, string> Homes { get; init; } = ImmutableSortedDictionary<int, string>.Empty;
+
+    /// <summary>Stored by earlier versions in place of <see cref="Replacement"/>: the numbers of the nodes that got another home.</summary>
+    public ImmutableSortedSet<int> Moved { get; init; } = [];
+
+    /// <summary>The numbers whose nodes have moved away. The next move uses one of them again, with its next incarnation.</summary>
+    public ImmutableSortedSet<int> Vacant { get; init; } = [];
+
+    /// <summary>The replacement in progress, or null.</summary>
+    public Replacement? Replacement { get; init; }
+
+    /// <summary>Former members whose disks may still be on their silos.</summary>
+    public ImmutableList<FormerMember> Leftovers { get; init; } = [];
+
+    /// <summary>The incarnations that have stopped because their copies differ, and have kept the evidence; by the number of the node.</summary>
+    public ImmutableSortedDictionary<int, int> Differing { get; init; } = ImmutableSortedDictionary<int, int>.Empty;
+
+    /// <summary>The latest restore, or null. Only <see cref="ClusterVersions.Backup"/> and later versions write it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public RestoreMark? Restore { get; init; }
+
+    public bool IsDeleting { get; init; }
+
+    internal bool Exists => Group is not null && !IsDeleting;
+
+    internal int HighestNumber => (Group?.Nodes ?? 0) + AddedNodes;
+
+    /// <summary>The numbers that are in use, without their incarnations.</summary>
+    internal IEnumerable<NodeId> Nodes => Enumerable.Range(1, HighestNumber).Except(Vacant).Select(NodeId.Of);
+
+    /// <summary>The latest incarnation of a number.</summary>
+    public NodeId Current(int number) => new(number, Incarnations.GetValueOrDefault(number));
+
+    /// <summary>The name for the new member of a move.</summary>
+    public NodeId Spare() => Vacant.IsEmpty ? NodeId.Of(HighestNumber + 1) : Current(Vacant.Min).NextIncarnation();
+
+    /// <summary>Gives a number to a new member with an empty disk.</summary>
+    /// <param name="home">Null to keep the home that the number has, if any.</param>
+    public virtual GroupRecord With(NodeId member, string? home = null) => this with
+    {
+        AddedNodes = AddedNodes + (member.Number > HighestNumber ? 1 : 0),
+        Incarnations = Incarnations.SetItem(member.Number, member.Incarnation),
+        Homes = home is null ? Homes : Homes.SetItem(member.Number, home),
+        Vacant = Vacant.Remove(member.Number),
+        Differing = Differing.Remove(member.Number),
+    };
+
+    /// <summary>Frees the number of a node that is no member for good.</summary>
+    public virtual GroupRecord Without(int number) => WithoutHome(number) with { Vacant = Vacant.Add(number), Differing = Differing.Remove(number) };
+
+    /// <summary>Takes a number off its silo, and notes that a disk stays behind there.</summary>
+    public GroupRecord WithoutHome(int number) =>
+        Homes.TryGetValue(number, out string? home) ? WithLeftover(Current(number), home) with { Homes = Homes.Remove(number) } : this;
+
+    public GroupRecord WithLeftover(NodeId node, string silo) => this with { Leftovers = [.. Leftovers.TakeLast(MaxLeftovers - 1), new FormerMember(node, silo)] };
+
+    /// <summary>Stores a replacement together with its new member.</summary>
+    public GroupRecord Begin(Replacement replacement) =>
+        With(replacement.New, Homes.IsEmpty ? null : replacement.Repair.To) with { Replacement = replacement };
+
+    /// <inheritdoc cref="RepairStep.End"/>
+    public GroupRecord End(NodeId retired)
+    {
+        NodeRepair repair = Replacement!.Repair;
+        GroupRecord next = retired.IsMember ? Without(retired.Number) : repair.From != repair.To ? WithLeftover(repair.Node, repair.From) : this;
+        return next with { Replacement = null };
+    }
+
+    /// <summary>Earlier versions wiped a node before they changed the membership, and may have been stopped in between.</summary>
+    public GroupRecord WithEarlierWipe()
+    {
+        int number = Moved.Concat(Differing.Where(mark => mark.Value < Current(mark.Key).Incarnation).Select(static mark => mark.Key))
+            .FirstOrDefault(number => Current(number).Incarnation > 0 && !Vacant.Contains(number));
+        if (number == 0 || Replacement is not null)
+        {
+            return Moved.IsEmpty ? this : this with { Moved = [] };
+        }
+
+        (NodeId wiped, string home) = (Current(number), Homes.GetValueOrDefault(number, ""));
+        NodeRepair repair = new(Group!.Name, new NodeId(number, wiped.Incarnation - 1), home, home, RepairReason.DiskLost);
+        return Begin(new Replacement(repair, wiped) { Cause = "begun by an earlier version" }) with { Moved = [] };
+    }
+}
+
+internal sealed record FormerMember(NodeId Node, string Silo);

@@ -1,0 +1,233 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
+
+namespace RaftOrleans.Grains;
+
+/// <content>The activation, the life of the group, and the calls that the <see cref="GroupControl"/> answers.</content>
+internal sealed partial class ControlGrain
+{
+    /// <summary>Longer than a reader of events waits for the next one.</summary>
+    private static readonly TimeSpan WatchedFor = TimeSpan.FromSeconds(8);
+
+    private readonly RaftGrainsOptions _options;
+    private readonly StepTraces _traces;
+    private readonly SiloControls _controls;
+    private readonly ControlProcess _nodes;
+    private readonly NodeClock _clock;
+    private readonly string _name;
+    private bool _isCreating;
+
+    public ControlGrain(IServiceProvider services, IOptions<RaftGrainsOptions> options, StepTraces traces, SiloControls controls)
+    {
+        (_options, _traces, _controls, _name) = (options.Value, traces, controls, this.GetPrimaryKeyString());
+        _clock = new NodeClock(services.GetClock());
+        _nodes = new ControlProcess(_name, services, failed: Leave);
+    }
+
+    /// <summary>May be read from any thread.</summary>
+    public GroupControl Control => _nodes.Control;
+
+    private ControlState State => (ControlState)Control.Record;
+
+    private IReadOnlyList<NodeId> Members => Control.Members;
+
+    private StepRecorder? Steps => _traces.Of(_name).Recorder;
+
+    private FaultPlan Plan => new(State.PlanVersion, [.. State.Links], [.. _areClocksHeld ? Members.Select(WithHeldClock) : State.Faults.Values]);
+
+    public override async Task OnActivateAsync(CancellationToken cancellationToken)
+    {
+        await ServiceProvider.GetRequiredService<Admission>().Admitted.WaitAsync(cancellationToken);
+        await _nodes.LoadAsync();
+        await Control.ActivateAsync();
+        WatchLease();
+        _controls.Add(_name, this);
+    }
+
+    public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken)
+    {
+        _controls.Remove(_name, this);
+        Control.End();
+        return Task.CompletedTask;
+    }
+
+    public async Task Create(GroupSpecification specification)
+    {
+        await WhileCreatingAsync(() => Control.CreateAsync(specification));
+        WatchLease();
+        _held = LabEvents.Group(_clock.Now, "Created", $"{specification.Nodes} nodes");
+        if (!ServiceProvider.GetRequiredService<SiloNodes>().AreMany)
+        {
+            await ReportAsync();
+        }
+
+        // An early caller may have activated a node, which then has learned that its group does not exist, or is on the wrong silo.
+        await Task.WhenAll(Members.Select(node => _nodes.AskAsync(node, grain => GrainCall.InsistAsync(() => grain.Start(State.Identity), isRepeatable: true))));
+    }
+
+    public async Task Delete()
+    {
+        await ChangeAsync(state => state.Group is null ? throw NotFound() : state.IsDeleting ? state : state with { IsDeleting = true });
+        await Task.WhenAll(State.Nodes.Select(node => _nodes.AskAsync(node, grain => grain.Delete(), LongTimeout.Time)));
+        await Control.SweepAsync();
+        await ReportAsync(LabEvents.Group(_clock.Now, EventFeedGrain.Deleted, "the group is gone"));
+        await GrainFactory.GetEventFeed(_name).Close();
+        await ChangeAsync(static _ => new ControlState());
+        Leave();
+    }
+
+    public async Task<NodeId> AddNode()
+    {
+        CheckExists();
+        NodeId node = await Control.AddNodeAsync();
+        await _nodes.AskAsync(node, grain => grain.Start());
+        await ReportAsync(LabEvents.Process(_clock.Now, node, "Added"));
+        return node;
+    }
+
+    public async Task ChangeOptions(RaftOptions options, RaftOptions? expected)
+    {
+        CheckExists();
+        if (expected is not null && expected != State.Group!.Options)
+        {
+            throw GroupOptions.OthersInForce();
+        }
+
+        if (State.Group!.Options.WhyNotChangeTo(options) is { Count: > 0 } refusals)
+        {
+            throw new LabException(LabFailure.Invalid, string.Join("; ", refusals));
+        }
+
+        options = State.Group.Options.GoingOnWith(options);
+        await ChangeAsync(state => state with { Group = state.Group! with { Options = options } });
+        await Task.WhenAll(Members.Select(node => _nodes.AskAsync(node, grain => grain.ChangeOptions(options))));
+    }
+
+    public async Task<bool> Wake() => await Control.WakeAsync() && (_nodes.HasHomes || await SpreadAsync());
+
+    public async Task StayAwake()
+    {
+        LeaveUnlessNeeded();
+        await (_held is null ? Task.CompletedTask : ReportAsync());
+        await _nodes.TellAllAsync(static grain => grain.StayAwake(WatchedFor));
+    }
+
+    public Task<GroupSpecification?> GetSpecification()
+    {
+        LeaveUnlessNeeded();
+        return Task.FromResult(State.Exists ? State.Group! with { Nodes = Members.Count } : null);
+    }
+
+    public async Task<(GroupSpecification? Group, NodePlaces Places)> Describe() => (await GetSpecification(), _nodes.Places);
+
+    public async Task<NodeConfiguration?> GetConfiguration(NodeId node)
+    {
+        LeaveUnlessNeeded();
+        string? home = await Control.FindHomeAsync(node);
+        return Members.Contains(node.WithoutIncarnation())
+            ? new NodeConfiguration(State.Group!, ConditionOf(node), Plan, State.Current(node.Number).Incarnation, home, _nodes.Places, State.Identity)
+            : null;
+    }
+
+    public async Task<GroupStatus> GetStatus()
+    {
+        CheckExists();
+        GroupSpecification group = State.Group!;
+        IEnumerable<NodeStatus> nodes = (await Control.GetStatusAsync()).Nodes.Select(WithFaults);
+        return new GroupStatus(_name, _clock.Now, [.. _areClocksHeld ? nodes.Select(WithTimeLeft) : nodes])
+        {
+            StateMachine = group.StateMachine,
+            NumberedNodes = group.NumberedNodes,
+        };
+    }
+
+    public async Task<RepairOutcome> Repair(NodeRepair repair)
+    {
+        CheckExists();
+        return (RepairOutcome)await Control.RepairAsync(repair);
+    }
+
+    public Task Replace(NodeId node)
+    {
+        Check(node);
+        return Control.MarkDifferingAsync(node);
+    }
+
+    public async Task<NodeId> WipeToReplace(NodeId node)
+    {
+        NodeId next = await WipeAsync(node, isReplaced: true);
+        await SetConditionAsync(node, NodeCondition.Running, static grain => grain.Start());
+        Control.ContinueRepair();
+        return next;
+    }
+
+    public Task<GroupStanding?> GetStanding()
+    {
+        LeaveUnlessNeeded();
+        return Task.FromResult(Control.Standing);
+    }
+
+    public async Task<RestoreMark> BeginRestore(RestoreOrder order)
+    {
+        RestoreMark? mark = null;
+        await WhileCreatingAsync(async () => mark = await Control.BeginRestoreAsync(order));
+        return mark!;
+    }
+
+    public Task<RestoreProgress> FollowRestore(long identity)
+    {
+        CheckExists();
+        return Control.FollowRestoreAsync(identity);
+    }
+
+    private Task ChangeAsync(Func<ControlState, ControlState> change) => Control.ChangeAsync(record => change((ControlState)record));
+
+    private async Task WhileCreatingAsync(Func<Task> create)
+    {
+        _isCreating = true;
+        try
+        {
+            await create();
+        }
+        finally
+        {
+            _isCreating = false;
+        }
+    }
+
+    /// <summary>Callers can ask for a group of any name, and a grain with KeepAlive would stay for ever.</summary>
+    private void LeaveUnlessNeeded()
+    {
+        if (State.Group is null && !_isCreating)
+        {
+            Leave();
+        }
+    }
+
+    /// <summary>Ends this activation. Questions wait for the next one from now on.</summary>
+    private void Leave()
+    {
+        _controls.Remove(_name, this);
+        DeactivateOnIdle();
+    }
+
+    private void CheckExists()
+    {
+        LeaveUnlessNeeded();
+        if (!State.Exists)
+        {
+            throw NotFound();
+        }
+    }
+
+    private void Check(NodeId node)
+    {
+        CheckExists();
+        if (!Members.Contains(node.WithoutIncarnation()))
+        {
+            throw new LabException(LabFailure.NotFound, $"group '{_name}' has no node {node}, it has {string.Join(", ", Members)}");
+        }
+    }
+
+    private LabException NotFound() => new(LabFailure.NotFound, $"there is no group '{_name}'");
+}

@@ -1,0 +1,164 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+using Orleans.Storage;
+
+namespace RaftOrleans.Grains;
+
+/// <summary>Gives the <see cref="GroupControl"/> of a <see cref="ControlGrain"/> its grain storage, its silos, and the grains of its nodes.</summary>
+internal sealed partial class ControlProcess : IControlProcess
+{
+    private readonly string _group;
+    private readonly IServiceProvider _services;
+    private readonly IGrainFactory _grains;
+    private readonly RaftGrainsOptions _options;
+    private readonly StoredDocument<ControlState> _stored;
+    private readonly FileDisks? _disks;
+    private readonly SiloNodes _nodes;
+    private readonly ILogger _logger;
+
+    /// <param name="failed">Ends the activation after a write has failed.</param>
+    public ControlProcess(string group, IServiceProvider services, Action failed)
+    {
+        (_group, _services, Time) = (group, services, services.GetClock());
+        _grains = services.GetRequiredService<IGrainFactory>();
+        _options = services.GetRequiredService<IOptions<RaftGrainsOptions>>().Value;
+        _disks = services.GetService<FileDisks>();
+        _nodes = services.GetRequiredService<SiloNodes>();
+        _logger = new GuardedLogger(services.GetRequiredService<ILogger<ControlGrain>>());
+        Hosts = services.GetRequiredService<SiloHosts>();
+        Control = new GroupControl(group, new ControlState(), this, KeeperRules.Correct);
+        IGrainStorage storage = services.GetRequiredKeyedService<IGrainStorage>(_options.StorageProvider);
+        _stored = new StoredDocument<ControlState>(storage, "raft-control", GrainKeys.RecordsOfControl(group), () =>
+        {
+            Control.End();
+            failed();
+        });
+    }
+
+    /// <summary>It has no group until <see cref="LoadAsync"/> completes.</summary>
+    public GroupControl Control { get; private set; }
+
+    public SiloHosts Hosts { get; }
+
+    public TimeProvider Time { get; }
+
+    public bool HasHomes => _options.Placement == NodePlacement.Home;
+
+    public IReadOnlyList<string> ActiveSilos => _nodes.ActiveSilos;
+
+    /// <summary>The nodes that callers may ask.</summary>
+    public NodePlaces Places
+    {
+        get
+        {
+            int[] numbers = [.. Enumerable.Range(1, Control.Members is [.., var last] ? last.Number : 0)];
+            return new NodePlaces(
+                Array.ConvertAll(numbers, number => HasHomes ? Control.Record.Homes.GetValueOrDefault(number) : null), Array.FindAll(numbers, Control.Record.Vacant.Contains));
+        }
+    }
+
+    public async Task LoadAsync()
+    {
+        await _stored.LoadAsync();
+        Control = new GroupControl(_group, _stored.Value, this, KeeperRules.Correct);
+    }
+
+    public Task StoreAsync(GroupRecord record) => record.Group is null ? _stored.ClearAsync() : _stored.SaveAsync((ControlState)record);
+
+    public Task VerifyRecordAsync() => _stored.VerifyAsync();
+
+    public async Task<HostList> FindHostsAsync()
+    {
+        await Hosts.RefreshAsync();
+        return Hosts.Known;
+    }
+
+    public async Task<bool> IsInMaintenanceAsync() =>
+        (await GrainCall.Run(_grains.GetKeeper().GetReport(), "the keeper of the cluster", Time, CancellationToken.None, _options.StatusTimeout)).Roster.IsInMaintenance;
+
+    public long NewIdentity() => Random.Shared.NextInt64(1, long.MaxValue);
+
+    public Task<string?> FindDiskAsync(NodeId node) => _disks?.FindSiloAsync(GrainKeys.Of(_group, node.WithoutIncarnation()), node.Incarnation) ?? Task.FromResult<string?>(null);
+
+    public async Task<bool> DropDiskAsync(FormerMember former)
+    {
+        try
+        {
+            await (_disks?.ForgetAsync(GrainKeys.Of(_group, former.Node), former.Node.Incarnation) ?? Task.CompletedTask);
+            ISiloPost? silo = _services.GetRequiredService<SiloPosts>().Find(former.Silo);
+            await (silo?.DropNode(_group, former.Node).WaitAsync(_options.NodeTimeout, Time) ?? Task.CompletedTask);
+            return silo is not null;
+        }
+        catch (Exception failure) when (IsFailedCall(failure))
+        {
+            throw new LabException(LabFailure.Unavailable, $"the disk of {former.Node} on silo '{former.Silo}' cannot be deleted now: {failure.Message}", failure);
+        }
+    }
+
+    public async Task<NodeStatus?> GetStatusAsync(NodeId node)
+    {
+        try
+        {
+            return await Control.FindMissingHomeAsync(node) is null ? await _grains.GetNode(_group, node).GetStatus().WaitAsync(_options.StatusTimeout, Time) : null;
+        }
+        catch (Exception failure) when (failure is LabException || IsFailedCall(failure))
+        {
+            return null;
+        }
+    }
+
+    public Task<bool> WakeNodesAsync() => TellAllAsync(grain => grain.Wake(((ControlState)Control.Record).PlanVersion, HasHomes ? Places : null));
+
+    public Task StartAsync(NodeId node) => AskAsync(node, static grain => grain.Start());
+
+    public Task RenewAsync(NodeId node) => AskAsync(node, grain => GrainCall.InsistAsync(() => grain.Renew(node.Incarnation), isRepeatable: true));
+
+    public Task RequestAsync(NodeId leader, LeaderRequest request) => AskAsync(leader, grain => grain.Request(request));
+
+    public void Log(Urgency urgency, string message) => LogLine(_logger, urgency.ToLevel(), _group, message);
+
+    /// <summary>Calls all nodes whose silos are there.</summary>
+    /// <returns>Whether these have answered.</returns>
+    public async Task<bool> TellAllAsync(Func<IRaftNodeGrain, Task> call, TimeSpan? within = null)
+    {
+        Task told = Task.WhenAll(Control.Members.Select(TellAsync)).WaitAsync(within ?? _options.NodeTimeout, Time);
+        await told.ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+        return told.IsCompletedSuccessfully;
+
+        async Task TellAsync(NodeId node) => await (await Control.FindMissingHomeAsync(node) is null ? call(_grains.GetNode(_group, node)) : Task.CompletedTask);
+    }
+
+    /// <summary>Asks a node for something. If its silo is gone, the call fails at once instead of after a timeout.</summary>
+    /// <exception cref="LabException">The node cannot be reached.</exception>
+    public async Task AskAsync(NodeId node, Func<IRaftNodeGrain, Task> command, TimeSpan? within = null)
+    {
+        try
+        {
+            await (await Control.FindMissingHomeAsync(node) is { } home
+                ? throw new SiloUnavailableException($"silo '{home}', where node {node} of group '{_group}' is at home, is not there")
+                : command(_grains.GetNode(_group, node)).WaitAsync(within ?? _options.NodeTimeout, Time));
+        }
+        catch (Exception failure) when (IsFailedCall(failure))
+        {
+            throw new LabException(
+                LabFailure.Unavailable, $"node {node} of group '{_group}' does not answer; what was asked of it holds as soon as it does: {failure.Message}", failure);
+        }
+    }
+
+    private static bool IsFailedCall(Exception failure) => failure is TimeoutException or OrleansException or IOException or OutcomeUnknownException;
+
+    [LoggerMessage(Message = "Group '{Group}' {What}")]
+    private static partial void LogLine(ILogger logger, LogLevel level, string group, string what);
+}
+
+internal static class Urgencies
+{
+    public static LogLevel ToLevel(this Urgency urgency) => urgency switch
+    {
+        Urgency.Debug => LogLevel.Debug,
+        Urgency.Information => LogLevel.Information,
+        Urgency.Warning => LogLevel.Warning,
+        _ => LogLevel.Error,
+    };
+}
