@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs a command with a PostgreSQL server of its own: a free port of loopback, data in a temporary directory, both gone at the end.
-#     eng/postgresql.sh dotnet test tests/RaftOrleans.Silo.Tests
+#     eng/postgresql.sh dotnet test tests/RaftOrleans.SystemTests
 # The command finds its connection string in RAFT_TEST_POSTGRESQL. Where there is no PostgreSQL and it cannot be installed, that is said,
 # and the command runs without: tests that need it are skipped with the reason.
 set -euo pipefail

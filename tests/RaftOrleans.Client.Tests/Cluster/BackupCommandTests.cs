@@ -1,5 +1,4 @@
 using RaftOrleans.Consensus;
-using RaftOrleans.Lab;
 using RaftOrleans.Storage;
 
 namespace RaftOrleans.Client.Tests;
@@ -28,51 +27,6 @@ public sealed class BackupCommandTests : IDisposable
 
         (await Raft.RunAsync(simulated.Options, command, verb, PathOf("a"))).EndsWith(1).Says("--world orleans");
         (await Raft.RunAsync(earlier, command, verb, PathOf("a"))).EndsWith(1).Says("earlier release", "--gateway");
-    }
-
-    [GatewayFact]
-    public async Task A_group_of_the_laboratory_is_saved_inspected_and_restored_through_a_gateway()
-    {
-        SiloFixture silo = new();
-        await silo.InitializeAsync();
-        try
-        {
-            string file = PathOf("a.backup");
-            await silo.Lab.CreateGroupAsync(new GroupSpecification { Name = "a" });
-            (await silo.RaftAsync("a", "set", "k", "1")).Succeeds();
-            string[] gateway = ["--gateway", silo.Gateway, "--cluster-id", SiloFixture.ClusterId, "--service-id", SiloFixture.ServiceId];
-            Assert.StartsWith("saved 1 group with ", (await RaftAsync(["backup", "save", file, .. gateway])).Succeeds().Out, StringComparison.Ordinal);
-            (await RaftAsync(["backup", "save", file, .. gateway])).EndsWith(2).Says("exists", "--overwrite");
-            Assert.Equal("key-value", (await RaftAsync("backup", "inspect", file, "--json")).Json.GetProperty("groups")[0].GetProperty("state_machine").GetString());
-
-            // Without --gateway the host names it. Its silo must be in the cluster that answers there.
-            await using StubServer host = await StubServer.StartAsync();
-            string named = "127.0.0.1:11111@1";
-            host.On("GET /api/gateway", _ => StubAnswer.Of(
-                new { gateway = silo.Gateway, cluster_id = SiloFixture.ClusterId, service_id = SiloFixture.ServiceId, silo = named }));
-            (await Raft.RunAsync(host, "backup", "restore", file, "--replace")).EndsWith(1).Says("another cluster");
-            named = silo.Address;
-            (await RaftAsync("backup", "save", PathOf("found.backup"), "--server", host.Url, "--overwrite")).Succeeds();
-            Assert.True(File.Exists(PathOf("found.backup")));
-
-            (await silo.RaftAsync("a", "set", "k", "2")).Succeeds();
-            (await silo.RaftAsync("a", "backup", "restore", file)).EndsWith(1).Says("has data in group 'a'", "--replace");
-            Assert.StartsWith(
-                "restored 1 group to the state of ", (await silo.RaftAsync("a", "backup", "restore", file, "--replace")).Succeeds().Out, StringComparison.Ordinal);
-            Assert.Equal(["1"], (await silo.RaftAsync("a", "get", "k")).Succeeds().Lines);
-
-            (await silo.RaftAsync("a", "set", "k", "3")).Succeeds();
-            (await silo.RaftAsync("a", "backup", "restore", file)).EndsWith(1).Says("nothing was restored", "--replace");
-            Assert.Contains("\"unchanged\"", (await silo.RaftAsync("a", "backup", "restore", file, "--json")).EndsWith(1).Out, StringComparison.Ordinal);
-            Assert.Equal(["3"], (await silo.RaftAsync("a", "get", "k")).Succeeds().Lines);
-
-            await File.WriteAllBytesAsync(file, (await File.ReadAllBytesAsync(file))[..^1]);
-            (await RaftAsync("backup", "inspect", file)).EndsWith(1).Says("cut off");
-        }
-        finally
-        {
-            await silo.DisposeAsync();
-        }
     }
 
     [Fact]

@@ -89,7 +89,7 @@ public sealed class ScenarioCommandTests
         Assert.NotEqual(first.Json.GetProperty("event_hash").GetString(), other.Json.GetProperty("event_hash").GetString());
     }
 
-    [LongFact]
+    [Fact]
     public async Task An_expectation_that_does_not_hold_ends_with_1_and_the_fact_that_broke_it()
     {
         Raft run = await Raft.RunAsync(Nobody, "scenario", "run", "returning-follower-prevote", "--set", "preVote=false");

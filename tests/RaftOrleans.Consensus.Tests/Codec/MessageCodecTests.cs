@@ -85,7 +85,7 @@ public class MessageCodecTests
         Assert.Equal(0, output.WrittenCount);
     }
 
-    [LongFact]
+    [Fact]
     public void Values_just_within_the_limits_are_encoded_and_decoded()
     {
         NodeId n1 = NodeId.Of(1);

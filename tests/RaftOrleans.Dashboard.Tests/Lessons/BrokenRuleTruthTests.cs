@@ -22,7 +22,7 @@ public sealed class BrokenRuleTruthTests
         [35] = "no fault except one stalled disk",
     };
 
-    public static TheoryData<int> Numbers => LongTests.AreWanted ? [.. BrokenRule.All.Select(static rule => rule.Number)] : [10, 25, 43];
+    public static TheoryData<int> Numbers => [.. BrokenRule.All.Select(static rule => rule.Number)];
 
     [Theory]
     [MemberData(nameof(Numbers))]

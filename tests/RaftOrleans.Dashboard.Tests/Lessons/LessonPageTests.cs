@@ -49,7 +49,7 @@ public sealed class LessonPageTests : DashboardTest
         await Assertions.Expect(Page.Locator(".lesson.alone")).ToHaveCountAsync(0);
     }
 
-    [BrowserFact(IsUsual = true)]
+    [BrowserFact]
     public async Task The_picture_marks_the_nodes_and_the_entry_that_the_question_names()
     {
         await VisitAsync(Figure8 + "c");

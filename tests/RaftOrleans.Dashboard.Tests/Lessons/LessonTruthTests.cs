@@ -12,17 +12,15 @@ public sealed class LessonTruthTests
 {
     private const long OtherSeed = 9_001;
 
-    /// <summary>The usual run has a sample with elections, conflicts, members, snapshots and reads.</summary>
-    public static TheoryData<string> Names => LongTests.AreWanted
-        ? [.. ScenarioLibrary.Shipped.LoadAll().Where(static scenario => scenario.Worlds.Contains("simulated")).Select(static scenario => scenario.Name)]
-        : ["figure-7", "figure-8", "follower-read", "single-change", "slow-follower-needs-snapshot", "split-leader-in-minority"];
+    public static TheoryData<string> Names =>
+        [.. ScenarioLibrary.Shipped.LoadAll().Where(static scenario => scenario.Worlds.Contains("simulated")).Select(static scenario => scenario.Name)];
 
     [Theory]
     [MemberData(nameof(Names))]
     public void Every_sentence_about_nodes_is_true_and_every_stop_asks_before_it_answers(string name)
     {
         Scenario scenario = ScenarioLibrary.Shipped.Load(name);
-        foreach (long seed in LongTests.AreAllWanted ? [scenario.Seed, OtherSeed] : new[] { scenario.Seed })
+        foreach (long seed in new[] { scenario.Seed, OtherSeed }.Take(LongTests.Count(1, 1, 2)))
         {
             ScenarioResult result = ScenarioRunner.RunSimulated(scenario, new ScenarioRunOptions { Seed = seed, RecordsAll = true });
             Lesson lesson = Lesson.Of(scenario, result);
@@ -36,7 +34,6 @@ public sealed class LessonTruthTests
 
     /// <summary>Heartbeats, repeated answers and elections that the author orders are no steps of their own.</summary>
     [Theory]
-    [Trait("Long", "true")]
     [InlineData("figure-8", 30)]
     [InlineData("leader-crash", 22)]
     [InlineData("flapping-link", 36)]

@@ -4,7 +4,6 @@ using RaftOrleans.Web.Dashboard;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>The pictures of the README, taken from pages that stand still at a moment of a run, so that they are the same each time.</summary>
-[Trait("Long", "true")]
 public sealed class PicturesTests : DashboardTest
 {
     private const string Split = "?scenario=split-leader-in-minority&time=";

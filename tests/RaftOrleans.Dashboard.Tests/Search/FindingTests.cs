@@ -11,7 +11,6 @@ public sealed class FindingTests
     private readonly SavedRuns _runs = new();
 
     [Theory]
-    [Trait("Long", "true")]
     [InlineData("up-to-date-by-index")]
     [InlineData("read-before-own-commit")]
     [InlineData("same-seed")]

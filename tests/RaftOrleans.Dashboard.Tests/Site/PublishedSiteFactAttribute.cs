@@ -6,7 +6,7 @@ namespace RaftOrleans.Dashboard.Tests;
 [AttributeUsage(AttributeTargets.Method)]
 public sealed class PublishedSiteFactAttribute : FactAttribute
 {
-    public PublishedSiteFactAttribute() => Skip = Chromium.Missing ?? LongTests.Reason
+    public PublishedSiteFactAttribute() => Skip = Chromium.Missing
         ?? (File.Exists(Path.Combine(Folder, "index.html")) ? null : "the site is missing; 'dotnet publish src/RaftOrleans.Browser --output artifacts/site' makes it");
 
     /// <summary>The files of the site.</summary>

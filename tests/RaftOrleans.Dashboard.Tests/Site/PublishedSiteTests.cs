@@ -26,7 +26,6 @@ public sealed class PublishedSiteTests : IAsyncLifetime
     }
 
     [PublishedSiteFact]
-    [Trait("Long", "true")]
     public async Task A_student_crashes_the_leader_and_another_one_finds_the_same_moment_by_its_link()
     {
         await using IBrowserContext student = await SharedBrowser.NewContextAsync();
@@ -51,7 +50,6 @@ public sealed class PublishedSiteTests : IAsyncLifetime
     }
 
     [PublishedSiteFact]
-    [Trait("Long", "true")]
     public async Task The_preset_of_the_paper_is_a_choice_on_the_first_screen()
     {
         await using IBrowserContext student = await SharedBrowser.NewContextAsync();
@@ -67,7 +65,6 @@ public sealed class PublishedSiteTests : IAsyncLifetime
     }
 
     [PublishedSiteFact]
-    [Trait("Long", "true")]
     public async Task A_scenario_runs_as_in_the_console_and_the_site_works_offline()
     {
         await using IBrowserContext student = await SharedBrowser.NewContextAsync();
@@ -84,7 +81,6 @@ public sealed class PublishedSiteTests : IAsyncLifetime
     }
 
     [PublishedSiteFact]
-    [Trait("Long", "true")]
     public async Task The_list_begins_with_the_questions_and_a_teachers_file_opens_as_a_lesson()
     {
         await using IBrowserContext teacher = await SharedBrowser.NewContextAsync();
@@ -94,7 +90,6 @@ public sealed class PublishedSiteTests : IAsyncLifetime
     }
 
     [PublishedSiteFact]
-    [Trait("Long", "true")]
     public async Task A_search_in_a_worker_finds_a_known_bug_and_the_run_can_be_saved()
     {
         await using IBrowserContext student = await SharedBrowser.NewContextAsync();
@@ -110,7 +105,6 @@ public sealed class PublishedSiteTests : IAsyncLifetime
     }
 
     [PublishedSiteFact]
-    [Trait("Long", "true")]
     public async Task The_run_of_a_violation_is_saved_on_the_page_of_checks()
     {
         await using IBrowserContext student = await SharedBrowser.NewContextAsync();
@@ -127,7 +121,6 @@ public sealed class PublishedSiteTests : IAsyncLifetime
 
     /// <summary>Each search has a worker with a copy of the program, which is too much to leave behind.</summary>
     [PublishedSiteFact]
-    [Trait("Long", "true")]
     public async Task Searches_that_are_stopped_end_their_workers_and_the_next_one_finds_its_bug()
     {
         await using IBrowserContext student = await SharedBrowser.NewContextAsync();
@@ -145,7 +138,6 @@ public sealed class PublishedSiteTests : IAsyncLifetime
     }
 
     [PublishedSiteFact]
-    [Trait("Long", "true")]
     public async Task A_user_who_opens_the_file_itself_is_told_what_it_needs()
     {
         await using IBrowserContext student = await SharedBrowser.NewContextAsync();

@@ -13,7 +13,7 @@ public sealed class StartPageTests : DashboardTest
 
     private ILocator Buttons => Page.Locator(".telling .buttons button");
 
-    [BrowserFact(IsUsual = true)]
+    [BrowserFact]
     public async Task The_picture_gets_the_window_until_the_user_asks_for_the_navigation()
     {
         GroupStatus status = await OpenAsync("");

@@ -63,7 +63,7 @@ public sealed class LiveClientsTests
         Assert.True(check.State == CheckState.Holds, $"{check}");
     });
 
-    [LongFact]
+    [Fact]
     public Task The_load_is_judged_through_a_change_of_leaders_stays_bounded_and_takes_its_keys_away() => RunAsync(null, async (lab, group) =>
     {
         LiveClients clients = new(lab, group.Group);

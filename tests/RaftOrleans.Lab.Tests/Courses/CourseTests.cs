@@ -50,7 +50,6 @@ public sealed class CourseTests
     }
 
     [Theory]
-    [Trait("Long", "true")]
     [InlineData("always-truncate", "TestUnreliableAgree3C TestSnapshotBasic3D", "TestReElection3A")]
     [InlineData("up-to-date-by-index", "TestRejoin3B TestFigure8Unreliable3C", "TestBasicAgree3B")]
     [InlineData("quorum-too-small", "TestReElection3A TestFollowerFailure3B TestFailNoAgree3B TestBackup3B TestPersist33C", "TestBasicAgree3B")]

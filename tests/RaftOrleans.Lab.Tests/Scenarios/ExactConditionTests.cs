@@ -63,7 +63,7 @@ public sealed class ExactConditionTests
         Assert.Equal(TimeSpan.FromMicroseconds(12_345), result.Expectations[0].Time);
     }
 
-    [LongFact]
+    [Fact]
     public void Watching_every_event_changes_nothing_of_the_run()
     {
         RunRecording? recording = null;

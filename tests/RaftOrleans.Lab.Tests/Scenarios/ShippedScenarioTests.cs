@@ -10,38 +10,28 @@ public sealed class ShippedScenarioTests
     public static TheoryData<string> SimulatedNames =>
         [.. ScenarioLibrary.Shipped.LoadAll().Where(scenario => scenario.Worlds.Contains("simulated")).Select(scenario => scenario.Name)];
 
-    public static TheoryData<string> SampledNames => [.. LongTests.Sample<string>(SimulatedNames, oneIn: 30)];
-
     [Theory]
     [MemberData(nameof(SimulatedNames))]
-    public void It_holds_with_its_own_seed_and_with_others(string name)
+    public void It_holds_with_its_own_seed_and_with_others_and_the_same_seed_gives_the_same_run(string name)
     {
         Scenario scenario = ScenarioLibrary.Shipped.Load(name);
 
-        foreach (long? seed in new long?[] { null }.Concat(Enumerable.Range(1, LongTests.Count(0, 1, 10)).Select(number => (long?)(9_000 + number))))
-        {
-            ScenarioResult result = ScenarioRunner.RunSimulated(scenario, new ScenarioRunOptions { Seed = seed });
-
-            Assert.True(result.Held, $"seed {result.Seed}:\n{string.Join('\n', result.Expectations.Where(found => found.Verdict != ScenarioVerdict.Held))}");
-            Assert.Equal(scenario.Steps.Count + scenario.Expectations.Count, result.Timeline.Count);
-        }
-    }
-
-    [Theory]
-    [MemberData(nameof(SampledNames))]
-    public void The_same_seed_gives_the_same_run(string name)
-    {
-        Scenario scenario = ScenarioLibrary.Shipped.Load(name);
-
-        ScenarioResult first = ScenarioRunner.RunSimulated(scenario);
+        ScenarioResult first = Hold(scenario, seed: null);
         ScenarioResult second = ScenarioRunner.RunSimulated(scenario);
-        ScenarioResult other = ScenarioRunner.RunSimulated(scenario, new ScenarioRunOptions { Seed = scenario.Seed + 1 });
 
         Assert.Matches("^[0-9a-f]{16}$", first.EventHash);
         Assert.Equal(first.EventHash, second.EventHash);
         Assert.Equal(first.ToJson(), second.ToJson());
         Assert.Equal(first.History.Operations, second.History.Operations);
-        Assert.NotEqual(first.EventHash, other.EventHash);
+        Assert.All(Enumerable.Range(9_001, LongTests.Count(0, 1, 10)), seed => Assert.NotEqual(first.EventHash, Hold(scenario, seed).EventHash));
+    }
+
+    [Fact]
+    public void Another_seed_gives_another_run()
+    {
+        Scenario scenario = ScenarioLibrary.Shipped.Load("leader-crash");
+
+        Assert.NotEqual(Hold(scenario, seed: null).EventHash, Hold(scenario, scenario.Seed + 1).EventHash);
     }
 
     [Theory]
@@ -128,5 +118,14 @@ public sealed class ShippedScenarioTests
         Assert.Equal("step 2", expectation.GetProperty("place").GetString());
         Assert.False(json.TryGetProperty("history", out _));
         Assert.Equal(JsonValueKind.Number, json.GetProperty("timeline")[0].GetProperty("time_ms").ValueKind);
+    }
+
+    private static ScenarioResult Hold(Scenario scenario, long? seed)
+    {
+        ScenarioResult result = ScenarioRunner.RunSimulated(scenario, new ScenarioRunOptions { Seed = seed });
+
+        Assert.True(result.Held, $"seed {result.Seed}:\n{string.Join('\n', result.Expectations.Where(found => found.Verdict != ScenarioVerdict.Held))}");
+        Assert.Equal(scenario.Steps.Count + scenario.Expectations.Count, result.Timeline.Count);
+        return result;
     }
 }

@@ -27,7 +27,7 @@ public sealed class ReadmeTests
         // An election on a busy machine may leave the outcome of the write open.
         Assert.True(await lab.WaitUntilAsync(
             async () => (await orders.SetAsync("1042", "\"paid\"")).Answer.Outcome == ProposalOutcome.Applied && (await orders.GetAsync("1042")).Value == "\"paid\"",
-            SiloProcess.Deadline));
+            SiloRun.Deadline));
         await host.StopAsync();
     }
 }

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using System.Threading.Channels;
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
@@ -10,26 +9,6 @@ public sealed class EventPrinterTests : IDisposable
     private readonly string _directory = Directory.CreateTempSubdirectory("silo-events-").FullName;
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);
-
-    [Fact]
-    [Trait("Long", "true")]
-    public async Task A_silo_tells_a_crash_and_the_election_and_lets_the_group_sleep()
-    {
-        await using SiloProcess silo = SiloProcess.StartFree("--Raft:SleepAfter=1s");
-        await silo.ReadyAsync();
-        await ToldAsync(" is the leader in term ");
-        await silo.UntilAsync(
-            async () => (await silo.GetAsync("/api/status")).GetProperty("nodes").EnumerateArray().All(node => node.GetProperty("is_asleep").GetBoolean()),
-            "the group sleeps");
-
-        string old = await silo.LeaderAsync();
-        (await silo.Client.PostAsJsonAsync("/api/control/crash", new { node = old })).EnsureSuccessStatusCode();
-
-        await ToldAsync($"{old} crashed");
-        await ToldAsync($"{await silo.LeaderAsync()} is the leader in term ");
-
-        Task ToldAsync(string text) => silo.UntilAsync(() => silo.Output.Contains(text, StringComparison.Ordinal), $"it tells '{text}'");
-    }
 
     [Fact]
     public Task A_new_group_is_told_beside_the_configured_one_however_many_there_are() => WithPrinterAsync([], async (lab, terminal) =>
@@ -111,7 +90,7 @@ public sealed class EventPrinterTests : IDisposable
         /// <summary>Reads on until a line has the text, and returns all that it has read.</summary>
         public async Task<string> UntilAsync(string text)
         {
-            using CancellationTokenSource deadline = new(SiloProcess.Deadline);
+            using CancellationTokenSource deadline = new(SiloRun.Deadline);
             string read = "";
             while (!read.Contains(text, StringComparison.Ordinal))
             {

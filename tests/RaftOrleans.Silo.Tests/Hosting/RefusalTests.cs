@@ -17,23 +17,6 @@ public sealed class RefusalTests
     }
 
     [Fact]
-    public async Task All_wrong_settings_are_said_at_once()
-    {
-        await using SiloProcess silo = SiloProcess.Start(
-            "--port eighty", """{"Raft": {"ElectonTimeoutMin": "1s", "HeartbeatInterval": "50"}}""", ("RAFT_World", "Mars"));
-
-        Assert.Equal(2, await silo.ExitAsync());
-        Assert.Equal(
-            [
-                "RAFT_World: World is 'Mars', allowed is Auto, Orleans or Simulated",
-                "--port: Http:Port is 'eighty', allowed is a number, 0 to 65535",
-                "silo.json: Raft:HeartbeatInterval is '50', allowed is a number with a unit (us, ms, s, m, h), like 150ms, or hh:mm:ss.fff",
-                "silo.json: Raft:ElectonTimeoutMin is not a setting, did you mean Raft:ElectionTimeoutMin?",
-            ],
-            silo.Errors.Split('\n'));
-    }
-
-    [Fact]
     public async Task A_missing_file_is_said()
     {
         SiloRun silo = await SiloRun.RunAsync("--config nothing.json");

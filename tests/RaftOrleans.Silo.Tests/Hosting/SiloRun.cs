@@ -6,6 +6,9 @@ namespace RaftOrleans.Silo.Tests;
 /// <param name="Errors">Standard error.</param>
 internal sealed record SiloRun(int ExitCode, string Output, string Errors)
 {
+    /// <summary>Longest wait for anything, on a busy machine.</summary>
+    public static TimeSpan Deadline { get; } = TimeSpan.FromSeconds(60);
+
     /// <summary>Runs the program.</summary>
     /// <param name="arguments">The command line.</param>
     /// <param name="file">The text of silo.json, or null for the one beside the program.</param>
@@ -24,7 +27,7 @@ internal sealed record SiloRun(int ExitCode, string Output, string Errors)
 
             using StringWriter output = new();
             using StringWriter errors = new();
-            int code = await SiloProgram.RunAsync([.. line], output, errors).WaitAsync(SiloProcess.Deadline);
+            int code = await SiloProgram.RunAsync([.. line], output, errors).WaitAsync(Deadline);
             return new SiloRun(code, TextOf(output), TextOf(errors));
         }
         finally

@@ -6,8 +6,6 @@ public sealed class ApplicationSearchTests
 {
     public static TheoryData<string> Workloads => [.. ApplicationWorkload.All.Select(static workload => workload.Name)];
 
-    public static TheoryData<string> Bugs => [.. ApplicationSearch.Bugs.Select(static bug => bug.Name)];
-
     [Theory]
     [MemberData(nameof(Workloads))]
     public void The_library_keeps_its_guarantees(string name)
@@ -40,17 +38,6 @@ public sealed class ApplicationSearchTests
 
         Assert.True(plan.Has(ApplicationFaults.Restore));
         Assert.Empty(ApplicationWorld.Execute(plan, bug: null).Violations);
-    }
-
-    [Theory]
-    [Trait("Long", "true")]
-    [MemberData(nameof(Bugs))]
-    public void The_search_finds_a_planted_bug(string name)
-    {
-        LibraryBug bug = ApplicationSearch.Bugs.Single(one => one.Name == name);
-        SwarmReport report = ApplicationSearch.Run(new SwarmSearchOptions { Runs = 5_000 }, bug: bug);
-
-        Assert.Equal(bug.Check, Assert.Single(report.Failures).Violations[0].Fact);
     }
 
     [Theory]

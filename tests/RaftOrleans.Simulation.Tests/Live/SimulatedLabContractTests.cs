@@ -14,25 +14,8 @@ internal static class SimulatedWorlds
     {
         CanChooseUnsyncedLoss = true,
     };
-
-    /// <summary>Live on a thread of its own, three times as fast as the wall clock: patience is in virtual time, and a busy machine needs some.</summary>
-    public static WorldUnderTest Paced { get; } = new(async test =>
-    {
-        await using SimulatedLab lab = SimulatedLab.Start(new SimulatedLabOptions { Seed = 7, StateMachines = HighestMachine.Registry() });
-        await lab.Clock.SetSpeedAsync(3);
-        await test(lab);
-    })
-    {
-        CanChooseUnsyncedLoss = true,
-    };
 }
 
 public sealed class SimulatedGroupContractTests() : GroupContract(SimulatedWorlds.Driven);
 
 public sealed class SimulatedFaultContractTests() : FaultContract(SimulatedWorlds.Driven);
-
-[Trait("Long", "true")]
-public sealed class PacedGroupContractTests() : GroupContract(SimulatedWorlds.Paced);
-
-[Trait("Long", "true")]
-public sealed class PacedFaultContractTests() : FaultContract(SimulatedWorlds.Paced);

@@ -19,7 +19,7 @@ public sealed class TimedWorldTests
         Assert.True(await lab.WaitUntilAsync(async () => (await group.GetStatusAsync()).Leader is { IsNone: false } next && next != first, Patience));
     });
 
-    [LongFact]
+    [Fact]
     public void A_world_that_runs_again_for_long_leaves_the_thread_to_the_page() => OnlyThread.Run(async () =>
     {
         await using SimulatedLab lab = StartLab();

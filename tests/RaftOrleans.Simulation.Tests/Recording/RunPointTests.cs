@@ -7,7 +7,7 @@ public sealed class RunPointTests
 {
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
 
-    [LongFact]
+    [Fact]
     public async Task Commands_of_one_time_are_visited_one_by_one_forwards_and_backwards()
     {
         await using SimulatedLab lab = SimulatedLab.Start(new SimulatedLabOptions { Seed = 42 });

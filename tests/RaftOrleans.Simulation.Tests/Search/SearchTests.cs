@@ -32,7 +32,6 @@ public sealed class SearchTests
     }
 
     [Theory]
-    [Trait("Long", "true")]
     [InlineData(1_510_816)] // A slow leader adds a node whose disk is gone by then.
     [InlineData(1_804_071)] // Clients write more than the link to a new member carries.
     [InlineData(1_931_922)]

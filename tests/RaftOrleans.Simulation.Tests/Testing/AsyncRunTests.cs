@@ -11,7 +11,7 @@ public sealed class AsyncRunTests : IDisposable
 
     public void Dispose() => Directory.Delete(_traces, recursive: true);
 
-    [LongFact]
+    [Fact]
     public void Two_buyers_never_get_the_same_seat() => RaftSimulation.Run(seeds: 30, async world =>
     {
         IRaftGroup<Hall> opera = world.Group<Hall>("opera");

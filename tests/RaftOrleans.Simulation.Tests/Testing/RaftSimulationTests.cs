@@ -8,7 +8,7 @@ public sealed class RaftSimulationTests : IDisposable
 
     public void Dispose() => Directory.Delete(_traces, recursive: true);
 
-    [LongFact]
+    [Fact]
     public void A_state_that_keeps_its_promises_passes() => RaftSimulation.Check<Hall>(
         seeds: 100,
         faults: FaultKinds.All,
@@ -16,10 +16,11 @@ public sealed class RaftSimulationTests : IDisposable
         next: random => random.Next(3) == 0 ? new WhatIsSold() : new Reserve($"s{random.Next(40)}", $"c{random.Next()}"),
         invariant: hall => hall.Sold.Count <= 40);
 
-    public static TheoryData<string> KnownBugs => [.. LongTests.Sample(["12", "4", "11", "16"], oneIn: 4)];
-
     [Theory]
-    [MemberData(nameof(KnownBugs))]
+    [InlineData("4")]
+    [InlineData("11")]
+    [InlineData("12")]
+    [InlineData("16")]
     public void Known_bugs_of_nodes_are_found_by_the_clients_of_any_state(string bug)
     {
         RaftSimulationException found = Assert.Throws<RaftSimulationException>(

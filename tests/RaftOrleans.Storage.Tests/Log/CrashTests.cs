@@ -37,7 +37,7 @@ public sealed class CrashTests
         }
     }
 
-    [LongFact]
+    [Fact]
     public void A_crash_at_every_call_of_one_history()
     {
         int calls = Play(int.MaxValue, takesEffect: false);

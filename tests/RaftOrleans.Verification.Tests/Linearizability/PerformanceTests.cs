@@ -4,7 +4,6 @@ using static RaftOrleans.Verification.OperationFunction;
 namespace RaftOrleans.Verification.Tests.Linearizability;
 
 /// <summary>The sizes that the laboratory must check while a user waits.</summary>
-[Trait("Long", "true")]
 [Collection(PerformanceCollection.Name)]
 public class PerformanceTests
 {

@@ -12,7 +12,7 @@ public sealed class RunComparisonTests
 
     private readonly RunComparer _comparer = new(new StateMachineRegistry());
 
-    [LongFact]
+    [Fact]
     public async Task Both_runs_are_the_same_until_the_first_timeout_without_PreVote()
     {
         RunComparison comparison = await _comparer.CompareAsync(ScenarioLibrary.Shipped.Load("leader-crash"), WithoutPreVote);

@@ -46,7 +46,7 @@ public sealed class SharedTimeTests : IAsyncLifetime
     }
 
     /// <summary>The first page waits for an election that does not come, while the other one shows votes, for which time is far slower.</summary>
-    [LongFact]
+    [Fact]
     public async Task Two_pages_that_show_something_slowly_give_the_usual_speed_back()
     {
         NodeId leader = await ElectAsync();

@@ -6,10 +6,9 @@ namespace RaftOrleans.Web.Tests;
 
 public sealed class BenchRoutesTests : ApiTest
 {
-    public static TheoryData<string> Paths => [.. LongTests.Sample(["/api/bench", "/api/groups/default/bench"], oneIn: 2)];
-
     [Theory]
-    [MemberData(nameof(Paths))]
+    [InlineData("/api/bench")]
+    [InlineData("/api/groups/default/bench")]
     public async Task Every_number_of_callers_gets_a_row(string path)
     {
         JsonElement answer = await Host.SendAsync(path, """{"callers": [1, 4], "seconds": 1, "payload_bytes": 10}""");

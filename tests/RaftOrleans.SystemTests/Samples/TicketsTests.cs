@@ -1,0 +1,96 @@
+using System.Diagnostics;
+using System.Globalization;
+using System.Text.Json;
+
+namespace RaftOrleans.SystemTests.Samples;
+
+/// <summary>The sample with a replicated object.</summary>
+[Collection(Clusters.OnLoopback)]
+public sealed class TicketsTests
+{
+    [Fact]
+    public async Task One_process_sells_a_seat_once_and_tells_of_each_sale()
+    {
+        string directory = Directory.CreateTempSubdirectory("tickets-").FullName;
+        await using (TestProcess sample = await Programs.StartSampleAsync("Tickets", directory, $"--Raft:Port={TestPorts.Take(1)[0]}", "--Raft:GatewayPort=0", "--Raft:Data=data"))
+        {
+            Assert.True((await sample.SendAsync(HttpMethod.Post, "/A1/eve")).GetProperty("ok").GetBoolean());
+            JsonElement second = await sample.SendAsync(HttpMethod.Post, "/A1/bob");
+            Assert.False(second.GetProperty("ok").GetBoolean());
+            Assert.Equal("eve", second.GetProperty("sale").GetProperty("customer").GetString());
+
+            using StreamReader changes = new(await sample.Client.GetStreamAsync("/changes"));
+            Assert.Contains("\"A1\"", await changes.ReadLineAsync(), StringComparison.Ordinal);
+            await HealthyAsync(sample);
+        }
+
+        Directory.Delete(directory, recursive: true);
+    }
+
+    [UnixFact]
+    public async Task The_loss_of_one_of_three_processes_costs_the_others_less_than_three_seconds_and_the_loss_of_all_nothing()
+    {
+        string directory = Directory.CreateTempSubdirectory("tickets-").FullName;
+        int[] ports = TestPorts.Take(3);
+        TestProcess[] silos = await Task.WhenAll(Enumerable.Range(0, 3).Select(StartAsync));
+        try
+        {
+            int sold = 0;
+            foreach (TestProcess silo in silos)
+            {
+                await BuyAsync(silo);
+            }
+
+            for (int lost = 0; lost < silos.Length; lost++)
+            {
+                // A group with two of three nodes does not survive the loss of one.
+                await HealthyAsync(silos[lost]);
+                await silos[lost].KillAsync();
+                long start = Stopwatch.GetTimestamp();
+                await BuyAsync(silos[(lost + 1) % 3]);
+                await BuyAsync(silos[(lost + 2) % 3]);
+                if (lost == 0)
+                {
+                    // Later the others depend on a silo that has just come back, which can cost them another election.
+                    Assert.InRange(Stopwatch.GetElapsedTime(start), TimeSpan.Zero, TimeSpan.FromSeconds(3));
+                }
+
+                Assert.DoesNotContain("fail: Orleans", silos[(lost + 1) % 3].Output, StringComparison.Ordinal);
+                silos[lost] = await StartAsync(lost);
+                await BuyAsync(silos[lost]);
+            }
+
+            JsonElement before = await silos[0].SendAsync(HttpMethod.Get, "/");
+            await Task.WhenAll(silos.Select(static silo => silo.KillAsync()));
+            silos = await Task.WhenAll(Enumerable.Range(0, 3).Select(StartAsync));
+            Assert.Equal(before.GetRawText(), (await silos[1].SendAsync(HttpMethod.Get, "/")).GetRawText());
+            Assert.Equal(sold, before.EnumerateObject().Count());
+
+            Task<JsonElement> BuyAsync(TestProcess silo) =>
+                silo.SendAsync(HttpMethod.Post, string.Create(CultureInfo.InvariantCulture, $"/{++sold}/eve"));
+        }
+        finally
+        {
+            await Task.WhenAll(silos.Select(static silo => silo.DisposeAsync().AsTask()));
+            Directory.Delete(directory, recursive: true);
+        }
+
+        Task<TestProcess> StartAsync(int silo) => Programs.StartSampleAsync(
+            "Tickets", directory, $"--Raft:Port={ports[silo]}", "--Raft:GatewayPort=0", $"--Raft:Data=data-{silo}", "--Raft:Cluster=cluster");
+    }
+
+    private static async Task HealthyAsync(TestProcess silo)
+    {
+        using CancellationTokenSource late = new(TestProcess.Deadline);
+        while (true)
+        {
+            using HttpResponseMessage response = await silo.Client.GetAsync("/health", late.Token);
+            if (await response.Content.ReadAsStringAsync(late.Token) == "Healthy")
+            {
+                return;
+            }
+
+            await Task.Delay(100, late.Token);
+        }
+    }
+}

@@ -1,0 +1,95 @@
+using RaftOrleans.Client;
+using RaftOrleans.Lab;
+
+namespace RaftOrleans.SystemTests;
+
+/// <summary>Nothing else runs meanwhile: real time is only as good as the machine.</summary>
+[CollectionDefinition(nameof(OrleansScenarioTests), DisableParallelization = true)]
+public sealed class OrleansScenarioDefinition : ICollectionFixture<ScenarioSiloFixture>;
+
+/// <summary>One silo for all scenarios, each of which deletes its group.</summary>
+public sealed class ScenarioSiloFixture : IAsyncLifetime
+{
+    private ScenarioSilo _silo = null!;
+
+    /// <summary>The silo of the scenarios.</summary>
+    public ILab Lab => _silo.Lab;
+
+    public async Task InitializeAsync() => _silo = await ScenarioSilo.StartAsync(CancellationToken.None);
+
+    public Task DisposeAsync() => _silo.DisposeAsync().AsTask();
+}
+
+/// <summary>The built-in scenarios also hold on a silo in real time, run as the console runs them.</summary>
+[Collection(nameof(OrleansScenarioTests))]
+public sealed class OrleansScenarioTests(ScenarioSiloFixture silo)
+{
+    public static TheoryData<string> Names =>
+        [.. ScenarioLibrary.Shipped.LoadAll().Where(scenario => scenario.Worlds.Contains("orleans")).Select(scenario => scenario.Name)];
+
+    [Theory]
+    [MemberData(nameof(Names))]
+    public async Task It_holds(string name)
+    {
+        ScenarioResult result = await Task.Run(
+            () => new LiveScenario(silo.Lab, ScenarioLibrary.Shipped.Load(name), new ScenarioRunOptions()).RunAsync(CancellationToken.None));
+
+        Assert.True(result.Held, result.ToJson());
+        Assert.Equal("orleans", result.World);
+        Assert.Empty(await silo.Lab.GetGroupsAsync());
+    }
+
+    [Fact]
+    public async Task No_timer_fires_during_a_stop()
+    {
+        Scenario scenario = ScenarioFile.Parse(
+            """
+            { name: held, title: t, lesson: l, model: { partition: covered }, group: { options: { preVote: false } },
+              steps: [{ isolate: all }, { mark: after, stop: look, say: s }], expect: [{ term: { since: after, atLeast: 1 } }] }
+            """,
+            "held.yaml");
+        ScenarioRunOptions options = new()
+        {
+            AtStop = async (_, cancellation) =>
+            {
+                long before = await TermsAsync();
+                await silo.Lab.DelayAsync(scenario.Group.Options.ElectionTimeoutMax * 4, cancellation);
+
+                // A timer that was due before the stop may still fire. Running clocks would begin nine elections or more.
+                Assert.InRange(await TermsAsync() - before, 0, 3);
+            },
+        };
+
+        Assert.True((await new LiveScenario(silo.Lab, scenario, options).RunAsync(CancellationToken.None)).Held);
+
+        async Task<long> TermsAsync() => (await silo.Lab.Group((await silo.Lab.GetGroupsAsync()).Single()).GetStatusAsync()).Nodes.Sum(static node => node.Term);
+    }
+
+    [Fact]
+    public async Task Requests_for_the_simulated_world_are_rejected_with_the_reason()
+    {
+        ILab lab = silo.Lab;
+        GroupSpecification broken = new() { Name = "broken", BrokenRule = "2" };
+        GroupSpecification logs = new() { Name = "logs", Logs = new Dictionary<int, IReadOnlyList<long>> { [1] = [1] } };
+
+        foreach (GroupSpecification group in (GroupSpecification[])[broken, logs])
+        {
+            LabException failure = await Assert.ThrowsAsync<LabException>(() => lab.CreateGroupAsync(group));
+            Assert.Equal(LabFailure.Unsupported, failure.Reason);
+            Assert.StartsWith("only the simulated world can ", failure.Message, StringComparison.Ordinal);
+        }
+
+        LabException scenario = await Assert.ThrowsAsync<LabException>(() => ScenarioRunner.RunAsync(lab, ScenarioLibrary.Shipped.Load("figure-7")));
+        Assert.Equal("figure-7 runs in the simulated world only, and this is the orleans one", scenario.Message);
+        Assert.Empty(await lab.GetGroupsAsync());
+    }
+
+    [Fact]
+    public async Task The_console_runs_one_on_a_silo_of_its_own()
+    {
+        Raft raft = await Raft.RunAsync(new RunOptions("http://127.0.0.1:1"), "scenario", "run", "no-quorum", "--on", "orleans", "--json");
+
+        Assert.Equal("orleans", raft.Json.GetProperty("world").GetString());
+        raft.EndsWith(ExitCode.Done);
+    }
+}
