@@ -85,38 +85,34 @@ public abstract partial class FaultContract
     [Fact]
     public Task A_clock_set_forward_runs_timers_out_and_one_that_drifts_does_so_again_and_again() => WithGroupAsync(3, async group =>
     {
-        await group.BePatientAsync(Options);
+        // Ten times these timeouts are minutes, so only the jump can start an election.
+        RaftOptions slow = Options with { ElectionTimeoutMin = TimeSpan.FromSeconds(30), ElectionTimeoutMax = TimeSpan.FromSeconds(40) };
+        await group.BePatientAsync(slow);
         NodeId follower = (await group.NodesAsync((await group.LeaderAsync()).Id))[0];
-        long last = await LastEventAsync(group);
-        TimeSpan jump = TimeSpan.FromMinutes(10);
-        TimeSpan offset = TimeSpan.Zero;
-        LabEvent? election = null;
-        while (election is null)
-        {
-            // A heartbeat that arrives at the moment of a jump restarts the timer before it fires.
-            Assert.True(offset < jump * 10, $"{follower} has wanted no election after ten jumps");
-            await group.Group.SetClockAsync(follower, new ClockFaults(Offset: jump));
-            offset += jump;
-            await group.SetAsync("x", 0);
-            await group.ConvergedAsync();
-            election = await group.Group.EventsAsync(last, follow: false).FirstOrDefaultAsync(happened => IsElection(happened, follower));
-        }
 
+        // A heartbeat that arrived at the moment of the jump would restart the timer before it fires.
+        await group.Group.PartitionAsync([[follower]]);
+        long last = await LastEventAsync(group);
+        TimeSpan before = (await group.Group.GetStatusAsync()).Time;
+        await group.Group.SetClockAsync(follower, new ClockFaults(Offset: TimeSpan.FromMinutes(10)));
+        LabEvent election = await NextElectionAsync(group, follower, last);
         GroupStatus status = await group.Group.GetStatusAsync();
         Assert.True(election.Time <= status.Time, $"an event of {election.Time} is reported at {status.Time}");
-        Assert.Equal(new ClockFaults(offset), status.Node(follower).Clock);
+        Assert.True(election.Time - before < slow.ElectionTimeoutMin * 5, $"the election began {election.Time - before} after the jump");
+        Assert.Equal(new ClockFaults(TimeSpan.FromMinutes(10)), status.Node(follower).Clock);
 
-        // Ten times as fast, its patience is as short as that of the others was before, so set it forward once more and let it drift.
+        // Ten times as fast, its timeout is shorter than the leader's heartbeat, so set it forward once more and let it drift.
         await group.Group.ChangeOptionsAsync(Options);
-        await group.Group.SetClockAsync(follower, new ClockFaults(Offset: jump, Drift: ClockFaults.MaxDrift));
+        await group.Group.HealAsync();
+        await group.Group.SetClockAsync(follower, new ClockFaults(Offset: TimeSpan.FromMinutes(10), Drift: ClockFaults.MaxDrift));
         for (int i = 0; i < 3; i++)
         {
             election = await NextElectionAsync(group, follower, election.Number);
         }
 
-        Assert.Equal(new ClockFaults(offset + jump, ClockFaults.MaxDrift), (await group.Group.GetStatusAsync()).Node(follower).Clock);
+        Assert.Equal(new ClockFaults(TimeSpan.FromMinutes(20), ClockFaults.MaxDrift), (await group.Group.GetStatusAsync()).Node(follower).Clock);
         await group.Group.SetClockAsync(follower, ClockFaults.None);
-        Assert.Equal(new ClockFaults(offset + jump), (await group.Group.GetStatusAsync()).Node(follower).Clock);
+        Assert.Equal(new ClockFaults(TimeSpan.FromMinutes(20)), (await group.Group.GetStatusAsync()).Node(follower).Clock);
         await group.SetAsync("x", 1);
         await group.AssertSameLogsAsync();
     });
@@ -157,15 +153,12 @@ public abstract partial class FaultContract
         return last;
     }
 
-    private static bool IsElection(LabEvent happened, NodeId node) =>
-        happened is { Kind: LabEventKind.Node, Name: nameof(TraceKind.ElectionStarted) } && happened.Node == node;
-
     private static async Task<LabEvent> NextElectionAsync(GroupUnderTest group, NodeId node, long after)
     {
         using CancellationTokenSource deadline = new(GroupUnderTest.Patience);
         await foreach (LabEvent happened in group.Group.EventsAsync(after, cancellation: deadline.Token))
         {
-            if (IsElection(happened, node))
+            if (happened is { Kind: LabEventKind.Node, Name: nameof(TraceKind.ElectionStarted) } && happened.Node == node)
             {
                 return happened;
             }

@@ -30,7 +30,6 @@ public sealed class TourTests
     }
 
     [Theory]
-    [Trait("Long", "true")]
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(3)]
@@ -64,9 +63,7 @@ public sealed class TourTests
 
         Raft story = Of("events")[0];
         Assert.Matches($"(?s)n{leader} crashed.* is the leader .*n{leader} restarted.*n1 isolated.* is the leader .*healed.*n1 removes its entries", story.Out);
-
-        // Each split vote adds lines, and their number depends on when the commands arrive.
-        Assert.InRange(story.Lines.Count, 8, 80);
+        Assert.InRange(story.Lines.Count, 8, 30);
         double[] times = [.. story.Lines.Select(static line => double.Parse(line.TrimStart().Split(' ')[0], CultureInfo.InvariantCulture))];
         Assert.Equal(times.Order(), times);
 

@@ -11,9 +11,25 @@ namespace RaftOrleans.Dashboard.Tests;
 /// more and more memory.
 /// </summary>
 [Collection(nameof(MeasuredAlone))]
-[Trait("Long", "true")]
 public sealed class SoakTests(ITestOutputHelper output) : DashboardTest
 {
+    /// <summary>How many changes the ring's script makes in each of some frames that show messages.</summary>
+    private const string ChangesOfFrames =
+        """
+        frames => new Promise(done => {
+          const [ring, request, changes] = [document.querySelector("svg.ring"), window.requestAnimationFrame, []];
+          const observer = new MutationObserver(() => {});
+          observer.observe(ring, { subtree: true, attributes: true, childList: true });
+          window.requestAnimationFrame = draw => request(now => {
+            observer.takeRecords();
+            draw(now);
+            if (ring.querySelector(".message") && changes.push(observer.takeRecords().length) === frames) {
+              done([...changes]);
+            }
+          });
+        })
+        """;
+
     /// <summary>The file that gets a line a minute.</summary>
     private static readonly string? Report = Environment.GetEnvironmentVariable("RAFT_SOAK_REPORT");
 
@@ -86,28 +102,19 @@ public sealed class SoakTests(ITestOutputHelper output) : DashboardTest
         Assert.True(after is { PageProcess: > 10, HostProcess: > 10, FramesPerSecond: > 0 }, $"{after}");
     }
 
+    /// <summary>The browser paints again after each change. The time that this takes stands in the report of the soak test.</summary>
     [BrowserFact]
-    public async Task Nine_nodes_under_load_leave_time_for_sixty_frames_a_second()
+    public async Task With_nine_nodes_under_load_a_frame_changes_only_timers_and_a_limited_number_of_messages()
     {
+        const int maxMessages = 80;
         await OpenAsync();
-        SoakMeter meter = await SoakMeter.AttachAsync(Page);
         GroupActivity activity = Host.Service<GroupActivities>().Of("default");
         await activity.Clients.StartLoadAsync(Load);
         activity.Want();
 
-        // A busy machine draws fewer frames, which then share the cost of the host's updates. So it only adds, and the cheapest sample counts.
-        using CancellationTokenSource deadline = new(Patience);
-        TimeSpan limit = TimeSpan.FromSeconds(1) / 60;
-        TimeSpan frame;
-        do
-        {
-            SoakSample sample = await meter.MeasureAsync(TimeSpan.FromSeconds(2));
-            frame = TimeSpan.FromSeconds(sample.PageWork / sample.FramesPerSecond);
-            output.WriteLine($"{frame.TotalMilliseconds:0.0} ms for each frame: {sample}");
-        }
-        while (frame >= limit && !deadline.IsCancellationRequested);
+        int[] changes = await Page.EvaluateAsync<int[]>(ChangesOfFrames, 60).WaitAsync(Patience);
 
-        Assert.True(frame < limit, $"no sample within {Patience} needed less than {limit.TotalMilliseconds:0.0} ms for each frame");
+        Assert.InRange(changes.Max(), 1, Nodes + maxMessages);
     }
 
     /// <summary>Has another leader elected, and the old one come back.</summary>
