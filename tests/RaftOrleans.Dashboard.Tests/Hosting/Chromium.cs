@@ -5,14 +5,16 @@ internal static class Chromium
 {
     public const string Setting = "RAFT_CHROMIUM";
 
-    private static readonly string[] Names = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
+    /// <summary>The headless shell comes first: it draws no window around each page, which halves the work.</summary>
+    private static readonly string[] Names = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
 
     /// <summary>Its program, or null where there is none.</summary>
     public static string? Path { get; } = Environment.GetEnvironmentVariable(Setting) is { Length: > 0 } set
         ? set
-        : (Environment.GetEnvironmentVariable("PATH") ?? "")
-            .Split(System.IO.Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries)
-            .SelectMany(static folder => Names.Select(name => System.IO.Path.Combine(folder, name)))
+        : Names
+            .SelectMany(static name => (Environment.GetEnvironmentVariable("PATH") ?? "")
+                .Split(System.IO.Path.PathSeparator, StringSplitOptions.RemoveEmptyEntries)
+                .Select(folder => System.IO.Path.Combine(folder, name)))
             .FirstOrDefault(File.Exists);
 
     /// <summary>Why a test that needs one is skipped; null where there is one.</summary>
