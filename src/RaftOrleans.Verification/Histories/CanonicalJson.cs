@@ -52,18 +52,8 @@ public static class CanonicalJson
     public static string Canonicalize(ReadOnlySpan<byte> utf8Json)
     {
         // Most values in a history are small integers, words and plain strings, which need no JSON reader.
-        const int longestShortcut = 64;
-        if (utf8Json.Length <= longestShortcut)
-        {
-            Span<char> text = stackalloc char[longestShortcut];
-            text = text[..Encoding.Latin1.GetChars(utf8Json, text)];
-            if (IsPlain(text))
-            {
-                return text.ToString();
-            }
-        }
-
-        return Convert(utf8Json);
+        string text = Encoding.Latin1.GetString(utf8Json);
+        return IsPlain(text) ? text : Convert(utf8Json);
     }
 
     /// <summary>Recognises common texts that are canonical.</summary>
@@ -87,14 +77,7 @@ public static class CanonicalJson
     {
         try
         {
-            var reader = new Utf8JsonReader(utf8Json);
-            var text = new StringBuilder(utf8Json.Length);
-            reader.Read();
-            WriteValue(text, ref reader);
-
-            // Throws if something follows the value.
-            reader.Read();
-            return text.ToString();
+            return TextOf(JsonElement.Parse(utf8Json));
         }
         catch (JsonException e)
         {
@@ -107,59 +90,21 @@ public static class CanonicalJson
         }
     }
 
-    private static void WriteValue(StringBuilder text, ref Utf8JsonReader reader)
+    private static string TextOf(JsonElement value) => value.ValueKind switch
     {
-        switch (reader.TokenType)
-        {
-            case JsonTokenType.StartArray:
-                WriteArray(text, ref reader);
-                break;
-            case JsonTokenType.StartObject:
-                WriteObject(text, ref reader);
-                break;
-            case JsonTokenType.String:
-                WriteString(text, reader.GetString()!);
-                break;
-            default:
-                string word = Encoding.ASCII.GetString(reader.ValueSpan);
-                text.Append(IsPlain(word) ? word : NumberOf(word));
-                break;
-        }
-    }
-
-    private static void WriteArray(StringBuilder text, ref Utf8JsonReader reader)
-    {
-        text.Append('[');
-        for (int start = text.Length; reader.Read() && reader.TokenType != JsonTokenType.EndArray;)
-        {
-            text.Append(text.Length > start ? "," : "");
-            WriteValue(text, ref reader);
-        }
-
-        text.Append(']');
-    }
-
-    private static void WriteObject(StringBuilder text, ref Utf8JsonReader reader)
-    {
-        var members = new List<(string Name, string Text)>();
-        while (reader.Read() && reader.TokenType != JsonTokenType.EndObject)
-        {
-            var member = new StringBuilder();
-            string name = reader.GetString()!;
-            WriteString(member, name);
-            member.Append(':');
-            reader.Read();
-            WriteValue(member, ref reader);
-            members.Add((name, member.ToString()));
-        }
+        JsonValueKind.Array => $"[{string.Join(',', value.EnumerateArray().Select(TextOf))}]",
 
         // Members with the same name keep their order, because DeepEquals compares them in order.
-        text.Append('{').AppendJoin(',', members.OrderBy(member => member.Name, StringComparer.Ordinal).Select(member => member.Text)).Append('}');
-    }
+        JsonValueKind.Object => $"{{{string.Join(',', value.EnumerateObject().OrderBy(static member => member.Name, StringComparer.Ordinal).Select(TextOf))}}}",
+        JsonValueKind.String => Quote(value.GetString()!),
+        _ => value.GetRawText() is var word && IsPlain(word) ? word : NumberOf(word),
+    };
 
-    private static void WriteString(StringBuilder text, string value)
+    private static string TextOf(JsonProperty member) => $"{Quote(member.Name)}:{TextOf(member.Value)}";
+
+    private static string Quote(string value)
     {
-        text.Append('"');
+        var text = new StringBuilder("\"");
         foreach (char c in value)
         {
             _ = c switch
@@ -175,7 +120,7 @@ public static class CanonicalJson
             };
         }
 
-        text.Append('"');
+        return text.Append('"').ToString();
     }
 
     private static string NumberOf(string number)

@@ -50,22 +50,16 @@ internal sealed partial class LinearizationSearch
             _moves.Add((Best, lastUser));
         }
 
-        // Insertion sort: there are few moves, and equal ranks must keep their order so that the search is the same everywhere.
-        for (int i = 1; i < _moves.Count; i++)
+        // Moves of equal rank keep their order, so that the search is the same everywhere.
+        for (int rank = Last; rank >= Best; rank--)
         {
-            (int Rank, int Move) move = _moves[i];
-            int at = i;
-            for (; at > 0 && _moves[at - 1].Rank > move.Rank; at--)
+            for (int i = _moves.Count - 1; i >= 0; i--)
             {
-                _moves[at] = _moves[at - 1];
+                if (_moves[i].Rank == rank)
+                {
+                    _open.Add((node, _moves[i].Move));
+                }
             }
-
-            _moves[at] = move;
-        }
-
-        for (int i = _moves.Count - 1; i >= 0; i--)
-        {
-            _open.Add((node, _moves[i].Move));
         }
     }
 
