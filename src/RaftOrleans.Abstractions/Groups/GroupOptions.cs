@@ -6,7 +6,7 @@ namespace RaftOrleans.Lab;
 /// <summary>The members of <see cref="RaftOptions"/> by name. Ranges and reasons come from the options' own error messages.</summary>
 public static class GroupOptions
 {
-    private static readonly PropertyInfo[] Properties =
+    internal static readonly PropertyInfo[] Properties =
         [.. typeof(RaftOptions).GetProperties(BindingFlags.Public | BindingFlags.Instance).Where(property => property.CanWrite)];
 
     /// <summary>All names, in the order in which they are explained.</summary>

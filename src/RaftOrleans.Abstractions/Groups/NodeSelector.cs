@@ -110,15 +110,7 @@ public sealed record NodeSelector
             : Resolve(status, random, fits)[0];
 
     /// <inheritdoc/>
-    public override string ToString() => _part switch
-    {
-        Part.Named => _node.ToString(),
-        Part.Leader => "leader",
-        Part.Follower => "follower",
-        Part.Random => "random",
-        Part.Crashed => "crashed",
-        _ => "all",
-    };
+    public override string ToString() => IsNamed ? _node.ToString() : _part.ToString().ToLowerInvariant();
 
     // The leader that runs comes first. Where none fits, the node that led last: "resume leader" means the one that was paused.
     private static NodeId LeaderAmong(GroupStatus status, List<NodeStatus> fitting)

@@ -107,7 +107,8 @@ public static class RandomLinks
     private static async Task<List<(NodeId From, NodeId To)>> CloggedAsync(ILabGroup group, CancellationToken cancellation) =>
         [.. (await group.GetNetworkAsync(cancellation)).Links.Where(link => link.IsClogged).Select(link => Slots(link.From, link.To))];
 
-    private static List<(NodeId From, NodeId To)> Draw(List<(NodeId From, NodeId To)> links, int count, Random random)
+    /// <summary>Takes links out of a list at random.</summary>
+    internal static List<(NodeId From, NodeId To)> Draw(List<(NodeId From, NodeId To)> links, int count, Random random)
     {
         List<(NodeId From, NodeId To)> drawn = [];
         while (drawn.Count < count && links.Count > 0)

@@ -113,21 +113,7 @@ public static class RaftMeter
     public static IReadOnlyList<Instrument> Instruments => All;
 
     /// <summary>Whether a listener wants the measurement.</summary>
-    public static bool IsListenedTo
-    {
-        get
-        {
-            foreach (Instrument instrument in All)
-            {
-                if (instrument.Enabled)
-                {
-                    return true;
-                }
-            }
-
-            return false;
-        }
-    }
+    public static bool IsListenedTo => Array.Exists(All, static instrument => instrument.Enabled);
 
     /// <summary>Has the current values of a node asked for.</summary>
     internal static void Add(NodeMetrics node) => Nodes[node] = true;
