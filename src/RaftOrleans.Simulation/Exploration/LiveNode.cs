@@ -107,26 +107,8 @@ internal sealed class LiveNode
     }
 
     private RaftNode Start(NodeId id) =>
-        new(id, _bounds.Founders, ExplorationBounds.Options, Disk.Durable, new NoState(), seed: 1, _now, _bounds.Rules)
+        new(id, _bounds.Founders, ExplorationBounds.Options, Disk.Durable, new CounterMachine(), seed: 1, _now, _bounds.Rules)
         {
             IsTracing = Remarks is not null,
         };
-
-    /// <summary>A state machine without a state: the invariants compare the applied entries themselves.</summary>
-    private sealed class NoState : IStateMachine
-    {
-        public ReadOnlyMemory<byte> Apply(long index, ReadOnlyMemory<byte> command) => default;
-
-        public ReadOnlyMemory<byte> Query(ReadOnlyMemory<byte> query) => default;
-
-        public string Describe(ReadOnlyMemory<byte> command) => "";
-
-        public void WriteSnapshot(Stream output)
-        {
-        }
-
-        public void ReadSnapshot(Stream input)
-        {
-        }
-    }
 }

@@ -14,8 +14,10 @@ internal sealed class Renamings
     /// <summary>The renamings of the nodes 1 to <c>nodes</c>, or only the one that changes nothing.</summary>
     public Renamings(int nodes, bool all)
     {
-        int[] same = [.. Enumerable.Range(0, nodes + 1)];
-        _newNumbers = all ? [.. Permute(same, 1)] : [same];
+        int[] same = [.. Enumerable.Range(1, nodes)];
+
+        // The number 0 stands for no node, under every renaming.
+        _newNumbers = [.. (all ? Permute(same) : [same]).Select(static numbers => numbers.Prepend(0).ToArray())];
     }
 
     public int Count => _newNumbers.Length;
@@ -26,17 +28,6 @@ internal sealed class Renamings
         UInt128[] sums = new UInt128[Count];
         foreach (ContentFact fact in facts)
         {
-            if (fact.Node.IsNone && fact.Other.IsNone)
-            {
-                UInt128 one = Of(fact, _newNumbers[0]);
-                for (int i = 0; i < sums.Length; i++)
-                {
-                    sums[i] += one;
-                }
-
-                continue;
-            }
-
             for (int i = 0; i < sums.Length; i++)
             {
                 sums[i] += Of(fact, _newNumbers[i]);
@@ -64,25 +55,10 @@ internal sealed class Renamings
         return mixer.Result;
     }
 
-    private static IEnumerable<int[]> Permute(int[] numbers, int from)
-    {
-        if (from == numbers.Length)
-        {
-            yield return [.. numbers];
-            yield break;
-        }
-
-        for (int i = from; i < numbers.Length; i++)
-        {
-            (numbers[from], numbers[i]) = (numbers[i], numbers[from]);
-            foreach (int[] permuted in Permute(numbers, from + 1))
-            {
-                yield return permuted;
-            }
-
-            (numbers[from], numbers[i]) = (numbers[i], numbers[from]);
-        }
-    }
+    /// <summary>All orders of some numbers, the given one first.</summary>
+    private static IEnumerable<int[]> Permute(int[] numbers) => numbers.Length == 1
+        ? [numbers]
+        : numbers.SelectMany(first => Permute([.. numbers.Where(other => other != first)]).Select(rest => rest.Prepend(first).ToArray()));
 
     private static UInt128 Of(in ContentFact fact, int[] newNumbers)
     {

@@ -43,7 +43,7 @@ public sealed class SimulatedLink
             if (value != _faults)
             {
                 _faults = value;
-                _group.NoteNetwork(From, $"link to {To} {_group.Describe(value)}", () => $"link to {To}: {value.Describe()}");
+                _group.NoteNetwork(From, $"link to {To} {SimulatedGroup.Describe(value)}", () => $"link to {To}: {value.Describe()}");
             }
         }
     }

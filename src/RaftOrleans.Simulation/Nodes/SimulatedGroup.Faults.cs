@@ -5,8 +5,6 @@ namespace RaftOrleans.Simulation;
 /// <content>What is done to links, disks, clocks, and to how fast processes are.</content>
 public sealed partial class SimulatedGroup
 {
-    private (LinkFaults Faults, string Text)? _lastDescribed;
-
     /// <summary>From now on a node's clock runs so much faster than the world's.</summary>
     /// <param name="millionths">Above -1,000,000; negative for slower, 0 for as fast.</param>
     /// <exception cref="ArgumentOutOfRangeException">The clock would stand still or go back.</exception>
@@ -50,16 +48,7 @@ public sealed partial class SimulatedGroup
             link => SideOf(link.From) != SideOf(link.To),
             $"partition {string.Join(" | ", sides.Select(side => string.Join(",", side)))}");
 
-        int SideOf(NodeId node)
-        {
-            int side = 0;
-            while (side < sides.Count && !sides[side].Contains(node))
-            {
-                side++;
-            }
-
-            return side;
-        }
+        int SideOf(NodeId node) => sides.TakeWhile(side => !side.Contains(node)).Count();
     }
 
     /// <summary>Cuts the links that a shape cuts, in both directions, and restores the others.</summary>
@@ -89,19 +78,8 @@ public sealed partial class SimulatedGroup
         NoteNetwork(NodeId.None, "heal");
     }
 
-    /// <summary>Describes a link's faults. The text is cached because most changes set the same faults on all links.</summary>
-    internal string Describe(LinkFaults faults)
-    {
-        if (_lastDescribed is not { } last || last.Faults != faults)
-        {
-            last = (faults, InWords(faults));
-            _lastDescribed = last;
-        }
-
-        return last.Text;
-    }
-
-    private static string InWords(LinkFaults faults) => string.Create(
+    /// <summary>Describes the faults of a link for the event log, whose hash depends on these words.</summary>
+    internal static string Describe(LinkFaults faults) => string.Create(
         CultureInfo.InvariantCulture,
         $"drop {faults.Drop:0.###} duplicate {faults.Duplicate:0.###} reorder {faults.Reorder:0.###}")
         + string.Create(

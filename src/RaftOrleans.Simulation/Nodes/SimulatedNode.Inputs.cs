@@ -14,29 +14,10 @@ public sealed partial class SimulatedNode
 
     /// <summary>Hands the node an input, now or when the process resumes.</summary>
     /// <exception cref="ArgumentException">The node does not take this; the caller's mistake, and nothing has happened.</exception>
-    internal void Input(string what, Action<RaftNode, TimeSpan> input)
-    {
-        try
-        {
-            _host.Input(what, input);
-        }
-        catch (GuestFailedException failure)
-        {
-            EndAfter(what, failure);
-        }
-    }
+    internal void Input(string what, Action<RaftNode, TimeSpan> input) => Guarded(what, () => _host.Input(what, input));
 
-    internal void Propose(ReadOnlyMemory<byte> command, Action<ProposalAnswer> answer)
-    {
-        try
-        {
-            _host.Propose(new Proposer(answer), new ReadOnlySpan<ReadOnlyMemory<byte>>(in command), int.MaxValue);
-        }
-        catch (GuestFailedException failure)
-        {
-            EndAfter("propose", failure);
-        }
-    }
+    internal void Propose(ReadOnlyMemory<byte> command, Action<ProposalAnswer> answer) =>
+        Guarded("propose", () => _host.Propose(new Proposer(answer), [command], int.MaxValue));
 
     internal void Propose(IProposer caller, CommandBatch batch) =>
         _host.Propose(caller, batch.Commands, _group.Settings.Options.MaxCommandBytes, batch.Headers);
@@ -54,20 +35,13 @@ public sealed partial class SimulatedNode
         }
     }
 
-    internal void Read(ReadRequest request, Action<ReadAnswer> answer)
+    internal void Read(ReadRequest request, Action<ReadAnswer> answer) => Guarded("read", () =>
     {
-        try
+        if (!_host.Read(new Reader(answer), request))
         {
-            if (!_host.Read(new Reader(answer), request))
-            {
-                answer(new ReadAnswer(ReadOutcome.NotLeader, 0, default, NodeId.None));
-            }
+            answer(new ReadAnswer(ReadOutcome.NotLeader, 0, default, NodeId.None));
         }
-        catch (GuestFailedException failure)
-        {
-            EndAfter("read", failure);
-        }
-    }
+    });
 
     /// <summary>A message arrives, unless its link was cut meanwhile or its receiver does not run.</summary>
     internal void Deliver(Message message, long epoch)
@@ -123,12 +97,19 @@ public sealed partial class SimulatedNode
     }
 
     /// <summary>
-    /// A node of the user has failed at what a caller asked. The host takes exceptions from there for mistakes of the caller, and passes them on.
+    /// Crashes a node of the user that fails at what a caller asked. The host takes exceptions from there for mistakes of the caller, and passes them on.
     /// </summary>
-    private void EndAfter(string what, GuestFailedException failure)
+    private void Guarded(string what, Action call)
     {
-        _group.OnFailed(this, what, failure.Message);
-        Crash();
+        try
+        {
+            call();
+        }
+        catch (GuestFailedException failure)
+        {
+            _group.OnFailed(this, what, failure.Message);
+            Crash();
+        }
     }
 
     private sealed class Proposer(Action<ProposalAnswer> answered) : IProposer

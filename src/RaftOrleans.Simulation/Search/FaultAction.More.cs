@@ -3,25 +3,6 @@ namespace RaftOrleans.Simulation;
 /// <content>Disks that fail, processes that are slow, links that clog, shapes, and what goes beyond Raft's model.</content>
 internal sealed partial class FaultAction
 {
-    private void HappenToo(FaultKinds kind)
-    {
-        switch (kind)
-        {
-            case FaultKinds.SlowProcesses: SlowDown(); break;
-            case FaultKinds.DiskErrors: FailDisk(static trouble => trouble with { Fails = true }); break;
-            case FaultKinds.FullDisks: FailDisk(static trouble => trouble with { IsFull = true }); break;
-            case FaultKinds.UnsyncedLoss: ChooseLoss(); break;
-            case FaultKinds.BitRot: Rot(); break;
-            case FaultKinds.Shapes: PartitionInShape(); break;
-            case FaultKinds.Clogs: Clog(); break;
-            case FaultKinds.LyingFsync: LetDisksLie(); break;
-            case FaultKinds.QuorumBitRot: RotQuorum(); break;
-            case FaultKinds.OldNames: WipeUnderOldName(); break;
-            case FaultKinds.WildClocks: DriftWildly(); break;
-            default: throw new ArgumentException($"{kind} is not supported", nameof(kind));
-        }
-    }
-
     private void SlowDown()
     {
         SimulatedNode node = Victim();
@@ -134,13 +115,7 @@ internal sealed partial class FaultAction
     {
         SimulatedNode node = Victim();
         node.Wipe(keepsName: true);
-        world.After(DownTime(), () =>
-        {
-            if (!injector.IsOver)
-            {
-                FaultInjector.Revive(node);
-            }
-        });
+        ReviveAfter(node, DownTime());
     }
 
     /// <summary>A leader whose clock is far too slow trusts its lease for too long; it shows where the others cannot reach it.</summary>

@@ -25,7 +25,18 @@ internal sealed partial class FaultAction(
             case FaultKinds.Loss or FaultKinds.Duplication or FaultKinds.Reordering or FaultKinds.Delays or FaultKinds.HeavyTails:
                 Disturb(kind);
                 break;
-            default: HappenToo(kind); break;
+            case FaultKinds.SlowProcesses: SlowDown(); break;
+            case FaultKinds.DiskErrors: FailDisk(static trouble => trouble with { Fails = true }); break;
+            case FaultKinds.FullDisks: FailDisk(static trouble => trouble with { IsFull = true }); break;
+            case FaultKinds.UnsyncedLoss: ChooseLoss(); break;
+            case FaultKinds.BitRot: Rot(); break;
+            case FaultKinds.Shapes: PartitionInShape(); break;
+            case FaultKinds.Clogs: Clog(); break;
+            case FaultKinds.LyingFsync: LetDisksLie(); break;
+            case FaultKinds.QuorumBitRot: RotQuorum(); break;
+            case FaultKinds.OldNames: WipeUnderOldName(); break;
+            case FaultKinds.WildClocks: DriftWildly(); break;
+            default: throw new ArgumentException($"{kind} is not supported", nameof(kind));
         }
     }
 
@@ -154,16 +165,18 @@ internal sealed partial class FaultAction(
         if (!injector.IsOver)
         {
             node.Crash();
-            world.After(time, () =>
-            {
-                // At the end all are revived, and some ended for good.
-                if (!injector.IsOver)
-                {
-                    FaultInjector.Revive(node);
-                }
-            });
+            ReviveAfter(node, time);
         }
     }
+
+    private void ReviveAfter(SimulatedNode node, TimeSpan time) => world.After(time, () =>
+    {
+        // At the end all are revived, and some ended for good.
+        if (!injector.IsOver)
+        {
+            FaultInjector.Revive(node);
+        }
+    });
 
     private void Campaign()
     {

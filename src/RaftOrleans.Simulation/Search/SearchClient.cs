@@ -11,9 +11,6 @@ internal abstract class SearchClient
     /// <summary>Sends commands so that each is applied once; null for clients without a session.</summary>
     private readonly SessionCaller? _session;
 
-    /// <summary>Timer callbacks, allocated once because a client mostly waits.</summary>
-    private readonly Action _next;
-    private readonly Action _watch;
     private NodeId _target;
     private long _operations;
     private TimeSpan _deadline;
@@ -26,8 +23,6 @@ internal abstract class SearchClient
     {
         (World, _group, Plan, Number) = (world, group, plan, number);
         Random = world.RandomFor(RandomPurpose.Workload, number);
-        _next = Next;
-        _watch = Watch;
         _target = AnyNode();
         if (Random.Chance(plan.Sessions))
         {
@@ -118,7 +113,7 @@ internal abstract class SearchClient
         if (!_isWatched)
         {
             _isWatched = true;
-            World.At(_deadline, _watch);
+            World.At(_deadline, Watch);
         }
     }
 
@@ -146,7 +141,7 @@ internal abstract class SearchClient
     {
         if (!_isOver)
         {
-            World.After(Plan.ThinkTime * (2 * Random.NextDouble()), _next);
+            World.After(Plan.ThinkTime * (2 * Random.NextDouble()), Next);
         }
     }
 
@@ -198,28 +193,14 @@ internal abstract class SearchClient
         else
         {
             _isWatched = true;
-            World.At(_deadline, _watch);
+            World.At(_deadline, Watch);
         }
     }
 
     private NodeId AnyLeader()
     {
-        int leaders = 0;
-        foreach (SimulatedNode node in _group.Nodes)
-        {
-            leaders += node.Core?.Role == Role.Leader ? 1 : 0;
-        }
-
-        int chosen = leaders == 0 ? 0 : Random.NextInt32(leaders);
-        foreach (SimulatedNode node in _group.Nodes)
-        {
-            if (node.Core?.Role == Role.Leader && chosen-- == 0)
-            {
-                return node.Id;
-            }
-        }
-
-        return _target;
+        SimulatedNode[] leaders = [.. _group.Nodes.Where(static node => node.Core?.Role == Role.Leader)];
+        return leaders.Length == 0 ? _target : leaders[Random.NextInt32(leaders.Length)].Id;
     }
 
     private NodeId AnyNode() => _group.Members[Random.NextInt32(_group.Members.Count)];

@@ -119,19 +119,8 @@ public sealed class Shrinker
         return isSmaller;
     }
 
-    private bool TakeAwayNodes()
-    {
-        bool isSmaller = false;
-        for (int nodes = 1; nodes < _plan.Nodes && !IsOver; nodes++)
-        {
-            if (Try(_plan with { Nodes = nodes, HasStuckDisk = _plan.HasStuckDisk && SearchPlan.MayHaveStuckDisk(nodes, _plan.Faults) }))
-            {
-                return true;
-            }
-        }
-
-        return isSmaller;
-    }
+    private bool TakeAwayNodes() => Enumerable.Range(1, _plan.Nodes - 1).Any(nodes =>
+        Try(_plan with { Nodes = nodes, HasStuckDisk = _plan.HasStuckDisk && SearchPlan.MayHaveStuckDisk(nodes, _plan.Faults) }));
 
     private bool TakeAwayLoad() =>
         (_plan.Clients > 1 && Try(_plan with { Clients = _plan.Clients - 1 }))

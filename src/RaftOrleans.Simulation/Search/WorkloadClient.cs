@@ -9,18 +9,18 @@ namespace RaftOrleans.Simulation;
 internal sealed class WorkloadClient(World world, SimulatedGroup group, SearchPlan plan, long number, List<Operation> history)
     : SearchClient(world, group, plan, number)
 {
-    /// <summary>The names of the keys that it has used, those of lists by the complement of their number.</summary>
-    private readonly Dictionary<int, string> _keys = [];
-
     private long _lastValue;
-    private Question _question;
+
+    /// <summary>The latest operation, without its outcome.</summary>
+    private Operation _question = null!;
 
     protected override void Operate(long operation)
     {
         int key = Random.NextInt32(Plan.Keys);
         bool isList = Plan.Sessions > 0 && Random.Chance(0.3);
-        string name = KeyOf(key, isList);
-        _question = Random.Chance(Plan.Reads) ? new Question(OperationFunction.Read, name, World.Now) : AnyWrite(operation, name, isList);
+        string name = string.Create(CultureInfo.InvariantCulture, $"{(isList ? "list" : "")}k{key}");
+        Operation read = new() { Client = Number, Function = OperationFunction.Read, Key = name, Call = World.Now.Ticks, Outcome = OperationOutcome.Info };
+        _question = Random.Chance(Plan.Reads) ? read : AnyWrite(read, operation, isList);
         if (_question.Function == OperationFunction.Read)
         {
             Read(operation, KeyValueQuery.Get(name));
@@ -33,34 +33,17 @@ internal sealed class WorkloadClient(World world, SimulatedGroup group, SearchPl
 
     protected override void OnSilence(long operation) => Complete(operation, OperationOutcome.Info, null);
 
-    private string KeyOf(int number, bool isList)
-    {
-        int place = isList ? ~number : number;
-        if (!_keys.TryGetValue(place, out string? key))
-        {
-            key = string.Create(CultureInfo.InvariantCulture, $"{(isList ? "list" : "")}k{number}");
-            _keys.Add(place, key);
-        }
-
-        return key;
-    }
-
-    private Question AnyWrite(long operation, string key, bool isList)
+    private Operation AnyWrite(Operation asked, long operation, bool isList)
     {
         string value = string.Create(CultureInfo.InvariantCulture, $"{(Number * 1_000_000) + operation}");
-        switch (Random.NextInt32(8))
+        return Random.NextInt32(8) switch
         {
-            case > 0 when isList:
-                // A list shows whether something was appended twice.
-                return new Question(OperationFunction.Append, key, World.Now, value);
-            case 0:
-                return new Question(OperationFunction.Delete, key, World.Now);
-            case 1 or 2:
-                string from = _lastValue.ToString(CultureInfo.InvariantCulture);
-                return new Question(OperationFunction.Cas, key, World.Now, value, from);
-            default:
-                return new Question(OperationFunction.Write, key, World.Now, value);
-        }
+            // A list shows whether something was appended twice.
+            > 0 when isList => asked with { Function = OperationFunction.Append, Value = value },
+            0 => asked with { Function = OperationFunction.Delete },
+            1 or 2 => asked with { Function = OperationFunction.Cas, Value = value, From = _lastValue.ToString(CultureInfo.InvariantCulture) },
+            _ => asked with { Function = OperationFunction.Write, Value = value },
+        };
     }
 
     protected override void OnRead(long operation, ReadAnswer answer)
@@ -95,21 +78,7 @@ internal sealed class WorkloadClient(World world, SimulatedGroup group, SearchPl
             return;
         }
 
-        history.Add(new Operation
-        {
-            Client = Number,
-            Function = _question.Function,
-            Key = _question.Key,
-            Value = _question.Value,
-            From = _question.From,
-            Call = _question.At.Ticks,
-            Return = outcome == OperationOutcome.Info ? null : World.Now.Ticks,
-            Outcome = outcome,
-            Output = output,
-        });
+        history.Add(_question with { Return = outcome == OperationOutcome.Info ? null : World.Now.Ticks, Outcome = outcome, Output = output });
         Think();
     }
-
-    /// <summary>The current question. It becomes an <see cref="Operation"/> when its outcome is known.</summary>
-    private readonly record struct Question(OperationFunction Function, string Key, TimeSpan At, string? Value = null, string? From = null);
 }

@@ -32,11 +32,7 @@ public sealed partial class World
     /// <exception cref="ArgumentException">Nothing of this number is pending, or it is neither a message nor a write.</exception>
     public void Deliver(long id)
     {
-        if (WhyNotDeliver(id) is { } problem)
-        {
-            throw new ArgumentException(problem, nameof(id));
-        }
-
+        ThrowIfAny(WhyNotDeliver(id), nameof(id));
         ScheduledEvent taken = _queue.TakeOut(id);
         Log.Note(taken.Node!.Id, taken.Kind == ScheduledEventKind.Delivery ? "delivery by hand" : "sync by hand");
         Happen(in taken);
@@ -46,11 +42,7 @@ public sealed partial class World
     /// <exception cref="ArgumentException">Nothing of this number is pending, or it is no message.</exception>
     public void Drop(long id)
     {
-        if (WhyNotDrop(id) is { } problem)
-        {
-            throw new ArgumentException(problem, nameof(id));
-        }
-
+        ThrowIfAny(WhyNotDrop(id), nameof(id));
         ScheduledEvent taken = _queue.TakeOut(id);
         Log.Note(taken.Node!.Id, "loss by hand");
         Finish(in taken, EventFate.Dropped);
@@ -62,11 +54,7 @@ public sealed partial class World
     /// <exception cref="ArgumentException">Nothing of this number is pending, or it is no message.</exception>
     public void Hold(long id, TimeSpan by)
     {
-        if (WhyNotDrop(id) is { } problem)
-        {
-            throw new ArgumentException(problem, nameof(id));
-        }
-
+        ThrowIfAny(WhyNotDrop(id), nameof(id));
         ScheduledEvent taken = _queue.TakeOut(id);
         Log.Note(taken.Node!.Id, "delay by hand");
         Schedule(taken.At + by, taken.Kind, taken.Node, taken.Payload, taken.Number);
@@ -77,11 +65,7 @@ public sealed partial class World
     /// <exception cref="ArgumentException">Nothing of this number is pending, or it is no message.</exception>
     public void Duplicate(long id)
     {
-        if (WhyNotDrop(id) is { } problem)
-        {
-            throw new ArgumentException(problem, nameof(id));
-        }
-
+        ThrowIfAny(WhyNotDrop(id), nameof(id));
         ScheduledEvent message = _queue.Find(id);
         Log.Note(message.Node!.Id, "duplication by hand");
         Schedule(message.At, message.Kind, message.Node, message.Payload, message.Number);
@@ -92,11 +76,7 @@ public sealed partial class World
     /// <exception cref="ArgumentException">The node does not run, or waits for no deadline.</exception>
     public void Fire(SimulatedNode node)
     {
-        if (node.WhyNotFire() is { } problem)
-        {
-            throw new ArgumentException(problem, nameof(node));
-        }
-
+        ThrowIfAny(node.WhyNotFire(), nameof(node));
         node.JumpToDeadline();
         foreach (ScheduledEvent waiting in _queue.Waiting)
         {
@@ -133,6 +113,14 @@ public sealed partial class World
         }
 
         return isIts;
+    }
+
+    private static void ThrowIfAny(string? problem, string parameter)
+    {
+        if (problem is not null)
+        {
+            throw new ArgumentException(problem, parameter);
+        }
     }
 
     private static PendingEvent Describe(in ScheduledEvent waiting)
