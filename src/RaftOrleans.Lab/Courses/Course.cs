@@ -35,7 +35,7 @@ public sealed class CourseTest
         static _ => throw new InvalidOperationException("a test of a course does something");
 
     /// <summary>Tells its random numbers from those of other tests; depends on nothing but its name.</summary>
-    internal ulong Key => Name.Aggregate(0xCBF29CE484222325, static (key, letter) => (key ^ letter) * 0x100000001B3);
+    internal ulong Key => NameHash.Of(Name);
 }
 
 public sealed record CourseTestResult

@@ -1,11 +1,13 @@
-using System.Buffers;
+using System.Collections.Concurrent;
 using System.Diagnostics;
+using System.Diagnostics.CodeAnalysis;
 using System.Runtime.Versioning;
 
 namespace RaftOrleans.Lab;
 
 /// <summary>One process of a node, from its start to its end. A thread reads its messages, and another writes those to it.</summary>
 [UnsupportedOSPlatform("browser")]
+[SuppressMessage("Design", "CA1001", Justification = "The queue creates no handle of the system.")]
 internal sealed class NodeProcess
 {
     /// <summary>Messages that wait for a process that does not read them; further ones are lost.</summary>
@@ -14,14 +16,11 @@ internal sealed class NodeProcess
     /// <summary>More messages in a second are a flood: a node that sends in an endless loop.</summary>
     private const int MostInSecond = 20_000;
 
-    /// <summary>Lines that are written at once, in bytes.</summary>
-    private const int BatchBytes = 1 << 16;
-
     /// <summary>How long a killed process may hold up the end of a run, by leaving its output to a program that it has started.</summary>
     private static readonly TimeSpan EndTime = TimeSpan.FromSeconds(10);
 
     private readonly ChildProgram _program;
-    private readonly Queue<ReadOnlyMemory<byte>> _waiting = new();
+    private readonly BlockingCollection<ReadOnlyMemory<byte>> _waiting = new(MostWaiting);
     private readonly Thread _reader;
     private readonly Action<NodeProcess, MaelstromMessage> _onMessage;
     private readonly Action<NodeProcess, string> _onEnd;
@@ -42,18 +41,8 @@ internal sealed class NodeProcess
         new Thread(Write) { IsBackground = true, Name = "node input" }.Start();
     }
 
-    /// <summary>Sends it a message, unless too many wait for it.</summary>
-    public void Send(MaelstromMessage message)
-    {
-        lock (_waiting)
-        {
-            if (_waiting.Count < MostWaiting)
-            {
-                _waiting.Enqueue(message.Line);
-                Monitor.Pulse(_waiting);
-            }
-        }
-    }
+    /// <summary>Sends it a message, unless too many wait for it. Not after <see cref="Kill"/>.</summary>
+    public void Send(MaelstromMessage message) => _waiting.TryAdd(message.Line);
 
     /// <summary>Freezes it and its descendants; returns null if that fails.</summary>
     public FrozenProcess? TryFreeze() => FrozenProcess.TryFreeze(_program.Id);
@@ -63,10 +52,7 @@ internal sealed class NodeProcess
     {
         _isKilled = true;
         _program.Kill();
-        lock (_waiting)
-        {
-            Monitor.Pulse(_waiting);
-        }
+        _waiting.CompleteAdding();
     }
 
     /// <summary>Waits until nothing of a killed process is left.</summary>
@@ -131,38 +117,16 @@ internal sealed class NodeProcess
 
     private void Write()
     {
-        ArrayBufferWriter<byte> batch = new();
         try
         {
-            while (TryTake(batch))
+            foreach (ReadOnlyMemory<byte> line in _waiting.GetConsumingEnumerable())
             {
-                _program.Write(batch.WrittenSpan);
+                _program.Write(line.Span);
             }
         }
         catch (Exception closed) when (closed is IOException or ObjectDisposedException)
         {
             // The thread that reads finds out why.
         }
-    }
-
-    /// <summary>Waits for messages and takes those that fit into a batch.</summary>
-    /// <returns>False if the process was killed.</returns>
-    private bool TryTake(ArrayBufferWriter<byte> batch)
-    {
-        batch.ResetWrittenCount();
-        lock (_waiting)
-        {
-            while (_waiting.Count == 0 && !_isKilled)
-            {
-                Monitor.Wait(_waiting);
-            }
-
-            while (batch.WrittenCount < BatchBytes && _waiting.TryDequeue(out ReadOnlyMemory<byte> line))
-            {
-                batch.Write(line.Span);
-            }
-        }
-
-        return !_isKilled;
     }
 }

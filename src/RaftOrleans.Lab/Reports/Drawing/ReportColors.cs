@@ -1,5 +1,3 @@
-using System.Text;
-
 namespace RaftOrleans.Lab;
 
 public static class ReportColors
@@ -35,7 +33,8 @@ public static class ReportColors
     ];
 
     /// <summary>The CSS values of the colours, light or dark as the reader prefers.</summary>
-    public static string Css { get; } = WriteCss();
+    public static string Css { get; } =
+        $":root{{color-scheme:light dark;{Declarations(isDark: false)}}}\n@media (prefers-color-scheme:dark){{:root{{{Declarations(isDark: true)}}}}}\n";
 
     public static string Variable(ReportColor color) => $"var({Name(color)})";
 
@@ -44,23 +43,7 @@ public static class ReportColors
 
     private static string Name(ReportColor color) => $"--{color.ToString().ToLowerInvariant()}";
 
-    private static string WriteCss()
-    {
-        var css = new StringBuilder();
-        css.Append(":root{color-scheme:light dark;");
-        foreach ((ReportColor color, string light, _) in Values)
-        {
-            css.Append($"{Name(color)}:{light};");
-        }
-
-        css.Append("}\n@media (prefers-color-scheme:dark){:root{");
-        foreach ((ReportColor color, _, string dark) in Values)
-        {
-            css.Append($"{Name(color)}:{dark};");
-        }
-
-        return css.Append("}}\n").ToString();
-    }
+    private static string Declarations(bool isDark) => string.Concat(Values.Select(value => $"{Name(value.Color)}:{(isDark ? value.Dark : value.Light)};"));
 }
 
 /// <summary>The colours of reports by meaning. Pictures use CSS variables (<see cref="ReportColors"/>) for light and dark.</summary>

@@ -155,42 +155,17 @@ public static partial class SvgText
 public static class XmlText
 {
     /// <summary>Escapes text for XML content and quoted attributes. Characters that XML cannot hold become U+FFFD.</summary>
-    public static string Escape(string text)
-    {
-        StringBuilder? escaped = null;
-        for (int i = 0; i < text.Length; i++)
-        {
-            int length = IsPair(text, i) ? 2 : 1;
-            string? other = length == 2 ? null : Replacement(text[i]);
-            if (other is not null)
-            {
-                escaped ??= new StringBuilder(text, 0, i, text.Length + 16);
-                escaped.Append(other);
-            }
-            else
-            {
-                escaped?.Append(text, i, length);
-            }
+    public static string Escape(string text) => string.Concat(text.EnumerateRunes().Select(Escape));
 
-            i += length - 1;
-        }
-
-        return escaped?.ToString() ?? text;
-    }
-
-    private static bool IsPair(string text, int index) =>
-        char.IsHighSurrogate(text[index]) && index + 1 < text.Length && char.IsLowSurrogate(text[index + 1]);
-
-    private static string? Replacement(char c) => c switch
+    // Half a surrogate pair arrives here as U+FFFD.
+    private static string Escape(Rune rune) => rune.Value switch
     {
         '<' => "&lt;",
         '>' => "&gt;",
         '&' => "&amp;",
         '"' => "&quot;",
         '\'' => "&#39;",
-        '\t' or '\n' or '\r' => null,
-        < ' ' or '\uFFFE' or '\uFFFF' => "\uFFFD",
-        _ when char.IsSurrogate(c) => "\uFFFD",
-        _ => null,
+        (< ' ' and not ('\t' or '\n' or '\r')) or '\uFFFE' or '\uFFFF' => "\uFFFD",
+        _ => rune.ToString(),
     };
 }

@@ -29,13 +29,9 @@ public sealed class HistoryPicture
     private HistoryPicture(IReadOnlyList<Operation> operations, HistoryPictureOptions options)
     {
         _options = options;
-        _failing = new HashSet<Operation>(options.Failing, ReferenceEqualityComparer.Instance);
-        foreach (Operation failing in options.Failing)
-        {
-            // The checker gives the operations of the history back, but a caller may have copied them.
-            _failing.UnionWith(operations.Where(operation => operation == failing));
-        }
 
+        // The checker gives the operations of the history back, but a caller may have copied them, so they are compared by value.
+        _failing = [.. options.Failing];
         _operations = [.. Chosen(operations, options, _failing)];
         foreach (KeyOrder order in options.Orders)
         {

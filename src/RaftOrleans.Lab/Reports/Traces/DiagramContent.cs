@@ -1,41 +1,24 @@
 namespace RaftOrleans.Lab;
 
 /// <summary>The content of a trace's diagram: nodes, important steps, messages, and what was left out.</summary>
-internal sealed class DiagramContent
+/// <param name="Steps">The whole trace.</param>
+/// <param name="Nodes">The nodes that get a lane.</param>
+/// <param name="Flights">The messages that are drawn, by their sending.</param>
+/// <param name="Marks">Steps that are drawn by themselves: elections, commits, processes, faults. By their places in the trace.</param>
+/// <param name="LeftOut">Describes what was left out; empty for nothing.</param>
+internal sealed record DiagramContent(
+    IReadOnlyList<TraceStep> Steps,
+    IReadOnlyList<NodeId> Nodes,
+    IReadOnlyList<TraceFlight> Flights,
+    IReadOnlyList<int> Marks,
+    IReadOnlyList<string> LeftOut)
 {
-    private DiagramContent(
-        IReadOnlyList<TraceStep> steps,
-        IReadOnlyList<NodeId> nodes,
-        IReadOnlyList<TraceFlight> flights,
-        IReadOnlyList<int> marks,
-        IReadOnlyList<string> leftOut)
-    {
-        Steps = steps;
-        Nodes = nodes;
-        Flights = flights;
-        Marks = marks;
-        LeftOut = leftOut;
-    }
-
-    public IReadOnlyList<TraceStep> Steps { get; }
-
-    public IReadOnlyList<NodeId> Nodes { get; }
-
-    /// <summary>The messages that are drawn, by their sending.</summary>
-    public IReadOnlyList<TraceFlight> Flights { get; }
-
-    /// <summary>Steps that are drawn by themselves: elections, commits, processes, faults. By their places in the trace.</summary>
-    public IReadOnlyList<int> Marks { get; }
-
-    /// <summary>Describes what was left out; empty for nothing.</summary>
-    public IReadOnlyList<string> LeftOut { get; }
-
     public static DiagramContent Of(IReadOnlyList<TraceStep> steps, DiagramOptions options)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(options.MaxMessages, 1, nameof(options));
         ArgumentOutOfRangeException.ThrowIfGreaterThan(options.MaxMessages, DiagramOptions.LargestMaxMessages, nameof(options));
-        int first = FirstAfter(steps, options.From, orEqual: true);
-        int end = FirstAfter(steps, options.To, orEqual: false, otherwise: steps.Count);
+        int first = steps.TakeWhile(step => step.Time < options.From).Count();
+        int end = steps.TakeWhile(step => options.To is null || step.Time <= options.To).Count();
         var leftOut = new List<string>();
         if (first > 0 || end < steps.Count)
         {
@@ -83,22 +66,6 @@ internal sealed class DiagramContent
         or nameof(TraceKind.LogTruncated) or nameof(TraceKind.SnapshotTaken) or nameof(TraceKind.SnapshotInstalled);
 
     private static bool IsIdle(TraceMessage message) => message is { Type: "AE", Count: 0 } or { Type: "AER", Ok: true };
-
-    private static int FirstAfter(IReadOnlyList<TraceStep> steps, TimeSpan? time, bool orEqual, int otherwise = 0)
-    {
-        if (time is not { } moment)
-        {
-            return otherwise;
-        }
-
-        int i = 0;
-        while (i < steps.Count && (orEqual ? steps[i].Time < moment : steps[i].Time <= moment))
-        {
-            i++;
-        }
-
-        return i;
-    }
 
     private static string Words(int count, string one, string? many = null) => $"{count} {(count == 1 ? one : many ?? one + "s")}";
 }

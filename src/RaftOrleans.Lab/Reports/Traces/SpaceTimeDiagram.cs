@@ -293,16 +293,7 @@ public sealed class SpaceTimeDiagram
 
     private double X(int lane) => Left + 46 + (lane * LaneWidth);
 
-    private double X(NodeId node)
-    {
-        int lane = 0;
-        while (lane < _content.Nodes.Count - 1 && _content.Nodes[lane] != node.WithoutIncarnation())
-        {
-            lane++;
-        }
-
-        return X(lane);
-    }
+    private double X(NodeId node) => X(_content.Nodes.SkipLast(1).TakeWhile(lane => lane != node.WithoutIncarnation()).Count());
 
     private double Row(int step, double otherwise) => _rows.TryGetValue(step, out double y) ? y : otherwise;
 }

@@ -77,7 +77,7 @@ internal sealed partial class ScenarioBuilder
         YamlMap options = (YamlMap)map["options"]!;
         KeyValuePair<string, string>[] changes =
             [.. options.Entries.Select(entry => new KeyValuePair<string, string>(entry.Key.Text, ((YamlText)entry.Value).Text))];
-        RaftOptions without = changes.Aggregate(group.Options, static (all, option) => ScenarioOptions.With(all, option.Key, option.Value));
+        RaftOptions without = changes.Aggregate(group.Options, static (all, option) => GroupOptions.With(all, option.Key, option.Value));
         foreach (string error in without.Validate())
         {
             problems.Add(options, "off.options", error);

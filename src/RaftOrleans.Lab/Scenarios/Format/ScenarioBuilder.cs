@@ -82,7 +82,7 @@ internal sealed partial class ScenarioBuilder(ScenarioProblems problems)
         {
             foreach ((YamlText key, YamlItem value) in given.Entries)
             {
-                options = ScenarioOptions.With(options, key.Text, ((YamlText)value).Text);
+                options = GroupOptions.With(options, key.Text, ((YamlText)value).Text);
             }
 
             foreach (string error in options.Validate())

@@ -66,19 +66,13 @@ public static class ScenarioFile
     public static string Schema()
     {
         JsonObject definitions = [];
-        JsonObject root = ScenarioGrammar.Root.Schema(definitions);
         JsonObject schema = new()
         {
             ["$schema"] = "http://json-schema.org/draft-07/schema#",
             ["title"] = "Scenario of RaftOrleans",
+            ["$ref"] = (string?)ScenarioGrammar.Root.Schema(definitions)["$ref"],
+            ["definitions"] = definitions,
         };
-        foreach ((string name, JsonNode? value) in root.ToArray())
-        {
-            root.Remove(name);
-            schema[name] = value;
-        }
-
-        schema["definitions"] = definitions;
         return schema.ToJsonString(ReportJson.Options) + "\n";
     }
 
@@ -104,7 +98,7 @@ public static class ScenarioFile
             throw new LabException(LabFailure.Invalid, $"{key} is '{value}', allowed is {field.Shape.Allowed}");
         }
 
-        GroupSpecification group = scenario.Group with { Options = ScenarioOptions.With(scenario.Group.Options, key, value) };
+        GroupSpecification group = scenario.Group with { Options = GroupOptions.With(scenario.Group.Options, key, value) };
         return group.Options.Validate() is [var error, ..]
             ? throw new LabException(LabFailure.Invalid, error)
             : scenario with { Group = group };

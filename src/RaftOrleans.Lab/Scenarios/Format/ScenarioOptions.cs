@@ -1,22 +1,15 @@
-using System.Reflection;
-
 namespace RaftOrleans.Lab;
 
 /// <summary>All options of <see cref="RaftOptions"/> as keys of a scenario file, with the ranges that they check themselves.</summary>
 internal static class ScenarioOptions
 {
-    private static readonly PropertyInfo[] Properties =
-        [.. typeof(RaftOptions).GetProperties(BindingFlags.Public | BindingFlags.Instance).Where(property => property.CanWrite)];
-
     public static IReadOnlyList<YamlMapField> Fields { get; } =
     [
-        .. Properties.Select(property => new YamlMapField(
+        .. GroupOptions.Properties.Select(property => new YamlMapField(
             ScenarioGrammar.Camel(property.Name),
             ShapeOf(property.PropertyType),
             $"RaftOptions.{property.Name}; usually {GroupOptions.Format(property.GetValue(RaftOptions.Default)!)}.")),
     ];
-
-    public static RaftOptions With(RaftOptions options, string key, string text) => GroupOptions.With(options, key, text);
 
     private static YamlTextShape ShapeOf(Type type) =>
         type == typeof(bool) ? YamlTextShape.Flag()

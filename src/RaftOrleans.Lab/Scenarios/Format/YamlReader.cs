@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Numerics;
-using System.Text;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using YamlDotNet.Core;
@@ -228,42 +227,12 @@ internal sealed record YamlMap(IReadOnlyList<KeyValuePair<YamlText, YamlItem>> E
 /// <summary>Values of scenario files as JSON, by the core schema of YAML 1.2.</summary>
 internal static partial class YamlJson
 {
-    public static string Of(YamlItem item)
+    public static string Of(YamlItem item) => item switch
     {
-        StringBuilder json = new();
-        Write(item, json);
-        return json.ToString();
-    }
-
-    private static void Write(YamlItem item, StringBuilder json)
-    {
-        switch (item)
-        {
-            case YamlList list:
-                json.Append('[');
-                for (int i = 0; i < list.Items.Count; i++)
-                {
-                    json.Append(i == 0 ? "" : ",");
-                    Write(list.Items[i], json);
-                }
-
-                json.Append(']');
-                break;
-            case YamlMap map:
-                json.Append('{');
-                for (int i = 0; i < map.Entries.Count; i++)
-                {
-                    json.Append(i == 0 ? "" : ",").Append(Quote(map.Entries[i].Key.Text)).Append(':');
-                    Write(map.Entries[i].Value, json);
-                }
-
-                json.Append('}');
-                break;
-            default:
-                json.Append(Scalar((YamlText)item));
-                break;
-        }
-    }
+        YamlList list => $"[{string.Join(',', list.Items.Select(Of))}]",
+        YamlMap map => $"{{{string.Join(',', map.Entries.Select(static entry => $"{Quote(entry.Key.Text)}:{Of(entry.Value)}"))}}}",
+        _ => Scalar((YamlText)item),
+    };
 
     private static string Scalar(YamlText text) => text switch
     {

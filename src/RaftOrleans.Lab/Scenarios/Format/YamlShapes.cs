@@ -28,7 +28,9 @@ internal abstract class Shape
     public abstract JsonObject Schema(JsonObject definitions);
 
     /// <summary>Reports the errors inside an item of the right form.</summary>
-    protected abstract void CheckInside(YamlItem item, string path, ScenarioProblems problems);
+    protected virtual void CheckInside(YamlItem item, string path, ScenarioProblems problems)
+    {
+    }
 }
 
 /// <summary>A piece of text that is valid by itself.</summary>
@@ -99,13 +101,9 @@ internal sealed class YamlTextShape(string allowed, Func<string, bool> isValid, 
     public override bool Fits(YamlItem item) => item is YamlText text && (isQuotable || !text.IsQuoted) && isValid(text.Text);
 
     public override JsonObject Schema(JsonObject definitions) => schema();
-
-    protected override void CheckInside(YamlItem item, string path, ScenarioProblems problems)
-    {
-        // A text that fits has nothing inside.
-    }
 }
 
+/// <summary>Any value. Whether the key-value store takes it is found where the command is made.</summary>
 internal sealed class YamlJsonShape : Shape
 {
     public override string Allowed => "any value";
@@ -113,11 +111,6 @@ internal sealed class YamlJsonShape : Shape
     public override bool Fits(YamlItem item) => true;
 
     public override JsonObject Schema(JsonObject definitions) => [];
-
-    protected override void CheckInside(YamlItem item, string path, ScenarioProblems problems)
-    {
-        // Whether the key-value store takes it is found where the command is made.
-    }
 }
 
 /// <summary>One of several shapes of different forms, such as a word or a mapping.</summary>

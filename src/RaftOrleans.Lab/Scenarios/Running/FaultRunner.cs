@@ -26,7 +26,7 @@ internal sealed class FaultRunner(ScenarioRun run)
             }
         }
 
-        List<(NodeId From, NodeId To)> drawn = run.Roles.Shuffle(links.Order().Where(_ => run.Roles.Draw(clogging.Share)));
+        List<(NodeId From, NodeId To)> drawn = run.Roles.Draw(links.Order(), clogging.Share);
         foreach ((NodeId from, NodeId to) in drawn)
         {
             await (clogging.IsRelease

@@ -10,7 +10,7 @@ internal sealed class ScenarioEventWatcher(ILab lab, ILabGroup group)
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(20);
 
     private readonly Lock _lock = new();
-    private readonly SortedDictionary<long, SortedSet<NodeId>> _leaders = [];
+    private readonly SortedSet<(long Term, NodeId Node)> _leaders = [];
     private readonly List<(string Property, string Words)> _violations = [];
     private Task _loop = Task.CompletedTask;
 
@@ -26,7 +26,7 @@ internal sealed class ScenarioEventWatcher(ILab lab, ILabGroup group)
         {
             lock (_lock)
             {
-                return _leaders.Values.Sum(leaders => leaders.Count);
+                return _leaders.Count;
             }
         }
     }
@@ -67,8 +67,8 @@ internal sealed class ScenarioEventWatcher(ILab lab, ILabGroup group)
             {
                 return
                 [
-                    .. _leaders.Where(term => term.Value.Count > 1)
-                        .Select(term => $"term {term.Key} had the leaders {string.Join(" and ", term.Value)}"),
+                    .. _leaders.GroupBy(static leader => leader.Term, static leader => leader.Node).Where(static term => term.Count() > 1)
+                        .Select(term => $"term {term.Key} had the leaders {string.Join(" and ", term)}"),
                 ];
             }
         }
@@ -108,7 +108,7 @@ internal sealed class ScenarioEventWatcher(ILab lab, ILabGroup group)
         {
             foreach (NodeStatus node in status.Nodes.Where(node => node is { Health: NodeHealth.Running, Role: Role.Leader }))
             {
-                AddLeader(node.Term, node.Id);
+                _leaders.Add((node.Term, node.Id));
             }
         }
 
@@ -153,21 +153,11 @@ internal sealed class ScenarioEventWatcher(ILab lab, ILabGroup group)
                     _lost ??= labEvent.Details;
                     break;
                 case LabEventKind.Node when LabEvents.IsElection(labEvent):
-                    AddLeader(labEvent.Term, labEvent.Node);
+                    _leaders.Add((labEvent.Term, labEvent.Node));
                     break;
                 default:
                     break;
             }
         }
-    }
-
-    private void AddLeader(long term, NodeId node)
-    {
-        if (!_leaders.TryGetValue(term, out SortedSet<NodeId>? leaders))
-        {
-            _leaders.Add(term, leaders = []);
-        }
-
-        leaders.Add(node);
     }
 }

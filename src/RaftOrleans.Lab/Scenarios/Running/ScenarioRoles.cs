@@ -9,22 +9,9 @@ internal sealed class ScenarioRoles(Random random)
     public IReadOnlyDictionary<string, NodeId> Names =>
         _names.Where(static name => name.Value.Count == 1).ToDictionary(static name => name.Key, static name => name.Value[0], StringComparer.Ordinal);
 
-    /// <summary>True with a probability.</summary>
-    public bool Draw(double share) => share >= 1 || random.Next(1_000_000) < share * 1_000_000;
-
-    public List<T> Shuffle<T>(IEnumerable<T> things)
-    {
-        List<T> left = [.. things];
-        List<T> drawn = [];
-        while (left.Count > 0)
-        {
-            int place = random.Next(left.Count);
-            drawn.Add(left[place]);
-            left.RemoveAt(place);
-        }
-
-        return drawn;
-    }
+    /// <summary>Each link with a probability, in random order.</summary>
+    public List<(NodeId From, NodeId To)> Draw(IEnumerable<(NodeId From, NodeId To)> links, double share) =>
+        RandomLinks.Draw([.. links.Where(_ => share >= 1 || random.Next(1_000_000) < share * 1_000_000)], int.MaxValue, random);
 
     public void Name(string name, IReadOnlyList<NodeId> nodes) => _names[name] = nodes;
 
