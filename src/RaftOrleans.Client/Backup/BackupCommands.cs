@@ -57,16 +57,7 @@ internal sealed class BackupCommands : ICommandGroup
     {
         string path = ExistingPathOf(run);
         BackupInfo backup = await BackupInfo.InspectAsync(path, cancellation);
-        if (run.Json)
-        {
-            run.Terminal.Json(BackupPrinter.Document(path, backup));
-        }
-        else
-        {
-            BackupPrinter.Print(run.Terminal, path, backup);
-        }
-
-        return ExitCode.Done;
+        return run.Show(BackupPrinter.Document(path, backup), () => BackupPrinter.Print(run.Terminal, path, backup));
     }
 
     private async Task<int> RestoreAsync(Invocation run, CommandScope scope, CancellationToken cancellation)

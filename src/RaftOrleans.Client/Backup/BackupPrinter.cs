@@ -1,5 +1,3 @@
-using Spectre.Console;
-
 namespace RaftOrleans.Client;
 
 /// <summary>Prints what a backup holds.</summary>
@@ -18,15 +16,9 @@ internal static class BackupPrinter
         terminal.Line(backup.IsRecovered
             ? $"recovered at {TimeOf(backup)} from surviving files; its groups may end at different moments"
             : $"saved at {TimeOf(backup)} from cluster {backup.Cluster:N}");
-        Table table = terminal.NewTable().AddColumns("group", "state machine", "last entry", "bytes");
-        table.Columns[2].RightAligned();
-        table.Columns[3].RightAligned();
-        foreach (BackupGroup group in backup.Groups)
-        {
-            table.AddRow(
-                new[] { group.Name, group.StateMachine ?? "unknown", $"{group.Index}", $"{group.Bytes:N0}" }.Select(static cell => new Text(Terminal.Clean(cell))));
-        }
-
-        terminal.Write(table);
+        terminal.Table(
+            ["group", "state machine", Column.Right("last entry"), Column.Right("bytes")],
+            backup.Groups,
+            static group => [group.Name, group.StateMachine ?? "unknown", $"{group.Index}", $"{group.Bytes:N0}"]);
     }
 }

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Globalization;
 using System.Text.Json;
-using Spectre.Console;
 
 namespace RaftOrleans.Client;
 
@@ -49,12 +48,8 @@ internal sealed class BenchCommands : ICommandGroup
     private async Task<int> BenchAsync(Invocation run, CancellationToken cancellation)
     {
         List<int> callers = Callers(run.Get(_callers)!);
-        string seconds = run.Get(_seconds)!;
-        if (!DurationArgument.TryParse(seconds, "s", out TimeSpan duration) || duration <= TimeSpan.Zero || duration > MaxDuration)
-        {
-            throw CommandException.Usage($"--seconds is '{seconds}', allowed is above 0 to 1h, for example 3 or 500ms");
-        }
-
+        TimeSpan duration = DurationArgument.Parse(
+            _seconds.Name, run.Get(_seconds)!, "s", "above 0 to 1h, for example 3 or 500ms", DurationArgument.UpTo(MaxDuration));
         int payload = run.InRange(_payload, 1, MaxPayloadBytes);
 
         RaftConnection connection = await run.ConnectAsync(cancellation);
@@ -67,7 +62,7 @@ internal sealed class BenchCommands : ICommandGroup
             run.Terminal.Line(
                 $"{bench.World} world, group {connection.Group}, {payload} byte values, "
                 + $"{DurationArgument.Format(duration)} each, measured {where}");
-            run.Terminal.Write(Make(run.Terminal, bench.Rows));
+            Print(run.Terminal, bench.Rows);
         });
         IReadOnlyList<Web.BenchRow> rows = answer.Value.Rows;
         Web.BenchRow? idle = rows.FirstOrDefault(row => row.Writes == 0);
@@ -130,61 +125,28 @@ internal sealed class BenchCommands : ICommandGroup
         return callers;
     }
 
-    private static Table Make(Terminal terminal, IReadOnlyList<Web.BenchRow> rows)
+    private static void Print(Terminal terminal, IReadOnlyList<Web.BenchRow> rows)
     {
         bool grains = rows.Any(row => row.GrainCallsPerSecond is not null);
         bool disk = rows.Any(row => row.DiskSyncP50Us is not null);
         bool failures = rows.Any(row => row.Failed > 0);
-        List<string> columns = ["callers", "writes", "writes/s", "p50", "p90", "p99", "max"];
-        if (grains)
-        {
-            columns.AddRange(["grain calls/s", "ratio"]);
-        }
-
-        if (disk)
-        {
-            columns.AddRange(["disk sync p50", "p50 / sync"]);
-        }
-
-        if (failures)
-        {
-            columns.Add("failed");
-        }
-
-        Table table = terminal.NewTable().AddColumns([.. columns]);
-        foreach (TableColumn column in table.Columns)
-        {
-            column.RightAligned();
-        }
-
-        foreach (Web.BenchRow row in rows)
-        {
-            List<string> cells =
+        terminal.Table(
+            [
+                Column.Right("callers"), Column.Right("writes"), Column.Right("writes/s"),
+                Column.Right("p50"), Column.Right("p90"), Column.Right("p99"), Column.Right("max"),
+                Column.Right("grain calls/s").OnlyIf(grains), Column.Right("ratio").OnlyIf(grains),
+                Column.Right("disk sync p50").OnlyIf(disk), Column.Right("p50 / sync").OnlyIf(disk),
+                Column.Right("failed").OnlyIf(failures),
+            ],
+            rows,
+            static row =>
             [
                 Number(row.Callers), Number(row.Writes), Number(row.WritesPerSecond),
                 Latency(row.P50Us), Latency(row.P90Us), Latency(row.P99Us), Latency(row.MaxUs),
-            ];
-            if (grains)
-            {
-                cells.Add(row.GrainCallsPerSecond is { } calls ? Number(calls) : "-");
-                cells.Add(row.Ratio?.ToString("0.00", CultureInfo.InvariantCulture) ?? "-");
-            }
-
-            if (disk)
-            {
-                cells.Add(Latency(row.DiskSyncP50Us));
-                cells.Add((row.P50Us / row.DiskSyncP50Us)?.ToString("0.0", CultureInfo.InvariantCulture) ?? "-");
-            }
-
-            if (failures)
-            {
-                cells.Add(Number(row.Failed));
-            }
-
-            table.AddRow([.. cells]);
-        }
-
-        return table;
+                row.GrainCallsPerSecond is { } calls ? Number(calls) : "-", row.Ratio?.ToString("0.00", CultureInfo.InvariantCulture) ?? "-",
+                Latency(row.DiskSyncP50Us), (row.P50Us / row.DiskSyncP50Us)?.ToString("0.0", CultureInfo.InvariantCulture) ?? "-",
+                Number(row.Failed),
+            ]);
     }
 
     private static string Number(double number) => number.ToString("#,0", CultureInfo.InvariantCulture);

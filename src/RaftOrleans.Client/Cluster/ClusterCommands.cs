@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Spectre.Console;
 
 namespace RaftOrleans.Client;
 
@@ -52,21 +51,16 @@ internal sealed class ClusterCommands : ICommandGroup
         return answer.Value.Health == "healthy" ? ExitCode.Done : ExitCode.Failed;
     }
 
-    private static async Task<int> ListAsync(Invocation run, CancellationToken cancellation)
-    {
-        RaftConnection connection = await run.ConnectAsync(cancellation);
-        return run.Show(await connection.GetAsync<SilosAnswer>("/api/silos", cancellation), answer =>
-        {
-            Table table = run.Terminal.NewTable().AddColumns("silo", "address", "status", "nodes");
-            foreach (LabSilo silo in answer.Silos)
-            {
-                string more = silo.Nodes.Count > MaxListedNodes ? $" and {silo.Nodes.Count - MaxListedNodes:N0} more" : "";
-                string[] cells = [silo.Name, silo.Address, silo.Status, silo.Nodes.Count == 0 ? "-" : string.Join(' ', silo.Nodes.Take(MaxListedNodes)) + more];
-                table.AddRow([.. cells.Select(static cell => new Text(Terminal.Clean(cell)))]);
-            }
+    private static Task<int> ListAsync(Invocation run, CancellationToken cancellation) => run.ShowAsync<SilosAnswer>(
+        "/api/silos",
+        answer => run.Terminal.Table(
+            ["silo", "address", "status", "nodes"], answer.Silos, static silo => [silo.Name, silo.Address, silo.Status, NodesOf(silo)]),
+        cancellation);
 
-            run.Terminal.Write(table);
-        });
+    private static string NodesOf(LabSilo silo)
+    {
+        string more = silo.Nodes.Count > MaxListedNodes ? $" and {silo.Nodes.Count - MaxListedNodes:N0} more" : "";
+        return silo.Nodes.Count == 0 ? "-" : string.Join(' ', silo.Nodes.Take(MaxListedNodes)) + more;
     }
 
     private static async Task<int> ChangeAsync(Invocation run, string route, object request, CancellationToken cancellation)

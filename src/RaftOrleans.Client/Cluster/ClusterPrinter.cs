@@ -1,5 +1,3 @@
-using Spectre.Console;
-
 namespace RaftOrleans.Client;
 
 /// <summary>Prints the report of a cluster so that it fits one screen.</summary>
@@ -45,18 +43,12 @@ internal static class ClusterPrinter
         WriteRest(terminal, notes.Length - MaxRows, "more warning", "in --json");
     }
 
-    private static void Write(Terminal terminal, string[] columns, IEnumerable<string[]> rows)
+    private static void Write(Terminal terminal, Column[] columns, IEnumerable<string[]> rows)
     {
-        Table table = terminal.NewTable().AddColumns(columns);
-        foreach (string[] row in rows)
-        {
-            table.AddRow([.. row.Select(static cell => new Text(Terminal.Clean(cell)))]);
-        }
-
-        if (table.Rows.Count > 0)
+        if (rows.ToList() is { Count: > 0 } all)
         {
             terminal.Line();
-            terminal.Write(table);
+            terminal.Table(columns, all);
         }
     }
 

@@ -35,15 +35,19 @@ internal sealed class CheckCommands : ICommandGroup
             (run, cancellation) => Task.FromResult(Run(run, cancellation)));
     }
 
+    /// <summary>The verdict as JSON documents give it.</summary>
+    public static string WordOf(LinearizabilityVerdict verdict) => verdict switch
+    {
+        LinearizabilityVerdict.Linearizable => "yes",
+        LinearizabilityVerdict.NotLinearizable => "no",
+        _ => "unknown",
+    };
+
     private int Run(Invocation run, CancellationToken cancellation)
     {
         string path = run.Get(_file);
-        string text = run.Get(_timeout)!;
-        if (!DurationArgument.TryParse(text, "s", out TimeSpan timeout) || timeout <= TimeSpan.Zero || timeout > MaxTimeout)
-        {
-            throw CommandException.Usage($"--timeout is '{text}', allowed is above 0 to 24h, for example 60 or 2m");
-        }
-
+        TimeSpan timeout = DurationArgument.Parse(
+            _timeout.Name, run.Get(_timeout)!, "s", "above 0 to 24h, for example 60 or 2m", DurationArgument.UpTo(MaxTimeout));
         if (run.Get(_html) is { } target)
         {
             FileOutput.KeepInput(target, path);
@@ -65,15 +69,7 @@ internal sealed class CheckCommands : ICommandGroup
             FileOutput.WriteText(page, file => file.Write(HistoryReport.Page(Path.GetFileName(path), history, check, guarantees)));
         }
 
-        if (run.Json)
-        {
-            run.Terminal.Json(Document(history, check, guarantees, elapsed));
-        }
-        else
-        {
-            Tell(run.Terminal, history, check, guarantees, elapsed);
-        }
-
+        run.Show(Document(history, check, guarantees, elapsed), () => Tell(run.Terminal, history, check, guarantees, elapsed));
         return check.Verdict == LinearizabilityVerdict.NotLinearizable || guarantees.Any(guarantee => !guarantee.Holds) ? ExitCode.Failed
             : check.Verdict == LinearizabilityVerdict.Unknown ? ExitCode.Unknown
             : ExitCode.Done;
@@ -92,21 +88,11 @@ internal sealed class CheckCommands : ICommandGroup
         return (check, guarantees.GetAwaiter().GetResult());
     }
 
-    private static OperationHistory Read(string path)
+    private static OperationHistory Read(string path) => FileInput.Read(path, () =>
     {
-        try
-        {
-            return FileInput.Read(path, () =>
-            {
-                using FileStream file = File.OpenRead(path);
-                return HistoryReader.Read(file);
-            });
-        }
-        catch (HistoryFormatException failure)
-        {
-            throw CommandException.Usage($"{path}: {failure.Message}");
-        }
-    }
+        using FileStream file = File.OpenRead(path);
+        return HistoryReader.Read(file);
+    });
 
     private static T WithSign<T>(Terminal terminal, Func<T> work) =>
         terminal.Screen is { } screen ? screen.Status().Start("searching for an order", _ => work()) : work();
@@ -155,12 +141,7 @@ internal sealed class CheckCommands : ICommandGroup
     private static object Document(
         OperationHistory history, LinearizabilityResult check, IReadOnlyList<GuaranteeResult> guarantees, TimeSpan elapsed) => new
         {
-            Verdict = check.Verdict switch
-            {
-                LinearizabilityVerdict.Linearizable => "yes",
-                LinearizabilityVerdict.NotLinearizable => "no",
-                _ => "unknown",
-            },
+            Verdict = WordOf(check.Verdict),
             Operations = history.Operations.Count,
             ElapsedSeconds = elapsed.TotalSeconds,
             check.Steps,

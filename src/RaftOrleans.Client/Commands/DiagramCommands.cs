@@ -93,15 +93,17 @@ internal sealed class DiagramCommands : ICommandGroup
     {
         int messages = run.InRange(_messages, 1, DiagramOptions.LargestMaxMessages);
 
-        var options = new DiagramOptions { From = Time("--from", run.Get(_from)), To = Time("--to", run.Get(_to)), MaxMessages = messages };
+        const string allowed = "a time of 0 or more, for example 1.2s or 350ms";
+        var options = new DiagramOptions
+        {
+            From = run.Duration(_from, "s", allowed),
+            To = run.Duration(_to, "s", allowed),
+            MaxMessages = messages,
+        };
         return options.From > options.To
             ? throw CommandException.Usage($"--from {run.Get(_from)} is after --to {run.Get(_to)}")
             : options;
     }
-
-    private static TimeSpan? Time(string option, string? text) => text is null ? null
-        : DurationArgument.TryParse(text, "s", out TimeSpan time) && time >= TimeSpan.Zero ? time
-        : throw CommandException.Usage($"{option} is '{text}', allowed is a time of 0 or more, for example 1.2s or 350ms");
 
     /// <summary>The steps of a trace, or of a run, which is made again for them.</summary>
     private IReadOnlyList<TraceStep> Steps(Invocation run)
@@ -114,30 +116,19 @@ internal sealed class DiagramCommands : ICommandGroup
             : (nodes is null ? recorded : new GuestSearch(nodes).Explain(recorded.Plan, 0).Run).Record().Trace;
     }
 
-    private static IReadOnlyList<TraceStep> Read(string path)
+    private static IReadOnlyList<TraceStep> Read(string path) => FileInput.Read(path, () =>
     {
+        using FileStream file = File.OpenRead(path);
+        using var text = new StreamReader(TextFile.ToUtf8(file), new UTF8Encoding(false, throwOnInvalidBytes: true));
         try
         {
-            IReadOnlyList<TraceStep> steps = FileInput.Read(path, () =>
-            {
-                using FileStream file = File.OpenRead(path);
-                using var text = new StreamReader(TextFile.ToUtf8(file), new UTF8Encoding(false, throwOnInvalidBytes: true));
-                try
-                {
-                    return TraceReader.Read(text);
-                }
-                catch (DecoderFallbackException)
-                {
-                    // Reading it as a whole tells where the bytes are that are no text.
-                    _ = TextFile.Read(path);
-                    throw;
-                }
-            });
-            return steps.Count > 0 ? steps : throw CommandException.Usage($"{path}: there is no step in it");
+            return TraceReader.Read(text) is { Count: > 0 } steps ? steps : throw CommandException.Usage($"{path}: there is no step in it");
         }
-        catch (TraceFormatException failure)
+        catch (DecoderFallbackException)
         {
-            throw CommandException.Usage($"{path}: {failure.Message}");
+            // Reading it as a whole tells where the bytes are that are no text.
+            _ = TextFile.Read(path);
+            throw;
         }
-    }
+    });
 }

@@ -1,7 +1,6 @@
 using System.CommandLine;
 using System.Text.Json;
 using Microsoft.AspNetCore.Http;
-using Spectre.Console;
 
 namespace RaftOrleans.Client;
 
@@ -53,17 +52,11 @@ internal sealed class GroupCommands : ICommandGroup
         RaftConnection connection = await run.ConnectAsync(cancellation);
         return run.Show(await connection.GetAsync<GroupsAnswer>(route, cancellation), answer =>
         {
-            Table table = run.Terminal.NewTable().AddColumns("group", "nodes", "leader", "replicates");
-            table.Columns[1].RightAligned();
             bool hasFaults = answer.Groups.Any(static group => group.Faults is { Count: > 0 });
-            table.AddColumns(hasFaults ? ["faults"] : Array.Empty<string>());
-            foreach (GroupRow group in answer.Groups)
-            {
-                string[] cells = [group.Name, $"{group.Nodes}", group.Leader ?? "-", group.StateMachine];
-                AddRow(table, hasFaults ? [.. cells, string.Join("; ", group.Faults ?? [])] : cells);
-            }
-
-            run.Terminal.Write(table);
+            run.Terminal.Table(
+                ["group", Column.Right("nodes"), "leader", "replicates", new Column("faults").OnlyIf(hasFaults)],
+                answer.Groups,
+                static group => [group.Name, $"{group.Nodes}", group.Leader ?? "-", group.StateMachine, string.Join("; ", group.Faults ?? [])]);
             if (answer.Total > Math.Min(answer.Groups.Count, FewRows))
             {
                 WriteSums(run.Terminal, answer);
@@ -81,9 +74,6 @@ internal sealed class GroupCommands : ICommandGroup
             terminal.Line($"{Words.Count(silo.Leaders, "leader")}{(silo.Silo is null ? "" : $" on {Terminal.Clean(silo.Silo)}")}, {silo.Asleep:N0} asleep");
         }
     }
-
-    private static void AddRow(Table table, params string[] cells) =>
-        table.AddRow([.. cells.Select(cell => new Text(Terminal.Clean(cell)))]);
 
     private async Task<int> CreateAsync(Invocation run, CancellationToken cancellation)
     {
@@ -110,29 +100,17 @@ internal sealed class GroupCommands : ICommandGroup
             });
     }
 
-    private static async Task<int> MachinesAsync(Invocation run, CancellationToken cancellation)
-    {
-        RaftConnection connection = await run.ConnectAsync(cancellation);
-        return run.Show(await connection.GetAsync<StateMachinesAnswer>("/api/state_machines", cancellation), answer =>
-        {
-            Table table = run.Terminal.NewTable().AddColumns("machine", "words", "meaning");
-            foreach (StateMachineDescription machine in answer.StateMachines)
-            {
-                AddRow(table, machine.Name, "", machine.Summary);
-                foreach (StateMachineUsage usage in machine.Commands)
-                {
-                    AddRow(table, "", $"call {usage.Form}", usage.Meaning);
-                }
+    private static Task<int> MachinesAsync(Invocation run, CancellationToken cancellation) => run.ShowAsync<StateMachinesAnswer>(
+        "/api/state_machines",
+        answer => run.Terminal.Table(["machine", "words", "meaning"], answer.StateMachines.SelectMany(RowsOf)),
+        cancellation);
 
-                foreach (StateMachineUsage usage in machine.Queries)
-                {
-                    AddRow(table, "", $"ask {usage.Form}", usage.Meaning);
-                }
-            }
-
-            run.Terminal.Write(table);
-        });
-    }
+    private static IEnumerable<string[]> RowsOf(StateMachineDescription machine) =>
+    [
+        [machine.Name, "", machine.Summary],
+        .. machine.Commands.Select(static usage => new[] { "", $"call {usage.Form}", usage.Meaning }),
+        .. machine.Queries.Select(static usage => new[] { "", $"ask {usage.Form}", usage.Meaning }),
+    ];
 
     private async Task<int> DeleteAsync(Invocation run, CancellationToken cancellation)
     {

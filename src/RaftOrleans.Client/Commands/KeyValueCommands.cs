@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Text.Json;
-using Spectre.Console;
 
 namespace RaftOrleans.Client;
 
@@ -90,37 +89,27 @@ internal sealed class KeyValueCommands : ICommandGroup
         RaftConnection connection = await run.ConnectAsync(cancellation);
         IReadOnlyDictionary<string, JsonElement> state =
             await connection.ReadStateAsync(await _node.FindAsync(run, connection, cancellation), cancellation);
-        if (run.Json)
-        {
-            run.Terminal.Json(new { stateMachine = state });
-            return ExitCode.Done;
-        }
+        return run.Show(new { stateMachine = state }, () => Print(run.Terminal, state));
+    }
 
+    private static void Print(Terminal terminal, IReadOnlyDictionary<string, JsonElement> state)
+    {
         if (state.Count == 0)
         {
-            run.Terminal.Line("no keys");
-            return ExitCode.Done;
+            terminal.Line("no keys");
         }
-
-        if (WholeStateBuilder.DocumentsOf(state) is { } documents && documents.EnumerateObject().Any())
+        else if (WholeStateBuilder.DocumentsOf(state) is { } documents && documents.EnumerateObject().Any())
         {
             // A table would have to measure megabytes of text.
             foreach (JsonProperty document in documents.EnumerateObject())
             {
-                run.Terminal.Line($"{Terminal.Clean(document.Name)} {ValueArgument.Format(document.Value)}");
+                terminal.Line($"{Terminal.Clean(document.Name)} {ValueArgument.Format(document.Value)}");
             }
-
-            return ExitCode.Done;
         }
-
-        Table table = run.Terminal.NewTable().AddColumns("key", "value");
-        foreach ((string key, JsonElement value) in state)
+        else
         {
-            table.AddRow(new Text(Terminal.Clean(key)), new Text(ValueArgument.Format(value)));
+            terminal.Table(["key", "value"], state, static pair => [pair.Key, ValueArgument.Format(pair.Value)]);
         }
-
-        run.Terminal.Write(table);
-        return ExitCode.Done;
     }
 
     private static TimeSpan MaxAge(string? text) => text is null

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Spectre.Console;
 
 namespace RaftOrleans.Client;
 
@@ -110,11 +109,11 @@ internal sealed class LogCommands : ICommandGroup
         }
         else if (node is not null)
         {
-            terminal.Write(LogTable.Of(terminal, logs.SelectMany(log => log.Log)));
+            LogTable.Print(terminal, logs.SelectMany(log => log.Log));
         }
         else
         {
-            terminal.Write(SideBySide(terminal, logs));
+            PrintSideBySide(terminal, logs);
             if (logs.Any(log => log.Log.Any(entry => entry.Committed == false)))
             {
                 terminal.Line("(open): this node does not know the entry to be committed");
@@ -135,28 +134,15 @@ internal sealed class LogCommands : ICommandGroup
         return Math.Max(1, last - count + 1);
     }
 
-    private static Table SideBySide(Terminal terminal, IReadOnlyList<(string Node, IReadOnlyList<LogFileEntry> Log)> logs)
+    private static void PrintSideBySide(Terminal terminal, IReadOnlyList<(string Node, IReadOnlyList<LogFileEntry> Log)> logs)
     {
-        Table table = terminal.NewTable().AddColumn("index");
-        table.Columns[0].RightAligned();
-        foreach ((string node, _) in logs)
-        {
-            table.AddColumn(Markup.Escape(Terminal.Clean(node)));
-        }
-
         Dictionary<long, LogFileEntry>[] columns = [.. logs.Select(log => log.Log.ToDictionary(entry => entry.Index))];
-        foreach (long index in columns.SelectMany(column => column.Keys).Distinct().Order())
-        {
-            table.AddRow(
-            [
-                new Text($"{index}"),
-                .. columns.Select(column => new Text(column.TryGetValue(index, out LogFileEntry? entry) ? Cell(entry) : "")),
-            ]);
-        }
-
-        return table;
+        terminal.Table(
+            [Column.Right("index"), .. logs.Select(log => log.Node)],
+            columns.SelectMany(column => column.Keys).Distinct().Order(),
+            index => [$"{index}", .. columns.Select(column => column.TryGetValue(index, out LogFileEntry? entry) ? Cell(entry) : "")]);
     }
 
     private static string Cell(LogFileEntry entry) =>
-        $"t{entry.Term} {Terminal.Clean(LogTable.CommandOf(entry))}{(entry.Committed == false ? " (open)" : "")}";
+        $"t{entry.Term} {LogTable.CommandOf(entry)}{(entry.Committed == false ? " (open)" : "")}";
 }

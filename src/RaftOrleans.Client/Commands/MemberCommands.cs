@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Spectre.Console;
 
 namespace RaftOrleans.Client;
 
@@ -51,30 +50,23 @@ internal sealed class MemberCommands : ICommandGroup
             (run, cancellation) => run.ControlAsync("transfer", new NodeRequest(NodeArgument.Parse(run.Get(_target))), cancellation));
     }
 
-    private static async Task<int> ShowAsync(Invocation run, CancellationToken cancellation)
-    {
-        RaftConnection connection = await run.ConnectAsync(cancellation);
-        return run.Show(await connection.GetAsync<MembersAnswer>("members", cancellation), members =>
-        {
-            string origin = members.Index == 0 ? "as the group began" : $"of entry {members.Index}";
-            run.Terminal.Line($"membership {origin}, {(members.IsCommitted ? "committed" : "not committed yet")}");
-            Table table = run.Terminal.NewTable().AddColumns("node", "part");
-            AddRows(table, members.Voters, members.Outgoing.Count == 0 ? "voter" : "voter of the new side");
-            AddRows(table, members.Outgoing, "voter of the old side");
-            AddRows(table, members.Learners, "learner");
-            AddRows(table, members.Joining, "learner, votes when it has caught up");
-            AddRows(table, members.Strangers, "no member");
-            run.Terminal.Write(table);
-            FaultLines.Print(run.Terminal, members.Faults);
-        });
-    }
+    private static Task<int> ShowAsync(Invocation run, CancellationToken cancellation) =>
+        run.ShowAsync<MembersAnswer>("members", members => Print(run.Terminal, members), cancellation);
 
-    private static void AddRows(Table table, IReadOnlyList<string> nodes, string part)
+    private static void Print(Terminal terminal, MembersAnswer members)
     {
-        foreach (string node in nodes)
-        {
-            table.AddRow(new Text(Terminal.Clean(node)), new Text(part));
-        }
+        string origin = members.Index == 0 ? "as the group began" : $"of entry {members.Index}";
+        terminal.Line($"membership {origin}, {(members.IsCommitted ? "committed" : "not committed yet")}");
+        (IReadOnlyList<string> Nodes, string Name)[] parts =
+        [
+            (members.Voters, members.Outgoing.Count == 0 ? "voter" : "voter of the new side"),
+            (members.Outgoing, "voter of the old side"),
+            (members.Learners, "learner"),
+            (members.Joining, "learner, votes when it has caught up"),
+            (members.Strangers, "no member"),
+        ];
+        terminal.Table(["node", "part"], parts.SelectMany(static part => part.Nodes.Select(node => new[] { node, part.Name })));
+        FaultLines.Print(terminal, members.Faults);
     }
 
     private static IReadOnlyList<string> Nodes(Invocation run, Argument<string[]> nodes) =>

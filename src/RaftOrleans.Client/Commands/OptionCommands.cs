@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Spectre.Console;
 
 namespace RaftOrleans.Client;
 
@@ -21,22 +20,13 @@ internal sealed class OptionCommands : ICommandGroup
         yield return scope.Handle(options, ShowAsync);
     }
 
-    private static async Task<int> ShowAsync(Invocation run, CancellationToken cancellation)
-    {
-        RaftConnection connection = await run.ConnectAsync(cancellation);
-        return run.Show(await connection.GetAsync<OptionsAnswer>("options", cancellation), answer =>
-        {
-            Table table = run.Terminal.NewTable().AddColumns("option", "value", "usually", "allowed", "while nodes run");
-            foreach (OptionRow option in answer.Options)
-            {
-                table.AddRow(Cell(option.Name), Cell(option.Value), Cell(option.Usual), Cell(option.Allowed), Cell(WhileRunning(option)));
-            }
-
-            run.Terminal.Write(table);
-        });
-
-        static Text Cell(string text) => new(Terminal.Clean(text));
-    }
+    private static Task<int> ShowAsync(Invocation run, CancellationToken cancellation) => run.ShowAsync<OptionsAnswer>(
+        "options",
+        answer => run.Terminal.Table(
+            ["option", "value", "usually", "allowed", "while nodes run"],
+            answer.Options,
+            static option => [option.Name, option.Value, option.Usual, option.Allowed, WhileRunning(option)]),
+        cancellation);
 
     private static string WhileRunning(OptionRow option) => option.Change switch
     {

@@ -49,11 +49,9 @@ internal sealed class ProcessCommands : ICommandGroup
                 foreach (string name in names)
                 {
                     answers.Add(await connection.PostAsync<ControlAnswer>($"control/{action}", new NodeRequest(name), cancellation));
-                    if (!run.Json)
-                    {
-                        // At once: a later node may fail.
-                        run.Terminal.Line(Terminal.Clean(answers[^1].Value.Message));
-                    }
+
+                    // At once: a later node may fail.
+                    run.Narration.Line(Terminal.Clean(answers[^1].Value.Message));
                 }
 
                 if (run.Json)

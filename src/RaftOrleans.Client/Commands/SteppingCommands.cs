@@ -1,6 +1,5 @@
 using System.CommandLine;
 using System.Text.Json;
-using Spectre.Console;
 
 namespace RaftOrleans.Client;
 
@@ -87,27 +86,17 @@ internal sealed class SteppingCommands : ICommandGroup
         });
     }
 
-    private TimeSpan By(Invocation run) => run.Get(_by) switch
-    {
-        null => IWorldStepping.LongestHold,
-        var text when DurationArgument.TryParse(text, "ms", out TimeSpan time) && time > TimeSpan.Zero && time <= IWorldStepping.LongestHold => time,
-        var text => throw CommandException.Usage($"--by is '{text}', allowed is above 0, to 1h, for example 50ms or 1.5s"),
-    };
+    private TimeSpan By(Invocation run) =>
+        run.Duration(_by, "ms", "above 0, to 1h, for example 50ms or 1.5s", DurationArgument.UpTo(IWorldStepping.LongestHold))
+        ?? IWorldStepping.LongestHold;
 
-    private static async Task<int> PendingAsync(Invocation run, CancellationToken cancellation)
-    {
-        RaftConnection connection = await run.ConnectAsync(cancellation);
-        return run.Show(
-            await connection.GetAsync<PendingAnswer>("/api/world/pending", cancellation),
-            answer => run.Terminal.Write(PendingTable.Make(run.Terminal, answer.Pending)));
-    }
+    private static Task<int> PendingAsync(Invocation run, CancellationToken cancellation) =>
+        run.ShowAsync<PendingAnswer>("/api/world/pending", answer => PendingTable.Print(run.Terminal, answer.Pending), cancellation);
 
-    private async Task<int> GoAsync(Invocation run, string step, CancellationToken cancellation)
+    private Task<int> GoAsync(Invocation run, string step, CancellationToken cancellation)
     {
-        string text = run.Get(_time);
-        return DurationArgument.TryParse(text, "s", out TimeSpan time)
-            ? await StepAsync(run, step, new SeekRequest(time.TotalMilliseconds), "", cancellation)
-            : throw CommandException.Usage($"the time is '{text}', allowed is 0 to 24h, for example 1.2s or 350ms");
+        TimeSpan time = DurationArgument.Parse("the time", run.Get(_time), "s", "0 to 24h, for example 1.2s or 350ms");
+        return StepAsync(run, step, new SeekRequest(time.TotalMilliseconds), "", cancellation);
     }
 
     private async Task<int> SaveAsync(Invocation run, CancellationToken cancellation)
@@ -115,7 +104,7 @@ internal sealed class SteppingCommands : ICommandGroup
         string path = run.Get(_file);
         RaftConnection connection = await run.ConnectAsync(cancellation);
         JsonElement document = (await connection.GetAsync<JsonElement>("/api/world/recording", cancellation)).Document;
-        RunRecording recording = Reading(path, () => RunRecording.Parse(document.GetRawText()));
+        RunRecording recording = CommandException.AsUsage(() => RunRecording.Parse(document.GetRawText()), path);
         FileOutput.WriteText(path, file => file.Write(recording.ToJson()));
         return run.Done(Describe(recording) + $": {Terminal.Clean(path)}", new { file = path, recording.Events, recording.EventHash });
     }
@@ -123,7 +112,7 @@ internal sealed class SteppingCommands : ICommandGroup
     private Task<int> ShowAsync(Invocation run, CancellationToken cancellation)
     {
         string path = run.Get(_file);
-        RunRecording recording = Reading(path, () => RunRecording.Parse(FileInput.ReadText(path)));
+        RunRecording recording = CommandException.AsUsage(() => RunRecording.Parse(FileInput.ReadText(path)), path);
         if (run.Json)
         {
             run.Terminal.Json(new
@@ -145,34 +134,14 @@ internal sealed class SteppingCommands : ICommandGroup
         }
 
         run.Terminal.Line(Describe(recording));
-        Table table = run.Terminal.NewTable().AddColumns("after events", "time", "command");
-        table.Columns[0].RightAligned();
-        table.Columns[1].RightAligned();
-        foreach (RecordedCommand recorded in recording.Commands)
-        {
-            table.AddRow(
-                new Text($"{recorded.AfterEvents}"),
-                new Text($"{recorded.At.TotalSeconds:F6} s"),
-                new Text(Terminal.Clean(RecordedCommandText.Of(recorded.Command, recording))));
-        }
-
-        run.Terminal.Write(table);
+        run.Terminal.Table(
+            [Column.Right("after events"), Column.Right("time"), "command"],
+            recording.Commands,
+            recorded => [$"{recorded.AfterEvents}", $"{recorded.At.TotalSeconds:F6} s", RecordedCommandText.Of(recorded.Command, recording)]);
         return Task.FromResult(ExitCode.Done);
     }
 
     private static string Describe(RunRecording recording) => (recording.Search is null ? "" : "a continued run of the search; ")
         + $"seed {recording.Seed}, {recording.Time.TotalSeconds:0.######} s, "
         + $"{Words.Count(recording.Events, "event")}, {Words.Count(recording.Commands.Count, "command")}, event log hash {recording.EventHash}";
-
-    private static T Reading<T>(string path, Func<T> read)
-    {
-        try
-        {
-            return read();
-        }
-        catch (LabException failure)
-        {
-            throw CommandException.Usage($"{path}: {failure.Message}");
-        }
-    }
 }

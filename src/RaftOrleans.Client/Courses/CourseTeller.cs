@@ -1,5 +1,3 @@
-using Spectre.Console;
-
 namespace RaftOrleans.Client;
 
 internal static class CourseTeller
@@ -31,14 +29,10 @@ internal static class CourseTeller
         foreach (Course course in Course.All)
         {
             terminal.Line($"{course.Name}: {course.Title}");
-            Table table = terminal.NewTable().AddColumns("part", "test", "about", "peers", "network");
-            table.Columns[3].RightAligned();
-            foreach (CourseTest test in course.Tests)
-            {
-                table.AddRow(test.Part, test.Name, test.Title, $"{test.Servers}", test.IsReliable ? "reliable" : "unreliable");
-            }
-
-            terminal.Write(table);
+            terminal.Table(
+                ["part", "test", "about", Column.Right("peers"), "network"],
+                course.Tests,
+                test => [test.Part, test.Name, test.Title, $"{test.Servers}", test.IsReliable ? "reliable" : "unreliable"]);
         }
     }
 
@@ -71,26 +65,23 @@ internal static class CourseTeller
             return;
         }
 
-        Table table = terminal.NewTable().AddColumns("test", "part", "time", "peers", "RPCs", "bytes", "commits", "verdict");
-        for (int column = 2; column < 7; column++)
-        {
-            table.Columns[column].RightAligned();
-        }
-
-        foreach (IGrouping<CourseTest, CourseTestResult> runs in tests)
-        {
-            table.AddRow(
-                new Text(runs.Key.Name),
-                new Text(runs.Key.Part),
-                new Text($"{runs.Average(run => run.Time.TotalSeconds):F1} s"),
-                new Text($"{runs.Key.Servers}"),
-                new Text(Mean(runs, run => run.Rpcs)),
-                new Text(Mean(runs, run => run.Bytes)),
-                new Text(Mean(runs, run => run.Commits)),
-                new Text(Verdict([.. runs])));
-        }
-
-        terminal.Write(table);
+        terminal.Table(
+            [
+                "test", "part", Column.Right("time"), Column.Right("peers"),
+                Column.Right("RPCs"), Column.Right("bytes"), Column.Right("commits"), "verdict",
+            ],
+            tests,
+            runs =>
+            [
+                runs.Key.Name,
+                runs.Key.Part,
+                $"{runs.Average(run => run.Time.TotalSeconds):F1} s",
+                $"{runs.Key.Servers}",
+                Mean(runs, run => run.Rpcs),
+                Mean(runs, run => run.Bytes),
+                Mean(runs, run => run.Commits),
+                Verdict([.. runs]),
+            ]);
         TellFailures(terminal, results, errors);
         double simulated = results.Sum(result => result.Time.TotalSeconds);
         string broken = options.Broken is { } rule ? $"; broken is: {rule.Broken}" : "";
@@ -121,19 +112,13 @@ internal static class CourseTeller
             return;
         }
 
-        Table table = terminal.NewTable().AddColumns("number", "broken rule", "noticed by", "only seen by the world");
-        table.Columns[0].RightAligned();
-        table.Columns[3].RightAligned();
-        foreach (CourseMatrixRow row in rows)
-        {
-            table.AddRow(
-                new Text($"{row.Rule.Number}"),
-                new Text(row.Rule.Name),
-                new Text(string.Join(", ", row.Caught.Select(caught => $"{caught.Test.Name} {caught.Runs}/{options.Seeds}"))),
-                new Text($"{row.SeenOnlyByWorld}"));
-        }
-
-        terminal.Write(table);
+        terminal.Table([Column.Right("number"), "broken rule", "noticed by", Column.Right("only seen by the world")], rows, row =>
+        [
+            $"{row.Rule.Number}",
+            row.Rule.Name,
+            string.Join(", ", row.Caught.Select(caught => $"{caught.Test.Name} {caught.Runs}/{options.Seeds}")),
+            $"{row.SeenOnlyByWorld}",
+        ]);
         terminal.Line(silent.Length == 0
             ? "every test was failed by some broken rule"
             : $"failed by no broken rule: {string.Join(", ", silent.Select(test => test.Name))}");

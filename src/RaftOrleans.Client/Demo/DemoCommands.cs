@@ -20,16 +20,12 @@ internal sealed class DemoCommands(DemoOptions options) : ICommandGroup
     private async Task<int> DemoAsync(Invocation run, CancellationToken cancellation)
     {
         RaftConnection connection = await run.ConnectAsync(cancellation);
-        var tour = new DemoTour(connection, new DemoNarrator(run.Terminal, run.Json), run.Time, options);
+        var tour = new DemoTour(connection, new DemoNarrator(run.Narration), run.Time, options);
         try
         {
             await tour.RunAsync(cancellation);
-            if (!run.Json)
-            {
-                run.Terminal.Line();
-                run.Terminal.Line("Nothing was lost. The keys stay: raft state; what happened in detail: raft events");
-            }
-
+            run.Narration.Line();
+            run.Narration.Line("Nothing was lost. The keys stay: raft state; what happened in detail: raft events");
             return ExitCode.Done;
         }
         catch (Exception failure) when (failure is CommandException or OperationCanceledException)

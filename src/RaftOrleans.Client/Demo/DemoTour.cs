@@ -297,8 +297,8 @@ internal sealed class DemoTour
     private static bool HasLeader(GroupStatusAnswer view) => view.LeaderNode is { IsAlive: true };
 }
 
-/// <summary>Prints the tour, except where a JSON document is wanted.</summary>
-internal sealed class DemoNarrator(Terminal terminal, bool silent)
+/// <summary>Prints the tour.</summary>
+internal sealed class DemoNarrator(Terminal terminal)
 {
     private const int Steps = 6;
     private int _step;
@@ -306,26 +306,11 @@ internal sealed class DemoNarrator(Terminal terminal, bool silent)
     public void Step(string title)
     {
         _step++;
-        if (!silent)
-        {
-            terminal.Line();
-            terminal.MarkupLine($"[bold]{_step}/{Steps} {Markup.Escape(title)}[/]");
-        }
+        terminal.Line();
+        terminal.MarkupLine($"[bold]{_step}/{Steps} {Markup.Escape(title)}[/]");
     }
 
-    public void Say(string text)
-    {
-        if (!silent)
-        {
-            terminal.Wrapped(Terminal.Clean(text), "    ");
-        }
-    }
+    public void Say(string text) => terminal.Wrapped(Terminal.Clean(text), "    ");
 
-    public void Show(GroupStatusAnswer view)
-    {
-        if (!silent)
-        {
-            StatusTable.Print(terminal, view);
-        }
-    }
+    public void Show(GroupStatusAnswer view) => StatusTable.Print(terminal, view);
 }

@@ -1,6 +1,5 @@
 using System.Globalization;
 using RaftOrleans.Storage;
-using Spectre.Console;
 
 namespace RaftOrleans.Client;
 
@@ -41,6 +40,7 @@ internal sealed class DirectoryLogs(Invocation run, LogInspection found, IReadOn
     /// <returns>The exit code: <see cref="ExitCode.Failed"/> for damaged disks.</returns>
     public int Tell()
     {
+        NodeRow[] rows = [.. groups.SelectMany(group => group.Nodes.Select(node => Row(group, node.Key, node.Value)))];
         if (run.Json)
         {
             run.Terminal.Json(new
@@ -52,7 +52,7 @@ internal sealed class DirectoryLogs(Invocation run, LogInspection found, IReadOn
                 found.Frames,
                 found.Bytes,
                 found.TornBytes,
-                Nodes = groups.SelectMany(group => group.Nodes.Select(node => Row(group, node.Key, node.Value))),
+                Nodes = rows,
             });
             return Verdict();
         }
@@ -64,24 +64,16 @@ internal sealed class DirectoryLogs(Invocation run, LogInspection found, IReadOn
             run.Terminal.Line($"{found.TornBytes:N0} bytes at the end are of a write that was never acknowledged; they do not count");
         }
 
-        Table table = run.Terminal.NewTable().AddColumns("node", "term", "vote", "log", "committed", "snapshot");
-        foreach (int number in (int[])[1, 3, 4, 5])
-        {
-            table.Columns[number].RightAligned();
-        }
-
-        foreach (StoredGroup group in groups)
-        {
-            foreach ((NodeId id, StoredNode node) in group.Nodes)
-            {
-                NodeRow row = Row(group, id, node);
-                string log = row.LastIndex is null ? "damaged" : row.LastIndex < row.FirstIndex ? "-" : $"{row.FirstIndex}-{row.LastIndex}";
-                table.AddRow(new[] { $"{row.Group}/{row.NodeId}", Text(row.Term), row.VotedFor ?? "-", log, Text(row.CommitIndex), row.SnapshotIndex is null && row.LastIndex is not null ? "-" : Text(row.SnapshotIndex) }
-                    .Select(cell => new Text(cell)));
-            }
-        }
-
-        run.Terminal.Write(table);
+        Column[] columns = ["node", Column.Right("term"), "vote", Column.Right("log"), Column.Right("committed"), Column.Right("snapshot")];
+        run.Terminal.Table(columns, rows, row =>
+        [
+            $"{row.Group}/{row.NodeId}",
+            Text(row.Term),
+            row.VotedFor ?? "-",
+            row.LastIndex is null ? "damaged" : row.LastIndex < row.FirstIndex ? "-" : $"{row.FirstIndex}-{row.LastIndex}",
+            Text(row.CommitIndex),
+            row.SnapshotIndex is null && row.LastIndex is not null ? "-" : Text(row.SnapshotIndex),
+        ]);
         if (groups.Any(group => !group.IsCommitKnown))
         {
             run.Terminal.Line("?: only the disks of all voters together tell what is committed");
@@ -109,7 +101,7 @@ internal sealed class DirectoryLogs(Invocation run, LogInspection found, IReadOn
         }
         else
         {
-            run.Terminal.Write(LogTable.Of(run.Terminal, wanted));
+            LogTable.Print(run.Terminal, wanted);
         }
 
         return Verdict();

@@ -131,12 +131,8 @@ internal sealed class DiskCommands : ICommandGroup
         }
     }
 
-    public static TimeSpan Time(Invocation run, Option<string?> option, string most) => run.Get(option) switch
-    {
-        null => default,
-        var text when DurationArgument.TryParse(text, "ms", out TimeSpan time) => time,
-        var text => throw CommandException.Usage($"{option.Name} is '{text}', allowed is 0 to {most}, for example 50ms or 1.5s"),
-    };
+    public static TimeSpan Time(Invocation run, Option<string?> option, string most) =>
+        run.Duration(option, "ms", $"0 to {most}, for example 50ms or 1.5s") ?? TimeSpan.Zero;
 
     private double Drift(Invocation run)
     {

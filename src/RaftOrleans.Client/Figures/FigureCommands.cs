@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Spectre.Console;
 
 namespace RaftOrleans.Client;
 
@@ -38,26 +37,10 @@ internal sealed class FigureCommands : ICommandGroup
         yield return scope.Handle(figure, ListAsync);
     }
 
-    private static Task<int> ListAsync(Invocation run, CancellationToken cancellation)
-    {
-        if (run.Json)
-        {
-            run.Terminal.Json(new
-            {
-                figures = FigureCatalog.All.Select(figure => new { figure.Name, figure.Title, Rows = figure.Rows.Count, figure.IsPublished }),
-            });
-            return Task.FromResult(ExitCode.Done);
-        }
-
-        Table table = run.Terminal.NewTable().AddColumns("name", "published", "title");
-        foreach (Figure figure in FigureCatalog.All)
-        {
-            table.AddRow(new Text(figure.Name), new Text(figure.IsPublished ? "yes" : "no"), new Text(figure.Title));
-        }
-
-        run.Terminal.Write(table);
-        return Task.FromResult(ExitCode.Done);
-    }
+    private static Task<int> ListAsync(Invocation run, CancellationToken cancellation) => Task.FromResult(run.Show(
+        new { figures = FigureCatalog.All.Select(figure => new { figure.Name, figure.Title, Rows = figure.Rows.Count, figure.IsPublished }) },
+        () => run.Terminal.Table(
+            ["name", "published", "title"], FigureCatalog.All, figure => [figure.Name, figure.IsPublished ? "yes" : "no", figure.Title])));
 
     private Task<int> MakeAsync(Invocation run, Figure figure, CancellationToken cancellation)
     {
@@ -95,15 +78,7 @@ internal sealed class FigureCommands : ICommandGroup
             }
         }
 
-        if (run.Json)
-        {
-            run.Terminal.Json(FigureTeller.Document(result, files));
-        }
-        else
-        {
-            FigureTeller.Tell(run.Terminal, result, files);
-        }
-
+        run.Show(FigureTeller.Document(result, files), () => FigureTeller.Tell(run.Terminal, result, files));
         return Task.FromResult(result.IsWithin ? ExitCode.Done : ExitCode.Failed);
     }
 

@@ -26,7 +26,9 @@ internal static class FigureTeller
         terminal.Line();
         foreach (IGrouping<string, FigureRowResult> table in result.Rows.GroupBy(row => string.Join(' ', row.Row.Statistics.Select(s => s.Name))))
         {
-            WriteTable(terminal, [.. table]);
+            terminal.Table(
+                ["row", Column.Right("trials"), .. table.First().Row.Statistics.Select(statistic => Column.Right(statistic.Name))],
+                table.SelectMany(LinesOf));
             terminal.Line();
         }
 
@@ -110,38 +112,23 @@ internal static class FigureTeller
         }
     }
 
-    private static void WriteTable(Terminal terminal, FigureRowResult[] rows)
+    private static IEnumerable<string[]> LinesOf(FigureRowResult row)
     {
-        Table table = terminal.NewTable().AddColumns("row", "trials");
-        table.Columns[1].RightAligned();
-        foreach (Statistic statistic in rows[0].Row.Statistics)
+        yield return [row.Row.Label, $"{row.Trials:N0}", .. row.Values.Select(value => FigureText.Number(value.Measured))];
+        if (row.Row.Published.Count > 0)
         {
-            table.AddColumn(new TableColumn(statistic.Name).RightAligned());
+            yield return ["  published", "", .. row.Values.Select(value => value.Published is { } known ? FigureText.Published(known) : "")];
         }
 
-        foreach (FigureRowResult row in rows)
+        if (row.Row.Computed.Count > 0)
         {
-            AddLine(table, row.Row.Label, $"{row.Trials:N0}", row.Values.Select(value => FigureText.Number(value.Measured)));
-            if (row.Row.Published.Count > 0)
-            {
-                AddLine(table, "  published", "", row.Values.Select(value => value.Published is { } known ? FigureText.Published(known) : ""));
-            }
-
-            if (row.Row.Computed.Count > 0)
-            {
-                AddLine(table, "  computed", "", row.Values.Select(value => value.Computed is { } known ? FigureText.Number(known) : ""));
-            }
-
-            AddLine(table, "  95 % interval", "", row.Values.Select(value => FigureText.Range(value.Confidence)));
-            if (row.Unended > 0)
-            {
-                AddLine(table, "  without an end", $"{row.Unended:N0}", row.Values.Select(_ => ""));
-            }
+            yield return ["  computed", "", .. row.Values.Select(value => value.Computed is { } known ? FigureText.Number(known) : "")];
         }
 
-        terminal.Write(table);
+        yield return ["  95 % interval", "", .. row.Values.Select(value => FigureText.Range(value.Confidence))];
+        if (row.Unended > 0)
+        {
+            yield return ["  without an end", $"{row.Unended:N0}", .. row.Values.Select(_ => "")];
+        }
     }
-
-    private static void AddLine(Table table, string label, string trials, IEnumerable<string> values) =>
-        table.AddRow([new Text(label), new Text(trials), .. values.Select(value => new Text(value))]);
 }

@@ -30,6 +30,20 @@ public partial class CommandException(int exitCode, string message, string? advi
     public static CommandException Failed(string message, string? advice = null) => new(Client.ExitCode.Failed, message, advice);
 
     public static CommandException Unavailable(string message, string? advice = null) => new(Client.ExitCode.Unavailable, message, advice);
+
+    /// <summary>Runs what the user's input decides, so that a <see cref="LabException"/> is wrong usage.</summary>
+    /// <param name="subject">The file or option with which the message begins, if any.</param>
+    internal static T AsUsage<T>(Func<T> work, string? subject = null)
+    {
+        try
+        {
+            return work();
+        }
+        catch (LabException failure)
+        {
+            throw Usage(subject is null ? failure.Message : $"{subject}: {failure.Message}");
+        }
+    }
 }
 
 /// <summary>A request to the server did not do what was asked.</summary>

@@ -32,6 +32,9 @@ internal sealed class Invocation : IAsyncDisposable
     /// <summary>Whether a JSON document is wanted instead of text.</summary>
     public bool Json => Get(_options.Json);
 
+    /// <summary>Prints text for people. With --json it prints nothing, because the output is one document.</summary>
+    public Terminal Narration => field ??= Json ? new Terminal(new ConsoleHost { Out = TextWriter.Null, Error = TextWriter.Null }) : Terminal;
+
     /// <inheritdoc cref="ConnectionSettings.IsNamed"/>
     public bool NamesHost { get; }
 
@@ -72,6 +75,11 @@ internal sealed class Invocation : IAsyncDisposable
     public T? InRange<T>(Option<T?> option, T least, T most)
         where T : struct, INumber<T>, IMinMaxValue<T> =>
         Get(option) is { } value ? Check(option, value, least, most) : null;
+
+    /// <summary>The duration that an option gives, or null where the option is absent.</summary>
+    /// <inheritdoc cref="DurationArgument.Parse"/>
+    public TimeSpan? Duration(Option<string?> option, string unit, string allowed, Predicate<TimeSpan>? isAllowed = null) =>
+        Get(option) is { } text ? DurationArgument.Parse(option.Name, text, unit, allowed, isAllowed) : null;
 
     /// <summary>Whether the command line has the option, with or without a value.</summary>
     public bool IsGiven(Option option) => Parsed.GetResult(option) is { Implicit: false };
@@ -115,21 +123,28 @@ internal sealed class Invocation : IAsyncDisposable
         return Done(Terminal.Clean(answer.Value.Message), answer);
     }
 
-    /// <summary>Prints an answer: with --json the host's document, otherwise what <paramref name="tell"/> prints of it.</summary>
+    /// <summary>Prints a result: with --json the document, otherwise what <paramref name="tell"/> prints.</summary>
     /// <returns><see cref="ExitCode.Done"/>.</returns>
-    public int Show<T>(Answer<T> answer, Action<T> tell)
+    public int Show<T>(T document, Action tell)
     {
         if (Json)
         {
-            Terminal.Json(answer.Document);
+            Terminal.Json(document);
         }
         else
         {
-            tell(answer.Value);
+            tell();
         }
 
         return ExitCode.Done;
     }
+
+    /// <summary>Prints an answer: with --json the host's document, otherwise what <paramref name="tell"/> prints of it.</summary>
+    public int Show<T>(Answer<T> answer, Action<T> tell) => Show(answer.Document, () => tell(answer.Value));
+
+    /// <summary>Gets a route and prints its answer.</summary>
+    public async Task<int> ShowAsync<T>(string route, Action<T> tell, CancellationToken cancellation) =>
+        Show(await (await ConnectAsync(cancellation)).GetAsync<T>(route, cancellation), tell);
 
     /// <summary>Prints an answer that is a success or a refusal.</summary>
     /// <param name="isSuccess">Which of them it is.</param>
@@ -154,19 +169,7 @@ internal sealed class Invocation : IAsyncDisposable
     /// <param name="line">For people.</param>
     /// <param name="document">For programs.</param>
     /// <returns><see cref="ExitCode.Done"/>.</returns>
-    public int Done<T>(string line, T document)
-    {
-        if (Json)
-        {
-            Terminal.Json(document);
-        }
-        else
-        {
-            Terminal.Line(line);
-        }
-
-        return ExitCode.Done;
-    }
+    public int Done<T>(string line, T document) => Show(document, () => Terminal.Line(line));
 
     private async Task<RaftConnection> OpenAsync(ConnectionSettings settings, CancellationToken cancellation)
     {

@@ -59,99 +59,56 @@ internal sealed class LineEditor(ConsoleHost host, LineHistory history, Func<str
 
     private Step Handle(ConsoleKeyInfo key)
     {
-        if (key.Modifiers.HasFlag(ConsoleModifiers.Control))
+        bool isControl = key.Modifiers.HasFlag(ConsoleModifiers.Control);
+        switch (key.Key, isControl)
         {
-            return HandleControl(key.Key);
-        }
-
-        switch (key.Key)
-        {
-            case ConsoleKey.Enter:
+            case (ConsoleKey.Enter, false) or (ConsoleKey.J or ConsoleKey.M, true):
                 return Step.Done;
-            case ConsoleKey.Tab:
+            case (ConsoleKey.C, true):
+                return Step.Cancelled;
+            case (ConsoleKey.D, true) when _text.Length == 0:
+                return Step.End;
+            case (ConsoleKey.Tab, false):
                 Complete();
                 break;
-            case ConsoleKey.Backspace:
+            case (ConsoleKey.Backspace, false) or (ConsoleKey.H, true):
                 Remove(Before(_cursor), _cursor);
                 break;
-            case ConsoleKey.Delete:
+            case (ConsoleKey.Delete, false) or (ConsoleKey.D, true):
                 Remove(_cursor, After(_cursor));
                 break;
-            case ConsoleKey.LeftArrow:
+            case (ConsoleKey.LeftArrow, false) or (ConsoleKey.B, true):
                 _cursor = Before(_cursor);
                 break;
-            case ConsoleKey.RightArrow:
+            case (ConsoleKey.RightArrow, false) or (ConsoleKey.F, true):
                 _cursor = After(_cursor);
                 break;
-            case ConsoleKey.Home:
+            case (ConsoleKey.Home, false) or (ConsoleKey.A, true):
                 _cursor = 0;
                 break;
-            case ConsoleKey.End:
+            case (ConsoleKey.End, false) or (ConsoleKey.E, true):
                 _cursor = _text.Length;
                 break;
-            case ConsoleKey.UpArrow:
+            case (ConsoleKey.UpArrow, false) or (ConsoleKey.P, true):
                 Recall(-1);
                 break;
-            case ConsoleKey.DownArrow:
+            case (ConsoleKey.DownArrow, false) or (ConsoleKey.N, true):
                 Recall(1);
                 break;
-            default:
-                if (!char.IsControl(key.KeyChar))
-                {
-                    _text.Insert(_cursor++, key.KeyChar);
-                }
-
-                break;
-        }
-
-        return Step.Go;
-    }
-
-    private Step HandleControl(ConsoleKey key)
-    {
-        switch (key)
-        {
-            case ConsoleKey.C:
-                return Step.Cancelled;
-            case ConsoleKey.D when _text.Length == 0:
-                return Step.End;
-            case ConsoleKey.D:
-                Remove(_cursor, After(_cursor));
-                break;
-            case ConsoleKey.J or ConsoleKey.M:
-                return Step.Done;
-            case ConsoleKey.H:
-                Remove(Before(_cursor), _cursor);
-                break;
-            case ConsoleKey.A:
-                _cursor = 0;
-                break;
-            case ConsoleKey.E:
-                _cursor = _text.Length;
-                break;
-            case ConsoleKey.B:
-                _cursor = Before(_cursor);
-                break;
-            case ConsoleKey.F:
-                _cursor = After(_cursor);
-                break;
-            case ConsoleKey.K:
+            case (ConsoleKey.K, true):
                 Remove(_cursor, _text.Length);
                 break;
-            case ConsoleKey.U:
+            case (ConsoleKey.U, true):
                 Remove(0, _cursor);
                 break;
-            case ConsoleKey.W or ConsoleKey.Backspace:
+            case (ConsoleKey.W or ConsoleKey.Backspace, true):
                 Remove(WordStart(), _cursor);
                 break;
-            case ConsoleKey.P:
-                Recall(-1);
-                break;
-            case ConsoleKey.N:
-                Recall(1);
-                break;
-            case ConsoleKey.L:
+            case (ConsoleKey.L, true):
                 _out.Write("\e[2J\e[H");
+                break;
+            case (_, false) when !char.IsControl(key.KeyChar):
+                _text.Insert(_cursor++, key.KeyChar);
                 break;
         }
 
@@ -191,19 +148,7 @@ internal sealed class LineEditor(ConsoleHost host, LineHistory history, Func<str
         _cursor = start + with.Length;
     }
 
-    private static string CommonStart(IReadOnlyList<string> words)
-    {
-        int length = words.Min(word => word.Length);
-        for (int i = 0; i < length; i++)
-        {
-            if (words.Any(word => word[i] != words[0][i]))
-            {
-                return words[0][..i];
-            }
-        }
-
-        return words[0][..length];
-    }
+    private static string CommonStart(IReadOnlyList<string> words) => words[0][..words.Min(word => word.AsSpan().CommonPrefixLength(words[0]))];
 
     private void Recall(int by)
     {

@@ -101,7 +101,8 @@ internal sealed class MaelstromCommands : ICommandGroup
             File.WriteAllBytes(file, []);
         });
         using TextWriter? messages = run.Get(_messages) is { } path ? FileOutput.Write(path, () => new StreamWriter(path)) : null;
-        MaelstromResult result = MaelstromTeller.Running(run.Terminal, options, progress => Execute(options, progress, messages, cancellation));
+        MaelstromResult result = MaelstromTeller.Running(
+            run.Terminal, options, progress => CommandException.AsUsage(() => MaelstromRun.Execute(options, progress, messages, cancellation)));
         FileOutput.Write(file, () =>
         {
             using FileStream history = File.Create(file);
@@ -109,33 +110,14 @@ internal sealed class MaelstromCommands : ICommandGroup
         });
         StandardErrorReport errors = StandardErrorReport.Save(
             run.Terminal, result.StandardError, Path.Combine(run.Get(_out)!, $"maelstrom-{options.Seed}"));
-        if (run.Json)
-        {
-            run.Terminal.Json(MaelstromTeller.Document(result, options, file, errors));
-        }
-        else
-        {
-            MaelstromTeller.Tell(run.Terminal, result, options, file, errors);
-        }
-
+        run.Show(
+            MaelstromTeller.Document(result, options, file, errors),
+            () => MaelstromTeller.Tell(run.Terminal, result, options, file, errors));
         // The results so far are printed, but the run is not complete.
         cancellation.ThrowIfCancellationRequested();
         return result.HasPassed ? ExitCode.Done
             : result.Failure is null && result.Check.Verdict == LinearizabilityVerdict.Unknown ? ExitCode.Unknown
             : ExitCode.Failed;
-    }
-
-    private static MaelstromResult Execute(
-        MaelstromOptions options, Action<TimeSpan>? progress, TextWriter? messages, CancellationToken cancellation)
-    {
-        try
-        {
-            return MaelstromRun.Execute(options, progress, messages, cancellation);
-        }
-        catch (LabException failure)
-        {
-            throw CommandException.Usage(failure.Message);
-        }
     }
 
     private MaelstromOptions Options(Invocation run) => new()
@@ -153,9 +135,8 @@ internal sealed class MaelstromCommands : ICommandGroup
     private static TimeSpan Duration(Invocation run, Option<string> option, TimeSpan most)
     {
         string text = run.Get(option)!.Replace(" ", "", StringComparison.Ordinal);
-        return DurationArgument.TryParse(text, "s", out TimeSpan time) && time > TimeSpan.Zero && time <= most
-            ? time
-            : throw CommandException.Usage($"{option.Name} is '{text}', allowed is above 0 to {DurationArgument.Format(most)}, for example 30s");
+        return DurationArgument.Parse(
+            option.Name, text, "s", $"above 0 to {DurationArgument.Format(most)}, for example 30s", DurationArgument.UpTo(most));
     }
 
     private static FaultKinds Faults(string text)

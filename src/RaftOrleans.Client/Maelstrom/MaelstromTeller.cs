@@ -68,12 +68,7 @@ internal static class MaelstromTeller
     {
         HasPassed = result.HasPassed,
         Verdict = Verdict(result),
-        Linearizable = result.Check.Verdict switch
-        {
-            LinearizabilityVerdict.Linearizable => "yes",
-            LinearizabilityVerdict.NotLinearizable => "no",
-            _ => "unknown",
-        },
+        Linearizable = CheckCommands.WordOf(result.Check.Verdict),
         options.Seed,
         Seconds = result.Time.TotalSeconds,
         Operations = result.History.Operations.Count,

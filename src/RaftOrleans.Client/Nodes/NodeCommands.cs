@@ -54,16 +54,7 @@ internal sealed class NodeCommands : ICommandGroup
         });
         string? build = template.BuildIn(directory) is { } words ? CommandOf(words) : null;
         string start = CommandText.JoinProgram(template.StartIn(directory));
-        if (run.Json)
-        {
-            run.Terminal.Json(new { File = file, Build = build, Start = start });
-        }
-        else
-        {
-            Tell(run.Terminal, file, build, start);
-        }
-
-        return ExitCode.Done;
+        return run.Show(new { File = file, Build = build, Start = start }, () => Tell(run.Terminal, file, build, start));
     }
 
     private static void Tell(Terminal terminal, string file, string? build, string start)

@@ -39,8 +39,7 @@ internal sealed class OpenCommands : ICommandGroup
         string[] commands = run.Get(_do) ?? [];
         bool isInteractive = commands.Length == 0 && run.Host is { Keyboard: not null, OutputIsTerminal: true } && !run.Json;
         var events = new TraceTail(KeptEvents, until: null);
-        Terminal terminal = run.Json ? Silent() : run.Terminal;
-        OpenedSession session = new(Open(run, events), events, terminal, run.Get(_file));
+        OpenedSession session = new(Open(run, events), events, run.Narration, run.Get(_file));
         if (isInteractive)
         {
             Ask(run, session, cancellation);
@@ -50,7 +49,7 @@ internal sealed class OpenCommands : ICommandGroup
         foreach (string command in commands)
         {
             cancellation.ThrowIfCancellationRequested();
-            Do(session, command);
+            session.Do([.. LineTokenizer.Split(command)]);
         }
 
         if (run.Json)
@@ -68,34 +67,8 @@ internal sealed class OpenCommands : ICommandGroup
     private OpenedRun Open(Invocation run, TraceTail events)
     {
         string path = run.Get(_file);
-        TimeSpan? until = null;
-        if (run.Get(_until) is { } text)
-        {
-            until = DurationArgument.TryParse(text, "s", out TimeSpan time)
-                ? time
-                : throw CommandException.Usage($"--until is '{text}', allowed is 0 to 24h, for example 1.2s or 350ms");
-        }
-
-        try
-        {
-            return OpenedRun.Open(FileInput.ReadText(path), until, events);
-        }
-        catch (LabException failure)
-        {
-            throw CommandException.Usage($"{path}: {failure.Message}");
-        }
-    }
-
-    private static void Do(OpenedSession session, string line)
-    {
-        try
-        {
-            session.Do([.. LineTokenizer.Split(line)]);
-        }
-        catch (LabException failure)
-        {
-            throw CommandException.Failed(failure.Message);
-        }
+        TimeSpan? until = run.Duration(_until, "s", "0 to 24h, for example 1.2s or 350ms");
+        return CommandException.AsUsage(() => OpenedRun.Open(FileInput.ReadText(path), until, events), path);
     }
 
     private static void Ask(Invocation run, OpenedSession session, CancellationToken cancellation)
@@ -113,9 +86,9 @@ internal sealed class OpenCommands : ICommandGroup
 
             try
             {
-                Do(session, line);
+                session.Do([.. LineTokenizer.Split(line)]);
             }
-            catch (CommandException failure)
+            catch (Exception failure) when (failure is CommandException or LabException)
             {
                 run.Terminal.ErrorLine($"raft: {Terminal.Clean(failure.Message)}");
             }
@@ -129,7 +102,4 @@ internal sealed class OpenCommands : ICommandGroup
             ? new Completion(cursor, [])
             : new Completion(cursor - typed.Length, [.. OpenedSession.Known.Where(word => word.StartsWith(typed, StringComparison.OrdinalIgnoreCase))]);
     }
-
-    /// <summary>With --json there is one document, and nothing else.</summary>
-    private static Terminal Silent() => new(new ConsoleHost { Out = TextWriter.Null, Error = TextWriter.Null });
 }

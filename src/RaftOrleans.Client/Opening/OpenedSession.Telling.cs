@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Spectre.Console;
 
 namespace RaftOrleans.Client;
 
@@ -29,15 +28,11 @@ internal sealed partial class OpenedSession
     private void Status()
     {
         terminal.Line($"group {Terminal.Clean(_group)}: {Where()}");
-        Table table = terminal.NewTable().AddColumns("node", "role", "term", "vote", "status", "log", "commit", "applied");
-        foreach (int column in (int[])[2, 5, 6, 7])
-        {
-            table.Columns[column].RightAligned();
-        }
-
-        foreach (NodeStatus node in run.Status(_group))
-        {
-            table.AddRow(
+        terminal.Table(
+            ["node", "role", Column.Right("term"), "vote", "status", Column.Right("log"), Column.Right("commit"), Column.Right("applied")],
+            run.Status(_group),
+            node =>
+            [
                 $"{node.Id}",
                 Word($"{node.Role}"),
                 $"{node.Term}",
@@ -45,10 +40,8 @@ internal sealed partial class OpenedSession
                 Word($"{node.Health}"),
                 $"{node.LastIndex}",
                 $"{node.CommitIndex}",
-                $"{node.LastApplied}");
-        }
-
-        terminal.Write(table);
+                $"{node.LastApplied}",
+            ]);
         FaultLines.Print(terminal, FaultsOf(_group));
         Tell();
     }
@@ -56,7 +49,7 @@ internal sealed partial class OpenedSession
     private IReadOnlyList<string> FaultsOf(string group) =>
         FaultsInForce.Of(new GroupStatus(group, run.World.Now, run.Status(group)), SimulatedStatus.NetworkOf(run.Group(group)));
 
-    private void Log(NodeId node) => terminal.Write(LogTable.Of(terminal, run.Log(_group, node).Select(LogFileEntry.From)));
+    private void Log(NodeId node) => LogTable.Print(terminal, run.Log(_group, node).Select(LogFileEntry.From));
 
     private void Events(long count)
     {

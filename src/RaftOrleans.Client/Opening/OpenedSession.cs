@@ -35,7 +35,7 @@ internal sealed partial class OpenedSession(OpenedRun run, TraceTail events, Ter
             case []:
                 return;
             case ["pending"]:
-                terminal.Write(PendingTable.Make(terminal, PendingTable.Rows(run)));
+                PendingTable.Print(terminal, PendingTable.Rows(run));
                 return;
             case ["status"]:
                 Status();
@@ -201,9 +201,7 @@ internal sealed partial class OpenedSession(OpenedRun run, TraceTail events, Ter
         ?? throw new LabException(LabFailure.NotFound, $"nothing of the number {id} is pending");
 
     private static TimeSpan HoldTime(string text) =>
-        DurationArgument.TryParse(text, "ms", out TimeSpan by) && by > TimeSpan.Zero && by <= IWorldStepping.LongestHold
-            ? by
-            : throw CommandException.Usage($"the time is '{text}', allowed is above 0, to 1h, for example 50ms");
+        DurationArgument.Parse("the time", text, "ms", "above 0, to 1h, for example 50ms", DurationArgument.UpTo(IWorldStepping.LongestHold));
 
     private void Set(NodeId node, string key, string value)
     {

@@ -73,17 +73,14 @@ internal static class StatesTransfer
         run.Done(
             $"{Records(summary)}: {summary.Written} {(request.DryRun ? "would be written" : "written")}, {summary.Unchanged} unchanged, {summary.Kept} different and kept",
             new { File = request.Path, request.DryRun, summary.States, summary.Reminders, summary.Written, summary.Unchanged, summary.Kept, summary.FirstKept });
-        if (!run.Json)
+        foreach (string kept in summary.FirstKept)
         {
-            foreach (string kept in summary.FirstKept)
-            {
-                run.Terminal.Line($"  kept: {Terminal.Clean(kept)}");
-            }
+            run.Narration.Line($"  kept: {Terminal.Clean(kept)}");
+        }
 
-            if (summary.Kept > summary.FirstKept.Count)
-            {
-                run.Terminal.Line($"  and {summary.Kept - summary.FirstKept.Count} more");
-            }
+        if (summary.Kept > summary.FirstKept.Count)
+        {
+            run.Narration.Line($"  and {summary.Kept - summary.FirstKept.Count} more");
         }
 
         return summary.Kept == 0

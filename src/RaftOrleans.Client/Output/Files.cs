@@ -92,7 +92,7 @@ internal static class FileInput
         {
             throw CommandException.Usage($"there is no file '{path}'", HiddenEnding(path));
         }
-        catch (TextFormatException failure)
+        catch (Exception failure) when (failure is TextFormatException or HistoryFormatException or TraceFormatException)
         {
             throw CommandException.Usage($"{path}: {failure.Message}");
         }
@@ -144,21 +144,13 @@ internal sealed class RunFiles(string? report, string? trace, string? input = nu
         if (trace is not null)
         {
             FileOutput.WriteText(trace, text => TraceWriter.Write(steps, text));
-            Say(run, $"trace: {trace}");
+            run.Narration.Line(Terminal.Clean($"trace: {trace}"));
         }
 
         if (report is not null)
         {
             string page = FileOutput.Write(report, () => new RunReport(evidence()).Write(report, name));
-            Say(run, $"report: {page}");
-        }
-    }
-
-    private static void Say(Invocation run, string line)
-    {
-        if (!run.Json)
-        {
-            run.Terminal.Line(Terminal.Clean(line));
+            run.Narration.Line(Terminal.Clean($"report: {page}"));
         }
     }
 }

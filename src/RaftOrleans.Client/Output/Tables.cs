@@ -26,22 +26,10 @@ internal static class StatusTable
     public static Table Make(Terminal terminal, GroupStatusAnswer status)
     {
         bool silos = status.Nodes.Select(static node => node.Silo).OfType<string>().Distinct().Count() > 1;
-        Table table = terminal.NewTable().AddColumns("node", "role", "term", "status", "last seen", "log", "commit", "applied");
-        foreach (int number in (int[])[2, 5, 6, 7])
-        {
-            table.Columns[number].RightAligned();
-        }
-
         bool faults = status.Nodes.Any(node => FaultsOf(node).Length > 0);
-        if (silos)
-        {
-            table.AddColumn("silo");
-        }
-
-        if (faults)
-        {
-            table.AddColumn("faults");
-        }
+        Table table = terminal.NewTable(
+            "node", "role", Column.Right("term"), "status", "last seen", Column.Right("log"), Column.Right("commit"), Column.Right("applied"),
+            new Column("silo").OnlyIf(silos), new Column("faults").OnlyIf(faults));
 
         foreach (NodeRow node in status.Nodes)
         {
@@ -116,22 +104,10 @@ internal static class FaultLines
 
 internal static class LogTable
 {
-    public static Table Of(Terminal terminal, IEnumerable<LogFileEntry> log)
-    {
-        Table table = terminal.NewTable().AddColumns("index", "term", "committed", "command");
-        table.Columns[0].RightAligned();
-        table.Columns[1].RightAligned();
-        foreach (LogFileEntry entry in log)
-        {
-            table.AddRow(
-                new Text($"{entry.Index}"),
-                new Text($"{entry.Term}"),
-                new Text(entry.Committed switch { true => "yes", false => "no", _ => "" }),
-                new Text(Terminal.Clean(CommandOf(entry))));
-        }
-
-        return table;
-    }
+    public static void Print(Terminal terminal, IEnumerable<LogFileEntry> log) => terminal.Table(
+        [Column.Right("index"), Column.Right("term"), "committed", "command"],
+        log,
+        static entry => [$"{entry.Index}", $"{entry.Term}", entry.Committed switch { true => "yes", false => "no", _ => "" }, CommandOf(entry)]);
 
     /// <summary>The command of an entry in words; of one without a command its kind.</summary>
     public static string CommandOf(LogFileEntry entry) => entry.Command.Length > 0 ? entry.Command : entry.Kind ?? "";
@@ -139,26 +115,15 @@ internal static class LogTable
 
 internal static class PendingTable
 {
-    public static Table Make(Terminal terminal, IEnumerable<PendingRow> pending)
-    {
-        Table table = terminal.NewTable().AddColumns("event", "time", "kind", "node", "what");
-        table.Columns[0].RightAligned();
-        table.Columns[1].RightAligned();
-        foreach (PendingRow row in pending)
-        {
-            string group = row.Group is null or "default" ? "" : $"{Terminal.Clean(row.Group)}/";
-            table.AddRow(
-                new Text($"{row.Id}"),
-                new Text(row.AtMs > TimeSpan.FromDays(365).TotalMilliseconds
-                    ? "never"
-                    : $"{row.AtMs / 1000:F6} s"),
-                new Text(Terminal.Clean(row.Kind.Replace('_', ' '))),
-                new Text(row.Node is null ? "" : group + Terminal.Clean(row.Node)),
-                new Text(Terminal.Clean(row.What) + (row.IsLost ? " (will be lost)" : "")));
-        }
-
-        return table;
-    }
+    public static void Print(Terminal terminal, IEnumerable<PendingRow> pending) =>
+        terminal.Table([Column.Right("event"), Column.Right("time"), "kind", "node", "what"], pending, static row =>
+        [
+            $"{row.Id}",
+            row.AtMs > TimeSpan.FromDays(365).TotalMilliseconds ? "never" : $"{row.AtMs / 1000:F6} s",
+            row.Kind.Replace('_', ' '),
+            row.Node is null || row.Group is null or "default" ? row.Node : $"{row.Group}/{row.Node}",
+            row.What + (row.IsLost ? " (will be lost)" : ""),
+        ]);
 
     /// <summary>The rows of a run that this program holds.</summary>
     public static IEnumerable<PendingRow> Rows(OpenedRun run) => run.World.Pending.Select(static pending => PendingRow.Of(PendingStep.Of(pending)));

@@ -25,10 +25,28 @@ internal sealed class Terminal
     /// <summary>A screen that can be redrawn, or null.</summary>
     public IAnsiConsole? Screen => _canRedraw ? Make(ansi: true, isRedrawn: true) : null;
 
-    public Table NewTable() => new()
+    public Table NewTable(params Column[] columns) =>
+        new Table { Border = _host.OutputIsTerminal ? TableBorder.Rounded : TableBorder.None }.AddColumns(
+        [
+            .. columns.Where(static column => !column.IsHidden)
+                .Select(static column => new TableColumn(Markup.Escape(Clean(column.Title))) { Alignment = column.Alignment }),
+        ]);
+
+    /// <summary>Prints a row for each item. Titles and cells are plain text, and may come from a server or a file.</summary>
+    /// <param name="cells">The cells of an item, one for each column, also for hidden ones.</param>
+    public void Table<T>(Column[] columns, IEnumerable<T> items, Func<T, string?[]> cells)
     {
-        Border = _host.OutputIsTerminal ? TableBorder.Rounded : TableBorder.None,
-    };
+        Table table = NewTable(columns);
+        foreach (T item in items)
+        {
+            table.AddRow(cells(item).Where((_, place) => !columns[place].IsHidden).Select(static cell => new Text(Clean(cell))));
+        }
+
+        Write(table);
+    }
+
+    /// <inheritdoc cref="Table{T}"/>
+    public void Table(Column[] columns, IEnumerable<string?[]> rows) => Table(columns, rows, static row => row);
 
     /// <summary>The table as it fits the terminal.</summary>
     public IRenderable Fit(Table table) => TableLayout.Fit(table, Ansi);
@@ -149,4 +167,14 @@ internal static class Words
         string[] all = [.. words];
         return all.Length < 2 ? string.Concat(all) : $"{string.Join(", ", all[..^1])} and {all[^1]}";
     }
+}
+
+/// <summary>A column of a table. A plain title converts to a column that is aligned left.</summary>
+internal readonly record struct Column(string Title, Justify? Alignment = null, bool IsHidden = false)
+{
+    public static implicit operator Column(string title) => new(title);
+
+    public static Column Right(string title) => new(title, Justify.Right);
+
+    public Column OnlyIf(bool isShown) => this with { IsHidden = !isShown };
 }

@@ -116,7 +116,7 @@ internal sealed class CommandLine
     private int ComplainOfUsage(ParseResult parsed)
     {
         Command command = parsed.CommandResult.Command;
-        string path = PathOf(parsed.CommandResult);
+        string path = string.Join(' ', Upwards(parsed.CommandResult).Reverse().Select(static each => each is RootCommand ? "raft" : each.Name));
         string help = $"see: {path} --help";
         string? unknown = parsed.UnmatchedTokens.Count > 0 ? parsed.UnmatchedTokens[0] : null;
         if (unknown is not null && command.Subcommands.Count > 0 && !unknown.StartsWith('-'))
@@ -138,7 +138,8 @@ internal sealed class CommandLine
 
         if (unknown is not null && unknown.StartsWith('-'))
         {
-            string? meant = RequestNames.Nearest(unknown, [.. OptionsOf(parsed.CommandResult)]);
+            IEnumerable<Option> known = Upwards(parsed.CommandResult).SelectMany(static each => each.Options);
+            string? meant = RequestNames.Nearest(unknown, [.. known.Where(static option => !option.Hidden).Select(static option => option.Name)]);
             return _scope.Complain(
                 ExitCode.Usage, $"{path} has no option '{unknown}'" + (meant is null ? "" : $"; did you mean '{meant}'?"), help);
         }
@@ -147,33 +148,9 @@ internal sealed class CommandLine
         return _scope.Complain(ExitCode.Usage, message, help);
     }
 
-    private static string PathOf(CommandResult result)
-    {
-        var names = new List<string>();
-        for (SymbolResult? at = result; at is not null; at = at.Parent)
-        {
-            if (at is CommandResult { Command: var command })
-            {
-                names.Insert(0, command is RootCommand ? "raft" : command.Name);
-            }
-        }
-
-        return string.Join(' ', names);
-    }
-
-    private static IEnumerable<string> OptionsOf(CommandResult result)
-    {
-        for (SymbolResult? at = result; at is not null; at = at.Parent)
-        {
-            if (at is CommandResult { Command: var command })
-            {
-                foreach (Option option in command.Options.Where(option => !option.Hidden))
-                {
-                    yield return option.Name;
-                }
-            }
-        }
-    }
+    /// <summary>The command and those above it, up to the root.</summary>
+    private static IEnumerable<Command> Upwards(CommandResult? result) =>
+        result is null ? [] : Upwards(result.Parent as CommandResult).Prepend(result.Command);
 
     // The library's messages begin with a capital, end with a full stop and name .NET types.
     private static string Reword(string message)

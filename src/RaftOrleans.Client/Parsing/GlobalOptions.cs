@@ -134,17 +134,10 @@ internal sealed class GlobalOptions
             : throw CommandException.Usage("the token has characters that cannot be sent, allowed are visible ASCII characters");
     }
 
-    private static TimeSpan? ReadTimeout(string? text)
-    {
-        if (text is null)
-        {
-            return null;
-        }
-
-        return DurationArgument.TryParse(text, "s", out TimeSpan timeout) && timeout >= TimeSpan.FromMilliseconds(1)
-            ? timeout
-            : throw CommandException.Usage($"--timeout is '{text}', allowed is 1ms to 24h, for example 5, 5s or 500ms");
-    }
+    private static TimeSpan? ReadTimeout(string? text) => text is null
+        ? null
+        : DurationArgument.Parse(
+            "--timeout", text, "s", "1ms to 24h, for example 5, 5s or 500ms", static timeout => timeout >= TimeSpan.FromMilliseconds(1));
 
     private static void CheckGateway(string text)
     {

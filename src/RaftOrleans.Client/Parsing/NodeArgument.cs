@@ -24,16 +24,7 @@ internal static class NodeArgument
     /// <exception cref="CommandException">It is neither.</exception>
     public static string Parse(string text, bool allowAll = false)
     {
-        NodeSelector selector;
-        try
-        {
-            selector = NodeSelector.Parse(text);
-        }
-        catch (LabException refusal)
-        {
-            throw CommandException.Usage(refusal.Message);
-        }
-
+        NodeSelector selector = CommandException.AsUsage(() => NodeSelector.Parse(text));
         return selector.IsMany && !allowAll
             ? throw CommandException.Usage($"'{text}' is more than one node, and one is wanted here")
             : selector.ToString();

@@ -14,6 +14,19 @@ internal static class DurationArgument
         return Duration.TryParse(isBare ? text + unit : text.ToLowerInvariant(), out duration) && duration <= TimeSpan.FromDays(1);
     }
 
+    /// <param name="name">What the message calls the text.</param>
+    /// <param name="unit">The unit of a bare number.</param>
+    /// <param name="allowed">The allowed durations in words.</param>
+    /// <param name="isAllowed">Narrows the range of zero to a day.</param>
+    /// <exception cref="CommandException">The text is no allowed duration.</exception>
+    public static TimeSpan Parse(string name, string text, string unit, string allowed, Predicate<TimeSpan>? isAllowed = null) =>
+        TryParse(text, unit, out TimeSpan duration) && isAllowed?.Invoke(duration) != false
+            ? duration
+            : throw CommandException.Usage($"{name} is '{text}', allowed is {allowed}");
+
+    /// <summary>Allows durations above zero, up to a maximum.</summary>
+    public static Predicate<TimeSpan> UpTo(TimeSpan maximum) => duration => duration > TimeSpan.Zero && duration <= maximum;
+
     /// <summary>A duration as a person reads it, such as <c>340 ms</c> or <c>1.25 s</c>; it can be written again.</summary>
     public static string Format(TimeSpan duration) => duration.TotalMilliseconds switch
     {

@@ -3,7 +3,7 @@ using System.CommandLine;
 namespace RaftOrleans.Client;
 
 /// <summary>Experiments as files: <c>scenario list</c>, <c>scenario show</c>, <c>scenario run</c>.</summary>
-internal sealed class ScenarioCommands(ScenarioLibrary library) : ICommandGroup
+internal sealed class ScenarioCommands : ICommandGroup
 {
     /// <summary>Most problems of a file that are told: the first ones explain the rest.</summary>
     private const int MostProblems = 20;
@@ -40,14 +40,9 @@ internal sealed class ScenarioCommands(ScenarioLibrary library) : ICommandGroup
 
     private readonly Option<string> _out = NodeProgramOption.CreateOut();
 
-    public ScenarioCommands()
-        : this(ScenarioLibrary.Shipped)
-    {
-    }
-
     public IEnumerable<Command> Create(CommandScope scope)
     {
-        _name.CompletionSources.Add(_ => library.Files.Select(file => Path.GetFileNameWithoutExtension(file)));
+        _name.CompletionSources.Add(_ => ScenarioLibrary.Shipped.Files.Select(file => Path.GetFileNameWithoutExtension(file)));
         var scenario = new Command("scenario", "Experiments with a lesson and a verdict, simulated or on the host");
         scenario.Add(scope.Handle(new Command("list", "List the scenarios"), Telling(ListAsync)));
         scenario.Add(scope.Handle(new Command("show", "Tell what a scenario is about and what it does") { _name }, Telling(ShowAsync)));
@@ -62,7 +57,7 @@ internal sealed class ScenarioCommands(ScenarioLibrary library) : ICommandGroup
 
     private Task<int> ListAsync(Invocation run, CancellationToken cancellation)
     {
-        ScenarioListPrinter.Print(run, Reading(library.LoadAll));
+        ScenarioListPrinter.Print(run, Reading(ScenarioLibrary.Shipped.LoadAll));
         return Task.FromResult(ExitCode.Done);
     }
 
@@ -220,7 +215,7 @@ internal sealed class ScenarioCommands(ScenarioLibrary library) : ICommandGroup
         return scenario;
     }
 
-    private Scenario Load(Invocation run) => Reading(() => library.Load(run.Get(_name)));
+    private Scenario Load(Invocation run) => Reading(() => ScenarioLibrary.Shipped.Load(run.Get(_name)));
 
     /// <summary>Prints all errors of a scenario file, a line each, so that the user can fix them together.</summary>
     private static Func<Invocation, CancellationToken, Task<int>> Telling(Func<Invocation, CancellationToken, Task<int>> command) =>
@@ -268,14 +263,9 @@ internal sealed class ScenarioCommands(ScenarioLibrary library) : ICommandGroup
 }
 
 /// <summary>The numbered chooser of scenarios: <c>menu</c>.</summary>
-internal sealed class MenuCommands(ScenarioLibrary library) : ICommandGroup
+internal sealed class MenuCommands : ICommandGroup
 {
     private readonly ScenarioPlaces _places = new();
-
-    public MenuCommands()
-        : this(ScenarioLibrary.Shipped)
-    {
-    }
 
     public IEnumerable<Command> Create(CommandScope scope)
     {
@@ -294,7 +284,7 @@ internal sealed class MenuCommands(ScenarioLibrary library) : ICommandGroup
         IReadOnlyList<Scenario> scenarios;
         try
         {
-            scenarios = library.LoadAll();
+            scenarios = ScenarioLibrary.Shipped.LoadAll();
         }
         catch (ScenarioFormatException failure)
         {
@@ -303,7 +293,7 @@ internal sealed class MenuCommands(ScenarioLibrary library) : ICommandGroup
 
         if (scenarios.Count == 0)
         {
-            throw CommandException.Failed($"there are no scenarios in {library.Directory}");
+            throw CommandException.Failed($"there are no scenarios in {ScenarioLibrary.Shipped.Directory}");
         }
 
         // They have their effect on each choice, and the user may make none.

@@ -1,5 +1,3 @@
-using Spectre.Console;
-
 namespace RaftOrleans.Client;
 
 /// <summary>Prints the list of scenarios for <c>scenario list</c> and <c>menu</c>.</summary>
@@ -18,38 +16,26 @@ internal static class ScenarioListPrinter
             return;
         }
 
-        PrintLists(run.Terminal, scenarios, static subject => ["number", "name", "world", subject], static (_, scenario, subject) =>
+        PrintLists(run.Terminal, scenarios, static subject => [Column.Right("number"), "name", "world", subject], static (_, scenario, subject) =>
             [scenario.Number == 0 ? "" : $"{scenario.Number}", scenario.Name, ScenarioTeller.Where(scenario), subject]);
     }
 
     /// <summary>Prints each scenario with the label by which the menu finds it.</summary>
     public static void PrintChoices(Terminal terminal, IReadOnlyList<Scenario> scenarios) =>
-        PrintLists(terminal, scenarios, static subject => ["number", subject, "world"], static (label, scenario, subject) =>
+        PrintLists(terminal, scenarios, static subject => [Column.Right("number"), subject, "world"], static (label, scenario, subject) =>
             [label, subject, ScenarioTeller.Where(scenario)]);
 
     /// <summary>Prints the questions, and then all scenarios by number.</summary>
-    private static void PrintLists(Terminal terminal, IReadOnlyList<Scenario> scenarios, Func<string, string[]> columns, Func<string, Scenario, string, string[]> cells)
+    private static void PrintLists(Terminal terminal, IReadOnlyList<Scenario> scenarios, Func<string, Column[]> columns, Func<string, Scenario, string, string[]> cells)
     {
         string[][] questions =
             [.. LearnerQuestions.Arrange(scenarios).Where(static row => row.Question is not null).Select(row => cells(row.Label, row.Scenario, row.Question!))];
         if (questions.Length > 0)
         {
-            PrintTable(terminal, columns("question"), questions);
+            terminal.Table(columns("question"), questions);
             terminal.Line();
         }
 
-        PrintTable(terminal, columns("title"), ScenarioLibrary.Labels(scenarios).Zip(scenarios, (label, scenario) => cells(label, scenario, scenario.Title)));
-    }
-
-    private static void PrintTable(Terminal terminal, string[] columns, IEnumerable<string[]> rows)
-    {
-        Table table = terminal.NewTable().AddColumns(columns);
-        table.Columns[0].RightAligned();
-        foreach (string[] row in rows)
-        {
-            table.AddRow(row.Select(static cell => new Text(Terminal.Clean(cell))));
-        }
-
-        terminal.Write(table);
+        terminal.Table(columns("title"), ScenarioLibrary.Labels(scenarios).Zip(scenarios, (label, scenario) => cells(label, scenario, scenario.Title)));
     }
 }

@@ -22,20 +22,15 @@ internal sealed class ScenarioTeller(Invocation run)
     /// <param name="hint">One more line, or null.</param>
     public void Begin(Scenario scenario, string world, long seed, string? hint)
     {
-        if (run.Json)
-        {
-            return;
-        }
-
-        run.Terminal.MarkupLine($"[bold]{Markup.Escape(Heading(scenario))}[/]");
+        run.Narration.MarkupLine($"[bold]{Markup.Escape(Heading(scenario))}[/]");
         string broken = scenario.Group.BrokenRule is { } rule ? $", rule broken: {rule}" : "";
-        run.Terminal.Line($"{world} world, {Words.Count(scenario.Group.Nodes, "node")}, seed {seed}{broken}");
+        run.Narration.Line($"{world} world, {Words.Count(scenario.Group.Nodes, "node")}, seed {seed}{broken}");
         if (hint is not null)
         {
-            run.Terminal.Line(Terminal.Clean(hint));
+            run.Narration.Line(Terminal.Clean(hint));
         }
 
-        run.Terminal.Line();
+        run.Narration.Line();
     }
 
     /// <summary>Asks the question of a stop, and waits for Enter. At the end of the input the run continues.</summary>
@@ -64,15 +59,10 @@ internal sealed class ScenarioTeller(Invocation run)
 
     public void Tell(TimelineEntry entry)
     {
-        if (run.Json)
-        {
-            return;
-        }
-
         string time = $"{entry.Time.TotalSeconds,9:0.000} s  ";
         foreach (string said in new[] { _hasAsked ? null : entry.Question, entry.Say }.OfType<string>())
         {
-            run.Terminal.MarkupLine($"{Indent}[italic]{Markup.Escape(Terminal.Clean(said))}[/]");
+            run.Narration.MarkupLine($"{Indent}[italic]{Markup.Escape(Terminal.Clean(said))}[/]");
         }
 
         _hasAsked = false;
@@ -81,45 +71,40 @@ internal sealed class ScenarioTeller(Invocation run)
             case null when entry.What.Length == 0:
                 break;
             case null:
-                run.Terminal.Line(time + Terminal.Clean(entry.What));
+                run.Narration.Line(time + Terminal.Clean(entry.What));
                 break;
             case ScenarioVerdict.Held:
-                run.Terminal.MarkupLine($"{time}[green]held[/]    {Markup.Escape(Terminal.Clean(entry.What))}: {Escape(entry.Found)}");
+                run.Narration.MarkupLine($"{time}[green]held[/]    {Markup.Escape(Terminal.Clean(entry.What))}: {Escape(entry.Found)}");
                 break;
             default:
-                run.Terminal.MarkupLine($"{time}[bold red]BROKEN[/]  {Markup.Escape(Terminal.Clean(entry.What))}: {Escape(entry.Found)}");
+                run.Narration.MarkupLine($"{time}[bold red]BROKEN[/]  {Markup.Escape(Terminal.Clean(entry.What))}: {Escape(entry.Found)}");
                 break;
         }
     }
 
     public void End(ScenarioResult result)
     {
-        if (run.Json)
-        {
-            return;
-        }
-
         int held = result.Expectations.Count(expectation => expectation.Verdict == ScenarioVerdict.Held);
         string verdict = $"[bold {(result.Held ? "green" : result.Undecided is null ? "red" : "yellow")}]{result.Verdict}[/]";
-        run.Terminal.Line();
-        run.Terminal.MarkupLine($"{Markup.Escape(Terminal.Clean(result.Scenario))} {verdict}: {held} of {result.Expectations.Count} expectations");
+        run.Narration.Line();
+        run.Narration.MarkupLine($"{Markup.Escape(Terminal.Clean(result.Scenario))} {verdict}: {held} of {result.Expectations.Count} expectations");
         string time = result.EventHash is null ? "" : "virtual ";
         string hash = result.EventHash is null ? "" : $", event hash {result.EventHash}";
-        run.Terminal.Line($"{result.Duration.TotalSeconds:0.000} s of {time}time, {Words.Count(result.Elections, "election")}, "
+        run.Narration.Line($"{result.Duration.TotalSeconds:0.000} s of {time}time, {Words.Count(result.Elections, "election")}, "
             + $"{Words.Count(result.Operations.AcknowledgedWrites, "acknowledged write")}, seed {result.Seed}{hash}");
         if (result is { Held: false, Violation: { } violation })
         {
-            run.Terminal.Lines($"first violation: {violation.Words}");
+            run.Narration.Lines($"first violation: {violation.Words}");
         }
 
         if (result is { Undecided: not null } or { StallMs: not null })
         {
-            run.Terminal.Line(Terminal.Clean(result.Undecided) is { Length: > 0 } excuse ? excuse : $"the machine stalled for up to {result.StallMs:0} ms during the run");
+            run.Narration.Line(Terminal.Clean(result.Undecided) is { Length: > 0 } excuse ? excuse : $"the machine stalled for up to {result.StallMs:0} ms during the run");
         }
 
         if (result.KeptGroup is { } group)
         {
-            run.Terminal.Line(Terminal.Clean($"the group stays: use it with --group {group}, and delete it with: raft groups delete {group}"));
+            run.Narration.Line(Terminal.Clean($"the group stays: use it with --group {group}, and delete it with: raft groups delete {group}"));
         }
     }
 

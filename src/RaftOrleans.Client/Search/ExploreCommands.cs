@@ -69,21 +69,9 @@ internal sealed class ExploreCommands : ICommandGroup
         var files = new RunFiles(null, run.Get(_trace));
         files.Prepare();
         using CancellationTokenSource end = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
-        if (run.Get(_time) is { } time)
-        {
-            end.CancelAfter(SearchCommands.Duration("--time", time));
-        }
-
+        end.CancelAfter(SearchCommands.Duration(run, _time) ?? Timeout.InfiniteTimeSpan);
         ExplorationReport report = ExploreTeller.Exploring(run.Terminal, progress => ExhaustiveSearch.Run(bounds, progress, end.Token));
-        if (run.Json)
-        {
-            run.Terminal.Json(ExploreTeller.Document(report));
-        }
-        else
-        {
-            ExploreTeller.Tell(run.Terminal, report, cancellation.IsCancellationRequested);
-        }
-
+        run.Show(ExploreTeller.Document(report), () => ExploreTeller.Tell(run.Terminal, report, cancellation.IsCancellationRequested));
         if (report.Way is { } way)
         {
             files.Write(run, () => throw new InvalidOperationException("there is no report"), "", way.Trace);

@@ -1,5 +1,3 @@
-using Spectre.Console;
-
 namespace RaftOrleans.Client;
 
 /// <summary>Says in words, and as a document, what an exhaustive search has found.</summary>
@@ -76,16 +74,12 @@ internal static class ExploreTeller
 
     private static void Tell(Terminal terminal, ExploredWay way)
     {
-        Table table = terminal.NewTable().AddColumns("step", "what happens", "the node afterwards");
-        table.Columns[0].RightAligned();
-        for (int i = 0; i < way.Steps.Count; i++)
+        terminal.Table([Column.Right("step"), "what happens", "the node afterwards"], way.Steps.Index(), static step =>
         {
-            (NodeId node, string what, TraceState after) = way.Steps[i];
+            (NodeId node, string what, TraceState after) = step.Item;
             string log = after.Length == 0 ? "an empty log" : $"log to {new LogPosition(after.Length, after.LastTerm)}";
-            table.AddRow(new Text($"{i + 1}"), new Text($"{node} {what}"), new Text($"{after.Role}, term {after.Term}, {log}, commit {after.Commit}"));
-        }
-
-        terminal.Write(table);
+            return [$"{step.Index + 1}", $"{node} {what}", $"{after.Role}, term {after.Term}, {log}, commit {after.Commit}"];
+        });
         terminal.Line($"this violates {way.Violation.Property}:");
         ViolationPrinter.Print(terminal, way.Violation);
     }

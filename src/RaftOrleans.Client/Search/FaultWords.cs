@@ -1,5 +1,3 @@
-using Spectre.Console;
-
 namespace RaftOrleans.Client;
 
 /// <summary>The kinds of faults of the search as people write and read them.</summary>
@@ -31,32 +29,12 @@ internal static class FaultWords
     }
 
     /// <summary>Tells all kinds, and what Raft's model says of them.</summary>
-    public static int List(Invocation run)
-    {
-        if (run.Json)
-        {
-            run.Terminal.Json(new
-            {
-                faults = FaultCatalog.All.Select(fault => new
-                {
-                    fault.Name,
-                    model = Word(fault),
-                    fault.Meaning,
-                    fault.Reason,
-                }),
-            });
-            return ExitCode.Done;
-        }
-
-        Table table = run.Terminal.NewTable().AddColumns("name", "Raft's model", "what happens", "because");
-        foreach (FaultDescription fault in FaultCatalog.All)
-        {
-            table.AddRow(new Text(fault.Name), new Text(Word(fault)), new Text(fault.Meaning), new Text(fault.Reason));
-        }
-
-        run.Terminal.Write(table);
-        return ExitCode.Done;
-    }
+    public static int List(Invocation run) => run.Show(
+        new { faults = FaultCatalog.All.Select(fault => new { fault.Name, model = Word(fault), fault.Meaning, fault.Reason }) },
+        () => run.Terminal.Table(
+            ["name", "Raft's model", "what happens", "because"],
+            FaultCatalog.All,
+            fault => [fault.Name, Word(fault), fault.Meaning, fault.Reason]));
 
     private static string Word(FaultDescription fault) => fault.Coverage == FaultCoverage.Covered ? "covered" : "beyond";
 }

@@ -60,15 +60,7 @@ internal sealed class KillCommands : ICommandGroup
             Save(directory, rows, options, isWhole: rules.Count == BrokenRule.All.Count);
         }
 
-        if (run.Json)
-        {
-            run.Terminal.Json(KillTeller.Document(rows));
-        }
-        else
-        {
-            KillTeller.Tell(run.Terminal, rows);
-        }
-
+        run.Show(KillTeller.Document(rows), () => KillTeller.Tell(run.Terminal, rows));
         return Task.FromResult(rows.TrueForAll(row => row.IsFound) ? ExitCode.Done : ExitCode.Failed);
     }
 

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Spectre.Console;
 
 namespace RaftOrleans.Client;
 
@@ -35,20 +34,9 @@ internal sealed class LibrarySearchCommand : ICommandGroup
     private static int ListBugs(Invocation run)
     {
         var bugs = ApplicationWorkload.All.SelectMany(static workload => workload.Bugs.Select(bug => new { bug.Name, Workload = workload.Name, bug.Check, bug.Description }));
-        if (run.Json)
-        {
-            run.Terminal.Json(new { bugs });
-            return ExitCode.Done;
-        }
-
-        Table table = run.Terminal.NewTable().AddColumns("name", "check", "what is broken");
-        foreach (var bug in bugs)
-        {
-            table.AddRow(new Text(bug.Name), new Text(bug.Check), new Text(bug.Description));
-        }
-
-        run.Terminal.Write(table);
-        return ExitCode.Done;
+        return run.Show(
+            new { bugs },
+            () => run.Terminal.Table(["name", "check", "what is broken"], bugs, static bug => [bug.Name, bug.Check, bug.Description]));
     }
 
     private int Search(Invocation run, CancellationToken cancellation)

@@ -1,5 +1,4 @@
 using System.CommandLine;
-using Spectre.Console;
 
 namespace RaftOrleans.Client;
 
@@ -130,15 +129,7 @@ internal sealed class SearchCommands : ICommandGroup
             }
         }
 
-        if (run.Json)
-        {
-            run.Terminal.Json(SearchTeller.Document(report, options, saved));
-        }
-        else
-        {
-            SearchTeller.Tell(run.Terminal, report, options, saved, run.Get(_node));
-        }
-
+        run.Show(SearchTeller.Document(report, options, saved), () => SearchTeller.Tell(run.Terminal, report, options, saved, run.Get(_node)));
         explained.ForEach(one => GuestTeller.ShowStandardError(run, one.Guest, one.File));
 
         // The results so far are printed, but the search is not complete.
@@ -155,7 +146,7 @@ internal sealed class SearchCommands : ICommandGroup
         GuestExplanation? guest = nodes is null ? null : Explained(run, new GuestSearch(nodes), recorded.Plan, 0);
         recorded = guest is null ? recorded : guest.Run with { EventHash = recorded.EventHash };
 
-        TimeSpan? until = run.Get(_until) is { } text ? Duration("--until", text) : null;
+        TimeSpan? until = Duration(run, _until);
         int last = run.InRange(_last, 0, int.MaxValue);
 
         var events = new TraceTail(last, until);
@@ -196,24 +187,12 @@ internal sealed class SearchCommands : ICommandGroup
             new { file, faults = small.Plan.Schedule.Count, nodes = small.Plan.Nodes, violation = small.Violation }));
     }
 
-    private static int ListBugs(Invocation run)
-    {
-        if (run.Json)
-        {
-            run.Terminal.Json(new { bugs = BrokenRule.All.Select(rule => new { rule.Number, rule.Name, rule.Broken, rule.Section, oracles = Oracles(rule) }) });
-            return ExitCode.Done;
-        }
-
-        Table table = run.Terminal.NewTable().AddColumns("number", "name", "what is broken", "section");
-        table.Columns[0].RightAligned();
-        foreach (BrokenRule rule in BrokenRule.All)
-        {
-            table.AddRow(new Text($"{rule.Number}"), new Text(rule.Name), new Text(rule.Broken), new Text(rule.Section));
-        }
-
-        run.Terminal.Write(table);
-        return ExitCode.Done;
-    }
+    private static int ListBugs(Invocation run) => run.Show(
+        new { bugs = BrokenRule.All.Select(rule => new { rule.Number, rule.Name, rule.Broken, rule.Section, oracles = Oracles(rule) }) },
+        () => run.Terminal.Table(
+            [Column.Right("number"), "name", "what is broken", "section"],
+            BrokenRule.All,
+            rule => [$"{rule.Number}", rule.Name, rule.Broken, rule.Section]));
 
     private static IEnumerable<string> Oracles(BrokenRule rule) => rule.Oracles.Select(oracle => oracle.ToString());
 
@@ -236,10 +215,6 @@ internal sealed class SearchCommands : ICommandGroup
         catch (ArgumentException)
         {
             throw CommandException.Failed($"the run of seed {failing.Plan.Seed} violates nothing, so there is nothing to shrink");
-        }
-        catch (LabException failure)
-        {
-            throw CommandException.Failed(failure.Message);
         }
     }
 
@@ -292,8 +267,6 @@ internal sealed class SearchCommands : ICommandGroup
         ?? throw CommandException.Usage($"--break is '{bug}', which is no number or name of a known bug", "list them with: raft fuzz --break list");
 
     /// <summary>The time that an option gives.</summary>
-    public static TimeSpan Duration(string option, string text) =>
-        DurationArgument.TryParse(text, "s", out TimeSpan time) && time > TimeSpan.Zero && time <= SwarmSearchOptions.MaxTime
-            ? time
-            : throw CommandException.Usage($"{option} is '{text}', allowed is above 0 to 24h, for example 30s or 10m");
+    public static TimeSpan? Duration(Invocation run, Option<string?> option) =>
+        run.Duration(option, "s", "above 0 to 24h, for example 30s or 10m", DurationArgument.UpTo(SwarmSearchOptions.MaxTime));
 }

@@ -210,21 +210,16 @@ internal static class KillTeller
 
     public static void Tell(Terminal terminal, IReadOnlyList<KillRow> rows)
     {
-        Table table = terminal.NewTable().AddColumns("number", "name", "runs to the first kill", "median", "turns red", "smallest run");
-        table.Columns[0].RightAligned();
-        table.Columns[3].RightAligned();
-        foreach (KillRow row in rows)
-        {
-            table.AddRow(
-                new Text($"{row.Rule.Number}"),
-                new Text(row.Rule.Name),
-                new Text(string.Join(' ', row.Kills.Select(kill => kill.Runs is { } runs ? $"{runs}" : "-"))),
-                new Text(row.Median is { } median ? $"{median}" : "-"),
-                new Text($"{row.Smallest?.Violation?.Property}"),
-                new Text(row.Smallest is { } smallest ? KillTableDocument.Describe(smallest) : ""));
-        }
-
-        terminal.Write(table);
+        Column[] columns = [Column.Right("number"), "name", "runs to the first kill", Column.Right("median"), "turns red", "smallest run"];
+        terminal.Table(columns, rows, row =>
+        [
+            $"{row.Rule.Number}",
+            row.Rule.Name,
+            string.Join(' ', row.Kills.Select(kill => kill.Runs is { } runs ? $"{runs}" : "-")),
+            row.Median is { } median ? $"{median}" : "-",
+            $"{row.Smallest?.Violation?.Property}",
+            row.Smallest is { } smallest ? KillTableDocument.Describe(smallest) : "",
+        ]);
         int found = rows.Count(row => row.IsFound);
         terminal.Line($"{found} of {rows.Count} known bugs were found from every master seed");
     }
@@ -277,22 +272,6 @@ internal sealed class TraceTail(int length, TimeSpan? until) : TextWriter(Cultur
         if (_lines.Count > length)
         {
             _lines.Dequeue();
-        }
-    }
-
-    public override void Write(StringBuilder? value)
-    {
-        foreach (ReadOnlyMemory<char> chunk in (value ?? new StringBuilder()).GetChunks())
-        {
-            Write(chunk.Span);
-        }
-    }
-
-    public override void Write(ReadOnlySpan<char> buffer)
-    {
-        foreach (char c in buffer)
-        {
-            Write(c);
         }
     }
 

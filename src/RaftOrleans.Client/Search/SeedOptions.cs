@@ -35,7 +35,7 @@ internal sealed class SeedOptions
             throw CommandException.Usage($"--seed is {seed}, allowed is up to {SwarmSearchOptions.MaxFirstSeed}");
         }
 
-        TimeSpan? time = run.Get(Time) is { } text ? SearchCommands.Duration("--time", text) : null;
+        TimeSpan? time = SearchCommands.Duration(run, Time);
         return new SwarmSearchOptions
         {
             FirstSeed = seed,

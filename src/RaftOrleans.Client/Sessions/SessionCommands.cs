@@ -25,13 +25,8 @@ internal sealed class SessionCommands : ICommandGroup
 
     private async Task<int> OpenAsync(Invocation run, CancellationToken cancellation)
     {
-        TimeSpan lifetime = SessionOptions.Default.Timeout;
-        if (run.Get(_lifetime) is { } text
-            && !(DurationArgument.TryParse(text, "s", out lifetime) && new SessionOptions(lifetime).IsValid))
-        {
-            throw CommandException.Usage($"--lifetime is '{text}', allowed is 1ms to 24h, for example 30s or 5m");
-        }
-
+        TimeSpan lifetime = run.Duration(_lifetime, "s", "1ms to 24h, for example 30s or 5m", static time => new SessionOptions(time).IsValid)
+            ?? SessionOptions.Default.Timeout;
         RaftConnection connection = await run.ConnectAsync(cancellation);
         Answer<SessionAnswer> answer = await connection.OpenSessionAsync(lifetime, connection.Timeout, cancellation);
         return run.Done($"session {answer.Value.Session} is open; it lives {DurationArgument.Format(lifetime)} without a sign of life", answer);
