@@ -22,9 +22,7 @@ public static class RaftApiExtensions
 
         services.TryAddSingleton(TimeProvider.System);
         services.TryAddSingleton(Random.Shared);
-        services.AddSingleton<EventStreamLimit>();
         services.AddSingleton<ApiServices>();
-        services.AddSingleton<BenchTurn>();
         services.AddSingleton<AccessToken>();
         services.AddSingleton<MetricsCollector>();
         services.AddSingleton(static provider => provider.GetRequiredService<IOptions<RaftApiOptions>>().Value.GroupRules);

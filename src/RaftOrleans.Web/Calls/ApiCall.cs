@@ -15,7 +15,6 @@ internal sealed class ApiCall : IDisposable
     /// <summary>How much longer than the lab a request may take, so that the lab's own words about a timeout arrive.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
 
-    private readonly ApiServices _services;
     private CancellationTokenSource? _ended;
     private CancellationTokenRegistration _onAbort;
     private CancellationTokenRegistration _onStop;
@@ -23,7 +22,7 @@ internal sealed class ApiCall : IDisposable
     public ApiCall(HttpContext http, ApiServices services)
     {
         Http = http;
-        _services = services;
+        Services = services;
         Query = new QueryValues(http.Request.QueryString.HasValue ? http.Request.Query : QueryCollection.Empty);
         Within = Query.Milliseconds(TimeoutName, Proposals.MaxTimeout);
         Longest = Within < Options.RequestTimeout ? Within.Value : Options.RequestTimeout;
@@ -31,12 +30,14 @@ internal sealed class ApiCall : IDisposable
 
     public HttpContext Http { get; }
 
-    public ILab Lab => _services.Lab;
+    public ApiServices Services { get; }
 
-    public RaftApiOptions Options => _services.Options;
+    public ILab Lab => Services.Lab;
+
+    public RaftApiOptions Options => Services.Options;
 
     /// <summary>Draws a node where the client named a role.</summary>
-    public Random Random => _services.Random;
+    public Random Random => Services.Random;
 
     public QueryValues Query { get; }
 
@@ -49,6 +50,9 @@ internal sealed class ApiCall : IDisposable
     /// <summary>Whether the path names a group; the flat routes speak of the default one.</summary>
     public bool NamesGroup => Http.GetRouteValue("group") is string;
 
+    /// <summary>Whether the path names a node, which then answers from its own state.</summary>
+    public bool NamesNode => Http.GetRouteValue("node") is string;
+
     public string GroupName => (string?)Http.GetRouteValue("group") ?? RaftApiOptions.DefaultGroup;
 
     public ILabGroup Group => Lab.Group(GroupName);
@@ -58,7 +62,7 @@ internal sealed class ApiCall : IDisposable
 
     /// <summary>Whether it has been cancelled because it took too long.</summary>
     public bool IsTimedOut =>
-        _ended is { IsCancellationRequested: true } && !_services.Stopping.IsCancellationRequested && !Http.RequestAborted.IsCancellationRequested;
+        _ended is { IsCancellationRequested: true } && !Services.Stopping.IsCancellationRequested && !Http.RequestAborted.IsCancellationRequested;
 
     /// <summary>The node of the path.</summary>
     /// <exception cref="ApiException">The path's text is not a node's name.</exception>
@@ -79,6 +83,13 @@ internal sealed class ApiCall : IDisposable
         Http.HasNumberedNodes = status.NumberedNodes;
         return status;
     }
+
+    /// <summary>The node to ask: that of the path, which must run, or else that of the query; null for the leader.</summary>
+    public async Task<NodeId?> ViaAsync() =>
+        NamesNode ? (await NodeRoutes.RunningAsync(this)).Id
+        : Query.Text("node") is { } text
+            ? Selection.Parse("node", text).ResolveOne(await StatusAsync(), Random, node => node.Health == NodeHealth.Running)
+            : null;
 
     public Task<NetworkStatus> NetworkAsync() => Group.GetNetworkAsync(Ended);
 
@@ -118,9 +129,9 @@ internal sealed class ApiCall : IDisposable
 
     private CancellationTokenSource StartLimit()
     {
-        CancellationTokenSource ended = new(Longest + Grace < Options.RequestTimeout ? Longest + Grace : Options.RequestTimeout, _services.Time);
+        CancellationTokenSource ended = new(Longest + Grace < Options.RequestTimeout ? Longest + Grace : Options.RequestTimeout, Services.Time);
         _onAbort = Http.RequestAborted.UnsafeRegister(Cancel, ended);
-        _onStop = _services.Stopping.UnsafeRegister(Cancel, ended);
+        _onStop = Services.Stopping.UnsafeRegister(Cancel, ended);
         return ended;
     }
 }
@@ -137,4 +148,10 @@ internal sealed class ApiServices(IServiceProvider services)
     public TimeProvider Time { get; } = services.GetRequiredService<TimeProvider>();
 
     public CancellationToken Stopping { get; } = services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
+
+    /// <summary>The places for open event streams.</summary>
+    public SemaphoreSlim EventStreams { get; } = new(services.GetRequiredService<IOptions<RaftApiOptions>>().Value.MaxEventStreams);
+
+    /// <summary>Lets one measurement at a time in.</summary>
+    public SemaphoreSlim Measurement { get; } = new(1);
 }

@@ -30,15 +30,11 @@ internal static class RequestBinder
         }
 
         RequestField[] fields = RequestField.Of(record);
-        if (!AreKnown(value, fields))
-        {
-            RequestNames.CheckFields(context, value, prefix, fields.Select(static field => field.Name));
-        }
-
+        RequestNames.CheckFields(context, value, prefix, fields.Select(static field => field.Name));
         foreach (RequestField field in fields)
         {
             string name = prefix + field.Name;
-            if (value.TryGetProperty(field.Utf8Name, out JsonElement given) && (given.ValueKind != JsonValueKind.Null || field.Type == typeof(JsonElement)))
+            if (value.TryGetProperty(field.Name, out JsonElement given) && (given.ValueKind != JsonValueKind.Null || field.Type == typeof(JsonElement)))
             {
                 Check(context, given, field, field.Type, name, name);
             }
@@ -47,17 +43,6 @@ internal static class RequestBinder
                 throw ApiException.Invalid(name, $"{name} is missing, wanted is {field.Allowed}");
             }
         }
-    }
-
-    private static bool AreKnown(JsonElement value, RequestField[] fields)
-    {
-        int known = 0;
-        foreach (RequestField field in fields)
-        {
-            known += value.TryGetProperty(field.Utf8Name, out _) ? 1 : 0;
-        }
-
-        return known == value.GetPropertyCount();
     }
 
     /// <param name="type">The type of the value: the field's, or that of its elements.</param>

@@ -42,7 +42,7 @@ internal static class RequestBody
     /// <exception cref="ApiException">It is too large, not JSON by its type or its content, or not an object.</exception>
     public static async ValueTask<JsonElement> ReadAsync(HttpRequest request, int maxBytes, bool isOptional, CancellationToken cancellation)
     {
-        byte[] bytes = TakeWhole(request, maxBytes) ?? await ReadBytesAsync(request, maxBytes, cancellation);
+        byte[] bytes = await ReadBytesAsync(request, maxBytes, cancellation);
         if (bytes.Length == 0 && isOptional)
         {
             return JsonElement.Parse("{}");
@@ -72,20 +72,6 @@ internal static class RequestBody
             && (type.MediaType.Equals("application/json", StringComparison.OrdinalIgnoreCase)
                 || type.Suffix.Equals("json", StringComparison.OrdinalIgnoreCase))
             && (!type.Charset.HasValue || type.Charset.Equals("utf-8", StringComparison.OrdinalIgnoreCase)));
-
-    /// <summary>A small body usually arrives with the headers.</summary>
-    /// <returns>Null if it has not, and nothing was taken.</returns>
-    private static byte[]? TakeWhole(HttpRequest request, int maxBytes)
-    {
-        if (request.ContentLength is not { } length || length > maxBytes || !request.BodyReader.TryRead(out ReadResult read))
-        {
-            return null;
-        }
-
-        byte[]? whole = read.Buffer.Length == length ? read.Buffer.ToArray() : null;
-        request.BodyReader.AdvanceTo(whole is null ? read.Buffer.Start : read.Buffer.End);
-        return whole;
-    }
 
     // An escaped letter counts as one byte, so that clients that escape every letter beyond ASCII have the same limit.
     private static async ValueTask<byte[]> ReadBytesAsync(HttpRequest request, int maxBytes, CancellationToken cancellation)

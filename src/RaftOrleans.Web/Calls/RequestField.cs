@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using System.Text;
 using System.Text.Json;
 using System.Text.Json.Serialization.Metadata;
 
@@ -16,7 +15,6 @@ internal sealed class RequestField
     private RequestField(JsonPropertyInfo property)
     {
         Name = property.Name;
-        Utf8Name = Encoding.UTF8.GetBytes(Name);
         Type = Nullable.GetUnderlyingType(property.PropertyType) ?? property.PropertyType;
         IsRequired = property.AssociatedParameter is { HasDefaultValue: false };
         object[] attributes = (property.AssociatedParameter?.AttributeProvider ?? property.AttributeProvider)?.GetCustomAttributes(inherit: true) ?? [];
@@ -28,8 +26,6 @@ internal sealed class RequestField
     }
 
     public string Name { get; }
-
-    public byte[] Utf8Name { get; }
 
     public Type Type { get; }
 

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Xml.Linq;
 using Microsoft.AspNetCore.Antiforgery;
 using Microsoft.AspNetCore.Builder;
@@ -96,22 +97,9 @@ internal sealed class BrowserPresence(DashboardState state) : CircuitHandler
 /// <summary>Keeps the keys that protect Blazor pages in memory, because no page outlives the host.</summary>
 internal sealed class MemoryKeys : IXmlRepository
 {
-    private readonly Lock _lock = new();
-    private readonly List<XElement> _keys = [];
+    private readonly ConcurrentQueue<XElement> _keys = new();
 
-    public IReadOnlyCollection<XElement> GetAllElements()
-    {
-        lock (_lock)
-        {
-            return [.. _keys.Select(static key => new XElement(key))];
-        }
-    }
+    public IReadOnlyCollection<XElement> GetAllElements() => [.. _keys.Select(static key => new XElement(key))];
 
-    public void StoreElement(XElement element, string friendlyName)
-    {
-        lock (_lock)
-        {
-            _keys.Add(new XElement(element));
-        }
-    }
+    public void StoreElement(XElement element, string friendlyName) => _keys.Enqueue(new XElement(element));
 }

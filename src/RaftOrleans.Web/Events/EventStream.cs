@@ -3,9 +3,6 @@ using System.Text;
 using System.Text.Json;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Http.Features;
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Options;
 
 namespace RaftOrleans.Web;
 
@@ -13,7 +10,7 @@ namespace RaftOrleans.Web;
 /// Writes a group's events as they come. Ends when the client goes, when the server stops (a stream would otherwise hold up the stop), when
 /// the group is deleted, or, where the client does not follow, after the last event.
 /// </summary>
-internal sealed class EventStream(ILabGroup group, long after, bool follow, TimeSpan heartbeat, EventStreamLimit limit) : IResult
+internal sealed class EventStream(ILabGroup group, long after, bool follow, ApiServices services) : IResult
 {
     private static readonly byte[] Beginning = Encoding.UTF8.GetBytes("retry: 1000\n\n");
     private static readonly byte[] SignOfLife = Encoding.UTF8.GetBytes(":\n\n");
@@ -32,14 +29,12 @@ internal sealed class EventStream(ILabGroup group, long after, bool follow, Time
     public async Task ExecuteAsync(HttpContext httpContext)
     {
         HttpResponse response = httpContext.Response;
-        TimeProvider time = httpContext.RequestServices.GetRequiredService<TimeProvider>();
-        CancellationToken stopping = httpContext.RequestServices.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(httpContext.RequestAborted, stopping);
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(httpContext.RequestAborted, services.Stopping);
         try
         {
             Begin(httpContext, "text/event-stream");
             await response.Body.WriteAsync(Beginning, ended.Token);
-            await WriteEventsAsync(response, time, ended);
+            await WriteEventsAsync(response, ended);
         }
         catch (OperationCanceledException) when (ended.IsCancellationRequested)
         {
@@ -51,11 +46,11 @@ internal sealed class EventStream(ILabGroup group, long after, bool follow, Time
         }
         finally
         {
-            limit.Leave();
+            services.EventStreams.Release();
         }
     }
 
-    private async Task WriteEventsAsync(HttpResponse response, TimeProvider time, CancellationTokenSource ended)
+    private async Task WriteEventsAsync(HttpResponse response, CancellationTokenSource ended)
     {
         await using IAsyncEnumerator<LabEvent> events = group.EventsAsync(after, follow, ended.Token).GetAsyncEnumerator(ended.Token);
         while (true)
@@ -67,7 +62,7 @@ internal sealed class EventStream(ILabGroup group, long after, bool follow, Time
                 {
                     // No further event is ready: the written ones go out together.
                     await response.Body.FlushAsync(ended.Token);
-                    await StayAliveAsync(next, response, time, ended.Token);
+                    await StayAliveAsync(next, response, ended.Token);
                 }
 
                 if (!await next)
@@ -88,14 +83,12 @@ internal sealed class EventStream(ILabGroup group, long after, bool follow, Time
     }
 
     // Proxies and clients close a stream that is silent for long, and only a write shows that a client is gone.
-    private async Task StayAliveAsync(Task next, HttpResponse response, TimeProvider time, CancellationToken ended)
+    private async Task StayAliveAsync(Task next, HttpResponse response, CancellationToken ended)
     {
         while (true)
         {
-            using var enough = CancellationTokenSource.CreateLinkedTokenSource(ended);
-            Task first = await Task.WhenAny(next, Task.Delay(heartbeat, time, enough.Token));
-            await enough.CancelAsync();
-            if (first == next)
+            await next.WaitAsync(services.Options.EventHeartbeat, services.Time, ended).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (next.IsCompleted)
             {
                 return;
             }
@@ -111,27 +104,6 @@ internal sealed class EventStream(ILabGroup group, long after, bool follow, Time
         string data = JsonSerializer.Serialize(EventRow.From(item), options);
         return Encoding.UTF8.GetBytes(string.Create(CultureInfo.InvariantCulture, $"id: {item.Number}\ndata: {data}\n\n"));
     }
-}
-
-internal sealed class EventStreamLimit(IOptions<RaftApiOptions> options)
-{
-    private int _open;
-
-    public int Most { get; } = options.Value.MaxEventStreams;
-
-    /// <summary>Takes a place, or returns false where none is left.</summary>
-    public bool TryEnter()
-    {
-        if (Interlocked.Increment(ref _open) <= Most)
-        {
-            return true;
-        }
-
-        Leave();
-        return false;
-    }
-
-    public void Leave() => Interlocked.Decrement(ref _open);
 }
 
 /// <summary>The event stream of a group as server-sent events.</summary>
@@ -156,13 +128,9 @@ internal static class EventRoutes
 
         // A stream that has begun cannot be answered with 404 any more.
         await call.StatusAsync();
-        EventStreamLimit limit = call.Http.RequestServices.GetRequiredService<EventStreamLimit>();
-        if (!limit.TryEnter())
-        {
-            throw ApiException.Unavailable($"{limit.Most} event streams are open, which is the limit; close one");
-        }
-
-        return new EventStream(call.Group, after, follow, call.Options.EventHeartbeat, limit);
+        return call.Services.EventStreams.Wait(0)
+            ? new EventStream(call.Group, after, follow, call.Services)
+            : throw ApiException.Unavailable($"{call.Options.MaxEventStreams} event streams are open, which is the limit; close one");
     }
 
     private static long After(ApiCall call)

@@ -22,9 +22,6 @@ internal sealed class HostGuard(RequestDelegate next, IOptions<RaftApiOptions> o
 
     private readonly HostString[] _allowed = [.. options.Value.AllowedHosts.Select(static name => new HostString(name))];
 
-    /// <summary>Nearly all requests name the same host.</summary>
-    private string? _lastAdmitted;
-
     public Task InvokeAsync(HttpContext context)
     {
         IHeaderDictionary headers = context.Response.Headers;
@@ -32,13 +29,7 @@ internal sealed class HostGuard(RequestDelegate next, IOptions<RaftApiOptions> o
         headers["Cross-Origin-Resource-Policy"] = "same-origin";
 
         // Every browser names the host; some monitors speak HTTP/1.0 and do not.
-        string? named = context.Request.Headers.Host;
-        if (named != _lastAdmitted)
-        {
-            CheckHost(context.Request.Host);
-            _lastAdmitted = named;
-        }
-
+        CheckHost(context.Request.Host);
         StringValues origin = context.Request.Headers.Origin;
         if (origin.Count > 0 && !IsOwnOrigin(origin, context.Request))
         {

@@ -1,4 +1,3 @@
-using System.Reflection;
 using System.Text.RegularExpressions;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -42,11 +41,21 @@ internal static partial class ApiDescription
     public static void MapApiDescription(this IEndpointRouteBuilder routes)
     {
         routes.MapOpenApi("/openapi/{documentName}.json");
-        foreach (PageFile file in PageFile.All)
-        {
-            routes.MapGet(file.Path, file.SendAsync).ExcludeFromDescription();
-        }
+        MapPageFile(routes, ApiPaths.Page, "docs.html", "text/html");
+        MapPageFile(routes, ApiPaths.Page + "/docs.js", "docs.js", "text/javascript");
+        MapPageFile(routes, ApiPaths.Page + "/docs.css", "docs.css", "text/css");
     }
+
+    /// <summary>Serves a file of the page that shows the API. It lies in the assembly, so the page needs no folder and no other host.</summary>
+    private static void MapPageFile(IEndpointRouteBuilder routes, string path, string file, string mediaType) => routes.MapGet(path, context =>
+    {
+        context.Response.Headers.CacheControl = "no-cache";
+        context.Response.Headers.ContentSecurityPolicy =
+            "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src data:; "
+            + "frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
+        Stream content = typeof(ApiDescription).Assembly.GetManifestResourceStream($"Page.{file}")!;
+        return Results.Stream(content, $"{mediaType}; charset=utf-8").ExecuteAsync(context);
+    }).ExcludeFromDescription();
 
     private static Task AllowNumbersAsync(OpenApiSchema schema, OpenApiSchemaTransformerContext context, CancellationToken cancellation)
     {
@@ -114,41 +123,4 @@ internal static partial class ApiDescription
 
     [GeneratedRegex(@"\W+", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
     private static partial Regex NotAWord();
-}
-
-/// <summary>A file of the page that shows the API. It lies in the assembly, so the page needs no folder and no other host.</summary>
-internal sealed class PageFile
-{
-    private readonly byte[] _content;
-    private readonly string _contentType;
-
-    private PageFile(string path, string file, string contentType)
-    {
-        Path = path;
-        _contentType = contentType;
-        using Stream stream = Assembly.GetExecutingAssembly().GetManifestResourceStream($"Page.{file}")
-            ?? throw new InvalidOperationException($"the file '{file}' is missing in the assembly");
-        _content = new byte[stream.Length];
-        stream.ReadExactly(_content);
-    }
-
-    public static IReadOnlyList<PageFile> All { get; } =
-    [
-        new(ApiPaths.Page, "docs.html", "text/html; charset=utf-8"),
-        new(ApiPaths.Page + "/docs.js", "docs.js", "text/javascript; charset=utf-8"),
-        new(ApiPaths.Page + "/docs.css", "docs.css", "text/css; charset=utf-8"),
-    ];
-
-    public string Path { get; }
-
-    public async Task SendAsync(HttpContext context)
-    {
-        context.Response.ContentType = _contentType;
-        context.Response.ContentLength = _content.Length;
-        context.Response.Headers.CacheControl = "no-cache";
-        context.Response.Headers.ContentSecurityPolicy =
-            "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self'; img-src data:; "
-            + "frame-ancestors 'none'; base-uri 'none'; form-action 'none'";
-        await context.Response.Body.WriteAsync(_content, context.RequestAborted);
-    }
 }

@@ -1,6 +1,4 @@
 using Microsoft.AspNetCore.Http;
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Hosting;
 
 namespace RaftOrleans.Web;
 
@@ -24,9 +22,7 @@ internal static class BenchRoutes
         }
 
         await KeyValueOnly.RequireAsync(call.Lab, call.Group, call.Ended);
-        IServiceProvider services = call.Http.RequestServices;
-        BenchTurn turn = services.GetRequiredService<BenchTurn>();
-        if (!turn.TryEnter())
+        if (!call.Services.Measurement.Wait(0))
         {
             throw new ApiException(StatusCodes.Status409Conflict, "a measurement is under way; two would measure each other");
         }
@@ -34,8 +30,7 @@ internal static class BenchRoutes
         try
         {
             // The time limit of other requests does not apply: the client sets the time.
-            using var ended = CancellationTokenSource.CreateLinkedTokenSource(
-                call.Http.RequestAborted, services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping);
+            using var ended = CancellationTokenSource.CreateLinkedTokenSource(call.Http.RequestAborted, call.Services.Stopping);
             List<BenchRow> rows = [];
             foreach (int callers in request.Callers)
             {
@@ -47,18 +42,7 @@ internal static class BenchRoutes
         }
         finally
         {
-            turn.Leave();
+            call.Services.Measurement.Release();
         }
     }
-}
-
-/// <summary>Lets one measurement at a time in.</summary>
-internal sealed class BenchTurn
-{
-    private int _isTaken;
-
-    /// <summary>Takes the turn, or returns false where another client has it.</summary>
-    public bool TryEnter() => Interlocked.Exchange(ref _isTaken, 1) == 0;
-
-    public void Leave() => Volatile.Write(ref _isTaken, 0);
 }

@@ -7,14 +7,14 @@ internal static class KeyValueReadRoutes
     /// <summary>Most keys in one answer; <c>after</c> asks for those that follow.</summary>
     public const int MaxKeys = 10_000;
 
-    /// <summary>Reads the consistency that the query asks for. The read itself is not in it yet.</summary>
+    /// <summary>Reads the consistency that the query asks for: by default stale for a node, and linearizable for a group.</summary>
     /// <exception cref="ApiException">There is no such consistency, or a number is out of range.</exception>
-    public static ReadRequest Consistency(ApiCall call, ReadConsistency fallback)
+    public static ReadRequest Consistency(ApiCall call)
     {
         string? text = call.Query.Text("consistency");
         ReadConsistency consistency = text?.ToLowerInvariant() switch
         {
-            null => fallback,
+            null => call.NamesNode ? ReadConsistency.Stale : ReadConsistency.Linearizable,
             "linearizable" => ReadConsistency.Linearizable,
             "lease" => ReadConsistency.Lease,
             "bounded" => ReadConsistency.Bounded,
@@ -47,12 +47,6 @@ internal static class KeyValueReadRoutes
         KeyValueRead read = await new KeyValueClient(call.Lab, call.Group).GetAsync(key, rests, via, within, call.Ended);
         Answered(call, read.Answer, via);
         return read;
-    }
-
-    public static async Task<ValueAnswer> GetAsync(ApiCall call, string key, ReadRequest rests, NodeId? via)
-    {
-        KeyValueRead read = await ReadAsync(call, key, rests, via, call.Within);
-        return new ValueAnswer(key, KeyValueWriteRoute.JsonOf(read.Value), read.Value is not null, read.Answer.Index);
     }
 
     /// <summary>A page of the state that the query asks for: keys and values or documents in order, or the whole state of another state machine.</summary>

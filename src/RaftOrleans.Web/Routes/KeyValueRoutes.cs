@@ -11,8 +11,7 @@ internal static class KeyValueRoutes
     {
         foreach (KeyValueWriteRoute write in KeyValueWriteRoute.All)
         {
-            DescribeWrite(write, routes.Post(write.Name, write.Summary, async call => Json(await WriteAsync(call, write, via: null))))
-                .Answers<WriteAnswer>();
+            MapWrite(routes, write, write.Summary);
         }
 
         routes.Get("get/{**key}", "The value of a key", GetAsync)
@@ -21,27 +20,38 @@ internal static class KeyValueRoutes
             .Query("key", "The key, where it cannot be written in a path.")
             .Answers<ValueAnswer>()
             .Fails(400, 404, 503);
-        routes.Get("state_machine", "All keys and values, or all documents, a page at a time; or the whole state of another state machine", ListAsync)
-            .Query("prefix", "Only keys that begin with this.")
-            .Query("after", "Only keys or documents after this one.")
-            .Query("limit", $"Most keys, 1 to {KeyValueReadRoutes.MaxKeys} (default).")
+        MapState(routes, "All keys and values, or all documents, a page at a time; or the whole state of another state machine")
             .Consistency("linearizable (default), lease, bounded, session or stale.")
-            .Query("node", "The node to ask: n1, n2, ..., leader, follower or random.")
-            .Answers<StateMachineAnswer>()
-            .Fails(400, 404, 503);
+            .Query("node", "The node to ask: n1, n2, ..., leader, follower or random.");
     }
 
-    /// <summary>Describes the body and the failures of a write.</summary>
-    public static ApiRoute DescribeWrite(KeyValueWriteRoute write, ApiRoute route) =>
-        route.Takes(write.Request).Fails(400, 404, 409, 410, 413, 503, 504);
+    /// <summary>Adds the route of a write, to a group or to one of its nodes.</summary>
+    public static void MapWrite(ApiRoutes routes, KeyValueWriteRoute write, string summary) =>
+        routes.Post(write.Name, summary, call => WriteAsync(call, write))
+            .Takes(write.Request)
+            .Fails(400, 404, 409, 410, 413, 503, 504)
+            .Answers<WriteAnswer>();
 
-    /// <summary>Carries out a write.</summary>
-    /// <param name="write">Which.</param>
-    /// <param name="via">Finds the node to ask once the body has been read, or null for the leader.</param>
-    public static async Task<WriteAnswer> WriteAsync(ApiCall call, KeyValueWriteRoute write, Func<Task<NodeId>>? via)
+    /// <summary>Adds the route of the whole state, of a group or of one of its nodes.</summary>
+    public static ApiRoute MapState(ApiRoutes routes, string summary) => routes.Get("state_machine", summary, ListAsync)
+        .Query("prefix", "Only keys that begin with this.")
+        .Query("after", "Only keys or documents after this one.")
+        .Query("limit", $"Most keys, 1 to {KeyValueReadRoutes.MaxKeys} (default).")
+        .Answers<StateMachineAnswer>()
+        .Fails(400, 404, 503);
+
+    public static async Task<IResult> GetAsync(ApiCall call)
+    {
+        string key = KeyOfPath(call);
+        ReadRequest rests = KeyValueReadRoutes.Consistency(call);
+        KeyValueRead read = await KeyValueReadRoutes.ReadAsync(call, key, rests, await call.ViaAsync(), call.Within);
+        return Json(new ValueAnswer(key, KeyValueWriteRoute.JsonOf(read.Value), read.Value is not null, read.Answer.Index));
+    }
+
+    private static async Task<IResult> WriteAsync(ApiCall call, KeyValueWriteRoute write)
     {
         ChangeRequest request = (ChangeRequest)await call.BodyAsync(write.Request);
-        return await write.RunAsync(call, write.BodyOf(request), "", Proposals.Options(call, request, via is null ? null : await via()));
+        return Json(await write.RunAsync(call, write.BodyOf(request), "", Proposals.Options(call, request, await call.ViaAsync())));
     }
 
     /// <summary>The key of a path, exactly as the client meant it.</summary>
@@ -49,7 +59,7 @@ internal static class KeyValueRoutes
     /// The server has decoded the path but for <c>%2F</c>, so a key that holds a slash and one that holds the text "%2F" look alike in it.
     /// The path as it was sent tells them apart; the key is as many of its last parts as the decoded one has.
     /// </remarks>
-    public static string KeyOfPath(ApiCall call)
+    private static string KeyOfPath(ApiCall call)
     {
         string? decoded = (string?)call.Http.GetRouteValue("key");
         if (string.IsNullOrEmpty(decoded))
@@ -69,22 +79,6 @@ internal static class KeyValueRoutes
         return Uri.UnescapeDataString(string.Join('/', parts[Math.Max(0, parts.Length - count)..]));
     }
 
-    private static async Task<IResult> GetAsync(ApiCall call)
-    {
-        string key = KeyOfPath(call);
-        ReadRequest rests = KeyValueReadRoutes.Consistency(call, ReadConsistency.Linearizable);
-        return Json(await KeyValueReadRoutes.GetAsync(call, key, rests, await ViaAsync(call)));
-    }
-
-    private static async Task<IResult> ListAsync(ApiCall call)
-    {
-        ReadRequest rests = KeyValueReadRoutes.Consistency(call, ReadConsistency.Linearizable);
-        return Json(await KeyValueReadRoutes.StateAsync(call, rests, await ViaAsync(call)));
-    }
-
-    /// <summary>The node that the query names, or null where it names none.</summary>
-    public static async Task<NodeId?> ViaAsync(ApiCall call) =>
-        call.Query.Text("node") is { } text
-            ? Selection.Parse("node", text).ResolveOne(await call.StatusAsync(), call.Random, node => node.Health == NodeHealth.Running)
-            : null;
+    private static async Task<IResult> ListAsync(ApiCall call) =>
+        Json(await KeyValueReadRoutes.StateAsync(call, KeyValueReadRoutes.Consistency(call), await call.ViaAsync()));
 }

@@ -14,26 +14,20 @@ internal static class NodeRoutes
         routes.Get("status", "What the node is and holds", StatusAsync).Answers<NodeStatusAnswer>().Fails(Failures);
         foreach (KeyValueWriteRoute write in KeyValueWriteRoute.All)
         {
-            ApiRoute route = routes.Post(write.Name, $"{write.Summary}; only the leader takes it", call => WriteAsync(call, write));
-            KeyValueRoutes.DescribeWrite(write, route).Answers<WriteAnswer>();
+            KeyValueRoutes.MapWrite(routes, write, $"{write.Summary}; only the leader takes it");
         }
 
-        routes.Get("get/{**key}", "The value of a key, from the node's own state", GetAsync)
+        routes.Get("get/{**key}", "The value of a key, from the node's own state", KeyValueRoutes.GetAsync)
             .Consistency("stale (default), session, bounded, lease or linearizable.")
             .Query("key", "The key, where it cannot be written in a path.")
             .Answers<ValueAnswer>()
             .Fails(Failures);
-        routes.Get("state_machine", "All keys and values of the node's own state, a page at a time", ListAsync)
-            .Query("prefix", "Only keys that begin with this.")
-            .Query("after", "Only keys or documents after this one.")
-            .Query("limit", $"Most keys, 1 to {KeyValueReadRoutes.MaxKeys} (default).")
-            .Consistency("stale (default), session, bounded, lease or linearizable.")
-            .Answers<StateMachineAnswer>()
-            .Fails(Failures);
+        KeyValueRoutes.MapState(routes, "All keys and values of the node's own state, a page at a time")
+            .Consistency("stale (default), session, bounded, lease or linearizable.");
         StateMachineRoutes.DescribeCall(
-            routes.Post("call", "Proposes a command of the state machine, in words; only the leader takes it", CallAsync));
+            routes.Post("call", "Proposes a command of the state machine, in words; only the leader takes it", StateMachineRoutes.CallAsync));
         StateMachineRoutes.DescribeAsk(
-            routes.Get("ask", "Asks the node's own state machine, in words", AskAsync),
+            routes.Get("ask", "Asks the node's own state machine, in words", StateMachineRoutes.AskAsync),
             "stale (default), session, bounded, lease or linearizable.");
         RawMessageRoutes.Map(routes, aliases);
     }
@@ -67,32 +61,6 @@ internal static class NodeRoutes
         {
             StateMachineNext = state?.Next,
         });
-    }
-
-    private static async Task<IResult> WriteAsync(ApiCall call, KeyValueWriteRoute write) =>
-        Json(await KeyValueRoutes.WriteAsync(call, write, async () => (await RunningAsync(call)).Id));
-
-    private static async Task<IResult> GetAsync(ApiCall call)
-    {
-        string key = KeyValueRoutes.KeyOfPath(call);
-        ReadRequest rests = KeyValueReadRoutes.Consistency(call, ReadConsistency.Stale);
-        NodeStatus node = await RunningAsync(call);
-        return Json(await KeyValueReadRoutes.GetAsync(call, key, rests, node.Id));
-    }
-
-    private static async Task<IResult> ListAsync(ApiCall call)
-    {
-        ReadRequest rests = KeyValueReadRoutes.Consistency(call, ReadConsistency.Stale);
-        NodeStatus node = await RunningAsync(call);
-        return Json(await KeyValueReadRoutes.StateAsync(call, rests, node.Id));
-    }
-
-    private static Task<IResult> CallAsync(ApiCall call) => StateMachineRoutes.CallAsync(call, async () => (await RunningAsync(call)).Id);
-
-    private static async Task<IResult> AskAsync(ApiCall call)
-    {
-        ReadRequest rests = KeyValueReadRoutes.Consistency(call, ReadConsistency.Stale);
-        return await StateMachineRoutes.AskAsync(call, rests, (await RunningAsync(call)).Id);
     }
 
     public static async Task<NodeStatus> RunningAsync(ApiCall call) => Running((await call.StatusAsync()).Node(call.Node()));

@@ -14,7 +14,7 @@ internal static class StateMachineRoutes
 
     public static void Map(ApiRoutes routes)
     {
-        DescribeCall(routes.Post("call", "Proposes a command of the group's state machine, in words", call => CallAsync(call, via: null)));
+        DescribeCall(routes.Post("call", "Proposes a command of the group's state machine, in words", CallAsync));
         DescribeAsk(
             routes.Get("ask", "Asks the group's state machine, in words", AskAsync)
                 .Query("node", "The node to ask: n1, n2, ..., leader, follower or random. Without it the leader, whoever that is."),
@@ -35,8 +35,7 @@ internal static class StateMachineRoutes
         .Fails(400, 404, 503);
 
     /// <summary>Carries out a command.</summary>
-    /// <param name="via">Finds the node to ask once the body has been read, or null for the leader.</param>
-    public static async Task<IResult> CallAsync(ApiCall call, Func<Task<NodeId>>? via)
+    public static async Task<IResult> CallAsync(ApiCall call)
     {
         CallRequest request = await call.BodyAsync<CallRequest>();
         if (request.Words.Count is 0 or > MaxWords)
@@ -48,7 +47,7 @@ internal static class StateMachineRoutes
         CommandOptions how = Proposals.Options(call, request, via: null);
         string machine = await call.Group.GetStateMachineAsync(call.Ended);
         ReadOnlyMemory<byte> command = await call.Lab.StateMachines.EncodeCommandAsync(machine, words, call.Ended);
-        how = via is null ? how : how with { Via = await via() };
+        how = how with { Via = await call.ViaAsync() };
         ProposalAnswer answer = await Proposals.WaitAsync(call, how, call.Group.SendAsync(command, how, call.Ended));
         Proposals.RequireApplied(answer, answer.Describe(call.GroupName, how));
         StateMachineResult result = await call.Lab.StateMachines.ReadResultAsync(machine, answer.Result, call.Ended);
@@ -56,22 +55,16 @@ internal static class StateMachineRoutes
     }
 
     /// <summary>Answers a query.</summary>
-    /// <param name="rests">What the answer may rest on.</param>
-    /// <param name="via">The node to ask, or null for the leader.</param>
-    public static async Task<IResult> AskAsync(ApiCall call, ReadRequest rests, NodeId? via)
+    public static async Task<IResult> AskAsync(ApiCall call)
     {
+        ReadRequest rests = KeyValueReadRoutes.Consistency(call);
+        NodeId? via = await call.ViaAsync();
         IReadOnlyList<string> words = call.Query.Texts("word", MaxWords);
         string machine = await call.Group.GetStateMachineAsync(call.Ended);
         rests = rests with { Query = await call.Lab.StateMachines.EncodeQueryAsync(machine, words, call.Ended) };
         ReadAnswer answer = KeyValueReadRoutes.Answered(call, await call.Group.ReadAsync(rests, via, call.Within, call.Ended), via);
         StateMachineResult result = await call.Lab.StateMachines.ReadResultAsync(machine, answer.Result, call.Ended);
         return Json(new AskAnswer(result.Success, answer.Index, JsonElement.Parse(result.Json)));
-    }
-
-    private static async Task<IResult> AskAsync(ApiCall call)
-    {
-        ReadRequest rests = KeyValueReadRoutes.Consistency(call, ReadConsistency.Linearizable);
-        return await AskAsync(call, rests, await KeyValueRoutes.ViaAsync(call));
     }
 
     private static string WordOf(JsonElement word) => word.ValueKind == JsonValueKind.String ? RequestBody.TextOf("words", word) : word.GetRawText();
