@@ -74,6 +74,22 @@ public abstract class DashboardPanel : ComponentBase, IDisposable
         }
     }
 
+    /// <summary>Records the steps of the group for as long as the panel is shown.</summary>
+    /// <returns>Null if the world cannot report steps, or the page has gone.</returns>
+    private protected async Task<StepHistory?> WatchStepsAsync(StepHistories histories)
+    {
+        try
+        {
+            StepHistories.Watched watched = await histories.WatchAsync(State.Lab, State.GroupName, Gone);
+            Own(watched);
+            return watched.History;
+        }
+        catch (Exception failure) when (failure is LabException or OperationCanceledException)
+        {
+            return null;
+        }
+    }
+
     protected virtual void Dispose(bool isDisposing)
     {
         _isOver = true;
