@@ -96,6 +96,8 @@ internal sealed partial class NodeServer
 
     public NodeTurns Turns => _turns;
 
+    public NodeTimer Timer => _timer;
+
     /// <summary>Its grain as an object. Any thread of this silo may call it, without the cost of a grain call.</summary>
     public IRaftNodeGrain Calls => _grain;
 
@@ -122,11 +124,8 @@ internal sealed partial class NodeServer
         }
 
         _process?.End();
-        StopTimer();
+        _timer.Stop();
     }
-
-    /// <summary>May be called from any thread.</summary>
-    public void StopTimer() => _timer.Stop();
 
     private void Deliver(MessageEnvelope envelope)
     {

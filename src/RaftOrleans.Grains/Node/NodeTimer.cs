@@ -14,7 +14,7 @@ internal abstract class NodeTimer(NodeClock clock, NodeTurns turns, Action elaps
     private TimeSpan _lostAt = TimeSpan.MaxValue;
     private volatile bool _isStopped;
 
-    protected bool IsStopped => _isStopped;
+    public bool IsStopped => _isStopped;
 
     /// <summary>Makes sure that the timer elapses at this time or before.</summary>
     public void SetAtLatest(TimeSpan deadline)
@@ -39,10 +39,10 @@ internal abstract class NodeTimer(NodeClock clock, NodeTurns turns, Action elaps
     protected abstract void Set(TimeSpan deadline, bool isLost);
 
     /// <summary>May be called from any thread.</summary>
-    protected void Tick() => turns.Post(static timer => ((NodeTimer)timer!).Elapse(), this);
+    public void Tick() => turns.Post(static timer => ((NodeTimer)timer!).Elapse(), this);
 
     /// <summary>Rounds up, because a timer counts whole milliseconds and would elapse a little too early. May be called from any thread.</summary>
-    protected TimeSpan TimeUntil(TimeSpan deadline) =>
+    public TimeSpan TimeUntil(TimeSpan deadline) =>
         TimeSpan.FromMilliseconds(Math.Clamp(Math.Ceiling((deadline - clock.Peek()).TotalMilliseconds), 0, TimeSpan.FromDays(1).TotalMilliseconds));
 
     private void Elapse()
@@ -55,44 +55,10 @@ internal abstract class NodeTimer(NodeClock clock, NodeTurns turns, Action elaps
     }
 }
 
-/// <summary>The timer of a node in a grain. It is a grain timer, so it follows the grains' clock and ends with the activation.</summary>
-internal sealed class GrainNodeTimer(IGrainBase grain, NodeClock clock, NodeTurns turns, Action elapsed) : NodeTimer(clock, turns, elapsed)
+/// <summary>The timer of a node in a grain. It is a grain timer, so it ends with the activation.</summary>
+internal sealed class GrainNodeTimer(RaftNodeGrain grain, NodeClock clock, NodeTurns turns, Action elapsed) : NodeTimer(clock, turns, elapsed)
 {
-    private volatile IGrainTimer? _timer;
-
-    public override void Stop()
-    {
-        base.Stop();
-        _timer?.Dispose();
-    }
-
-    /// <summary>A grain timer is not thread-safe: it can lose a change that another thread makes during a tick.</summary>
-    protected override void Set(TimeSpan deadline, bool isLost) => grain.GrainContext.Scheduler.QueueAction(() => SetInGrain(deadline, isLost));
-
-    private void SetInGrain(TimeSpan deadline, bool isLost)
-    {
-        if (IsStopped)
-        {
-            return;
-        }
-
-        if (_timer is { } timer && !isLost)
-        {
-            timer.Change(TimeUntil(deadline), Timeout.InfiniteTimeSpan);
-            return;
-        }
-
-        // A grain timer whose tick was rejected never ticks again.
-        _timer?.Dispose();
-        _timer = grain.RegisterGrainTimer(
-            static timer =>
-            {
-                timer.Tick();
-                return Task.CompletedTask;
-            },
-            this,
-            new GrainTimerCreationOptions(TimeUntil(deadline), Timeout.InfiniteTimeSpan) { Interleave = true });
-    }
+    protected override void Set(TimeSpan deadline, bool isLost) => grain.SetTimer(deadline, isLost);
 }
 
 /// <summary>The timer of a founding silo's node, which runs before Orleans does and has no grain.</summary>

@@ -16,6 +16,41 @@ namespace RaftOrleans.Grains;
 internal sealed class RaftNodeGrain : Grain, IRaftNodeGrain, IDisposable
 {
     private NodeServer _server = null!;
+    private volatile IGrainTimer? _timer;
+
+    /// <summary>A crash arrives here, from the control grain. It ends the node's process and keeps its disk.</summary>
+    public Task Crash() => InTurnAsync(static server => server.Crash());
+
+    /// <summary>A partition arrives here, with all other faults of network, disk and clock.</summary>
+    public Task Apply(FaultPlan plan) => InTurnAsync(server => server.Apply(plan));
+
+    /// <summary>The timers of election and heartbeat fire here. They share one grain timer, which is set to the node's next deadline.</summary>
+    private Task OnTimerAsync()
+    {
+        _server.Timer.Tick();
+        return Task.CompletedTask;
+    }
+
+    /// <remarks>A grain timer is not thread-safe: it can lose a change that another thread makes during a tick.</remarks>
+    /// <param name="isLost">Whether the last tick has not come. A grain timer whose tick was rejected never ticks again.</param>
+    public void SetTimer(TimeSpan deadline, bool isLost) => GrainContext.Scheduler.QueueAction(() =>
+    {
+        if (_server.Timer.IsStopped)
+        {
+            return;
+        }
+
+        TimeSpan wait = _server.Timer.TimeUntil(deadline);
+        if (_timer is null || isLost)
+        {
+            _timer?.Dispose();
+            _timer = this.RegisterGrainTimer(OnTimerAsync, new GrainTimerCreationOptions(wait, Timeout.InfiniteTimeSpan) { Interleave = true });
+        }
+        else
+        {
+            _timer.Change(wait, Timeout.InfiniteTimeSpan);
+        }
+    });
 
     public override Task OnActivateAsync(CancellationToken cancellationToken)
     {
@@ -28,7 +63,11 @@ internal sealed class RaftNodeGrain : Grain, IRaftNodeGrain, IDisposable
         InTurnAsync(server => server.SwitchOff(isWithSilo: reason.ReasonCode == DeactivationReasonCode.ShuttingDown));
 
     /// <summary>A silo that is stopped abruptly deactivates no grains, and would leave the timer running in its process.</summary>
-    public void Dispose() => _server?.StopTimer();
+    public void Dispose()
+    {
+        _server?.Timer.Stop();
+        _timer?.Dispose();
+    }
 
     public Task Deliver(MessageEnvelope envelope)
     {
@@ -60,8 +99,6 @@ internal sealed class RaftNodeGrain : Grain, IRaftNodeGrain, IDisposable
 
     public Task<EventBatch> TakeEvents() => InTurnAsync(static server => Task.FromResult(server.TakeEvents()));
 
-    public Task Crash() => InTurnAsync(static server => server.Crash());
-
     public Task Start(long? identity = null) => InTurnAsync(server => server.Start(identity));
 
     public Task Restart() => InTurnAsync(static server => server.Restart());
@@ -83,8 +120,6 @@ internal sealed class RaftNodeGrain : Grain, IRaftNodeGrain, IDisposable
     public Task<bool> Duplicate() => Fault("duplicate a node").InTurnAsync(static server => server.Duplicate());
 
     public Task LoseRecords() => Fault("lose the records of a node").InTurnAsync(static server => server.LoseRecords());
-
-    public Task Apply(FaultPlan plan) => InTurnAsync(server => server.Apply(plan));
 
     public Task Wake(long planVersion, NodePlaces? places = null) => InTurnAsync(server => server.Wake(planVersion, places));
 
