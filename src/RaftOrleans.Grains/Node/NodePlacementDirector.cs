@@ -20,7 +20,7 @@ internal sealed class NodePlacementStrategy : PlacementStrategy
 
 /// <summary>Places a node where its group's control wants it. While its home silo is down, calls fail and messages vanish.</summary>
 internal sealed class NodePlacementDirector(
-    IOptions<RaftGrainsOptions> options, SiloControls controls, ISiloStatusOracle silos, SiloNodes nodes, IClusterManifestProvider manifests)
+    IOptions<RaftGrainsOptions> options, SiloControls controls, ISiloStatusOracle silos, IClusterManifestProvider manifests)
     : IPlacementDirector
 {
     public async Task<SiloAddress> OnAddActivation(PlacementStrategy strategy, PlacementTarget target, IPlacementContext context)
@@ -39,7 +39,6 @@ internal sealed class NodePlacementDirector(
             return there[Random.Shared.Next(there.Length)];
         }
 
-        nodes.IsAway(group, node, place);
         throw new SiloUnavailableException($"silo '{place}', where node {node} of group '{group}' is at home, is not there");
     }
 }

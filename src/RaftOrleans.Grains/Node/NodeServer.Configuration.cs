@@ -38,10 +38,7 @@ internal sealed partial class NodeServer
             SetPlaces(configuration.Places);
             ulong seed = DeterministicRandom.Derive(_options.SeedOrRandom, NameHash.Of(_group), (ulong)_id.Number);
             NodeNetwork network = new(
-                _server,
-                peer => envelope => PeerOf(peer.Number).Send(envelope.Messages, _identity),
-                DeterministicRandom.Derive(seed, 1),
-                peer => PeerOf(peer.Number).Presence != ServerPresence.Present && _neighbours.IsKnownToBeAway(_group, peer));
+                _server, peer => envelope => PeerOf(peer.Number).Send(envelope.Messages, _identity), DeterministicRandom.Derive(seed, 1));
             (_id, _identity) = (new NodeId(_server.Number, configuration.Incarnation), configuration.Identity);
             GroupSpecification group = configuration.Group with { Options = _newestOptions ?? configuration.Group.Options };
             NodeEnvironment environment = new(

@@ -5,9 +5,28 @@ namespace RaftOrleans.Grains.Tests.Network;
 
 public class PeerTests
 {
-    private readonly Peer _peer = new("g/n2", new FakeNodeGrain(), new SiloNodes(Fake.Of<ISiloStatusOracle>(static (_, _) => null), TimeProvider.System));
+    private readonly FakeNodeGrain _grain = new();
+    private readonly Peer _peer;
     private readonly SiloLink _one = LinkTo("one", 11_111);
     private readonly SiloLink _other = LinkTo("other", 11_112);
+    private SiloAddress[] _active = [];
+
+    /// <summary>Each active silo is called "one".</summary>
+    public PeerTests() => _peer = new("g/n2", _grain, new SiloNodes(Fake.Of<ISiloStatusOracle>((method, arguments) =>
+        method.Name == nameof(ISiloStatusOracle.GetActiveSilos) ? _active : (arguments![1] = "one") is not null)));
+
+    /// <summary>Orleans would try several times to place the peer for each message, and log each failure.</summary>
+    [Fact]
+    public void Nothing_is_sent_to_a_peer_until_its_home_is_back()
+    {
+        _peer.Home = "one";
+        _peer.Send([], identity: 1);
+        Assert.Empty(_grain.Envelopes);
+
+        _active = [_one.Address];
+        _peer.Send([], identity: 1);
+        Assert.Single(_grain.Envelopes);
+    }
 
     [Fact]
     public void A_greeting_that_the_farewell_has_overtaken_does_not_count()

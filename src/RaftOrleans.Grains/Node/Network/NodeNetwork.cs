@@ -8,7 +8,6 @@ namespace RaftOrleans.Grains;
 internal sealed class NodeNetwork
 {
     private readonly Func<NodeId, Action<MessageEnvelope>> _linkTo;
-    private readonly Func<NodeId, bool> _isAway;
     private readonly DeterministicRandom _random;
     private readonly PriorityQueue<(Message Message, long Epoch), (TimeSpan Arrival, long Number)> _underWay = new();
     private readonly Dictionary<int, TaskCompletionSource<Message>> _outside = [];
@@ -20,10 +19,8 @@ internal sealed class NodeNetwork
 
     /// <param name="linkTo">Returns what sends messages to a server, without waiting for them to arrive.</param>
     /// <param name="seed">For what is random.</param>
-    /// <param name="isAway">Whether the machine of a server is known to be off, or null if that cannot be known.</param>
-    public NodeNetwork(NodeId self, Func<NodeId, Action<MessageEnvelope>> linkTo, ulong seed, Func<NodeId, bool>? isAway = null)
+    public NodeNetwork(NodeId self, Func<NodeId, Action<MessageEnvelope>> linkTo, ulong seed)
     {
-        _isAway = isAway ?? (static _ => false);
         Self = self;
         _linkTo = linkTo;
         _random = new DeterministicRandom(seed);
@@ -201,7 +198,7 @@ internal sealed class NodeNetwork
         if (link is null)
         {
             NodeId server = node.WithoutIncarnation();
-            link = new PeerLink(_linkTo(server), () => _isAway(server));
+            link = new PeerLink(_linkTo(server));
             Apply(link, server);
         }
 

@@ -2,8 +2,7 @@ namespace RaftOrleans.Grains;
 
 /// <summary>A node's link to one peer, with the messages to send at the end of the turn.</summary>
 /// <param name="send">Sends messages, and does not wait for the answer.</param>
-/// <param name="isAway">Whether the peer's machine is known to be off: then messages to it vanish.</param>
-internal sealed class PeerLink(Action<MessageEnvelope> send, Func<bool> isAway)
+internal sealed class PeerLink(Action<MessageEnvelope> send)
 {
     private const int MaxWaiting = 10_000;
 
@@ -90,11 +89,5 @@ internal sealed class PeerLink(Action<MessageEnvelope> send, Func<bool> isAway)
         Send(first == 0 ? _outgoing : _outgoing[first..]);
     }
 
-    private void Send(List<Message> messages)
-    {
-        if (!isAway())
-        {
-            send(new MessageEnvelope(messages is [var single] ? [single] : [.. messages]));
-        }
-    }
+    private void Send(List<Message> messages) => send(new MessageEnvelope(messages is [var single] ? [single] : [.. messages]));
 }

@@ -1,20 +1,14 @@
 using System.Collections.Concurrent;
-using System.Collections.Immutable;
 
 namespace RaftOrleans.Grains;
 
-/// <summary>The nodes on this silo, and which of their peers cannot be reached because the silo where they are at home is not there.</summary>
-/// <param name="silos">The silos of the cluster.</param>
-internal sealed class SiloNodes(ISiloStatusOracle silos, [Clock] TimeProvider time)
+/// <summary>The nodes on this silo, and the names of the active silos.</summary>
+internal sealed class SiloNodes(ISiloStatusOracle silos)
 {
     public const int Many = SiloLoad.FewestNodes;
 
-    /// <summary>A node may move to another silo, and this silo is not informed.</summary>
-    private static readonly TimeSpan TryAgainAfter = TimeSpan.FromSeconds(5);
-
     private readonly ConcurrentDictionary<string, NodeServer> _nodes = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, NodeServer> _oneOfGroup = new(StringComparer.Ordinal);
-    private ImmutableDictionary<string, (string Home, long Since)> _away = ImmutableDictionary<string, (string, long)>.Empty;
     private volatile NamedSilos _named = new([], []);
     private long _lastStamp;
 
@@ -88,31 +82,6 @@ internal sealed class SiloNodes(ISiloStatusOracle silos, [Clock] TimeProvider ti
 
     public (int All, int Asleep) CountLeaders() => All.Where(static node => node.IsLeader)
         .Aggregate((All: 0, Asleep: 0), static (count, node) => (count.All + 1, count.Asleep + (node.IsAsleep ? 1 : 0)));
-
-    /// <param name="home">The silo where it is at home, which is not there.</param>
-    public void IsAway(string group, NodeId node, string home)
-    {
-        (string Home, long Since) absence = (home, time.GetTimestamp());
-        ImmutableInterlocked.AddOrUpdate(ref _away, GrainKeys.Of(group, node), absence, (_, _) => absence);
-    }
-
-    /// <summary>Whether a message to a node is useless. Orleans would try to place it several times, and log each failure.</summary>
-    public bool IsKnownToBeAway(string group, NodeId node)
-    {
-        // Asked for every message.
-        if (_away.IsEmpty || !_away.TryGetValue(GrainKeys.Of(group, node), out (string Home, long Since) absence))
-        {
-            return false;
-        }
-
-        if (time.GetElapsedTime(absence.Since) < TryAgainAfter && !IsThere(absence.Home))
-        {
-            return true;
-        }
-
-        ImmutableInterlocked.TryRemove(ref _away, GrainKeys.Of(group, node), out _);
-        return false;
-    }
 
     /// <summary>Whether a silo of this name is active.</summary>
     public bool IsThere(string name) => ActiveSilos.Contains(name);
