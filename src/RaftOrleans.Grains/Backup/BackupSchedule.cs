@@ -42,7 +42,7 @@ internal sealed partial class BackupSchedule(
 
                 if (_times.MayBegin(Time.GetUtcNow(), started, newest, lacksGroups: watch.Missing.Any()) && !await restore.IsPendingAsync(stop))
                 {
-                    await Task.Run(() => SaveAsync(directory, stop), stop);
+                    await SaveAsync(directory, stop);
                 }
             }
             catch (Exception failure) when (failure is LabException or IOException or UnauthorizedAccessException && !stop.IsCancellationRequested)

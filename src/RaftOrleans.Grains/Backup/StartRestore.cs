@@ -107,7 +107,7 @@ internal sealed partial class StartRestore(
     {
         if (await admission.WaitAsync(stop))
         {
-            await LateRefusal.StopAsync(RefusalOfAsync(Task.Run(() => First.RunAsync(stop), stop)), services);
+            await LateRefusal.StopAsync(RefusalOfAsync(First.RunAsync(stop)), services);
         }
     }
 

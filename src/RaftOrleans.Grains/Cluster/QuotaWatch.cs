@@ -41,18 +41,16 @@ internal sealed class QuotaWatch(
         return (use.Bytes, use.Quota?.Bytes ?? _groups.GetValueOrDefault(node.Group)?.Wish ?? 0);
     }
 
-    protected override Task RunAsync(CancellationToken stop) => _groups.Count == 0 ? Task.CompletedTask : Task.Run(
-        async () =>
+    protected override async Task RunAsync(CancellationToken stop)
+    {
+        while (_groups.Count > 0 && !stop.IsCancellationRequested)
         {
-            while (!stop.IsCancellationRequested)
-            {
-                // A burst must not fill a small budget between two looks.
-                long budget = QuotaPolicy.BudgetOf(options.Value.MemoryBytes ?? GC.GetGCMemoryInfo().TotalAvailableMemoryBytes);
-                TimeSpan idle = TimeSpan.FromSeconds(Math.Clamp((double)budget / (1 << 30), 0.2, 1));
-                await DelayAsync((Look(budget, stop) ? BusyPeriod : idle) + (PausePerNode * nodes.Count), stop);
-            }
-        },
-        CancellationToken.None);
+            // A burst must not fill a small budget between two looks.
+            long budget = QuotaPolicy.BudgetOf(options.Value.MemoryBytes ?? GC.GetGCMemoryInfo().TotalAvailableMemoryBytes);
+            TimeSpan idle = TimeSpan.FromSeconds(Math.Clamp((double)budget / (1 << 30), 0.2, 1));
+            await DelayAsync((Look(budget, stop) ? BusyPeriod : idle) + (PausePerNode * nodes.Count), stop);
+        }
+    }
 
     private static StateUse UseOf(RaftNode? core) => core?.StateMachine is IHasQuota machine ? machine.Use : new StateUse(core?.Snapshot?.EstimatedBytes ?? 0, null);
 

@@ -25,7 +25,7 @@ internal sealed partial class VersionAnnouncer(
 
     private readonly ILogger _logger = logger;
 
-    protected override Task RunAsync(CancellationToken stop) => Task.WhenAll(groups.Select(group => Task.Run(() => AnnounceAsync(group, stop), CancellationToken.None)));
+    protected override Task RunAsync(CancellationToken stop) => Task.WhenAll(groups.Select(group => AnnounceAsync(group, stop)));
 
     private async Task AnnounceAsync(VersionedGroup group, CancellationToken stop)
     {

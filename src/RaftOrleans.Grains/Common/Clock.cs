@@ -17,7 +17,7 @@ internal static class Clock
 
     /// <summary>Waits for a time, or until a stop. Never throws.</summary>
     public static ConfiguredTaskAwaitable PauseAsync(this TimeProvider time, TimeSpan pause, CancellationToken stop) =>
-        Task.Delay(pause, time, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+        Task.Delay(pause, time, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 }
 
 /// <summary>Has the container pass the <see cref="Clock"/> to a constructor.</summary>

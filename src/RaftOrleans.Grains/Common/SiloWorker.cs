@@ -47,7 +47,9 @@ internal abstract partial class SiloWorker(TimeProvider time) : ILifecyclePartic
 
     private Task StartAsync(CancellationToken cancellation)
     {
-        _work = KeepRunningAsync(_stop.Token);
+        // Not on the scheduler of the silo's lifecycle, which long work would hold up.
+        CancellationToken stop = _stop.Token;
+        _work = Task.Run(() => KeepRunningAsync(stop), CancellationToken.None);
         return Task.CompletedTask;
     }
 

@@ -36,8 +36,7 @@ internal sealed partial class WakeUpService(
                 LogNotWoken(error);
             }
 
-            await changed.WaitAsync(options.Value.WakeInterval, Time, stop).ConfigureAwait(
-                ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+            await changed.WaitAsync(options.Value.WakeInterval, Time, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 

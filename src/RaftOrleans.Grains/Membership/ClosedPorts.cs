@@ -79,7 +79,6 @@ internal sealed partial class ClosedPorts(
             return;
         }
 
-        await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         SiloLinks links = services.GetRequiredService<SiloLinks>();
         Task refresh = Task.CompletedTask;
         for (TimeSpan pause = SiloLinks.BeatPeriod; !stop.IsCancellationRequested;)

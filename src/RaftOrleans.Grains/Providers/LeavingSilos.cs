@@ -31,8 +31,6 @@ internal sealed class LeavingSilos(IClusterMembershipService membership, IServic
             return;
         }
 
-        // A sweep must not hold up the scheduler of the silo's lifecycle.
-        await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         await foreach (ClusterMembershipSnapshot _ in membership.MembershipUpdates.WithCancellation(stop))
         {
             // A grain that is still at work there is looked up and cached again.

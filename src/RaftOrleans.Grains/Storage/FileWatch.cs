@@ -21,7 +21,7 @@ internal sealed partial class FileWatch(
 
     protected override Task RunAsync(CancellationToken stop) => options.Value.VerifyInterval == TimeSpan.Zero
         ? Task.CompletedTask
-        : Task.Run(() => WatchAsync(options.Value.VerifyInterval, stop), CancellationToken.None);
+        : WatchAsync(options.Value.VerifyInterval, stop);
 
     private async Task WatchAsync(TimeSpan interval, CancellationToken stop)
     {

@@ -10,19 +10,17 @@ internal sealed class LeaderBalancer(SiloNodes nodes, SiloLinks links, [Clock] T
     private const int AtOnce = 8;
     private static readonly TimeSpan Period = TimeSpan.FromSeconds(1);
 
-    protected override Task RunAsync(CancellationToken stop) => Task.Run(
-        async () =>
+    protected override async Task RunAsync(CancellationToken stop)
+    {
+        while (!stop.IsCancellationRequested)
         {
-            while (!stop.IsCancellationRequested)
+            await DelayAsync(Period, stop);
+            foreach (SiloLink link in links.Present)
             {
-                await DelayAsync(Period, stop);
-                foreach (SiloLink link in links.Present)
-                {
-                    await BalanceAsync(link, stop);
-                }
+                await BalanceAsync(link, stop);
             }
-        },
-        CancellationToken.None);
+        }
+    }
 
     private async Task BalanceAsync(SiloLink link, CancellationToken stop)
     {

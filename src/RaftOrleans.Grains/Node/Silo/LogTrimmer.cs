@@ -13,32 +13,18 @@ internal sealed class LogTrimmer(SiloNodes nodes, [Clock] TimeProvider time) : S
     /// <summary>The pause between two snapshots leaves the disk to writes, because each snapshot is a file.</summary>
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(10);
 
-    protected override Task RunAsync(CancellationToken stop) => Task.Run(
-        async () =>
+    protected override async Task RunAsync(CancellationToken stop)
+    {
+        while (!stop.IsCancellationRequested)
         {
-            while (!stop.IsCancellationRequested)
+            await DelayAsync(Period, stop);
+            foreach (NodeServer node in nodes.All.TakeWhile(_ => nodes.AreMany && !stop.IsCancellationRequested))
             {
-                await DelayAsync(Period, stop);
-                foreach (NodeServer node in nodes.All.TakeWhile(_ => nodes.AreMany && !stop.IsCancellationRequested))
+                if (node.SleepsWith(LeastEntries) && await node.TrimLogAsync(LeastEntries).WaitAsync(stop))
                 {
-                    if (node.SleepsWith(LeastEntries) && await TrimAsync(node, stop))
-                    {
-                        await DelayAsync(Pause, stop);
-                    }
+                    await DelayAsync(Pause, stop);
                 }
             }
-        },
-        CancellationToken.None);
-
-    private static async Task<bool> TrimAsync(NodeServer node, CancellationToken stop)
-    {
-        try
-        {
-            return await node.TrimLogAsync(LeastEntries).WaitAsync(stop);
-        }
-        catch (OperationCanceledException)
-        {
-            return false;
         }
     }
 }
