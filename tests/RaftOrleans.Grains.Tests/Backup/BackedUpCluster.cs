@@ -14,6 +14,9 @@ internal sealed class BackedUpCluster(int silos, params (string Key, string Valu
     /// <summary>Registers the group <c>sum</c>.</summary>
     public Action<IServiceCollection> AddSum { get; init; } = static services => services.AddRaftGroup<Sum>("sum");
 
+    /// <summary>The clock of all silos.</summary>
+    public SkippingTime Time { get; } = new();
+
     public IRaftBackup Backups => Any.Get<IRaftBackup>();
 
     public IRaftGroup<Sum> Group => Any.Services.GetRequiredKeyedService<IRaftGroup<Sum>>("sum");
@@ -64,6 +67,7 @@ internal sealed class BackedUpCluster(int silos, params (string Key, string Valu
         // A restore must not depend on the names of the silos that saved the backup.
         builder.Configuration["Raft:Name"] = $"silo-{PortOf(silo)}";
         base.Configure(builder, silo);
+        Time.AddTo(builder.Services);
         builder.UseOrleans(static orleans => orleans.AddRaftGrainDirectory("unused"));
         AddSum(builder.Services.AddRaftLocks());
     }

@@ -10,8 +10,14 @@ public sealed class BackupScheduleTests
     public async Task Silos_that_share_a_directory_keep_one_series()
     {
         using TemporaryDirectory directory = new();
-        await using BackedUpCluster cluster = await new BackedUpCluster(3, ("Raft:Backup:Directory", directory.Path), ("Raft:Backup:Interval", "2s")).StartAsync();
-        await cluster.UntilAsync(() => Directory.GetFiles(directory.Path, "*.backup").Length >= 3, "three backups are saved");
+        await using BackedUpCluster cluster = await new BackedUpCluster(3, ("Raft:Backup:Directory", directory.Path)).StartAsync();
+        TimeSpan interval = new RaftBackupOptions().Interval;
+        foreach (int saved in Enumerable.Range(1, 3))
+        {
+            await cluster.Time.SkipUntilAsync(
+                interval, () => Task.FromResult(Directory.GetFiles(directory.Path, "*.backup").Length >= saved), $"{saved} backups are saved");
+        }
+
         await cluster.StopAsync();
 
         DateTime[] times =
@@ -19,7 +25,7 @@ public sealed class BackupScheduleTests
             .. Directory.GetFiles(directory.Path, "*.backup")
                 .Select(static path => DateTime.ParseExact(path[^23..^8], "yyyyMMdd'T'HHmmss", CultureInfo.InvariantCulture)).Order(),
         ];
-        Assert.All(times.Zip(times[1..]), static pair => Assert.True(pair.Second - pair.First >= TimeSpan.FromSeconds(2), $"{pair}"));
+        Assert.All(times.Zip(times[1..]), pair => Assert.True(pair.Second - pair.First >= interval, $"{pair}"));
     }
 
     [Fact]

@@ -21,6 +21,9 @@ internal sealed class KeptApplication(params (string Key, string Value)[] settin
     /// <summary>The zone of each silo, as a letter; empty for none.</summary>
     public string Zones { get; init; } = "";
 
+    /// <summary>The clock of all silos.</summary>
+    public SkippingTime Time { get; } = new();
+
     /// <summary>The program with which the next silo starts.</summary>
     public VersionRange Versions { get; set; } = VersionRange.Current;
 
@@ -89,6 +92,7 @@ internal sealed class KeptApplication(params (string Key, string Value)[] settin
         }
 
         base.Configure(builder, silo);
+        Time.AddTo(builder.Services);
         VersionRange versions = Versions;
         builder.Services.PostConfigure<RaftGrainsOptions>(options => options.Versions = versions);
         foreach (string group in Groups)

@@ -20,7 +20,7 @@ public sealed class SelfRepairTests
         await application.CommandAsync(static cluster => cluster.SetMaintenanceAsync(isOn: true));
         await application.StopAsync(2);
         await application.UntilAsync(report => report is { Health: ClusterHealth.Degraded, LossesSurvived: 0 } && report.GroupsInTrouble == report.Groups, "all groups miss a node");
-        await application.UntilAsync(async () => await application.CheckAsync(RaftHealthChecks.Rollout) == HealthStatus.Degraded, "a rollout must wait");
+        Assert.Equal(HealthStatus.Degraded, await application.CheckAsync(RaftHealthChecks.Rollout));
         Directory.Delete(application.DataOf(2), recursive: true);
         await application.StartAsync(2);
         ClusterReport waiting = await application.UntilAsync(
@@ -74,13 +74,18 @@ public sealed class SelfRepairTests
     [Fact]
     public async Task A_silo_that_stays_away_is_replaced_by_one_that_takes_nodes()
     {
-        await using KeptApplication application = new(("Raft:ReplaceAfter", "2s"));
+        await using KeptApplication application = new();
         await application.StartAsync(0, 1, 2);
         await application.UntilHealthyAsync();
         await application.StartAsync(3, [("Raft:HoldsNodes", "false")]);
         await application.WriteAsync(application[3]);
 
         await application.StopAsync(2);
+        TimeSpan half = new RaftSiloOptions().ReplaceAfter / 2;
+        await UntilAwayAsync(TimeSpan.Zero);
+        application.Time.Skip(half);
+        Assert.Null((await UntilAwayAsync(half)).Obstacle);
+        application.Time.Skip(half);
         ClusterReport stuck = await application.UntilAsync(
             static report => report.Silos.Count(static silo => silo is { Name: "silo-2", Obstacle: not null } or { Name: "silo-3", IsRunning: true }) == 2,
             "no silo can take the nodes");
@@ -91,14 +96,16 @@ public sealed class SelfRepairTests
         Assert.Equal(replaced.Groups, replaced.Silos.Single(static silo => silo.Name == "silo-4").Nodes);
         await application.StopAsync(1);
         await application.WriteAsync(application[3]);
+
+        async Task<ClusterSilo> UntilAwayAsync(TimeSpan time) => (await application.UntilAsync(
+            report => report.Silos.Where(static silo => silo.AwayFor is not null).ToList() is [{ Name: "silo-2" } lost] && lost.AwayFor >= time,
+            $"the keeper has missed the silo for {time}")).Silos.Single(static silo => silo.Name == "silo-2");
     }
 
     [Fact]
     public async Task A_cluster_grows_to_five_silos_in_three_zones_shrinks_to_three_others_and_restarts()
     {
         await using KeptApplication application = new() { Zones = "xxyzz" };
-        application.Application = static host =>
-            host.Services.PostConfigure<RaftGrainsOptions>(static options => options.Keeper = options.Keeper with { BalanceAfter = TimeSpan.FromSeconds(1) });
         await application.StartAsync(0, 1, 2);
         await application.UntilHealthyAsync();
         LabException unknown = await Assert.ThrowsAsync<LabException>(() => application.CommandAsync(static cluster => cluster.DrainAsync("silo-9")));

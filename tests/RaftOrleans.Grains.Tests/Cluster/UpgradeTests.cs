@@ -33,18 +33,22 @@ public sealed class UpgradeTests
     }
 
     [Fact]
-    public async Task The_silo_with_the_shortest_time_raises_the_version_for_all()
+    public async Task A_silo_with_the_default_time_raises_the_version_for_all_after_that_time()
     {
-        await using KeptApplication application = new() { Versions = Old };
+        TimeSpan after = new RaftSiloOptions().UpgradeAfter;
+        await using KeptApplication application = new(("Raft:UpgradeAfter", "00:00:00")) { Versions = Old };
         await application.StartAsync(0, 1, 2);
         await application.UntilHealthyAsync();
         await application.WriteAsync(application[0]);
         await RestartAsync(application, New, 0, 1);
         await application.StopAsync(2);
+        long upgraded = application.Time.GetTimestamp();
+        await application.StartAsync(2, [("Raft:UpgradeAfter", "")]);
+        await application.UntilHealthyAsync();
 
-        await application.StartAsync(2, [("Raft:UpgradeAfter", "1s")]);
+        await application.Time.SkipUntilAsync(after / 3, async () => (await application.Cluster.GetReportAsync()).ActiveVersion == 2, "the version rises");
 
-        await application.UntilAsync(static report => report.ActiveVersion == 2, "the version rises");
+        Assert.InRange(application.Time.GetElapsedTime(upgraded), after, TimeSpan.MaxValue);
         await application.WriteAsync(application[0]);
     }
 

@@ -200,8 +200,13 @@ public class FoundingGroupTests
         await founders.StopAsync(2);
         await founders.StopAsync(3);
 
-        await Assert.ThrowsAsync<IOException>(() => founders[1].Documents.ReadAsync("list").WaitAsync(TestFounders.Patience / 2));
-        await Assert.ThrowsAsync<IOException>(() => founders[1].Documents.WriteAsync("list", 0, default).WaitAsync(TestFounders.Patience / 2));
+        Task[] calls = [founders[1].Documents.ReadAsync("list"), founders[1].Documents.WriteAsync("list", 0, default)];
+        founders.Time.Skip(founders.MembersOf(1).Patience);
+
+        foreach (Task call in calls)
+        {
+            await Assert.ThrowsAsync<IOException>(() => call.WaitAsync(TestFounders.Patience / 2));
+        }
     }
 
     [Fact]

@@ -41,6 +41,8 @@ internal sealed class TestFounders : IAsyncDisposable, ILogger<FoundingGroup>
     /// <summary>How long a call may take; null for as long as usual.</summary>
     public TimeSpan? CallPatience { get; init; } = Patience;
 
+    public SkippingTime Time { get; } = new();
+
     public long SnapshotEntries { get; init; } = Options.SnapshotEntries;
 
     /// <summary>What they have written to the log.</summary>
@@ -151,7 +153,7 @@ internal sealed class TestFounders : IAsyncDisposable, ILogger<FoundingGroup>
         string[] listed = Listed is null ? _members[..Count] : [.. Listed.Select(silo => _members[silo - 1])];
         string? own = _members.ElementAtOrDefault(number - 1);
         RaftClusteringOptions options = new() { Members = listed, Secret = secret, Self = listed.Contains(own) ? own : "none", Seat = own };
-        FoundingMembers members = FoundingMembers.Of(options, isSilo: true, TimeProvider.System, files: files);
+        FoundingMembers members = FoundingMembers.Of(options, isSilo: true, Time, files: files);
         return members with
         {
             Options = Options with { SnapshotEntries = SnapshotEntries },

@@ -7,7 +7,10 @@ public sealed class GrainCallTests
     {
         int asked = 0;
 
-        int answer = await GrainCall.AskAsync(() => ++asked == 1 ? new TaskCompletionSource<int>().Task : Task.FromResult(asked), TimeProvider.System);
+        ManualTime time = new();
+        Task<int> asking = GrainCall.AskAsync(() => ++asked == 1 ? new TaskCompletionSource<int>().Task : Task.FromResult(asked), time);
+        time.Advance(TimeSpan.FromSeconds(1));
+        int answer = await asking.WaitAsync(TestGroup.Patience);
 
         Assert.Equal(2, answer);
     }
@@ -18,7 +21,10 @@ public sealed class GrainCallTests
         TaskCompletionSource<int> slow = new();
         int asked = 0;
 
-        int answer = await GrainCall.AskAsync(() => ++asked > 1 && slow.TrySetResult(7) ? new TaskCompletionSource<int>().Task : slow.Task, TimeProvider.System);
+        ManualTime time = new();
+        Task<int> asking = GrainCall.AskAsync(() => ++asked > 1 && slow.TrySetResult(7) ? new TaskCompletionSource<int>().Task : slow.Task, time);
+        time.Advance(TimeSpan.FromSeconds(1));
+        int answer = await asking.WaitAsync(TestGroup.Patience);
 
         Assert.Equal((7, 2), (answer, asked));
     }

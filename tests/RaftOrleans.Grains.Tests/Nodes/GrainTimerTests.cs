@@ -49,8 +49,8 @@ public class GrainTimerTests(SiloWithManualTime silo)
         int looks = 0;
         NodeStatus[] nodes = await group.UntilAsync(_ => ++looks == 50, Options.ElectionTimeoutMax);
 
-        // Timers that were set before may elapse, and the last events are reported. A leader that is awake ticks at every look.
-        Assert.InRange(group.Ticks - ticks, 0, 30);
+        // The timers that were set before may elapse, and the last events are reported.
+        Assert.InRange(group.Ticks - ticks, 0, 12);
         Assert.All(nodes, static node => Assert.Equal((1, true), (node.Term, node.IsAsleep)));
     }
 

@@ -1,20 +1,37 @@
 using System.Diagnostics.Metrics;
 using System.Net;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
+using Orleans.Configuration;
 using RaftOrleans.Consensus;
 
 namespace RaftOrleans.Grains.Tests.Providers;
 
-public class SiloLeasesTests
+/// <summary>The lease has its default length. A stall of the machine would end it, so the silos have a clock that does not see stalls.</summary>
+public sealed class SiloLeasesTests : IAsyncLifetime, IDisposable
 {
+    private readonly ManualTime _time = new();
+    private readonly CancellationTokenSource _stop = new();
+    private Task _running = Task.CompletedTask;
+
+    public Task InitializeAsync()
+    {
+        _running = _time.RunAsync(_stop.Token);
+        return Task.CompletedTask;
+    }
+
+    public async Task DisposeAsync()
+    {
+        await _stop.CancelAsync();
+        await _running;
+    }
+
+    public void Dispose() => _stop.Dispose();
+
     [Fact]
     public async Task A_silo_that_cannot_reach_the_majority_ends_its_activations_and_activates_grains_again_later()
     {
-        await using ApplicationCluster cluster = await ApplicationCluster.StartAsync(
-            1,
-            ("GrainStorage:Default:ProviderType", "Memory"),
-            ("GrainDirectory:Default:ProviderType", "Raft"),
-            ("GrainDirectory:Default:Nodes", "1"));
+        await using ApplicationCluster cluster = await StartAsync(_time);
         string name = Guid.NewGuid().ToString("N");
         INotebook notebook = cluster.Grains.GetGrain<INotebook>(name);
         await notebook.WriteAsync("one");
@@ -23,6 +40,8 @@ public class SiloLeasesTests
         SiloLeases leases = cluster.Host.Silos[0].ServiceProvider.GetRequiredKeyedService<SiloLeases>("default");
         OrleansLab lab = cluster.Service<SiloLab>().Lab;
         await lab.Group("orleans-directory-default").CrashAsync(NodeId.Of(1));
+        ClusterMembershipOptions probes = cluster.Service<IOptions<ClusterMembershipOptions>>().Value;
+        _time.Advance(probes.ProbeTimeout * probes.NumMissedProbesLimit);
         await ApplicationCluster.UntilAsync(() => Notebook.Ends.ContainsKey(name), "the activation has ended");
 
         await lab.Group("orleans-directory-default").RestartAsync(NodeId.Of(1));
@@ -38,8 +57,7 @@ public class SiloLeasesTests
     [Fact]
     public async Task The_cache_that_is_swept_for_a_leaving_silo_is_the_one_with_the_addresses_of_grains()
     {
-        await using ApplicationCluster cluster = await ApplicationCluster.StartAsync(
-            1, ("GrainStorage:Default:ProviderType", "Memory"), ("GrainDirectory:Default:ProviderType", "Raft"), ("GrainDirectory:Default:Nodes", "1"));
+        await using ApplicationCluster cluster = await StartAsync(_time);
         INotebook notebook = cluster.Grains.GetGrain<INotebook>(Guid.NewGuid().ToString("N"));
         await notebook.WriteAsync("one");
 
@@ -49,9 +67,8 @@ public class SiloLeasesTests
     [Fact]
     public async Task A_process_that_was_frozen_continues_with_its_activations_unless_others_have_taken_their_entries()
     {
-        JumpingTime time = new();
-        await using ApplicationCluster cluster = await ApplicationCluster.StartAsync(
-            1, 1, time, ("GrainStorage:Default:ProviderType", "Memory"), ("GrainDirectory:Default:ProviderType", "Raft"), ("GrainDirectory:Default:Nodes", "1"));
+        JumpingTime time = new(_time);
+        await using ApplicationCluster cluster = await StartAsync(time);
         INotebook notebook = cluster.Grains.GetGrain<INotebook>(Guid.NewGuid().ToString("N"));
         await notebook.WriteAsync("one");
 
@@ -80,8 +97,7 @@ public class SiloLeasesTests
     [Fact]
     public async Task A_silo_whose_lease_is_revoked_ends_its_activations_and_gives_the_lease_back()
     {
-        await using ApplicationCluster cluster = await ApplicationCluster.StartAsync(
-            1, ("GrainStorage:Default:ProviderType", "Memory"), ("GrainDirectory:Default:ProviderType", "Raft"), ("GrainDirectory:Default:Nodes", "1"));
+        await using ApplicationCluster cluster = await StartAsync(_time);
         string name = Guid.NewGuid().ToString("N");
         await cluster.Grains.GetGrain<INotebook>(name).WriteAsync("one");
         SiloLeases leases = cluster.Host.Silos[0].ServiceProvider.GetRequiredKeyedService<SiloLeases>("default");
@@ -99,8 +115,7 @@ public class SiloLeasesTests
     [Fact]
     public async Task A_silo_that_starts_ends_the_leases_of_its_earlier_processes()
     {
-        await using ApplicationCluster cluster = await ApplicationCluster.StartAsync(
-            1, ("GrainDirectory:Default:ProviderType", "Raft"), ("GrainDirectory:Default:Nodes", "1"));
+        await using ApplicationCluster cluster = await StartAsync(_time);
         SiloLeases leases = cluster.Host.Silos[0].ServiceProvider.GetRequiredKeyedService<SiloLeases>("default");
         SiloAddress silo = cluster.Host.Silos[0].SiloAddress;
         string past = $"silo/{SiloAddress.New(silo.Endpoint, silo.Generation - 1).ToParsableString()}";
@@ -113,13 +128,21 @@ public class SiloLeasesTests
         Assert.NotEqual(0, (await documents.FindAsync(other)).Version);
     }
 
-    /// <summary>The time of a process that can be frozen.</summary>
-    private sealed class JumpingTime : TimeProvider
+    private static Task<ApplicationCluster> StartAsync(TimeProvider time) => ApplicationCluster.StartAsync(
+        1, 1, time, ("GrainStorage:Default:ProviderType", "Memory"), ("GrainDirectory:Default:ProviderType", "Raft"), ("GrainDirectory:Default:Nodes", "1"));
+
+    /// <summary>The time of a process that can be frozen. Its calls continue before its timers elapse.</summary>
+    private sealed class JumpingTime(ManualTime time) : TimeProvider
     {
         private long _jumped;
 
-        public override long GetTimestamp() => base.GetTimestamp() + Volatile.Read(ref _jumped);
+        public override long TimestampFrequency => TimeSpan.TicksPerSecond;
 
-        public void Jump(TimeSpan time) => Interlocked.Add(ref _jumped, (long)(time.TotalSeconds * TimestampFrequency));
+        public override long GetTimestamp() => time.GetTimestamp() + Volatile.Read(ref _jumped);
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
+            time.CreateTimer(callback, state, dueTime, period);
+
+        public void Jump(TimeSpan span) => Interlocked.Add(ref _jumped, span.Ticks);
     }
 }

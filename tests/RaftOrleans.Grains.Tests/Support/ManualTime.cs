@@ -4,6 +4,7 @@ namespace RaftOrleans.Grains.Tests;
 internal sealed class ManualTime : TimeProvider
 {
     private readonly Lock _lock = new();
+    private readonly Lock _advancing = new();
     private readonly List<ManualTimer> _timers = [];
     private long _now;
 
@@ -28,20 +29,35 @@ internal sealed class ManualTime : TimeProvider
     /// <summary>Lets time pass, one timer after the other.</summary>
     public void Advance(TimeSpan time)
     {
-        long end = _now + time.Ticks;
-        while (NextTimer(end) is { } timer)
+        lock (_advancing)
         {
-            Volatile.Write(ref _now, timer.Due);
-            timer.Elapse();
-        }
+            long end = _now + time.Ticks;
+            while (NextTimer(end) is { } timer)
+            {
+                Volatile.Write(ref _now, Math.Max(_now, timer.Due));
+                timer.Elapse();
+            }
 
-        Volatile.Write(ref _now, end);
+            Volatile.Write(ref _now, Math.Max(_now, end));
+        }
     }
+
+    /// <summary>Lets time pass in small steps until a stop, and never faster than real time. So a stall of the machine takes no time.</summary>
+    public Task RunAsync(CancellationToken stop) => Task.Run(
+        async () =>
+        {
+            for (TimeSpan step = TimeSpan.FromMilliseconds(5); !stop.IsCancellationRequested; await Task.Delay(step, CancellationToken.None))
+            {
+                Advance(step);
+            }
+        },
+        CancellationToken.None);
 
     private ManualTimer? NextTimer(long end)
     {
         lock (_lock)
         {
+            _timers.RemoveAll(static timer => timer.IsDisposed);
             return _timers.Where(timer => timer.Due <= end).MinBy(timer => timer.Due);
         }
     }
@@ -49,22 +65,26 @@ internal sealed class ManualTime : TimeProvider
     private sealed class ManualTimer(ManualTime time, Action elapsed) : ITimer
     {
         private long _due = long.MaxValue;
+        private TimeSpan _period;
 
         public long Due => Volatile.Read(ref _due);
 
+        public bool IsDisposed { get; private set; }
+
         public void Elapse()
         {
-            Volatile.Write(ref _due, long.MaxValue);
+            Change(_period > TimeSpan.Zero ? _period : Timeout.InfiniteTimeSpan, _period);
             elapsed();
         }
 
         public bool Change(TimeSpan dueTime, TimeSpan period)
         {
+            _period = period;
             Volatile.Write(ref _due, dueTime == Timeout.InfiniteTimeSpan ? long.MaxValue : time.GetTimestamp() + dueTime.Ticks);
             return true;
         }
 
-        public void Dispose() => Volatile.Write(ref _due, long.MaxValue);
+        public void Dispose() => IsDisposed = true;
 
         public ValueTask DisposeAsync()
         {

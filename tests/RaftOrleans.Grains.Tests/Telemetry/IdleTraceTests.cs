@@ -16,13 +16,14 @@ public sealed class IdleTraceTests
     private static readonly ActivitySource Requests = new(nameof(IdleTraceTests));
 
     private readonly ConcurrentQueue<Activity> _recorded = new();
+    private readonly SkippingTime _time = new();
 
     [Fact]
     public Task An_idle_silo_records_no_span_and_follows_a_request() => CheckAsync(silos: 1, quietFor: TimeSpan.FromMilliseconds(700));
 
-    /// <remarks>The time covers a period of the keeper, of the metrics, and of Orleans' probes.</remarks>
+    /// <remarks>The time covers a period of Orleans' probes, which do not follow the clock of the grains.</remarks>
     [Fact]
-    public Task An_idle_cluster_records_no_span_and_follows_a_request() => CheckAsync(silos: 3, quietFor: TimeSpan.FromSeconds(35));
+    public Task An_idle_cluster_records_no_span_and_follows_a_request() => CheckAsync(silos: 3, quietFor: TimeSpan.FromSeconds(6));
 
     private async Task CheckAsync(int silos, TimeSpan quietFor)
     {
@@ -35,7 +36,7 @@ public sealed class IdleTraceTests
             {
                 // Orleans traces the probes and the load of its silos with or without this library.
                 if (span.Recorded && !span.OperationName.StartsWith("IMembershipService/", StringComparison.Ordinal)
-                    && !span.OperationName.StartsWith("IDeploymentLoadPublisher/", StringComparison.Ordinal))
+                    && span.GetTagItem("orleans.rpc.target_id")?.ToString()?.StartsWith("sys.svc.load-publisher/", StringComparison.Ordinal) != true)
                 {
                     _recorded.Enqueue(span);
                 }
@@ -45,7 +46,7 @@ public sealed class IdleTraceTests
         await using FoundedCluster cluster = new(
             silos, TestPorts.Take, ("Orleans:GrainStorage:Default:ProviderType", "Raft"), ("Orleans:GrainStorage:Default:Groups", "1"),
             ("Orleans:GrainDirectory:Default:ProviderType", "Raft"), ("Orleans:Reminders:ProviderType", "Raft"));
-        cluster.Application = static host => host.UseOrleans(static orleans => orleans.AddActivityPropagation());
+        cluster.Application = host => host.UseOrleans(orleans => _time.AddTo(orleans.AddActivityPropagation().Services));
         int[] all = [.. Enumerable.Range(0, silos)];
         await cluster.StartAsync(all);
 
@@ -70,12 +71,17 @@ public sealed class IdleTraceTests
     {
         using CancellationTokenSource late = new(TestGroup.Patience + (3 * quietFor));
         string[] last = [];
+        bool isNew = true;
         for (long since = Stopwatch.GetTimestamp(); Stopwatch.GetElapsedTime(since) < quietFor;)
         {
             Assert.False(late.IsCancellationRequested, $"the cluster keeps recording spans, lately {string.Join(", ", last)}");
             _recorded.Clear();
+
+            // Each quiet time includes a period of the keeper and of the metrics.
+            _time.Skip(isNew ? TimeSpan.FromSeconds(30) : TimeSpan.Zero);
             await Task.WhenAll(hosts.Select(static host => host.Get<HealthCheckService>().CheckHealthAsync()).Append(Task.Delay(100)));
-            if (!_recorded.IsEmpty)
+            isNew = !_recorded.IsEmpty;
+            if (isNew)
             {
                 since = Stopwatch.GetTimestamp();
                 last = [.. _recorded.Select(static activity => $"{activity.Source.Name} {activity.OperationName}").Concat(last).Distinct().Take(10)];
