@@ -20,7 +20,7 @@ public abstract partial class GroupContract
             Assert.NotNull(follower.ElectionAt);
             Assert.InRange(follower.ElectionAt.Value, TimeSpan.Zero, status.Time + Options.ElectionTimeoutMax + TimeSpan.FromSeconds(1));
         }
-    });
+    }, Options with { SleepAfter = TimeSpan.FromHours(1) });
 
     [Fact]
     public Task A_candidate_that_is_cut_off_has_its_own_vote_only() => WithSteadyGroupAsync(3, async group =>
