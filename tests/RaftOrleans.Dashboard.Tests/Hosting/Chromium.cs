@@ -5,7 +5,7 @@ internal static class Chromium
 {
     public const string Setting = "RAFT_CHROMIUM";
 
-    /// <summary>The headless shell comes first: it draws no window around each page, which halves the work.</summary>
+    /// <summary>The headless shell comes first: it draws no window around each page, which saves a third of the work.</summary>
     private static readonly string[] Names = ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
 
     /// <summary>Its program, or null where there is none.</summary>

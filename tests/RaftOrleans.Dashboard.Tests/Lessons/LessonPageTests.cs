@@ -153,7 +153,8 @@ public sealed class LessonPageTests : DashboardTest
     [BrowserFact]
     public async Task No_text_of_a_lesson_is_cut_off_on_a_projector_a_laptop_or_a_phone()
     {
-        foreach ((int width, int height, bool isAlone) in new[] { (1024, 768, true), (1280, 720, false), (390, 844, false) })
+        // A window that fills the screen cannot change its size, so that case is the last.
+        foreach ((int width, int height, bool isAlone) in new[] { (1280, 720, false), (390, 844, false), (1024, 768, true) })
         {
             await Page.SetViewportSizeAsync(width, height);
             await VisitAsync(Figure8 + "a");

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 
 namespace RaftOrleans.Dashboard.Tests;
@@ -23,7 +24,7 @@ public sealed class QuestionPageTests : DashboardTest
             await question.ClickAsync();
             await Assertions.Expect(Page.Locator(".experiment .lesson-text b")).ToHaveTextAsync(await question.InnerTextAsync());
             await Page.GetByText("Show me, step by step").ClickAsync();
-            await Page.WaitForURLAsync(static address => address.Contains("time=", StringComparison.Ordinal));
+            await Assertions.Expect(Page).ToHaveURLAsync(new Regex("time=", default, TimeSpan.FromSeconds(1)));
             await Stops.Last.ClickAsync();
             await Assertions.Expect(Stops.Last).ToHaveAttributeAsync("aria-current", "step");
             Assert.InRange(await Stops.CountAsync(), 3, 6);

@@ -1,4 +1,5 @@
 using System.Text;
+using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 
 namespace RaftOrleans.Dashboard.Tests;
@@ -43,7 +44,7 @@ internal static class TeachersFile
         await Assertions.Expect(said).ToHaveTextAsync(Markup);
         await Assertions.Expect(page.Locator(".lesson .about > *")).ToHaveTextAsync([Markup, Markup]);
         await page.GetByRole(AriaRole.Button, new() { Name = "Down", Exact = true }).ClickAsync();
-        await page.WaitForURLAsync(static address => address.Contains("stop=down", StringComparison.Ordinal));
+        await Assertions.Expect(page).ToHaveURLAsync(new Regex("stop=down", default, TimeSpan.FromSeconds(1)));
         await page.ReloadAsync();
         await Assertions.Expect(said).ToHaveTextAsync("L'ancien chef n2? 节点n2崩溃?");
     }

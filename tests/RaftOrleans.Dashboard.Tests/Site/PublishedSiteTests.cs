@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 using RaftOrleans.Lab;
 
@@ -38,7 +39,7 @@ public sealed class PublishedSiteTests : IAsyncLifetime
         Assert.NotEqual(first, second);
 
         await page.Keyboard.PressAsync(" ");
-        await page.WaitForURLAsync(address => address.Contains("time=", StringComparison.Ordinal));
+        await Assertions.Expect(page).ToHaveURLAsync(new Regex("time=", default, TimeSpan.FromSeconds(1)));
         await Assertions.Expect(page.Locator(".time-strip .play")).ToHaveAccessibleNameAsync("Let time run");
         string time = await page.Locator(".time-strip time").First.InnerTextAsync();
 
