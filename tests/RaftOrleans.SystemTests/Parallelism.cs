@@ -19,3 +19,7 @@ public sealed class Clusters : ITestCollectionOrderer
     public IEnumerable<ITestCollection> OrderTestCollections(IEnumerable<ITestCollection> testCollections) =>
         testCollections.OrderBy(static collection => collection.DisplayName is not (OnLoopback or OnHosts)).ThenBy(static collection => collection.DisplayName, StringComparer.Ordinal);
 }
+
+/// <summary>Tests of what must happen within a second. They run after the others, one at a time.</summary>
+[CollectionDefinition(nameof(Alone), DisableParallelization = true)]
+public sealed class Alone;

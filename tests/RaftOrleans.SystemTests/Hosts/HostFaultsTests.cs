@@ -7,7 +7,7 @@ namespace RaftOrleans.SystemTests;
 /// <summary>
 /// Silos on three hosts are killed, frozen and cut off while clients on each host use ordinary grains and a group.
 /// </summary>
-[Collection(Clusters.OnHosts)]
+[Collection(nameof(Alone))]
 public sealed class HostFaultsTests(ITestOutputHelper output)
 {
     /// <summary>The kinds of fault in <see cref="StrikeAsync"/>.</summary>

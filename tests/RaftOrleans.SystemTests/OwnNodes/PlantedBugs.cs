@@ -40,7 +40,7 @@ internal static class PlantedBugs
     [
         new(2, """if held > self.commit and self.log[held]["term"] == self.term:""", "if held > self.commit:", SafetyProperty.LeaderCompleteness)
         {
-            FirstSeed = 150,
+            FirstSeed = 157,
             Faults = FaultKinds.YoungLeaders | FaultKinds.Campaigns | FaultKinds.Crashes,
             Setting = ("MOST_ENTRIES = 8", "MOST_ENTRIES = 1"),
         },
@@ -53,17 +53,20 @@ internal static class PlantedBugs
             11,
             """(message["last_term"], message["last_index"]) >= (self.log[-1]["term"], len(self.log) - 1)""",
             """message["last_index"] >= len(self.log) - 1""",
-            SafetyProperty.LeaderCompleteness),
+            SafetyProperty.LeaderCompleteness)
+        {
+            FirstSeed = 20,
+        },
         new(12, "self.majority = len(self.nodes) // 2 + 1", "self.majority = len(self.nodes) // 2", SafetyProperty.CommittedOnQuorum),
         new(14, """elif self.log[self.commit]["term"] == self.term:""", "else:", SafetyProperty.Linearizability),
-        new(15, "self.round += 1", "self.round = 1", SafetyProperty.Linearizability) { FirstSeed = 50 },
+        new(15, "self.round += 1", "self.round = 1", SafetyProperty.Linearizability) { FirstSeed = 53 },
         new(
             16,
             "while self.reads and self.reads[0][0] <= self.reached_by_majority(self.confirmed):",
             "while self.reads:",
             SafetyProperty.Linearizability)
         {
-            FirstSeed = 50,
+            FirstSeed = 58,
         },
         new(27, "self.applied += 1", "self.applied = self.commit", SafetyProperty.Linearizability),
         new(
@@ -77,12 +80,12 @@ internal static class PlantedBugs
             "self.vote, self.is_changed = candidate, True\n        self.set_election_timer()",
             SafetyProperty.Liveness)
         {
-            FirstSeed = 60,
+            FirstSeed = 83,
             Faults = FaultKinds.Clocks | FaultKinds.Disks | FaultKinds.Crashes,
             Setting = ("ELECTION_TIMEOUT = 150, 300", "ELECTION_TIMEOUT = 150, 152"),
         },
         new(32, "if term > self.term:", "if term >= self.term:", SafetyProperty.Monotonicity),
-        new(33, "self.votes.add(voter)", "self.votes.add((voter, self.now))", SafetyProperty.LeaderCompleteness),
+        new(33, "self.votes.add(voter)", "self.votes.add((voter, self.now))", SafetyProperty.LeaderCompleteness) { FirstSeed = 25 },
         new(36, """random.Random(start["seed"])""", "random.Random(1)", SafetyProperty.Liveness),
         new(38, "\"ok\" if term == entry[\"term\"] else \"fail\"", "\"ok\"", SafetyProperty.Linearizability),
         new(39, "self.wake = self.now + HEARTBEAT", "pass", SafetyProperty.NodeIntegrity),

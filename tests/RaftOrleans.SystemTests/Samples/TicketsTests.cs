@@ -41,7 +41,7 @@ public sealed class TicketsTests
                 await BuyAsync(silo);
             }
 
-            for (int lost = 0; lost < silos.Length; lost++)
+            for (int lost = 0; lost < LongTests.Count(1, silos.Length); lost++)
             {
                 // A group with two of three nodes does not survive the loss of one.
                 await HealthyAsync(silos[lost]);

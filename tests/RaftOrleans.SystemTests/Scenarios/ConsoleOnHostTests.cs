@@ -6,11 +6,8 @@ using RaftOrleans.Verification;
 
 namespace RaftOrleans.SystemTests;
 
-[CollectionDefinition(nameof(ConsoleOnHostTests), DisableParallelization = true)]
-public sealed class ConsoleOnHostDefinition;
-
 /// <summary>Scenarios from the real console on real hosts, each a process of its own.</summary>
-[Collection(nameof(ConsoleOnHostTests))]
+[Collection(nameof(Alone))]
 public sealed class ConsoleOnHostTests : IDisposable
 {
     private readonly string _directory = Directory.CreateTempSubdirectory("scenario-test-").FullName;

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using System.Text.Json;
 using RaftOrleans.Silo;
 
@@ -21,7 +20,7 @@ public sealed class DamageTests : IDisposable
             await silo.ReadyAsync();
             for (int value = 0; value < 30; value++)
             {
-                await PostAsync(silo, "/api/set", new { key = "k", value });
+                await silo.Client.WriteAsync("/api/set", new { key = "k", value });
             }
 
             // One for each node: none is still being written, or is about to go because a later one has taken its place.
@@ -33,7 +32,7 @@ public sealed class DamageTests : IDisposable
         await using TestProcess again = Start();
         await again.ReadyAsync();
         string name = await ReplacementAsync(again);
-        await PostAsync(again, "/api/set", new { key = "k", value = 42 });
+        await again.Client.WriteAsync("/api/set", new { key = "k", value = 42 });
 
         await again.UntilAsync(
             async () => (await again.GetAsync($"/api/nodes/{name}/get/k")).GetProperty("value").GetInt32() == 42, "the new member has applied the write");
@@ -71,7 +70,7 @@ public sealed class DamageTests : IDisposable
         long start = Environment.TickCount64;
         while (true)
         {
-            JsonElement members = await silo.GetAsync("/api/members");
+            JsonElement members = await silo.Client.ReadAsync("/api/members");
             string[] replaced = [.. members.GetProperty("voters").EnumerateArray().Select(voter => voter.GetString()!).Where(name => name.Contains('.'))];
             if (replaced.Length > 0)
             {
@@ -81,11 +80,5 @@ public sealed class DamageTests : IDisposable
             Assert.True(Environment.TickCount64 - start < TestProcess.Deadline.TotalMilliseconds, $"no node is replaced: {members}");
             await Task.Delay(50);
         }
-    }
-
-    private static async Task PostAsync(TestProcess silo, string path, object body)
-    {
-        using HttpResponseMessage response = await silo.Client.PostAsJsonAsync(path, body);
-        Assert.True(response.IsSuccessStatusCode, await response.Content.ReadAsStringAsync());
     }
 }
