@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using RaftOrleans.Client;
 using RaftOrleans.Lab;
 
@@ -24,18 +25,20 @@ public sealed class ScenarioSiloFixture : IAsyncLifetime
 [Collection(nameof(OrleansScenarioTests))]
 public sealed class OrleansScenarioTests(ScenarioSiloFixture silo)
 {
-    public static TheoryData<string> Names =>
-        [.. ScenarioLibrary.Shipped.LoadAll().Where(scenario => scenario.Worlds.Contains("orleans")).Select(scenario => scenario.Name)];
+    /// <summary>A scenario mostly waits for its timeouts, so several run at once.</summary>
+    private static readonly ParallelOptions Together = new() { MaxDegreeOfParallelism = 3 };
 
-    [Theory]
-    [MemberData(nameof(Names))]
-    public async Task It_holds(string name)
+    [Fact]
+    public async Task Every_scenario_that_can_run_on_a_silo_holds_there()
     {
-        ScenarioResult result = await Task.Run(
-            () => new LiveScenario(silo.Lab, ScenarioLibrary.Shipped.Load(name), new ScenarioRunOptions()).RunAsync(CancellationToken.None));
+        ConcurrentQueue<ScenarioResult> results = new();
+        await Parallel.ForEachAsync(
+            ScenarioLibrary.Shipped.LoadAll().Where(static scenario => scenario.Worlds.Contains("orleans")),
+            Together,
+            async (scenario, stop) => results.Enqueue(await new LiveScenario(silo.Lab, scenario, new ScenarioRunOptions()).RunAsync(stop)));
 
-        Assert.True(result.Held, result.ToJson());
-        Assert.Equal("orleans", result.World);
+        Assert.All(results, static result => Assert.True(result.Held, result.ToJson()));
+        Assert.Equal(["orleans"], results.Select(static result => result.World).Distinct());
         Assert.Empty(await silo.Lab.GetGroupsAsync());
     }
 
