@@ -81,7 +81,11 @@ internal sealed partial class KeeperGrain : Grain, IKeeperGrain, IKeeperProcess
 
     void IKeeperProcess.SurveyFailed(Exception failure) => LogFailed(failure);
 
-    void IKeeperProcess.Log(Urgency urgency, string message) => LogLine(urgency.ToLevel(), message);
+    void IKeeperProcess.Log(Urgency urgency, string message)
+    {
+        LogLevel level = urgency.ToLevel();
+        LogLine(level, message);
+    }
 
     [LoggerMessage(Message = "{What}")]
     private partial void LogLine(LogLevel level, string what);

@@ -116,7 +116,11 @@ internal sealed partial class ControlProcess : IControlProcess
 
     public Task RequestAsync(NodeId leader, LeaderRequest request) => AskAsync(leader, grain => grain.Request(request));
 
-    public void Log(Urgency urgency, string message) => LogLine(_logger, urgency.ToLevel(), _group, message);
+    public void Log(Urgency urgency, string message)
+    {
+        LogLevel level = urgency.ToLevel();
+        LogLine(_logger, level, _group, message);
+    }
 
     /// <summary>Calls all nodes whose silos are there.</summary>
     /// <returns>Whether these have answered.</returns>
