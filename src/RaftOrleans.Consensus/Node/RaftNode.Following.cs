@@ -38,8 +38,8 @@ public partial class RaftNode
             return;
         }
 
-        HasMatched = true;
         long verified = append.Previous.Index + append.Entries.Length;
+        _firstMatch = Math.Min(_firstMatch, Math.Min(verified, append.LeaderCommit));
         CommitUpTo(_rules.FollowerCommit(append.LeaderCommit, verified, _log.LastIndex));
         _commitAtHeartbeat = append.Entries.IsEmpty ? CommitIndex : _commitAtHeartbeat;
         AcknowledgeAppend(append, verified);

@@ -6,11 +6,14 @@ public partial class RaftNode
     /// <summary>A copy is behind if it lacks a committed entry of this age, or has been silent for this long.</summary>
     internal static readonly TimeSpan MaxLag = TimeSpan.FromSeconds(3);
 
+    /// <summary>The last committed entry that its log had when it first matched a leader's.</summary>
+    private long _firstMatch = long.MaxValue;
+
     /// <summary>Whether a leader looks for followers that have forgotten entries. A host that can replace them turns this on.</summary>
     internal bool ChecksMemory { get; set; }
 
-    /// <summary>Whether its log has matched a leader's since it started. Until then it may be an older copy that no leader has noticed.</summary>
-    internal bool HasMatched { get; private set; }
+    /// <summary>Whether its disk has matched a leader's log since it started. Until then it may be an older copy that no leader has noticed.</summary>
+    internal bool HasMatched => DurableIndex >= _firstMatch;
 
     /// <summary>The last membership that is known to be committed, if a later one is in force; otherwise null.</summary>
     internal Membership? EarlierMembership => MembershipIndex > CommitIndex ? _memberships.At(CommitIndex).Membership : null;

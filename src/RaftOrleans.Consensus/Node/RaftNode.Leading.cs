@@ -70,7 +70,7 @@ public partial class RaftNode
         NodeId[] voters = [.. Membership.All.Where(Membership.IsVoter)];
         SetRole(Role.Leader, $"{voters.Count(voter => _ballot.VotesOf(voter) > 0)} of {voters.Length} voted for it");
         SetLeader(Id);
-        (_ledTerm, HasMatched) = (Term, true);
+        (_ledTerm, _firstMatch) = (Term, 0);
         ContinueLogTime();
         foreach (Progress peer in _peers)
         {

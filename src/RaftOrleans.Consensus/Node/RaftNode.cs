@@ -110,7 +110,7 @@ public partial class RaftNode
     private CopyFinding? _finding; // the difference that the group reports
     private TimeSpan _differedAt; // when the node last learned of a difference
     private TimeSpan _repairedAt = -CopyVerdicts.ComesBackWithin; // when it last learned that a node is replaced for its copy
-    private ImmutableArray<NodeId> _repaired = [];
+    private ImmutableArray<NodeId> _repaired = []; // the nodes that were to be replaced then
     private long _describedIndex; // leader: the last entry that was checked for a new kind of command
 
     // ---- Lending the state ------------------------------------------------------------------------------------------

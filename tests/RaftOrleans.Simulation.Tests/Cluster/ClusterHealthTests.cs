@@ -1,5 +1,6 @@
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
+using RaftOrleans.Simulation.Tests.Copies;
 
 namespace RaftOrleans.Simulation.Tests.Cluster;
 
@@ -67,6 +68,24 @@ public sealed class ClusterHealthTests
     [Fact]
     public void A_node_with_an_older_disk_is_no_copy_before_its_leader_has_noticed_that() =>
         Assert.Equal(ClusterHealth.Degraded, new Reported("ABC", "ABC") { Unmatched = "C" }.View.Report.Health);
+
+    [Fact]
+    public void A_node_that_catches_up_is_no_copy_before_its_disk_has_the_entries()
+    {
+        TallyGroup test = new();
+        SimulatedNode late = test.Followers[0];
+        test.Group.Crash(late.Id);
+        long index = test.Send().Index;
+        test.Send();
+        test.Group.Restart(late.Id);
+        late.StallDisk(TimeSpan.MaxValue);
+
+        test.Until(() => late.Core!.Log.LastIndex >= index);
+        Assert.True(SimulatedStatus.Of(late, test.World.Now).IsBehind);
+
+        late.HealDisk();
+        test.Until(() => !SimulatedStatus.Of(late, test.World.Now).IsBehind);
+    }
 
     [Theory]
     [InlineData("C", "", "", false, "silo 'C' to return, or for Raft:ReplaceAfter to pass")]

@@ -110,7 +110,7 @@ internal sealed class RepairChecks(KeptCluster cluster)
             (NodeId Id, KeptSilo Home)[] copies =
             [
                 .. from id in kept.History.Committed.All
-                   where kept.Group.Node(id) is { Process: ProcessState.Running } node && node.Id == id && node.Core!.DurableIndex >= needed
+                   where kept.Group.Node(id) is var node && node.Id == id && HasRecently(node, needed)
                    select (id, kept.HomeOf(id)!),
             ];
             if (cluster.Silos.Find(lost => !CanElect(kept.History.Committed, [.. copies.Where(copy => copy.Home != lost)])) is { } silo)
@@ -122,6 +122,11 @@ internal sealed class RepairChecks(KeptCluster cluster)
 
         _safeAt = _run.Now;
     }
+
+    /// <summary>Whether a node runs and has an entry. One that has just stopped for its copy counts, because nothing looks at the cluster right before that.</summary>
+    private bool HasRecently(SimulatedNode node, long index) => node.Process == ProcessState.Running
+        ? node.Core!.DurableIndex >= index
+        : node is { Failure: not null, Stop: NodeStop.CopyDiffers } && _run.Now - node.LastSeen < Period && node.Durable.LastIndex >= index;
 
     private bool CanElect(Membership members, (NodeId Id, KeptSilo Home)[] copies) => copies.Any(candidate => members.IsVoter(candidate.Id)
         && GroupMembers.IsMajority(members, copies.Where(voter => !cluster.IsCut(candidate.Home, voter.Home)).Select(static voter => voter.Id)));

@@ -51,7 +51,7 @@ internal sealed class RepairFaults(KeptCluster cluster, RepairChecks checks, int
         }
 
         _run.Note("all faults are healed");
-        Tidy();
+        Tidy(cluster.Roster.IsInMaintenance);
     }
 
     /// <summary>Another fault is open, which the cluster need not survive together with a loss.</summary>
@@ -94,7 +94,7 @@ internal sealed class RepairFaults(KeptCluster cluster, RepairChecks checks, int
 
         if (_isOver && _passing == 0)
         {
-            Tidy();
+            Tidy(view.Report.IsInMaintenance);
         }
 
         if (view.Report is not { Health: ClusterHealth.Healthy, LossesSurvived: > 0 })
@@ -112,9 +112,9 @@ internal sealed class RepairFaults(KeptCluster cluster, RepairChecks checks, int
     }
 
     /// <summary>The operator ends the maintenance, and provides three silos that know the founders. A late call may undo that.</summary>
-    private void Tidy()
+    private void Tidy(bool isInMaintenance)
     {
-        if (cluster.Roster.IsInMaintenance)
+        if (isInMaintenance)
         {
             Order(static keeper => keeper.SetMaintenanceAsync(false));
         }
