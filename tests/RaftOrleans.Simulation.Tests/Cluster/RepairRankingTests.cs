@@ -50,7 +50,8 @@ public sealed class RepairRankingTests
             Membership.Of(First, Second, Third) with { Learners = [Fourth] },
             Peer(First) with { HasForgotten = !hasNewMemberForgotten },
             Peer(Second),
-            Peer(Fourth) with { HasForgotten = hasNewMemberForgotten }) with { Id = Third, MembershipIndex = 5, CommitIndex = 5 };
+            Peer(Fourth) with { HasForgotten = hasNewMemberForgotten }) with
+        { Id = Third, MembershipIndex = 5, CommitIndex = 5 };
         NodeStatus second = Node(Second) with { Health = hasNewMemberForgotten ? NodeHealth.Running : NodeHealth.Unreachable };
 
         RepairStep step = Next(Moving, [Node(First), second, leader, Node(Fourth) with { LastApplied = 5 }]);
