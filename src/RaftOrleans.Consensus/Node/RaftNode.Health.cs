@@ -6,9 +6,6 @@ public partial class RaftNode
     /// <summary>A copy is behind if it lacks a committed entry of this age, or has been silent for this long.</summary>
     internal static readonly TimeSpan MaxLag = TimeSpan.FromSeconds(3);
 
-    /// <summary>The last committed entry that its log had when it first matched a leader's.</summary>
-    private long _firstMatch = long.MaxValue;
-
     /// <summary>Whether a leader looks for followers that have forgotten entries. A host that can replace them turns this on.</summary>
     internal bool ChecksMemory { get; set; }
 

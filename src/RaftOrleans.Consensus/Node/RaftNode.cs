@@ -120,6 +120,7 @@ public partial class RaftNode
     private TimeSpan _restUntil; // no snapshot is due before
     private long _unappliedBytes; // of committed commands up to _countedIndex that wait for the state machine
     private long _commitAtHeartbeat; // the commit index after the last message without entries
+    private long _firstMatch = long.MaxValue; // the last committed entry that its log had when it first matched a leader's
     private long _countedIndex;
     private readonly Queue<HeldProposal> _possibleRepetitions = new(); // they wait until the sessions can be read
     private readonly Queue<WaitingQuery> _queries = new(); // they wait for the state machine, in order
