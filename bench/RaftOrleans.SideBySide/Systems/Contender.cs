@@ -11,9 +11,15 @@ internal abstract class Contender(Workspace workspace, string name) : ProcessSet
     /// <summary>The name in tables, with the version once the system has started.</summary>
     public abstract string Title { get; }
 
+    /// <summary>The name of the system in <see cref="Catalog"/>, which selects its rows.</summary>
+    public string Kind { get; protected init; } = name;
+
     public List<Place> Places { get; } = [];
 
     public List<Worker> Workers { get; } = [];
+
+    /// <summary>The program of the workers, if it is not this one.</summary>
+    protected FileInfo? OtherBuild { get; init; }
 
     /// <summary>Starts the system, or prints why it is skipped.</summary>
     public async Task<bool> TryStartAsync()
@@ -51,7 +57,7 @@ internal abstract class Contender(Workspace workspace, string name) : ProcessSet
 
     protected Worker StartWorker(string label, Role role, string[] settings)
     {
-        string[] command = [.. Workspace.Self, WorkerProgram.Verb, $"{role}", .. settings];
+        string[] command = [.. OtherBuild is null ? Workspace.Self : [OtherBuild.FullName], WorkerProgram.Verb, $"{role}", .. settings];
         Workers.Add(new Worker(Add(Workspace.Start($"{Name}-{label}", Home, command, isRead: true), isMember: role is not Role.EtcdClient)));
         return Workers[^1];
     }

@@ -3,7 +3,10 @@ namespace RaftOrleans.SideBySide;
 /// <summary>Three founding silos with files, and either grain storage or a typed group.</summary>
 internal sealed class RaftSilos(Workspace workspace, string name, Role role, ElectionTimes? election) : Contender(workspace, name)
 {
-    public override string Title => role is Role.TypedGroup ? "typed group" : "Raft grain storage";
+    public override string Title => (role is Role.TypedGroup ? "typed group" : "Raft grain storage") + (OtherBuild is null ? "" : ", other build");
+
+    /// <summary>The same silos, run by this benchmark as another commit built it.</summary>
+    public RaftSilos In(FileInfo otherBuild) => new(Workspace, $"{Name}-other", role, election) { OtherBuild = otherBuild, Kind = Kind };
 
     protected override async Task StartAsync()
     {

@@ -5,7 +5,7 @@ namespace RaftOrleans.SideBySide;
 internal sealed record Timing(double Seconds, int Rounds, double WarmUpSeconds, double IdleSeconds);
 
 /// <summary>The calls of applications, side by side: one table for grain storage and one for a typed group.</summary>
-internal sealed class CallsTable(Workspace workspace, string[] systemNames, string[] rowNames, Timing timing)
+internal sealed class CallsTable(Workspace workspace, string[] systemNames, string[] rowNames, Timing timing, FileInfo? otherBuild)
 {
     /// <summary>Rounds that differ by this factor get a note.</summary>
     private const double Unsteady = 1.5;
@@ -35,8 +35,8 @@ internal sealed class CallsTable(Workspace workspace, string[] systemNames, stri
         // The floor is a limit for the latency; all other systems are compared by their rates.
         bool isFloor = other.System is FloorProcesses;
         string ratio = isFloor
-            ? $"p50: {Figure(ours.Median(static round => round.P50) / other.Median(static round => round.P50), 2)}"
-            : Figure(ours.Median(static round => round.Rate) / other.Median(static round => round.Rate), 2);
+            ? $"p50: {Figure(ours.RatioTo(other, static round => round.P50), 2)}"
+            : Figure(ours.RatioTo(other, static round => round.Rate), 2);
         return (ratio, row.Goals.Where(goal => goal.System == other.System.Name)
             .Select(goal => $"{goal.Ratio}{(isFloor ? " at most" : "")}")
             .FirstOrDefault(""));
@@ -63,6 +63,7 @@ internal sealed class CallsTable(Workspace workspace, string[] systemNames, stri
     private async Task CompareAsync(string[] names, Job usualJob)
     {
         Contender[] wanted = [.. names.Intersect(systemNames).Where(HasWork).Select(name => Catalog.Create(workspace, name))];
+        wanted = [.. wanted, .. otherBuild is null ? [] : wanted.OfType<RaftSilos>().Select(ours => ours.In(otherBuild))];
         List<Contender> systems = [];
         foreach (Contender system in wanted)
         {
@@ -74,14 +75,14 @@ internal sealed class CallsTable(Workspace workspace, string[] systemNames, stri
 
         foreach (Contender system in systems)
         {
-            Job[] jobs = [.. RowsOf(system.Name).Select(static row => row.Job).DefaultIfEmpty(usualJob)];
+            Job[] jobs = [.. RowsOf(system.Kind).Select(static row => row.Job).DefaultIfEmpty(usualJob)];
             await system.WarmUpAsync(jobs, timing.WarmUpSeconds);
         }
 
         Cell[][] rows =
         [
             .. Row.All
-                .Select(row => systems.Where(system => RowsOf(system.Name).Contains(row)).Select(system => new Cell(row, system)).ToArray())
+                .Select(row => systems.Where(system => RowsOf(system.Kind).Contains(row)).Select(system => new Cell(row, system)).ToArray())
                 .Where(static cells => cells.Length > 0),
         ];
         await MeasureAsync(rows);
@@ -151,6 +152,10 @@ internal sealed class CallsTable(Workspace workspace, string[] systemNames, stri
         public List<Round> Rounds { get; } = [];
 
         public double Median(Func<Round, double> figure) => new Sample(Rounds.Select(figure)).Median;
+
+        /// <summary>Compares round by round, because the speed of the machine changes more between rounds than within one.</summary>
+        public double RatioTo(Cell other, Func<Round, double> figure) =>
+            new Sample(Rounds.Zip(other.Rounds, (own, others) => figure(own) / figure(others))).Median;
 
         public override string ToString() => $"{Row.Title}, {System.Title}";
     }
