@@ -24,18 +24,23 @@ internal sealed class ArchiveWriter(Stream output) : IAsyncDisposable
     public async Task AddAsync(
         string name, GroupSpecification? specification, long index, Func<long, Task<ReadOnlyMemory<byte>>> read, CancellationToken cancellationToken)
     {
-        using IncrementalHash hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        await using Stream file = await CreateAsync(BackupManifest.FileOf(_groups.Count), cancellationToken);
-        long length = 0;
+        await using ImageFile file = new(await CreateAsync(BackupManifest.FileOf(_groups.Count), cancellationToken), cancellationToken);
         for (Task<ReadOnlyMemory<byte>> next = read(0); await next is { IsEmpty: false } bytes;)
         {
             // The silo prepares the next piece while this one is compressed.
-            next = read(length += bytes.Length);
-            hash.AppendData(bytes.Span);
+            next = read(file.Length + bytes.Length);
             await file.WriteAsync(bytes, cancellationToken);
         }
 
-        _groups.Add(new SavedGroup(name, specification, index, length, Convert.ToHexStringLower(hash.GetHashAndReset())));
+        _groups.Add(new SavedGroup(name, specification, index, file.Length, file.Sha256));
+    }
+
+    /// <summary>Adds an image that is in this process. The thread waits for the output.</summary>
+    public async Task AddAsync(string name, GroupSpecification? specification, GroupImage image, CancellationToken cancellationToken)
+    {
+        await using ImageFile file = new(await CreateAsync(BackupManifest.FileOf(_groups.Count), cancellationToken), cancellationToken);
+        image.Write(file);
+        _groups.Add(new SavedGroup(name, specification, image.Last.Index, file.Length, file.Sha256));
     }
 
     public async Task<BackupManifest> FinishAsync(Guid id, Guid cluster, DateTimeOffset time, TimeSpan maxPause, CancellationToken cancellationToken)
@@ -55,5 +60,44 @@ internal sealed class ArchiveWriter(Stream output) : IAsyncDisposable
     {
         await using Stream file = await CreateAsync(name, cancellationToken);
         await file.WriteAsync(bytes, cancellationToken);
+    }
+
+    /// <summary>Counts and hashes what goes into a file of the archive.</summary>
+    private sealed class ImageFile(Stream file, CancellationToken stop) : OneWayStream
+    {
+        private readonly IncrementalHash _hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        private long _length;
+
+        public override bool CanWrite => true;
+
+        public override long Length => _length;
+
+        public string Sha256 => Convert.ToHexStringLower(_hash.GetCurrentHash());
+
+        public override void Write(ReadOnlySpan<byte> buffer)
+        {
+            stop.ThrowIfCancellationRequested();
+            Note(buffer);
+            file.Write(buffer);
+        }
+
+        public override ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
+        {
+            Note(buffer.Span);
+            return file.WriteAsync(buffer, cancellationToken);
+        }
+
+        public override async ValueTask DisposeAsync()
+        {
+            _hash.Dispose();
+            await file.DisposeAsync();
+            await base.DisposeAsync();
+        }
+
+        private void Note(ReadOnlySpan<byte> bytes)
+        {
+            _hash.AppendData(bytes);
+            _length += bytes.Length;
+        }
     }
 }

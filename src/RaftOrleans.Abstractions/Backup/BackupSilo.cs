@@ -16,6 +16,9 @@ internal interface IBackupHost
 
     IStateMachine Create(string machine);
 
+    /// <summary>A place on the disk for the images of a group; null if its state is in memory on this silo. The caller disposes it if it can.</summary>
+    IStateHome? OpenScratch(StateOrder order) => null;
+
     /// <summary>Runs long work where it delays no node.</summary>
     Task<T> RunAsync<T>(Func<T> work);
 
@@ -42,8 +45,7 @@ internal sealed class BackupSilo(IBackupHost host, BackupRules rules) : IBackupS
     private Reading? _reading;
     private int _lastAttempt;
     private int _lastBuild;
-    private (StateOrder Order, RestoredState State)? _build;
-    private SnapshotBytes _upload = new();
+    private Build? _build;
 
     public Task<CutResult> CutAsync(CutRequest request) => ClusterCut.RunAsync(request, name => host.Peer(request.Silos[name]), host.Time);
 
@@ -91,34 +93,42 @@ internal sealed class BackupSilo(IBackupHost host, BackupRules rules) : IBackupS
     public Task BuildAsync(StateOrder order)
     {
         _lastBuild = order.Number > _lastBuild ? order.Number : throw Forgotten();
-        (_build, _upload) = ((order, new RestoredState(order, host.Create, rules)), new SnapshotBytes());
+        _build?.Dispose();
+        _build = new Build(order, new RestoredState(order, host.Create, rules), host.OpenScratch(order));
         return Task.CompletedTask;
     }
 
     public Task UploadAsync(int build, ReadOnlyMemory<byte> piece)
     {
-        _ = BuildOf(build);
-        _upload.Add(piece);
-        return Task.CompletedTask;
+        Build own = BuildOf(build);
+        ImageUpload upload = own.Upload;
+        return upload.UsesDisk ? WorkAsync(own.Order.Group, Add) : Task.FromResult(Add());
+
+        bool Add()
+        {
+            upload.Add(piece);
+            return true;
+        }
     }
 
     public async Task AddAsync(int build)
     {
-        ((StateOrder order, RestoredState state), SnapshotBytes image, _upload) = (BuildOf(build), _upload, new SnapshotBytes());
-        await WorkAsync(order.Group, () => state.Add(GroupImage.Read(image)));
+        Build own = BuildOf(build);
+        ImageUpload image = own.TakeUpload();
+        await WorkAsync(own.Order.Group, () => own.State.Add(image.End()));
     }
 
     public async Task SeedAsync(int build, RestoreMark? mark)
     {
-        ((StateOrder order, RestoredState state), _build) = (BuildOf(build), null);
-        Snapshot snapshot = await WorkAsync(order.Group, () => state.ToSnapshot(Membership.Of(mark?.Members ?? [])));
-        await (mark is null ? Task.CompletedTask : host.SeedAsync(order.Group, mark, snapshot));
+        using Build own = TakeBuild(build);
+        Snapshot snapshot = await WorkAsync(own.Order.Group, () => own.State.ToSnapshot(Membership.Of(mark?.Members ?? [])));
+        await (mark is null ? Task.CompletedTask : host.SeedAsync(own.Order.Group, mark, snapshot));
     }
 
-    public Task<StateWeight> WeighAsync(int build)
+    public async Task<StateWeight> WeighAsync(int build)
     {
-        ((StateOrder order, RestoredState state), _build) = (BuildOf(build), null);
-        return WorkAsync(order.Group, state.Weigh);
+        using Build own = TakeBuild(build);
+        return await WorkAsync(own.Order.Group, own.State.Weigh);
     }
 
     public Task<SiloRoom> MeasureAsync(string[] groups) => host.MeasureAsync(groups);
@@ -138,7 +148,8 @@ internal sealed class BackupSilo(IBackupHost host, BackupRules rules) : IBackupS
 
     public Task EndAsync()
     {
-        (_cut, _build, _upload) = (null, null, new SnapshotBytes());
+        _build?.Dispose();
+        (_cut, _build) = (null, null);
         _images.Clear();
         return StopReadingAsync();
     }
@@ -167,9 +178,28 @@ internal sealed class BackupSilo(IBackupHost host, BackupRules rules) : IBackupS
 
     private SiloCut CutOf(int attempt) => _cut?.Attempt == attempt ? _cut : throw Forgotten();
 
-    private (StateOrder Order, RestoredState State) BuildOf(int number) => _build is { } build && build.Order.Number == number ? build : throw Forgotten();
+    private Build BuildOf(int number) => _build?.Order.Number == number ? _build : throw Forgotten();
+
+    private Build TakeBuild(int number)
+    {
+        (Build build, _build) = (BuildOf(number), null);
+        return build;
+    }
 
     private LabException Forgotten() => new(LabFailure.Unavailable, $"silo '{host.Name}' has restarted, or has given this step up");
+
+    private sealed record Build(StateOrder Order, RestoredState State, IStateHome? Scratch) : IDisposable
+    {
+        public ImageUpload Upload { get; private set; } = new(Scratch);
+
+        public ImageUpload TakeUpload()
+        {
+            (ImageUpload taken, Upload) = (Upload, new ImageUpload(Scratch));
+            return taken;
+        }
+
+        public void Dispose() => (Scratch as IDisposable)?.Dispose();
+    }
 
     private sealed record Reading(string Group, Stream Bytes)
     {

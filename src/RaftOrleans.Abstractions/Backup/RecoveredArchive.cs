@@ -15,8 +15,7 @@ internal static class RecoveredArchive
         await using ArchiveWriter archive = new(output) { Version = version, RecoveredFrom = origin, LacksGroups = !areAll || groups.Any(static group => group.Copy is null) };
         foreach (SurvivingGroup group in groups.Where(static group => group.Copy is not null))
         {
-            SnapshotBytes bytes = group.Copy!.Image.ToBytes();
-            await archive.AddAsync(group.Name, group.Specification, group.Copy.Image.Last.Index, offset => Task.FromResult(bytes.ChunkAt(offset)), cancellationToken);
+            await archive.AddAsync(group.Name, group.Specification, group.Copy!.Image, cancellationToken);
         }
 
         return (await archive.FinishAsync(id, cluster: Guid.Empty, now, maxPause: TimeSpan.Zero, cancellationToken)).ToInfo();

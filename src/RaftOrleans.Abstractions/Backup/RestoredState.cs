@@ -13,7 +13,8 @@ internal sealed class RestoredState(StateOrder order, Func<string, IStateMachine
 
     private static readonly byte[] MarkName = Encoding.UTF8.GetBytes(StorageSpread.MarkName);
 
-    private readonly List<DocumentItem> _documents = [];
+    /// <summary>In order. They are read from the states of the images whenever they are enumerated.</summary>
+    private IEnumerable<DocumentItem> _documents = [];
     private ReplicatedState? _state;
     private StateWeight? _guess;
     private long _highest;
@@ -38,7 +39,10 @@ internal sealed class RestoredState(StateOrder order, Func<string, IStateMachine
         if (_state.Machine is DocumentStore store)
         {
             long mark = DocumentAnswer.Read(store.Query(DocumentCommand.Read(StorageSpread.MarkName))).Documents is [var found] ? found.Version : long.MaxValue;
-            _documents.AddRange(store.Documents.Where(BelongsHere).Select(document => document.WithVersion(AtMark + Math.Sign(document.Version - mark))));
+            IEnumerable<DocumentItem> own = store.Documents.Where(BelongsHere).Select(document => document.WithVersion(AtMark + Math.Sign(document.Version - mark)));
+
+            // The documents of other groups must not stay in memory.
+            _documents = DocumentLayer.Merge(order.Storage is null || image.Snapshot?.Documents?.View.Stored is not null ? own : own.ToList(), _documents);
         }
 
         return this;
@@ -52,7 +56,7 @@ internal sealed class RestoredState(StateOrder order, Func<string, IStateMachine
         {
             // The answers that the sessions keep are those of one earlier group.
             state = new ReplicatedState(new DocumentStore(), SafetyRules.Standard);
-            _documents.AddRange(OwnDocuments(order.Storage));
+            _documents = DocumentLayer.Merge(OwnDocuments(order.Storage), _documents);
         }
 
         if (rules.EndsSessions())
@@ -97,6 +101,7 @@ internal sealed class RestoredState(StateOrder order, Func<string, IStateMachine
         || (Encoding.UTF8.GetString(document.Key) is not (StorageSpread.CountName or StorageSpread.MarkName) and var name
             && StorageSpread.PlaceOf(name, storage.Count) + 1 == storage.NumberOf(order.Group));
 
+    /// <summary>In the order of their names.</summary>
     private IEnumerable<DocumentItem> OwnDocuments(StorageSpread storage)
     {
         yield return DocumentItem.Copy(MarkName, AtMark, []);

@@ -6,7 +6,7 @@ namespace RaftOrleans.Lab;
 public sealed record VersionRange(int Min, int Max)
 {
     /// <summary>The versions of this program.</summary>
-    public static VersionRange Current { get; } = new(ClusterVersions.First, ClusterVersions.Limits);
+    public static VersionRange Current { get; } = new(ClusterVersions.First, ClusterVersions.Engines);
 
     /// <summary>The range as <c>1 to 2</c>, or one number.</summary>
     public override string ToString() => Min == Max ? FormattableString.Invariant($"{Min}") : FormattableString.Invariant($"{Min} to {Max}");
@@ -23,6 +23,9 @@ internal static class ClusterVersions
 
     /// <summary>The commands and queries of <see cref="ClearedStates"/>, and the call for the <see cref="StateLimit"/> records.</summary>
     public const int Limits = 3;
+
+    /// <summary>Snapshot files that name a store of an engine.</summary>
+    public const int Engines = 4;
 }
 
 /// <summary>The shared document that names a cluster and its active version. Each silo keeps a copy in its files.</summary>

@@ -120,6 +120,17 @@ public static class SnapshotCodec
     /// <exception cref="CodecException">The input is something else, or damaged.</exception>
     public static Snapshot Decode(ReadOnlyMemory<byte> input) => Codec.Decode(input, Read);
 
+    /// <summary>Reads what <see cref="EncodeHead"/> wrote at the start of some bytes.</summary>
+    /// <returns>A snapshot without data, and where the data begins.</returns>
+    internal static (Snapshot Position, int Start) DecodeHead(ReadOnlyMemory<byte> input)
+    {
+        CodecReader reader = new(input);
+        reader.Version();
+        (LogPosition last, Membership membership, long membershipIndex, _) = ReadHead(ref reader);
+        _ = reader.Unsigned("the size of the snapshot");
+        return (Snapshot.Of(last, membership, membershipIndex, new SnapshotBytes()), reader.Offset);
+    }
+
     /// <summary>A size in bytes that the encoded snapshot does not exceed.</summary>
     public static int EstimateSize(Snapshot snapshot)
     {

@@ -104,7 +104,7 @@ internal sealed class OwnCopy(ReplicatedState state, long applied)
         try
         {
             SizedView view = new(freezable.Freeze());
-            Pay(TimeSpan.FromSeconds((double)view.EstimatedBytes / FrozenBytesPerSecond), now);
+            PayFor(view.EstimatedBytes, now);
             return new StateToHash(Snapshot.Of(last, Membership.None, 0, view), head, () => StateDigests.Of(view.Write)) { IsFrozen = true };
         }
         catch (Exception error)
@@ -135,6 +135,9 @@ internal sealed class OwnCopy(ReplicatedState state, long applied)
         _latest.Add(digest);
         return digest;
     }
+
+    /// <summary>Counts the cost of one digest of a frozen state.</summary>
+    public void PayFor(long bytes, TimeSpan now) => Pay(TimeSpan.FromSeconds((double)bytes / FrozenBytesPerSecond), now);
 
     private void Pay(TimeSpan cost, TimeSpan now) => (LastCost, PaidAt) = (cost, (PaidAt > now ? PaidAt : now) + cost);
 

@@ -80,10 +80,10 @@ internal sealed class Progress(NodeId id)
     }
 
     /// <summary>Switches to a snapshot, because the leader has compacted the entries that the follower needs next.</summary>
-    public void BeginSnapshot(Snapshot snapshot)
+    public void BeginSnapshot(SnapshotTransfer transfer)
     {
         State = ProgressState.Snapshot;
-        Transfer = new SnapshotTransfer(snapshot);
+        Transfer = transfer;
         IsProbing = false;
         ClearInflight();
     }

@@ -255,6 +255,7 @@ public partial class RaftNode
         LastApplied = entry.Index;
         HasCaughtUp |= entry.Term == Term && entry.Index >= _firstHeard.Commit;
         _bytesSinceSnapshot += entry.Command.Length;
+        _appliedBytes += entry.Command.Length + EntryOverhead;
         _proposals.Applied(entry, result, Leader, _proposalAnswers);
         output.Applied.Add(entry);
         if (entry.Kind == EntryKind.Membership)

@@ -35,7 +35,7 @@ public partial class RaftNode
         ArgumentOutOfRangeException.ThrowIfLessThan(leastEntries, 1);
         Advance(now);
         long applied = AppliedSinceSnapshot;
-        _isTrimWanted = IsAsleep && _options.SnapshotEntries > 0 && applied >= leastEntries && IsLogWorthItsState(applied)
+        _isTrimWanted = IsAsleep && _options.SnapshotEntries > 0 && applied >= leastEntries && IsLogWorthItsState()
             && Array.TrueForAll(_peers, peer => PresenceOf(peer.Id) == ServerPresence.Present);
         return _isTrimWanted;
     }
@@ -52,10 +52,16 @@ public partial class RaftNode
     /// <summary>Takes a snapshot before new entries are applied: then earlier writes contain everything that it replaces.</summary>
     private void TakeSnapshotIfDue()
     {
+        if (_state.IsSaving)
+        {
+            // The disk gets the changes since the last snapshot, so it must have that first.
+            return;
+        }
+
         long applied = AppliedSinceSnapshot;
         bool isLong = (_options.SnapshotEntries > 0 && applied >= _options.SnapshotEntries)
             || (_options.SnapshotBytes > 0 && _bytesSinceSnapshot >= _options.SnapshotBytes);
-        isLong = isLong && IsWorthASnapshot(applied) && !(_lends && _now < _restUntil);
+        isLong = Home is { } home ? isLong || LogBytesSinceSnapshot >= home.LogBytes : isLong && IsWorthASnapshot() && !(_lends && _now < _restUntil);
         bool isDue = _isSnapshotWanted || ((_isTrimWanted || _writing.Failure is not null || isLong) && !_writing.IsWaiting(_now));
         long trailing = _isTrimWanted ? 0 : _options.SnapshotTrailing;
         _isSnapshotWanted = _isTrimWanted = false;
@@ -81,7 +87,7 @@ public partial class RaftNode
         Snapshot frozen;
         try
         {
-            frozen = SnapshotAt(LastApplied, _state.Freeze());
+            frozen = SnapshotAt(LastApplied, Home is null ? _state.Freeze() : _state.Seal());
         }
         catch (Exception error) when (!_state.IsBuiltIn)
         {
@@ -145,10 +151,9 @@ public partial class RaftNode
     }
 
     /// <summary>Whether the log has grown enough for the cost of writing a large state.</summary>
-    private bool IsWorthASnapshot(long applied) => (_snapshot?.EstimatedBytes ?? 0) < LargeState || IsLogWorthItsState(applied);
+    private bool IsWorthASnapshot() => (_snapshot?.EstimatedBytes ?? 0) < LargeState || IsLogWorthItsState();
 
-    private bool IsLogWorthItsState(long applied) =>
-        _bytesSinceSnapshot + (applied * EntryOverhead) >= (_snapshot?.EstimatedBytes ?? 0) / LargeStatePerLog;
+    private bool IsLogWorthItsState() => LogBytesSinceSnapshot >= (_snapshot?.EstimatedBytes ?? 0) / LargeStatePerLog;
 
     /// <summary>Removes the entries that the snapshot covers, except for some that spare slightly slower followers the snapshot.</summary>
     private void Compact(long trailing)
@@ -161,6 +166,7 @@ public partial class RaftNode
             index--;
         }
 
+        index = HoldBack(index);
         if (index > _log.Base.Index)
         {
             _log.CompactTo(index);

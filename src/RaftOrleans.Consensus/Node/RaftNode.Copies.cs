@@ -42,6 +42,11 @@ public partial class RaftNode
         _state.HashAnswers();
         _copy = new OwnCopy(_state, LastApplied);
         _rounds = new CopyRounds();
+        if (Home is not null)
+        {
+            // A silo that starts has better uses for its disk.
+            _copy.PayFor(_stateBytes, _now);
+        }
     }
 
     /// <summary>The applied state as a snapshot, to keep as evidence; null if it cannot be written. The node and all its work must have ended.</summary>

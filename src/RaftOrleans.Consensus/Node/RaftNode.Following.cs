@@ -33,7 +33,7 @@ public partial class RaftNode
             return;
         }
 
-        if (!IsWellFormed(append) || !TryAppend(append))
+        if ((IsTooFarBehind && !append.Entries.IsEmpty) || !IsWellFormed(append) || !TryAppend(append))
         {
             return;
         }

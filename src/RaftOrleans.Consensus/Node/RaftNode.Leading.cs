@@ -42,6 +42,10 @@ public partial class RaftNode
         {
             RefuseProposal(proposal, ProposalAnswer.Busy(Id), IsTracing ? $"{bytes} bytes are uncommitted" : "");
         }
+        else if (_state.Home is not null && IsAheadOfTransfer())
+        {
+            RefuseProposal(proposal, ProposalAnswer.Busy(Id), "a follower must get its snapshot first");
+        }
         else if (_transfer is not null)
         {
             Hold(_heldProposals, new HeldProposal(proposal, kind, command));
@@ -177,8 +181,7 @@ public partial class RaftNode
     {
         if (peer.State != ProgressState.Snapshot && peer.NextIndex <= _log.Base.Index)
         {
-            peer.BeginSnapshot(_snapshot!);
-            Trace(TraceKind.SnapshotSent, peer.Id, _snapshot!.Last.Index);
+            BeginSnapshot(peer);
         }
 
         if (peer.State == ProgressState.Snapshot)

@@ -35,9 +35,9 @@ public partial class RaftNode
 
     /// <summary>
     /// Leaves all work on the state to the host, which must then run each <see cref="NodeOutput.Loan"/> and call <see cref="ReturnState"/>. The built-in
-    /// stores stay with the node: they freeze, and each of their commands and queries takes a bounded time.
+    /// stores stay with the node: they freeze, and each of their commands and queries takes a bounded time unless it reads the disk.
     /// </summary>
-    internal void LendState() => _lends = !_state.IsBuiltIn || !_state.IsFreezable;
+    internal void LendState() => _lends = !_state.IsBuiltIn || !_state.IsFreezable || _state.Home is not null;
 
     /// <summary>Reports that the loan has run. The next <see cref="Collect"/> takes its results.</summary>
     internal void ReturnState(TimeSpan now)
@@ -129,7 +129,7 @@ public partial class RaftNode
         }
 
         LetStandbyCatchUp();
-        if (_loan is null && !IsWaitingForStandby && !MayGatherEntries && (LastApplied < CommitIndex || _queries.Count > 0))
+        if (_loan is null && !IsWaitingForStandby && !WaitsForSave && !MayGatherEntries && (LastApplied < CommitIndex || _queries.Count > 0))
         {
             LendToHandlers();
         }

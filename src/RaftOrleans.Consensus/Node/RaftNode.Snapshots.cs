@@ -1,6 +1,6 @@
 namespace RaftOrleans.Consensus;
 
-/// <content>Starting from a snapshot, and sending one to a follower (paper, section 7; dissertation, chapter 5).</content>
+/// <content>Starting from a snapshot, and installing a leader's (paper, section 7; dissertation, chapter 5).</content>
 public partial class RaftNode
 {
     /// <summary>The limit for indexes, as <see cref="MaxTerm"/> for terms: no log could continue after the last 64-bit number.</summary>
@@ -8,6 +8,12 @@ public partial class RaftNode
 
     /// <summary>Bytes of a leader's snapshot that have arrived; 0 if none is coming.</summary>
     public int IncomingSnapshotBytes => (int)Math.Min(_incoming?.Received ?? 0, int.MaxValue);
+
+    /// <summary>How far a leader's snapshot has come; null if none is coming. Any thread may ask.</summary>
+    internal (long Received, long Size)? IncomingSnapshot => _incoming is { } incoming ? (incoming.Received, incoming.Size) : null;
+
+    /// <summary>Says why the host has no room for a leader's snapshot of so many bytes, or returns null.</summary>
+    internal Func<long, string?>? FindLack { get; set; }
 
     /// <summary>
     /// Hands the work that takes longer the larger the state is to the host (<see cref="NodeOutput.SnapshotWork"/>). The node continues
@@ -27,16 +33,17 @@ public partial class RaftNode
     {
         ArgumentNullException.ThrowIfNull(work);
         Advance(now);
-        if (work is SnapshotToSend { Bytes: { } bytes })
+        if (work is SnapshotToSend { Part: { } all })
         {
-            foreach (Progress peer in _peers)
-            {
-                if (peer.Transfer is { } transfer && transfer.Snapshot == work.Snapshot)
-                {
-                    transfer.Bytes = bytes;
-                    transfer.IsWaiting = false;
-                }
-            }
+            OnBytesMade(all, transfer => transfer.Pager is null && transfer.Snapshot == work.Snapshot);
+        }
+        else if (work is PageToSend page)
+        {
+            OnBytesMade(page.Part, transfer => transfer == page.Transfer);
+        }
+        else if (work == _incoming?.Storing)
+        {
+            OnStored(_incoming, _incoming.Storing);
         }
         else if (work == _installing)
         {
@@ -138,7 +145,7 @@ public partial class RaftNode
             return;
         }
 
-        if (_installing is not null || (_reading.Attempts > 1 && _reading.IsWaiting(_now)))
+        if (_installing is not null || _incoming?.Storing is not null || (_reading.Attempts > 1 && _reading.IsWaiting(_now)))
         {
             // The host is reading a snapshot, or has failed to more than once. Afterwards this piece is not needed, or the leader repeats it.
             return;
@@ -146,24 +153,57 @@ public partial class RaftNode
 
         if (_incoming is null || !_incoming.IsSame(piece))
         {
-            _incoming = new IncomingSnapshot(piece);
+            _incoming = null;
+            if (FindLack?.Invoke(piece.Size) is { } lack)
+            {
+                RefuseUnread(piece, lack);
+                return;
+            }
+
+            _incoming = new IncomingSnapshot(piece, Home);
         }
 
         _incoming.Add(piece);
-        if (!_incoming.IsComplete)
+        if (_incoming.IsDamaged)
+        {
+            _incoming = null;
+            RefuseDamaged(piece, "its checksum is wrong");
+        }
+        else if (_incoming.TryStore(piece))
+        {
+            _snapshotWork.Add(_incoming.Storing!);
+        }
+        else if (_incoming.IsComplete)
+        {
+            BeginToInstall(_incoming.InMemory(piece), piece);
+        }
+        else
         {
             AnswerPiece(piece, _incoming.Received, isInstalled: false, _storage.HardStateTicket);
-            return;
         }
+    }
 
-        Snapshot? snapshot = _incoming.Finish(piece);
-        _incoming = null;
-        if (snapshot is null)
+    private void OnStored(IncomingSnapshot incoming, PiecesToStore work)
+    {
+        incoming.Storing = null;
+        if (work.Damage is { } damage)
         {
-            RefuseDamaged(piece, "its checksum is wrong");
-            return;
+            _incoming = null;
+            RefuseUnread(work.Piece, damage);
         }
+        else if (work.Stored is { } snapshot)
+        {
+            BeginToInstall(snapshot, work.Piece);
+        }
+        else if (work.Piece.Term == Term)
+        {
+            AnswerPiece(work.Piece, incoming.Received, isInstalled: false, _storage.HardStateTicket);
+        }
+    }
 
+    private void BeginToInstall(Snapshot snapshot, InstallSnapshot piece)
+    {
+        _incoming = null;
         _installing = new SnapshotToInstall(snapshot, _state, piece);
         if (_hasHelpfulHost && _state.IsFreezable)
         {
@@ -207,9 +247,7 @@ public partial class RaftNode
         Snapshot snapshot = work.Snapshot;
         if (work.State is not { } state)
         {
-            _reading = _reading.After($"it cannot read the snapshot of {work.Piece.From}, so it stays behind: {work.Damage}", _now);
-            RefuseDamaged(work.Piece, work.Damage ?? "it was not read");
-            Trace(TraceKind.SnapshotFailed, work.Piece.From, snapshot.Last.Index, _reading.Failure!);
+            RefuseUnread(work.Piece, work.Damage ?? "it was not read");
             return;
         }
 
@@ -236,6 +274,13 @@ public partial class RaftNode
         AnswerInstalled(work.Piece);
     }
 
+    private void RefuseUnread(InstallSnapshot piece, string why)
+    {
+        _reading = _reading.After($"it cannot read the snapshot of {piece.From}, so it stays behind: {why}", _now);
+        RefuseDamaged(piece, why);
+        Trace(TraceKind.SnapshotFailed, piece.From, piece.Last.Index, _reading.Failure!);
+    }
+
     private void RefuseDamaged(InstallSnapshot piece, string why)
     {
         Trace(TraceKind.MessageIgnored, piece.From, piece.Last.Index, $"the snapshot to {piece.Last} is damaged: {why}");
@@ -253,107 +298,4 @@ public partial class RaftNode
 
     private void AnswerPiece(InstallSnapshot piece, long received, bool isInstalled, long ticket) =>
         SendAfter(ticket, new InstallSnapshotReply(Id, piece.From, Term, piece.Last, received, isInstalled, piece.Round));
-
-    /// <summary>Sends the next piece if the rate and the last acknowledgement allow it. Returns whether that replaces a heartbeat.</summary>
-    private bool TrySendPiece(Progress peer)
-    {
-        SnapshotTransfer transfer = peer.Transfer!;
-        if (transfer.IsUnderWay || _now < transfer.NextAt || peer.Retries.IsPausing)
-        {
-            return false;
-        }
-
-        Snapshot snapshot = transfer.Snapshot;
-        if (BytesOf(transfer) is not { } bytes)
-        {
-            return false;
-        }
-
-        int length = NextPieceBytes(transfer);
-        bool isProbe = transfer.IsStalled && !LaterRules.MaySendAgain(length, peer.Retries.Bytes);
-        if (isProbe)
-        {
-            // The piece may still be on its way. The answer to an empty one tells whether it is lost.
-            length = 0;
-            if (_round == transfer.DataRound)
-            {
-                OpenRound();
-            }
-        }
-
-        Send(new InstallSnapshot(
-            Id, peer.Id, Term, snapshot.Last, snapshot.Membership, snapshot.MembershipIndex,
-            bytes.Length, bytes.Checksum, transfer.Received, bytes.Slice(transfer.Received, length), _round));
-        double seconds = _options.SnapshotBytesPerSecond == 0 ? 0 : (double)length / _options.SnapshotBytesPerSecond;
-        transfer.Sent(_now + TimeSpan.FromSeconds(seconds));
-        peer.Retries.Sent(length);
-        if (isProbe)
-        {
-            // An empty piece waits behind the data in a narrow link, so it does not replace a heartbeat.
-            return false;
-        }
-
-        transfer.DataRound = _round;
-        peer.SentBesideLog(peer.SentCommit, _round);
-        bool isSilent = transfer.IsStalled && _now - peer.LastContact > _options.HeartbeatInterval;
-        return !isSilent || !LaterRules.SendsHeartbeatsBesidePieces();
-    }
-
-    private int NextPieceBytes(SnapshotTransfer transfer) =>
-        (int)Math.Min(_options.SnapshotChunkBytes, (transfer.Bytes?.Length ?? 0) - transfer.Received);
-
-    /// <summary>The bytes to send, which all followers share that need the same snapshot; null until the host has made them.</summary>
-    private SnapshotBytes? BytesOf(SnapshotTransfer transfer)
-    {
-        if (transfer.Bytes is not null || transfer.IsWaiting)
-        {
-            return transfer.Bytes;
-        }
-
-        if (!_hasHelpfulHost)
-        {
-            return transfer.Bytes = transfer.Snapshot.Bytes;
-        }
-
-        SnapshotTransfer? other = Array.Find(_peers, peer => peer.Transfer is { } same && same != transfer
-            && same.Snapshot == transfer.Snapshot && (same.IsWaiting || same.Bytes is not null))?.Transfer;
-        if (other is null)
-        {
-            _snapshotWork.Add(new SnapshotToSend(transfer.Snapshot));
-        }
-
-        transfer.Bytes = other?.Bytes;
-        transfer.IsWaiting = transfer.Bytes is null;
-        return transfer.Bytes;
-    }
-
-    private void OnInstallSnapshotReply(InstallSnapshotReply reply)
-    {
-        if (FindReplier(reply, reply.Round) is not { } peer)
-        {
-            return;
-        }
-
-        OnContact(peer, reply.Round);
-        if (reply.IsInstalled && reply.Last.Index <= _log.LastIndex)
-        {
-            OnProgress(peer, reply.Last.Index);
-        }
-        else if (peer.Transfer is { } transfer && transfer.Snapshot.Last == reply.Last)
-        {
-            if (reply.ReceivedBytes <= transfer.Received && reply.Round <= transfer.DataRound
-                && !LaterRules.MaySendAgain(NextPieceBytes(transfer), peer.Retries.Bytes))
-            {
-                // It answers an earlier probe. To take it for a loss would send every further piece twice.
-                return;
-            }
-
-            if (transfer.HasFailed(reply.ReceivedBytes, _options.SnapshotChunkBytes))
-            {
-                NoteLoss(peer);
-            }
-
-            transfer.Acknowledged(reply.ReceivedBytes);
-        }
-    }
 }

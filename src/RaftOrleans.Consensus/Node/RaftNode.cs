@@ -95,6 +95,7 @@ public partial class RaftNode
 
     // ---- Snapshots --------------------------------------------------------------------------------------------------
     private long _bytesSinceSnapshot; // of commands that were applied
+    private long _appliedBytes; // the memory of all entries that it has applied since it started
     private bool _isSnapshotWanted; // whether the host has asked for one
     private bool _isTrimWanted; // whether no entries stay behind that one
     private IncomingSnapshot? _incoming; // the pieces that have come from a leader

@@ -28,6 +28,12 @@ internal sealed class ReplicatedState
     /// <summary>Whether the state machine is one of this library. It does not throw, and all versions write the same snapshots.</summary>
     public bool IsBuiltIn { get; }
 
+    /// <inheritdoc cref="DocumentStore.Home"/>
+    public IStateHome? Home => (Machine as DocumentStore)?.Home;
+
+    /// <inheritdoc cref="DocumentStore.IsSaving"/>
+    public bool IsSaving => Machine is DocumentStore { IsSaving: true };
+
     /// <summary>The hash of the state machine's answers since it was last cleared; null where they are not compared.</summary>
     public CopyHash? Answers { get; private set; }
 
@@ -68,9 +74,9 @@ internal sealed class ReplicatedState
         {
             return new QueryResult(Machine.Query(query), null);
         }
-        catch (Exception error)
+        catch (Exception error) when (Home is null)
         {
-            // A query changes nothing, so the node can continue whatever was thrown.
+            // A query changes nothing, so the node can continue whatever was thrown. Only a disk that fails must stop it.
             return new QueryResult(default, MachineFailures.Describe(error));
         }
     }
@@ -79,7 +85,10 @@ internal sealed class ReplicatedState
     public bool IsFreezable => _freezable is not null;
 
     /// <summary>A view of the whole state as it is now. Equal states are written as equal bytes.</summary>
-    public IStateView Freeze() => new FrozenState(WriteSessions(), _freezable is null ? Write() : new SizedView(_freezable.Freeze()));
+    public IStateView Freeze() => new FrozenState(WriteSessions(), _freezable is null ? Write() : IsBuiltIn ? _freezable.Freeze() : new SizedView(_freezable.Freeze()));
+
+    /// <summary>The same for a view that the host will save in <see cref="Home"/>.</summary>
+    public IStateView Seal() => new FrozenState(WriteSessions(), ((DocumentStore)Machine).Seal());
 
     /// <summary>A view that writes the same bytes from the state itself, so the state must not change until then.</summary>
     public IStateView Unfrozen() => new UnfrozenState(this);
@@ -89,6 +98,12 @@ internal sealed class ReplicatedState
     /// <exception cref="InvalidDataException">The state machine's part is malformed.</exception>
     public ReadState Read(Snapshot snapshot)
     {
+        if (snapshot.Documents is ({ } ownSessions, { Stored: not null } documents) && Machine is DocumentStore)
+        {
+            (TimeSpan storedClock, List<ClientSession> storedSessions, _) = ReadSessions(new SnapshotBytes(ownSessions));
+            return new ReadState(storedClock, storedSessions, documents);
+        }
+
         (TimeSpan clock, List<ClientSession> sessions, int offset) = ReadSessions(snapshot.Bytes);
         using Stream input = snapshot.Bytes.Read(offset);
         if (_freezable is null)
@@ -287,6 +302,10 @@ internal sealed record ReadState(TimeSpan Clock, List<ClientSession> Sessions, I
 /// <summary>A whole state at one moment: client sessions as bytes, since they are few, then the state machine's state.</summary>
 internal sealed class FrozenState(ReadOnlyMemory<byte> sessions, IStateView machine) : IStateView
 {
+    public ReadOnlyMemory<byte> Sessions => sessions;
+
+    public IStateView Machine => machine;
+
     public long EstimatedBytes => sessions.Length + machine.EstimatedBytes;
 
     public void Write(Stream output)

@@ -10,9 +10,8 @@ namespace RaftOrleans.Consensus;
 /// </remarks>
 internal sealed class GroupImage
 {
-    private const int HeaderBytes = 16;
-    private const int EntryHeaderBytes = 13;
-    private const long MaxIndex = 1L << 60;
+    public const int HeaderBytes = 16;
+    public const int EntryHeaderBytes = 13;
 
     private readonly IReadOnlyList<ReadOnlyMemory<LogEntry>> _runs;
 
@@ -34,50 +33,21 @@ internal sealed class GroupImage
     {
         LogPosition last = disk.Snapshot?.Last ?? LogPosition.Start;
         bool continues = disk.LogBase == last || disk.Entries.Any(entry => entry.Position == last);
-        LogEntry[] entries = continues ? [.. disk.Entries.Where(entry => entry.Index > last.Index)] : [];
-        return new GroupImage(disk.Snapshot, entries.Length == 0 ? [] : [entries]);
+        return Of(disk.Snapshot, continues ? [.. disk.Entries.Where(entry => entry.Index > last.Index)] : []);
     }
 
-    /// <summary>Reads what <see cref="Write"/> wrote. Terms and memberships are not kept, because a restored group begins a new history.</summary>
-    /// <exception cref="InvalidDataException">The bytes are something else.</exception>
+    public static GroupImage Of(Snapshot? snapshot, LogEntry[] entries) => new(snapshot, entries.Length == 0 ? [] : [entries]);
+
+    /// <summary>Reads what <see cref="Write"/> wrote into the memory; see <see cref="ImageUpload"/>.</summary>
     public static GroupImage Read(SnapshotBytes bytes)
     {
-        long offset = 0;
-        ReadOnlySpan<byte> header = Take(HeaderBytes).Span;
-        (long covered, long count) = (BinaryPrimitives.ReadInt64LittleEndian(header), BinaryPrimitives.ReadInt64LittleEndian(header[8..]));
-        Require(covered is >= 0 and <= MaxIndex && count >= 0);
-        List<LogEntry> entries = [];
-        while (entries.Count < count)
+        ImageUpload upload = new(home: null);
+        for (long offset = 0; bytes.ChunkAt(offset) is { IsEmpty: false } chunk; offset += chunk.Length)
         {
-            ReadOnlySpan<byte> head = Take(EntryHeaderBytes).Span;
-            Require(Enum.IsDefined((EntryKind)head[0]));
-            TimeSpan timestamp = new(BinaryPrimitives.ReadInt64LittleEndian(head[1..]));
-            entries.Add(new LogEntry(covered + entries.Count + 1, 1, timestamp, (EntryKind)head[0], Take(BinaryPrimitives.ReadInt32LittleEndian(head[9..]))));
+            upload.Add(chunk);
         }
 
-        SnapshotBytes state = new();
-        while (offset + state.Length < bytes.Length)
-        {
-            state.Add(bytes.ChunkAt(offset + state.Length));
-        }
-
-        Require(covered > 0 == state.Length > 0);
-        return new GroupImage(covered == 0 ? null : Snapshot.Of(new LogPosition(covered, 1), Membership.None, 0, state), count == 0 ? [] : [entries.ToArray()]);
-
-        ReadOnlyMemory<byte> Take(int length)
-        {
-            Require(length >= 0 && length <= bytes.Length - offset);
-            offset += length;
-            return bytes.Slice(offset - length, length);
-        }
-
-        void Require(bool holds)
-        {
-            if (!holds)
-            {
-                throw new InvalidDataException($"the saved state of the group is malformed near byte {offset}");
-            }
-        }
+        return upload.End();
     }
 
     /// <summary>Any thread may call this while the node continues.</summary>

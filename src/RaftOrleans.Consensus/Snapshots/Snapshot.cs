@@ -52,6 +52,12 @@ public sealed class Snapshot
     /// <summary>The bytes, which then stay in memory.</summary>
     internal SnapshotBytes Bytes => _bytes ??= ToBytes();
 
+    /// <summary>Its two parts if it is a view of a <see cref="DocumentStore"/>; otherwise null.</summary>
+    internal (ReadOnlyMemory<byte> Sessions, DocumentView View)? Documents => _state is FrozenState { Machine: DocumentView view } frozen ? (frozen.Sessions, view) : null;
+
+    /// <summary>Its first chunk if it consists of bytes; null for a view.</summary>
+    internal ReadOnlyMemory<byte>? FirstBytes => _bytes?.ChunkAt(0);
+
     private Measure Measured => _measure ??= _bytes is { } bytes ? new Measure(bytes.Length, bytes.Checksum) : Count();
 
     /// <summary>Creates a snapshot of any size. The bytes must not change afterwards.</summary>
@@ -81,7 +87,16 @@ public sealed class Snapshot
     private Measure Count()
     {
         using SnapshotWriter counter = new(mustKeep: false);
-        _state.Write(counter);
+        if (Documents is var (sessions, view))
+        {
+            counter.Write(sessions.Span);
+            view.WriteBlank(counter);
+        }
+        else
+        {
+            _state.Write(counter);
+        }
+
         return new Measure(counter.Length, counter.Checksum);
     }
 

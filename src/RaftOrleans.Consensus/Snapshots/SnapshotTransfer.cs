@@ -6,8 +6,17 @@ internal sealed class SnapshotTransfer(Snapshot snapshot)
     /// <summary>The snapshot that is sent, even if the node takes a newer one meanwhile.</summary>
     public Snapshot Snapshot { get; } = snapshot;
 
-    /// <summary>The bytes; null until they are needed and the host has made them.</summary>
-    public SnapshotBytes? Bytes { get; set; }
+    /// <summary>Null until bytes are needed and the host has made them.</summary>
+    public SnapshotPart? Part { get; set; }
+
+    /// <summary>Null unless the state is on the disk.</summary>
+    public SnapshotPager? Pager { get; init; }
+
+    /// <summary>How much the leader had applied in its life at the end of the snapshot.</summary>
+    public long AppliedBytes { get; init; }
+
+    /// <summary>When the follower has last received more.</summary>
+    public TimeSpan MovedAt { get; private set; }
 
     /// <summary>Whether the host is making the bytes.</summary>
     public bool IsWaiting { get; set; }
@@ -37,11 +46,12 @@ internal sealed class SnapshotTransfer(Snapshot snapshot)
     /// Notes how much the follower has. Only more than before counts: a duplicate of an acknowledgement must not send the next piece twice.
     /// Less counts once after a stall, because the follower may have started again.
     /// </summary>
-    public void Acknowledged(long received)
+    public void Acknowledged(long received, TimeSpan now)
     {
+        MovedAt = received > Received ? now : MovedAt;
         if (received > Received || IsStalled)
         {
-            Received = Math.Min(received, Bytes?.Length ?? 0);
+            Received = Math.Min(received, Part?.Size ?? 0);
             IsUnderWay = false;
             IsStalled = false;
         }
@@ -49,7 +59,7 @@ internal sealed class SnapshotTransfer(Snapshot snapshot)
 
     /// <summary>Whether an answer shows that the follower has started again, or has not kept the snapshot after its last piece.</summary>
     public bool HasFailed(long received, int pieceBytes) =>
-        IsStalled && (received < Received || (received == Received && Received + pieceBytes >= Bytes?.Length));
+        IsStalled && (received < Received || (received == Received && Received + pieceBytes >= Part?.Size));
 
     /// <summary>Sends the current piece again, because it may be lost.</summary>
     public void SendAgain()
@@ -59,137 +69,13 @@ internal sealed class SnapshotTransfer(Snapshot snapshot)
     }
 }
 
-/// <summary>A snapshot that a follower receives piece by piece.</summary>
-internal sealed class IncomingSnapshot(InstallSnapshot first)
+/// <summary>The bytes of a snapshot that are at hand: all, or a page from the disk.</summary>
+/// <param name="Size">Of the whole snapshot, like the checksum.</param>
+internal sealed record SnapshotPart(long Size, uint Checksum, long Offset, SnapshotBytes Bytes)
 {
-    private readonly LogPosition _last = first.Last;
-    private readonly uint _checksum = first.Checksum;
-    private readonly long _size = first.Size;
+    public long End => Offset + Bytes.Length;
 
-    // It grows with the received bytes, because the size in a message may be wrong.
-    private readonly SnapshotBytes _bytes = new();
-    private uint _received;
+    public static SnapshotPart Of(SnapshotBytes all) => new(all.Length, all.Checksum, 0, all);
 
-    public long Received => _bytes.Length;
-
-    public bool IsComplete => Received == _size;
-
-    /// <summary>Whether a piece belongs to this snapshot. Another leader may continue it: equal entries mean equal states.</summary>
-    public bool IsSame(InstallSnapshot piece) => piece.Last == _last && piece.Checksum == _checksum && piece.Size == _size;
-
-    /// <summary>Adds the next piece. A duplicate, or a piece after a gap, changes nothing.</summary>
-    public void Add(InstallSnapshot piece)
-    {
-        if (piece.Start == Received && piece.Data.Length <= _size - Received)
-        {
-            _bytes.Add(piece.Data);
-
-            // The checksum is updated with each piece, so that the last one does not take long.
-            _received = _bytes.Checksum;
-        }
-    }
-
-    /// <summary>The whole snapshot; null if its checksum is wrong.</summary>
-    public Snapshot? Finish(InstallSnapshot piece) =>
-        _received == _checksum ? Snapshot.Of(piece.Last, piece.Membership, piece.MembershipIndex, _bytes) : null;
-}
-
-/// <summary>Work on a large state that would delay a node's heartbeats. The host does it on another thread.</summary>
-public abstract class SnapshotWork
-{
-    private protected SnapshotWork(Snapshot snapshot) => Snapshot = snapshot;
-
-    /// <summary>The snapshot.</summary>
-    public Snapshot Snapshot { get; }
-
-    /// <summary>Whether the node will write this snapshot after the work. A host that has already stored it saves time then.</summary>
-    public abstract bool WillBeWritten { get; }
-
-    /// <summary>About how many bytes the work handles; 0 if that is unknown.</summary>
-    internal virtual long EstimatedBytes => Snapshot.EstimatedBytes;
-
-    /// <summary>Does the work. Any thread may call it, once.</summary>
-    public abstract void Run();
-}
-
-/// <summary>Turns a frozen state into bytes for a follower.</summary>
-internal sealed class SnapshotToSend(Snapshot snapshot) : SnapshotWork(snapshot)
-{
-    public SnapshotBytes? Bytes { get; private set; }
-
-    public override bool WillBeWritten => false;
-
-    public override void Run()
-    {
-        SnapshotBytes bytes = Snapshot.ToBytes();
-
-        // Each piece names the checksum, and its first use reads all bytes.
-        _ = bytes.Checksum;
-        Bytes = bytes;
-    }
-}
-
-/// <summary>Turns a frozen or lent state into bytes, before the node compacts its log.</summary>
-internal sealed class SnapshotToTake(Snapshot snapshot, long coveredBytes, long trailing) : SnapshotWork(snapshot)
-{
-    /// <summary>Bytes of the commands between the last snapshot and this one.</summary>
-    public long CoveredBytes => coveredBytes;
-
-    /// <summary>How many entries before the snapshot stay in the log.</summary>
-    public long Trailing => trailing;
-
-    public Snapshot? Written { get; private set; }
-
-    /// <summary>What the state machine threw, or null.</summary>
-    public Exception? Failure { get; private set; }
-
-    public override bool WillBeWritten => false;
-
-    public override void Run()
-    {
-        try
-        {
-            Written = Snapshot.With(Snapshot.ToBytes());
-        }
-        catch (Exception error)
-        {
-            Failure = error;
-        }
-    }
-}
-
-/// <summary>Reads the state that a leader has sent.</summary>
-internal sealed class SnapshotToInstall(Snapshot snapshot, ReplicatedState state, InstallSnapshot piece) : SnapshotWork(snapshot)
-{
-    /// <summary>The last piece, which still needs an answer.</summary>
-    public InstallSnapshot Piece { get; } = piece;
-
-    public ReadState? State { get; private set; }
-
-    /// <summary>Whether the work is done, and the node has lent the state that it replaces.</summary>
-    public bool IsWaitingForState { get; set; }
-
-    /// <summary>Why the snapshot cannot be read, or null.</summary>
-    public string? Damage { get; private set; }
-
-    public override bool WillBeWritten => Damage is null;
-
-    public override void Run()
-    {
-        Action? undo = state.PrepareUndo();
-        try
-        {
-            State = state.Read(Snapshot);
-        }
-        catch (Exception error) when (error is InvalidDataException or CodecException)
-        {
-            // The state is unchanged after these.
-            Damage = error.Message;
-        }
-        catch (Exception error) when (error is not NewerVersionException && undo is not null)
-        {
-            undo();
-            Damage = MachineFailures.Describe(error);
-        }
-    }
+    public bool Has(long offset) => offset >= Offset && (offset < End || End == Size);
 }

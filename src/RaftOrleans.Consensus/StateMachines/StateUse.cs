@@ -16,6 +16,9 @@ internal sealed record LoggedQuota(long Bytes, int Setter);
 /// <param name="Quota">Null while the log has none.</param>
 internal readonly record struct StateUse(long Bytes, LoggedQuota? Quota)
 {
+    /// <summary>Whether an engine keeps the state on the disk, so that it takes no memory.</summary>
+    public bool IsOnDisk { get; init; }
+
     /// <summary>A high guess of the growth since the measurement; 0 if the state has not changed.</summary>
     public long Unmeasured { get; init; }
 

@@ -103,6 +103,9 @@ internal sealed class BackupGrain(
 
     public IStateMachine Create(string machine) => machines.Create(machine);
 
+    public IStateHome? OpenScratch(StateOrder order) =>
+        ServiceProvider.GetService<FileDisks>()?.NewHome(order.Group, order.StateMachine, isScratch: true) is { IsOpen: true } home ? home : null;
+
     public Task<T> RunAsync<T>(Func<T> work) => BackgroundWork.StartAsync(BackgroundWork.LargeBytes, work);
 
     public Task SeedAsync(string group, RestoreMark mark, Snapshot snapshot) => nodes.Find(GrainKeys.Of(group, mark.Seed))?.SeedAsync(mark, snapshot)

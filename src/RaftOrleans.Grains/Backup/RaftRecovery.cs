@@ -10,6 +10,7 @@ namespace RaftOrleans;
 public sealed class RaftRecovery
 {
     private readonly List<SurvivingGroup> _groups = [];
+    private readonly List<StateStores> _stores;
     private readonly string _first;
     private readonly string _listing;
     private readonly Guid _cluster;
@@ -18,6 +19,7 @@ public sealed class RaftRecovery
     private RaftRecovery(string first, string listing, SurvivingFiles files)
     {
         (_first, _listing, _cluster, _version, Damages, KnowsAllGroups) = (first, listing, files.Cluster, files.Version, files.Damages, files.HasList);
+        _stores = files.Stores;
         foreach (string name in files.Copies.Keys.Union(files.Controls.Keys, StringComparer.Ordinal).Where(BackupSites.IsSaved).Order(StringComparer.Ordinal))
         {
             if (files.Controls.GetValueOrDefault(name) is not { IsDeleting: true } and var control)
@@ -39,13 +41,14 @@ public sealed class RaftRecovery
     /// <summary>What is damaged. Of a damaged log, only what comes before the damage is used.</summary>
     public IReadOnlyList<string> Damages { get; }
 
-    /// <summary>Reads data directories, and chooses the most recent copy of each group. It changes nothing, and holds their data in memory.</summary>
+    /// <summary>Reads data directories, and chooses the most recent copy of each group. It changes nothing, and holds their data in memory, except for states in RocksDB.</summary>
     /// <param name="directories">The directories of <see cref="RaftSiloOptions.Data"/>, or copies of them from any moments. Of one whose recovery was
     /// never restored, the files from before that recovery count.</param>
     /// <param name="cluster">The directory of <see cref="RaftSiloOptions.Cluster"/> if the silos have used one.</param>
     /// <exception cref="LabException">A directory has no log, they belong to different clusters, or they have no data.</exception>
     /// <exception cref="IOException">A directory cannot be read.</exception>
     /// <exception cref="UnauthorizedAccessException">A directory cannot be read.</exception>
+    /// <exception cref="NotSupportedException">A directory has states in RocksDB, and the program lacks the package for them.</exception>
     public static async Task<RaftRecovery> PlanAsync(IReadOnlyList<string> directories, string? cluster = null)
     {
         ArgumentNullException.ThrowIfNull(directories);
@@ -84,6 +87,7 @@ public sealed class RaftRecovery
         }
 
         await SaveAsync(Path.Combine(files.Path, RecoveryFiles.PendingName), cancellationToken);
+        _stores.ForEach(static stores => stores.Dispose());
         return RecoveryFiles.SetLogAside(files);
     }
 

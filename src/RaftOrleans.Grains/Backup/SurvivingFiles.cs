@@ -25,6 +25,9 @@ internal sealed class SurvivingFiles
 
     public List<string> Damages { get; } = [];
 
+    /// <summary>The copies may read from them.</summary>
+    public List<StateStores> Stores { get; } = [];
+
     /// <summary>The records of the controls, by group.</summary>
     public SortedDictionary<string, ControlState> Controls { get; } = new(StringComparer.Ordinal);
 
@@ -76,6 +79,7 @@ internal sealed class SurvivingFiles
             throw new LabException(LabFailure.Invalid, $"a newer RaftOrleans has written '{log.Path}'; recover it with that version");
         }
 
+        Stores.Add(log.Stores!);
         Damages.AddRange(log.Nodes.Select(static node => node.Damage).Prepend(log.Damage).OfType<string>());
         foreach ((string name, ReadOnlyMemory<byte> bytes) in log.Documents)
         {

@@ -26,6 +26,9 @@ internal sealed record NodeEnvironment(
     /// <summary>See <see cref="RaftNode.ChecksMemory"/>.</summary>
     public bool ChecksMemory { get; init; }
 
+    /// <summary>See <see cref="RaftNode.FindLack"/>.</summary>
+    public Func<long, string?>? FindLack { get; init; }
+
     /// <summary>Makes the steps of a trace, or null without a reader.</summary>
     public StepRecorder? Steps => Trace.Recorder;
 

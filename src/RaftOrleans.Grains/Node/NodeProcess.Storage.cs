@@ -16,6 +16,8 @@ internal sealed partial class NodeProcess
 
     protected override bool WritesSnapshotsBeside => true;
 
+    private FileNodeStorage? Files => _storage as FileNodeStorage ?? (_storage as RememberedDisk)?.File;
+
     protected override void Write(StorageWrite write) => _toWrite.Add(write);
 
     protected override void Sync()
@@ -38,7 +40,8 @@ internal sealed partial class NodeProcess
             }
 
             _environment.Disk.Check(null);
-            (_storage as FileNodeStorage ?? (_storage as RememberedDisk)?.File)?.LatestSnapshot = () => Core?.Snapshot;
+            Files?.LatestSnapshot = () => Core?.Snapshot;
+            Files?.Home?.Failed = error => _environment.Turns.Post(_ => Failed("disk failed", error, isDisk: true), null);
             PersistentState state = await _storage.OpenAsync();
             if (HasEnded)
             {
@@ -46,13 +49,14 @@ internal sealed partial class NodeProcess
             }
 
             NodeEnvironment environment = _environment;
-            IStateMachine machine = environment.Machines.Create(environment.Group.StateMachine);
+            IStateMachine machine = Files?.Home is { } home ? new DocumentStore { Home = home } : environment.Machines.Create(environment.Group.StateMachine);
             ulong seed = DeterministicRandom.Derive(environment.Seed, (ulong)_storage.Incarnation);
             TimeSpan now = environment.LocalClock.Now;
             RaftNode Build() => new(environment.Id, environment.Founders, environment.Group.Options, state, machine, seed, now)
             {
                 IsTracing = true,
                 ChecksMemory = environment.ChecksMemory,
+                FindLack = environment.FindLack,
             };
             RaftNode core = state is { Snapshot: null, Entries.Count: 0 } ? Build() : await BackgroundWork.StartAsync(state.Snapshot?.EstimatedBytes ?? 0, Build);
             if (HasEnded)

@@ -194,7 +194,8 @@ internal sealed partial class NodeProcess : NodeHost
     {
         if (!HasEnded)
         {
-            _failed(this, error, isDisk);
+            // The work on a state in a store uses the disk too.
+            _failed(this, error, isDisk || (error is IOException && Files?.Home is not null));
             End();
         }
     }

@@ -46,7 +46,11 @@ internal sealed partial class NodeServer
     {
         if (_services.GetService<FileDisks>() is { } files)
         {
-            INodeStorage disk = files.Of(GrainKeys.Of(_group, _server), _id.Incarnation);
+            INodeStorage disk = files.Of(
+                GrainKeys.Of(_group, _server),
+                _id.Incarnation,
+                files.NewHome(_group, _environment?.Group.StateMachine),
+                bytes => _logger.LogMoving(_group, _id, bytes >> 20, _options.Engine));
             return isCorrupt ? new DamagedDisk(disk) : disk;
         }
 

@@ -24,6 +24,9 @@ internal static partial class NodeWarnings
     [LoggerMessage(Level = LogLevel.Warning, Message = "Node {Node} of group '{Group}' has stopped for its copy and cannot be replaced yet: {Reason}")]
     public static partial void LogNotReplaced(this ILogger logger, string group, NodeId node, string reason);
 
+    [LoggerMessage(Level = LogLevel.Information, Message = "Node {Node} of group '{Group}' moves {Megabytes} MiB of states to the engine {Engine}, and starts then")]
+    public static partial void LogMoving(this ILogger logger, string group, NodeId node, long megabytes, RaftEngine engine);
+
     [LoggerMessage(Level = LogLevel.Error, Message = "Node {Node} of group '{Group}' reports that copies differ: {Difference}")]
     private static partial void LogCopiesDiffer(ILogger logger, string group, NodeId node, string difference);
 

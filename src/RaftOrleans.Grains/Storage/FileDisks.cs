@@ -15,9 +15,23 @@ internal sealed class FileDisks(WriteAheadLog log, IDocuments shared, ILocalSilo
 
     private readonly SemaphoreSlim _openings = new(MostOpenings);
 
+    /// <summary>Null with the memory engine.</summary>
+    public StateStores? Stores { get; init; }
+
+    /// <summary>Says why the silo has no room for so many bytes of one storage group, or returns null.</summary>
+    public Func<long, string?>? FindLack { get; init; }
+
+    /// <summary>Whether a group, or the disk of one of its nodes, has states of grains. Evidence does not count.</summary>
+    public static bool IsOfStorage(string name) => name.StartsWith(ProviderNames.StoragePrefix, StringComparison.Ordinal) && !name.Contains('@', StringComparison.Ordinal);
+
+    /// <returns>Null if the group keeps its state in memory.</returns>
+    public StateHome? NewHome(string group, string? machine, bool isScratch = false) =>
+        IsOfStorage(group) && machine == StateMachineRegistry.Documents ? Stores?.NewHome(isScratch) : null;
+
     /// <param name="member">Which member it is: how often it has lost its disk.</param>
-    public INodeStorage Of(string node, int member) =>
-        new RememberedDisk(new FileNodeStorage(log, node, member), shared, node, new DiskNote(member, log.Id), isComplete, _openings);
+    /// <param name="moving">See <see cref="FileNodeStorage.Moving"/>.</param>
+    public INodeStorage Of(string node, int member, StateHome? home = null, Action<long>? moving = null) => new RememberedDisk(
+        new FileNodeStorage(log, node, member) { Home = home, Moving = moving }, shared, node, new DiskNote(member, log.Id), isComplete, _openings);
 
     /// <summary>A disk of which the other silos know nothing.</summary>
     public INodeStorage Plain(string node, int member) => new FileNodeStorage(log, node, member);

@@ -37,6 +37,7 @@ internal static class RecoveryFiles
         string aside = NameAfter(Path.Combine(files.Path, PendingName), FindOldLog(files.Path) == files.Path ? AsidePrefix : "failed-start-");
         files.CreateDirectory(aside);
         files.SyncNames();
+        StateEngines.MoveAll(files, aside);
         foreach (string name in files.List().Where(static name => DamagedLog.IsOfLog(name) || name is DamagedLog.MarkName))
         {
             files.Rename(name, Path.Combine(aside, name));

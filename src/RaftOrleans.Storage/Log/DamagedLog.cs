@@ -56,6 +56,7 @@ internal static class DamagedLog
         // A killed process may have left the mark unsynchronised.
         files.CreateDirectory(DirectoryName);
         files.SyncNames();
+        StateEngines.MoveAll(files, DirectoryName);
         foreach (string name in files.List().Where(IsOfLog))
         {
             files.Rename(name, Path.Combine(DirectoryName, name));

@@ -48,12 +48,16 @@ public sealed class LogInspection
     /// <summary>The documents in the log, by name.</summary>
     public IReadOnlyDictionary<string, ReadOnlyMemory<byte>> Documents { get; }
 
+    /// <summary>The snapshots of nodes may read from them.</summary>
+    internal StateStores? Stores { get; private init; }
+
     private IReadOnlyList<string> Complaints => [.. Nodes.Select(node => node.Damage).Prepend(Damage).OfType<string>()];
 
     /// <summary>Inspects a directory.</summary>
     /// <exception cref="DirectoryNotFoundException">The directory does not exist.</exception>
     /// <exception cref="IOException">The directory cannot be read.</exception>
     /// <exception cref="UnauthorizedAccessException">The directory cannot be read.</exception>
+    /// <exception cref="NotSupportedException">It has states in RocksDB, and the program lacks the package for them.</exception>
     public static LogInspection Of(string directory)
     {
         using DirectoryFiles files = DirectoryFiles.LookAt(directory);
@@ -83,6 +87,7 @@ public sealed class LogInspection
                 // A file was deleted after its name was read, or cut while it was read.
             }
 
+            now?.Stores?.Dispose();
             before = now;
         }
     }
@@ -90,20 +95,24 @@ public sealed class LogInspection
     private static LogInspection Read(IStorageFiles files)
     {
         LogRecovery recovery = LogRecovery.RunToDamage(files, out StorageDamagedException? damage);
+        StateStores stores = new(memory => StateEngines.Load(new EngineSetup(StateEngines.DirectoryOf(files.Path, recovery.Log!.Value), memory, IsReadOnly: true)));
         List<StoredNode> nodes =
-            [.. recovery.Streams.Values.Where(stream => LogDocuments.NameOf(stream.Name) is null).Select(stream => Read(files, recovery, stream))];
-        return new LogInspection(files.Path, recovery, damage?.Message, nodes);
+            [.. recovery.Streams.Values.Where(stream => LogDocuments.NameOf(stream.Name) is null).Select(stream => Read(files, recovery, stream, stores))];
+        return new LogInspection(files.Path, recovery, damage?.Message, nodes) { Stores = stores };
     }
 
-    private static StoredNode Read(IStorageFiles files, LogRecovery recovery, StreamState stream)
+    private static StoredNode Read(IStorageFiles files, LogRecovery recovery, StreamState stream, StateStores stores)
     {
         try
         {
             recovery.CheckStream(stream);
             StreamHead head = stream.Head;
             Snapshot? snapshot = head.Snapshot is { } reference ? SnapshotFile.Read(files, reference) : null;
-            return new StoredNode(
-                stream.Name, head.Owner, new PersistentState(head.HardState, snapshot, head.LogBase, stream.Entries()), null);
+            PersistentState state = stores.Read(new PersistentState(head.HardState, snapshot, head.LogBase, stream.Entries()));
+
+            // A store verifies only what is read.
+            state.Snapshot?.Documents?.View.Write(Stream.Null);
+            return new StoredNode(stream.Name, head.Owner, state, null);
         }
         catch (StorageDamagedException damage)
         {

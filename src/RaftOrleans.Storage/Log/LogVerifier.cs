@@ -127,7 +127,7 @@ internal sealed class LogVerifier(WriteAheadLog log, IStorageFiles files, Func<i
 
     private async Task<string?> RewriteAsync(StoredSnapshot stored)
     {
-        if (stored.Owner.CopyOfStoredSnapshot() is not { } copy)
+        if ((log.FindStoreReference(stored.Reference.Number) ?? stored.Owner.CopyOfStoredSnapshot()) is not { } copy)
         {
             return $"node {stored.Stream.Name} does not have it in memory";
         }

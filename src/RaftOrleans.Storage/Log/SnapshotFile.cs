@@ -67,6 +67,14 @@ internal static class SnapshotFile
         }
     }
 
+    /// <summary>Reads only the position of a snapshot. Its bytes come from the file whenever it is written.</summary>
+    /// <exception cref="StorageDamagedException">The file is missing or damaged.</exception>
+    public static Snapshot Open(IStorageFiles files, SnapshotReference reference)
+    {
+        (Snapshot position, int start) = SnapshotCodec.DecodeHead(ReadChunks(files, reference, areKept: false).First());
+        return position.With(new FileView(files, reference, start));
+    }
+
     /// <summary>Reads a snapshot without keeping it, and yields the number of bytes of each step.</summary>
     /// <exception cref="StorageDamagedException">The file is missing or damaged.</exception>
     public static IEnumerable<int> Verify(IStorageFiles files, SnapshotReference reference)
@@ -151,6 +159,19 @@ internal static class SnapshotFile
 
     private static StorageDamagedException Damaged(IStorageFiles files, string name, long offset, string reason) =>
         StorageDamagedException.At(Path.Combine(files.Path, name), offset, reason);
+
+    private sealed class FileView(IStorageFiles files, SnapshotReference reference, int start) : IStateView
+    {
+        public long EstimatedBytes => reference.Length;
+
+        public void Write(Stream output)
+        {
+            foreach ((int number, byte[] chunk) in ReadChunks(files, reference, areKept: false).Index())
+            {
+                output.Write(chunk.AsSpan(number == 0 ? start : 0));
+            }
+        }
+    }
 }
 
 /// <summary>The file of a stream's snapshot.</summary>

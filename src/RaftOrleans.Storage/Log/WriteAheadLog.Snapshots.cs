@@ -8,8 +8,14 @@ public sealed partial class WriteAheadLog
     /// nodes of a process take their snapshots at the same entries, and together they would block processor and disk.
     /// </summary>
     /// <exception cref="IOException">The write failed.</exception>
-    internal Task<SnapshotReference> WriteSnapshotAsync(string stream, long claim, Snapshot snapshot) => AsideAsync(snapshot.EstimatedBytes, () =>
+    /// <param name="home">Gets the state if it is open, and the file then only names its store.</param>
+    internal Task<SnapshotReference> WriteSnapshotAsync(string stream, long claim, Snapshot snapshot, StateHome? home = null) => AsideAsync(snapshot.EstimatedBytes, () =>
     {
+        if (home is { IsOpen: true })
+        {
+            return home.Save(snapshot, reference => WriteSnapshot(stream, claim, reference));
+        }
+
         if (snapshot.EstimatedBytes < LargeSnapshot)
         {
             return WriteSnapshot(stream, claim, snapshot);
@@ -44,10 +50,15 @@ public sealed partial class WriteAheadLog
         });
     }
 
-    /// <summary>Reads a snapshot beside all other work.</summary>
+    /// <summary>Reads the snapshot of a disk beside all other work, and lets a function finish the disk's content there.</summary>
+    /// <param name="isLazy">Whether a large file is read only when the snapshot is written, so that it needs no memory.</param>
     /// <exception cref="StorageDamagedException">The snapshot is damaged.</exception>
-    internal Task<Snapshot> ReadSnapshotAsync(SnapshotReference reference) =>
-        AsideAsync(reference.Length, () => SnapshotFile.Read(_files, Noted(reference)));
+    internal Task<T> ReadSnapshotAsync<T>(SnapshotReference file, bool isLazy, Func<Snapshot, T> finish) => AsideAsync(file.Length, () =>
+    {
+        Snapshot snapshot = isLazy && file.Length > StoreReference.MaxBytes ? SnapshotFile.Open(_files, file) : SnapshotFile.Read(_files, Noted(file));
+        NoteStoreReference(file, snapshot);
+        return finish(snapshot);
+    });
 
     /// <summary>Runs long work on its own thread, so that it does not take one of the few that all others share.</summary>
     private static Task<T> AsideAsync<T>(long bytes, Func<T> work) => Task.Factory.StartNew(
@@ -60,6 +71,7 @@ public sealed partial class WriteAheadLog
     {
         SnapshotReference reference = SnapshotFile.Write(_files, Interlocked.Increment(ref _lastSnapshot), snapshot);
         _unclaimedSnapshots[reference.Number] = (stream, claim);
+        NoteStoreReference(reference, snapshot);
         return Noted(reference);
     }
 

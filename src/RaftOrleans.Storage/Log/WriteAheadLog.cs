@@ -53,6 +53,7 @@ public sealed partial class WriteAheadLog : IDisposable
         }
 
         Id = _log.Id;
+        Stores = new StateStores(memory => StateEngines.Load(new EngineSetup(StoreDirectory, memory, IsReadOnly: false))) { FindRefusal = FindForeignFiles };
         (files as OwnFiles)?.Claim(Id);
         _writer = new Thread(Write) { Name = "raft write-ahead log", IsBackground = true };
         _writer.UnsafeStart();
@@ -121,6 +122,7 @@ public sealed partial class WriteAheadLog : IDisposable
 
         _arrived.Set();
         _writer.Join();
+        Stores.Dispose();
         _files.Dispose();
         _arrived.Dispose();
     }

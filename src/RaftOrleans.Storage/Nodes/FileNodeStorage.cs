@@ -22,6 +22,12 @@ public sealed class FileNodeStorage(WriteAheadLog log, string stream, int owner 
     /// <summary>Gives the node's latest snapshot on any thread, so that a damaged file can be written anew.</summary>
     internal Func<Snapshot?>? LatestSnapshot { get; set; }
 
+    /// <summary>Where the node's documents go; null if they stay in memory.</summary>
+    internal StateHome? Home { get; init; }
+
+    /// <summary>Is told the bytes of a state that is about to move to the other engine, which takes a while.</summary>
+    internal Action<long>? Moving { get; init; }
+
     /// <inheritdoc/>
     public async Task<PersistentState> OpenAsync()
     {
@@ -31,9 +37,21 @@ public sealed class FileNodeStorage(WriteAheadLog log, string stream, int owner 
         _claim = claim;
         _isUncertain = false;
         Incarnation = head.Incarnation;
-        Snapshot? snapshot = await SnapshotOf(head);
-        _stored = snapshot is null ? null : new(snapshot.Last);
-        return new PersistentState(head.HardState, snapshot, head.LogBase, entries);
+        PersistentState disk = new(head.HardState, null, head.LogBase, entries);
+        (PersistentState state, StorageWrite? move) = head.Snapshot is { } file
+            ? await log.ReadSnapshotAsync(file, isLazy: Home is { IsOpen: true }, snapshot => log.Stores.Open(disk with { Snapshot = snapshot }, Home))
+            : (disk, null);
+        _stored = state.Snapshot is null ? null : new(state.Snapshot.Last);
+        if (move is null)
+        {
+            return state;
+        }
+
+        Moving?.Invoke(move.Snapshot!.EstimatedBytes);
+        StorageBatch batch = new();
+        batch.Add(move);
+        await WriteAsync(batch);
+        return await OpenAsync();
     }
 
     /// <inheritdoc/>
@@ -109,7 +127,8 @@ public sealed class FileNodeStorage(WriteAheadLog log, string stream, int owner 
     {
         (StreamHead head, IReadOnlyList<LogEntry> entries) = await log.AskAsync(files =>
             find(files) is { } state ? (state.Head, state.Entries()) : (default, []));
-        return new PersistentState(head.HardState, await SnapshotOf(head), head.LogBase, entries);
+        PersistentState disk = new(head.HardState, null, head.LogBase, entries);
+        return head.Snapshot is { } file ? await log.ReadSnapshotAsync(file, isLazy: false, snapshot => log.Stores.Read(disk with { Snapshot = snapshot })) : disk;
     }
 
     private Task<SnapshotReference> PreparedAsync(Snapshot snapshot)
@@ -121,7 +140,7 @@ public sealed class FileNodeStorage(WriteAheadLog log, string stream, int owner 
         }
 
         // Neither the thread that writes the log, on which others wait, nor the caller should do this.
-        Task<SnapshotReference> reference = log.WriteSnapshotAsync(stream, _claim, snapshot);
+        Task<SnapshotReference> reference = log.WriteSnapshotAsync(stream, _claim, snapshot, Home);
         _prepared.Add((snapshot, reference));
         return reference;
     }
@@ -153,9 +172,6 @@ public sealed class FileNodeStorage(WriteAheadLog log, string stream, int owner 
         (state.Claim, state.Owner) = (claim, this);
         return (state.Head, state.Entries());
     }
-
-    private async Task<Snapshot?> SnapshotOf(StreamHead head) =>
-        head.Snapshot is { } reference ? await log.ReadSnapshotAsync(reference) : null;
 
     private StreamState MineOf(SegmentedLog files) => files.Find(stream) switch
     {

@@ -33,12 +33,14 @@ internal readonly struct DocumentItem : ITreeItem<DocumentItem>
 
     public ReadOnlySpan<byte> Content => _buffer.AsSpan(_contentStart, _contentLength);
 
-    /// <summary>Unlike <see cref="Content"/>, it does not touch the buffer.</summary>
-    public bool IsEmpty => _contentLength == 0;
+    /// <summary>Whether it only hides a document of a lower <see cref="DocumentLayer"/>.</summary>
+    public bool IsRemoval => Version < 0;
 
     public int ValueLength => sizeof(long) + _contentLength;
 
     public int Size => KeyValueFormat.CountedSize(_nameLength) + KeyValueFormat.CountedSize(ValueLength);
+
+    public static DocumentItem Removal(ReadOnlySpan<byte> name) => Copy(name, version: -1, []);
 
     public static DocumentItem Copy(ReadOnlySpan<byte> name, long version, ReadOnlySpan<byte> content)
     {

@@ -16,21 +16,12 @@ public sealed partial class DocumentStore
     private const int MinClearedPart = 32;
     private const long SmallQuota = 64 << 20;
 
-    /// <summary>The names of states have a slash. Other empty documents are marks, or hide the state of an earlier version.</summary>
-    private static long ClearedBytesOf(in DocumentItem document) =>
-        document.IsEmpty && document.Key.Contains((byte)'/') ? document.Size + DocumentOverhead : 0;
-
     private ReadOnlyMemory<byte> Collect(long index, CollectionRequest request)
     {
         if (request.Step == CollectionStep.Sweep)
         {
             (List<DocumentItem> gone, string? rest) = FindCleared(request.From, above: 0, upTo: _collection.Horizon);
-            foreach (DocumentItem document in gone)
-            {
-                _clearedBytes -= ClearedBytesOf(document);
-                _documents.Remove(document.Key);
-            }
-
+            gone.ForEach(_documents.Remove);
             return AnswerWith(rest, []);
         }
 
@@ -58,16 +49,15 @@ public sealed partial class DocumentStore
     private (List<DocumentItem> Cleared, string? From) FindCleared(string from, long above, long upTo)
     {
         List<DocumentItem> cleared = [];
-        KeyValueCursor<DocumentItem> cursor = _documents.From(Encoding.UTF8.GetBytes(from), isAfter: false);
-        for (long scanned = 0, bytes = 0; above < upTo && cursor.MoveNext(); scanned++)
+        (long scanned, long bytes) = (0, 0);
+        foreach (DocumentItem document in above < upTo ? _documents.From(Encoding.UTF8.GetBytes(from)) : [])
         {
-            DocumentItem document = cursor.Current;
-            if (scanned == MaxScanned || bytes >= MaxClearedPageBytes)
+            if (scanned++ == MaxScanned || bytes >= MaxClearedPageBytes)
             {
                 return (cleared, Encoding.UTF8.GetString(document.Key));
             }
 
-            if (document.Version > above && document.Version <= upTo && ClearedBytesOf(document) > 0)
+            if (document.Version > above && document.Version <= upTo && DocumentTotals.Of(document).ClearedBytes > 0)
             {
                 cleared.Add(document);
                 bytes += document.Size;
@@ -79,7 +69,7 @@ public sealed partial class DocumentStore
 
     private ReadOnlyMemory<byte> AnswerWith(string? rest, List<(string Name, long Version)> cleared) => new CollectionAnswer(
         _collection,
-        IsDue: _clearedBytes > Math.Max(Bytes, Math.Min(_quota?.Bytes ?? SmallQuota, SmallQuota)) / MinClearedPart,
+        IsDue: _documents.Totals.ClearedBytes > Math.Max(Bytes, Math.Min(_quota?.Bytes ?? SmallQuota, SmallQuota)) / MinClearedPart,
         IsUrgent: Bytes >= _quota?.Bytes / 2,
         rest,
         cleared).Encode();

@@ -1,5 +1,3 @@
-using System.Runtime.CompilerServices;
-
 namespace RaftOrleans.Consensus;
 
 /// <summary>
@@ -18,32 +16,32 @@ public sealed partial class DocumentStore : IFreezableStateMachine, IHasQuota
     /// <summary>The bytes of memory for a document beside its name and content. The quota counts them.</summary>
     internal const int DocumentOverhead = 64;
 
-    private KeyValueTree<DocumentItem> _documents = new();
+    /// <summary>The first name after the empty one.</summary>
+    private static readonly ReadOnlyMemory<byte> FirstName = new byte[1];
+
+    private DocumentTable _documents = new();
     private long _offset;
     private LoggedQuota? _quota;
     private DocumentCollection _collection;
-    private long _clearedBytes; // the part of Bytes that a collection can free
 
     /// <summary>The number of documents.</summary>
-    public int Count => _documents.Count - (_offset > 0 || _quota is not null || _collection.Next > 0 ? 1 : 0);
+    public int Count => (int)Math.Min(int.MaxValue, _documents.Totals.Count - (_documents.Settings is null ? 0 : 1));
 
-    StateUse IHasQuota.Use => new(Bytes, _quota);
+    StateUse IHasQuota.Use => new(Bytes, _quota) { IsOnDisk = Home is { IsOpen: true } };
+
+    /// <summary>Where its node's host saves it; null with the memory engine.</summary>
+    internal IStateHome? Home { get; init; }
+
+    /// <inheritdoc cref="DocumentTable.IsSaving"/>
+    internal bool IsSaving => _documents.IsSaving;
 
     /// <summary>How far versions are ahead of the index of their entry.</summary>
     internal long Offset => _offset;
 
-    internal IEnumerable<DocumentItem> Documents
-    {
-        get
-        {
-            for (KeyValueCursor<DocumentItem> cursor = _documents.From([], isAfter: true); cursor.MoveNext();)
-            {
-                yield return cursor.Current;
-            }
-        }
-    }
+    /// <summary>The documents as they are now, whenever they are enumerated.</summary>
+    internal IEnumerable<DocumentItem> Documents => _documents.Freeze().Documents.From(FirstName);
 
-    private long Bytes => _documents.Bytes + ((long)_documents.Count * DocumentOverhead);
+    private long Bytes => _documents.Totals.QuotaBytes;
 
     /// <inheritdoc/>
     public ReadOnlyMemory<byte> Apply(long index, ReadOnlyMemory<byte> command) => Apply(index, command, mayKeep: false);
@@ -67,10 +65,8 @@ public sealed partial class DocumentStore : IFreezableStateMachine, IHasQuota
         }
 
         DocumentAnswer.Writer page = new();
-        KeyValueCursor<DocumentItem> cursor = _documents.From(range.From.Span, isAfter: range.From.IsEmpty);
-        while (cursor.MoveNext() && (range.Before.IsEmpty || KeyComparer.Compare(cursor.Current.Key, range.Before.Span) < 0))
+        foreach (DocumentItem document in Find(range))
         {
-            ref readonly DocumentItem document = ref cursor.Current;
             if (page.Count == range.Limit || (page.Count > 0 && page.Bytes + document.ValueLength > MaxPageBytes))
             {
                 return page.End(hasMore: true);
@@ -108,19 +104,23 @@ public sealed partial class DocumentStore : IFreezableStateMachine, IHasQuota
     public IStateView Freeze() => _documents.Freeze();
 
     /// <inheritdoc/>
-    public IStateView Read(Stream input) => KeyValueSnapshot.Read<DocumentItem>(input);
+    public IStateView Read(Stream input)
+    {
+        DocumentLayer all = new(KeyValueSnapshot.Read<DocumentItem>(input), Below: null);
+        return new DocumentView(all, DocumentTotals.Of(all.From(default)), all.Find([]));
+    }
 
     /// <inheritdoc/>
     public void Use(IStateView state)
     {
-        _documents = new KeyValueTree<DocumentItem>(
-            state as KeyValueTreeView<DocumentItem> ?? throw new ArgumentException("this is not a state of a document store", nameof(state)));
-        ref readonly DocumentItem offset = ref _documents.Find([]);
-        _offset = Unsafe.IsNullRef(in offset) ? 0 : offset.Version;
-        (_collection, ReadOnlyMemory<byte> quota) = DocumentCollection.Split(Unsafe.IsNullRef(in offset) ? [] : offset.Content.ToArray());
+        _documents = new DocumentTable(state as DocumentView ?? throw new ArgumentException("this is not a state of a document store", nameof(state)));
+        _offset = _documents.Settings?.Version ?? 0;
+        (_collection, ReadOnlyMemory<byte> quota) = DocumentCollection.Split(_documents.Settings?.Content.ToArray());
         _quota = quota.IsEmpty ? null : DocumentQuota.Decode(quota);
-        _clearedBytes = Documents.Sum(static document => ClearedBytesOf(document));
     }
+
+    /// <inheritdoc cref="DocumentTable.Seal"/>
+    internal DocumentView Seal() => _documents.Seal();
 
     /// <param name="mayKeep">Whether the bytes of the command never change, so that the document needs no copy of them.</param>
     internal ReadOnlyMemory<byte> Apply(long index, ReadOnlyMemory<byte> command, bool mayKeep)
@@ -148,8 +148,8 @@ public sealed partial class DocumentStore : IFreezableStateMachine, IHasQuota
         }
 
         ReadOnlySpan<byte> name = change.Name.Span;
-        ref readonly DocumentItem found = ref _documents.Find(name);
-        long version = Unsafe.IsNullRef(in found) ? 0 : found.Version;
+        DocumentItem? found = _documents.Find(name);
+        long version = found?.Version ?? 0;
         bool isExpected = version == 0 && change.UnchangedAt is { } unchangedAt
             ? unchangedAt >= _collection.Horizon
             : change.Expected == DocumentCommand.AnyVersion || change.Expected == version;
@@ -158,17 +158,19 @@ public sealed partial class DocumentStore : IFreezableStateMachine, IHasQuota
             return DocumentAnswer.Changed(isDone: false, version);
         }
 
-        long wasCleared = version == 0 ? 0 : ClearedBytesOf(found);
         if (change.IsRemoval)
         {
-            _clearedBytes -= wasCleared;
-            _documents.Remove(name);
+            if (found is { } removed)
+            {
+                _documents.Remove(removed);
+            }
+
             return DocumentAnswer.Changed(isDone: true, 0);
         }
 
         // Orleans clears a state by writing an empty document, even where there was none.
         int length = change.Content.Length;
-        long growth = Unsafe.IsNullRef(in found) ? name.Length + length + DocumentOverhead : length - found.Content.Length;
+        long growth = found is { } old ? length - old.Content.Length : name.Length + length + DocumentOverhead;
         if (_quota is { } quota && growth > 0 && length > 0 && Bytes + growth > quota.Bytes)
         {
             return DocumentAnswer.Full(Bytes, quota.Bytes);
@@ -182,26 +184,26 @@ public sealed partial class DocumentStore : IFreezableStateMachine, IHasQuota
 
         version = index + _offset;
         DocumentItem written = mayKeep ? DocumentItem.Share(change.Name, version, change.Content) : DocumentItem.Copy(name, version, change.Content.Span);
-        _clearedBytes += ClearedBytesOf(written) - wasCleared;
-        _documents.Put(written);
+        _documents.Put(written, found);
         return DocumentAnswer.Changed(isDone: true, version);
     }
 
     /// <summary>Replaces the documents, for a restore. Their versions must not exceed the index with which the log continues.</summary>
+    /// <param name="documents">In order. They are enumerated again for each use.</param>
     internal void Replace(IEnumerable<DocumentItem> documents)
     {
-        (_documents, _offset, _collection, _clearedBytes) = (new(), 0, default, 0);
-        if (_quota is not null)
-        {
-            PutSettings();
-        }
-
-        foreach (DocumentItem document in documents)
-        {
-            _clearedBytes += ClearedBytesOf(document);
-            _documents.Put(document);
-        }
+        (_offset, _collection) = (0, default);
+        Use(DocumentView.Of(_quota is null ? documents : documents.Prepend(SettingsDocument())));
     }
 
-    private void PutSettings() => _documents.Put(DocumentItem.Copy([], _offset, _collection.Before(_quota is null ? default : DocumentQuota.Encode(_quota)).Span));
+    /// <summary>A single document is looked up, which on the disk is much faster than a search for the first of a range.</summary>
+    private IEnumerable<DocumentItem> Find(DocumentRange range) =>
+        !range.From.IsEmpty && range.Before.Span is [.. var name, 0] && name.SequenceEqual(range.From.Span)
+            ? _documents.Find(name) is { } one ? [one] : []
+            : _documents.From(range.From.IsEmpty ? FirstName : range.From)
+                .TakeWhile(document => range.Before.IsEmpty || KeyComparer.Compare(document.Key, range.Before.Span) < 0);
+
+    private DocumentItem SettingsDocument() => DocumentItem.Copy([], _offset, _collection.Before(_quota is null ? default : DocumentQuota.Encode(_quota)).Span);
+
+    private void PutSettings() => _documents.Put(SettingsDocument(), _documents.Settings);
 }

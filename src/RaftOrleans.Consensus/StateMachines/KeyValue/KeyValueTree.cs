@@ -42,17 +42,7 @@ internal class KeyValueTree<TItem>
     public KeyValueCursor<TItem> From(ReadOnlySpan<byte> key, bool isAfter) => new(_root, key, isAfter);
 
     /// <summary>Finds an item to read it. Returns a null reference if it does not exist.</summary>
-    public ref readonly TItem Find(ReadOnlySpan<byte> key)
-    {
-        KeyValueTreeNode<TItem> node = _root;
-        while (!node.IsLeaf)
-        {
-            node = node.Children[node.FindChild(key)].Node;
-        }
-
-        int place = node.FindItem(key);
-        return ref place >= 0 ? ref node.Items[place] : ref Unsafe.NullRef<TItem>();
-    }
+    public ref readonly TItem Find(ReadOnlySpan<byte> key) => ref _root.Find(key);
 
     /// <summary>Adds an item, or replaces the one with its key.</summary>
     public void Put(TItem item)
@@ -209,6 +199,15 @@ internal sealed class KeyValueCursor<TItem>
 
     public ref readonly TItem Current => ref _leaf.Items[_place];
 
+    /// <summary>Moves through the remaining items, once.</summary>
+    public IEnumerable<TItem> Rest()
+    {
+        while (MoveNext())
+        {
+            yield return Current;
+        }
+    }
+
     public bool MoveNext()
     {
         if (++_place < _leaf.Count)
@@ -249,9 +248,6 @@ internal sealed class KeyValueTreeBuilder<TItem>
     private long _bytes;
 
     public int Count { get; private set; }
-
-    /// <summary>Whether a key comes after that of the last item.</summary>
-    public bool IsNext(ReadOnlySpan<byte> key) => _leaf is null || KeyComparer.Compare(_leaf.Items[_leaf.Count - 1].Key, key) < 0;
 
     /// <summary>Adds an item whose key comes after all others.</summary>
     public void Add(ReadOnlySpan<byte> key, ReadOnlySpan<byte> value)

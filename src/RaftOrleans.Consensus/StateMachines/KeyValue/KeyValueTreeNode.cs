@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace RaftOrleans.Consensus;
 
 /// <summary>A node of a <see cref="KeyValueTree{TItem}"/>: a leaf with items, or one with children. Only its generation may change it.</summary>
@@ -29,6 +31,19 @@ internal sealed class KeyValueTreeNode<TItem>(int generation, bool isLeaf, int c
         KeyValueTreeNode<TItem> copy = new(generation, IsLeaf, Math.Max(1, Count));
         copy.AddRange(this, 0, Count);
         return copy;
+    }
+
+    /// <summary>An item in or below this node; a null reference if it does not exist.</summary>
+    public ref readonly TItem Find(ReadOnlySpan<byte> key)
+    {
+        KeyValueTreeNode<TItem> node = this;
+        while (!node.IsLeaf)
+        {
+            node = node.Children[node.FindChild(key)].Node;
+        }
+
+        int place = node.FindItem(key);
+        return ref place >= 0 ? ref node.Items[place] : ref Unsafe.NullRef<TItem>();
     }
 
     /// <summary>The place of a key among the items; if it is missing, the complement of its insertion place.</summary>

@@ -75,6 +75,12 @@ public sealed class RaftGrainsOptions
     /// <summary>The memory that default quotas follow; null for all that the process may use.</summary>
     internal long? MemoryBytes { get; set; }
 
+    /// <inheritdoc cref="RaftSiloOptions.Engine"/>
+    internal RaftEngine Engine { get; set; }
+
+    /// <inheritdoc cref="RaftSiloOptions.EngineMemory"/>
+    internal long? EngineMemory { get; set; }
+
     /// <summary>Tests replace it to run silos of several versions in one process.</summary>
     internal VersionRange Versions { get; set; } = VersionRange.Current;
 

@@ -21,6 +21,15 @@ public sealed class RaftSiloOptions
     /// <summary>The directory with the disks of the silo's nodes. Default: none; the disks are in memory, which only a lone silo may do.</summary>
     public string? Data { get; set; }
 
+    /// <summary>Where this silo keeps the states of Raft grain storage. It moves them at the first start after a change. Default: in memory.</summary>
+    public RaftEngine Engine { get; set; }
+
+    /// <summary>
+    /// The bytes for the cache and the buffers of <see cref="RaftEngine.RocksDb"/>; 33,554,432 or more. Default: an eighth of the memory that the process may use, at
+    /// most 256 MiB.
+    /// </summary>
+    public long? EngineMemory { get; set; }
+
     /// <summary>The IP address under which other silos find this one. Default: the one that leads to the members, or loopback.</summary>
     public string? Address { get; set; }
 

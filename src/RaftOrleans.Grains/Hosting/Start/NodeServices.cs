@@ -84,7 +84,13 @@ internal static class NodeServices
             provider.GetRequiredService<WriteAheadLog>(),
             provider.GetRequiredService<ClusterDocuments>().Documents,
             provider.GetRequiredService<ILocalSiloDetails>(),
-            provider.GetRequiredService<ClusterDocuments>().HasAllDisks));
+            provider.GetRequiredService<ClusterDocuments>().HasAllDisks)
+        {
+            Stores = provider.GetRequiredService<SiloEngine>().SetUp(),
+            FindLack = provider.GetRequiredService<SiloEngine>().FindLack,
+        });
+        services.AddSingleton<SiloEngine>().AddFromExisting<IConfigurationValidator, SiloEngine>();
+        SiloWorker.Add<StoreWatch>(services);
         services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, DataDirectory>();
         SiloWorker.Add<FileWatch>(services);
         services.AddFromExisting<ISiloWarnings, FileWatch>();

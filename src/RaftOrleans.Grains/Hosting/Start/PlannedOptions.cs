@@ -68,6 +68,7 @@ internal static class PlannedOptions
         (grains.Zone, grains.HoldsNodes, grains.ReplaceAfter) = (options.Zone, options.HoldsNodes, options.ReplaceAfter);
         options.Quotas.ToList().ForEach(quota => grains.Quotas[quota.Key] = quota.Value);
         (grains.VerifyInterval, grains.UpgradeAfter, grains.Backup) = (options.VerifyInterval, options.UpgradeAfter, options.Backup);
+        (grains.Engine, grains.EngineMemory) = (options.Engine, options.EngineMemory);
         grains.Placement = options.HasHomes ? NodePlacement.Home : grains.Placement;
         grains.StorageProvider = plan.Data is null ? options.GrainStorage ?? grains.StorageProvider : RaftGrainsOptions.FileProvider;
     }

@@ -97,6 +97,8 @@ internal sealed class RaftSiloKeys(IConfiguration configuration, List<string> er
     private void ReadStorage(RaftSiloOptions options)
     {
         options.VerifyInterval = Value($"{Section}:{nameof(options.VerifyInterval)}", Time, "a time such as 1h or 01:00:00") ?? options.VerifyInterval;
+        options.Engine = Value($"{Section}:{nameof(options.Engine)}", EngineOf, string.Join(" or ", Enum.GetNames<RaftEngine>())) ?? options.Engine;
+        options.EngineMemory = Bytes($"{Section}:{nameof(options.EngineMemory)}");
         string provider = configuration["Storage:Provider"] ?? "";
         if (provider.Equals("File", StringComparison.OrdinalIgnoreCase))
         {
@@ -126,7 +128,7 @@ internal sealed class RaftSiloKeys(IConfiguration configuration, List<string> er
 
         foreach (IConfigurationSection quota in quotas.GetChildren())
         {
-            if (Value<long>(quota.Path, static text => long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out long bytes) ? bytes : null, "a number of bytes") is { } size)
+            if (Bytes(quota.Path) is { } size)
             {
                 options.Quotas[quota.Key] = size;
             }
@@ -147,6 +149,12 @@ internal sealed class RaftSiloKeys(IConfiguration configuration, List<string> er
     private static int? Whole(string text) => int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out int number) ? number : null;
 
     private static TimeSpan? Time(string text) => DurationText.TryParse(text, out TimeSpan time) ? time : null;
+
+    private static RaftEngine? EngineOf(string text) =>
+        Enum.GetValues<RaftEngine>().Cast<RaftEngine?>().FirstOrDefault(engine => text.Trim().Equals($"{engine}", StringComparison.OrdinalIgnoreCase));
+
+    private long? Bytes(string key) =>
+        Value<long>(key, static text => long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out long bytes) ? bytes : null, "a number of bytes");
 
     private int? Number(string key) => Value(key, Whole, "a whole number");
 

@@ -56,6 +56,10 @@ internal sealed record RaftSiloSettings(string Name, IPAddress? Address, int Por
             options.Data is { Length: > 0 } || (options.Data is null && (!isClustered || options.GrainStorage is not null || options.IsLaboratory)),
             nameof(options.Data), options.Data, "the directory for the disks of the silo's nodes; only a lone silo can keep them in memory");
         Require(RaftGrainsOptions.IsVerifyInterval(options.VerifyInterval), nameof(options.VerifyInterval), options.VerifyInterval, RaftGrainsOptions.VerifyIntervals);
+        Require(
+            options.Engine == RaftEngine.Memory || (options.Engine == RaftEngine.RocksDb && options.Data is not null),
+            nameof(options.Engine), options.Engine, $"{RaftEngine.Memory}, or {RaftEngine.RocksDb} with a directory in {Section}:{nameof(options.Data)}");
+        Require(options.EngineMemory is not < StateStores.MinMemoryBytes, nameof(options.EngineMemory), options.EngineMemory, $"{StateStores.MinMemoryBytes} bytes or more");
         errors.AddRange(options.Groups.Validate());
         errors.AddRange(options.Backup.Validate($"{Section}:{nameof(options.Backup)}"));
         bool isShared = hasNeighbours || (isClustered && address is not null && IPAddress.IsLoopback(address));

@@ -1,0 +1,94 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+
+namespace RaftOrleans.Grains;
+
+/// <summary>Sets up the engine that a silo has chosen. It stops the start, before any state has moved, if the states do not fit that engine.</summary>
+internal sealed partial class SiloEngine(WriteAheadLog log, IOptions<RaftGrainsOptions> options, IServiceProvider services, ILogger<SiloEngine> logger) : IConfigurationValidator
+{
+    private const string Setting = $"{SettingNames.Section}:{nameof(RaftSiloOptions.Engine)}";
+
+    /// <summary>The system caches the files too, so a larger cache gains little.</summary>
+    private const long MaxDefaultMemory = 256 << 20;
+
+    private readonly ILogger _logger = new GuardedLogger(logger);
+    private volatile bool _hasWarned;
+
+    private long Memory => options.Value.MemoryBytes ?? GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
+
+    /// <returns>Null with the memory engine.</returns>
+    public StateStores? SetUp()
+    {
+        log.Stores.MemoryBytes = options.Value.EngineMemory ?? Math.Clamp(Memory / 8, StateStores.MinMemoryBytes, MaxDefaultMemory);
+        log.Stores.IsAllowed = options.Value.Engine == RaftEngine.Memory ? null : IsAllowed;
+        return log.Stores.IsAllowed is null ? null : log.Stores;
+    }
+
+    public void ValidateConfiguration()
+    {
+        try
+        {
+            SetUp()?.Load();
+            if (FindLack() is { } lack)
+            {
+                throw new OrleansConfigurationException($"{Setting} is {options.Value.Engine}, and {lack}. Nothing has changed");
+            }
+        }
+        catch (NotSupportedException missing)
+        {
+            throw new OrleansConfigurationException(
+                options.Value.Engine == RaftEngine.Memory
+                    ? $"{Setting} is {RaftEngine.Memory}, but {log.StoreDirectory} still has states, and {missing.Message}"
+                    : $"{Setting} is {options.Value.Engine}, but {missing.Message}",
+                missing);
+        }
+
+        Array.ForEach(StateEngines.FindOthers(log.Path, log.Id), LogOtherStores);
+    }
+
+    /// <summary>Says why a leader's snapshot of a storage group cannot fit, whatever else the silo holds.</summary>
+    public string? FindLack(long bytes) => !log.Stores.IsInUse && 2 * bytes > Memory
+        ? $"it has {Text(bytes)}, which this silo must hold twice in its {Text(Memory)} of memory. Give it more, or set {Setting} to {RaftEngine.RocksDb}"
+        : null;
+
+    private static string Text(long bytes) => FormattableString.Invariant($"{bytes >> 20} MiB");
+
+    private string? FindLack()
+    {
+        bool toMemory = options.Value.Engine == RaftEngine.Memory;
+        if (toMemory && !StateEngines.HasStores(log.StoreDirectory))
+        {
+            return null;
+        }
+
+        (long inStores, long inFiles) = Task.Run(() => log.MeasureStatesAsync(FileDisks.IsOfStorage)).GetAwaiter().GetResult();
+        long room = toMemory
+            ? QuotaPolicy.RestoreLimitOf(Memory, services.GetServices<LimitedGroup>().Sum(static group => group.Setting ?? 0)) - inFiles
+            : log.Files.Space?.Free ?? long.MaxValue;
+        return toMemory && inStores > 0 && inStores > room
+            ? $"its states in {RaftEngine.RocksDb} would take {Text(inStores)} of memory, which has room for {Text(Math.Max(0, room))}. Give the silo more memory, or keep that engine"
+            : !toMemory && inFiles > room ? $"its states need {Text(inFiles)} of the disk while they move, which has {Text(room)} free"
+            : null;
+    }
+
+    private bool IsAllowed()
+    {
+        int version = services.GetRequiredService<SiloGate>().Gate.Active;
+        if (version is > 0 and < ClusterVersions.Engines && !_hasWarned)
+        {
+            _hasWarned = true;
+            LogWaiting(ClusterVersions.Engines);
+        }
+
+        return version >= ClusterVersions.Engines;
+    }
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "The states stay in memory until the cluster has version {Version}, so that the old program can come back. raft upgrade finish raises it at once")]
+    private partial void LogWaiting(int version);
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "{Directory} has states of a log that is gone. They are not used, and can be deleted once the cluster is healthy")]
+    private partial void LogOtherStores(string directory);
+}

@@ -1,0 +1,38 @@
+using System.Reflection;
+
+namespace RaftOrleans.Storage;
+
+/// <summary>Finds the engine and the stores of a data directory. The engine has native code, so it is in a package that only some applications have.</summary>
+internal static class StateEngines
+{
+    public const string Package = "RaftOrleans.RocksDb";
+
+    private const string DirectoryPrefix = "states-";
+
+    /// <summary>Its name has the identity of the log, so that no other log takes these stores for leftovers of its own.</summary>
+    public static string DirectoryOf(string data, Guid log) => Path.Combine(data, $"{DirectoryPrefix}{log:N}");
+
+    /// <summary>The directories with the stores of other logs.</summary>
+    public static string[] FindOthers(string data, Guid log) => [.. AllIn(data).Where(directory => directory != DirectoryOf(data, log) && HasStores(directory))];
+
+    public static bool HasStores(string directory) => Directory.Exists(directory) && Directory.EnumerateDirectories(directory).Any();
+
+    /// <summary>Moves all stores into a subdirectory, to which their log is moving.</summary>
+    public static void MoveAll(IStorageFiles files, string subdirectory)
+    {
+        foreach (string stores in AllIn(files.Path))
+        {
+            Directory.Move(stores, Path.Combine(files.Path, subdirectory, Path.GetFileName(stores)));
+        }
+    }
+
+    /// <exception cref="NotSupportedException">The application lacks the package, or the package lacks the platform.</exception>
+    public static IStateEngine Load(EngineSetup setup)
+    {
+        Type engine = Type.GetType($"{Package}.RocksDbEngine, {Package}")
+            ?? throw new NotSupportedException($"states in RocksDB need the package {Package}, which this application does not have. Add it with: dotnet add package {Package}");
+        return (IStateEngine)engine.GetConstructor([typeof(EngineSetup)])!.Invoke(BindingFlags.DoNotWrapExceptions, binder: null, [setup], culture: null);
+    }
+
+    private static string[] AllIn(string data) => Directory.Exists(data) ? Directory.GetDirectories(data, $"{DirectoryPrefix}*") : [];
+}
