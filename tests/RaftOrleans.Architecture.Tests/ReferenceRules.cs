@@ -12,6 +12,7 @@ internal static class ReferenceRules
     {
         ["Consensus"] = [],
         ["Storage"] = ["Consensus"],
+        ["RocksDb"] = ["Storage"],
         ["Verification"] = ["Consensus"],
         ["Abstractions"] = ["Consensus", "Verification"],
         ["Grains"] = ["Abstractions", "Storage"],
@@ -28,11 +29,11 @@ internal static class ReferenceRules
         // Serves the dashboard to browsers.
         ["Web"] = ["Lab", "Dashboard"],
         ["Browser"] = ["Dashboard"],
-        ["Silo"] = ["Lab", "Storage", "Grains", "Web"],
+        ["Silo"] = ["Lab", "RocksDb", "Grains", "Web"],
 
         // The console speaks REST, also to a silo: then it runs the API itself. It reads data directories without a host, and runs scenarios on a
         // silo of its own.
-        ["Client"] = ["Lab", "Storage", "Grains", "Web"],
+        ["Client"] = ["Lab", "RocksDb", "Grains", "Web"],
     };
 
     private static readonly string[] MayUseOrleans = ["Grains", "Testing", "Silo", "Client"];

@@ -1,0 +1,40 @@
+using System.Runtime.InteropServices;
+
+namespace RaftOrleans.RocksDb;
+
+/// <summary>Turns failures into the two exceptions of <see cref="IStateEngine"/>.</summary>
+internal static class Status
+{
+    /// <summary>Throws if a native call has set its error, and frees the error.</summary>
+    public static void Check(nint error, string store)
+    {
+        if (error != 0)
+        {
+            string status = Marshal.PtrToStringUTF8(error)!;
+            Native.Free(error);
+            throw IsDamage(status.Replace(store, string.Empty, StringComparison.Ordinal))
+                ? Damaged(store, status)
+                : new IOException($"The store {store} has failed: {status}");
+        }
+    }
+
+    /// <summary>Runs calls of the file system, for which .NET reports missing permissions with an exception of another family.</summary>
+    public static T OfFiles<T>(Func<T> calls)
+    {
+        try
+        {
+            return calls();
+        }
+        catch (UnauthorizedAccessException refusal)
+        {
+            throw new IOException(refusal.Message, refusal);
+        }
+    }
+
+    public static StorageDamagedException Damaged(string store, string reason) => new($"The store {store} is damaged: {reason}");
+
+    /// <summary>The C interface has only texts. These are RocksDB's own, and the same on every system and in every language.</summary>
+    /// <remarks>RocksDB also calls it corruption if it cannot read a file, although the file may be intact.</remarks>
+    private static bool IsDamage(string status) => status.Contains("No such file or directory", StringComparison.Ordinal)
+        || (status.StartsWith("Corruption", StringComparison.Ordinal) && !status.Contains("IO error", StringComparison.Ordinal));
+}
