@@ -1,0 +1,154 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Orleans.Storage;
+using RaftOrleans.Grains.Tests.Backup;
+using RaftOrleans.Grains.Tests.Cluster;
+using RaftOrleans.Lab;
+
+namespace RaftOrleans.Grains.Tests.Storage;
+
+/// <summary>Silos whose grain storage is in RocksDB. Each group gets more bytes than it keeps in its log.</summary>
+public sealed class EngineTests
+{
+    private const int States = 100, StateBytes = 50_000;
+
+    private static readonly (string, string) OnDisk = ("Raft:Engine", "rocksdb"), InMemory = ("Raft:Engine", "Memory"), LeastMemory = ("Raft:EngineMemory", "33554432");
+
+    [Fact]
+    public async Task Silos_change_their_engine_one_by_one_in_both_directions_under_load()
+    {
+        await using KeptApplication application = new(LeastMemory);
+        await application.StartAsync(0, 1, 2);
+        await application.UntilHealthyAsync();
+        await FillAsync(application[0]);
+        await SnapshotAsync(application[0]);
+
+        foreach ((int silo, (string, string) engine) in ((int, (string, string))[])[(1, OnDisk), (2, OnDisk), (1, InMemory)])
+        {
+            await application.UnderLoadAsync((silo + 1) % 3, async () =>
+            {
+                await application.StopAsync(silo);
+                await application.StartAsync(silo, [engine]);
+                await application.UntilHealthyAsync();
+            });
+            await application.UntilAsync(() => SnapshotBytes(application.DataOf(silo)) > States * StateBytes == (engine == InMemory), "the old form is deleted");
+        }
+
+        await CheckAsync(application[1]);
+        await application.Time.SkipUntilAsync(TimeSpan.FromSeconds(3), () => Task.FromResult(StoresIn(application.DataOf(1)).Length == 0), "the stores are deleted");
+    }
+
+    [Fact]
+    public async Task A_node_whose_store_loses_a_file_is_replaced_under_load_and_its_silo_alone_has_all_states()
+    {
+        await using KeptApplication application = new(OnDisk, LeastMemory);
+        await application.StartAsync(0, 1, 2);
+        await application.UntilHealthyAsync();
+        await FillAsync(application[0]);
+        await SnapshotAsync(application[0]);
+        await application.UntilAsync(() => StoresIn(application.DataOf(2)).Count(static store => Directory.GetFiles(store, "*.sst").Length > 0) == 2, "both stores have files");
+
+        string[] damaged = StoresIn(application.DataOf(2));
+        await application.UnderLoadAsync(0, async () =>
+        {
+            Array.ForEach([.. damaged.SelectMany(static store => Directory.GetFiles(store, "*.sst"))], File.Delete);
+            await application.UntilAsync(() => application.Logged.Count(static line => line.Contains("has lost its disk", StringComparison.Ordinal)) >= 2, "the silo notices");
+            await application.UntilAsync(() => StoresIn(application.DataOf(2)).Except(damaged).Count() >= 2, "the new members have stores");
+            await application.UntilHealthyAsync();
+        });
+        await application.StopAsync();
+
+        string backup = application.PathOf("recovered.backup");
+        await (await RaftRecovery.PlanAsync([application.DataOf(2)])).SaveAsync(backup);
+        await using KeptApplication other = new(OnDisk, ("Orleans:GrainStorage:Default:Groups", "3"), ("Raft:Backup:Restore", backup));
+        await other.StartAsync(0, 1, 2);
+        await other.UntilGroupsExistAsync();
+        await CheckAsync(other[1]);
+        Assert.InRange(SnapshotBytes(other.DataOf(0)), 0, StateBytes);
+    }
+
+    [Fact]
+    public async Task A_backup_of_stores_restores_and_a_silo_does_not_leave_them_for_a_memory_that_is_too_small()
+    {
+        await using BackedUpCluster cluster = await new BackedUpCluster(1, OnDisk, LeastMemory).StartAsync();
+        await FillAsync(cluster.Any);
+        await cluster.WriteAsync(1);
+        string backup = cluster.PathOf("stores.backup");
+        await cluster.Backups.SaveAsync(backup);
+        await cluster.WriteAsync(2);
+        await cluster.Backups.RestoreAsync(backup, new RestoreOptions { Replace = true });
+        await cluster.StopAsync();
+
+        cluster.Application = static builder => builder.Services.PostConfigure<RaftGrainsOptions>(static options => options.MemoryBytes = 16 << 20);
+        string refusal = (await Assert.ThrowsAsync<OrleansConfigurationException>(() => cluster.StartAsync(0, [InMemory]))).Message;
+        Assert.Matches(@"^Raft:Engine is Memory, and its states in RocksDb would take \d+ MiB of memory, which has room for 6 MiB", refusal);
+
+        cluster.Application = null;
+        await cluster.StartAsync();
+        await CheckAsync(cluster.Any);
+        Assert.Equal((1, "1"), await cluster.ValuesAsync());
+    }
+
+    [Fact]
+    public async Task States_stay_in_memory_until_the_old_program_cannot_come_back_and_then_move_without_a_restart()
+    {
+        await using BackedUpCluster cluster = new(1, OnDisk);
+        cluster.Application = static builder => builder.Services.PostConfigure<RaftGrainsOptions>(static options => options.Versions = new VersionRange(1, ClusterVersions.Limits));
+        await (await cluster.StartAsync()).WriteAsync(1);
+        await cluster.StopAsync();
+        cluster.Application = null;
+        await cluster.StartAsync();
+        await cluster.UntilHealthyAsync();
+        await SnapshotAsync(cluster.Any);
+        Assert.Empty(StoresIn(cluster.DataOf(0)));
+        Assert.Contains(cluster.Logged, static line => line.Contains("stay in memory until the cluster has version 4", StringComparison.Ordinal));
+
+        await cluster.Cluster.FinishUpgradeAsync();
+        await cluster.WriteAsync(2);
+        await SnapshotAsync(cluster.Any);
+        await cluster.UntilAsync(() => StoresIn(cluster.DataOf(0)).Length > 0, "the states move");
+        await cluster.StopAsync();
+        await cluster.StartAsync();
+        Assert.Equal((2, "2"), await cluster.ValuesAsync());
+    }
+
+    [Theory]
+    [InlineData("Raft:Engine", "Rocks", "Raft:Engine is 'Rocks', allowed is Memory or RocksDb")]
+    [InlineData("Raft:Engine", "RocksDb", "Raft:Engine is 'RocksDb', allowed is Memory, or RocksDb with a directory in Raft:Data")]
+    [InlineData("Raft:EngineMemory", "256MB", "Raft:EngineMemory is '256MB', allowed is a number of bytes")]
+    [InlineData("Raft:EngineMemory", "256", "Raft:EngineMemory is '256', allowed is 33554432 bytes or more")]
+    public void A_wrong_setting_of_the_engine_is_named(string key, string value, string error) =>
+        Assert.Equal([error], SiloPlan.Resolve(new SiloWishes { Silo = true }, TestApplication.Lone((key, value)).Configuration).Errors);
+
+    private static string[] StoresIn(string data) => [.. Directory.GetDirectories(data, "states-*").SelectMany(Directory.GetDirectories)];
+
+    private static long SnapshotBytes(string data) => new DirectoryInfo(data).EnumerateFiles("*.snapshot").Sum(static file => file.Exists ? file.Length : 0);
+
+    private static byte[] ContentOf(int key)
+    {
+        byte[] content = new byte[StateBytes];
+        new Random(key).NextBytes(content);
+        return content;
+    }
+
+    private static Task FillAsync(IHost silo) =>
+        ForEachStateAsync(silo, static (storage, grain, key) => storage.WriteStateAsync("large", grain, new GrainState<string>(Convert.ToBase64String(ContentOf(key)))));
+
+    private static Task CheckAsync(IHost silo) => ForEachStateAsync(silo, static async (storage, grain, key) =>
+    {
+        GrainState<string> state = new("");
+        await storage.ReadStateAsync("large", grain, state);
+        Assert.Equal(Convert.ToBase64String(ContentOf(key)), state.State);
+    });
+
+    private static Task ForEachStateAsync(IHost silo, Func<IGrainStorage, GrainId, int, Task> call) => Parallel.ForAsync(
+        0, States, async (key, _) => await call(silo.Services.GetRequiredKeyedService<IGrainStorage>("Default"), GrainId.Create("large", $"{key}"), key));
+
+    private static async Task SnapshotAsync(IHost silo)
+    {
+        foreach (IRaftGroup group in silo.Get<StorageLayout>().Groups.Select(silo.Get<IRaftGroups>().Group))
+        {
+            await Task.WhenAll((await group.GetStatusAsync()).Nodes.Select(node => group.TakeSnapshotAsync(node.Id)));
+        }
+    }
+}
