@@ -2,7 +2,7 @@
 FROM mcr.microsoft.com/dotnet/sdk:10.0 AS build
 WORKDIR /source
 COPY . .
-RUN dotnet publish src/RaftOrleans.Silo --configuration Release --output /app -p:RunAnalyzers=false
+RUN dotnet publish src/RaftOrleans.Silo --configuration Release --output /app -p:RunAnalyzers=false -p:ForAllPlatforms=false
 
 FROM mcr.microsoft.com/dotnet/aspnet:10.0
 WORKDIR /app

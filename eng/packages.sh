@@ -60,7 +60,7 @@ fi
 [[ $steps == *try ]] || exit 0
 
 version=$(<"$feed/version")
-for package in RaftOrleans RaftOrleans.{Abstractions,Consensus,Dashboard,Lab,Simulation,Storage,Testing,Verification,Host,Tool}; do
+for package in RaftOrleans RaftOrleans.{Abstractions,Consensus,Dashboard,Lab,RocksDb,Simulation,Storage,Testing,Verification,Host,Tool}; do
   [ -f "$feed/$package.$version.nupkg" ] || fail "there is no package $package"
 done
 
@@ -68,11 +68,13 @@ mkdir "$work/empty" "$work/app" "$work/test" "$work/cluster"
 cd "$work/empty"
 quietly dotnet tool install RaftOrleans.Tool --version "$version" --add-source "$feed" --tool-path "$work/tools"
 PATH=$work/tools:$PATH
+[ -z "$(find "$work/tools" -iname '*rocksdb*')" ] || fail "the console brings RocksDB, which it should borrow from the host"
 expect "leader-crash holds" raft scenario run leader-crash
 expect "dotnet tool install RaftOrleans.Host" bash -c "raft scenario run leader-crash --on orleans || true"
 expect "wrote node.py" raft node new python
 quietly dotnet tool install RaftOrleans.Host --version "$version" --add-source "$feed" --tool-path "$work/tools"
 expect "leader-crash holds" raft scenario run leader-crash --on orleans
+expect "win-x64" find "$work/tools" -name rocksdb.dll
 
 # The main job: a leader is elected, a value is written, the leader crashes, the value is still there, the network is split and healed.
 start "ready http" raft-silo --port 0 --node-ports off --Orleans:Endpoints:SiloPort=0 --Orleans:Endpoints:GatewayPort=0
@@ -165,10 +167,41 @@ sed 's/^app\.Run();/app.MapRaftDashboard().AllowAnonymous();\n&/' "$top"/samples
 project Microsoft.NET.Sdk.Web RaftOrleans RaftOrleans.Dashboard
 quietly dotnet build --output "$work/app/out"
 [ ! -e out/RaftOrleans.Lab.dll ] || fail "the dashboard brings the laboratory into an application"
+if grep -q '"assetType": "native"' obj/project.assets.json; then fail "the package RaftOrleans brings native code into an application"; fi
 start "Application started" dotnet out/app.dll --urls http://127.0.0.1:0 --Raft:Port="$silo_port" --Raft:GatewayPort=0
 address=$(grep -o 'http://127.0.0.1:[0-9]*' <<<"$printed" | head -1)
 expect '"ok":true' curl --silent --show-error --max-time 60 --request POST "$address/A1/eve"
 expect '"ok":false' curl --silent --show-error --max-time 60 --request POST "$address/A1/bob"
 expect '<h2>Silos</h2>' curl --silent --show-error --max-time 60 "$address/raft"
 stop
+
+# Grain state on disk. The second start reads what the first has written, and the console recovers it with the host's engine.
+mkdir "$work/disk"
+cd "$work/disk"
+project Microsoft.NET.Sdk.Web RaftOrleans RaftOrleans.RocksDb
+cat >Program.cs <<'CSHARP'
+using Orleans.Storage;
+
+HostApplicationBuilder builder = Host.CreateApplicationBuilder(args);
+builder.AddRaftSilo();
+builder.UseOrleans(silo => silo.AddRaftGrainStorageAsDefault());
+using IHost host = builder.Build();
+await host.StartAsync();
+IGrainStorage storage = host.Services.GetRequiredKeyedService<IGrainStorage>("Default");
+GrainState<int> count = new();
+await storage.ReadStateAsync("count", GrainId.Create("counter", "1"), count);
+Console.WriteLine($"the count is {count.State}");
+for (count.State++; count.State <= 200; count.State++)
+{
+    await storage.WriteStateAsync("count", GrainId.Create("counter", "1"), count);
+}
+
+await host.StopAsync();
+CSHARP
+quietly dotnet build --output out
+on_disk=(dotnet out/app.dll --Raft:Engine=RocksDb --Raft:Data="$work/states" --Raft:SnapshotEntries=20 --Raft:Port="$silo_port" --Raft:GatewayPort=0)
+expect "the count is 0" "${on_disk[@]}"
+expect "the count is 200" "${on_disk[@]}"
+expect ".sst" find "$work/states" -name '*.sst'
+quietly raft recover "$work/states" --to "$work/recovered.backup"
 echo "packages: all installed and used"
