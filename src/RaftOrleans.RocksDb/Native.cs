@@ -88,6 +88,21 @@ internal static unsafe partial class Native
     [LibraryImport(Library, EntryPoint = "rocksdb_livefiles_destroy")]
     public static partial void DestroyFiles(nint files);
 
+    [LibraryImport(Library, EntryPoint = "rocksdb_property_value", StringMarshalling = StringMarshalling.Utf8)]
+    public static partial nint Property(nint database, string name);
+
+    [LibraryImport(Library, EntryPoint = "rocksdb_wait_for_compact_options_create")]
+    public static partial nint CreateWaitOptions();
+
+    [LibraryImport(Library, EntryPoint = "rocksdb_wait_for_compact_options_set_timeout")]
+    public static partial void SetTimeout(nint waitOptions, ulong microseconds);
+
+    [LibraryImport(Library, EntryPoint = "rocksdb_wait_for_compact_options_destroy")]
+    public static partial void DestroyWaitOptions(nint waitOptions);
+
+    [LibraryImport(Library, EntryPoint = "rocksdb_wait_for_compact")]
+    public static partial void WaitForCompactions(nint database, nint waitOptions, ref nint error);
+
     [LibraryImport(Library, EntryPoint = "rocksdb_free")]
     public static partial void Free(nint memory);
 

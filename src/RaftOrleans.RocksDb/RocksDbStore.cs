@@ -32,7 +32,8 @@ internal sealed class RocksDbStore : IStateStore
 
     public void Write(Action<IStoreBatch> fill)
     {
-        using CallGate.Call call = _gate.Enter();
+        using CallGate.Call call = _isReadOnly ? throw new IOException($"The store {_path} is open only for reading") : _gate.Enter();
+        Backlog.WaitUntilShort(_path, _database);
         _shared.WriterSlots.Wait();
         try
         {
@@ -88,7 +89,7 @@ internal sealed class RocksDbStore : IStateStore
         }
     }
 
-    /// <summary>A flush that waits for compactions fails instead of delaying the close.</summary>
+    /// <summary>A write that waits for compactions fails instead of delaying the close.</summary>
     public void Dispose() => _gate.Close(hurry: () => Native.CancelBackgroundWork(_database, waits: 0));
 
     private void Release(nint snapshot)

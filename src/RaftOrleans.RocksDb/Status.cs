@@ -6,12 +6,18 @@ namespace RaftOrleans.RocksDb;
 internal static class Status
 {
     /// <summary>Throws if a native call has set its error, and frees the error.</summary>
-    public static void Check(nint error, string store)
+    /// <param name="harmless">The beginning of a status that is no failure.</param>
+    public static void Check(nint error, string store, string? harmless = null)
     {
-        if (error != 0)
+        if (error == 0)
         {
-            string status = Marshal.PtrToStringUTF8(error)!;
-            Native.Free(error);
+            return;
+        }
+
+        string status = Marshal.PtrToStringUTF8(error)!;
+        Native.Free(error);
+        if (harmless is null || !status.StartsWith(harmless, StringComparison.Ordinal))
+        {
             throw IsDamage(status.Replace(store, string.Empty, StringComparison.Ordinal))
                 ? Damaged(store, status)
                 : new IOException($"The store {store} has failed: {status}");

@@ -9,10 +9,11 @@ internal static class StoreOptions
 
     /// <summary>
     /// Universal compaction writes half as much as leveled compaction, but a store takes up to 1.5 times its content, and once more while it is
-    /// merged as a whole. A second compaction merges the new files meanwhile.
+    /// merged as a whole. A second compaction merges the new files meanwhile. <see cref="Backlog"/> holds writes back before RocksDB would.
     /// </summary>
     private const string Compaction = "compaction_style=kCompactionStyleUniversal;level0_file_num_compaction_trigger=10;"
         + "compaction_options_universal={max_size_amplification_percent=50;size_ratio=10;min_merge_width=4;allow_trivial_move=true};"
+        + "level0_slowdown_writes_trigger=40;level0_stop_writes_trigger=50;"
         + "write_buffer_size=32M;max_background_flushes=1;max_background_compactions=2;compaction_readahead_size=256K;";
 
     /// <summary>Large files reach the disk in small steps, so that a sync of the Raft log does not wait for a whole one.</summary>
