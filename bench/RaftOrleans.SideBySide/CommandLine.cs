@@ -54,12 +54,14 @@ internal static class CommandLine
 
     private static Command Growth()
     {
-        Command command = new("growth", "The latency of a write and the memory of a silo as grain storage grows.");
+        Command command = new("growth", "The latency of a write, the memory of a silo and the time of a restart as grain storage grows.");
         Option<int[]> states = Numbers("--states", "The numbers of states of 1 KB", [100_000, 1_000_000], 5_000, 100_000_000);
         Option<double> seconds = Number("--seconds", "Seconds of writes at each size", 30.0, 1, 600);
         Option<double> warmUp = Number("--warm-up", "The maximum seconds that the silos get to compile their code", 60.0, 0, 600);
-        Define(command, [states, seconds, warmUp], (parsed, workspace) =>
-            GrowthTable.WriteAsync(workspace, parsed.GetRequiredValue(states), parsed.GetValue(seconds), parsed.GetValue(warmUp)));
+        Option<string> engine = new Option<string>("--engine") { Description = "The engine of the silos.", DefaultValueFactory = _ => "Memory" }
+            .AcceptOnlyFromAmong("Memory", "RocksDb");
+        Define(command, [states, seconds, warmUp, engine], (parsed, workspace) => GrowthTable.WriteAsync(
+            workspace, parsed.GetRequiredValue(engine), parsed.GetRequiredValue(states), parsed.GetValue(seconds), parsed.GetValue(warmUp)));
         return command;
     }
 

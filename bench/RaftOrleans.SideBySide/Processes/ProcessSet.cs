@@ -86,6 +86,15 @@ internal class ProcessSet(Workspace workspace, string name) : IDisposable
         return child;
     }
 
+    /// <summary>Stops all processes, so that others can start on their directories.</summary>
+    protected async Task ForgetAllAsync()
+    {
+        Stop();
+        await Task.WhenAll(_children.Select(static child => child.Exited));
+        _children.Clear();
+        _members.Clear();
+    }
+
     private void ThrowIfAnyExited()
     {
         if (_children.Find(static child => child.Process.HasExited) is { } exited)

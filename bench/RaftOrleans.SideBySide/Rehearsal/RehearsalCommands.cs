@@ -12,6 +12,9 @@ internal static class RehearsalCommands
         Option<DirectoryInfo> old = new Option<DirectoryInfo>("--old") { Description = "The build of this program that the silos run first.", Required = true }.AcceptExistingOnly();
         Option<int> disasters = Number("--rounds", "How many clusters are destroyed", 20, 1, 99);
         Option<int[]> sizes = new("--megabytes") { Description = "The size of the grain states; repeat it for several.", DefaultValueFactory = _ => [100, 1_000] };
+        Option<int> many = Number("--states", "The number of states of 1 KB", 5_000_000, 1_000, 100_000_000);
+        Option<int> some = Number("--states", "The number of states of 1 KB", 200_000, 1_000, 100_000_000);
+        Option<int> kills = Number("--rounds", "How often silos are killed", 50, 1, 999);
         return
         [
             Scenario("repair", "Damages each disk in turn, and then goes from three silos to five and to another three.", groups: 1_000, rate: 30, [],
@@ -26,6 +29,10 @@ internal static class RehearsalCommands
                 (parsed, workspace, setup) => DisasterScenario.RunAsync(workspace, setup, parsed.GetValue(disasters), hasBackup: false)),
             Scenario("backup-size", "Measures time and memory of a backup and its restore.", [sizes],
                 (parsed, workspace, setup) => BackupSizeScenario.RunAsync(workspace, setup, parsed.GetRequiredValue(sizes))),
+            Scenario("large", "Fills, kills, refills, saves and restores three silos on RocksDB, each within 1 GB.", groups: 1, rate: 50, [many],
+                (parsed, workspace, setup) => LargeScenario.RunAsync(workspace, setup, parsed.GetValue(many))),
+            Scenario("kills", "Kills silos on RocksDB during flushes, refills and changes of engine.", groups: 1, rate: 100, [kills, some],
+                (parsed, workspace, setup) => KillsScenario.RunAsync(workspace, setup, parsed.GetValue(kills), parsed.GetValue(some))),
         ];
     }
 

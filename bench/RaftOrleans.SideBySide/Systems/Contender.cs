@@ -8,6 +8,8 @@ internal abstract class Contender(Workspace workspace, string name) : ProcessSet
 {
     public const int Three = 3;
 
+    private (Role Role, string[][] Settings) _silos;
+
     /// <summary>The name in tables, with the version once the system has started.</summary>
     public abstract string Title { get; }
 
@@ -52,6 +54,15 @@ internal abstract class Contender(Workspace workspace, string name) : ProcessSet
         return groups;
     }
 
+    /// <summary>Kills all silos, and starts them again with their settings and data.</summary>
+    public async Task RestartSilosAsync()
+    {
+        await ForgetAllAsync();
+        Workers.Clear();
+        Places.Clear();
+        await StartSilosAsync(_silos.Role, silo => _silos.Settings[silo]);
+    }
+
     /// <summary>Completes when the system takes calls.</summary>
     protected abstract Task StartAsync();
 
@@ -65,9 +76,10 @@ internal abstract class Contender(Workspace workspace, string name) : ProcessSet
     /// <summary>Starts three silos, each a place for callers, and waits until they have joined their cluster.</summary>
     protected Task StartSilosAsync(Role role, Func<int, string[]> settings)
     {
+        _silos = (role, [.. Enumerable.Range(0, Three).Select(settings)]);
         for (int silo = 0; silo < Three; silo++)
         {
-            Places.Add(new Place(StartWorker($"{SiloTarget.NamePrefix}{silo}", role, settings(silo)), silo));
+            Places.Add(new Place(StartWorker($"{SiloTarget.NamePrefix}{silo}", role, _silos.Settings[silo]), silo));
         }
 
         return CountCompiledMethodsAsync();

@@ -3,7 +3,7 @@ using static RaftOrleans.SideBySide.Markdown;
 
 namespace RaftOrleans.SideBySide;
 
-/// <summary>The latency of a write and the memory of a silo, as Raft grain storage fills with states.</summary>
+/// <summary>The latency of a write, the memory of a silo and the time of a restart, as Raft grain storage fills with states.</summary>
 internal static class GrowthTable
 {
     private const int FillingCallers = 256;
@@ -15,9 +15,9 @@ internal static class GrowthTable
 
     private static readonly Job Writes = Row.SmallState with { Callers = 16 };
 
-    public static async Task WriteAsync(Workspace workspace, int[] sizes, double seconds, double warmUpSeconds)
+    public static async Task WriteAsync(Workspace workspace, string engine, int[] sizes, double seconds, double warmUpSeconds)
     {
-        Contender system = Catalog.Create(workspace, Catalog.Raft);
+        Contender system = new RaftSilos(workspace, Catalog.Raft, Role.RaftStorage, election: null, $"Raft:Engine={engine}");
         if (!await system.TryStartAsync())
         {
             return;
@@ -26,13 +26,14 @@ internal static class GrowthTable
         // A few writes load the code, so that it does not count as the memory of states.
         await system.PrepareAsync(Writes with { Keys = 16 });
         Memory empty = await MeasureMemoryAsync(system);
-        await system.WarmUpAsync([Writes], warmUpSeconds);
 
         // The first line has only the states of the grains that write.
         int stored = Contender.Three * Writes.Keys;
         List<Step> steps = [];
         foreach (int size in sizes.Prepend(stored).Distinct().Order())
         {
+            // Each size ends with a restart, after which the silos compile their code again.
+            await system.WarmUpAsync([Writes], warmUpSeconds);
             while (stored < size)
             {
                 int keys = Math.Min(FillingStep, (size - stored + Contender.Three - 1) / Contender.Three);
@@ -44,7 +45,7 @@ internal static class GrowthTable
             steps.Add(await MeasureAsync(system, size, seconds));
         }
 
-        Write(steps, empty, seconds);
+        Write(engine, steps, empty, seconds);
     }
 
     private static async Task<Step> MeasureAsync(Contender system, int states, double seconds)
@@ -57,7 +58,15 @@ internal static class GrowthTable
             () => clock.Elapsed.TotalSeconds >= seconds);
 
         Outcome all = new(slices.Sum(static slice => slice.Seconds), [.. slices.SelectMany(static slice => slice.Tallies)]);
-        return new Step(states, all, Sample.OfLatencies(all.Tallies), watch, await MeasureMemoryAsync(system));
+        return new Step(states, all, Sample.OfLatencies(all.Tallies), watch, await MeasureMemoryAsync(system), await RestartAsync(system));
+    }
+
+    private static async Task<Restart> RestartAsync(Contender system)
+    {
+        Stopwatch clock = Stopwatch.StartNew();
+        await system.RestartSilosAsync();
+        await system.UntilAsync("writes", async () => (await system.RunAsync(Writes with { Keys = 16 })).Failed == 0);
+        return new Restart(clock.Elapsed.TotalSeconds, await MeasureMemoryAsync(system));
     }
 
     /// <summary>Reads the resident memory first, because the collection that finds the live heap may lower it.</summary>
@@ -76,13 +85,13 @@ internal static class GrowthTable
         return new Memory(resident, peak, heaps.Average());
     }
 
-    private static void Write(List<Step> steps, Memory empty, double seconds)
+    private static void Write(string engine, List<Step> steps, Memory empty, double seconds)
     {
         Head(
-            $"`WriteStateAsync` of 1 KB by {Writes.Callers} callers for {seconds} s at each size.",
+            $"`WriteStateAsync` of 1 KB by {Writes.Callers} callers for {seconds} s at each size, with the engine {engine}.",
             [],
             "states", "calls/s", "p50, ms", "p99, ms", "longest, ms", "snapshots of each node", "new terms", "failed");
-        foreach ((int states, Outcome outcome, Sample latencies, GroupWatch watch, _) in steps)
+        foreach ((int states, Outcome outcome, Sample latencies, GroupWatch watch, _, _) in steps)
         {
             Line(
                 $"{states:N0}", Figure(outcome.Calls / outcome.Seconds, 0), Figure(latencies.Median, 2), Figure(latencies.Percentile(99), 1),
@@ -102,9 +111,17 @@ internal static class GrowthTable
                 $"{states:N0}", Figure(memory.Resident / Megabyte, 0), Figure(memory.Peak / Megabyte, 0), Figure(memory.Heap / Megabyte, 0),
                 Figure((memory.Resident - empty.Resident) / bytes, 2), Figure((memory.Heap - empty.Heap) / bytes, 2));
         }
+
+        Head("From `kill -9` of all silos until each writes again.", [], "states", "restart, s", "resident, MB", "peak, MB");
+        foreach ((int states, (double restart, Memory memory)) in steps.Select(static step => (step.States, step.Restart)))
+        {
+            Line($"{states:N0}", Figure(restart, 1), Figure(memory.Resident / Megabyte, 0), Figure(memory.Peak / Megabyte, 0));
+        }
     }
 
     private sealed record Memory(double Resident, double Peak, double Heap);
 
-    private sealed record Step(int States, Outcome Outcome, Sample Latencies, GroupWatch Watch, Memory Memory);
+    private sealed record Restart(double Seconds, Memory Memory);
+
+    private sealed record Step(int States, Outcome Outcome, Sample Latencies, GroupWatch Watch, Memory Memory, Restart Restart);
 }

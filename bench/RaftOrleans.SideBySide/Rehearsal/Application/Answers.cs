@@ -12,6 +12,8 @@ internal sealed class Answers(IServiceProvider services, Calls calls, SteadyLoad
 
     private IRaftGroups Groups => services.GetRequiredService<IRaftGroups>();
 
+    private IRaftBackup Backup => services.GetRequiredService<IRaftBackup>();
+
     public async Task<object> AnswerAsync(Order order) => order.Question switch
     {
         Question.Health => await CheckAsync(order.Names.Single()),
@@ -24,6 +26,10 @@ internal sealed class Answers(IServiceProvider services, Calls calls, SteadyLoad
         Question.Drain => await ConfirmAsync(Cluster.DrainAsync(order.Names.Single())),
         Question.Remove => await ConfirmAsync(Cluster.RemoveAsync(order.Names.Single())),
         Question.FinishUpgrade => await Cluster.FinishUpgradeAsync(),
+        Question.Fill => await ConfirmAsync(new Ballast(services, order.Names).FillAsync()),
+        Question.Verify => await new Ballast(services, order.Names).CountDifferentAsync(),
+        Question.Save => await ConfirmAsync(Backup.SaveAsync(order.Names.Single())),
+        Question.Restore => await ConfirmAsync(Backup.RestoreAsync(order.Names.Single())),
         _ => throw new ArgumentOutOfRangeException(nameof(order)),
     };
 

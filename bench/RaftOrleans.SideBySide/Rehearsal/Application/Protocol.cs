@@ -31,6 +31,17 @@ internal enum Question
 
     /// <summary>The answer is the active version.</summary>
     FinishUpgrade,
+
+    /// <summary>Writes the <see cref="Ballast"/> from the first named number to before the second.</summary>
+    Fill,
+
+    /// <summary>Reads such a range. The answer is the number of states that differ.</summary>
+    Verify,
+
+    /// <summary>Saves a backup to the named file.</summary>
+    Save,
+
+    Restore,
 }
 
 [JsonConverter(typeof(JsonStringEnumConverter<CallKind>))]

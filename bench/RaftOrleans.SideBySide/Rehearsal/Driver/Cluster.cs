@@ -36,10 +36,10 @@ internal sealed class Cluster : ProcessSet
 
     public Silo[] Up => Array.FindAll(_silos, static silo => silo.IsUp);
 
-    /// <summary>Starts three founding silos with Raft providers, under load.</summary>
-    public static async Task<Cluster> StartOnRaftAsync(Workspace workspace, Setup setup)
+    /// <summary>Starts three founding silos with Raft providers, usually under load.</summary>
+    public static async Task<Cluster> StartOnRaftAsync(Workspace workspace, Setup setup, string name = "raft", bool hasLoad = true)
     {
-        Cluster cluster = new(workspace, "raft", setup);
+        Cluster cluster = new(workspace, name, setup);
         string[] founders = Array.ConvertAll(cluster.NextPorts(FirstSilos), static port => $"127.0.0.1:{port}");
         string secret = RandomNumberGenerator.GetHexString(32);
         cluster._providers = number =>
@@ -52,7 +52,7 @@ internal sealed class Cluster : ProcessSet
             $"--Raft:Secret={secret}",
             "--Raft:ProtectPorts=true",
         ];
-        await cluster.FoundAsync();
+        await cluster.FoundAsync(hasLoad);
         return cluster;
     }
 
@@ -64,7 +64,7 @@ internal sealed class Cluster : ProcessSet
         await PostgreSqlServer.RunScriptAsync(server.Database, "reminders.sql");
         cluster.Title = $"PostgreSQL {server.Version}";
         cluster._providers = _ => [$"--Database={server.Database}", $"--Port={workspace.Ports.Next()}"];
-        await cluster.FoundAsync();
+        await cluster.FoundAsync(hasLoad: true);
         return cluster;
     }
 
@@ -116,10 +116,17 @@ internal sealed class Cluster : ProcessSet
 
     public Task KillAllAsync() => Task.WhenAll(Up.Select(static silo => silo.StopAsync(Signal.Kill)));
 
-    private async Task FoundAsync()
+    /// <summary>Starts silos that are down, gives them load, and waits until the cluster is healthy.</summary>
+    public async Task RecoverAsync(params Silo[] silos)
+    {
+        await Task.WhenAll(silos.Select(JoinAsync));
+        await UntilHealthyAsync(silos[0], RaftHealthChecks.Cluster);
+    }
+
+    private async Task FoundAsync(bool hasLoad)
     {
         await StartTogetherAsync([.. Enumerable.Range(0, FirstSilos).Select(_ => AddSilo())]);
-        await Task.WhenAll(Up.Select(static silo => silo.TellAsync(Question.StartLoad)));
+        await Task.WhenAll(Up.Where(_ => hasLoad).Select(static silo => silo.TellAsync(Question.StartLoad)));
     }
 
     private async Task StartTogetherAsync(Silo[] silos)

@@ -12,7 +12,7 @@ internal sealed class Ledger
 
     public Ledger(Cluster cluster)
     {
-        foreach (Life life in cluster.Silos.SelectMany(static silo => silo.Lives))
+        foreach (Life life in cluster.Silos.SelectMany(static silo => silo.Lives).Where(static life => life.HasStarted))
         {
             // A kill may have cut the last line.
             CallRecord[] calls =

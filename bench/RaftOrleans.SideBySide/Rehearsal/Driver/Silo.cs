@@ -1,3 +1,5 @@
+using System.Diagnostics;
+
 namespace RaftOrleans.Rehearsal;
 
 /// <summary>One start of a silo's process.</summary>
@@ -25,6 +27,9 @@ internal sealed class Silo(ProcessSet processes, string name, string binaries, s
     /// <summary>The directory with the build of this program that the next start runs.</summary>
     public string Binaries { get; set; } = binaries;
 
+    /// <summary>Replaces the engine of the settings from the next start on.</summary>
+    public string? Engine { get; set; }
+
     public IReadOnlyList<Life> Lives => _lives;
 
     public bool IsUp => _latest is { HasStarted: true, StoppedAt: null };
@@ -37,6 +42,7 @@ internal sealed class Silo(ProcessSet processes, string name, string binaries, s
         string journal = Path.Combine(processes.Home, $"{label}.journal");
         string program = Path.Combine(Binaries, typeof(Silo).Assembly.GetName().Name!);
         string[] command = [program, SiloProgram.Verb, $"--Raft:Name={name}", $"--Raft:Data={Data}", $"--Journal={journal}", .. settings];
+        command = Engine is null ? command : [.. command, $"--Raft:Engine={Engine}"];
         Life life = new(new Worker(processes.Workspace.Start(label, processes.Home, command, isRead: true)), journal);
         _lives.Add(_latest = life);
         await life.Worker.SendAsync<Verdict>(new Order(Question.Health, [RaftHealthChecks.Ready]), StartTimeout);
@@ -86,7 +92,20 @@ internal sealed class Silo(ProcessSet processes, string name, string binaries, s
         }
     }
 
-    public Task<T> AskAsync<T>(Order order) => Latest.Worker.SendAsync<T>(order);
+    /// <summary>The most resident bytes of the process since its start or the last call.</summary>
+    public long TakePeakMemory()
+    {
+        ThrowIfExited();
+        Process process = Latest.Worker.Child.Process;
+        process.Refresh();
+        long peak = process.PeakWorkingSet64;
+
+        // Linux then forgets the peak.
+        File.WriteAllText($"/proc/{process.Id}/clear_refs", "5");
+        return peak;
+    }
+
+    public Task<T> AskAsync<T>(Order order, TimeSpan length = default) => Latest.Worker.SendAsync<T>(order, length);
 
     public Task<T> AskAsync<T>(Question question, params string[] names) => AskAsync<T>(new Order(question, names));
 
