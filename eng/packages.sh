@@ -181,6 +181,7 @@ cd "$work/disk"
 project Microsoft.NET.Sdk.Web RaftOrleans RaftOrleans.RocksDb
 cat >Program.cs <<'CSHARP'
 using Orleans.Storage;
+using RaftOrleans;
 
 HostApplicationBuilder builder = Host.CreateApplicationBuilder(args);
 builder.AddRaftSilo();
