@@ -26,15 +26,17 @@ internal static class CommandLine
         Option<int> rounds = Number("--rounds", "Rounds for each median", 3, 1, 99);
         Option<double> warmUp = Number("--warm-up", "The maximum seconds that each system gets to compile its code", 60.0, 0, 600);
         Option<double> idle = Number("--idle-seconds", "The length of a round of the row 'idle'", 10.0, 1, 600);
+        Option<int> states = Number("--states", "Further states of 1 KB that each grain storage holds", 0, 0, 100_000_000);
         Option<FileInfo> other = new Option<FileInfo>("--other-build")
         {
             Description = "This program as another commit built it. Its Raft silos are measured too.",
         }.AcceptExistingOnly();
-        Define(command, [systems, rows, seconds, rounds, warmUp, idle, other], (parsed, workspace) => new CallsTable(
+        Define(command, [systems, rows, seconds, rounds, warmUp, idle, states, other], (parsed, workspace) => new CallsTable(
             workspace,
             parsed.GetRequiredValue(systems),
             parsed.GetRequiredValue(rows),
             new Timing(parsed.GetValue(seconds), parsed.GetValue(rounds), parsed.GetValue(warmUp), parsed.GetValue(idle)),
+            parsed.GetValue(states),
             parsed.GetValue(other)).WriteAsync());
     }
 

@@ -5,6 +5,13 @@ namespace RaftOrleans.SideBySide;
 public interface IDocumentGrain : IGrainWithIntegerKey
 {
     Task SaveAsync(string text);
+
+    Task<long> GetRevisionAsync();
+}
+
+public interface ISharedDocumentGrain : IGrainWithIntegerKey
+{
+    Task SaveAsync(string text);
 }
 
 [GenerateSerializer]
@@ -23,6 +30,20 @@ public sealed class DocumentGrain([PersistentState(DocumentGrain.StateName)] IPe
 {
     public const string StateName = "document";
 
+    public Task SaveAsync(string text)
+    {
+        document.State.Text = text;
+        document.State.Revision++;
+        return document.WriteStateAsync();
+    }
+
+    public Task<long> GetRevisionAsync() => Task.FromResult(document.State.Revision);
+}
+
+/// <summary>It has no placement of its own, and every silo calls it, as behind a load balancer.</summary>
+public sealed class SharedDocumentGrain([PersistentState(DocumentGrain.StateName)] IPersistentState<Document> document)
+    : Grain, ISharedDocumentGrain
+{
     public Task SaveAsync(string text)
     {
         document.State.Text = text;

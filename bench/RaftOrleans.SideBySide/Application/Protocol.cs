@@ -19,6 +19,12 @@ internal enum Call
 
     /// <summary>Adds <see cref="Fill.Rows"/> rows to the typed state.</summary>
     Fill,
+
+    /// <summary>As <see cref="WriteState"/>, but to a random one of the grains of all places.</summary>
+    WriteShared,
+
+    /// <summary>The first call of a grain, which reads its state.</summary>
+    Activate,
 }
 
 internal enum Question
@@ -60,8 +66,11 @@ internal sealed record Job(Call Call, int Bytes, int Keys)
 
     public double CallsPerSecond { get; init; }
 
-    /// <summary>The server to call, for a worker that is only a client.</summary>
+    /// <summary>The number of the place. A worker that is only a client calls this server.</summary>
     public int Member { get; init; }
+
+    /// <summary>How many states <see cref="Loads.StoreAsync"/> has stored for <see cref="Call.Activate"/>.</summary>
+    public int Stored { get; init; }
 }
 
 /// <param name="Seconds">The time until the last call ended.</param>

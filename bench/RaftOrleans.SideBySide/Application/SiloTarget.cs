@@ -17,6 +17,11 @@ internal sealed class SiloTarget(IServiceProvider services) : ITarget
     /// <summary>A silo's name is this prefix and the number of its process.</summary>
     public const string NamePrefix = "silo";
 
+    /// <summary>A prime, whose multiples visit all stored states in a scattered order.</summary>
+    private const long Stride = 1_000_003;
+
+    private long _activated;
+
     public static async Task<SiloTarget> StartAsync(Role role, string[] settings)
     {
         // The host watches all files below its content root, so the data directory must not be there.
@@ -45,7 +50,7 @@ internal sealed class SiloTarget(IServiceProvider services) : ITarget
     public Func<long, Task> CallOf(Job job)
     {
         string value = Callers.Value(job.Bytes);
-        return job.Call is Call.WriteState or Call.StoreState ? CallOfGrains(job.Call, value) : CallOfGroup(job.Call, value);
+        return job.Call is Call.Put or Call.Get or Call.Fill ? CallOfGroup(job.Call, value) : CallOfGrains(job, value);
     }
 
     public async Task<GroupState[]> GetGroupsAsync()
@@ -97,17 +102,27 @@ internal sealed class SiloTarget(IServiceProvider services) : ITarget
         });
     }
 
-    private Func<long, Task> CallOfGrains(Call call, string value)
+    private Func<long, Task> CallOfGrains(Job job, string value)
     {
         IGrainFactory grains = services.GetRequiredService<IGrainFactory>();
-        if (call is Call.WriteState)
-        {
-            return key => grains.GetGrain<IDocumentGrain>(key).SaveAsync(value);
-        }
-
         IGrainStorage storage = services.GetRequiredKeyedService<IGrainStorage>(ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME);
-        return key => storage.WriteStateAsync(
-            DocumentGrain.StateName, grains.GetGrain<IDocumentGrain>(key).GetGrainId(), new GrainState<Document>(new() { Text = value }));
+        int shared = Contender.Three * job.Keys;
+        return job.Call switch
+        {
+            Call.WriteState => key => grains.GetGrain<IDocumentGrain>(key).SaveAsync(value),
+            Call.WriteShared => key =>
+                grains.GetGrain<ISharedDocumentGrain>(job.Seconds is null ? key : Random.Shared.Next(shared)).SaveAsync(value),
+            Call.Activate => _ => grains.GetGrain<IDocumentGrain>(NextUnusedKey(job)).GetRevisionAsync(),
+            _ => key => storage.WriteStateAsync(
+                DocumentGrain.StateName, grains.GetGrain<IDocumentGrain>(key).GetGrainId(), new GrainState<Document>(new() { Text = value })),
+        };
+    }
+
+    /// <summary>After the grains with stored states come those without any.</summary>
+    private long NextUnusedKey(Job job)
+    {
+        long number = (Interlocked.Increment(ref _activated) * Contender.Three) + job.Member;
+        return Loads.FirstStoredKey + (number < job.Stored ? number * Stride % job.Stored : number);
     }
 
     private Func<long, Task> CallOfGroup(Call call, string value)

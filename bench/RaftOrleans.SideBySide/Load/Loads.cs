@@ -12,10 +12,18 @@ internal sealed record Outcome(double Seconds, Tally[] Tallies)
     public string? Failure => Tallies.Select(static tally => tally.Failure).FirstOrDefault(static failure => failure is not null);
 }
 
-/// <summary>Spreads a job over the places of a system. Each place has its own keys.</summary>
+/// <summary>Spreads a job over the places of a system. Each place has its own keys, unless the call says otherwise.</summary>
 internal static class Loads
 {
+    /// <summary>The keys of <see cref="StoreAsync"/> are beyond those of all rows.</summary>
+    public const long FirstStoredKey = 1_000_000_000;
+
     private const int PreparingCallers = 48;
+    private const int StoringCallers = 256;
+
+    /// <summary>The states that each silo stores in one job, so that no job runs into the workers' timeout.</summary>
+    private const int StoringStep = 10_000;
+
     private const double WarmUpSliceSeconds = 1;
 
     /// <summary>The code is warm when all workers together compile fewer methods in a slice. Timers keep the number above zero.</summary>
@@ -56,10 +64,22 @@ internal static class Loads
         Seconds = null,
     });
 
+    /// <summary>Stores states of 1 KB without activating their grains.</summary>
+    public static async Task StoreAsync(this Contender system, int states)
+    {
+        for (int stored = 0; stored < states; stored += Contender.Three * StoringStep)
+        {
+            int keys = Math.Min(StoringStep, (states - stored + Contender.Three - 1) / Contender.Three);
+            await system.RunAsync(
+                new Job(Call.StoreState, Row.SmallState.Bytes, keys) { FirstKey = FirstStoredKey + stored, Callers = StoringCallers });
+        }
+    }
+
     /// <summary>Runs the jobs in turn until the JIT compiler has optimized their code.</summary>
     public static async Task WarmUpAsync(this Contender system, IReadOnlyList<Job> jobs, double maxSeconds)
     {
-        foreach (Job job in jobs.DistinctBy(static job => job.Bytes))
+        IEnumerable<Job> repeating = jobs.Where(static job => job.Call is not Call.Activate);
+        foreach (Job job in repeating.DistinctBy(static job => (job.Bytes, job.Call is Call.WriteShared)))
         {
             await system.PrepareAsync(job);
         }

@@ -4,6 +4,7 @@ namespace RaftOrleans.SideBySide;
 internal static class Catalog
 {
     public const string Raft = "raft";
+    public const string RocksDb = "rocksdb";
     public const string PostgreSql = "postgresql";
     public const string Standbys = "standbys";
     public const string Redis = "redis";
@@ -12,7 +13,7 @@ internal static class Catalog
     public const string Floor = "floor";
 
     /// <summary>Raft grain storage, and the systems that it is compared with.</summary>
-    public static readonly string[] Storages = [Raft, PostgreSql, Standbys, Redis];
+    public static readonly string[] Storages = [Raft, RocksDb, PostgreSql, Standbys, Redis];
 
     /// <summary>A typed group, and the systems that it is compared with.</summary>
     public static readonly string[] Groups = [Typed, Etcd, Floor];
@@ -23,6 +24,7 @@ internal static class Catalog
     public static Contender Create(Workspace workspace, string name, ElectionTimes? election = null) => name switch
     {
         Raft => new RaftSilos(workspace, name, Role.RaftStorage, election),
+        RocksDb => new RaftSilos(workspace, name, Role.RaftStorage, election, "Raft:Engine=RocksDb"),
         Typed => new RaftSilos(workspace, name, Role.TypedGroup, election),
         PostgreSql => new PostgreSqlSilos(workspace, name, standbys: 0),
         Standbys => new PostgreSqlSilos(workspace, name, standbys: 2),

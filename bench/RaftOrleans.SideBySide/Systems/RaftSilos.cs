@@ -1,13 +1,16 @@
 namespace RaftOrleans.SideBySide;
 
-/// <summary>Three founding silos with files, and either grain storage or a typed group. Other settings than the given ones keep their defaults.</summary>
-internal sealed class RaftSilos(Workspace workspace, string name, Role role, ElectionTimes? election, params string[] settings) : Contender(workspace, name)
+/// <summary>Three founding silos with files, and either grain storage or a typed group. Only the given settings differ.</summary>
+internal sealed class RaftSilos(Workspace workspace, string name, Role role, ElectionTimes? election, params string[] settings)
+    : Contender(workspace, name)
 {
     public override string Title =>
-        string.Join(", ", [role is Role.TypedGroup ? "typed group" : "Raft grain storage", .. settings]) + (OtherBuild is null ? "" : ", other build");
+        string.Join(", ", [role is Role.TypedGroup ? "typed group" : "Raft grain storage", .. settings])
+        + (OtherBuild is null ? "" : ", other build");
 
     /// <summary>The same silos, run by this benchmark as another commit built it.</summary>
-    public RaftSilos In(FileInfo otherBuild) => new(Workspace, $"{Name}-other", role, election, settings) { OtherBuild = otherBuild, Kind = Kind };
+    public RaftSilos In(FileInfo otherBuild) =>
+        new(Workspace, $"{Name}-other", role, election, settings) { OtherBuild = otherBuild, Kind = Kind };
 
     protected override async Task StartAsync()
     {

@@ -5,7 +5,7 @@ namespace RaftOrleans.SideBySide;
 internal sealed record Timing(double Seconds, int Rounds, double WarmUpSeconds, double IdleSeconds);
 
 /// <summary>The calls of applications, side by side: one table for grain storage and one for a typed group.</summary>
-internal sealed class CallsTable(Workspace workspace, string[] systemNames, string[] rowNames, Timing timing, FileInfo? otherBuild)
+internal sealed class CallsTable(Workspace workspace, string[] systemNames, string[] rowNames, Timing timing, int states, FileInfo? otherBuild)
 {
     /// <summary>Rounds that differ by this factor get a note.</summary>
     private const double Unsteady = 1.5;
@@ -23,23 +23,6 @@ internal sealed class CallsTable(Workspace workspace, string[] systemNames, stri
         await CompareAsync(Catalog.Storages, Row.SmallState);
         await CompareAsync(Catalog.Groups, Row.Command);
         _idle?.Write();
-    }
-
-    private static (string Ratio, string Goal) Compare(Row row, Cell? ours, Cell other)
-    {
-        if (ours is null || ours == other)
-        {
-            return ("", "");
-        }
-
-        // The floor is a limit for the latency; all other systems are compared by their rates.
-        bool isFloor = other.System is FloorProcesses;
-        string ratio = isFloor
-            ? $"p50: {Figure(ours.RatioTo(other, static round => round.P50), 2)}"
-            : Figure(ours.RatioTo(other, static round => round.Rate), 2);
-        return (ratio, row.Goals.Where(goal => goal.System == other.System.Name)
-            .Select(goal => $"{goal.Ratio}{(isFloor ? " at most" : "")}")
-            .FirstOrDefault(""));
     }
 
     private static IEnumerable<string> NotesOn(Cell cell)
@@ -75,7 +58,8 @@ internal sealed class CallsTable(Workspace workspace, string[] systemNames, stri
 
         foreach (Contender system in systems)
         {
-            Job[] jobs = [.. RowsOf(system.Kind).Select(static row => row.Job).DefaultIfEmpty(usualJob)];
+            Job[] jobs = [.. RowsOf(system.Kind).Select(row => row.Job with { Stored = states }).DefaultIfEmpty(usualJob)];
+            await system.StoreAsync(Catalog.Storages.Contains(system.Kind) ? states : 0);
             await system.WarmUpAsync(jobs, timing.WarmUpSeconds);
         }
 
@@ -103,7 +87,8 @@ internal sealed class CallsTable(Workspace workspace, string[] systemNames, stri
                 for (int turn = 0; turn < cells.Length; turn++)
                 {
                     Cell cell = cells[(number + turn) % cells.Length];
-                    Round round = await Round.MeasureAsync(workspace.Machine, cell.System, cell.Row.Job with { Seconds = timing.Seconds });
+                    Job job = cell.Row.Job with { Seconds = timing.Seconds, Stored = states };
+                    Round round = await Round.MeasureAsync(workspace.Machine, cell.System, job);
                     cell.Rounds.Add(round);
                     await Console.Error.WriteLineAsync($"round {number + 1}, {cell.Row.Name}, {cell.System.Name}: {round.Rate:N0} calls/s");
                 }
@@ -119,32 +104,50 @@ internal sealed class CallsTable(Workspace workspace, string[] systemNames, stri
         }
 
         Head(
-            $"Calls of applications; {Rounds(timing.Rounds)} of {timing.Seconds} s. The ratio is RaftOrleans to the system of that line.",
+            $"Calls of applications; {Rounds(timing.Rounds)} of {timing.Seconds} s.",
             ["call", "system"],
             "calls/s (range)", "p50, ms", "p99, ms", "CPU, us/call", "to disk, KB/call", "failed",
-            "other load, % of a core", "ratio", "goal");
-        foreach (Cell[] cells in rows)
+            "other load, % of a core");
+        foreach (Cell cell in rows.SelectMany(static cells => cells))
         {
-            Cell? ours = Array.Find(cells, static cell => cell.System is RaftSilos);
-            foreach (Cell cell in cells)
-            {
-                (string ratio, string goal) = Compare(cell.Row, ours, cell);
-                Line(
-                    cell.Row.Title,
-                    cell.System.Title,
-                    new Sample(cell.Rounds.Select(static round => round.Rate)).MedianAndRange(0),
-                    Figure(cell.Median(static round => round.P50), 2),
-                    Figure(cell.Median(static round => round.P99), 1),
-                    Figure(cell.Median(static round => round.ProcessorMicroseconds), 0),
-                    Figure(cell.Median(static round => round.DiskKilobytes), 1),
-                    $"{cell.Rounds.Sum(static round => round.Failed):N0}",
-                    Figure(cell.Median(static round => round.OthersPercent), 0),
-                    ratio,
-                    goal);
-            }
+            Line(
+                cell.Row.Title,
+                cell.System.Title,
+                new Sample(cell.Rounds.Select(static round => round.Rate)).MedianAndRange(0),
+                Figure(cell.Median(static round => round.P50), 2),
+                Figure(cell.Median(static round => round.P99), 1),
+                Figure(cell.Median(static round => round.ProcessorMicroseconds), 0),
+                Figure(cell.Median(static round => round.DiskKilobytes), 1),
+                $"{cell.Rounds.Sum(static round => round.Failed):N0}",
+                Figure(cell.Median(static round => round.OthersPercent), 0));
         }
 
         Notes([.. rows.SelectMany(static cells => cells).SelectMany(NotesOn)]);
+        Head("The ratios of the rates, taken round by round.", ["call", "of", "to"], "ratio (range)", "goal");
+        foreach (Cell[] cells in rows)
+        {
+            foreach (Cell ours in cells.Where(static cell => cell.System is RaftSilos && cell.System.Name == cell.System.Kind))
+            {
+                Array.ForEach(cells, other => WriteRatio(ours, other));
+            }
+        }
+    }
+
+    /// <summary>Compares one of our systems with the rivals, with its other build, and with the default settings.</summary>
+    private void WriteRatio(Cell ours, Cell other)
+    {
+        if (ours == other || (other.System is RaftSilos && other.System.Kind != ours.System.Kind && other.System.Name != Catalog.Raft))
+        {
+            return;
+        }
+
+        // The floor is a limit for the latency; all other systems are compared by their rates.
+        string ratio = other.System is FloorProcesses
+            ? $"p50: {ours.RatiosTo(other, static round => round.P50).MedianAndRange(2)}"
+            : ours.RatiosTo(other, static round => round.Rate).MedianAndRange(2);
+        Goal? goal = Array.Find(
+            ours.Row.Goals, one => one.To == other.System.Name && (one.Of ?? ours.System.Kind) == ours.System.Kind && states >= one.States);
+        Line(ours.Row.Title, ours.System.Name, other.System.Name, ratio, $"{goal?.Ratio}");
     }
 
     private sealed record Cell(Row Row, Contender System)
@@ -154,8 +157,8 @@ internal sealed class CallsTable(Workspace workspace, string[] systemNames, stri
         public double Median(Func<Round, double> figure) => new Sample(Rounds.Select(figure)).Median;
 
         /// <summary>Compares round by round, because the speed of the machine changes more between rounds than within one.</summary>
-        public double RatioTo(Cell other, Func<Round, double> figure) =>
-            new Sample(Rounds.Zip(other.Rounds, (own, others) => figure(own) / figure(others))).Median;
+        public Sample RatiosTo(Cell other, Func<Round, double> figure) =>
+            new(Rounds.Zip(other.Rounds, (own, others) => figure(own) / figure(others)));
 
         public override string ToString() => $"{Row.Title}, {System.Title}";
     }

@@ -40,11 +40,11 @@ internal sealed class IdleTable(Timing timing)
         Head(
             $"No calls; {Rounds(timing.Rounds)} of {timing.IdleSeconds} s. A database's line includes its three silos.",
             ["idle system"],
-            "CPU, % of a core (range)", "ratio to etcd", "goal");
+            "CPU, % of a core (range)", "ratio to etcd");
         foreach ((Contender system, Sample percent) in _lines)
         {
             string ratio = etcd is null || system is EtcdMembers ? "" : Figure(percent.Median / etcd.Median, 2);
-            Line(system.Title, percent.MedianAndRange(1), ratio, system is RaftSilos && etcd is not null ? "1 at most" : "");
+            Line(system.Title, percent.MedianAndRange(1), ratio);
         }
     }
 
