@@ -13,21 +13,23 @@ internal sealed partial class RestoreJob
     {
         try
         {
-            Work[] open = await FindOpenAsync();
-            RestoreMark[] marks = Array.ConvertAll(open, static group => group.Standing!.Mark!);
-            if (Array.TrueForAll(marks, static mark => mark.IsDone && mark.Backup != NoBackup))
+            (_, Work[] open) = await FindAsync([]);
+            Work[] begun = Array.FindAll(open, static group => group.Standing!.Mark!.Backup == NoBackup);
+            if (await EndFinishedAsync(open))
             {
-                await ReleaseAsync(open.Zip(marks));
-                throw new LabException(LabFailure.Conflict, "no restore that has kept earlier data is incomplete, so there is nothing to undo");
+                return begun.Length > 0
+                    ? Array.ConvertAll(begun, static group => group.Target.Name)
+                    : throw new LabException(LabFailure.Conflict, "no restore that has kept earlier data is incomplete, so there is nothing to undo");
             }
 
-            Guid own = Array.Find(marks, static mark => mark.Backup == NoBackup)?.Run ?? run;
+            Guid own = begun.FirstOrDefault()?.Standing!.Mark!.Run ?? run;
             foreach (Work group in open.Where(group => !group.IsDoneBy(own)))
             {
                 await _steps.RetryAsync(() => FindEarlierAsync(group));
             }
 
-            await RestoreAsync(new Source(NoBackup, marks.Min(static mark => mark.Earlier!.Since), (group, _, take) => ReadEarlierAsync(group, take)), open, own);
+            DateTimeOffset since = open.Min(static group => group.Standing!.Mark!.Earlier!.Since);
+            await RestoreAsync(new Source(NoBackup, since, (group, _, take) => ReadEarlierAsync(group, take)), open, own);
             return Array.ConvertAll(open, static group => group.Target.Name);
         }
         finally
@@ -36,19 +38,13 @@ internal sealed partial class RestoreJob
         }
     }
 
-    /// <summary>The groups that still have the data from before a restore.</summary>
-    private async Task<Work[]> FindOpenAsync()
-    {
-        string[] names = await _steps.RetryAsync(() => Task.FromResult(_steps.Site.Groups));
-        Work[] all = await ForEachAsync(names, async name => new Work(new RestoreTarget(new GroupSpecification { Name = name }, [0]), await cluster.FindAsync(name)));
-        return Array.FindAll(all, static group => group.Standing?.Mark?.Earlier is not null);
-    }
-
     /// <summary>Takes the last step of a restore whose caller has ended just before it. Its groups have served since, so no undo may go back behind them.</summary>
-    private async Task EndFinishedAsync()
+    /// <returns>False if a restore is incomplete.</returns>
+    private async Task<bool> EndFinishedAsync(Work[] open)
     {
-        Work[] open = KnowsLimits ? await FindOpenAsync() : [];
-        await ReleaseAsync(Array.TrueForAll(open, static group => group.Standing!.Mark!.IsDone) ? open.Select(static group => (group, group.Standing!.Mark!)) : []);
+        bool isFinished = Array.TrueForAll(open, static group => group.Standing!.Mark!.IsDone);
+        await ReleaseAsync(isFinished ? open.Select(static group => (group, group.Standing!.Mark!)) : []);
+        return isFinished;
     }
 
     private Task<bool[]> ReleaseAsync(IEnumerable<(Work Group, RestoreMark Mark)> done) => ForEachAsync(done.Where(static one => one.Mark.Earlier is not null).ToArray(), async one =>

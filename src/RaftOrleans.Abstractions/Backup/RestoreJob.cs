@@ -29,9 +29,9 @@ internal sealed partial class RestoreJob(IBackupCluster cluster, Guid run, TimeP
         try
         {
             RestorePlan plan = await _steps.RetryAsync(() => Task.FromResult(RestorePlan.Of(archive.Manifest, _steps.Site, options.Groups)));
-            Work[] groups = await ForEachAsync(plan.Targets, async target => new Work(target, await cluster.FindAsync(target.Name)));
+            (Work[] groups, Work[] open) = await FindAsync(plan.Targets);
             Guid own = await CheckAsync(archive, groups, options.Replace || !rules.ContinuesEarlierRun());
-            await EndFinishedAsync();
+            await EndFinishedAsync(open);
             await RestoreAsync(SourceOf(archive), groups, own);
             ILookup<bool, string> names = groups.ToLookup(group => group.IsDoneBy(own), static group => group.Target.Name);
             return new RestoreResult(archive.Manifest.ToInfo(), [.. names[false]], [.. names[true]], plan.Skipped);
@@ -40,6 +40,16 @@ internal sealed partial class RestoreJob(IBackupCluster cluster, Guid run, TimeP
         {
             await _steps.EndAsync();
         }
+    }
+
+    /// <returns>The targets, and all groups of the cluster that still have the data from before a restore.</returns>
+    private async Task<(Work[] Groups, Work[] Open)> FindAsync(RestoreTarget[] targets)
+    {
+        string[] names = await _steps.RetryAsync(() => Task.FromResult(KnowsLimits ? _steps.Site.Groups : []));
+        IEnumerable<RestoreTarget> others = names.Except(targets.Select(static target => target.Name), StringComparer.Ordinal)
+            .Select(static name => new RestoreTarget(new GroupSpecification { Name = name }, [0]));
+        Work[] all = await ForEachAsync([.. targets, .. others], async (RestoreTarget target) => new Work(target, await cluster.FindAsync(target.Name)));
+        return (all[..targets.Length], Array.FindAll(all, static group => group.Standing?.Mark?.Earlier is not null));
     }
 
     private Source SourceOf(ArchiveReader archive) =>
