@@ -111,10 +111,7 @@ internal sealed class BackupGrain(
     public Task SeedAsync(string group, RestoreMark mark, Snapshot snapshot) => nodes.Find(GrainKeys.Of(group, mark.Seed))?.SeedAsync(mark, snapshot)
         ?? throw new LabException(LabFailure.Unavailable, $"node {mark.Seed} of group '{group}' has left silo '{Name}'");
 
-    public async Task<SiloRoom> MeasureAsync(string[] groups) => ServiceProvider.GetRequiredService<QuotaWatch>().RoomFor(groups) with
-    {
-        Disk = ServiceProvider.GetService<FileDisks>() is { } disks ? await UseFilesAsync(disks.MeasureAsync()) : long.MaxValue,
-    };
+    public Task<SiloRoom> MeasureAsync(string[] groups) => UseFilesAsync(ServiceProvider.GetRequiredService<QuotaWatch>().RoomForAsync(groups));
 
     public Task<PersistentState> ReadEarlierAsync(string group, NodeId member) => ServiceProvider.GetService<FileDisks>() is { } disks
         ? UseFilesAsync(disks.ReadAsync(GrainKeys.Of(group, member), member.Incarnation))

@@ -1,3 +1,4 @@
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 
 namespace RaftOrleans.Grains;
@@ -38,16 +39,18 @@ internal sealed class QuotaWatch(
 
     private long Budget => QuotaPolicy.BudgetOf(Memory);
 
-    /// <summary>The memory that this silo has for a restore of some groups. Any thread may ask.</summary>
-    public SiloRoom RoomFor(string[] restored)
+    /// <summary>The room that this silo has for a restore of some groups. Any thread may ask.</summary>
+    /// <exception cref="IOException">The files cannot be used.</exception>
+    public async Task<SiloRoom> RoomForAsync(string[] restored)
     {
-        ILookup<string, NodeServer> local = nodes.All.ToLookup(static node => node.Group, StringComparer.Ordinal);
-        long all = nodes.All.Sum(static node => MemoryOf(node.Core));
-        long others = all - restored.SelectMany(group => local[group]).Sum(static node => MemoryOf(node.Core));
+        (QuotaPolicy policy, List<Copy> copies) = Measure();
+        ILookup<string, Copy> local = copies.ToLookup(static copy => copy.Name, StringComparer.Ordinal);
+        long others = policy.Used - restored.SelectMany(group => local[group]).Sum(static copy => copy.Memory);
         double granted = restored.Select(group => _groups.GetValueOrDefault(group)).Sum(group =>
             group?.Setting is { } quota ? (double)quota * Math.Max(1, local[group.Name].Count()) * QuotaPolicy.WeightOf(default, group.IsTyped) : 0);
+        long disk = services.GetService<FileDisks>() is { } disks ? await disks.MeasureAsync() : long.MaxValue;
         return new SiloRoom(
-            QuotaPolicy.RestoreLimitOf(Memory, granted) - others, QuotaPolicy.TrialLimitOf(Memory) - all, Disk: 0, Array.ConvertAll(restored, group => local[group].Count()))
+            QuotaPolicy.RestoreLimitOf(Memory, granted) - others, QuotaPolicy.TrialLimitOf(Memory) - policy.Used, disk, Array.ConvertAll(restored, group => local[group].Count()))
         {
             TakesNodes = options.Value.HoldsNodes,
         };
@@ -56,9 +59,8 @@ internal sealed class QuotaWatch(
     /// <inheritdoc cref="QuotaPolicy.LimitsOf"/>
     public IEnumerable<StateLimit> LimitsOf(string silo)
     {
-        (QuotaPolicy policy, _, List<Copy> copies) = Measure(Budget);
-        return policy.LimitsOf(
-            silo, [.. copies.Where(static copy => copy.Core.StateMachine is DocumentStore).GroupBy(static copy => copy.Group.Name).Select(static group => (group.Key, Describe(group)))]);
+        (QuotaPolicy policy, List<Copy> copies) = Measure();
+        return policy.LimitsOf(silo, [.. Describe(copies).Where(static one => !one.Group.IsTyped).Select(static one => (one.Watched.Name, one.Group))]);
     }
 
     /// <summary>The size of a node's state, and its quota or 0. Any thread may ask.</summary>
@@ -73,42 +75,44 @@ internal sealed class QuotaWatch(
         while (_groups.Count > 0 && !stop.IsCancellationRequested)
         {
             // A burst must not fill a small budget between two looks.
-            long budget = Budget;
-            TimeSpan idle = TimeSpan.FromSeconds(Math.Clamp((double)budget / (1 << 30), 0.2, 1));
-            await DelayAsync((Look(budget, stop) ? BusyPeriod : idle) + (PausePerNode * nodes.Count), stop);
+            TimeSpan idle = TimeSpan.FromSeconds(Math.Clamp((double)Budget / (1 << 30), 0.2, 1));
+            await DelayAsync((Look(stop) ? BusyPeriod : idle) + (PausePerNode * nodes.Count), stop);
         }
     }
 
     private static StateUse UseOf(RaftNode? core) => core?.StateMachine is IHasQuota machine ? machine.Use : new StateUse(core?.Snapshot?.EstimatedBytes ?? 0, null);
 
-    private static long MemoryOf(RaftNode? core) => QuotaPolicy.MemoryOf(UseOf(core), isTyped: core?.StateMachine is IHasStandby);
-
-    private static LocalGroup Describe(IEnumerable<Copy> copies)
+    /// <summary>The groups with a quota that have running nodes among the copies.</summary>
+    private IEnumerable<(WatchedGroup Watched, LocalGroup Group)> Describe(List<Copy> copies)
     {
-        // A copy that is catching up has a small state and an old quota.
-        (WatchedGroup watched, RaftNode core, bool isReplaying, StateUse use) = copies.MaxBy(static copy => copy.Core.LastApplied);
-        return new LocalGroup([.. copies.Select(static copy => copy.Core.Id).OrderBy(id => id != core.Id)], core.StateMachine is IHasStandby, use, watched.Setting)
+        foreach (IGrouping<string, Copy> ofOneGroup in copies.Where(copy => copy.Core?.StateMachine is IHasQuota && _groups.ContainsKey(copy.Name)).GroupBy(static copy => copy.Name))
         {
-            IsAsleep = core.IsAsleep && watched.TendedBytes == use.Bytes + use.Unmeasured,
-            IsReplaying = isReplaying,
-            Members = core.SharedMembership,
-        };
+            // A copy that is catching up has a small state and an old quota.
+            (WatchedGroup watched, Copy best) = (_groups[ofOneGroup.Key], ofOneGroup.MaxBy(static copy => copy.Core!.LastApplied));
+            RaftNode core = best.Core!;
+            yield return (watched, new LocalGroup([.. ofOneGroup.Select(static copy => copy.Core!.Id).OrderBy(id => id != core.Id)], best.IsTyped, best.Use, watched.Setting)
+            {
+                IsAsleep = core.IsAsleep && watched.TendedBytes == best.Use.Bytes + best.Use.Unmeasured,
+                IsReplaying = best.IsReplaying,
+                Members = core.SharedMembership,
+            });
+        }
     }
 
     /// <returns>Whether a state has changed its size, or may have.</returns>
-    private bool Look(long budget, CancellationToken stop)
+    private bool Look(CancellationToken stop)
     {
-        (QuotaPolicy policy, long bytes, List<Copy> copies) = Measure(budget);
+        (QuotaPolicy policy, List<Copy> copies) = Measure();
+        (WatchedGroup Watched, LocalGroup Group)[] limited = [.. Describe(copies)];
         _tended.RemoveAll(static watched => watched.Tending.IsCompleted);
         List<string> warnings = [];
-        if (QuotaPolicy.IsNear(policy.Used, budget) && copies.Exists(static copy => copy.Group.Setting is null))
+        if (QuotaPolicy.IsNear(policy.Used, policy.Budget) && Array.Exists(limited, static one => one.Group.Setting is null))
         {
-            warnings.Add(FormattableString.Invariant($"its states are near their default quota: they take {policy.Used >> 20} of {budget >> 20} MiB of memory"));
+            warnings.Add(FormattableString.Invariant($"its states are near their default quota: they take {policy.Used >> 20} of {policy.Budget >> 20} MiB of memory"));
         }
 
-        foreach (IGrouping<WatchedGroup, Copy> ofOneGroup in copies.GroupBy(static copy => copy.Group))
+        foreach ((WatchedGroup watched, LocalGroup group) in limited)
         {
-            (WatchedGroup watched, LocalGroup group) = (ofOneGroup.Key, Describe(ofOneGroup));
             long quota = group.Use.Quota?.Bytes ?? (watched.Wish = policy.WishFor(group));
             if (warnings.Count < MaxWarnings && QuotaPolicy.IsNear(group.Use.Bytes, quota))
             {
@@ -119,31 +123,25 @@ internal sealed class QuotaWatch(
         }
 
         _warnings = [.. warnings];
+        long bytes = copies.Sum(static copy => copy.Use.Bytes + copy.Use.Unmeasured);
         long change = Math.Abs(bytes - _lastBytes);
         _lastBytes = bytes;
-        return change > budget / 1_000 || _tended.Count > 0;
+        return change > policy.Budget / 1_000 || _tended.Count > 0;
     }
 
-    /// <returns>The policy for the memory in use, a high guess of the size of all states, and the nodes that have a quota.</returns>
-    private (QuotaPolicy Policy, long Bytes, List<Copy> Copies) Measure(long budget)
+    /// <returns>The policy for the memory in use, and all nodes of the silo.</returns>
+    private (QuotaPolicy Policy, List<Copy> Copies) Measure()
     {
         List<Copy> copies = [];
-        (long used, long bytes, bool isLoading) = (0, 0, Time.GetElapsedTime(_createdAt) < WakingTime);
+        bool isLoading = Time.GetElapsedTime(_createdAt) < WakingTime;
         foreach (NodeServer server in nodes.All)
         {
             isLoading |= server.IsLoading;
-            if (server.Core is { HasCaughtUp: var hasCaughtUp } core && UseOf(core) is var use)
-            {
-                used += MemoryOf(core);
-                bytes += use.Bytes + use.Unmeasured;
-                if (core.StateMachine is IHasQuota && _groups.TryGetValue(server.Group, out WatchedGroup? watched))
-                {
-                    copies.Add(new Copy(watched, core, !hasCaughtUp, use));
-                }
-            }
+            RaftNode? core = server.Core;
+            copies.Add(new Copy(server.Group, core, core is { HasCaughtUp: false }, UseOf(core)));
         }
 
-        return (new QuotaPolicy(budget, used) { IsLoading = isLoading }, bytes, copies);
+        return (new QuotaPolicy(Budget, copies.Sum(static copy => copy.Memory)) { IsLoading = isLoading }, copies);
     }
 
     /// <summary>Does not wait, so that a group without a majority delays no other.</summary>
@@ -161,7 +159,14 @@ internal sealed class QuotaWatch(
         }
     }
 
-    private readonly record struct Copy(WatchedGroup Group, RaftNode Core, bool IsReplaying, StateUse Use);
+    /// <param name="Name">The name of its group.</param>
+    /// <param name="Core">Null while the node does not run.</param>
+    private readonly record struct Copy(string Name, RaftNode? Core, bool IsReplaying, StateUse Use)
+    {
+        public bool IsTyped => Core?.StateMachine is IHasStandby;
+
+        public long Memory => QuotaPolicy.MemoryOf(Use, IsTyped);
+    }
 
     /// <param name="setting">Its quota in the settings; null for the default.</param>
     private sealed class WatchedGroup(string name, bool isTyped, long? setting)
