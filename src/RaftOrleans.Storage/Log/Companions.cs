@@ -18,9 +18,6 @@ internal sealed class Companions
     private int _nextRest = 1;
     private double _syncMicroseconds = 100;
 
-    /// <summary>How many writes to wait for; 1 for no wait.</summary>
-    public int Expected => _rest > 0 ? 1 : _expected;
-
     private TimeSpan Patience
     {
         get

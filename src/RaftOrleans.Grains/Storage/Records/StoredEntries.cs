@@ -1,5 +1,6 @@
 using System.Buffers;
 using System.Buffers.Binary;
+using System.Runtime.InteropServices;
 
 namespace RaftOrleans.Grains;
 
@@ -7,16 +8,16 @@ namespace RaftOrleans.Grains;
 /// Neighbouring entries with their encoding, so that each entry is encoded once, however often its record is written. The encoding is a
 /// sequence of runs, each with its length in four bytes before it. It is made when a record needs it.
 /// </summary>
-internal sealed class StoredEntries : IBufferWriter<byte>
+internal sealed class StoredEntries
 {
     private const int RunHeaderSize = sizeof(int);
 
+    private readonly ArrayBufferWriter<byte> _bytes = new();
+
     /// <summary>It only grows, so that <see cref="Entries"/> never changes.</summary>
     private LogEntry[] _entries = [];
-    private byte[] _bytes = [];
     private int _encoded;
     private int _unencodedBytes;
-    private int _length;
     private uint _checksum;
 
     /// <summary>Index of the first entry, or of the next one where there is none.</summary>
@@ -27,7 +28,7 @@ internal sealed class StoredEntries : IBufferWriter<byte>
     public long NextIndex => FirstIndex + Count;
 
     /// <summary>The size of the encoding; an estimate for entries that have none yet.</summary>
-    public int Bytes => _length + _unencodedBytes;
+    public int Bytes => _bytes.WrittenCount + _unencodedBytes;
 
     public ReadOnlyMemory<LogEntry> Entries => new(_entries, 0, Count);
 
@@ -35,7 +36,8 @@ internal sealed class StoredEntries : IBufferWriter<byte>
     {
         FirstIndex = nextIndex;
         _entries = [];
-        (Count, _encoded, _unencodedBytes, _length, _checksum) = (0, 0, 0, 0, 0);
+        _bytes.ResetWrittenCount();
+        (Count, _encoded, _unencodedBytes, _checksum) = (0, 0, 0, 0);
     }
 
     /// <summary>Adds entries, which must follow the last one.</summary>
@@ -89,16 +91,17 @@ internal sealed class StoredEntries : IBufferWriter<byte>
     {
         if (_encoded < Count)
         {
-            int start = _length;
-            Ensure(RunHeaderSize + _unencodedBytes);
-            _length += RunHeaderSize;
-            EntryCodec.EncodeRun(Entries.Span[_encoded..], this);
-            BinaryPrimitives.WriteInt32LittleEndian(_bytes.AsSpan(start), _length - start - RunHeaderSize);
-            _checksum = Checksum.Append(_checksum, _bytes.AsSpan(start.._length));
+            int start = _bytes.WrittenCount;
+            _ = _bytes.GetSpan(RunHeaderSize + _unencodedBytes);
+            _bytes.Advance(RunHeaderSize);
+            EntryCodec.EncodeRun(Entries.Span[_encoded..], _bytes);
+            Span<byte> run = MemoryMarshal.AsMemory(_bytes.WrittenMemory).Span[start..];
+            BinaryPrimitives.WriteInt32LittleEndian(run, run.Length - RunHeaderSize);
+            _checksum = Checksum.Append(_checksum, run);
             (_encoded, _unencodedBytes) = (Count, 0);
         }
 
-        return new StoredRecord { Bytes = (header with { FirstIndex = FirstIndex, Count = Count }).ToRecord(_bytes.AsSpan(0, _length), _checksum) };
+        return new StoredRecord { Bytes = (header with { FirstIndex = FirstIndex, Count = Count }).ToRecord(_bytes.WrittenSpan, _checksum) };
     }
 
     /// <exception cref="StorageDamagedException">The entries are not what the header says.</exception>
@@ -132,27 +135,5 @@ internal sealed class StoredEntries : IBufferWriter<byte>
         return entries.Count == header.Count
             ? entries
             : throw new StorageDamagedException($"record '{name}' holds {entries.Count} entries, its header says {header.Count}");
-    }
-
-    public void Advance(int count) => _length += count;
-
-    public Memory<byte> GetMemory(int sizeHint = 0)
-    {
-        Ensure(Math.Max(sizeHint, 1));
-        return _bytes.AsMemory(_length);
-    }
-
-    public Span<byte> GetSpan(int sizeHint = 0)
-    {
-        Ensure(Math.Max(sizeHint, 1));
-        return _bytes.AsSpan(_length);
-    }
-
-    private void Ensure(int size)
-    {
-        if (_bytes.Length - _length < size)
-        {
-            Array.Resize(ref _bytes, Math.Max(_bytes.Length * 2, _length + size));
-        }
     }
 }
