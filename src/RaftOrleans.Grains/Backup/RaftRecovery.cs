@@ -64,7 +64,10 @@ public sealed class RaftRecovery
         return recovery.Groups.Any(static group => group.Directory is not null)
             ? recovery
             : throw new LabException(
-                LabFailure.Invalid, $"these files hold no data of any group{string.Concat(recovery.Damages.Take(1).Select(static damage => $": {damage}"))}");
+                LabFailure.Invalid,
+                directories.Select(FindSnapshotsWithoutLog).FirstOrDefault(static found => found is not null) is { } place
+                    ? $"'{place}' has snapshots, but their log is gone, and only it says which node each belongs to. Keep them, and put the files *.log back, or restore a backup"
+                    : $"these files hold no data of any group{string.Concat(recovery.Damages.Take(1).Select(static damage => $": {damage}"))}");
     }
 
     /// <summary>Writes the backup to a file, and leaves the directories as they are.</summary>
@@ -90,6 +93,12 @@ public sealed class RaftRecovery
         _stores.ForEach(static stores => stores.Dispose());
         return RecoveryFiles.SetLogAside(files);
     }
+
+    /// <summary>A silo that has started without its log has moved the snapshots to a subdirectory.</summary>
+    private static string? FindSnapshotsWithoutLog(string directory) => Array.Find(
+        [directory, Path.Combine(directory, DamagedLog.DirectoryName)],
+        static place => Directory.Exists(place) && Directory.GetFiles(place).Select(static file => Path.GetFileName(file)).ToArray() is var names
+            && names.Any(static name => SnapshotFile.NumberOf(name) is not null) && names.All(static name => SegmentStart.NumberOf(name) is null));
 
     private static string ListingOf(string directory) => string.Join('\n', new DirectoryInfo(directory).EnumerateFiles()
         .Where(static file => DamagedLog.IsOfLog(file.Name))

@@ -41,6 +41,24 @@ public sealed class RecoveryTests : IDisposable
         Assert.Equal((1, 1), (recovery.Groups[0].Index, recovery.Damages.Count));
     }
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Snapshots_whose_log_was_deleted_are_named_as_the_cause(bool hasRestarted)
+    {
+        string data = await WriteLogAsync("data", entries: 1);
+        await File.WriteAllTextAsync(Path.Combine(data, "000000000001.snapshot"), "state");
+        Array.ForEach(Directory.GetFiles(data, "*.log"), File.Delete);
+        if (hasRestarted)
+        {
+            DataDirectory.Open(new RaftSiloOptions { Data = data, Cluster = _directory.At("shared") }, TestApplication.Builder().Configuration).Dispose();
+        }
+
+        LabException refusal = await Assert.ThrowsAsync<LabException>(() => RaftRecovery.PlanAsync([data]));
+
+        Assert.StartsWith($"'{(hasRestarted ? Path.Combine(data, "damaged") : data)}' has snapshots, but their log is gone", refusal.Message, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Directories_of_different_clusters_are_not_mixed()
     {
