@@ -47,6 +47,63 @@ public sealed class EarlierDataTests
     }
 
     [Fact]
+    public async Task An_undo_reads_earlier_snapshots_after_the_restored_groups_have_taken_their_own()
+    {
+        await using BackedUpCluster cluster = await new BackedUpCluster(1, ("Raft:SnapshotBytes", "65536")).StartAsync();
+        await cluster.WriteAsync(1);
+        using MemoryStream backup = new();
+        await cluster.Backups.SaveToStreamAsync(backup);
+        await cluster.WriteAsync(2);
+        await FillUntilSnapshotsAsync();
+        await BreakRestoreOffAsync(cluster, backup);
+        await FillUntilSnapshotsAsync();
+
+        await cluster.Backups.UndoRestoreAsync();
+
+        Assert.Equal((2, "2"), await cluster.ValuesAsync());
+
+        async Task FillUntilSnapshotsAsync()
+        {
+            long[] before = await SnapshotsAsync();
+            await cluster.FillAsync(states: 10, times: 2, bytes: 40_000);
+            await cluster.UntilAsync(async () => (await SnapshotsAsync()).Zip(before).All(static one => one.First > one.Second), "all nodes of the storage have a new snapshot");
+        }
+
+        async Task<long[]> SnapshotsAsync()
+        {
+            await cluster.ReadAsync(0);
+            return [.. cluster.Any.Get<SiloNodes>().All.Where(static node => node.Group.StartsWith(ProviderNames.StoragePrefix, StringComparison.Ordinal))
+                .Select(static node => node.Core?.Snapshot?.Last.Index ?? 0)];
+        }
+    }
+
+    [Theory]
+    [InlineData(true, "no silo has the earlier data of group 'sum'")]
+    [InlineData(false, "has no Raft:Data, so it has kept no earlier data")]
+    public async Task An_undo_without_the_earlier_data_changes_nothing(bool hasFiles, string reason)
+    {
+        await using BackedUpCluster cluster = new(1)
+        {
+            Application = static host => host.Services.Configure<RaftGrainsOptions>(static options => options.Placement = NodePlacement.Home),
+        };
+        await cluster.StartAsync(0, hasFiles ? [] : [("Raft:Data", null!)]);
+        await cluster.WriteAsync(1);
+        using MemoryStream backup = new();
+        await cluster.Backups.SaveToStreamAsync(backup);
+        await cluster.WriteAsync(2);
+        await BreakRestoreOffAsync(cluster, backup);
+        foreach (FormerMember disk in (await cluster.Any.Get<IGrainFactory>().GetControl("sum").GetStanding())!.Mark!.Earlier!.Disks)
+        {
+            await cluster.Any.Get<LocalSilo>().DropAsync("sum", disk.Node);
+        }
+
+        Assert.Contains(reason, (await Assert.ThrowsAsync<LabException>(() => cluster.Backups.UndoRestoreAsync())).Message, StringComparison.Ordinal);
+
+        Assert.Contains("sum", (await cluster.Backups.RestoreFromStreamAsync(backup)).Restored);
+        Assert.Equal((1, "1"), await cluster.ValuesAsync());
+    }
+
+    [Fact]
     public async Task A_restore_that_never_ends_keeps_the_earlier_data_of_its_finished_groups_for_a_day()
     {
         await using BackedUpCluster cluster = await new BackedUpCluster(1).StartAsync();
@@ -86,6 +143,29 @@ public sealed class EarlierDataTests
         Assert.Matches("^the backup is too large for this cluster, and nothing has changed: silo '.*' would need .* MiB of memory", refusal.Message);
         Assert.Equal((7, "7"), await small.ValuesAsync());
         Assert.Equal(4, (await small.Backups.RestoreAsync(old.PathOf("long.backup"), new RestoreOptions { Replace = true })).Restored.Count);
+    }
+
+    /// <summary>Three copies of the states take 3.0 MB. The budget is 2.2 MB of 6.5, and 2.5 MB of 7.5; the setting adds 0.2 MB.</summary>
+    [Fact]
+    public async Task A_restore_may_pass_the_default_quota_by_a_fifth_and_a_lower_setting_by_any_amount()
+    {
+        RaftGrainsOptions? silo = null;
+        await using BackedUpCluster old = await new BackedUpCluster(1).StartAsync();
+        await old.FillAsync(states: 10, times: 1, bytes: 100_000);
+        await old.Backups.SaveAsync(old.PathOf("a.backup"));
+        await old.StopAsync();
+        await using BackedUpCluster small = await new BackedUpCluster(1, ("Orleans:GrainStorage:Default:QuotaBytes", "65536"))
+        {
+            Application = host => host.Services.Configure<RaftGrainsOptions>(options => silo = options),
+        }.StartAsync();
+
+        silo!.MemoryBytes = 6_500_000;
+        await Assert.ThrowsAsync<LabException>(() => small.Backups.RestoreAsync(old.PathOf("a.backup")));
+        silo.MemoryBytes = 7_500_000;
+        Assert.Equal(4, (await small.Backups.RestoreAsync(old.PathOf("a.backup"))).Restored.Count);
+
+        await small.UntilAsync(static report => report.Warnings.Any(static warning => warning.Contains("is near its quota", StringComparison.Ordinal)), "health names the quota");
+        await Assert.ThrowsAsync<RaftQuotaExceededException>(() => small.FillAsync(states: 1, times: 1, bytes: 1));
     }
 
     [Fact]

@@ -42,6 +42,7 @@ public class FoundingMembersTests
             () => members.RequireFit(new FoundingRecord(1, 0, [Guid.NewGuid(), Guid.NewGuid()])));
 
         Assert.Contains("number 2 of 2, and it has the disk of number 1 of 2", error.Message, StringComparison.Ordinal);
+        Assert.Contains("If the list is right, Raft:Data is the directory of founding silo number 1", error.Message, StringComparison.Ordinal);
     }
 
     private static FoundingMembers Of(string[] members, string? self, string? secret = null) =>
