@@ -1,8 +1,10 @@
 using System.Text;
+using RaftOrleans.Grains;
 
 namespace RaftOrleans.Silo;
 
-/// <summary>Checks that the directory with the disks of the nodes belongs to this host, and names failures by the settings of the host.</summary>
+/// <summary>Opens the directory with the disks of the nodes, and names failures by the settings of the host.</summary>
+/// <remarks><see cref="IdentityCheck"/> decides whose it is. A directory of an earlier version has no record for that, and only names its owner.</remarks>
 internal static class OwnedDirectory
 {
     private const string OwnerDocument = "silo";
@@ -43,7 +45,7 @@ internal static class OwnedDirectory
             log.Dispose();
             throw new SettingsException(
                 $"{SettingKeys.StoragePath} is '{settings.Path}', which holds the disks of {other}; this is {owner}."
-                + " A node on the wrong disk could break its group");
+                + " A node on the wrong disk could break its group. To change the name or the cluster, start it once as before");
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
@@ -52,11 +54,16 @@ internal static class OwnedDirectory
         }
     }
 
-    /// <summary>Records the owner of the directory, unless it has one.</summary>
-    /// <returns>The owner if it is another silo; otherwise null.</returns>
+    /// <summary>Names the owner in a new directory, which an earlier version demands after a rollback.</summary>
+    /// <returns>The owner if it is another silo, and the directory has no record of its identity; otherwise null.</returns>
     private static async Task<string?> ClaimAsync(WriteAheadLog log, string owner)
     {
         LogDocuments documents = new(log);
+        if ((await documents.ReadAsync(IdentityCheck.OwnName)).Version != 0)
+        {
+            return null;
+        }
+
         DocumentVersion found = await documents.ReadAsync(OwnerDocument);
         string? current = found.Version != 0 ? Encoding.UTF8.GetString(found.Bytes.Span) : await log.IsEmptyAsync() ? null : Alone;
         if (current is null)

@@ -68,7 +68,7 @@ public sealed class FilesTests : IDisposable
             ClusterSettingsText.OnFiles(Shared));
 
         Assert.Equal(ExitCode.WrongUsage, await wrong.ExitAsync());
-        Assert.Contains("holds the disks of silo 'silo-2' of cluster 'raft'; this is silo 'silo-3'", wrong.Errors, StringComparison.Ordinal);
+        Assert.Contains("belongs to the silo 'silo-", wrong.Errors, StringComparison.Ordinal);
     }
 
     private static async Task<List<string>> HomesAsync(SiloCluster cluster)

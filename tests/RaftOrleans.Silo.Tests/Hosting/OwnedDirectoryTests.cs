@@ -1,0 +1,32 @@
+using RaftOrleans.Storage;
+
+namespace RaftOrleans.Silo.Tests;
+
+public sealed class OwnedDirectoryTests : IDisposable
+{
+    private readonly string _directory = Directory.CreateTempSubdirectory("raft-owned-").FullName;
+
+    public void Dispose() => Directory.Delete(_directory, recursive: true);
+
+    [Fact]
+    public async Task Only_a_directory_without_a_record_of_its_identity_must_keep_its_name()
+    {
+        Open("one").Dispose();
+        Assert.Contains("holds the disks of silo 'one' of cluster 'raft'; this is silo 'two'", Assert.Throws<SettingsException>(() => Open("two")).Message, StringComparison.Ordinal);
+
+        using (WriteAheadLog log = Open("one"))
+        {
+            await new LogDocuments(log).WriteAsync("identity", 0, "{}"u8.ToArray());
+        }
+
+        using WriteAheadLog renamed = Open("two");
+        Assert.Equal(_directory, renamed.Path);
+    }
+
+    private WriteAheadLog Open(string name)
+    {
+        SiloSettings settings = SiloProgram.Load(new SiloCommandLine().Read(
+            ["--data", _directory, $"--Orleans:Name={name}", $"--Raft:Cluster={Path.Combine(_directory, "shared")}"], TextWriter.Null)!);
+        return OwnedDirectory.Open(() => WriteAheadLog.Open(_directory), settings.Storage, OrleansSettings.Read(settings), TextWriter.Null);
+    }
+}
