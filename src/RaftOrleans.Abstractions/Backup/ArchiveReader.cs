@@ -21,6 +21,9 @@ internal sealed class ArchiveReader : IDisposable
 
     public BackupManifest Manifest { get; }
 
+    /// <summary>Counts the bytes of the images.</summary>
+    public ByteProgress? Progress { get; set; }
+
     /// <summary>Reads and verifies the manifest alone.</summary>
     public static async Task<ArchiveReader> OpenAsync(Stream input, CancellationToken cancellationToken)
     {
@@ -73,6 +76,7 @@ internal sealed class ArchiveReader : IDisposable
             await Checked(() => file.ReadAtLeastAsync(piece, length, throwOnEndOfStream: true, cancellationToken).AsTask());
             hash.AppendData(piece);
             await (take?.Invoke(piece) ?? Task.CompletedTask);
+            Progress?.Add(length);
         }
 
         if (Convert.ToHexStringLower(hash.GetHashAndReset()) != group.Sha256)

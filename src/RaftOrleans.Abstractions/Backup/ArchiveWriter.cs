@@ -20,11 +20,14 @@ internal sealed class ArchiveWriter(Stream output) : IAsyncDisposable
     /// <inheritdoc cref="BackupManifest.RecoveredFrom"/>
     public Guid RecoveredFrom { get; init; }
 
+    /// <summary>Counts the bytes of the images.</summary>
+    public ByteProgress? Progress { get; init; }
+
     /// <param name="read">Gives the bytes of the image from an offset on, and none at its end.</param>
     public async Task AddAsync(
         string name, GroupSpecification? specification, long index, Func<long, Task<ReadOnlyMemory<byte>>> read, CancellationToken cancellationToken)
     {
-        await using ImageFile file = new(await CreateAsync(BackupManifest.FileOf(_groups.Count), cancellationToken), cancellationToken);
+        await using ImageFile file = new(await CreateAsync(BackupManifest.FileOf(_groups.Count), cancellationToken), Progress, cancellationToken);
         for (Task<ReadOnlyMemory<byte>> next = read(0); await next is { IsEmpty: false } bytes;)
         {
             // The silo prepares the next piece while this one is compressed.
@@ -38,7 +41,7 @@ internal sealed class ArchiveWriter(Stream output) : IAsyncDisposable
     /// <summary>Adds an image that is in this process. The thread waits for the output.</summary>
     public async Task AddAsync(string name, GroupSpecification? specification, GroupImage image, CancellationToken cancellationToken)
     {
-        await using ImageFile file = new(await CreateAsync(BackupManifest.FileOf(_groups.Count), cancellationToken), cancellationToken);
+        await using ImageFile file = new(await CreateAsync(BackupManifest.FileOf(_groups.Count), cancellationToken), Progress, cancellationToken);
         image.Write(file);
         _groups.Add(new SavedGroup(name, specification, image.Last.Index, file.Length, file.Sha256));
     }
@@ -63,7 +66,7 @@ internal sealed class ArchiveWriter(Stream output) : IAsyncDisposable
     }
 
     /// <summary>Counts and hashes what goes into a file of the archive.</summary>
-    private sealed class ImageFile(Stream file, CancellationToken stop) : OneWayStream
+    private sealed class ImageFile(Stream file, ByteProgress? progress, CancellationToken stop) : OneWayStream
     {
         private readonly IncrementalHash _hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
         private long _length;
@@ -98,6 +101,7 @@ internal sealed class ArchiveWriter(Stream output) : IAsyncDisposable
         {
             _hash.AppendData(bytes);
             _length += bytes.Length;
+            progress?.Add(bytes.Length);
         }
     }
 }

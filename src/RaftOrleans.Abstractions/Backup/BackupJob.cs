@@ -8,6 +8,8 @@ internal sealed class BackupJob(IBackupCluster cluster, TimeProvider time, Backu
     private readonly JobSteps _steps = new(cluster, time, rules, cancellationToken);
     private long _keptAt;
 
+    public ByteProgress Progress { get; init; } = new(null);
+
     /// <param name="restart">Empties the output for another attempt; null if that is impossible.</param>
     public async Task<BackupInfo> SaveAsync(Guid id, Stream output, Action? restart)
     {
@@ -39,7 +41,8 @@ internal sealed class BackupJob(IBackupCluster cluster, TimeProvider time, Backu
 
     private async Task<BackupInfo> WriteAsync(Guid id, (DateTimeOffset Time, CutGroup[] Groups, int Version) cut, Stream output)
     {
-        await using ArchiveWriter archive = new(output) { Version = cut.Version };
+        await using ArchiveWriter archive = new(output) { Version = cut.Version, Progress = Progress };
+        Progress.Begin("saved", cut.Groups.Sum(static group => group.Bytes));
         _keptAt = time.GetTimestamp();
         foreach (CutGroup group in cut.Groups.OrderBy(static group => group.Specification.Name, StringComparer.Ordinal))
         {

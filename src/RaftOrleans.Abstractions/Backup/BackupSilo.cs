@@ -64,7 +64,7 @@ internal sealed class BackupSilo(IBackupHost host, BackupRules rules) : IBackupS
         List<(GroupSpecification Group, GroupImage Image)> taken = await CutOf(attempt).ReleaseAsync();
         _ = CutOf(attempt);
         taken.ForEach(one => _images[one.Group.Name] = one.Image);
-        return [.. taken.Select(one => new CutGroup(one.Group, host.Name, one.Image.Last.Index))];
+        return [.. taken.Select(one => new CutGroup(one.Group, host.Name, one.Image.Last.Index) { Bytes = one.Image.EstimatedBytes })];
     }
 
     public async Task<ReadOnlyMemory<byte>> ReadAsync(string group, long offset)

@@ -97,7 +97,11 @@ internal sealed record CutRequest(int Attempt, string[] Groups, SortedDictionary
 internal sealed record CutResult(CutGroup[] Groups, string? Obstacle, bool HasHeld);
 
 /// <param name="Silo">The silo that has its image.</param>
-internal sealed record CutGroup(GroupSpecification Specification, string Silo, long Index);
+internal sealed record CutGroup(GroupSpecification Specification, string Silo, long Index)
+{
+    /// <summary>About the size of its image; 0 from an earlier program.</summary>
+    public long Bytes { get; init; }
+}
 
 /// <summary>The state that a silo shall build.</summary>
 /// <param name="Number">Higher than that of any earlier order of the same restore.</param>

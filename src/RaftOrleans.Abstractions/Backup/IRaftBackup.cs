@@ -33,6 +33,9 @@ public interface IRaftBackup
     /// <returns>These groups. They lose what was written since the restore began.</returns>
     /// <exception cref="LabException">No restore is incomplete, or most of the silos with the earlier data do not answer.</exception>
     Task<IReadOnlyList<string>> UndoRestoreAsync(CancellationToken cancellationToken = default) => throw new NotSupportedException();
+
+    /// <summary>The same service, whose calls report how far they are after every 16 MiB, as in <c>saved 48 of 900 MiB</c>. The words may change.</summary>
+    IRaftBackup WithProgress(IProgress<string> progress) => this;
 }
 
 /// <summary>What a backup holds.</summary>

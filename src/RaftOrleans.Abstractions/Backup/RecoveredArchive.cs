@@ -10,9 +10,17 @@ internal static class RecoveredArchive
 {
     /// <param name="areAll">Whether the cluster is known to have had no other groups.</param>
     public static async Task<BackupInfo> WriteAsync(
-        IReadOnlyList<SurvivingGroup> groups, bool areAll, Stream output, Guid id, Guid origin, int version, DateTimeOffset now, CancellationToken cancellationToken)
+        IReadOnlyList<SurvivingGroup> groups, bool areAll, Stream output, Guid id, Guid origin, int version, DateTimeOffset now, ByteProgress? progress,
+        CancellationToken cancellationToken)
     {
-        await using ArchiveWriter archive = new(output) { Version = version, RecoveredFrom = origin, LacksGroups = !areAll || groups.Any(static group => group.Copy is null) };
+        progress?.Begin("wrote", groups.Sum(static group => group.Copy?.Image.EstimatedBytes ?? 0));
+        await using ArchiveWriter archive = new(output)
+        {
+            Version = version,
+            RecoveredFrom = origin,
+            LacksGroups = !areAll || groups.Any(static group => group.Copy is null),
+            Progress = progress,
+        };
         foreach (SurvivingGroup group in groups.Where(static group => group.Copy is not null))
         {
             await archive.AddAsync(group.Name, group.Specification, group.Copy!.Image, cancellationToken);

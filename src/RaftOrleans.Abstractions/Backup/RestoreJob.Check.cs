@@ -36,7 +36,7 @@ internal sealed partial class RestoreJob
     private async Task RequireRoomAsync(ArchiveReader archive, Work[] groups)
     {
         RestoreRoom room = await _steps.RetryAsync(() => MeasureAsync(groups));
-        long[][] images = Array.ConvertAll(groups, group => Array.ConvertAll(group.Target.Sources, source => archive.Manifest.Groups[source].Bytes));
+        long[][] images = Array.ConvertAll(groups, group => ImagesOf(archive, group));
         StateWeight[] bounds = [.. groups.Select((group, place) => images[place].Sum() / (group.Target.Storage?.Count ?? 1)).Select(static bytes => new StateWeight(bytes, bytes))];
         StateWeight[] known = Array.ConvertAll(groups, static _ => StateWeight.None);
         foreach (int place in Enumerable.Range(0, groups.Length).OrderBy(place => groups[place].IsBuiltIn).ThenByDescending(place => bounds[place].Disk))

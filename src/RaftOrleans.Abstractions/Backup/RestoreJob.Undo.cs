@@ -29,6 +29,7 @@ internal sealed partial class RestoreJob
             }
 
             DateTimeOffset since = open.Min(static group => group.Standing!.Mark!.Earlier!.Since);
+            Progress.Begin("put back", total: 0);
             await RestoreAsync(new Source(NoBackup, since, (group, _, take) => ReadEarlierAsync(group, take)), open, own);
             return Array.ConvertAll(open, static group => group.Target.Name);
         }
@@ -64,6 +65,7 @@ internal sealed partial class RestoreJob
         for (long offset = 0; await _steps.Silo(copy.Silo).ReadAsync(copy.Image, offset) is { IsEmpty: false } piece; offset += piece.Length)
         {
             await take(piece);
+            Progress.Add(piece.Length);
         }
     }
 

@@ -20,18 +20,24 @@ internal sealed partial class RestoreJob(IBackupCluster cluster, Guid run, TimeP
     private readonly JobSteps _steps = new(cluster, time, rules, cancellationToken);
     private int _builds;
 
+    public ByteProgress Progress { get; init; } = new(null);
+
     private bool KnowsLimits => _steps.Site.Version >= ClusterVersions.Limits;
 
     public async Task<RestoreResult> RunAsync(Stream source, RestoreOptions options)
     {
         using ArchiveReader archive = await ArchiveReader.OpenAsync(source, cancellationToken);
+        archive.Progress = Progress;
+        Progress.Begin("verified", archive.Manifest.Groups.Sum(static group => group.Bytes));
         await archive.VerifyAsync(cancellationToken);
         try
         {
             RestorePlan plan = await _steps.RetryAsync(() => Task.FromResult(RestorePlan.Of(archive.Manifest, _steps.Site, options.Groups)));
             (Work[] groups, Work[] open) = await FindAsync(plan.Targets);
+            Progress.Begin("loaded on trial", total: 0);
             Guid own = await CheckAsync(archive, groups, options.Replace || !rules.ContinuesEarlierRun());
             await EndFinishedAsync(open);
+            Progress.Begin("restored", groups.Where(group => !group.IsDoneBy(own)).Sum(group => ImagesOf(archive, group).Sum()));
             await RestoreAsync(SourceOf(archive), groups, own);
             ILookup<bool, string> names = groups.ToLookup(group => group.IsDoneBy(own), static group => group.Target.Name);
             return new RestoreResult(archive.Manifest.ToInfo(), [.. names[false]], [.. names[true]], plan.Skipped);
@@ -51,6 +57,9 @@ internal sealed partial class RestoreJob(IBackupCluster cluster, Guid run, TimeP
         Work[] all = await ForEachAsync([.. targets, .. others], async (RestoreTarget target) => new Work(target, await cluster.FindAsync(target.Name)));
         return (all[..targets.Length], Array.FindAll(all, static group => group.Standing?.Mark?.Earlier is not null));
     }
+
+    /// <returns>Their sizes.</returns>
+    private static long[] ImagesOf(ArchiveReader archive, Work group) => Array.ConvertAll(group.Target.Sources, source => archive.Manifest.Groups[source].Bytes);
 
     private Source SourceOf(ArchiveReader archive) =>
         new(archive.Manifest.Id, archive.Manifest.Time, (_, image, take) => archive.ReadAsync(image, take, cancellationToken));
@@ -124,6 +133,7 @@ internal sealed partial class RestoreJob(IBackupCluster cluster, Guid run, TimeP
         foreach (int image in group.Target.Sources)
         {
             await source.ReadAsync(group, image, piece => silo.UploadAsync(build, piece));
+            Progress.Note($"a silo builds the state of group '{group.Target.Name}'");
             await silo.AddAsync(build);
         }
 

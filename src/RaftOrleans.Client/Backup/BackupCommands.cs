@@ -30,7 +30,8 @@ internal sealed class BackupCommands : ICommandGroup
     {
         try
         {
-            return await call((await run.ConnectToGatewayAsync(cancellation)).GetRequiredService<IRaftBackup>());
+            using ProgressPrinter progress = new(run.Terminal, run.Time);
+            return await call((await run.ConnectToGatewayAsync(cancellation)).GetRequiredService<IRaftBackup>().WithProgress(progress));
         }
         catch (LabException failure) when (failure.Reason is LabFailure.Unavailable or LabFailure.TimedOut)
         {

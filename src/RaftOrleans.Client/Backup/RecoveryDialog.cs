@@ -12,7 +12,7 @@ internal static class RecoveryDialog
         PrintPlan(say, recovery);
         if (request.To is { } path)
         {
-            await recovery.SaveAsync(path, cancellation);
+            await WriteAsync(() => recovery.SaveAsync(path, cancellation));
             return run.Done(
                 Terminal.Clean($"wrote {path}; raft backup restore loads it"), new { File = path, recovery.Groups, recovery.Damages, recovery.KnowsAllGroups });
         }
@@ -28,11 +28,18 @@ internal static class RecoveryDialog
             }
         }
 
-        string aside = await recovery.ApplyAsync(cancellation);
+        string aside = await WriteAsync(() => recovery.ApplyAsync(cancellation));
         return run.Done(
             Terminal.Clean($"The old files are in {aside}. Now start this silo, and the others with empty directories. If you use Raft:Cluster, empty that")
                 + " directory first. Otherwise, this silo can run alone if Raft:Members names only itself.",
             new { Directory = directory, OldFiles = aside, recovery.Groups, recovery.Damages, recovery.KnowsAllGroups });
+
+        async Task<T> WriteAsync<T>(Func<Task<T>> write)
+        {
+            using ProgressPrinter progress = new(run.Terminal, run.Time);
+            recovery.Progress = progress;
+            return await write();
+        }
     }
 
     private static void PrintPlan(Action<string> say, RaftRecovery recovery)

@@ -9,16 +9,18 @@ internal static class StatesTransfer
 
     public static async Task<int> ExportAsync(Invocation run, IServiceProvider gateway, StatesRequest request, CancellationToken cancellation)
     {
+        using RecordProgress progress = new(run, "exported", file: null);
         RaftExportOptions options = new()
         {
             Storages = request.Storages,
             Reminders = request.Reminders,
             Overwrite = request.Overwrite,
-            Progress = new ProgressPrinter(run, "exported"),
+            Progress = progress,
         };
         try
         {
             RaftTransferSummary summary = await gateway.GetRequiredService<IRaftTransfer>().ExportAsync(request.Path, options, cancellation);
+            progress.Dispose();
             return run.Done(Terminal.Clean($"exported {Records(summary)} to {request.Path}"), new { File = request.Path, summary.States, summary.Reminders });
         }
         catch (Exception failure) when (failure is RaftException or TimeoutException)
@@ -29,6 +31,7 @@ internal static class StatesTransfer
 
     public static async Task<int> ImportAsync(Invocation run, IServiceProvider gateway, StatesRequest request, Stream file, CancellationToken cancellation)
     {
+        using RecordProgress progress = new(run, request.DryRun ? "compared" : "imported", file);
         RaftImportOptions options = new()
         {
             Storages = request.Storages,
@@ -36,11 +39,13 @@ internal static class StatesTransfer
             Overwrite = request.Overwrite,
             Into = request.Into,
             DryRun = request.DryRun,
-            Progress = new ProgressPrinter(run, request.DryRun ? "compared" : "imported"),
+            Progress = progress,
         };
         try
         {
-            return Print(run, request, await gateway.GetRequiredService<IRaftTransfer>().ImportAsync(file, options, cancellation));
+            RaftTransferSummary summary = await gateway.GetRequiredService<IRaftTransfer>().ImportAsync(file, options, cancellation);
+            progress.Dispose();
+            return Print(run, request, summary);
         }
         catch (ImportFormatException problem)
         {
@@ -97,25 +102,16 @@ internal static class StatesTransfer
         _ => ExitCode.Failed,
     };
 
-    /// <summary>Prints to standard error, so that the output stays the summary alone.</summary>
-    private sealed class ProgressPrinter(Invocation run, string verb) : IProgress<RaftTransferProgress>
+    /// <param name="file">The input of an import. Its position shows how far the check is, before the number of records is known.</param>
+    private sealed class RecordProgress(Invocation run, string verb, Stream? file) : IProgress<RaftTransferProgress>, IDisposable
     {
-        private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
+        private readonly ProgressPrinter _printer = new(run.Terminal, run.Time);
 
-        private long? _printedAt;
+        public void Report(RaftTransferProgress value) => _printer.Report(
+            file is null ? $"{verb} {value.Done} records"
+            : value.Done == 0 ? $"checked {value.Checked} records, {file.Position >> 20} of {file.Length >> 20} MiB"
+            : $"{verb} {value.Done} of {value.Checked} records");
 
-        public void Report(RaftTransferProgress value)
-        {
-            if (_printedAt is not { } last || run.Time.GetElapsedTime(last) >= Interval)
-            {
-                _printedAt = run.Time.GetTimestamp();
-                run.Terminal.ErrorLine(value switch
-                {
-                    { Done: 0 } => $"checked {value.Checked} records",
-                    { Checked: 0 } => $"{verb} {value.Done} records",
-                    _ => $"{verb} {value.Done} of {value.Checked} records",
-                });
-            }
-        }
+        public void Dispose() => _printer.Dispose();
     }
 }

@@ -23,6 +23,8 @@ internal sealed class GroupImage
 
     public IEnumerable<LogEntry> Entries => _runs.SelectMany(static run => MemoryMarshal.ToEnumerable(run));
 
+    public long EstimatedBytes => (Snapshot?.EstimatedBytes ?? 0) + Entries.Sum(static entry => (long)EntryHeaderBytes + entry.Command.Length);
+
     /// <summary>The last entry that it covers.</summary>
     public LogPosition Last => _runs is [.., var run] ? run.Span[^1].Position : Snapshot?.Last ?? LogPosition.Start;
 

@@ -3,6 +3,10 @@ namespace RaftOrleans.Grains;
 /// <summary>Runs a <see cref="BackupJob"/> or a <see cref="RestoreJob"/> in the caller's process, off the scheduler of a grain that may have called.</summary>
 internal sealed class RaftBackup(IGrainFactory grains, [Clock] TimeProvider time) : IRaftBackup
 {
+    private IProgress<string>? Progress { get; init; }
+
+    public IRaftBackup WithProgress(IProgress<string> progress) => new RaftBackup(grains, time) { Progress = progress ?? throw new ArgumentNullException(nameof(progress)) };
+
     public Task<BackupInfo> SaveAsync(string path, CancellationToken cancellationToken = default) =>
         WholeFile.WriteAsync(path, file => SaveAsync(file, () => file.SetLength(file.Position = 0), cancellationToken));
 
@@ -28,10 +32,10 @@ internal sealed class RaftBackup(IGrainFactory grains, [Clock] TimeProvider time
         await Task.Run(NewRestore(cancellationToken).UndoAsync, cancellationToken);
 
     private RestoreJob NewRestore(CancellationToken cancellationToken) =>
-        new(new GrainBackupCluster(grains, time, cancellationToken), Guid.NewGuid(), time, BackupRules.Correct, cancellationToken);
+        new(new GrainBackupCluster(grains, time, cancellationToken), Guid.NewGuid(), time, BackupRules.Correct, cancellationToken) { Progress = new(Progress) };
 
     private Task<BackupInfo> SaveAsync(Stream output, Action? restart, CancellationToken cancellationToken) => Task.Run(
-        () => new BackupJob(new GrainBackupCluster(grains, time, cancellationToken), time, BackupRules.Correct, cancellationToken)
+        () => new BackupJob(new GrainBackupCluster(grains, time, cancellationToken), time, BackupRules.Correct, cancellationToken) { Progress = new(Progress) }
             .SaveAsync(Guid.NewGuid(), output, restart),
         cancellationToken);
 }

@@ -41,6 +41,9 @@ public sealed class RaftRecovery
     /// <summary>What is damaged. Of a damaged log, only what comes before the damage is used.</summary>
     public IReadOnlyList<string> Damages { get; }
 
+    /// <summary>Hears how far the backup is written, as with <see cref="IRaftBackup.WithProgress"/>. Default null.</summary>
+    public IProgress<string>? Progress { get; set; }
+
     /// <summary>Reads data directories, and chooses the most recent copy of each group. It changes nothing, and holds their data in memory, except for states in RocksDB.</summary>
     /// <param name="directories">The directories of <see cref="RaftSiloOptions.Data"/>, or copies of them from any moments. Of one whose recovery was
     /// never restored, the files from before that recovery count.</param>
@@ -75,7 +78,7 @@ public sealed class RaftRecovery
     /// <exception cref="UnauthorizedAccessException">The file cannot be written.</exception>
     public Task<BackupInfo> SaveAsync(string path, CancellationToken cancellationToken = default) =>
         WholeFile.WriteAsync(path, file => RecoveredArchive.WriteAsync(
-            _groups, KnowsAllGroups, file, Guid.NewGuid(), _cluster, _version, DateTimeOffset.UtcNow, cancellationToken));
+            _groups, KnowsAllGroups, file, Guid.NewGuid(), _cluster, _version, DateTimeOffset.UtcNow, new ByteProgress(Progress), cancellationToken));
 
     /// <summary>Prepares the first directory so that its silo founds a new cluster with the recovered data. Its old files move to a subdirectory.</summary>
     /// <returns>That subdirectory.</returns>

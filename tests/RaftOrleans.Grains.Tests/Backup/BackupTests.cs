@@ -9,6 +9,29 @@ namespace RaftOrleans.Grains.Tests.Backup;
 public sealed class BackupTests
 {
     [Fact]
+    public async Task A_backup_a_restore_and_a_recovery_of_many_bytes_say_how_far_they_are()
+    {
+        await using BackedUpCluster cluster = await new BackedUpCluster(1, ("Orleans:GrainStorage:Default:Nodes", "1")).StartAsync();
+        Lines lines = [];
+        IRaftBackup backups = cluster.Backups.WithProgress(lines);
+        await backups.SaveAsync(cluster.PathOf("a.backup"));
+        Assert.Empty(lines);
+        await cluster.FillAsync(states: 36, times: 1, bytes: 500_000);
+
+        await backups.SaveAsync(cluster.PathOf("a.backup"));
+        await backups.RestoreAsync(cluster.PathOf("a.backup"), new RestoreOptions { Replace = true });
+        await cluster.UntilAsync(() => LogInspection.Of(cluster.DataOf(0)).Nodes.All(static node => !node.Name.Contains('@')), "the earlier disks are dropped");
+        RaftRecovery recovery = await RaftRecovery.PlanAsync([cluster.DataOf(0)]);
+        recovery.Progress = lines;
+        await recovery.SaveAsync(cluster.PathOf("b.backup"));
+
+        Assert.Equal(
+            ["saved 16 of 17 MiB", "verified 16 of 17 MiB", "restored 16 of 17 MiB", "wrote 16 of 17 MiB"],
+            lines.Where(static line => !line.Contains(';')).Select(static line => line.Replace("17 of", "16 of", StringComparison.Ordinal)));
+        Assert.Contains("restored 17 of 17 MiB; a silo builds the state of group 'orleans-storage-Default-2'", lines);
+    }
+
+    [Fact]
     public async Task A_backup_of_one_silo_is_restored_on_three_with_more_storage_groups_and_these_recover_from_one_directory()
     {
         await using BackedUpCluster old = await new BackedUpCluster(1).StartAsync();
@@ -234,5 +257,10 @@ public sealed class BackupTests
         GroupStatus[] all = await Task.WhenAll((await groups.GetGroupsAsync()).Where(BackupSites.IsSaved).Select(name => groups.Group(name).GetStatusAsync()));
         return all.All(static group =>
             group.Nodes.All(node => node.Health == NodeHealth.Running && node.DurableIndex >= group.Nodes.Max(static other => other.CommitIndex)));
+    }
+
+    private sealed class Lines : List<string>, IProgress<string>
+    {
+        public void Report(string value) => Add(value);
     }
 }

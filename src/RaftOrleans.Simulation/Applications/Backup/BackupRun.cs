@@ -139,7 +139,7 @@ internal sealed class BackupRun(ApplicationWorld run)
                let copies = survivors.Where(one => one.Group == registered.Name).Select(static one => one.Copy)
                select new SurvivingGroup(registered.Name, registered, SurvivingCopies.Choose([.. copies], _rules)),
         ];
-        await RecoveredArchive.WriteAsync(groups, areAll: true, file, NewId(), origin: Guid.Empty, ClusterVersions.Backup, NewProcess().Time.GetUtcNow(), CancellationToken.None);
+        await RecoveredArchive.WriteAsync(groups, areAll: true, file, NewId(), origin: Guid.Empty, ClusterVersions.Backup, NewProcess().Time.GetUtcNow(), progress: null, CancellationToken.None);
         long[] recovered = await CountsInAsync(file.ToArray());
         long[] committed = CountsIn(
             from one in survivors

@@ -89,7 +89,7 @@ internal sealed class CarelessRestores(DataCenter center, Deployment site)
         using MemoryStream file = new();
         string[] writes = center.Checks.WritesOf(site.Kept);
         await RecoveredArchive.WriteAsync(
-            groups, areAll: true, file, center.NewId(), origin: Guid.Empty, ClusterVersions.Limits, center.NewProcess().Time.GetUtcNow(), CancellationToken.None);
+            groups, areAll: true, file, center.NewId(), origin: Guid.Empty, ClusterVersions.Limits, center.NewProcess().Time.GetUtcNow(), progress: null, CancellationToken.None);
         _backup = (file.ToArray(), writes);
         await site.RepeatAsync("the recovery cannot be restored", () => TryAsync(RestoreAsync));
         await FinishAsync(undoes: false);
