@@ -80,6 +80,9 @@ internal sealed record NodeReport(string Group, NodeId Id, bool IsRunning, long 
     /// <summary>See <see cref="NodeStatus.IsBehind"/>.</summary>
     public bool IsBehind { get; init; }
 
+    /// <inheritdoc cref="NodeStatus.Refill"/>
+    public Refill? Refill { get; init; }
+
     /// <summary>What a leader knows of the other members; null on other nodes.</summary>
     public IReadOnlyList<FollowerReport>? Followers { get; init; }
 
@@ -102,6 +105,7 @@ internal sealed record NodeReport(string Group, NodeId Id, bool IsRunning, long 
             EarlierMembership = node.EarlierMembership,
             IsSettled = node.HasSettledMembership,
             IsBehind = node.IsBehind,
+            Refill = node.Refill,
             Followers = leads ? [.. node.Peers.Select(peer => new FollowerReport(peer.Id, siloOf(peer.Id), peer.IsBehind, peer.HasForgotten))] : null,
             Homes = leads || !isRunning ? [] : [.. node.Membership!.All.Where(id => id != node.Id).Select(id => new MemberHome(id, siloOf(id)))],
         };

@@ -135,6 +135,7 @@ internal sealed class SurveyedGroup
         return new MemberView(id, silo, votes, state)
         {
             Problem = node?.Problem,
+            Refill = node?.Refill,
             HasSuccessor = node is not null && node.Id != id,
             ShownSilo = silo ?? _nodes.SelectMany(static one => one.Node.Homes)
                 .FirstOrDefault(home => home.Id == id && home.Silo is not null && !cluster.HasAnswered(home.Silo))?.Silo,
@@ -178,6 +179,9 @@ internal sealed record MemberView(NodeId Id, string? Silo, bool Votes, MemberSta
     /// <summary>See <see cref="NodeReport.Problem"/>.</summary>
     public string? Problem { get; init; }
 
+    /// <inheritdoc cref="NodeStatus.Refill"/>
+    public Refill? Refill { get; init; }
+
     /// <summary>Whether only a later incarnation has reported. <see cref="Silo"/> is then that one's, and the member may be on any other.</summary>
     public bool HasSuccessor { get; init; }
 
@@ -192,7 +196,7 @@ internal sealed record MemberView(NodeId Id, string? Silo, bool Votes, MemberSta
     public string? Trouble => State == MemberState.Current && Problem is null ? null : $"{Id}{(ShownSilo is null ? "" : $" on silo '{ShownSilo}'")} " + State switch
     {
         MemberState.Current => $"reports: {Problem}",
-        MemberState.Behind => "is catching up",
+        MemberState.Behind => "is catching up" + (Refill is not null ? $", and has {Refill}" : Problem is not null ? $", but {Problem}" : ""),
         MemberState.Forgot => "has forgotten entries that it had acknowledged",
         MemberState.DiskLost => "has lost its disk",
         _ when State == MemberState.Away || ShownSilo != Silo => "is away with its silo",

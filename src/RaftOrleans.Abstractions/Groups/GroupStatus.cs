@@ -129,6 +129,11 @@ public sealed record NodeStatus
     /// <summary>See <see cref="RaftNode.EarlierMembership"/>. Like <see cref="IsBehind"/>, it does not leave the node's silo.</summary>
     internal Membership? EarlierMembership { get; init; }
 
+    /// <summary>The snapshot that it is receiving; null for none.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal Refill? Refill { get; init; }
+
     /// <summary>Whether its membership is committed and not joint.</summary>
     internal bool HasSettledMembership => Membership is { IsJoint: false } && MembershipIndex <= CommitIndex;
 
@@ -136,6 +141,12 @@ public sealed record NodeStatus
     public TimeSpan? Age(TimeSpan now) => Health == NodeHealth.Unreachable && LastSeen == TimeSpan.Zero ? null
         : LastSeen < now ? now - LastSeen
         : TimeSpan.Zero;
+}
+
+/// <summary>How many bytes of a state have arrived.</summary>
+internal sealed record Refill(long Received, long Size)
+{
+    public override string ToString() => ByteProgress.Text(Received, Size);
 }
 
 /// <summary>Whether a node's process runs.</summary>
@@ -218,6 +229,7 @@ public static class NodeStatuses
             SnapshotFailure = core.SnapshotFailure,
             Votes = core.Votes,
             Peers = core.Role == Role.Leader ? [.. core.Followers.Select(follower => PeerStatusOf(follower, core))] : [],
+            Refill = core.IncomingSnapshot is var (received, size) ? new Refill(received, size) : null,
             IsBehind = core.IsDiskBehind || !core.HasMatched,
             EarlierMembership = core.Role == Role.Leader ? core.EarlierMembership : null,
         };

@@ -35,6 +35,18 @@ public sealed class ClusterHealthTests
         Assert.Contains($"group 'group-0': {reason}", report.Summary, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData(null, "is catching up, and has 120 of 1300 MiB")]
+    [InlineData("it has no room", "is catching up, but it has no room")]
+    public void A_refill_says_how_far_it_is_or_why_it_waits(string? lack, string words)
+    {
+        NodeStatus node = new() { Id = NodeId.Of(1), Health = NodeHealth.Running, Membership = Membership.Of(NodeId.Of(1), NodeId.Of(2)) };
+        NodeStatus refilled = node with { Id = NodeId.Of(2), IsBehind = true, SnapshotFailure = lack, Refill = lack is null ? new(120 << 20, 1_300 << 20) : null };
+        SiloReport[] reports = [new(new("A"), [NodeReport.Of("g", node with { Role = Role.Leader }, _ => "B")]), new(new("B"), [NodeReport.Of("g", refilled, _ => "A")])];
+
+        Assert.Contains($"n2 on silo 'B' {words}", new ClusterView(["g"], ["A", "B"], reports, KeeperReport.None).Report.Summary, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void One_group_without_a_majority_makes_the_cluster_unhealthy_and_is_named_first()
     {
