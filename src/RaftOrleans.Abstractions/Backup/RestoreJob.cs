@@ -13,7 +13,7 @@ internal sealed partial class RestoreJob(IBackupCluster cluster, Guid run, TimeP
 {
     private const int GroupsAtOnce = 16;
 
-    /// <summary>The followers of a seed get the whole state before they count.</summary>
+    /// <summary>The followers of a seed get the whole state before they count. The time begins anew whenever they have more of it than ever before.</summary>
     private static readonly TimeSpan MajorityWithin = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan LookAgainAfter = TimeSpan.FromMilliseconds(100);
 
@@ -80,14 +80,7 @@ internal sealed partial class RestoreJob(IBackupCluster cluster, Guid run, TimeP
 
             foreach ((Work group, RestoreMark mark) in groups.Zip(marks))
             {
-                for (long began = time.GetTimestamp(); !await _steps.RetryAsync(() => AdvanceAsync(source, group, mark));
-                    await Task.Delay(LookAgainAfter, time, cancellationToken))
-                {
-                    if (time.GetElapsedTime(began) > MajorityWithin)
-                    {
-                        throw new LabException(LabFailure.TimedOut, $"no majority of group '{group.Target.Name}' has stored its state");
-                    }
-                }
+                await WaitForMajorityAsync(source, group, mark);
             }
 
             await ReleaseAsync(all.Where(group => group.IsDoneBy(own)).Select(static group => (group, group.Standing!.Mark!)).Concat(groups.Zip(marks)));
@@ -104,9 +97,27 @@ internal sealed partial class RestoreJob(IBackupCluster cluster, Guid run, TimeP
             cluster.BeginAsync(new RestoreOrder(group.Target.Group, source.Id, own, group.Standing?.Identity) { KeepsEarlier = KnowsLimits });
     }
 
+    private async Task WaitForMajorityAsync(Source source, Work group, RestoreMark mark)
+    {
+        (long movedAt, long highest) = (time.GetTimestamp(), 0);
+        while (await _steps.RetryAsync(() => AdvanceAsync(source, group, mark)) is { IsDone: false } progress)
+        {
+            if (progress.Copied?.Received > highest)
+            {
+                (movedAt, highest) = (time.GetTimestamp(), progress.Copied.Received);
+                Progress.Note($"the other nodes of group '{group.Target.Name}' have {progress.Copied}");
+            }
+            else if (time.GetElapsedTime(movedAt) > MajorityWithin)
+            {
+                throw new LabException(LabFailure.TimedOut, $"no majority of group '{group.Target.Name}' has stored its state");
+            }
+
+            await Task.Delay(LookAgainAfter, time, cancellationToken);
+        }
+    }
+
     /// <summary>Seeds a group if it needs that.</summary>
-    /// <returns>Whether a majority has its state.</returns>
-    private async Task<bool> AdvanceAsync(Source source, Work group, RestoreMark mark)
+    private async Task<RestoreProgress> AdvanceAsync(Source source, Work group, RestoreMark mark)
     {
         RestoreProgress progress = await cluster.FollowAsync(group.Target.Name, mark);
         if (!progress.IsSeeded)
@@ -115,7 +126,7 @@ internal sealed partial class RestoreJob(IBackupCluster cluster, Guid run, TimeP
             await BuildAsync(source, group, _steps.Silo(silo), mark);
         }
 
-        return progress.IsDone;
+        return progress;
     }
 
     private async Task<bool> BuildAsync(Source source, Work group, IBackupSilo silo, RestoreMark? mark)

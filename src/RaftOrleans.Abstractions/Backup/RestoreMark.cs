@@ -25,9 +25,15 @@ internal sealed record RestoreMark(Guid Backup, Guid Run, long Identity, NodeId[
     {
         NodeStatus[] restored =
             [.. status.Nodes.Where(node => node is { Health: NodeHealth.Running, DurableIndex: > 0 } && !Array.Exists(Members, IsLaterThan(node.Id)))];
+        Refill[] refills = [.. status.Nodes.Select(static node => node.Refill).OfType<Refill>()];
+        long size = refills.Select(static refill => refill.Size).DefaultIfEmpty().Max();
         return IsDone || (restored.Length > 0 && GroupMembers.IsMajority(GroupMembers.Of(restored), restored.Select(static node => node.Id)))
             ? new RestoreProgress(IsDone: true, IsSeeded: true, SeedSilo: null)
-            : new RestoreProgress(IsDone: false, restored.Length > 0, status.Nodes.FirstOrDefault(node => node.Id == Seed && node.Health == NodeHealth.Running)?.Silo);
+            : new RestoreProgress(IsDone: false, restored.Length > 0, status.Nodes.FirstOrDefault(node => node.Id == Seed && node.Health == NodeHealth.Running)?.Silo)
+            {
+                // A follower that has finished counts in full, so that the sum never falls while another continues.
+                Copied = size == 0 ? null : new Refill(refills.Sum(static refill => refill.Received) + (Math.Max(0, restored.Length - 1) * size), (Members.Length - 1) * size),
+            };
 
         static Predicate<NodeId> IsLaterThan(NodeId node) => member => member.Number == node.Number && member.Incarnation > node.Incarnation;
     }
@@ -41,7 +47,11 @@ internal sealed record EarlierData(FormerMember[] Disks, DateTimeOffset Since)
 }
 
 /// <param name="SeedSilo">Where the seed runs; null if it does not.</param>
-internal sealed record RestoreProgress(bool IsDone, bool IsSeeded, string? SeedSilo);
+internal sealed record RestoreProgress(bool IsDone, bool IsSeeded, string? SeedSilo)
+{
+    /// <summary>What the followers of the seed have together; null while none receives anything.</summary>
+    public Refill? Copied { get; init; }
+}
 
 /// <summary>What a restore must know about an existing group.</summary>
 internal sealed record GroupStanding(string StateMachine, long Identity, RestoreMark? Mark);

@@ -16,6 +16,7 @@ internal sealed class BackupGrain(
 {
     private static readonly TimeSpan IdleFor = TimeSpan.FromMinutes(3);
 
+    private readonly List<Task> _longCalls = [];
     private BackupSilo? _silo;
     private IGrainTimer? _idle;
 
@@ -49,19 +50,25 @@ internal sealed class BackupGrain(
 
     public Task Keep() => Silo.KeepAsync();
 
+    public async Task<bool> IsWorking()
+    {
+        await Keep();
+        return _longCalls.Exists(static call => !call.IsCompleted);
+    }
+
     public Task Build(StateOrder order) => Silo.BuildAsync(order);
 
     public Task Upload(int build, ReadOnlyMemory<byte> piece) => Silo.UploadAsync(build, piece);
 
-    public Task Add(int build) => Silo.AddAsync(build);
+    public Task Add(int build) => Noted(Silo.AddAsync(build));
 
-    public Task Seed(int build, RestoreMark? mark) => Silo.SeedAsync(build, mark);
+    public Task Seed(int build, RestoreMark? mark) => Noted(Silo.SeedAsync(build, mark));
 
-    public Task<StateWeight> Weigh(int build) => Silo.WeighAsync(build);
+    public Task<StateWeight> Weigh(int build) => Noted(Silo.WeighAsync(build));
 
     public Task<SiloRoom> Measure(string[] groups) => Silo.MeasureAsync(groups);
 
-    public Task<EarlierCopy?> OpenEarlier(int search, string group, NodeId member) => Silo.OpenEarlierAsync(search, group, member);
+    public Task<EarlierCopy?> OpenEarlier(int search, string group, NodeId member) => Noted(Silo.OpenEarlierAsync(search, group, member));
 
     public Task End()
     {
@@ -116,6 +123,14 @@ internal sealed class BackupGrain(
     public Task<PersistentState> ReadEarlierAsync(string group, NodeId member) => ServiceProvider.GetService<FileDisks>() is { } disks
         ? UseFilesAsync(disks.ReadAsync(GrainKeys.Of(group, member), member.Incarnation))
         : throw new LabException(LabFailure.Unsupported, $"silo '{Name}' has no Raft:Data, so it has kept no earlier data");
+
+    private T Noted<T>(T call)
+        where T : Task
+    {
+        _longCalls.RemoveAll(static earlier => earlier.IsCompleted);
+        _longCalls.Add(call);
+        return call;
+    }
 
     private async Task<T> UseFilesAsync<T>(Task<T> call)
     {

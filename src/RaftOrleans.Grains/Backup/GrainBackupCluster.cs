@@ -4,14 +4,20 @@ namespace RaftOrleans.Grains;
 internal sealed class GrainBackupCluster(IGrainFactory grains, TimeProvider time, CancellationToken cancellationToken) : IBackupCluster
 {
     private readonly string _job = Guid.NewGuid().ToString("N");
+    private int _version;
 
     private ISurveyGrain Survey => grains.GetGrain<ISurveyGrain>(0);
 
     public Task<ClusterReport> GetReportAsync() => GrainCall.Run(Survey.GetReport(), "the cluster", time, cancellationToken);
 
-    public Task<BackupSite> DescribeAsync() => GrainCall.Run(Survey.DescribeForBackup(), "the cluster", time, cancellationToken);
+    public async Task<BackupSite> DescribeAsync()
+    {
+        BackupSite site = await GrainCall.Run(Survey.DescribeForBackup(), "the cluster", time, cancellationToken);
+        _version = site.Version;
+        return site;
+    }
 
-    public IBackupSilo Silo(string address) => new RemoteBackupSilo(grains, address, _job, time, cancellationToken);
+    public IBackupSilo Silo(string address) => new RemoteBackupSilo(grains, address, _job, time, cancellationToken) { Version = _version };
 
     public Task<GroupStanding?> FindAsync(string group) => GrainCall.Run(grains.GetControl(group).GetStanding(), $"group '{group}'", time, cancellationToken);
 

@@ -3,8 +3,14 @@ namespace RaftOrleans.Grains;
 /// <summary>Calls the <see cref="BackupGrain"/> of a silo.</summary>
 internal sealed class RemoteBackupSilo(IGrainFactory grains, string address, string job, TimeProvider time, CancellationToken cancellationToken) : IBackupSilo
 {
+    /// <summary>How long a long call may take on a silo that cannot say whether it still works.</summary>
+    private static readonly TimeSpan BlindTimeout = TimeSpan.FromMinutes(10);
+
     private readonly IBackupGrain _grain = grains.GetGrain<IBackupGrain>($"{address}/{job}");
     private readonly string _whom = $"the silo at {address}";
+
+    /// <inheritdoc cref="BackupSite.Version"/>
+    public int Version { get; init; }
 
     public Task<CutResult> CutAsync(CutRequest request) => AwaitAsync(_grain.Cut(request));
 
@@ -24,15 +30,15 @@ internal sealed class RemoteBackupSilo(IGrainFactory grains, string address, str
 
     public Task UploadAsync(int build, ReadOnlyMemory<byte> piece) => AwaitAsync(_grain.Upload(build, piece));
 
-    public Task AddAsync(int build) => AwaitAsync(_grain.Add(build));
+    public Task AddAsync(int build) => AwaitLongAsync(AwaitAsync(_grain.Add(build)));
 
-    public Task SeedAsync(int build, RestoreMark? mark) => AwaitAsync(_grain.Seed(build, mark));
+    public Task SeedAsync(int build, RestoreMark? mark) => AwaitLongAsync(AwaitAsync(_grain.Seed(build, mark)));
 
-    public Task<StateWeight> WeighAsync(int build) => AwaitAsync(_grain.Weigh(build));
+    public Task<StateWeight> WeighAsync(int build) => AwaitLongAsync(AwaitAsync(_grain.Weigh(build)));
 
     public Task<SiloRoom> MeasureAsync(string[] groups) => AwaitAsync(_grain.Measure(groups));
 
-    public Task<EarlierCopy?> OpenEarlierAsync(int search, string group, NodeId member) => AwaitAsync(_grain.OpenEarlier(search, group, member));
+    public Task<EarlierCopy?> OpenEarlierAsync(int search, string group, NodeId member) => AwaitLongAsync(AwaitAsync(_grain.OpenEarlier(search, group, member)));
 
     public Task EndAsync() => GrainCall.Run(_grain.End(), _whom, time, CancellationToken.None, Timeout.InfiniteTimeSpan);
 
@@ -40,4 +46,27 @@ internal sealed class RemoteBackupSilo(IGrainFactory grains, string address, str
     private Task<T> AwaitAsync<T>(Task<T> call) => GrainCall.Run(call, _whom, time, cancellationToken, Timeout.InfiniteTimeSpan);
 
     private Task AwaitAsync(Task call) => GrainCall.Run(call, _whom, time, cancellationToken, Timeout.InfiniteTimeSpan);
+
+    private async Task<T> AwaitLongAsync<T>(Task<T> call)
+    {
+        await AwaitLongAsync((Task)call);
+        return await call;
+    }
+
+    private Task AwaitLongAsync(Task call)
+    {
+        long began = time.GetTimestamp();
+        return LongCall.AwaitAsync(call, IsWorkingAsync, _whom, time);
+
+        async Task<bool> IsWorkingAsync()
+        {
+            if (Version >= ClusterVersions.Engines)
+            {
+                return await AwaitAsync(_grain.IsWorking());
+            }
+
+            await KeepAsync();
+            return time.GetElapsedTime(began) < BlindTimeout;
+        }
+    }
 }

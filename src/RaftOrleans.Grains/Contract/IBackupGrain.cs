@@ -4,8 +4,8 @@ namespace RaftOrleans.Grains;
 [Alias("RaftOrleans.IBackupGrain")]
 internal interface IBackupGrain : IGrainWithStringKey
 {
-    /// <summary>How long the load or the write of a whole state may take.</summary>
-    const string StateTimeout = "00:10:00";
+    /// <summary>The load or the write of a whole state has no useful limit. Its caller asks <see cref="IsWorking"/> meanwhile.</summary>
+    const string StateTimeout = "1.00:00:00";
 
     [Alias("Cut")]
     Task<CutResult> Cut(CutRequest request);
@@ -27,6 +27,10 @@ internal interface IBackupGrain : IGrainWithStringKey
 
     [Alias("Keep")]
     Task Keep();
+
+    /// <summary>Like <see cref="Keep"/>, and says whether a long call runs. Silos know it from <see cref="ClusterVersions.Engines"/> on.</summary>
+    [Alias("IsWorking")]
+    Task<bool> IsWorking();
 
     [Alias("Build")]
     Task Build(StateOrder order);
