@@ -35,8 +35,8 @@ internal sealed partial class RestoreJob
     /// <summary>A built-in state is no larger than its images, whose logs may be most of them. So it is loaded on trial only if that bound does not fit.</summary>
     private async Task RequireRoomAsync(ArchiveReader archive, Work[] groups)
     {
-        RestoreRoom room = await _steps.RetryAsync(() => MeasureAsync(groups));
         long[][] images = Array.ConvertAll(groups, group => ImagesOf(archive, group));
+        RestoreRoom room = await _steps.RetryAsync(() => MeasureAsync(groups, Array.ConvertAll(images, static sizes => sizes.Sum())));
         StateWeight[] bounds = [.. groups.Select((group, place) => images[place].Sum() / (group.Target.Storage?.Count ?? 1)).Select(static bytes => new StateWeight(bytes, bytes))];
         StateWeight[] known = Array.ConvertAll(groups, static _ => StateWeight.None);
         foreach (int place in Enumerable.Range(0, groups.Length).OrderBy(place => groups[place].IsBuiltIn).ThenByDescending(place => bounds[place].Disk))
@@ -46,9 +46,9 @@ internal sealed partial class RestoreJob
                 return;
             }
 
-            // Without the memory for a trial, the bound counts. The seed loads the image later, when the present states have stopped.
+            // Without the room for a trial, the bound counts. The seed loads the image later, when the present states have stopped.
             (Work group, long image) = (groups[place], images[place].Max());
-            bounds[place] = known[place] = await _steps.RetryAsync(async () => room.FindTrialSilo(image, copies: group.IsBuiltIn ? 2 : 1) is not { } best
+            bounds[place] = known[place] = await _steps.RetryAsync(async () => room.FindTrialSilo(place, image, copies: group.IsBuiltIn ? 2 : 1) is not { } best
                 ? bounds[place]
                 : await WeighAsync(group, _steps.Site.Silos.ContainsKey(best) ? _steps.Silo(best) : _steps.AnySilo(), group.IsBuiltIn ? null : room.Spare - image));
             if (room.FindLack(known) is { } lack)
@@ -61,12 +61,13 @@ internal sealed partial class RestoreJob
             await silo.WeighAsync(await UploadAsync(SourceOf(archive), group, silo, trialRoom));
     }
 
-    private async Task<RestoreRoom> MeasureAsync(Work[] groups)
+    private async Task<RestoreRoom> MeasureAsync(Work[] groups, long[] uploads)
     {
         string[] names = Array.ConvertAll(groups, static group => group.Target.Name);
         return new RestoreRoom(
             await Task.WhenAll(_steps.Site.Silos.Keys.Select(async silo => (silo, await _steps.Silo(silo).MeasureAsync(names)))),
-            Array.ConvertAll(groups, static group => group.Target.Group.Nodes));
+            Array.ConvertAll(groups, static group => group.Target.Group.Nodes),
+            uploads);
     }
 
     private async Task RequireEmptyAsync(Work[] groups)

@@ -37,7 +37,8 @@ public sealed class RaftOverloadedException(string group, int limit)
 /// <param name="stateBytes">The size of its state.</param>
 /// <param name="quotaBytes">Its quota.</param>
 public sealed class RaftQuotaExceededException(string group, long stateBytes, long quotaBytes) : RaftException(FormattableString.Invariant(
-    $"group '{group}' has {stateBytes} bytes and a quota of {quotaBytes}, so a change that lets it grow was not applied; delete data, or raise the quota"))
+    $"group '{group}' has {stateBytes} bytes and a quota of {quotaBytes}, so a change that lets it grow was not applied; delete data, or raise the quota")
+    + ", which by default follows the memory or the disk of the silos")
 {
     /// <summary>The group.</summary>
     public string Group { get; } = group;

@@ -19,7 +19,7 @@ internal sealed record LocalGroup(IReadOnlyList<NodeId> Nodes, bool IsTyped, Sta
 }
 
 /// <summary>Decides which quota a silo writes into the log of a group. The lowest wish among the silos of a group prevails.</summary>
-/// <param name="Budget">The bytes of memory for the states of all nodes of the silo.</param>
+/// <param name="Budget">The bytes for the states of all nodes of the silo: of its memory, or see <see cref="DiskRoom.BudgetFor"/>.</param>
 /// <param name="Used">How many of them the states take.</param>
 internal readonly record struct QuotaPolicy(long Budget, long Used)
 {
@@ -38,7 +38,7 @@ internal readonly record struct QuotaPolicy(long Budget, long Used)
     /// <summary>The lowest quota is below <see cref="MinBytes"/> for a state that would take more than this memory then.</summary>
     private const long MaxMemoryOfMinBytes = 16 << 20;
 
-    /// <summary>A default quota follows the memory in so many steps, because each step is an entry in every group.</summary>
+    /// <summary>A default quota follows the budget in so many steps, because each step is an entry in every group.</summary>
     private const int Steps = 64;
 
     /// <summary>The memory that the logs of a storage's four groups take until their next snapshots, however small the states are.</summary>
@@ -46,6 +46,15 @@ internal readonly record struct QuotaPolicy(long Budget, long Used)
 
     /// <summary>Whether nodes of the silo may still be loading their states, so that <see cref="Used"/> is too low.</summary>
     public bool IsLoading { get; init; }
+
+    /// <summary>Whether it is about the states that an engine keeps on the disk.</summary>
+    public bool IsOfDisk { get; init; }
+
+    /// <summary>The words for the health report if the states are near the budget; otherwise null.</summary>
+    public string? Warning => !IsNear(Used, Budget) ? null : FormattableString.Invariant(
+        $"its states are near their default quota: they take {Used >> 20} of {(IsOfDisk ? "the " : "")}{Budget >> 20} MiB {(IsOfDisk ? "that its disk has room for" : "of memory")}");
+
+    public static QuotaPolicy OfDisk(DiskRoom disk, long used) => new(disk.BudgetFor(used), used) { IsOfDisk = true };
 
     /// <summary>A silo that starts holds each state twice, as a snapshot and as its content, and a log of up to a quarter of it.</summary>
     public static long BudgetOf(long memory) => (long)((memory - Math.Min(LogBytes, memory / 4)) * 0.45);
@@ -69,7 +78,7 @@ internal readonly record struct QuotaPolicy(long Budget, long Used)
     /// <param name="weight">The bytes of memory for each: 1 for one node of a grain storage. See <see cref="WeightOf"/>.</param>
     public long RoomFor(long weight) => (Budget - Used) / weight;
 
-    /// <summary>By default, a group may grow into all memory that the other groups leave.</summary>
+    /// <summary>By default, a group may grow into all room that the other groups leave.</summary>
     public long WishFor(LocalGroup group) => group.Setting ?? Math.Clamp(
         group.Use.Bytes + RoomFor(group.Weight), Math.Clamp(MaxMemoryOfMinBytes / group.Weight, 1, MinBytes), group.IsTyped ? MaxTypedBytes : long.MaxValue);
 
@@ -82,7 +91,7 @@ internal readonly record struct QuotaPolicy(long Budget, long Used)
             .Append(new StateLimit(
                 [.. sharing.SelectMany(static one => Enumerable.Repeat(one.Name, one.Group.Nodes.Count))],
                 Math.Max(0, RoomFor(1)) + sharing.Sum(static one => one.Group.Weight * Math.Max(one.Group.Use.Bytes, MinBytes)),
-                $"the default quota of silo '{silo}', which follows its memory"));
+                $"the default quota of silo '{silo}', which follows its {(IsOfDisk ? "disk" : "memory")}"));
     }
 
     /// <summary>The quota to write; null to leave the log as it is.</summary>

@@ -9,7 +9,13 @@ internal sealed record LimitedGroup(string Name, bool IsTyped, long? Setting = n
 
 /// <summary>Adds up the states on this silo, keeps the quotas in the logs of their groups up to date, and warns before a quota is reached.</summary>
 internal sealed class QuotaWatch(
-    SiloNodes nodes, IEnumerable<LimitedGroup> groups, IOptions<RaftGrainsOptions> options, IServiceProvider services, [Clock] TimeProvider time)
+    SiloNodes nodes,
+    IEnumerable<LimitedGroup> groups,
+    IOptions<RaftGrainsOptions> options,
+    IServiceProvider services,
+    [Clock] TimeProvider time,
+    WriteAheadLog? log = null,
+    DiskWatch? disk = null)
     : SiloWorker(time), ISiloWarnings
 {
     private const int MaxWarnings = 5;
@@ -35,33 +41,49 @@ internal sealed class QuotaWatch(
 
     public IEnumerable<string> Warnings => _warnings;
 
-    private long Memory => options.Value.MemoryBytes ?? GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
+    /// <summary>Whether new copies of storage groups go to the disk.</summary>
+    private bool UsesEngine => log?.Stores.IsInUse == true;
 
-    private long Budget => QuotaPolicy.BudgetOf(Memory);
+    /// <summary>The engine's memory lies outside the heap, and a limit of the heap alone may leave room for it. So it takes half at most.</summary>
+    private long Memory => (options.Value.MemoryBytes ?? GC.GetGCMemoryInfo().TotalAvailableMemoryBytes) is var all && UsesEngine
+        ? all - Math.Min(log!.Stores.MemoryBytes, all / 2)
+        : all;
+
+    private DiskRoom Disk => disk?.Room ?? DiskRoom.Unlimited;
 
     /// <summary>The room that this silo has for a restore of some groups. Any thread may ask.</summary>
     /// <exception cref="IOException">The files cannot be used.</exception>
     public async Task<SiloRoom> RoomForAsync(string[] restored)
     {
-        (QuotaPolicy policy, List<Copy> copies) = Measure();
+        (QuotaPolicy memory, _, List<Copy> copies) = Measure();
         ILookup<string, Copy> local = copies.ToLookup(static copy => copy.Name, StringComparer.Ordinal);
-        long others = policy.Used - restored.SelectMany(group => local[group]).Sum(static copy => copy.Memory);
-        double granted = restored.Select(group => _groups.GetValueOrDefault(group)).Sum(group =>
+        long others = memory.Used - restored.SelectMany(group => local[group]).Sum(static copy => copy.Memory);
+        double granted = restored.Where(group => !GoesToDisk(group)).Select(group => _groups.GetValueOrDefault(group)).Sum(group =>
             group?.Setting is { } quota ? (double)quota * Math.Max(1, local[group.Name].Count()) * QuotaPolicy.WeightOf(default, group.IsTyped) : 0);
-        long disk = services.GetService<FileDisks>() is { } disks ? await disks.MeasureAsync() : long.MaxValue;
+        long free = services.GetService<FileDisks>() is { } disks ? await disks.MeasureAsync() : long.MaxValue;
         return new SiloRoom(
-            QuotaPolicy.RestoreLimitOf(Memory, granted) - others, QuotaPolicy.TrialLimitOf(Memory) - policy.Used, disk, Array.ConvertAll(restored, group => local[group].Count()))
+            QuotaPolicy.RestoreLimitOf(Memory, granted) - others, QuotaPolicy.TrialLimitOf(Memory) - memory.Used, free, Array.ConvertAll(restored, group => local[group].Count()))
         {
             TakesNodes = options.Value.HoldsNodes,
+            OnDisk = Array.ConvertAll(restored, GoesToDisk),
         };
     }
 
-    /// <inheritdoc cref="QuotaPolicy.LimitsOf"/>
-    public IEnumerable<StateLimit> LimitsOf(string silo)
+    /// <summary>Says why the silo has no room for a leader's snapshot of a storage group, or returns null. Any thread may ask.</summary>
+    public string? FindLack(string group, long bytes)
     {
-        (QuotaPolicy policy, List<Copy> copies) = Measure();
-        return policy.LimitsOf(silo, [.. Describe(copies).Where(static one => !one.Group.IsTyped).Select(static one => (one.Watched.Name, one.Group))]);
+        Copy[] others = [.. Measure().Copies.Where(copy => copy.Name != group)];
+        IEnumerable<Refill> running = others.Where(copy => GoesToDisk(copy.Name) == UsesEngine)
+            .Select(static copy => copy.Core?.IncomingSnapshot is var (received, size) ? new Refill(received, size) : null).OfType<Refill>();
+        return UsesEngine
+            ? RefillRoom.FindLackOnDisk(bytes, Disk, running)
+            : RefillRoom.FindLackInMemory(bytes, Memory, others.Sum(static copy => copy.Memory), running);
     }
+
+    /// <inheritdoc cref="QuotaPolicy.LimitsOf"/>
+    public IEnumerable<StateLimit> LimitsOf(string silo) => Describe(Measure()).Where(static one => !one.Group.IsTyped)
+        .GroupBy(static one => one.Policy, static one => (one.Watched.Name, one.Group))
+        .SelectMany(storages => storages.Key.LimitsOf(silo, [.. storages]));
 
     /// <summary>The size of a node's state, and its quota or 0. Any thread may ask.</summary>
     public (long StateBytes, long QuotaBytes) SizeOf(NodeServer node)
@@ -75,22 +97,29 @@ internal sealed class QuotaWatch(
         while (_groups.Count > 0 && !stop.IsCancellationRequested)
         {
             // A burst must not fill a small budget between two looks.
-            TimeSpan idle = TimeSpan.FromSeconds(Math.Clamp((double)Budget / (1 << 30), 0.2, 1));
+            TimeSpan idle = TimeSpan.FromSeconds(Math.Clamp((double)QuotaPolicy.BudgetOf(Memory) / (1 << 30), 0.2, 1));
             await DelayAsync((Look(stop) ? BusyPeriod : idle) + (PausePerNode * nodes.Count), stop);
         }
     }
 
     private static StateUse UseOf(RaftNode? core) => core?.StateMachine is IHasQuota machine ? machine.Use : new StateUse(core?.Snapshot?.EstimatedBytes ?? 0, null);
 
-    /// <summary>The groups with a quota that have running nodes among the copies.</summary>
-    private IEnumerable<(WatchedGroup Watched, LocalGroup Group)> Describe(List<Copy> copies)
+    private bool GoesToDisk(string group) => FileDisks.IsOfStorage(group) && UsesEngine;
+
+    /// <summary>A copy is in memory until its first snapshot, but only the disk limits its growth.</summary>
+    private bool FollowsDisk(Copy copy) => copy.Use.IsOnDisk || GoesToDisk(copy.Name);
+
+    /// <summary>The groups with a quota that have running nodes here, each with the policy for its place.</summary>
+    private IEnumerable<(WatchedGroup Watched, QuotaPolicy Policy, LocalGroup Group)> Describe(Usage usage)
     {
-        foreach (IGrouping<string, Copy> ofOneGroup in copies.Where(copy => copy.Core?.StateMachine is IHasQuota && _groups.ContainsKey(copy.Name)).GroupBy(static copy => copy.Name))
+        IEnumerable<Copy> limited = usage.Copies.Where(copy => copy.Core?.StateMachine is IHasQuota && _groups.ContainsKey(copy.Name));
+        foreach (IGrouping<string, Copy> ofOneGroup in limited.GroupBy(static copy => copy.Name))
         {
             // A copy that is catching up has a small state and an old quota.
             (WatchedGroup watched, Copy best) = (_groups[ofOneGroup.Key], ofOneGroup.MaxBy(static copy => copy.Core!.LastApplied));
             RaftNode core = best.Core!;
-            yield return (watched, new LocalGroup([.. ofOneGroup.Select(static copy => copy.Core!.Id).OrderBy(id => id != core.Id)], best.IsTyped, best.Use, watched.Setting)
+            NodeId[] local = [.. ofOneGroup.Select(static copy => copy.Core!.Id).OrderBy(id => id != core.Id)];
+            yield return (watched, FollowsDisk(best) ? usage.Disk : usage.Memory, new LocalGroup(local, best.IsTyped, best.Use, watched.Setting)
             {
                 IsAsleep = core.IsAsleep && watched.TendedBytes == best.Use.Bytes + best.Use.Unmeasured,
                 IsReplaying = best.IsReplaying,
@@ -102,16 +131,12 @@ internal sealed class QuotaWatch(
     /// <returns>Whether a state has changed its size, or may have.</returns>
     private bool Look(CancellationToken stop)
     {
-        (QuotaPolicy policy, List<Copy> copies) = Measure();
-        (WatchedGroup Watched, LocalGroup Group)[] limited = [.. Describe(copies)];
+        Usage usage = Measure();
+        (WatchedGroup Watched, QuotaPolicy Policy, LocalGroup Group)[] limited = [.. Describe(usage)];
         _tended.RemoveAll(static watched => watched.Tending.IsCompleted);
-        List<string> warnings = [];
-        if (QuotaPolicy.IsNear(policy.Used, policy.Budget) && Array.Exists(limited, static one => one.Group.Setting is null))
-        {
-            warnings.Add(FormattableString.Invariant($"its states are near their default quota: they take {policy.Used >> 20} of {policy.Budget >> 20} MiB of memory"));
-        }
-
-        foreach ((WatchedGroup watched, LocalGroup group) in limited)
+        List<string> warnings =
+            [.. limited.Where(static one => one.Group.Setting is null).Select(static one => one.Policy).Distinct().Select(static policy => policy.Warning).OfType<string>()];
+        foreach ((WatchedGroup watched, QuotaPolicy policy, LocalGroup group) in limited)
         {
             long quota = group.Use.Quota?.Bytes ?? (watched.Wish = policy.WishFor(group));
             if (warnings.Count < MaxWarnings && QuotaPolicy.IsNear(group.Use.Bytes, quota))
@@ -123,14 +148,13 @@ internal sealed class QuotaWatch(
         }
 
         _warnings = [.. warnings];
-        long bytes = copies.Sum(static copy => copy.Use.Bytes + copy.Use.Unmeasured);
+        long bytes = usage.Copies.Sum(static copy => copy.Use.Bytes + copy.Use.Unmeasured);
         long change = Math.Abs(bytes - _lastBytes);
         _lastBytes = bytes;
-        return change > policy.Budget / 1_000 || _tended.Count > 0;
+        return change > usage.Memory.Budget / 1_000 || _tended.Count > 0;
     }
 
-    /// <returns>The policy for the memory in use, and all nodes of the silo.</returns>
-    private (QuotaPolicy Policy, List<Copy> Copies) Measure()
+    private Usage Measure()
     {
         List<Copy> copies = [];
         bool isLoading = Time.GetElapsedTime(_createdAt) < WakingTime;
@@ -141,7 +165,10 @@ internal sealed class QuotaWatch(
             copies.Add(new Copy(server.Group, core, core is { HasCaughtUp: false }, UseOf(core)));
         }
 
-        return (new QuotaPolicy(Budget, copies.Sum(static copy => copy.Memory)) { IsLoading = isLoading }, copies);
+        return new Usage(
+            new QuotaPolicy(QuotaPolicy.BudgetOf(Memory), copies.Sum(static copy => copy.Memory)) { IsLoading = isLoading },
+            QuotaPolicy.OfDisk(Disk, copies.Where(FollowsDisk).Sum(static copy => copy.Use.Bytes)) with { IsLoading = isLoading },
+            copies);
     }
 
     /// <summary>Does not wait, so that a group without a majority delays no other.</summary>
@@ -159,13 +186,16 @@ internal sealed class QuotaWatch(
         }
     }
 
+    /// <param name="Copies">All nodes of the silo.</param>
+    private sealed record Usage(QuotaPolicy Memory, QuotaPolicy Disk, List<Copy> Copies);
+
     /// <param name="Name">The name of its group.</param>
     /// <param name="Core">Null while the node does not run.</param>
     private readonly record struct Copy(string Name, RaftNode? Core, bool IsReplaying, StateUse Use)
     {
         public bool IsTyped => Core?.StateMachine is IHasStandby;
 
-        public long Memory => QuotaPolicy.MemoryOf(Use, IsTyped);
+        public long Memory => Use.IsOnDisk ? 0 : QuotaPolicy.MemoryOf(Use, IsTyped);
     }
 
     /// <param name="setting">Its quota in the settings; null for the default.</param>

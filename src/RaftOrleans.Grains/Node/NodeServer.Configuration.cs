@@ -46,7 +46,7 @@ internal sealed partial class NodeServer
             {
                 Probe = ProbeAsync,
                 ChecksMemory = HasHome,
-                FindLack = FileDisks.IsOfStorage(_group) ? _services.GetService<FileDisks>()?.FindLack : null,
+                FindLack = FileDisks.IsOfStorage(_group) && _services.GetService<FileDisks>()?.FindLack is { } findLack ? bytes => findLack(_group, bytes) : null,
             };
             network.Disturbed = (message, happened, why) =>
                 _trace.Recorder?.Disturbed(_clock.Now, _id, _process?.Core, happened, message, why);

@@ -19,7 +19,7 @@ internal sealed class FileDisks(WriteAheadLog log, IDocuments shared, ILocalSilo
     public StateStores? Stores { get; init; }
 
     /// <summary>Says why the silo has no room for so many bytes of one storage group, or returns null.</summary>
-    public Func<long, string?>? FindLack { get; init; }
+    public Func<string, long, string?>? FindLack { get; init; }
 
     /// <summary>Whether a group, or the disk of one of its nodes, has states of grains. Evidence does not count.</summary>
     public static bool IsOfStorage(string name) => name.StartsWith(ProviderNames.StoragePrefix, StringComparison.Ordinal) && !name.Contains('@', StringComparison.Ordinal);

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Options;
 using Orleans.Serialization;
 using Orleans.Storage;
 using RaftOrleans.Consensus;
@@ -62,6 +63,42 @@ public sealed class QuotaTests
         Assert.InRange(15 + (await FillAsync(storage, 100)).Count, 23, 24);
         await WarnsAsync(host, "its states are near their default quota");
         await host.StopAsync();
+    }
+
+    [Fact]
+    public async Task With_an_engine_the_quota_and_a_restore_follow_the_disk_and_not_the_memory()
+    {
+        const int count = 200;
+        using TemporaryDirectory directory = new();
+        using IHost host = await StartAsync(directory, quota: null, memory: 1_480_000, RaftEngine.RocksDb);
+        (IGrainStorage storage, QuotaWatch watch) = (StorageOf(host), host.Get<QuotaWatch>());
+        await Task.WhenAll(Enumerable.Range(0, count).Select(key => storage.WriteStateAsync("s", Key(key), new GrainState<List<string>>([new string('x', Value)]))));
+        using MemoryStream backup = new();
+        await host.Get<IRaftBackup>().SaveToStreamAsync(backup);
+        await host.Get<IRaftBackup>().RestoreFromStreamAsync(backup, new RestoreOptions { Replace = true });
+        await ClearAsync(0);
+        Assert.Null(watch.FindLack("orleans-storage-Default-1", count * Value));
+        Assert.EndsWith("follows its disk", Assert.Single(watch.LimitsOf("alone")).Reason, StringComparison.Ordinal);
+
+        // The typed group has the memory for itself, less the engine's half.
+        Assert.InRange((await watch.RoomForAsync(["heap"])).Memory, 290_000, 300_000);
+
+        host.Get<IOptions<RaftGrainsOptions>>().Value.FreeDiskBytes = 0;
+        await WarnsAsync(host, "its states are near their default quota: they take 3 of the 0 MiB that its disk");
+        Assert.True(await host.Get<SiloLab>().Lab.WaitUntilAsync(async () => await TryGrowAsync() is RaftQuotaExceededException, TestGroup.Patience));
+        await ClearAsync(1);
+        Assert.Contains("the disk of this silo has room for 0 MiB", watch.FindLack("orleans-storage-Default-1", count * Value), StringComparison.Ordinal);
+        await host.StopAsync();
+
+        Task<Exception?> TryGrowAsync() => Record.ExceptionAsync(() => storage.WriteStateAsync("s", GrainId.Create("t", $"{Guid.NewGuid()}"), new GrainState<List<string>>(["x"])));
+
+        async Task ClearAsync(int key)
+        {
+            GrainState<List<string>> state = new([]);
+            await storage.ReadStateAsync("s", Key(key), state);
+            Assert.Equal(Value, Assert.Single(state.State!).Length);
+            await storage.ClearStateAsync("s", Key(key), state);
+        }
     }
 
     /// <summary>With ample memory no quota is written, so the files are like those of a version without quotas.</summary>
@@ -156,9 +193,10 @@ public sealed class QuotaTests
         return await heap.AskAsync(new Height());
     }
 
-    private static async Task<IHost> StartAsync(TemporaryDirectory directory, long? quota, long? memory = null)
+    private static async Task<IHost> StartAsync(TemporaryDirectory directory, long? quota, long? memory = null, RaftEngine engine = RaftEngine.Memory)
     {
-        HostApplicationBuilder builder = TestApplication.Lone(("Raft:Name", "alone"), ("Raft:Data", directory.Path), ("Raft:Quotas:heap", $"{quota}"));
+        HostApplicationBuilder builder = TestApplication.Lone(
+            ("Raft:Name", "alone"), ("Raft:Data", directory.Path), ("Raft:Quotas:heap", $"{quota}"), ("Raft:Engine", $"{engine}"));
         builder.AddRaftSilo();
         builder.UseOrleans(silo => silo.AddRaftGrainStorageAsDefault(storage => (storage.Groups, storage.Nodes, storage.QuotaBytes) = (1, 1, quota)));
         builder.Services.AddRaftGroup<Heap>("heap", nodes: 1).Configure<RaftGrainsOptions>(options => options.MemoryBytes = memory);

@@ -75,6 +75,9 @@ public sealed class RaftGrainsOptions
     /// <summary>The memory that default quotas follow; null for all that the process may use.</summary>
     internal long? MemoryBytes { get; set; }
 
+    /// <summary>Replaces the free bytes of the disk for the quotas; for tests.</summary>
+    internal long? FreeDiskBytes { get; set; }
+
     /// <inheritdoc cref="RaftSiloOptions.Engine"/>
     internal RaftEngine Engine { get; set; }
 

@@ -87,7 +87,7 @@ internal static class NodeServices
             provider.GetRequiredService<ClusterDocuments>().HasAllDisks)
         {
             Stores = provider.GetRequiredService<SiloEngine>().SetUp(),
-            FindLack = provider.GetRequiredService<SiloEngine>().FindLack,
+            FindLack = provider.GetRequiredService<QuotaWatch>().FindLack,
         });
         services.AddSingleton<SiloEngine>().AddFromExisting<IConfigurationValidator, SiloEngine>();
         SiloWorker.Add<StoreWatch>(services);

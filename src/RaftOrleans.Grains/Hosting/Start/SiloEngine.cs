@@ -47,11 +47,6 @@ internal sealed partial class SiloEngine(WriteAheadLog log, IOptions<RaftGrainsO
         Array.ForEach(StateEngines.FindOthers(log.Path, log.Id), LogOtherStores);
     }
 
-    /// <summary>Says why a leader's snapshot of a storage group cannot fit, whatever else the silo holds.</summary>
-    public string? FindLack(long bytes) => !log.Stores.IsInUse && 2 * bytes > Memory
-        ? $"it has {Text(bytes)}, which this silo must hold twice in its {Text(Memory)} of memory. Give it more, or set {Setting} to {RaftEngine.RocksDb}"
-        : null;
-
     private static string Text(long bytes) => FormattableString.Invariant($"{bytes >> 20} MiB");
 
     private string? FindLack()
@@ -65,10 +60,10 @@ internal sealed partial class SiloEngine(WriteAheadLog log, IOptions<RaftGrainsO
         (long inStores, long inFiles) = Task.Run(() => log.MeasureStatesAsync(FileDisks.IsOfStorage)).GetAwaiter().GetResult();
         long room = toMemory
             ? QuotaPolicy.RestoreLimitOf(Memory, services.GetServices<LimitedGroup>().Sum(static group => group.Setting ?? 0)) - inFiles
-            : log.Files.Space?.Free ?? long.MaxValue;
+            : (long?)(log.Files.Space?.Free / DiskRoom.NewStore) ?? long.MaxValue;
         return toMemory && inStores > 0 && inStores > room
             ? $"its states in {RaftEngine.RocksDb} would take {Text(inStores)} of memory, which has room for {Text(Math.Max(0, room))}. Give the silo more memory, or keep that engine"
-            : !toMemory && inFiles > room ? $"its states need {Text(inFiles)} of the disk while they move, which has {Text(room)} free"
+            : !toMemory && inFiles > room ? $"its states need {Text(inFiles)} of the disk while they move, which has room for {Text(room)}"
             : null;
     }
 
