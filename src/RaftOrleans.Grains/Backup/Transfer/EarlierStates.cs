@@ -8,7 +8,8 @@ namespace RaftOrleans.Grains;
 /// <param name="first">The first such state in the file.</param>
 internal sealed class EarlierStates(GroupDocuments group, TransferRecord first, ImportPlan plan)
 {
-    private readonly HashSet<string> _kept = new(StringComparer.Ordinal);
+    /// <summary>It may get every record of the file, so it must not hold their names.</summary>
+    private readonly LineIndex _kept = new();
     private long _mark;
 
     /// <summary>Whether a state of the file lies above the mark.</summary>
@@ -23,7 +24,7 @@ internal sealed class EarlierStates(GroupDocuments group, TransferRecord first, 
         {
             lock (_kept)
             {
-                _kept.Add(record.Name);
+                _kept.TryAdd(record);
             }
         }
         else if (version > _mark)
@@ -80,5 +81,5 @@ internal sealed class EarlierStates(GroupDocuments group, TransferRecord first, 
         .Where(document => document.Version > _mark && !document.Content.IsEmpty && StateNames.IsAmbiguous(document.Name));
 
     /// <summary>Whether a state is not one of the file's earlier states.</summary>
-    private bool IsOther(Document document) => !plan.IsEarlier(first.Storage, document.Name) || _kept.Contains(document.Name);
+    private bool IsOther(Document document) => !plan.IsEarlier(first.Storage, document.Name) || _kept.Find(first.Storage, document.Name).Line != 0;
 }
