@@ -12,4 +12,14 @@ internal class StorageDuties
 
     /// <inheritdoc cref="EarlierDisks.PlaceAmong"/>
     public virtual int PlaceAmong(int?[] owners) => EarlierDisks.PlaceAmong(owners);
+
+    /// <inheritdoc cref="StateStores.Open"/>
+    public virtual (PersistentState State, StorageWrite? Move) Open(StateStores stores, PersistentState disk, StateHome? home) => stores.Open(disk, home);
+
+    public virtual bool Flushes() => true;
+
+    public virtual bool WritesRemovals() => true;
+
+    /// <summary>Whether a sweep counts the disks that are set aside.</summary>
+    public virtual bool NamesStoresOfEarlierDisks() => true;
 }
