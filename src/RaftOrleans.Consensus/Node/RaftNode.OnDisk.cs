@@ -30,7 +30,7 @@ public partial class RaftNode
     /// <summary>Leader: the last entry that no follower needs, as far as the entries after it fit into the memory.</summary>
     private long HoldBack(long index)
     {
-        if (Role != Role.Leader || Home is not { } home)
+        if (Role != Role.Leader || Home is not { } home || !_rules.HoldsLogForFollowers())
         {
             return index;
         }

@@ -308,6 +308,9 @@ public class SafetyRules
     /// <summary>Whether a silent follower gets heartbeats beside the pieces of a snapshot. It answers no pieces while it reads the snapshot.</summary>
     internal virtual bool SendsHeartbeatsBesidePieces() => true;
 
+    /// <summary>Whether a leader with its state on the disk keeps the entries that a follower needs after its snapshot.</summary>
+    internal virtual bool HoldsLogForFollowers() => true;
+
     /// <summary>Whether an election gets more time while the disk is too slow to store the votes within an election timeout.</summary>
     internal virtual bool WaitsForSlowVotes() => true;
 

@@ -32,8 +32,65 @@ internal sealed class ApplicationFaultInjector(ApplicationWorld run, SimulatedGr
         Plan(ApplicationFaults.LostCalls, 4, LoseCalls);
         Plan(ApplicationFaults.Recreation, 1, () => Replace(disks: null));
         Plan(ApplicationFaults.Restore, 3, BackUpOrRestore);
+        if (run.Engines is { } engines)
+        {
+            PlanStoreFaults(engines);
+        }
+
         _world.At(FaultTime, Heal);
     }
+
+    /// <inheritdoc cref="FaultInjector.Replace"/>
+    public void Replace(NodeId node) => _nodeFaults!.Replace(node);
+
+    private void PlanStoreFaults(SimulatedEngines engines)
+    {
+        for (int faults = FaultTime > TimeSpan.Zero ? engines.Random.NextInt32(10) : 0; faults > 0; faults--)
+        {
+            _world.At(FaultTime * engines.Random.NextDouble(), () =>
+            {
+                if (Group?.Nodes[engines.Random.NextInt32(Group.Nodes.Count)] is { Stores: { } directory } node)
+                {
+                    (string name, Action<SimulatedStores, bool> set) = engines.DrawFault();
+                    run.Note($"fault: {name} {node.Id}");
+                    set(directory, true);
+                    _world.After(Span(), () => set(directory, false));
+                }
+            });
+        }
+
+        if (FaultTime > TimeSpan.Zero && engines.Random.Chance(0.3))
+        {
+            _world.At(FaultTime * 0.8 * engines.Random.NextDouble(), () => LetStoreRunAhead(engines.Random));
+        }
+
+        if (engines.Plan.HasDamage)
+        {
+            _world.At(FaultTime * (0.3 + (0.7 * engines.Random.NextDouble())), () => engines.TryHarm());
+        }
+    }
+
+    /// <summary>The log of a node stalls, a new term begins, and the node crashes. Its store may have entries of that term by then.</summary>
+    private void LetStoreRunAhead(DeterministicRandom random)
+    {
+        if (Group is { Leader: { } leader } group && group.Nodes[random.NextInt32(group.Nodes.Count)] is { Stores: { } directory } node)
+        {
+            run.Note($"fault: stalled log of {node.Id}");
+            TimeSpan time = _plan.Nodes.Options.ElectionTimeoutMax * (2 + (4 * random.NextDouble()));
+            node.StallDisk(time);
+            group.StepDown(leader.Id);
+            _world.After(time * 0.9, () => (IsOver ? null : directory)?.Restart());
+        }
+    }
+
+    /// <summary>Does what a silo and the keeper do: a node with a damaged store is replaced, and any other starts again.</summary>
+    private void OnStopped(SimulatedGroup group, SimulatedNode node) => _world.After(node.Stop == NodeStop.DiskLost ? TimeSpan.Zero : SimulatedEngines.RetryAfter, () =>
+    {
+        if (Group == group && node.Failure is not null)
+        {
+            (node.Stop == NodeStop.DiskLost ? () => Replace(node.Id) : (Action)node.Start)();
+        }
+    });
 
     private void Plan(ApplicationFaults kind, int times, Action fault)
     {
@@ -63,6 +120,12 @@ internal sealed class ApplicationFaultInjector(ApplicationWorld run, SimulatedGr
                     run.Fail($"{violation.Property}", $"{violation.Fact}; but {violation.Conflict}", violation.Property);
                 }
             };
+            if (run.Engines is not null)
+            {
+                group.StoreChecks = new StoreChecks(run, settings.Options);
+                group.ProcessStopped = (node, _) => OnStopped(group, group.Node(node));
+            }
+
             foreach (SimulatedNode node in group.Nodes.Where(_ => _plan.Has(ApplicationFaults.ClockJumps)))
             {
                 node.SetClockForward(Jump());
@@ -157,13 +220,14 @@ internal sealed class ApplicationFaultInjector(ApplicationWorld run, SimulatedGr
             process.Thaw();
         }
 
+        run.Engines?.Heal();
         _nodeFaults!.Heal();
         Settle();
     }
 
     private void Settle()
     {
-        if (_nodeFaults!.HasSettled())
+        if (run.Engines?.HasDamage != true && _nodeFaults!.HasSettled())
         {
             _healed.SetResult();
         }

@@ -42,9 +42,12 @@ internal enum ApplicationFaults
 internal sealed record ApplicationPlan(ApplicationWorkload Workload, SearchPlan Nodes, ApplicationFaults Faults, int Processes)
 {
     /// <summary>A restored disk belongs to the member that it was, so the members of a group that may lose its history stay the same.</summary>
-    private const FaultKinds ChangesMembers = FaultKinds.MembershipChanges | FaultKinds.Wipes | FaultKinds.BitRot;
+    public const FaultKinds ChangesMembers = FaultKinds.MembershipChanges | FaultKinds.Wipes | FaultKinds.BitRot;
 
     public long Seed => Nodes.Seed;
+
+    /// <summary>Null if all documents stay in memory.</summary>
+    public EnginePlan? Engines { get; init; }
 
     /// <param name="workload">The workload, or null to draw one.</param>
     public static ApplicationPlan Draw(long seed, ApplicationWorkload? workload = null)

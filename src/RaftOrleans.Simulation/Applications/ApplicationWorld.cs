@@ -17,6 +17,7 @@ internal sealed class ApplicationWorld
     {
         (World, Plan, _bug) = (world, plan, bug);
         Random = world.RandomFor(RandomPurpose.Workload);
+        Engines = plan.Engines is { } engines ? new SimulatedEngines(this, engines) : null;
     }
 
     public World World { get; }
@@ -28,6 +29,9 @@ internal sealed class ApplicationWorld
 
     /// <summary>The random numbers of the workload.</summary>
     public DeterministicRandom Random { get; }
+
+    /// <summary>Null if all documents stay in memory.</summary>
+    public SimulatedEngines? Engines { get; }
 
     public TimeSpan Now => World.Now;
 
@@ -90,9 +94,13 @@ internal sealed class ApplicationWorld
             StateTime = Plan.Nodes.StateTime,
             Rules = Duties(rules ?? SafetyRules.Standard),
             Host = Duties(HostDuties.Standard),
+            NewDirectory = Engines is null ? null : Engines.NewDirectory,
         });
         _faults.Start();
     }
+
+    /// <inheritdoc cref="FaultInjector.Replace"/>
+    public void Replace(NodeId node) => _faults!.Replace(node);
 
     /// <summary>Starts another process. Most share the machine, and so the links, of a node.</summary>
     public SimulatedProcess NewProcess()
@@ -149,6 +157,7 @@ internal sealed class ApplicationWorld
         Spawn(async () =>
         {
             await Plan.Workload.RunAsync(this);
+            Engines?.Finish();
             _ended.TrySetResult();
         });
         return _ended.Task;

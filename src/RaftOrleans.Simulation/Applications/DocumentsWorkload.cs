@@ -15,14 +15,18 @@ internal sealed class DocumentsWorkload : ApplicationWorkload
         new("collected-without-fence", "a collected state no longer fences an activation that has not seen it", ClearedStatesRun.Fenced, new WithoutFence()),
         new("claims-renewed-blindly", "a process renews the claim on a state that another writer has cleared", ClearedStatesRun.Fenced, new RenewsAll()),
         new("claims-never-renewed", "a collection fences an activation that has only been idle", ClearedStatesRun.IdleWrites, new NeverRenews()),
+        .. EngineBugs.OfNodes,
     ];
+
+    public override ApplicationPlan Adapt(ApplicationPlan plan, DeterministicRandom random) =>
+        EnginePlan.AddTo(plan, chance: 0.4) is var adapted && CatchUpRun.IsOf(adapted) ? CatchUpRun.Adapt(adapted) : adapted;
 
     public override async Task RunAsync(ApplicationWorld world)
     {
         world.Start(static () => new DocumentStore());
         (long Version, int Epoch) highest = default;
         SortedSet<(int Epoch, long Version)> replaced = [];
-        await Task.WhenAll(world.Processes.Select(WriteAsync).Append(world.Plan.Seed % 2 == 0 ? new ClearedStatesRun(world).RunAsync() : Task.CompletedTask));
+        await Task.WhenAll(world.Processes.Select(WriteAsync).Append(RunBesideAsync(world)));
         await world.HealedAsync();
         Document last = await new DocumentClient(world.NewClient(world.Processes[0])).FindAsync(Document);
         world.Require(highest.Epoch != world.Epoch || last.Version >= highest.Version, "acknowledged", () => $"version {highest.Version} is lost");
@@ -58,6 +62,13 @@ internal sealed class DocumentsWorkload : ApplicationWorkload
             }
         }
     }
+
+    private static Task RunBesideAsync(ApplicationWorld world) =>
+        world.Plan.Seed % 2 == 0 ? new ClearedStatesRun(world).RunAsync()
+        : world.Engines is null ? Task.CompletedTask
+        : CatchUpRun.IsOf(world.Plan) ? new CatchUpRun(world).RunAsync()
+        : new ManyDocumentsRun(world, world.Processes[0], new DocumentClient(world.NewClient(world.Processes[0])), () => world.Epoch)
+            .RunAsync(world.Plan.Nodes.FaultTime / 10, () => world.HasFaults);
 
     private sealed class WithoutFloor : ClientDuties
     {

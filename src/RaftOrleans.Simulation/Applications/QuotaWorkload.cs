@@ -19,14 +19,17 @@ internal sealed class QuotaWorkload : ApplicationWorkload
     public override ApplicationPlan Adapt(ApplicationPlan plan, DeterministicRandom random)
     {
         SearchPlan nodes = plan.Seed % 4 == 2 ? plan.Nodes.WithStandby() : plan.Nodes;
-        return plan with
+        plan = plan with
         {
             Faults = plan.Faults & ~(ApplicationFaults.LostHistory | ApplicationFaults.NarrowLinks),
             Nodes = nodes with { Options = nodes.Options with { SnapshotChunkBytes = Math.Max(nodes.Options.SnapshotChunkBytes, 2 * MaxValueBytes) } },
         };
+        return IsTyped(plan) ? plan : EnginePlan.AddTo(plan, chance: 0.5, scale: 50);
     }
 
-    public override Task RunAsync(ApplicationWorld world) => new Run(world, isTyped: world.Plan.Seed % 3 != 0).RunAsync();
+    public override Task RunAsync(ApplicationWorld world) => new Run(world, IsTyped(world.Plan)).RunAsync();
+
+    private static bool IsTyped(ApplicationPlan plan) => plan.Seed % 3 != 0;
 
     internal sealed class Shelf : IApply<Store, bool>, IAnswer<ListKeys, int[]>
     {

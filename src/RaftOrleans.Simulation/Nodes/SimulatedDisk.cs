@@ -71,6 +71,9 @@ internal sealed class SimulatedDisk(
     /// <summary>The state that a restart reads back.</summary>
     public PersistentState Durable => _content.State;
 
+    /// <summary>The snapshot that a restart reads back.</summary>
+    public Snapshot? Snapshot => _content.Snapshot;
+
     /// <summary>The last entry that was removed at the front of the log.</summary>
     public LogPosition LogBase => _content.Base;
 
@@ -83,7 +86,7 @@ internal sealed class SimulatedDisk(
     /// <summary>How the log differs from what was written to it; null where it does not.</summary>
     public string? Mistake { get; private set; }
 
-    /// <summary>Holds a state from the beginning; only while it is empty.</summary>
+    /// <summary>Replaces its content. A write-ahead log must still be empty.</summary>
     public void Load(PersistentState state)
     {
         log?.Write(Together([new StorageWrite(1, state.HardState, state.Snapshot, new LogStart(state.LogBase, IsReset: true), 0, [state.Entries.ToArray()])]));

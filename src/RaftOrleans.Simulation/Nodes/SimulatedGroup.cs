@@ -80,6 +80,9 @@ public sealed partial class SimulatedGroup : IDurableLogs
 
     internal SimulatedWatch Watch { get; }
 
+    /// <summary>Null unless its nodes can have stores.</summary>
+    internal StoreChecks? StoreChecks { get; set; }
+
     /// <summary>Whether the nodes are to trace.</summary>
     internal bool IsTracing => Tracer is not null || Recorder is not null;
 
@@ -241,7 +244,7 @@ public sealed partial class SimulatedGroup : IDurableLogs
     /// <summary>Gives a crashed node the first snapshot of a restored group.</summary>
     internal void Seed(NodeId node, HardState hardState, Snapshot snapshot)
     {
-        Node(node).Load(new PersistentState(hardState, snapshot, snapshot.Last, []));
+        Node(node).Load(new PersistentState(hardState, Node(node).FileOfSeed(snapshot), snapshot.Last, []));
         _invariants.BeginsAfter(snapshot.Last.Index);
     }
 
@@ -340,6 +343,7 @@ public sealed partial class SimulatedGroup : IDurableLogs
             _invariants.CheckTime(node, _world.Now);
         }
 
+        StoreChecks?.Stepped(node, output);
         Stepped?.Invoke(node, output);
         if (output.Write?.LogStart is not null)
         {

@@ -42,6 +42,9 @@ public sealed record SimulatedGroupSettings
     /// <summary>Makes a disk of a silo.</summary>
     internal Func<ISiloDisk> NewDisk { get; init; } = static () => new SimulatedLog();
 
+    /// <summary>Makes the directory of a node that is a silo of its own, in a group of documents with stores; otherwise null.</summary>
+    internal Func<SimulatedStores>? NewDirectory { get; init; }
+
     /// <summary>
     /// Gives the node of the user for each start of a process; null for the nodes of this project. The key-value store is what they replicate.
     /// </summary>

@@ -25,7 +25,7 @@ public sealed partial class SimulatedNode
         protected override TimeSpan StepTime => IsStalled ? _stalledUntil - server._world.Now + server.StepTime : server.StepTime;
 
         /// <summary>As in a silo, where the disk is that of a silo.</summary>
-        protected override bool WritesSnapshotsBeside => server._disk.IsLog;
+        protected override bool WritesSnapshotsBeside => server._disk.IsLog || HasStores;
 
         /// <summary>As programs do that call fsync.</summary>
         protected override bool WaitsForDisk => server._group.Settings.Guest is not null;
@@ -92,13 +92,19 @@ public sealed partial class SimulatedNode
             && (!IsWatched(core.StateMachine) || server._group.Differs is not null)
             && ((settings.Rules == SafetyRules.Standard && settings.Host == HostDuties.Standard) || !settings.Host.LeavesStateToLog());
 
-        protected override void Write(StorageWrite write) => server._disk.Write(write);
+        protected override void Write(StorageWrite write) => server._disk.Write(server.Stored?.WithFile(write) ?? write);
 
         protected override void Sync() =>
             server._world.Schedule(server._disk.Sync(), ScheduledEventKind.DiskSync, server, null, server._disk.Generation);
 
         protected override void Prepare(Snapshot snapshot, Action prepared) => InThisLife(() =>
         {
+            if (HasStores)
+            {
+                Save(snapshot, prepared);
+                return;
+            }
+
             server._disk.Prepare(snapshot);
             prepared();
         });
@@ -132,7 +138,7 @@ public sealed partial class SimulatedNode
         protected override void Lost(Message message, string why) => server.NoteLost(message, why);
 
         protected override bool IsOfNode(Exception error) =>
-            IsOfCode(error) || error is NewerVersionException || (Core is { } core && IsOfApplication(core.StateMachine));
+            IsOfCode(error) || error is NewerVersionException || (HasStores && EngineDisk.IsOfStore(error)) || (Core is { } core && IsOfApplication(core.StateMachine));
 
         /// <summary>Does something after the time that long work takes, unless the process has ended.</summary>
         private void InThisLife(Action work)
@@ -151,7 +157,11 @@ public sealed partial class SimulatedNode
         protected override void Failed(string what, Exception error, bool isDisk)
         {
             NodeStop stop = NodeStatuses.StopOf(error);
-            if (isDisk || stop != NodeStop.None)
+            if (HasStores && EngineDisk.IsOfStore(error))
+            {
+                server.StopForStore(error);
+            }
+            else if (isDisk || stop != NodeStop.None)
             {
                 server.Crash();
                 server.Tell(error.Message, stop);

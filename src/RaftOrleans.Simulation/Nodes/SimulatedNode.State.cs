@@ -9,7 +9,7 @@ public sealed partial class SimulatedNode
         private TimeSpan _accounted;
         private TimeSpan _stalledUntil;
 
-        protected override bool LendsState => server._stateWork is not null;
+        protected override bool LendsState => server._stateWork is not null || HasStores;
 
         private bool IsStalled => _stalledUntil > server._world.Now;
 
@@ -28,6 +28,12 @@ public sealed partial class SimulatedNode
 
         protected override void Begin(StateLoan loan)
         {
+            if (HasStores)
+            {
+                UseStores(() => loan.Run(() => server.Stores!.Clock), () => LoanDone(loan));
+                return;
+            }
+
             StateWork time = server._stateWork!;
             loan.Run(() => time.Clock);
             Lend(Core!.StateMachine, loan.Took, () => LoanDone(loan));
@@ -35,6 +41,12 @@ public sealed partial class SimulatedNode
 
         private void Run(SnapshotWork work)
         {
+            if (HasStores)
+            {
+                UseStores(work.Run, () => WorkDone(work));
+                return;
+            }
+
             TimeSpan began = server._stateWork?.Clock ?? TimeSpan.Zero;
             try
             {

@@ -44,7 +44,7 @@ public sealed partial class SimulatedNode
     public RaftNode? Core => _host.Core;
 
     /// <summary>The state that a restart would read back from its disk.</summary>
-    public PersistentState Durable => _disk.Durable;
+    public PersistentState Durable => Stored?.Durable ?? _disk.Durable;
 
     /// <summary>Why its process ended by itself or does not start; null where it runs, or a user has ended it.</summary>
     public string? Failure { get; private set; }
@@ -66,8 +66,9 @@ public sealed partial class SimulatedNode
         ? _disk.Holds(position)
         : _lostDisks.TryGetValue(incarnation, out SimulatedDisk? lost) && lost.Holds(position);
 
-    /// <summary>Puts something on its disk before it has ever started.</summary>
-    internal void Load(PersistentState state) => _disk.Load(state);
+    /// <summary>Puts something on its disk before it has ever started. Documents from another store become a file.</summary>
+    internal void Load(PersistentState state) =>
+        _disk.Load(state.Snapshot is { Documents.View.Stored: not null } stored ? state with { Snapshot = stored.With(stored.ToBytes()) } : state);
 
     internal void Start()
     {
@@ -91,22 +92,27 @@ public sealed partial class SimulatedNode
             _world.Log.Note(Id, "cuts a torn record at the end of what its disk holds");
         }
 
+        if (OpenDisk() is not { } state)
+        {
+            return;
+        }
+
         ulong seed = settings.Host.SeedsApart()
             ? _world.SeedFor(RandomPurpose.Node, (_group.Number << 16) + Id.Number, ++_starts)
             : _world.SeedFor(RandomPurpose.Node, _group.Number << 16);
-        IStateMachine machine = settings.StateMachine();
-        _stateWork = settings.StateTime <= TimeSpan.Zero || settings.Guest is not null ? null : new StateWork(
+        IStateMachine machine = Stored?.Home is { } home ? new DocumentStore { Home = home } : settings.StateMachine();
+        _stateWork = settings.StateTime <= TimeSpan.Zero || settings.Guest is not null || Stored is not null ? null : new StateWork(
             _world.RandomFor(RandomPurpose.StateWork, _group.Number, (Lives << 16) + Id.Number), settings.StateTime, settings.Options.HeartbeatInterval / 2);
         machine = _stateWork is null ? machine : TimedMachine.Of(machine, _stateWork, settings.MayFreeze, settings.StateMachine);
         RaftNode core;
         try
         {
             core = settings.Guest is { } guest
-                ? new GuestNode(guest(Id), _world, settings.GuestCommands, Id, _founders, settings.Options, _disk.Durable, machine, seed, _clock.Now)
-                : new RaftNode(Id, _founders, settings.Options, _disk.Durable, machine, seed, _clock.Now, settings.Rules);
+                ? new GuestNode(guest(Id), _world, settings.GuestCommands, Id, _founders, settings.Options, state, machine, seed, _clock.Now)
+                : new RaftNode(Id, _founders, settings.Options, state, machine, seed, _clock.Now, settings.Rules);
             (core.IsTracing, core.ChecksMemory) = (_group.IsTracing, settings.ChecksMemory);
             core.LaterRules = _world.Options.Revision == 0 ? EarlierRules.Instance : core.LaterRules;
-            if (_disk.IsLog || _stateWork is not null)
+            if (_disk.IsLog || _stateWork is not null || Stored is not null)
             {
                 core.LeaveSnapshotWorkToHost(_clock.Now);
             }
@@ -137,17 +143,8 @@ public sealed partial class SimulatedNode
     /// <summary>Ends the process; what the disk had not synced may be lost.</summary>
     internal void Crash()
     {
-        if (Process == ProcessState.Crashed)
-        {
-            return;
-        }
-
-        LastSeen = _world.Now;
-        Note("crash", TraceEvents.Crash);
-        Failure = null;
-        _disk.Crash();
-        _host.End();
-        _group.Watch.Changed();
+        (IsSilo ? Stores : null)?.Follow(isUp: false);
+        EndLife();
     }
 
     /// <summary>Ends the process and removes its disk. The node forgets its promises, so it returns as another member.</summary>
@@ -164,7 +161,8 @@ public sealed partial class SimulatedNode
         }
 
         bool wasDiskFaulty = IsDiskFaulty;
-        _disk = NewDisk(_disk.Generation + 1);
+        GiveUpStores();
+        (_disk, Stored) = (NewDisk(_disk.Generation + 1), null);
         _hasStarted = false;
         Note("wipe", TraceEvents.Wipe);
         if (wasDiskFaulty)
@@ -194,6 +192,22 @@ public sealed partial class SimulatedNode
 
         Note("resume", TraceEvents.Resume);
         _host.Resume();
+        _group.Watch.Changed();
+    }
+
+    private void EndLife()
+    {
+        if (Process == ProcessState.Crashed)
+        {
+            return;
+        }
+
+        LastSeen = _world.Now;
+        Note("crash", TraceEvents.Crash);
+        Failure = null;
+        _disk.Crash();
+        Stored?.Close();
+        _host.End();
         _group.Watch.Changed();
     }
 

@@ -53,6 +53,9 @@ internal sealed class FaultInjector
         }
     }
 
+    /// <inheritdoc cref="MembershipChurn.Wipe(NodeId)"/>
+    public void Replace(NodeId node) => _churn.Wipe(node);
+
     /// <summary>Causes no more faults, because the group is gone.</summary>
     public void Abandon() => IsOver = true;
 

@@ -84,7 +84,8 @@ internal sealed class MembershipChurn(World world, SimulatedGroup group, SearchP
         }
     }
 
-    private void Wipe(NodeId victim)
+    /// <summary>Takes the disk of a node away. The caller knows that the group can do without it.</summary>
+    public void Wipe(NodeId victim)
     {
         group.Wipe(victim);
         group.Restart(victim);

@@ -242,4 +242,5 @@ internal enum RandomPurpose
     StateWork = 20,
     Client = 30,
     Application = 31,
+    Engines = 32,
 }

@@ -18,12 +18,13 @@ internal sealed class BackupWorkload : ApplicationWorkload
         new("recovery-takes-any-copy", "a recovery uses the first copy that it finds", BackupRun.Acknowledged, new TakesAnyCopy()),
         new("backup-before-recovery", "a backup that was claimed first goes before a recovery", SimulatedFirstStart.RestoredFirst, new RecoveryWaits()),
         new("first-start-asks-once", "a silo that has found no claim never looks again", SimulatedFirstStart.RestoredFirst, new AsksOnce()),
+        EngineBugs.OfRestores,
     ];
 
     public override ApplicationPlan Adapt(ApplicationPlan plan, DeterministicRandom random)
     {
         plan = new RepairWorkload().Adapt(plan, random);
-        return plan with { Nodes = plan.Nodes with { FaultTime = plan.Nodes.FaultTime / 3 } };
+        return EnginePlan.AddTo(plan with { Nodes = plan.Nodes with { FaultTime = plan.Nodes.FaultTime / 3 } }, chance: 0.4);
     }
 
     public override Task RunAsync(ApplicationWorld world) => new BackupRun(world).RunAsync();

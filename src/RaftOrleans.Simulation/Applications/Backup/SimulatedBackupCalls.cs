@@ -92,25 +92,35 @@ internal sealed class SimulatedBackupCalls(KeptCluster cluster, SimulatedProcess
                select new CutLeader(kept.Stored.Group!, input => (node.Core == core ? node : null)?.Input("backup", input)),
         ]);
 
-        public Stream Open(GroupImage image)
+        public Stream Open(GroupImage image) => UseFiles<Stream>(() =>
         {
             MemoryStream bytes = new();
             image.Write(bytes);
             bytes.Position = 0;
             return bytes;
-        }
+        });
 
         public IStateMachine Create(string machine) => KeptCluster.Machines.Create(machine);
+
+        public IStateHome? OpenScratch(StateOrder order) => order.StateMachine == StateMachineRegistry.Documents ? silo.Stores?.OpenScratch() : null;
 
         public async Task<T> RunAsync<T>(Func<T> work)
         {
             await calls._run.DelayAsync(calls._run.Random.NextTime(TimeSpan.Zero, TimeSpan.FromMilliseconds(100)));
-            return work();
+            return Beside(work);
         }
 
         public Task SeedAsync(string group, RestoreMark mark, Snapshot snapshot)
         {
-            calls._kept.Group(group).Node(mark.Seed).Seed(IsAlive ? silo : throw new LabException(LabFailure.Unavailable, $"{silo} has stopped"), mark, snapshot);
+            try
+            {
+                calls._kept.Group(group).Node(mark.Seed).Seed(IsAlive ? silo : throw new LabException(LabFailure.Unavailable, $"{silo} has stopped"), mark, snapshot);
+            }
+            catch (IOException failure)
+            {
+                throw Unavailable(failure);
+            }
+
             calls._run.Require(
                 snapshot.Length <= calls._kept.FreeBytes,
                 Fits,
@@ -124,7 +134,23 @@ internal sealed class SimulatedBackupCalls(KeptCluster cluster, SimulatedProcess
             calls._kept.FreeBytes,
             Array.ConvertAll(groups, group => calls._kept.Group(group).Stored.Homes.Values.Count(home => home == silo.Name))));
 
-        public Task<PersistentState> ReadEarlierAsync(string group, NodeId member) => Task.FromResult(calls._kept.Group(group).DiskOf(member, silo));
+        public Task<PersistentState> ReadEarlierAsync(string group, NodeId member) => Task.FromResult(UseFiles(() => calls._kept.Group(group).ReadDisk(member, silo)));
+
+        private T Beside<T>(Func<T> work) => silo.Stores is { } stores ? stores.Beside(work) : work();
+
+        private T UseFiles<T>(Func<T> work)
+        {
+            try
+            {
+                return Beside(work);
+            }
+            catch (Exception failure) when (EngineDisk.IsOfStore(failure))
+            {
+                throw Unavailable(failure);
+            }
+        }
+
+        private LabException Unavailable(Exception failure) => new(LabFailure.Unavailable, $"{silo} cannot use its files: {failure.Message}", failure);
     }
 
     private sealed class Remote(SimulatedBackupCalls calls, Host? from, KeptSilo to) : IBackupSilo

@@ -15,7 +15,7 @@ internal sealed class CopyFaults
     public CopyFaults(KeptCluster cluster, RepairFaults faults)
     {
         (_cluster, _faults, _random) = (cluster, faults, cluster.Run.Random);
-        (_sound, _waitsForMove) = (new Queue<KeptGroup>(cluster.Groups.Where(_ => _random.Chance(0.8))), _random.Chance(0.4));
+        (_sound, _waitsForMove) = (new Queue<KeptGroup>(cluster.Groups.Where(group => group.Flawed is not null && _random.Chance(0.8))), _random.Chance(0.4));
         foreach (KeptGroup group in cluster.Groups)
         {
             group.Differed = node => Strike(group, node);

@@ -24,6 +24,12 @@ internal sealed class GroupHistory
         });
         Group.Nodes.ToList().ForEach(static node => node.Crash());
         Committed = record.Restore is { } mark ? Membership.Of(mark.Members) : Group.Founders;
+        if (run.Engines is not null && group.StateMachine == StateMachineRegistry.Documents)
+        {
+            Group.StoreChecks = new StoreChecks(run, group.Options);
+            Group.ProcessStopped = (node, _) => run.World.After(SimulatedEngines.RetryAfter, Group.Node(node).Stop == NodeStop.None ? kept.Apply : static () => { });
+        }
+
         Group.Differs = node => kept.Node(node).Differ();
         Group.Stepped = (core, _) => (_committedIndex, Committed) = core.MembershipIndex > _committedIndex && core.MembershipIndex <= core.CommitIndex
             ? (core.MembershipIndex, core.Membership)

@@ -9,8 +9,8 @@ internal sealed class KeptGroup
     private readonly ApplicationWorld _run;
     private readonly List<KeptNode> _nodes = [];
 
-    /// <summary>The disks of former members.</summary>
-    private readonly List<(FormerMember Former, PersistentState Disk)> _earlier = [];
+    /// <summary>The disks of former members. The checks read the content, and silos the files if there are any.</summary>
+    private readonly List<(FormerMember Former, PersistentState Disk, EngineDisk? Files)> _earlier = [];
 
     /// <summary>The earliest first. A restore begins another, and the one before lasts until all its nodes have heard of that.</summary>
     private readonly List<GroupHistory> _histories = [];
@@ -86,6 +86,7 @@ internal sealed class KeptGroup
     /// <summary>Gives a silo that is down other files. A node that they do not have has lost its disk.</summary>
     public void Restore(KeptSilo silo, List<(NodeId Node, PersistentState State)> copy)
     {
+        _earlier.FindAll(one => one.Former.Silo == silo.Name).ForEach(static one => one.Files?.Delete());
         _earlier.RemoveAll(one => one.Former.Silo == silo.Name);
         foreach (KeptNode node in NodesOn(silo))
         {
@@ -117,12 +118,13 @@ internal sealed class KeptGroup
         NodesOn(silo).Where(static node => node.IsConfigured).Select(node => NodeReport.Of(Name, node.Status, peer => HomeOf(peer)?.Name));
 
     /// <summary>Keeps the disk of a member that gives way, in the places that the files of a silo have.</summary>
-    public void SetAside(FormerMember former, PersistentState disk)
+    public void SetAside(FormerMember former, PersistentState disk, EngineDisk? files = null)
     {
         int[] taken = [.. _earlier.Index().Where(one => IsOfNode(one.Item.Former, former)).Select(static one => one.Index)];
         int place = _run.Duties(StorageDuties.Standard).PlaceAmong(
             [.. Enumerable.Range(0, EarlierDisks.MaxPerNode).Select(place => place < taken.Length ? _earlier[taken[place]].Former.Node.Incarnation : (int?)null)]);
-        _earlier.Add((former, disk));
+        _earlier.Add((former, disk, files));
+        files?.IsSetAside = true;
         if (place < taken.Length)
         {
             Delete(_earlier[taken[place]]);
@@ -132,6 +134,11 @@ internal sealed class KeptGroup
     /// <summary>The disk of a present or former member on a silo; empty if there is none.</summary>
     public PersistentState DiskOf(NodeId member, KeptSilo silo) => CopyOf(silo).Find(one => one.Node == member).State
         ?? _earlier.Find(one => one.Former == new FormerMember(member, silo.Name)).Disk ?? PersistentState.Empty;
+
+    /// <summary>The same as the silo reads it, with the documents from its own store.</summary>
+    public PersistentState ReadDisk(NodeId member, KeptSilo silo) =>
+        (NodesOn(silo).FirstOrDefault(node => !node.IsDiskLost && node.Server.Id == member)?.Server.Stored
+            ?? _earlier.Find(one => one.Former == new FormerMember(member, silo.Name)).Files)?.Read() ?? DiskOf(member, silo);
 
     /// <summary>A silo deletes the disk of a former member.</summary>
     public Task DropAsync(FormerMember former)
@@ -146,9 +153,10 @@ internal sealed class KeptGroup
 
     private static bool IsOfNode(FormerMember one, FormerMember other) => (one.Silo, one.Node.Number) == (other.Silo, other.Node.Number);
 
-    private void Delete((FormerMember Former, PersistentState Disk) earlier)
+    private void Delete((FormerMember Former, PersistentState Disk, EngineDisk? Files) earlier)
     {
         _earlier.Remove(earlier);
+        earlier.Files?.Delete();
         _run.Note($"{earlier.Former.Silo} deletes the disk of {earlier.Former.Node} of group '{Name}'");
         Deleted?.Invoke(new StoredDisk(this, earlier.Former.Node, earlier.Disk));
     }

@@ -49,7 +49,7 @@ internal sealed class KeptNode(KeptCluster cluster, KeptGroup group, GroupHistor
 
         if (Server.Process == ProcessState.Crashed && !IsDiskLost && !_activation.HasDiffered)
         {
-            group.Starting = Server.Id;
+            (group.Starting, Server.Stores) = (Server.Id, History.Group.StoreChecks is null ? null : Home!.Stores);
             Server.Start();
         }
 
@@ -150,8 +150,14 @@ internal sealed class KeptNode(KeptCluster cluster, KeptGroup group, GroupHistor
         {
             cluster.Run.Note($"{server.Id} of group '{group.Name}' is seeded");
             server.Crash();
-            History.Group.Seed(server.Id, hardState, snapshot);
-            Apply();
+            try
+            {
+                History.Group.Seed(server.Id, hardState, snapshot);
+            }
+            finally
+            {
+                Apply();
+            }
         }
     }
 
@@ -191,8 +197,10 @@ internal sealed class KeptNode(KeptCluster cluster, KeptGroup group, GroupHistor
     {
         if (Home is not null && !IsDiskLost && Server.Durable is { LastIndex: > 0 } or { Snapshot: not null })
         {
-            group.SetAside(new FormerMember(Server.Id, Home.Name), Server.Durable);
+            group.SetAside(new FormerMember(Server.Id, Home.Name), Server.Durable, Server.Stored);
         }
+
+        Server.GiveUpStores();
     }
 
     private void Become(GroupHistory current, int incarnation)

@@ -18,6 +18,9 @@ internal sealed class KeptSilo(ApplicationWorld run, int number, string? zone)
 
     public string? Zone => zone;
 
+    /// <summary>Null in a run without stores.</summary>
+    public SimulatedStores? Stores { get; } = run.Engines?.NewDirectory();
+
     /// <summary>When its process ended; null while it runs.</summary>
     public TimeSpan? DownSince
     {
@@ -67,6 +70,7 @@ internal sealed class KeptSilo(ApplicationWorld run, int number, string? zone)
     {
         _parts.ForEach(IsUp ? part => part.Process.Follow(IsFrozen) : static part => part.Kill());
         _parts.RemoveAll(static part => part.IsDead);
+        Stores?.Follow(IsUp);
     }
 
     public override string ToString() => Name;

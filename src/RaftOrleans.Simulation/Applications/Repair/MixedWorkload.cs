@@ -17,7 +17,7 @@ internal sealed class MixedWorkload : ApplicationWorkload
         .. CarelessRun.Bugs,
     ];
 
-    public override ApplicationPlan Adapt(ApplicationPlan plan, DeterministicRandom random) => new RepairWorkload().Adapt(plan, random);
+    public override ApplicationPlan Adapt(ApplicationPlan plan, DeterministicRandom random) => EnginePlan.AddTo(new RepairWorkload().Adapt(plan, random), chance: 0.4);
 
     public override Task RunAsync(ApplicationWorld world) => world.Plan.Seed % 3 == 2 ? CarelessRun.RunAsync(world) : RunOneClusterAsync(world);
 
@@ -38,7 +38,7 @@ internal sealed class MixedWorkload : ApplicationWorkload
         {
             copies.Surveyed(view);
             faults.Surveyed(view);
-            return view.Report.Health == ClusterHealth.Healthy && !copies.IsOpen;
+            return view.Report.Health == ClusterHealth.Healthy && !copies.IsOpen && world.Engines?.HasDamage != true;
         });
 
         // Copies are compared only after commands.

@@ -25,7 +25,7 @@ internal sealed class RepairFaults(KeptCluster cluster, RepairChecks checks, int
     public bool IsWhole { get; private set; }
 
     /// <summary>Whether the cluster must survive another loss.</summary>
-    public bool MayLose => IsWhole && _holds == 0 && !_isOver && !_isOlderCopyOpen;
+    public bool MayLose => IsWhole && _holds == 0 && !_isOver && !_isOlderCopyOpen && _run.Engines?.HasDamage != true;
 
     public string? NextZone() => zones == 0 ? null : FormattableString.Invariant($"zone-{_random.NextInt32(zones)}");
 
@@ -41,6 +41,11 @@ internal sealed class RepairFaults(KeptCluster cluster, RepairChecks checks, int
             if (kinds.Length > 0 && !_isOlderCopyOpen)
             {
                 kinds[_random.NextInt32(kinds.Length)]();
+            }
+
+            if (_run.Engines is { } engines && !_isOlderCopyOpen && engines.DrawFault() is var (name, set))
+            {
+                OfSilo(name, (silo, isOn) => set(silo.Stores!, isOn));
             }
         }
 
@@ -142,6 +147,10 @@ internal sealed class RepairFaults(KeptCluster cluster, RepairChecks checks, int
             cluster.Groups.Zip(backup.Groups).ToList().ForEach(one => one.First.Restore(backup.Silo, one.Second));
             Later(TimeSpan.FromSeconds(3), () => Start(backup.Silo));
             Later(TimeSpan.FromSeconds(5), static () => { }, min: TimeSpan.FromSeconds(5));
+        }
+        else if (_run.Engines is { } engines && engines.Random.Chance(0.5) && engines.TryHarm())
+        {
+            Weaken();
         }
         else if (AnyRunning() is { } silo)
         {

@@ -47,7 +47,7 @@ internal sealed class RepairWorkload : ApplicationWorkload
     }
 
     /// <summary>Starts the silos, and creates the groups.</summary>
-    /// <param name="hasFlaws">Whether copies may differ. Each group then has three nodes or more.</param>
+    /// <param name="hasFlaws">Whether copies may differ. Each group then has three nodes or more. In a run with stores, the last has documents.</param>
     internal static async Task FoundAsync(KeptCluster cluster, RepairFaults faults, int maxGroups = 3, bool hasFlaws = false)
     {
         // Some groups are created before all silos are there.
@@ -56,14 +56,15 @@ internal sealed class RepairWorkload : ApplicationWorkload
         AddSilos(random.Chance(0.3) && cluster.Founders is null ? 1 + random.NextInt32(3) : silos);
         for (int groups = 1 + random.NextInt32(maxGroups); groups > 0; groups--)
         {
+            bool hasDocuments = groups == 1 && cluster.Run.Engines is not null;
             GroupSpecification specification = new()
             {
                 Name = FormattableString.Invariant($"group-{groups}"),
                 Nodes = random.NextInt32(20) switch { 0 when !hasFlaws => 1, < 5 => 5, _ => 3 },
-                StateMachine = StateMachineRegistry.Counter,
+                StateMachine = hasDocuments ? StateMachineRegistry.Documents : StateMachineRegistry.Counter,
                 Options = cluster.Run.Plan.Nodes.Options,
             };
-            cluster.Group(specification.Name).Flawed = hasFlaws ? NodeId.None : null;
+            cluster.Group(specification.Name).Flawed = hasFlaws && !hasDocuments ? NodeId.None : null;
             (await cluster.CreateAsync(specification)).Replacing += faults.Replacing;
         }
 
@@ -121,6 +122,12 @@ internal sealed class RepairWorkload : ApplicationWorkload
         SimulatedProcess process = new(world.World, (int)group.Group.Number);
         GroupClient client = new(group.Name, new SimulatedTransport(process, group.Name, () => group.Group), process, new ClientOptions());
         TimeSpan pause = world.Random.NextTime(TimeSpan.FromMilliseconds(300), TimeSpan.FromSeconds(4));
+        if (group.Group.StoreChecks is not null)
+        {
+            await new ManyDocumentsRun(world, process, new DocumentClient(client), () => group.Group.Number).RunAsync(pause, () => !healed.IsCompleted);
+            return;
+        }
+
         (long last, long sent, GroupHistory history) = (0, 0, group.History);
         for (bool isDone = false; !isDone;)
         {
