@@ -28,10 +28,10 @@ public partial class RaftNode
 
     /// <summary>
     /// Whether committed entries may wait for more. A loan costs two changes of threads, and no caller waits for a follower that has no queries.
-    /// The next heartbeat ends the wait.
+    /// The next heartbeat ends the wait. A follower that ignores entries may get them again instead of one.
     /// </summary>
     private bool MayGatherEntries => Role == Role.Follower && _queries.Count == 0 && LastApplied >= _commitAtHeartbeat
-        && CommitIndex - LastApplied < EntriesWorthALoan && _unappliedBytes < BytesWorthALoan;
+        && CommitIndex - LastApplied < EntriesWorthALoan && _unappliedBytes < BytesWorthALoan && !IsTooFarBehind;
 
     /// <summary>
     /// Leaves all work on the state to the host, which must then run each <see cref="NodeOutput.Loan"/> and call <see cref="ReturnState"/>. The built-in

@@ -40,6 +40,16 @@ public sealed class ApplicationSearchTests
         Assert.Empty(ApplicationWorld.Execute(plan, bug: null).Violations);
     }
 
+    [Theory]
+    [InlineData(87, "quotas")] // a follower has more unapplied bytes than it may take, and too few for a loan
+    public void Nodes_with_stores_make_progress(long seed, string workload)
+    {
+        ApplicationPlan plan = ApplicationPlan.Draw(seed, ApplicationWorkload.All.Single(one => one.Name == workload));
+
+        Assert.NotNull(plan.Engines);
+        Assert.Empty(ApplicationWorld.Execute(plan, bug: null).Violations);
+    }
+
     /// <summary>In this run the copies are compared before the first contract, and a build with another initializer replays that entry.</summary>
     [Fact]
     public void A_changed_initializer_does_not_make_a_copy_differ() =>
