@@ -59,11 +59,13 @@ public partial class RaftNode
     /// <summary>Leader: whether writes must wait, so that a follower gets its snapshot before the entries after it are gone.</summary>
     private bool IsAheadOfTransfer()
     {
+        // The entries in flight will be applied too, and many callers can have as many as the leader keeps.
+        long appended = _appliedBytes + _unappliedBytes + _uncommittedBytes + ((_log.LastIndex - LastApplied) * EntryOverhead);
         foreach (Progress peer in _peers)
         {
             // The rest of the room is for the time in which the follower installs the snapshot.
             if (peer.Transfer is { Pager: not null, Part.Size: var size } transfer && _now - transfer.MovedAt < TransferStandsAfter && !IsSilent(peer)
-                && _appliedBytes - transfer.AppliedBytes > LogsHeldBack * Home?.LogBytes * (0.4 + (0.4 * transfer.Received / size)))
+                && appended - transfer.AppliedBytes > LogsHeldBack * Home?.LogBytes * (0.4 + (0.4 * transfer.Received / size)))
             {
                 return true;
             }
