@@ -85,7 +85,7 @@ internal sealed class BackupSilo(IBackupHost host, BackupRules rules) : IBackupS
     public async Task<bool> IsEmptyAsync(string group, string machine)
     {
         GroupImage image = _images.GetValueOrDefault(group) ?? throw Forgotten();
-        return await WorkAsync(group, () => EmptyGroups.IsEmpty(image, () => host.Create(machine)));
+        return await WorkAsync(group, image.Snapshot?.Documents?.View.Stored is not null, () => EmptyGroups.IsEmpty(image, () => host.Create(machine)));
     }
 
     public Task KeepAsync() => Task.CompletedTask;
@@ -102,7 +102,7 @@ internal sealed class BackupSilo(IBackupHost host, BackupRules rules) : IBackupS
     {
         Build own = BuildOf(build);
         ImageUpload upload = own.Upload;
-        return upload.UsesDisk ? WorkAsync(own.Order.Group, Add) : Task.FromResult(Add());
+        return upload.UsesDisk ? WorkAsync(own, Add) : Task.FromResult(Add());
 
         bool Add()
         {
@@ -115,20 +115,20 @@ internal sealed class BackupSilo(IBackupHost host, BackupRules rules) : IBackupS
     {
         Build own = BuildOf(build);
         ImageUpload image = own.TakeUpload();
-        await WorkAsync(own.Order.Group, () => own.State.Add(image.End()));
+        await WorkAsync(own, () => own.State.Add(image.End()));
     }
 
     public async Task SeedAsync(int build, RestoreMark? mark)
     {
         using Build own = TakeBuild(build);
-        Snapshot snapshot = await WorkAsync(own.Order.Group, () => own.State.ToSnapshot(Membership.Of(mark?.Members ?? [])));
+        Snapshot snapshot = await WorkAsync(own, () => own.State.ToSnapshot(Membership.Of(mark?.Members ?? [])));
         await (mark is null ? Task.CompletedTask : host.SeedAsync(own.Order.Group, mark, snapshot));
     }
 
     public async Task<StateWeight> WeighAsync(int build)
     {
         using Build own = TakeBuild(build);
-        return await WorkAsync(own.Order.Group, own.State.Weigh);
+        return await WorkAsync(own, own.State.Weigh);
     }
 
     public Task<SiloRoom> MeasureAsync(string[] groups) => host.MeasureAsync(groups);
@@ -154,7 +154,9 @@ internal sealed class BackupSilo(IBackupHost host, BackupRules rules) : IBackupS
         return StopReadingAsync();
     }
 
-    private async Task<T> WorkAsync<T>(string group, Func<T> work)
+    private Task<T> WorkAsync<T>(Build build, Func<T> work) => WorkAsync(build.Order.Group, build.Scratch is not null, work);
+
+    private async Task<T> WorkAsync<T>(string group, bool usesDisk, Func<T> work)
     {
         try
         {
@@ -162,9 +164,9 @@ internal sealed class BackupSilo(IBackupHost host, BackupRules rules) : IBackupS
         }
         catch (Exception failure)
         {
-            // The state machine of an application may throw anything.
+            // The state machine of an application may throw anything. A store reports bad bytes in two ways, and else its disk has failed.
             throw new LabException(
-                failure is OutOfMemoryException ? LabFailure.Unavailable : LabFailure.Invalid,
+                failure is OutOfMemoryException || (usesDisk && failure is not (InvalidDataException or FormatException)) ? LabFailure.Unavailable : LabFailure.Invalid,
                 $"silo '{host.Name}' cannot load the state of group '{group}': {failure.Message}",
                 failure);
         }

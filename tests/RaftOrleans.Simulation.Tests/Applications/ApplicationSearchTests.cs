@@ -43,6 +43,7 @@ public sealed class ApplicationSearchTests
     [Theory]
     [InlineData(87, "quotas")] // a follower has more unapplied bytes than it may take, and too few for a loan
     [InlineData(1, "documents")] // the commands in flight exceed the room that a transfer leaves in the log
+    [InlineData(74, "backup")] // the disk is full for a moment during the restore of a first start
     public void Nodes_with_stores_make_progress(long seed, string workload)
     {
         ApplicationPlan plan = ApplicationPlan.Draw(seed, ApplicationWorkload.All.Single(one => one.Name == workload));
