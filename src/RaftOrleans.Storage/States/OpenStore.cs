@@ -14,9 +14,14 @@ internal sealed class OpenStore(IStateStore store)
 
     public Exception? Failure => Volatile.Read(ref _failure);
 
-    /// <summary>Runs a call on the store or on one of its views.</summary>
+    /// <summary>Runs a call on the store or on one of its views. After a failure all calls fail, because the node may not have been told.</summary>
     public T Use<T>(Func<IStateStore, T> call)
     {
+        if (Failure is { } known)
+        {
+            throw Fail(known);
+        }
+
         Volatile.Write(ref _idleSweeps, 0);
         try
         {
