@@ -93,7 +93,7 @@ internal sealed class BackupSilo(IBackupHost host, BackupRules rules) : IBackupS
     public Task BuildAsync(StateOrder order)
     {
         _lastBuild = order.Number > _lastBuild ? order.Number : throw Forgotten();
-        _build?.Dispose();
+        _build?.Lifetime?.Dispose();
         _build = new Build(order, new RestoredState(order, host.Create, rules), host.OpenScratch(order));
         return Task.CompletedTask;
     }
@@ -120,14 +120,16 @@ internal sealed class BackupSilo(IBackupHost host, BackupRules rules) : IBackupS
 
     public async Task SeedAsync(int build, RestoreMark? mark)
     {
-        using Build own = TakeBuild(build);
+        Build own = TakeBuild(build);
+        using IDisposable? scratch = own.Lifetime;
         Snapshot snapshot = await WorkAsync(own, () => own.State.ToSnapshot(Membership.Of(mark?.Members ?? [])));
         await (mark is null ? Task.CompletedTask : host.SeedAsync(own.Order.Group, mark, snapshot));
     }
 
     public async Task<StateWeight> WeighAsync(int build)
     {
-        using Build own = TakeBuild(build);
+        Build own = TakeBuild(build);
+        using IDisposable? scratch = own.Lifetime;
         return await WorkAsync(own, own.State.Weigh);
     }
 
@@ -148,7 +150,7 @@ internal sealed class BackupSilo(IBackupHost host, BackupRules rules) : IBackupS
 
     public Task EndAsync()
     {
-        _build?.Dispose();
+        _build?.Lifetime?.Dispose();
         (_cut, _build) = (null, null);
         _images.Clear();
         return StopReadingAsync();
@@ -190,17 +192,18 @@ internal sealed class BackupSilo(IBackupHost host, BackupRules rules) : IBackupS
 
     private LabException Forgotten() => new(LabFailure.Unavailable, $"silo '{host.Name}' has restarted, or has given this step up");
 
-    private sealed record Build(StateOrder Order, RestoredState State, IStateHome? Scratch) : IDisposable
+    private sealed record Build(StateOrder Order, RestoredState State, IStateHome? Scratch)
     {
         public ImageUpload Upload { get; private set; } = new(Scratch);
+
+        /// <summary>Keeps the scratch stores.</summary>
+        public IDisposable? Lifetime => Scratch as IDisposable;
 
         public ImageUpload TakeUpload()
         {
             (ImageUpload taken, Upload) = (Upload, new ImageUpload(Scratch));
             return taken;
         }
-
-        public void Dispose() => (Scratch as IDisposable)?.Dispose();
     }
 
     private sealed record Reading(string Group, Stream Bytes)
