@@ -4,6 +4,7 @@ namespace RaftOrleans.Simulation;
 internal sealed class GroupHistory
 {
     private long _committedIndex;
+    private bool _isRetryDue;
 
     /// <summary>Its nodes are down until their silos start them.</summary>
     public GroupHistory(ApplicationWorld run, KeptGroup kept, GroupRecord record)
@@ -27,7 +28,7 @@ internal sealed class GroupHistory
         if (run.Engines is not null && group.StateMachine == StateMachineRegistry.Documents)
         {
             Group.StoreChecks = new StoreChecks(run, group.Options);
-            Group.ProcessStopped = (node, _) => run.World.After(SimulatedEngines.RetryAfter, Group.Node(node).Stop == NodeStop.None ? kept.Apply : static () => { });
+            Group.ProcessStopped = (node, _) => RetryLater(kept, Group.Node(node));
         }
 
         Group.Differs = node => kept.Node(node).Differ();
@@ -58,6 +59,20 @@ internal sealed class GroupHistory
         while (Group.Nodes.Count < nodes)
         {
             Group.AddNode().Crash();
+        }
+    }
+
+    /// <summary>A retry starts all stopped nodes, so one for each failure would multiply.</summary>
+    private void RetryLater(KeptGroup kept, SimulatedNode stopped)
+    {
+        if (stopped.Stop == NodeStop.None && !_isRetryDue)
+        {
+            _isRetryDue = true;
+            Group.World.After(SimulatedEngines.RetryAfter, () =>
+            {
+                _isRetryDue = false;
+                kept.Apply();
+            });
         }
     }
 
