@@ -46,7 +46,7 @@ public sealed class RaftSiloTests
         foreach (string error in new[]
         {
             "Raft:Port is 'many', allowed is a whole number",
-            "Raft:Prot is no setting, allowed are Name, Data, Address, Port, GatewayPort, Silos, LostAfter, ",
+            "Raft:Prot is no setting, allowed are Name, Data, Engine, EngineMemory, Address, Port, GatewayPort, Silos, LostAfter, ",
             "Cluster, Members, Self, Seat, AllowFounding, Secret, ProtectPorts, AllowFaults",
             "Raft:Members has 'a', allowed is host:port with a port from 1 to 65535",
             "Raft:Cluster is 'shared', allowed is either a directory or Members, not both",

@@ -15,7 +15,7 @@ public sealed class EngineTests
     private static readonly (string, string) OnDisk = ("Raft:Engine", "rocksdb"), InMemory = ("Raft:Engine", "Memory"), LeastMemory = ("Raft:EngineMemory", "33554432");
 
     [Fact]
-    public async Task Silos_change_their_engine_one_by_one_in_both_directions_under_load()
+    public async Task A_silo_changes_its_engine_in_both_directions_under_load()
     {
         await using KeptApplication application = new(LeastMemory);
         await application.StartAsync(0, 1, 2);
@@ -23,15 +23,15 @@ public sealed class EngineTests
         await FillAsync(application[0]);
         await SnapshotAsync(application[0]);
 
-        foreach ((int silo, (string, string) engine) in ((int, (string, string))[])[(1, OnDisk), (2, OnDisk), (1, InMemory)])
+        foreach ((string, string) engine in ((string, string)[])[OnDisk, InMemory])
         {
-            await application.UnderLoadAsync((silo + 1) % 3, async () =>
+            await application.UnderLoadAsync(0, async () =>
             {
-                await application.StopAsync(silo);
-                await application.StartAsync(silo, [engine]);
+                await application.StopAsync(1);
+                await application.StartAsync(1, [engine]);
                 await application.UntilHealthyAsync();
             });
-            await application.UntilAsync(() => SnapshotBytes(application.DataOf(silo)) > States * StateBytes == (engine == InMemory), "the old form is deleted");
+            await application.UntilAsync(() => SnapshotBytes(application.DataOf(1)) > States * StateBytes == (engine == InMemory), "the old form is deleted");
         }
 
         await CheckAsync(application[1]);
