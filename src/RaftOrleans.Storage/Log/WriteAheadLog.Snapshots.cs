@@ -3,29 +3,13 @@ namespace RaftOrleans.Storage;
 /// <content>The files of snapshots, which are written and read beside the log.</content>
 public sealed partial class WriteAheadLog
 {
-    /// <summary>
-    /// Writes a snapshot to a file beside all other work. It counts once a change refers to it. Large ones are written one at a time: the
-    /// nodes of a process take their snapshots at the same entries, and together they would block processor and disk.
-    /// </summary>
+    /// <summary>Writes a snapshot to a file beside all other work. It counts once a change refers to it.</summary>
+    /// <remarks>A store gets a thread of its own, because it may wait for its disk however small the change.</remarks>
     /// <exception cref="IOException">The write failed.</exception>
     /// <param name="home">Gets the state if it is open, and the file then only names its store.</param>
-    internal Task<SnapshotReference> WriteSnapshotAsync(string stream, long claim, Snapshot snapshot, StateHome? home = null) => AsideAsync(snapshot.EstimatedBytes, () =>
-    {
-        if (home is { IsOpen: true })
-        {
-            return home.Save(snapshot, reference => WriteSnapshot(stream, claim, reference));
-        }
-
-        if (snapshot.EstimatedBytes < LargeSnapshot)
-        {
-            return WriteSnapshot(stream, claim, snapshot);
-        }
-
-        lock (_snapshotGate)
-        {
-            return WriteSnapshot(stream, claim, snapshot);
-        }
-    });
+    internal Task<SnapshotReference> WriteSnapshotAsync(string stream, long claim, Snapshot snapshot, StateHome? home = null) => home is { IsOpen: true }
+        ? AsideAsync(LargeSnapshot, () => home.Save(snapshot, reference => WriteSnapshot(stream, claim, reference)))
+        : WriteWholeAsync(stream, claim, snapshot);
 
     /// <summary>Notes that a change refers to a snapshot from now on, unless it fails.</summary>
     internal void ClaimSnapshot(SnapshotReference reference) => _unclaimedSnapshots.TryRemove(reference.Number, out _);
@@ -53,12 +37,13 @@ public sealed partial class WriteAheadLog
     /// <summary>Reads the snapshot of a disk beside all other work, and lets a function finish the disk's content there.</summary>
     /// <param name="isLazy">Whether a large file is read only when the snapshot is written, so that it needs no memory.</param>
     /// <exception cref="StorageDamagedException">The snapshot is damaged.</exception>
-    internal Task<T> ReadSnapshotAsync<T>(SnapshotReference file, bool isLazy, Func<Snapshot, T> finish) => AsideAsync(file.Length, () =>
-    {
-        Snapshot snapshot = isLazy && file.Length > StoreReference.MaxBytes ? SnapshotFile.Open(_files, file) : SnapshotFile.Read(_files, Noted(file));
-        NoteStoreReference(file, snapshot);
-        return finish(snapshot);
-    });
+    internal Task<T> ReadSnapshotAsync<T>(SnapshotReference file, bool isLazy, Func<Snapshot, T> finish) =>
+        AsideAsync(isLazy ? LargeSnapshot : file.Length, () =>
+        {
+            Snapshot snapshot = isLazy && file.Length > StoreReference.MaxBytes ? SnapshotFile.Open(_files, file) : SnapshotFile.Read(_files, Noted(file));
+            NoteStoreReference(file, snapshot);
+            return finish(snapshot);
+        });
 
     /// <summary>Runs long work on its own thread, so that it does not take one of the few that all others share.</summary>
     private static Task<T> AsideAsync<T>(long bytes, Func<T> work) => Task.Factory.StartNew(
@@ -66,6 +51,22 @@ public sealed partial class WriteAheadLog
         CancellationToken.None,
         bytes < LargeSnapshot ? TaskCreationOptions.DenyChildAttach : TaskCreationOptions.LongRunning,
         TaskScheduler.Default);
+
+    /// <summary>
+    /// Large snapshots are written one at a time: the nodes of a process take theirs at the same entries, and together they would block processor and disk.
+    /// </summary>
+    private Task<SnapshotReference> WriteWholeAsync(string stream, long claim, Snapshot snapshot) => AsideAsync(snapshot.EstimatedBytes, () =>
+    {
+        if (snapshot.EstimatedBytes < LargeSnapshot)
+        {
+            return WriteSnapshot(stream, claim, snapshot);
+        }
+
+        lock (_snapshotGate)
+        {
+            return WriteSnapshot(stream, claim, snapshot);
+        }
+    });
 
     private SnapshotReference WriteSnapshot(string stream, long claim, Snapshot snapshot)
     {

@@ -13,6 +13,7 @@ internal sealed partial class SiloEngine(WriteAheadLog log, IOptions<RaftGrainsO
     private const long MaxDefaultMemory = 256 << 20;
 
     private readonly ILogger _logger = new GuardedLogger(logger);
+    private SiloGate? _gate;
     private volatile bool _hasWarned;
 
     private long Memory => options.Value.MemoryBytes ?? GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
@@ -69,7 +70,7 @@ internal sealed partial class SiloEngine(WriteAheadLog log, IOptions<RaftGrainsO
 
     private bool IsAllowed()
     {
-        int version = services.GetRequiredService<SiloGate>().Gate.Active;
+        int version = (_gate ??= services.GetRequiredService<SiloGate>()).Gate.Active;
         if (version is > 0 and < ClusterVersions.Engines && !_hasWarned)
         {
             _hasWarned = true;
