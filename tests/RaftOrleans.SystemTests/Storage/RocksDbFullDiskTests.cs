@@ -41,10 +41,11 @@ public sealed class RocksDbFullDiskTests
         using IStateStore store = engine.Create();
         int written = 0;
 
-        // The first merge needs the size of all files once more, and the later files still fit.
+        // The first merge needs the size of all files once more, and the later files still fit. A second compaction merges those
+        // for as long as the first one runs, so any number of writes may succeed.
         Task writing = Task.Run(() =>
         {
-            for (; written < 100; written++)
+            for (; ; written++)
             {
                 store.Write(batch =>
                 {
@@ -56,6 +57,6 @@ public sealed class RocksDbFullDiskTests
         });
 
         await Assert.ThrowsAsync<IOException>(() => writing.WaitAsync(TimeSpan.FromMinutes(1)));
-        Assert.InRange(written, 10, 39);
+        Assert.True(written >= 10, $"only {written} writes had room");
     }
 }
