@@ -16,9 +16,6 @@ internal static unsafe partial class Native
     [LibraryImport(Library, EntryPoint = "rocksdb_env_set_high_priority_background_threads")]
     public static partial void SetFlushThreads(nint environment, int count);
 
-    [LibraryImport(Library, EntryPoint = "rocksdb_env_lower_thread_pool_cpu_priority")]
-    public static partial void LowerCompactionPriority(nint environment);
-
     [LibraryImport(Library, EntryPoint = "rocksdb_env_destroy")]
     public static partial void DestroyEnvironment(nint environment);
 

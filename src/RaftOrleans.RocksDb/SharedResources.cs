@@ -17,11 +17,10 @@ internal sealed class SharedResources : IDisposable
 
     public SharedResources(long memoryBytes)
     {
-        // The pools belong to the process. Flushes keep the normal priority, because they are short and free memory.
+        // The pools belong to the process. They keep the normal priority: writes wait for them, and a busy application would starve them.
         nint environment = Native.DefaultEnvironment();
         Native.SetFlushThreads(environment, Writers);
         Native.SetCompactionThreads(environment, Math.Clamp(Environment.ProcessorCount / 2, 2, 4));
-        Native.LowerCompactionPriority(environment);
         Native.DestroyEnvironment(environment);
 
         // RocksDB must not stall writers at this limit: they could wait for ever for the buffer of an idle store.

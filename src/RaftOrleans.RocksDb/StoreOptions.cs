@@ -23,7 +23,8 @@ internal static class StoreOptions
 
     private const string Common = Tables + Compaction + Files + InfoLog;
 
-    public const string Existing = Common + "max_open_files=128;";
+    /// <summary>RocksDB would divide the open files among 64 lists, and close a file whenever its list has two others.</summary>
+    public const string Existing = Common + "max_open_files=128;table_cache_numshardbits=0;";
 
     public const string New = Existing + "create_if_missing=true;error_if_exists=true;";
 
