@@ -17,7 +17,7 @@ internal static class StoreFiles
         }
         catch (IOException failure) when (failure is FileNotFoundException or DirectoryNotFoundException)
         {
-            throw Status.Damaged(store, "the file CURRENT is missing");
+            throw Status.Damaged(store, failure is FileNotFoundException ? "the file CURRENT is missing" : "its directory is missing. If it was moved, put it back");
         }
     });
 

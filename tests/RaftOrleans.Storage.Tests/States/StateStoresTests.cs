@@ -34,7 +34,7 @@ public sealed class StateStoresTests : IDisposable
 
     [Theory]
     [InlineData(true, "older copy")]
-    [InlineData(false, "is damaged")]
+    [InlineData(false, "its directory is missing")]
     public async Task A_store_that_is_older_than_its_log_or_missing_is_damage(bool isOlder, string text)
     {
         await SavedAsync();
