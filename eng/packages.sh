@@ -175,7 +175,7 @@ expect '"ok":false' curl --silent --show-error --max-time 60 --request POST "$ad
 expect '<h2>Silos</h2>' curl --silent --show-error --max-time 60 "$address/raft"
 stop
 
-# Grain state on disk. The second start reads what the first has written, and the console recovers it with the host's engine.
+# Grain state on disk. The second start reads what the first has written, and the console reads and recovers it with the host's engine.
 mkdir "$work/disk"
 cd "$work/disk"
 project Microsoft.NET.Sdk.Web RaftOrleans RaftOrleans.RocksDb
@@ -204,5 +204,8 @@ on_disk=(dotnet out/app.dll --Raft:Engine=RocksDb --Raft:Data="$work/states" --R
 expect "the count is 0" "${on_disk[@]}"
 expect "the count is 200" "${on_disk[@]}"
 expect ".sst" find "$work/states" -name '*.sst'
+expect "whole" raft log --dir "$work/states"
+quietly dotnet tool install RaftOrleans.Tool --version "$version" --add-source "$feed" --tool-path "$work/alone"
+expect "dotnet tool install RaftOrleans.Host" bash -c "'$work/alone/raft' log --dir '$work/states' || true"
 quietly raft recover "$work/states" --to "$work/recovered.backup"
 echo "packages: all installed and used"

@@ -17,7 +17,13 @@ internal sealed class DirectoryLogs(Invocation run, LogInspection found, IReadOn
         LogInspection found;
         try
         {
+            OrleansAssemblies.Offer();
             found = LogInspection.Of(directory);
+        }
+        catch (NotSupportedException failure)
+        {
+            OrleansAssemblies.Require($"'{directory}'", "RocksDB");
+            throw CommandException.Failed(failure.Message);
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
         {

@@ -15,15 +15,19 @@ internal static class OrleansAssemblies
 
     private static readonly Lazy<bool> AreThere = new(Find);
 
+    /// <summary>Lets the runtime find the host's assemblies, if it is installed.</summary>
+    public static void Offer() => _ = AreThere.Value;
+
     /// <summary>Makes sure that types of Orleans can be used.</summary>
     /// <param name="what">The option that needs them, for the error message.</param>
+    /// <param name="needed">What it needs of the host.</param>
     /// <exception cref="CommandException">The host is not installed in this version.</exception>
-    public static void Require(string what)
+    public static void Require(string what, string needed = "Orleans")
     {
         if (!AreThere.Value)
         {
             throw CommandException.Unavailable(
-                $"{what} needs Orleans, which comes with the package of the host",
+                $"{what} needs {needed}, which comes with the package of the host",
                 "install it where raft is, in the same version: dotnet tool install RaftOrleans.Host");
         }
     }
