@@ -54,10 +54,17 @@ public interface IStorageFiles : IDisposable
     /// <summary>Replaces a file so that a crash leaves the old or the new one: the new one gets its name once it is complete.</summary>
     internal void Replace(string name, string temporaryName, Action<IStorageFile> write)
     {
-        using (IStorageFile file = Open(temporaryName))
+        try
         {
+            using IStorageFile file = Open(temporaryName);
             write(file);
             file.Sync();
+        }
+        catch (Exception failure) when (failure is IOException or StorageDamagedException)
+        {
+            // The part may be what has filled the disk.
+            Delete(temporaryName);
+            throw;
         }
 
         Rename(temporaryName, name);

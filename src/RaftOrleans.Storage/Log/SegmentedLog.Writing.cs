@@ -78,7 +78,8 @@ internal sealed partial class SegmentedLog
     /// </summary>
     private void WriteAnew(int number, ReadOnlyMemory<byte> frames, long made)
     {
-        _files.Delete(NextName);
+        // The disk may have no other room.
+        Array.ForEach([NextName, .. _files.List().Where(SnapshotFile.IsTemporary)], _files.Delete);
         _files.Replace(SegmentStart.NameOf(number), NextName, file =>
         {
             file.Write(0, frames.Span);
