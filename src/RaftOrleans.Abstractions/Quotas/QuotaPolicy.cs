@@ -14,6 +14,9 @@ internal sealed record LocalGroup(IReadOnlyList<NodeId> Nodes, bool IsTyped, Sta
 
     public Membership Members { get; init; } = Membership.None;
 
+    /// <summary>Whether the node whose silo has set the quota is known not to run.</summary>
+    public bool IsSetterAway { get; init; }
+
     /// <summary>The bytes of memory on this silo for one byte of the state.</summary>
     public long Weight => Nodes.Count * QuotaPolicy.WeightOf(Use, IsTyped);
 }
@@ -106,7 +109,7 @@ internal readonly record struct QuotaPolicy(long Budget, long Used)
         // The first quota of a typed state brings its size into the log.
         bool isDue = group.Use.Quota is not { } logged ? mayLower && !(group.IsTyped && group.IsReplaying) && (group.Setting is not null || IsPressed(group))
             : wish < logged.Bytes ? mayLower && logged.Bytes - wish > tolerance
-            : wish - logged.Bytes > tolerance && !(IsLoading && group.Setting is null) && MayRaise(group, logged.Setter);
+            : wish - logged.Bytes > tolerance && !(IsLoading && group.Setting is null) && MayRaise(group, logged);
         return isDue ? new LoggedQuota(wish, group.Nodes[0].Number) : null;
     }
 
@@ -115,8 +118,10 @@ internal readonly record struct QuotaPolicy(long Budget, long Used)
         && (IsNear(use.Bytes + use.Unmeasured, quota.Bytes) || IsNear(Used, Budget));
 
     /// <summary>Only the silo that has set a quota raises it, or else silos with different memory would take turns.</summary>
-    private static bool MayRaise(LocalGroup group, int setter) =>
-        group.Nodes.Any(node => node.Number == setter) || group.Members.All.All(node => node.Number != setter);
+    /// <remarks>A disk may have been filled by another program. Its node then stops, and must not keep the majority from growing.</remarks>
+    private bool MayRaise(LocalGroup group, LoggedQuota quota) => group.Nodes.Any(node => node.Number == quota.Setter)
+        || group.Members.All.All(node => node.Number != quota.Setter)
+        || (IsOfDisk && group.IsSetterAway && IsNear(group.Use.Bytes, quota.Bytes));
 
     private bool IsPressed(LocalGroup group) =>
         Used + (group.Use.Unmeasured * group.Weight) >= Budget / 4 || (group.IsTyped && group.Use.Bytes + group.Use.Unmeasured >= MaxTypedBytes / 4);

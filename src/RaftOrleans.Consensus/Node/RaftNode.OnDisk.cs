@@ -15,6 +15,9 @@ public partial class RaftNode
     /// <summary>A transfer that has not moved for this time slows no writes.</summary>
     private static readonly TimeSpan TransferStandsAfter = TimeSpan.FromSeconds(10);
 
+    /// <summary>A follower that has not answered for this time has more than a pause.</summary>
+    private static readonly TimeSpan AwayAfter = TimeSpan.FromSeconds(10);
+
     /// <summary>Null while its state is in memory.</summary>
     private IStateHome? Home => _hasHelpfulHost && _state.Home is { IsOpen: true } home ? home : null;
 
@@ -26,6 +29,10 @@ public partial class RaftNode
 
     /// <summary>Whether a follower ignores new entries, because its disk is slower than those of the others. The leader sends them again.</summary>
     private bool IsTooFarBehind => _state.Home is not null && _unappliedBytes > _options.MaxUncommittedBytes;
+
+    /// <summary>Whether this node leads, and knows that the node with a number does not run. Any thread may ask.</summary>
+    internal bool IsAway(int number) => Role == Role.Leader && Array.Exists(
+        _peers, peer => peer.Id.Number == number && (PresenceOf(peer.Id) == ServerPresence.Absent || (!IsAsleep && _now - peer.LastContact >= AwayAfter)));
 
     /// <summary>Leader: the last entry that no follower needs, as far as the entries after it fit into the memory.</summary>
     private long HoldBack(long index)

@@ -45,7 +45,7 @@ internal sealed class QuotaWatch(
     private bool UsesEngine => log?.Stores.IsInUse == true;
 
     /// <summary>The engine's memory lies outside the heap, and a limit of the heap alone may leave room for it. So it takes half at most.</summary>
-    private long Memory => (options.Value.MemoryBytes ?? GC.GetGCMemoryInfo().TotalAvailableMemoryBytes) is var all && UsesEngine
+    private long Memory => options.Value.MemoryBytes is var all && UsesEngine
         ? all - Math.Min(log!.Stores.MemoryBytes, all / 2)
         : all;
 
@@ -124,6 +124,7 @@ internal sealed class QuotaWatch(
                 IsAsleep = core.IsAsleep && watched.TendedBytes == best.Use.Bytes + best.Use.Unmeasured,
                 IsReplaying = best.IsReplaying,
                 Members = core.SharedMembership,
+                IsSetterAway = best.Use.Quota is { } quota && core.IsAway(quota.Setter),
             });
         }
     }
@@ -141,7 +142,8 @@ internal sealed class QuotaWatch(
             long quota = group.Use.Quota?.Bytes ?? (watched.Wish = policy.WishFor(group));
             if (warnings.Count < MaxWarnings && QuotaPolicy.IsNear(group.Use.Bytes, quota))
             {
-                warnings.Add(FormattableString.Invariant($"group '{watched.Name}' is near its quota: it has {group.Use.Bytes} of {quota} bytes"));
+                string origin = group.Use.Quota is { Setter: > 0 and var setter } && group.Nodes.All(node => node.Number != setter) ? $", as the silo of n{setter} has set" : "";
+                warnings.Add(FormattableString.Invariant($"group '{watched.Name}' is near its quota: it has {group.Use.Bytes} of {quota} bytes{origin}"));
             }
 
             Tend(watched, policy, group, stop);

@@ -26,6 +26,9 @@ internal sealed class DiskWatch(WriteAheadLog log, ClusterMetrics metrics, IOpti
         ? null
         : FormattableString.Invariant($"its disk is nearly full: {free >> 20} MiB of {total >> 20} MiB are free");
 
+    public static DiskRoom RoomOf((long Free, long Total)? space, long own, RaftGrainsOptions options) =>
+        space is var (free, total) ? new DiskRoom(options.FreeDiskBytes ?? free, total, own) : DiskRoom.Unlimited;
+
     protected override async Task RunAsync(CancellationToken stop)
     {
         while (!stop.IsCancellationRequested)
@@ -34,7 +37,7 @@ internal sealed class DiskWatch(WriteAheadLog log, ClusterMetrics metrics, IOpti
             _warning = space is var (free, total) ? WarningOf(free, total, log.LargestFileBytes) : null;
             metrics.SetDisk(space);
             long own = await Task.Run(MeasureOwnFiles, stop).WaitAsync(stop);
-            _room = space is { } known ? new DiskRoom(options.Value.FreeDiskBytes ?? known.Free, known.Total, own) : DiskRoom.Unlimited;
+            _room = RoomOf(space, own, options.Value);
             await DelayAsync(log.Stores.IsInUse ? IntervalWithStores : Interval, stop);
         }
     }

@@ -193,7 +193,7 @@ public sealed class QuotaTests
         return await heap.AskAsync(new Height());
     }
 
-    private static async Task<IHost> StartAsync(TemporaryDirectory directory, long? quota, long? memory = null, RaftEngine engine = RaftEngine.Memory)
+    private static async Task<IHost> StartAsync(TemporaryDirectory directory, long? quota, long memory = 0, RaftEngine engine = RaftEngine.Memory)
     {
         HostApplicationBuilder builder = TestApplication.Lone(
             ("Raft:Name", "alone"), ("Raft:Data", directory.Path), ("Raft:Quotas:heap", $"{quota}"), ("Raft:Engine", $"{engine}"));

@@ -1,5 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Options;
 using Orleans.Storage;
 using RaftOrleans.Grains.Tests.Backup;
 using RaftOrleans.Grains.Tests.Cluster;
@@ -83,10 +85,80 @@ public sealed class EngineTests
         string refusal = (await Assert.ThrowsAsync<OrleansConfigurationException>(() => cluster.StartAsync(0, [InMemory]))).Message;
         Assert.Matches(@"^Raft:Engine is Memory, and its states in RocksDb would take \d+ MiB of memory, which has room for 6 MiB", refusal);
 
+        cluster.Application = static builder => builder.Services.PostConfigure<RaftGrainsOptions>(static options => options.FreeDiskBytes = 1 << 20);
+        refusal = (await Assert.ThrowsAsync<OrleansConfigurationException>(() => cluster.StartAsync(0, [InMemory]))).Message;
+        Assert.Matches(@"^Raft:Engine is Memory, and its states need \d+ MiB of the disk while they move, which has room for 0 MiB", refusal);
+
         cluster.Application = null;
         await cluster.StartAsync();
         await CheckAsync(cluster.Any);
         Assert.Equal((1, "1"), await cluster.ValuesAsync());
+    }
+
+    [Fact]
+    public async Task A_silo_does_not_move_its_states_to_a_disk_without_room_and_leaves_the_stores_of_another_log()
+    {
+        await using BackedUpCluster cluster = await new BackedUpCluster(1).StartAsync();
+        await cluster.WriteAsync(1);
+        await SnapshotAsync(cluster.Any);
+        await cluster.StopAsync();
+
+        // They would fit, but only into the reserve.
+        cluster.Application = static builder => builder.Services.PostConfigure<RaftGrainsOptions>(static options => options.FreeDiskBytes = 1 << 20);
+        string refusal = (await Assert.ThrowsAsync<OrleansConfigurationException>(() => cluster.StartAsync(0, [OnDisk]))).Message;
+        Assert.Matches("^Raft:Engine is RocksDb, and its states need .* of the disk while they move, which has room for 0 MiB", refusal);
+        Assert.Empty(StoresIn(cluster.DataOf(0)));
+
+        string other = Path.Combine(cluster.DataOf(0), $"states-{Guid.NewGuid():N}");
+        string store = Directory.CreateDirectory(Path.Combine(other, $"{Guid.NewGuid():N}")).FullName;
+        cluster.Application = null;
+        await cluster.StartAsync(OnDisk);
+        Assert.Equal((1, "1"), await cluster.ValuesAsync());
+        Assert.Contains(cluster.Logged, line => line.StartsWith($"Warning: {other} has states of a log that is gone", StringComparison.Ordinal));
+        Assert.Contains(store, StoresIn(cluster.DataOf(0)));
+    }
+
+    [Fact]
+    public async Task A_node_that_cannot_fit_into_memory_stays_behind_and_says_why_until_its_silo_has_the_engine()
+    {
+        await using KeptApplication application = new(OnDisk, LeastMemory);
+        await application.StartAsync(0, 1, 2);
+        await application.UntilHealthyAsync();
+        await FillAsync(application[0]);
+
+        // After so many entries, the logs no longer have the first ones.
+        IGrainStorage storage = application[0].Services.GetRequiredKeyedService<IGrainStorage>("Default");
+        await Task.WhenAll(Enumerable.Range(0, 2_500).Select(key => storage.WriteStateAsync("small", GrainId.Create("small", $"{key}"), new GrainState<string>("x"))));
+        await SnapshotAsync(application[0]);
+        await application.StopAsync(2);
+        Directory.Delete(application.DataOf(2), recursive: true);
+
+        application.Application = static builder => builder.Services.PostConfigure<RaftGrainsOptions>(static options => options.MemoryBytes = 4 << 20);
+        await application.StartAsync(2, [InMemory]);
+        await application.UntilHealthAsync(0, RaftHealthChecks.Cluster, HealthStatus.Degraded, "Give it more, or set Raft:Engine to RocksDb");
+
+        await application.StopAsync(2);
+        await application.StartAsync(2);
+        await application.UntilHealthyAsync();
+    }
+
+    [Fact]
+    public async Task A_full_disk_is_named_and_stops_the_growth_of_states_only_while_its_silo_runs()
+    {
+        await using KeptApplication application = new(OnDisk);
+        await application.StartAsync(0, 1, 2);
+        await application.UntilHealthyAsync();
+        await FillAsync(application[0]);
+        IGrainStorage storage = application[0].Services.GetRequiredKeyedService<IGrainStorage>("Default");
+
+        application[2].Get<IOptions<RaftGrainsOptions>>().Value.FreeDiskBytes = 0;
+        await application.UntilAsync(async () => await TryGrowAsync() is RaftQuotaExceededException, "the quota falls");
+        await application.UntilAsync(() => application[0].Get<QuotaWatch>().Warnings.Any(static text => text.Contains("as the silo of n", StringComparison.Ordinal)), "health names it");
+
+        await application.StopAsync(2);
+        await application.UntilAsync(async () => Array.TrueForAll(await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => TryGrowAsync())), static failure => failure is null), "states grow");
+
+        Task<Exception?> TryGrowAsync() => Record.ExceptionAsync(() => storage.WriteStateAsync("new", GrainId.Create("new", $"{Guid.NewGuid()}"), new GrainState<string>("x")));
     }
 
     [Fact]

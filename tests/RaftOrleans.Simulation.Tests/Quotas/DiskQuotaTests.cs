@@ -37,6 +37,22 @@ public sealed class DiskQuotaTests
     public void No_state_grows_when_only_the_reserve_is_free(long used, long own) =>
         Assert.InRange(Decide(new DiskRoom(512 * MiB, Total, own * GiB), used * GiB, quota: null)!.Value, 0, Math.Max(used * GiB, QuotaPolicy.MinBytes));
 
+    [Theory]
+    [InlineData(true, true, 64 << 10, true)]
+    [InlineData(true, false, 64 << 10, false)]
+    [InlineData(true, true, 20 * GiB, false)] // it holds nobody up
+    [InlineData(false, true, 64 << 10, false)] // a silo with less memory must be able to return
+    public void Another_silo_raises_a_quota_only_on_a_disk_and_while_its_setter_is_away(bool isOfDisk, bool isAway, long quota, bool isRaised)
+    {
+        LocalGroup group = new([NodeId.Of(1)], IsTyped: false, new StateUse(10 * GiB, new LoggedQuota(quota, 3)), null)
+        {
+            Members = Membership.Of(NodeId.Of(1), NodeId.Of(2), NodeId.Of(3)),
+            IsSetterAway = isAway,
+        };
+
+        Assert.Equal(isRaised ? new LoggedQuota(40 * GiB, 1) : null, new QuotaPolicy(40 * GiB, 10 * GiB) { IsOfDisk = isOfDisk }.Decide(group));
+    }
+
     [Fact]
     public void Health_and_an_import_name_the_disk()
     {

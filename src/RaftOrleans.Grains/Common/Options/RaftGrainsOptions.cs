@@ -72,8 +72,8 @@ public sealed class RaftGrainsOptions
     /// <inheritdoc cref="RaftSiloOptions.Quotas"/>
     public IDictionary<string, long> Quotas { get; } = new Dictionary<string, long>(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>The memory that default quotas follow; null for all that the process may use.</summary>
-    internal long? MemoryBytes { get; set; }
+    /// <summary>The memory that default quotas and the engine follow: all that the process may use, unless a test sets it.</summary>
+    internal long MemoryBytes { get => field > 0 ? field : GC.GetGCMemoryInfo().TotalAvailableMemoryBytes; set; }
 
     /// <summary>Replaces the free bytes of the disk for the quotas; for tests.</summary>
     internal long? FreeDiskBytes { get; set; }

@@ -16,12 +16,10 @@ internal sealed partial class SiloEngine(WriteAheadLog log, IOptions<RaftGrainsO
     private SiloGate? _gate;
     private volatile bool _hasWarned;
 
-    private long Memory => options.Value.MemoryBytes ?? GC.GetGCMemoryInfo().TotalAvailableMemoryBytes;
-
     /// <returns>Null with the memory engine.</returns>
     public StateStores? SetUp()
     {
-        log.Stores.MemoryBytes = options.Value.EngineMemory ?? Math.Clamp(Memory / 8, StateStores.MinMemoryBytes, MaxDefaultMemory);
+        log.Stores.MemoryBytes = options.Value.EngineMemory ?? Math.Clamp(options.Value.MemoryBytes / 8, StateStores.MinMemoryBytes, MaxDefaultMemory);
         log.Stores.IsAllowed = options.Value.Engine == RaftEngine.Memory ? null : IsAllowed;
         return log.Stores.IsAllowed is null ? null : log.Stores;
     }
@@ -59,13 +57,15 @@ internal sealed partial class SiloEngine(WriteAheadLog log, IOptions<RaftGrainsO
         }
 
         (long inStores, long inFiles) = Task.Run(() => log.MeasureStatesAsync(FileDisks.IsOfStorage)).GetAwaiter().GetResult();
-        long room = toMemory
-            ? QuotaPolicy.RestoreLimitOf(Memory, services.GetServices<LimitedGroup>().Sum(static group => group.Setting ?? 0)) - inFiles
-            : (long?)(log.Files.Space?.Free / DiskRoom.NewStore) ?? long.MaxValue;
-        return toMemory && inStores > 0 && inStores > room
-            ? $"its states in {RaftEngine.RocksDb} would take {Text(inStores)} of memory, which has room for {Text(Math.Max(0, room))}. Give the silo more memory, or keep that engine"
-            : !toMemory && inFiles > room ? $"its states need {Text(inFiles)} of the disk while they move, which has room for {Text(room)}"
-            : null;
+        long memory = QuotaPolicy.RestoreLimitOf(options.Value.MemoryBytes, services.GetServices<LimitedGroup>().Sum(static group => group.Setting ?? 0)) - inFiles;
+        if (toMemory && inStores > Math.Max(0, memory))
+        {
+            return $"its states in {RaftEngine.RocksDb} would take {Text(inStores)} of memory, which has room for {Text(Math.Max(0, memory))}. Give the silo more memory, or keep that engine";
+        }
+
+        // In both directions, the old form stays until the new one is durable.
+        (long moving, long disk) = (toMemory ? inStores : inFiles, DiskWatch.RoomOf(log.Files.Space, own: 0, options.Value).ForNewStores);
+        return moving > disk ? $"its states need {Text(moving)} of the disk while they move, which has room for {Text(disk)}. Free some of it, or keep the other engine" : null;
     }
 
     private bool IsAllowed()
