@@ -41,7 +41,8 @@ public sealed class DocumentGrain([PersistentState(DocumentGrain.StateName)] IPe
 }
 
 /// <summary>It has no placement of its own, and every silo calls it, as behind a load balancer.</summary>
-public sealed class SharedDocumentGrain([PersistentState(DocumentGrain.StateName)] IPersistentState<Document> document)
+/// <remarks>Its state has another name, because Orleans' ADO.NET provider gives grains of different classes with one key the same record.</remarks>
+public sealed class SharedDocumentGrain([PersistentState("shared")] IPersistentState<Document> document)
     : Grain, ISharedDocumentGrain
 {
     public Task SaveAsync(string text)

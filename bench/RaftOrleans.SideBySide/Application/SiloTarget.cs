@@ -112,17 +112,21 @@ internal sealed class SiloTarget(IServiceProvider services) : ITarget
             Call.WriteState => key => grains.GetGrain<IDocumentGrain>(key).SaveAsync(value),
             Call.WriteShared => key =>
                 grains.GetGrain<ISharedDocumentGrain>(job.Seconds is null ? key : Random.Shared.Next(shared)).SaveAsync(value),
-            Call.Activate => _ => grains.GetGrain<IDocumentGrain>(NextUnusedKey(job)).GetRevisionAsync(),
+            Call.Activate => _ => ActivateAsync(grains, job),
             _ => key => storage.WriteStateAsync(
-                DocumentGrain.StateName, grains.GetGrain<IDocumentGrain>(key).GetGrainId(), new GrainState<Document>(new() { Text = value })),
+                DocumentGrain.StateName, grains.GetGrain<IDocumentGrain>(key).GetGrainId(), new GrainState<Document>(new() { Revision = 1, Text = value })),
         };
     }
 
     /// <summary>After the grains with stored states come those without any.</summary>
-    private long NextUnusedKey(Job job)
+    private async Task ActivateAsync(IGrainFactory grains, Job job)
     {
         long number = (Interlocked.Increment(ref _activated) * Contender.Three) + job.Member;
-        return Loads.FirstStoredKey + (number < job.Stored ? number * Stride % job.Stored : number);
+        long key = Loads.FirstStoredKey + (number < job.Stored ? number * Stride % job.Stored : number);
+        if (await grains.GetGrain<IDocumentGrain>(key).GetRevisionAsync() == 0 && number < job.Stored)
+        {
+            throw new InvalidDataException($"grain {key} has not found its state");
+        }
     }
 
     private Func<long, Task> CallOfGroup(Call call, string value)

@@ -72,6 +72,13 @@ internal static class Loads
             int keys = Math.Min(StoringStep, (states - stored + Contender.Three - 1) / Contender.Three);
             await system.RunAsync(
                 new Job(Call.StoreState, Row.SmallState.Bytes, keys) { FirstKey = FirstStoredKey + stored, Callers = StoringCallers });
+
+            // Millions of single writes would take a database half an hour.
+            if (system is PostgreSqlSilos { Server: { } server })
+            {
+                await server.RepeatStateAsync(FirstStoredKey, FirstStoredKey + states - 1);
+                return;
+            }
         }
     }
 

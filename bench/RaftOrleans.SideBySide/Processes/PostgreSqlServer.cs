@@ -60,6 +60,20 @@ internal sealed record PostgreSqlServer(string Version, string Database)
         await QueryAsync(database, await script.ReadToEndAsync());
     }
 
+    /// <summary>Stores the state of one grain again for each key up to the last, and lets the server finish its work on them.</summary>
+    public async Task RepeatStateAsync(long key, long lastKey)
+    {
+        string patient = $"{Database};Command Timeout=0";
+        await QueryAsync(patient, $"""
+            INSERT INTO raft_record (service_id, record_name, key_text, key_high, key_low, version, payload)
+            SELECT service_id, record_name, key_text, key_high, next, version, payload
+            FROM raft_record, generate_series({key + 1}, {lastKey}) next WHERE key_low = {key}
+            ON CONFLICT DO NOTHING
+            """);
+        await QueryAsync(patient, "VACUUM ANALYZE raft_record");
+        await QueryAsync(patient, "CHECKPOINT");
+    }
+
     /// <summary>Debian keeps the server off the PATH, in a directory for each version.</summary>
     private static IEnumerable<string> FindDebianPrograms() => !Directory.Exists(DebianVersions) ? [] :
         Directory.GetDirectories(DebianVersions)

@@ -65,10 +65,17 @@ internal sealed class Workspace : IDisposable
     {
         lock (_gate)
         {
-            // After the close, the janitor deletes the same files.
-            if (!_isClosed)
+            try
             {
-                Directory.Delete(path, recursive: true);
+                // After the close, the janitor deletes the same files.
+                if (!_isClosed)
+                {
+                    Directory.Delete(path, recursive: true);
+                }
+            }
+            catch (IOException)
+            {
+                // Silos still run after a failure, which this must not hide. The janitor stops them first.
             }
         }
     }

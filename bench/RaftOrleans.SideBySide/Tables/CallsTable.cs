@@ -142,8 +142,8 @@ internal sealed class CallsTable(Workspace workspace, string[] systemNames, stri
         }
 
         // The floor is a limit for the latency; all other systems are compared by their rates.
-        string ratio = other.System is FloorProcesses
-            ? $"p50: {ours.RatiosTo(other, static round => round.P50).MedianAndRange(2)}"
+        string ratio = ours.Rounds.Concat(other.Rounds).Any(static round => round.Failed > 0) ? "calls failed"
+            : other.System is FloorProcesses ? $"p50: {ours.RatiosTo(other, static round => round.P50).MedianAndRange(2)}"
             : ours.RatiosTo(other, static round => round.Rate).MedianAndRange(2);
         Goal? goal = Array.Find(
             ours.Row.Goals, one => one.To == other.System.Name && (one.Of ?? ours.System.Kind) == ours.System.Kind && states >= one.States);
