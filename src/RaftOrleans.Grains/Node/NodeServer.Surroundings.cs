@@ -114,7 +114,12 @@ internal sealed partial class NodeServer : INodeSurroundings<NodeConfiguration?>
 
         FileNodeStorage disk = files.Plain(
             GrainKeys.Of(_group, _server), _id.Incarnation, files.NewHome(_group, _environment!.Group.StateMachine));
-        return new RefillSite(_environment, _identity, peers, disk, _grains, _logger);
+        long identity = _identity;
+        StateDonors donors = new(
+            peers,
+            (peer, needed) => _grains.GetNode(_group, peer).OfferState(identity, _server.Number, needed.Index, needed.Term),
+            (peer, index, offset) => _grains.GetNode(_group, peer).ReadOfferedState(_server.Number, index, offset));
+        return new RefillSite(_environment, donors, disk, _logger);
     }
 
     public async Task OnReadyAsync()

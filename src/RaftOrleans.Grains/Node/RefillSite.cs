@@ -2,15 +2,19 @@ using Microsoft.Extensions.Logging;
 
 namespace RaftOrleans.Grains;
 
-/// <summary>Gives a <see cref="StateRefill"/> the files of this silo and the grains of the other members.</summary>
-/// <param name="identity">That of the group.</param>
-internal sealed partial class RefillSite(
-    NodeEnvironment node, long identity, NodeId[] peers, FileNodeStorage disk, IGrainFactory grains, ILogger logger) : IRefillSite
+/// <summary>The <see cref="StateDonor"/>s of the other members, as grains or as founders.</summary>
+internal sealed record StateDonors(
+    NodeId[] Peers,
+    Func<NodeId, LogPosition, Task<ReadOnlyMemory<byte>>> Offer,
+    Func<NodeId, long, long, Task<ReadOnlyMemory<byte>>> Read);
+
+/// <summary>Gives a <see cref="StateRefill"/> the files of this silo and the other members.</summary>
+internal sealed partial class RefillSite(NodeEnvironment node, StateDonors donors, FileNodeStorage disk, ILogger logger) : IRefillSite
 {
     /// <summary>Larger arrays go to the large object heap.</summary>
     public const int PieceBytes = 80_000;
 
-    public IEnumerable<NodeId> Peers => peers;
+    public IEnumerable<NodeId> Peers => donors.Peers;
 
     public IStateHome? Home => disk.Home;
 
@@ -22,11 +26,9 @@ internal sealed partial class RefillSite(
 
     public Task<PersistentState> ReadLogAsync() => disk.ReadLogAsync();
 
-    public Task<ReadOnlyMemory<byte>> AskAsync(NodeId peer, LogPosition needed) =>
-        CallAsync(peer, grain => grain.OfferState(identity, node.Id.Number, needed.Index, needed.Term));
+    public Task<ReadOnlyMemory<byte>> AskAsync(NodeId peer, LogPosition needed) => CallAsync(peer, donors.Offer(peer, needed));
 
-    public Task<ReadOnlyMemory<byte>> ReadAsync(NodeId peer, long index, long offset) =>
-        CallAsync(peer, grain => grain.ReadOfferedState(node.Id.Number, index, offset));
+    public Task<ReadOnlyMemory<byte>> ReadAsync(NodeId peer, long index, long offset) => CallAsync(peer, donors.Read(peer, index, offset));
 
     public string? FindLack(long bytes) => node.FindLack?.Invoke(bytes);
 
@@ -45,11 +47,11 @@ internal sealed partial class RefillSite(
         Message = "Node {Node} of group '{Group}' has got its state up to entry {Index} from another member; check the disk")]
     private static partial void LogRefilled(ILogger logger, string group, NodeId node, long index);
 
-    private async Task<ReadOnlyMemory<byte>> CallAsync(NodeId peer, Func<IRaftNodeGrain, Task<ReadOnlyMemory<byte>>> call)
+    private static async Task<ReadOnlyMemory<byte>> CallAsync(NodeId peer, Task<ReadOnlyMemory<byte>> call)
     {
         try
         {
-            return await call(grains.GetNode(node.Group.Name, peer));
+            return await call;
         }
         catch (Exception failure) when (failure is not LabException)
         {

@@ -23,11 +23,15 @@ internal sealed partial class FounderNode(
     /// <summary>Told when the node has stopped because its copy differs, and its evidence is kept.</summary>
     public Action<NodeId>? Differs { get; set; }
 
+    public required Func<NodeId, StateDonors> Donors { get; init; }
+
     bool INodeSurroundings<NodeId>.IsHeld => false;
 
     private NodeId Id => _environment?.Id ?? new NodeId(members.Self);
 
     private NodeLifecycle<NodeId> Life => field ??= new("the node of this founding silo", this, LifecycleRules.Correct);
+
+    private StateDonor Donor => field ??= new StateDonor(RefillSite.RunBesideAsync, After, RefillSite.PieceBytes);
 
     /// <summary>Starts the node as this member, after it has ended the one that runs.</summary>
     /// <param name="first">With how many members the group began.</param>
@@ -110,7 +114,7 @@ internal sealed partial class FounderNode(
         }
     }
 
-    void INodeSurroundings<NodeId>.After(TimeSpan time, Action work) => AfterAsync(time, work).Ignore();
+    public void After(TimeSpan time, Action work) => AfterAsync(time, work).Ignore();
 
     /// <summary>The founding has decided which member it is.</summary>
     Task<NodeId> INodeSurroundings<NodeId>.AskControlAsync() => Task.FromResult(_environment!.Id);
@@ -153,8 +157,10 @@ internal sealed partial class FounderNode(
         return Task.CompletedTask;
     }
 
-    /// <summary>A refill needs grain calls, and a founder starts before Orleans.</summary>
-    IRefillSite? INodeSurroundings<NodeId>.NewRefillSite() => null;
+    IRefillSite? INodeSurroundings<NodeId>.NewRefillSite() =>
+        DiskOf(FounderGroup.GroupName, Id) is FileNodeStorage disk && Donors(Id) is { Peers.Length: > 0 } donors
+            ? new RefillSite(_environment!, donors, disk, _logger)
+            : null;
 
     Task INodeSurroundings<NodeId>.OnReadyAsync()
     {
@@ -184,11 +190,31 @@ internal sealed partial class FounderNode(
                 : ReadReply.Refused(NodeState.Starting),
         },
         ProbeQuestion => new FounderAnswer { View = _process?.View },
+        OfferQuestion or PieceQuestion => new FounderAnswer { State = (await GiveStateAsync(question))?.ToArray() },
         _ when _process is null => new FounderAnswer { Proposals = [ProposalReply.Refused(NodeState.Crashed)] },
         CommandsQuestion batch => new FounderAnswer { Proposals = (await _process.Propose(batch.Commands, batch.Headers)).Replies },
         LeaderQuestion { Request: var request } => new FounderAnswer { Proposals = (await _process.Ask(request)).Replies },
         _ => throw new NotSupportedException($"a node has no answer to {question.GetType().Name}"),
     };
+
+    /// <returns>Null if the node cannot give it.</returns>
+    private async Task<ReadOnlyMemory<byte>?> GiveStateAsync(FounderQuestion question)
+    {
+        try
+        {
+            return (question, _process) switch
+            {
+                (OfferQuestion offer, { Core: { } core } process) => await Donor.OfferAsync(
+                    offer.Asker, new LogPosition(offer.Index, offer.Term), core, input => process.Input("snapshot", input)),
+                (PieceQuestion piece, _) => await Donor.ReadAsync(piece.Asker, piece.Index, piece.Offset),
+                _ => default(ReadOnlyMemory<byte>?),
+            };
+        }
+        catch (LabException)
+        {
+            return null;
+        }
+    }
 
     private INodeStorage DiskOf(string group, NodeId node) =>
         log is null ? new ForgetfulDisk() : new FileNodeStorage(log, GrainKeys.Of(group, node), node.Incarnation);

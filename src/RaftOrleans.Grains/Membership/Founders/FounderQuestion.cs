@@ -20,6 +20,8 @@ internal interface IFounder
 [JsonDerivedType(typeof(ReadQuestion), "read")]
 [JsonDerivedType(typeof(StatusQuestion), "status")]
 [JsonDerivedType(typeof(SeatsQuestion), "seats")]
+[JsonDerivedType(typeof(OfferQuestion), "offer")]
+[JsonDerivedType(typeof(PieceQuestion), "piece")]
 internal abstract record FounderQuestion
 {
     /// <remarks>The records are rare in messages and often grow a field, so they are JSON.</remarks>
@@ -54,6 +56,12 @@ internal sealed record ReadQuestion(ReadOnlyMemory<byte> Query, ReadConsistency 
 
 internal sealed record StatusQuestion : FounderQuestion;
 
+/// <summary>Calls <see cref="StateDonor.OfferAsync"/>. A founder with the files of another group offers nothing.</summary>
+internal sealed record OfferQuestion(long Group, int Asker, long Index, long Term) : FounderQuestion;
+
+/// <summary>Calls <see cref="StateDonor.ReadAsync"/>.</summary>
+internal sealed record PieceQuestion(int Asker, long Index, long Offset) : FounderQuestion;
+
 /// <summary>The answer: the part that was asked for.</summary>
 internal sealed record FounderAnswer
 {
@@ -68,6 +76,9 @@ internal sealed record FounderAnswer
     public ReadReply? Read { get; init; }
 
     public NodeStatus? Status { get; init; }
+
+    /// <summary>An offer or a piece of a state.</summary>
+    public byte[]? State { get; init; }
 }
 
 /// <summary>A founder's connection cannot be made.</summary>

@@ -39,6 +39,7 @@ internal sealed partial class LocalFounder : IFounderProcess, IFounder
         _node = new FounderNode(members, log, peer => envelope => links.BySeat.ElementAtOrDefault(peer.Number - 1)?.Send(envelope, _group), logger)
         {
             Differs = node => _differing.Writer.TryWrite(node),
+            Donors = node => FounderDonors.Of(node, _group, links, members.Time),
         };
         links.Moved += (_, _) => _listening?.Listener.TellSeats();
         links.Changed += (_, _) => WatchPeers();
@@ -172,6 +173,7 @@ internal sealed partial class LocalFounder : IFounderProcess, IFounder
         WhoQuestion who => Task.FromResult(new FounderAnswer { Who = Founding.Answer(who.Asker) }),
         SeatsQuestion seats => Task.FromResult(new FounderAnswer { Seats = _links.Seats.Answer(seats.Told) }),
         StatusQuestion when Founding.Member.IsNone => Task.FromResult(new FounderAnswer { Status = StatusWithoutNode() }),
+        OfferQuestion offer when offer.Group != _group => Task.FromResult(new FounderAnswer()),
         _ => _node.AskAsync(question, cancellation),
     };
 

@@ -80,7 +80,7 @@ public sealed class SeatTests
     }
 
     [Fact]
-    public async Task A_founder_with_a_damaged_snapshot_is_renewed_only_while_the_others_have_a_majority()
+    public async Task A_founder_with_a_damaged_snapshot_keeps_its_vote_and_needs_only_one_other_founder()
     {
         await using TestFounders silos = new(3) { SnapshotEntries = 5 };
         await silos.StartAsync(1, 2, 3);
@@ -93,8 +93,20 @@ public sealed class SeatTests
             await File.WriteAllBytesAsync(snapshot, bytes);
         }
 
+        await silos.StopAsync(1);
         await silos.StartAsync(3);
-        Assert.Equal(NodeStop.DiskLost, (await silos[3].Node!.AskAsync(new StatusQuestion(), default)).Status!.Stop);
+
+        Assert.Equal("one"u8.ToArray(), (await silos[3].Documents.ReadAsync("list")).Bytes.ToArray());
+        await silos.UntilMembersAreAsync("n1 n2 n3");
+        Assert.Contains(silos.Logged, static line => line.Contains("has got its state", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_founder_is_renewed_only_while_the_others_have_a_majority()
+    {
+        await using TestFounders silos = new(3);
+        await silos.StartAsync(1, 2, 3);
+        Assert.NotNull(await silos[1].Documents.WriteAsync("list", 0, "one"u8.ToArray()));
         await silos.StopAsync(1);
         Assert.Equal(LabFailure.Conflict, (await Assert.ThrowsAsync<LabException>(() => silos[3].RenewAsync(NodeId.Of(3), default))).Reason);
         await silos.StartAsync(1);
