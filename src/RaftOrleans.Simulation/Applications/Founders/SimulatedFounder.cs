@@ -6,6 +6,8 @@ internal sealed class SimulatedFounder : IFounderProcess, ISeatProcess
     private readonly FounderCluster _cluster;
     private readonly FounderMachine _machine;
     private readonly FounderDisk _disk;
+    private readonly SimulatedFounderSite _site;
+    private readonly NodeLifecycle<FoundingRecord> _life;
     private readonly int _position;
 
     /// <summary>The writes on their way to the disk, which a crash may or may not lose.</summary>
@@ -16,6 +18,8 @@ internal sealed class SimulatedFounder : IFounderProcess, ISeatProcess
     {
         (_cluster, _machine, _disk, Process) = (cluster, machine, machine.Disk, process);
         _position = Array.IndexOf(machine.Members, machine.Address) + 1;
+        _site = new SimulatedFounderSite(cluster, machine, this);
+        _life = new NodeLifecycle<FoundingRecord>($"the founder on {Name}", _site, LifecycleRules.Correct);
         ClientOptions options = new() { Timeout = TimeSpan.FromSeconds(5), Late = static message => new IOException(message) };
         Shared = new DocumentClient(new GroupClient("founders", new SimulatedFounderTransport(this), process, options));
         Seats = new SeatDirectory(machine.Members, _disk.Seats, this) { SeatedIn = _disk.Record?.Logs, Changed = Shared.Client.Forget };
@@ -28,7 +32,7 @@ internal sealed class SimulatedFounder : IFounderProcess, ISeatProcess
 
     public SeatDirectory Seats { get; }
 
-    public SimulatedFounderNode? Node { get; private set; }
+    public SimulatedFounderNode? Node => _site.Node;
 
     /// <summary>Whether its start is over, with or without a seat.</summary>
     public bool HasStarted { get; private set; }
@@ -73,7 +77,7 @@ internal sealed class SimulatedFounder : IFounderProcess, ISeatProcess
         }
 
         Process.Kill();
-        Node?.End();
+        _life.Stop();
     }
 
     /// <summary>Where this process believes a seat to be; null if it knows no such seat.</summary>
@@ -143,14 +147,9 @@ internal sealed class SimulatedFounder : IFounderProcess, ISeatProcess
 
     public Task StartNodeAsync(FoundingRecord record)
     {
-        if (!Process.IsDead)
-        {
-            Node?.End();
-            Node = _disk.Damaged == record.Id ? null : new SimulatedFounderNode(_cluster, _machine, this, record);
-            Node?.Begin();
-        }
-
-        return Task.CompletedTask;
+        _site.Record = record;
+        _life.Retire();
+        return _life.TryConfigureAsync();
     }
 
     public Task RemoveNodeAsync(NodeId node)
@@ -158,8 +157,7 @@ internal sealed class SimulatedFounder : IFounderProcess, ISeatProcess
         if (!Process.IsDead)
         {
             _cluster.Checks.Removed(node);
-            Node?.End();
-            Node = null;
+            _life.Retire();
             _disk.Open(NodeId.None);
         }
 
