@@ -61,7 +61,7 @@ internal static class StateRefill
     public static StorageWrite WriteFor(PersistentState log, Snapshot state)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(state.Last.Index, log.LogBase.Index, nameof(state));
-        bool continues = log.LogBase == state.Last || log.Entries.Any(entry => entry.Position == state.Last);
+        bool continues = log.LogContinues(state.Last);
         HardState promises = state.Last.Term > log.HardState.Term ? new HardState(state.Last.Term, NodeId.None) : log.HardState;
         return new StorageWrite(1, promises, state, continues ? null : new LogStart(state.Last, IsReset: true), 0, []);
     }

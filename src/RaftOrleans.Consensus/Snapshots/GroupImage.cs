@@ -34,8 +34,7 @@ internal sealed class GroupImage
     public static GroupImage Of(PersistentState disk)
     {
         LogPosition last = disk.Snapshot?.Last ?? LogPosition.Start;
-        bool continues = disk.LogBase == last || disk.Entries.Any(entry => entry.Position == last);
-        return Of(disk.Snapshot, continues ? [.. disk.Entries.Where(entry => entry.Index > last.Index)] : []);
+        return Of(disk.Snapshot, disk.LogContinues(last) ? [.. disk.Entries.Where(entry => entry.Index > last.Index)] : []);
     }
 
     public static GroupImage Of(Snapshot? snapshot, LogEntry[] entries) => new(snapshot, entries.Length == 0 ? [] : [entries]);

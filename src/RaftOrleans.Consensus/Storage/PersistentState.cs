@@ -21,6 +21,9 @@ public sealed record PersistentState(HardState HardState, Snapshot? Snapshot, Lo
 
     /// <summary>The state of a node that has never run.</summary>
     public static PersistentState Empty { get; } = new(default, null, LogPosition.Start, []);
+
+    /// <summary>Whether the log has the last entry of a snapshot. Otherwise it belongs to another history.</summary>
+    internal bool LogContinues(LogPosition last) => LogBase == last || Entries.Any(entry => entry.Position == last);
 }
 
 /// <summary>What a node must remember across a crash besides its log (paper, figure 2, 'persistent state').</summary>

@@ -12,7 +12,7 @@ internal static class PendingRecovery
         List<string> targets = [];
         if (pending.Exists)
         {
-            targets.Add(FormattableString.Invariant($"{DiskAccount.BeforeRecovery}{pending.LastWriteTimeUtc:yyyyMMdd'T'HHmmssfff'Z'}"));
+            targets.Add(RecoveryFiles.NameAfter(pending.FullName, DiskAccount.BeforeRecovery));
         }
 
         if (File.Exists(Path.Combine(old, DamagedLog.MarkName)))

@@ -60,7 +60,7 @@ internal sealed class QuotaWatch(
         long others = memory.Used - restored.SelectMany(group => local[group]).Sum(static copy => copy.Memory);
         double granted = restored.Where(group => !GoesToDisk(group)).Select(group => _groups.GetValueOrDefault(group)).Sum(group =>
             group?.Setting is { } quota ? (double)quota * Math.Max(1, local[group.Name].Count()) * QuotaPolicy.WeightOf(default, group.IsTyped) : 0);
-        long free = services.GetService<FileDisks>() is { } disks ? await disks.MeasureAsync() : long.MaxValue;
+        long free = disk is null ? long.MaxValue : await disk.MeasureForRestoreAsync();
         return new SiloRoom(
             QuotaPolicy.RestoreLimitOf(Memory, granted) - others, QuotaPolicy.TrialLimitOf(Memory) - memory.Used, free, Array.ConvertAll(restored, group => local[group].Count()))
         {

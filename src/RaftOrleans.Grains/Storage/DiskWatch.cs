@@ -36,6 +36,11 @@ internal sealed class DiskWatch(WriteAheadLog log, ClusterMetrics metrics, IOpti
     public static DiskRoom RoomOf((long Free, long Total)? space, long own, RaftGrainsOptions options) =>
         space is var (free, total) ? new DiskRoom(options.FreeDiskBytes ?? free, total, own) : DiskRoom.Unlimited;
 
+    /// <summary>The free bytes at this moment, less what it takes to set all logs aside. Unlike <see cref="Room"/>, it waits.</summary>
+    public async Task<long> MeasureForRestoreAsync() =>
+        RoomOf(await Task.Run(() => log.Files.Space), _account.Live, options.Value).Free
+        - await log.AskAsync(static files => files.Streams.Sum(stream => files.Find(stream)!.LiveBytes));
+
     protected override async Task RunAsync(CancellationToken stop)
     {
         while (!stop.IsCancellationRequested)

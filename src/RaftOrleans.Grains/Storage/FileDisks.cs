@@ -41,10 +41,6 @@ internal sealed class FileDisks(WriteAheadLog log, IDocuments shared, ILocalSilo
     /// <summary>The disk of a member, also if it is set aside; empty if this silo has none.</summary>
     public Task<PersistentState> ReadAsync(string node, int member) => new FileNodeStorage(log, node, member).ReadOwnAsync();
 
-    /// <summary>The free bytes of the disk, less what it takes to set all logs aside.</summary>
-    public async Task<long> MeasureAsync() =>
-        (await Task.Run(() => log.Files.Space?.Free) ?? long.MaxValue) - await log.AskAsync(static files => files.Streams.Sum(stream => files.Find(stream)!.LiveBytes));
-
     /// <summary>Deletes the note of a former member's disk. A later group with the same name would miss that disk.</summary>
     public async Task ForgetAsync(string node, int member)
     {

@@ -62,5 +62,6 @@ internal static class RecoveryFiles
     private static bool HasLog(string directory) => Directory.EnumerateFiles(directory).Any(static path => DamagedLog.IsOfLog(Path.GetFileName(path)));
 
     /// <summary>The same name at each repetition.</summary>
-    private static string NameAfter(string archive, string prefix) => FormattableString.Invariant($"{prefix}{File.GetLastWriteTimeUtc(archive):yyyyMMdd'T'HHmmssfff'Z'}");
+    public static string NameAfter(string archive, string prefix) =>
+        FormattableString.Invariant($"{prefix}{File.GetLastWriteTimeUtc(archive):yyyyMMdd'T'HHmmssfff'Z'}");
 }
