@@ -33,6 +33,11 @@ public sealed record RaftOptions
     /// </summary>
     public bool LeaderStickiness { get; init; } = true;
 
+    /// <summary>
+    /// Whether a follower helps to confirm the leader's term for its reads, which then take one round trip instead of two. Default true.
+    /// </summary>
+    public bool FollowerReads { get; init; } = true;
+
     /// <summary>Most entries in one message; 1 to 100,000, default 1,024.</summary>
     public int MaxEntriesPerMessage { get; init; } = 1024;
 

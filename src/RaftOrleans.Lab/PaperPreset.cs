@@ -9,7 +9,7 @@ internal static class PaperPreset
 
     /// <summary>The default options without the extensions that change elections and reads.</summary>
     public static RaftOptions PlainElections { get; } =
-        RaftOptions.Default with { PreVote = false, CheckQuorum = false, LeaderStickiness = false, Leases = false };
+        RaftOptions.Default with { PreVote = false, CheckQuorum = false, LeaderStickiness = false, Leases = false, FollowerReads = false };
 
     /// <param name="isSimulated">The two worlds need different values of <see cref="RaftOptions.SleepAfter"/> to keep a group awake.</param>
     public static RaftOptions Options(bool isSimulated) => PlainElections with

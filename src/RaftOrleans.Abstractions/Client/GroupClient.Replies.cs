@@ -68,6 +68,11 @@ internal sealed partial class GroupClient
     private bool Learn(Attempt attempt, NodeReply? reply, TimeSpan now)
     {
         (Route route, Lane lane) = (attempt.Route, attempt.Lane);
+        if (attempt.IsNear && reply?.Read.Outcome is not (ReadOutcome.Answered or ReadOutcome.Failed))
+        {
+            _tracker.NearFailed(now);
+        }
+
         if (reply is not { Reach: NodeReach.Reached } reached)
         {
             _shape = reply?.Reach == NodeReach.NoGroup ? null : _shape;

@@ -220,8 +220,11 @@ internal sealed partial class GroupClient
     {
         // A follower answers any read, so the node that would pass one on answers it.
         route = lane.IsForReads && route.Via.IsMember ? new Route(route.Via) : route;
-        Attempt attempt = new(lane, route, calls, now)
+        bool mayBeNear = calls[0] is { Query.Consistency: ReadConsistency.Linearizable, Unanswered: 0 } && !_tracker.AvoidsNear(now);
+        NodeId near = mayBeNear ? _transport.FindNearReader() : NodeId.None;
+        Attempt attempt = new(lane, near.IsMember ? new Route(near) : route, calls, now)
         {
+            IsNear = near.IsMember,
             Batch = lane == _commands ? BatchOf(calls) : default,
             Bytes = bytes,
             BytesAhead = lane.BytesInFlight + bytes,

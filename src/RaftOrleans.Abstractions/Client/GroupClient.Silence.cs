@@ -112,6 +112,11 @@ internal sealed partial class GroupClient
                 continue;
             }
 
+            if (attempt.IsNear)
+            {
+                _tracker.NearFailed(now);
+            }
+
             lane.Remove(attempt);
             foreach (PendingCall call in attempt.Calls)
             {

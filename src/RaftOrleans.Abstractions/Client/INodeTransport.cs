@@ -20,6 +20,9 @@ internal interface INodeTransport
 
     Task<NodeReply> ReadAsync(NodeId node, ReadRequest request);
 
+    /// <summary>A follower on this machine that answers a linearizable read sooner than the leader does; otherwise none.</summary>
+    NodeId FindNearReader() => NodeId.None;
+
     /// <summary>Asks a node who leads. The node answers without its disk and without other nodes.</summary>
     /// <returns>Null if the node does not run.</returns>
     Task<LeaderView?> ProbeAsync(Route route);

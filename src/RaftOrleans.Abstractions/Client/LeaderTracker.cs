@@ -17,6 +17,7 @@ internal sealed class LeaderTracker(Func<NodeId, bool> isAbsent)
     private Route _leader;
     private (long Term, TimeSpan At) _highest;
     private int _last;
+    private TimeSpan? _nearFailedAt;
 
     /// <summary>A node that others call the leader and that this client cannot reach directly, or none.</summary>
     public NodeId Doubted { get; private set; }
@@ -111,6 +112,11 @@ internal sealed class LeaderTracker(Func<NodeId, bool> isAbsent)
 
     /// <summary>A route through another node has failed.</summary>
     public void Failed(Route route) => _leader = _leader == route ? default : _leader;
+
+    /// <summary>The follower on this machine has refused a read, or is slow. Reads go to the leader for a while.</summary>
+    public void NearFailed(TimeSpan now) => _nearFailedAt = now;
+
+    public bool AvoidsNear(TimeSpan now) => now - _nearFailedAt < Memory;
 
     public void MayAnswer(NodeId node) => _silentAt[node.Number] = null;
 }

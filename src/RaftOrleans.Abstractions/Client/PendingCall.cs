@@ -103,6 +103,9 @@ internal sealed class Attempt(Lane lane, Route route, List<PendingCall> calls, T
     /// <summary>When it was sent, or was last seen waiting for a narrow link.</summary>
     public TimeSpan LeftAt { get; set; } = sentAt;
 
+    /// <summary>Whether it is a read that goes to the follower on this machine.</summary>
+    public bool IsNear { get; init; }
+
     /// <summary>Its commands, if it has any.</summary>
     public CommandBatch Batch { get; init; }
 

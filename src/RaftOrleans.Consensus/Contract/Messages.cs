@@ -224,6 +224,7 @@ public sealed class ReadIndexReply(NodeId from, NodeId to, long term, long reque
     public bool IsGranted { get; } = isGranted;
 
     /// <summary>If granted, the index that the follower must apply before it answers the reads.</summary>
+    /// <remarks>Otherwise it is 0, or a commit index for which the follower must confirm the term itself.</remarks>
     public long ReadIndex { get; } = readIndex;
 
     /// <inheritdoc/>

@@ -36,6 +36,26 @@ internal sealed class Quorums(SafetyRules rules, Membership membership, NodeId s
         return _electorates.Length > 0;
     }
 
+    /// <summary>Whether these nodes are enough in every set to confirm a term for a read.</summary>
+    public bool ConfirmTerm(params ReadOnlySpan<NodeId> witnesses)
+    {
+        foreach (Electorate electorate in _electorates)
+        {
+            int count = 0;
+            foreach (NodeId voter in electorate.Voters)
+            {
+                count += witnesses.Contains(voter) ? 1 : 0;
+            }
+
+            if (!rules.IsTermConfirmed(count, electorate.Voters.Length))
+            {
+                return false;
+            }
+        }
+
+        return _electorates.Length > 0;
+    }
+
     private sealed record Electorate(ImmutableArray<NodeId> Voters, bool CountsSelf, Progress[] Followers)
     {
         public long Reached(long own, Func<Progress, long> valueOf, SafetyRules rules)

@@ -155,6 +155,9 @@ internal sealed record PendingRead(long Number, NodeId Follower, ReadOnlyMemory<
 {
     public bool MayUseLease { get; init; }
 
+    /// <summary>On a follower: the poll that may confirm it before the leader does.</summary>
+    public TermPoll? Poll { get; set; }
+
     /// <summary>On a leader: the confirmation round of the read.</summary>
     public long Round { get; set; }
 

@@ -197,6 +197,7 @@ public partial class RaftNode
         else
         {
             ForwardReads();
+            ConfirmPolledReads();
         }
 
         if (_lends)

@@ -26,6 +26,7 @@ public partial class RaftNode
 
         FollowLeader(append.Term, append.Leader);
         _firstHeard = _firstHeard.Term == Term ? _firstHeard : (Term, append.LeaderCommit);
+        _heardCommit = append.LeaderCommit;
         append = WithoutCovered(append);
         if (!_rules.Matches(_log, append.Previous))
         {

@@ -9,6 +9,12 @@ namespace RaftOrleans.Consensus;
 /// </content>
 public partial class RaftNode
 {
+    /// <summary>Whether a client on the same machine should read here rather than at the leader. Any thread may ask.</summary>
+    internal bool ServesNearReads => HasFollowerReads && Role == Role.Follower && Leader.IsMember && HasCaughtUp
+        && _quorums.Membership.IsVoter(Id) && _heardCommit <= CommitIndex && CommitIndex - LastApplied <= _options.MaxEntriesPerMessage;
+
+    private bool HasFollowerReads => _options.FollowerReads && !ReadsAsBefore;
+
     /// <summary>When a new read times out. If it waits for a leadership transfer, its time starts when the transfer ends.</summary>
     private TimeSpan ReadDeadline =>
         (Role == Role.Leader && _transfer is { } transfer ? transfer.Deadline : _now) + _options.ElectionTimeoutMax;
@@ -76,6 +82,9 @@ public partial class RaftNode
     private void OnReadIndexRequest(ReadIndexRequest request)
     {
         EntersTermOf(request);
+
+        // A follower that has woken needs a heartbeat, even if its request needs no round.
+        _isHeartbeatDue |= IsAsleep && Role == Role.Leader && HasFollowerReads;
         Wake();
         PendingRead pending = new(request.Request, request.From, default, _now, ReadDeadline)
         {
@@ -84,6 +93,10 @@ public partial class RaftNode
         if (Role == Role.Leader && request.Term == Term)
         {
             _newReads.Enqueue(pending);
+        }
+        else if (TermPoll.IsMarked(request.Request))
+        {
+            SendAfter(_storage.HardStateTicket, new ReadIndexReply(Id, request.From, Term, request.Request, isGranted: false, 0));
         }
         else
         {
@@ -101,15 +114,13 @@ public partial class RaftNode
         for (int i = _forwardedReads.Count; i > 0; i--)
         {
             (long request, PendingRead read) = _forwardedReads.Dequeue();
-            if (request != reply.Request)
+            if (request != reply.Request || (!reply.IsGranted && read.Poll?.TryNote(reply) == true))
             {
                 _forwardedReads.Enqueue((request, read));
             }
             else if (reply.IsGranted)
             {
-                read.Index = reply.ReadIndex;
-                NoteFresh(read);
-                AddConfirmed(read);
+                ConfirmForwarded(read, reply.ReadIndex);
             }
             else
             {
@@ -118,8 +129,20 @@ public partial class RaftNode
         }
     }
 
-    private void NoteFresh(PendingRead read)
+    /// <summary>Follower: continues with the reads whose poll has a quorum. Otherwise they wait for the leader's round.</summary>
+    private void ConfirmPolledReads()
     {
+        while (_forwardedReads.TryPeek(out (long, PendingRead Read) first) && first.Read.Poll is { Index: { } index } poll
+            && _rules.HasMembershipOf(index, MembershipIndex, CommitIndex) && _quorums.ConfirmTerm(poll.Witnesses))
+        {
+            ConfirmForwarded(_forwardedReads.Dequeue().Read, index);
+        }
+    }
+
+    private void ConfirmForwarded(PendingRead read, long index)
+    {
+        read.Index = index;
+        AddConfirmed(read);
         if (read.Asked > _freshAsOf)
         {
             _freshAsOf = read.Asked;
@@ -127,7 +150,7 @@ public partial class RaftNode
         }
     }
 
-    /// <summary>Leader: answers what it can from its lease and opens one round for the other new reads. A transfer delays them.</summary>
+    /// <summary>Leader: answers what needs no round, and opens one round for the other new reads. A transfer delays them.</summary>
     private void OpenReadRound()
     {
         if (_newReads.Count == 0 || _rules.HoldsReads(_transfer is not null) || !_rules.KnowsCommitIndex(_log.TermAt(CommitIndex), Term))
@@ -140,10 +163,16 @@ public partial class RaftNode
         while (_newReads.TryDequeue(out PendingRead? read))
         {
             read.Index = CommitIndex;
-            if (holdsLease && read.MayUseLease)
+            bool isHelped = read.Follower.IsMember && HasFollowerReads;
+            if ((holdsLease && read.MayUseLease) || (isHelped && _quorums.ConfirmTerm(Id, read.Follower)))
             {
                 PassOn(read);
                 continue;
+            }
+
+            if (isHelped && TermPoll.IsMarked(read.Number) && _rules.HasMembershipOf(read.Index, MembershipIndex, CommitIndex))
+            {
+                Send(new ReadIndexReply(Id, read.Follower, Term, read.Number, isGranted: false, read.Index));
             }
 
             if (!isRoundOpen)
@@ -211,13 +240,23 @@ public partial class RaftNode
             return;
         }
 
-        _lastReadRequest++;
+        bool polls = HasFollowerReads && !mayUseLease && !_quorums.ConfirmTerm(Id, Leader);
+        TermPoll? poll = polls ? new TermPoll(Id, Leader, Term) : null;
+        long request = ++_lastReadRequest | (polls ? TermPoll.Mark : 0);
         foreach (PendingRead read in _readsToForward.Where(read => read.MayUseLease == mayUseLease))
         {
-            _forwardedReads.Enqueue((_lastReadRequest, read));
+            read.Poll = poll;
+            _forwardedReads.Enqueue((request, read));
         }
 
-        SendAfter(_storage.HardStateTicket, new ReadIndexRequest(Id, Leader, Term, _lastReadRequest, mayUseLease));
+        SendAfter(_storage.HardStateTicket, new ReadIndexRequest(Id, Leader, Term, request, mayUseLease));
+        foreach (Progress peer in _peers)
+        {
+            if (polls && peer.Id != Leader && Membership.IsVoter(peer.Id))
+            {
+                SendAfter(_storage.HardStateTicket, new ReadIndexRequest(Id, peer.Id, Term, request));
+            }
+        }
     }
 
     /// <summary>Inserts a read by its deadline, because the leader may answer requests out of order.</summary>

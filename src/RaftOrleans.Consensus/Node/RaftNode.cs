@@ -147,6 +147,7 @@ public partial class RaftNode
     // Follower: when _freshIndex is applied, the state holds everything that was answered before _freshAsOf.
     private TimeSpan _freshAsOf = TimeSpan.MinValue;
     private long _freshIndex;
+    private long _heardCommit; // follower: the commit index in the leader's latest message
 
     // ---- New since the last call of Collect -------------------------------------------------------------------------
     private readonly Outbox _outbox; // also holds messages that wait for a write
@@ -247,6 +248,9 @@ public partial class RaftNode
 
     /// <summary>Where the node asks for the rules that the first releases lacked. The simulator replaces them to repeat a run of those.</summary>
     internal SafetyRules LaterRules { get; set; }
+
+    /// <summary>Whether it ignores <see cref="RaftOptions.FollowerReads"/>, to repeat a run that version 0.1.0 has saved.</summary>
+    internal bool ReadsAsBefore { get; set; }
 
     /// <summary>The current term; never goes back.</summary>
     public long Term => _hardState.Term;

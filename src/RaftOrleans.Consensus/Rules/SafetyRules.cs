@@ -224,6 +224,20 @@ public class SafetyRules
     public virtual bool IsReadConfirmed(long readRound, long confirmedRound) => confirmedRound >= readRound;
 
     /// <summary>
+    /// Whether a follower's read needs no round: a quorum was still in the leader's term after the read had arrived. A later leader needs
+    /// a vote from that quorum, so it has answered no write before the read. The follower and the leader are two such witnesses.
+    /// </summary>
+    /// <param name="witnesses">How many voters of one deciding set have shown that term.</param>
+    internal virtual bool IsTermConfirmed(int witnesses, int voters) => witnesses >= Quorum(voters);
+
+    /// <summary>
+    /// Whether a node has the membership as of a read's index. A follower counts witnesses only if both it and the leader have. The
+    /// quorums of an older or newer membership need not overlap with those that elect the next leader.
+    /// </summary>
+    internal virtual bool HasMembershipOf(long readIndex, long membershipIndex, long commitIndex) =>
+        membershipIndex <= readIndex && readIndex <= commitIndex;
+
+    /// <summary>
     /// When a lease begins: when the acknowledged message was sent. The voter's promise starts when it receives the message, which may be
     /// long before the leader receives the acknowledgement (dissertation, section 6.4.1).
     /// </summary>

@@ -52,8 +52,13 @@ internal sealed class GrainTransport(string group, IGrainFactory grains, TimePro
     public async Task<NodeReply> RequestAsync(Route route, LeaderRequest request, string? parent) =>
         NodeReplies.Of([await (route.Via.IsMember ? Grain(route.Via).Relay(request, route.Node) : Nearest(route.Node).Request(request, parent))]);
 
-    public async Task<NodeReply> ReadAsync(NodeId node, ReadRequest request) =>
-        NodeReplies.Of(await (Links?.ReadAsync(node, Nearest(node), request) ?? Nearest(node).Read(request)));
+    public async Task<NodeReply> ReadAsync(NodeId node, ReadRequest request)
+    {
+        IRaftNodeGrain grain = local?.Find(group, node) is { NearReader.IsMember: true } near ? near.Calls : Nearest(node);
+        return NodeReplies.Of(await (Links?.ReadAsync(node, grain, request) ?? grain.Read(request)));
+    }
+
+    public NodeId FindNearReader() => local?.FindAny(group)?.NearReader ?? NodeId.None;
 
     public async Task<LeaderView?> ProbeAsync(Route route) =>
         (await (route.Via.IsMember ? Grain(route.Via).Probe(route.Node) : Nearest(route.Node).Probe(NodeId.None)))?.ToView();

@@ -56,6 +56,8 @@ internal sealed class LeavingTransport(string group, GrainTransport usual, IServ
     public async Task<LeaderView?> ProbeAsync(Route route) =>
         await FindAsync(route.Node) is { } post ? (await post.Probe(KeyOf(route.Node)))?.ToView() : await usual.ProbeAsync(route);
 
+    public NodeId FindNearReader() => IsLeaving ? NodeId.None : usual.FindNearReader();
+
     public bool IsSending(CommandBatch batch) => usual.IsSending(batch);
 
     public bool IsAbsent(NodeId node) => usual.IsAbsent(node);

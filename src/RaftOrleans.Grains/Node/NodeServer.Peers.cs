@@ -24,6 +24,13 @@ internal sealed partial class NodeServer
     public bool SeesMajority => Shape is { } shape && _environment is { Network.HasFaults: false }
         && 1 + _peers.Count(static peer => peer?.Presence == ServerPresence.Present) > shape.Count / 2;
 
+    /// <summary>This node if it keeps up with a leader on another silo, and otherwise none. May be asked from any thread.</summary>
+    public NodeId NearReader =>
+        _process is { IsPaused: false, Core: { ServesNearReads: true } core } && _environment is { Network.HasFaults: false }
+        && FindLink(core.Leader) is { IsPresent: true }
+            ? _server
+            : NodeId.None;
+
     /// <summary>Users who watch a group want to see its heartbeats, and silos know nothing of the faults that a laboratory causes.</summary>
     private bool MustStayAwake =>
         _awakeUntil is not null || _trace.Recorder is not null || _environment is not { Network.HasFaults: false };

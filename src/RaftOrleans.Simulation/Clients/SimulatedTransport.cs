@@ -13,6 +13,14 @@ internal sealed class SimulatedTransport(SimulatedProcess process, string name, 
 
     private readonly List<(ReadOnlyMemory<byte>[] Commands, NarrowWire Wire)> _uploads = [];
 
+    /// <summary>The node that its reads prefer.</summary>
+    public NodeId Neighbour { get; init; } = process.Home;
+
+    public NodeId FindNearReader() =>
+        Neighbour.IsMember && find()?.Nodes.ElementAtOrDefault(Neighbour.Number - 1)?.Core is { ServesNearReads: true }
+            ? Neighbour
+            : NodeId.None;
+
     public Task<GroupShape> DescribeAsync() => AskControlAsync(static group => new GroupShape(group.Nodes.Count, group.Settings.Options.MaxCommandBytes));
 
     public Task<GroupStatus> GetStatusAsync(CancellationToken cancellationToken) =>

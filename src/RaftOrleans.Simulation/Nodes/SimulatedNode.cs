@@ -115,6 +115,7 @@ public sealed partial class SimulatedNode
                 : new RaftNode(Id, _founders, settings.Options, state, machine, seed, _clock.Now, settings.Rules);
             (core.IsTracing, core.ChecksMemory) = (_group.IsTracing, settings.ChecksMemory);
             core.LaterRules = _world.Options.Revision == 0 ? EarlierRules.Instance : core.LaterRules;
+            core.ReadsAsBefore = _world.Options.Revision < 2;
             if (_disk.IsLog || _stateWork is not null || Stored is not null)
             {
                 core.LeaveSnapshotWorkToHost(_clock.Now);

@@ -75,8 +75,6 @@ public sealed record SearchPlan
     /// <summary>Fewest nodes where they are those of the user: many are not made for smaller groups.</summary>
     internal const int FewestGuests = 3;
 
-    private const int LastEarlierBug = 43;
-
     /// <summary>Draws the plan of a seed. Each part has random numbers of its own, so that a new part changes no other.</summary>
     public static SearchPlan Draw(long seed)
     {
@@ -128,8 +126,12 @@ public sealed record SearchPlan
     internal SearchPlan WithDrawnSleep() => RandomFor(Seed, Part.MaySleep).Chance(1 / 5.0) ? WithFaults(Faults | FaultKinds.Sleep) : this;
 
     /// <summary>The bugs of the first releases are planted in the node of that time, so that the seeds which find them stay the same.</summary>
-    internal SearchPlan For(BrokenRule? broken) =>
-        broken is { Number: >= 1 and <= LastEarlierBug } ? this with { World = World with { Revision = 0 } } : this;
+    internal SearchPlan For(BrokenRule? broken) => broken?.Number switch
+    {
+        >= 1 and <= 43 => this with { World = World with { Revision = 0 } },
+        44 or 45 => this with { World = World with { Revision = 1 } },
+        _ => this,
+    };
 
     /// <summary>Every eighth seed has a state that takes longer to write than an election timeout.</summary>
     internal SearchPlan WithDrawnStateTime() =>

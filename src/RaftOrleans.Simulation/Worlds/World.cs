@@ -217,10 +217,11 @@ public sealed record WorldOptions : IJsonOnDeserializing
     internal NarrowLinks? NarrowLinks { get; init; }
 
     /// <summary>
-    /// The behaviour of the nodes: 0 for <see cref="EarlierRules"/>, 1 for today's. A saved run names it, so that it repeats in later versions.
+    /// The behaviour of the nodes: 0 for <see cref="EarlierRules"/>, 1 without <see cref="RaftOptions.FollowerReads"/>, 2 for today's.
+    /// A saved run names it, so that it repeats in later versions.
     /// </summary>
     [JsonInclude]
-    internal int Revision { get; set; } = 1;
+    internal int Revision { get; set; } = 2;
 
     /// <summary>The files of the first releases name no revision.</summary>
     void IJsonOnDeserializing.OnDeserializing() => Revision = 0;

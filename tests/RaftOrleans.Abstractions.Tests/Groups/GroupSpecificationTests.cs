@@ -23,7 +23,7 @@ public sealed class GroupSpecificationTests
         string error = Assert.Single(new GroupSpecification { Name = "g", BrokenRule = rule }.Validate());
 
         Assert.StartsWith(
-            $"broken rule is '{rule}'; it must be a number from 1 to 45 or a name: change-before-own-commit, ", error,
+            $"broken rule is '{rule}'; it must be a number from 1 to 46 or a name: change-before-own-commit, ", error,
             StringComparison.Ordinal);
     }
 

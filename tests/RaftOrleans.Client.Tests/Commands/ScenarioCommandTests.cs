@@ -180,7 +180,7 @@ public sealed class ScenarioCommandTests
     [InlineData("required argument 'name or file' missing for command: 'run'", "run")]
     [InlineData("--on is 'mars'; it must be simulated, orleans", "run", "1", "--on", "mars")]
     [InlineData("cannot parse argument 'x' for option '--seed' as a whole number", "run", "1", "--seed", "x")]
-    [InlineData("--break is '99'; it must be a number from 1 to 45 or a name", "run", "1", "--break", "99")]
+    [InlineData("--break is '99'; it must be a number from 1 to 46 or a name", "run", "1", "--break", "99")]
     [InlineData("--off: leader-crash has no key 'off'", "run", "1", "--off")]
     [InlineData("figure-7 runs in the simulated world only", "run", "6", "--on", "orleans")]
     [InlineData("second-activation runs in the orleans world only", "run", "40", "--on", "simulated")]

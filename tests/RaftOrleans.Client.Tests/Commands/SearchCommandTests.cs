@@ -140,7 +140,7 @@ public sealed class SearchCommandTests : IDisposable
 
         Assert.Contains(run.Lines, line => line.Contains("36 same-seed", StringComparison.Ordinal));
         JsonElement bugs = (await RunAsync("fuzz", "--break", "list", "--json")).Succeeds().Json.GetProperty("bugs");
-        Assert.Equal(45, bugs.GetArrayLength());
+        Assert.Equal(46, bugs.GetArrayLength());
     }
 
     [Theory]

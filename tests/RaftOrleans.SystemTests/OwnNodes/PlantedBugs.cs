@@ -120,6 +120,7 @@ internal static class PlantedBugs
         [43] = "the laboratory does not see its state",
         [44] = Snapshots,
         [45] = "it has no sessions",
+        [46] = "its followers answer no reads",
     };
 
     private const string Members = "its members stay the same";

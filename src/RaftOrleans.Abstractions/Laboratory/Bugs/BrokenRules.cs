@@ -220,6 +220,12 @@ internal sealed class ReadsUnconfirmed : SafetyRules
     public override bool IsReadConfirmed(long readRound, long confirmedRound) => true;
 }
 
+/// <summary>The rule for three voters is applied to any number.</summary>
+internal sealed class ConfirmsReadsInPairs : SafetyRules
+{
+    internal override bool IsTermConfirmed(int witnesses, int voters) => witnesses >= Math.Min(2, voters);
+}
+
 /// <summary>A lease begins when the leader hears of it, and all clocks are taken to run alike.</summary>
 internal sealed class LeasesFromReceipt : SafetyRules
 {

@@ -120,7 +120,8 @@ internal sealed class RepairWorkload : ApplicationWorkload
     internal static async Task WriteAsync(ApplicationWorld world, KeptGroup group, Task healed)
     {
         SimulatedProcess process = new(world.World, (int)group.Group.Number);
-        GroupClient client = new(group.Name, new SimulatedTransport(process, group.Name, () => group.Group), process, new ClientOptions());
+        SimulatedTransport transport = new(process, group.Name, () => group.Group) { Neighbour = NodeId.Of(1) };
+        GroupClient client = new(group.Name, transport, process, new ClientOptions());
         TimeSpan pause = world.Random.NextTime(TimeSpan.FromMilliseconds(300), TimeSpan.FromSeconds(4));
         if (group.Group.StoreChecks is not null)
         {
