@@ -43,6 +43,9 @@ internal sealed record SiloTraits(string Name, string? Zone = null, bool HoldsNo
 
     /// <summary>Only set when a silo is asked for its traits alone. Earlier versions answer that question too, and seem to run.</summary>
     public StopStage Stop { get; init; }
+
+    /// <summary>Only set together with <see cref="Stop"/>; null from an earlier program.</summary>
+    public StorageRoles? Storage { get; init; }
 }
 
 /// <summary>The stages of a silo's stop, in order. Silos send each other the numbers.</summary>

@@ -243,6 +243,9 @@ public partial class RaftNode
     /// <summary>Whether it has applied all that the group had committed before the node started. Any thread may ask.</summary>
     internal bool HasCaughtUp { get; private set; }
 
+    /// <summary>Whether it is a voter that follows a leader and has caught up. Any thread may ask.</summary>
+    internal bool IsReadyVoter => Role == Role.Follower && Leader.IsMember && HasCaughtUp && _quorums.Membership.IsVoter(Id);
+
     /// <summary>Whether <see cref="NodeOutput.Trace"/> is filled.</summary>
     public bool IsTracing { get; set; }
 

@@ -12,6 +12,7 @@ internal sealed class SiloPost(
     ILinkReceiver inbox,
     LocalSilo local,
     StopStages stop,
+    StorageLeaders leaders,
     ClosedPorts? ports = null)
     : GrainService(id, silo, loggers), ISiloPost
 {
@@ -40,7 +41,11 @@ internal sealed class SiloPost(
 
     public Task<SiloReport> Report() => Task.Run(local.ReportAsync);
 
-    public Task<SiloTraits> GetTraits() => Task.FromResult(local.Traits with { Stop = stop.Current });
+    public Task<SiloTraits> GetTraits() => Task.FromResult(local.Traits with
+    {
+        Stop = stop.Current,
+        Storage = leaders.OwnRoles(takesMore: stop.Current == StopStage.Running && local.Hosts.Names.Contains(local.Traits.Name)),
+    });
 
     public async Task<bool> SeesClosedPort(SiloAddress silent) =>
         ports is not null && await Task.Run(() => ports.LookAsync(silent, CancellationToken.None)) is PortState.Refused or PortState.UnusedHere;

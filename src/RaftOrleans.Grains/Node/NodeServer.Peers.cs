@@ -6,6 +6,9 @@ namespace RaftOrleans.Grains;
 /// </content>
 internal sealed partial class NodeServer
 {
+    /// <summary>In entries. Calls wait while the next leader gets them.</summary>
+    private const int MaxLagOfHeir = 64;
+
     /// <summary>Whether the node has stopped its timers. May be asked from any thread.</summary>
     public bool IsAsleep => _process is { Core.IsAsleep: true };
 
@@ -77,17 +80,23 @@ internal sealed partial class NodeServer
         return wasAsleep && !IsAsleep;
     }
 
-    /// <summary>Hands the leadership to a voter on another silo that has all committed entries. May be called from any thread.</summary>
+    /// <summary>Hands the leadership to a voter on another silo that keeps up. May be called from any thread.</summary>
     /// <returns>Whether there was one to ask.</returns>
     public async Task<bool> TryHandOverAsync(SiloLink silo)
     {
         await _turns;
-        if (MustStayAwake || _process is not { IsPaused: false, Core: { Role: Role.Leader } core } process)
+
+        // A group of the laboratory keeps its leader while a user watches it.
+        bool isKept = FileDisks.IsOfStorage(_group) ? _environment is not { Network.HasFaults: false } : MustStayAwake;
+        if (isKept || _process is not { IsPaused: false, Core: { Role: Role.Leader } core } process)
         {
             return false;
         }
 
-        NodeId heir = core.Followers.FirstOrDefault(follower => follower.MatchIndex >= core.CommitIndex && core.Membership.IsVoter(follower.Id)
+        // Under steady writes, the farther of two followers never has all committed entries.
+        long needed = core.CommitIndex - MaxLagOfHeir;
+        NodeId heir = core.Followers.FirstOrDefault(follower =>
+            follower.State == ProgressState.Replicate && follower.MatchIndex >= needed && core.Membership.IsVoter(follower.Id)
             && PeerOf(follower.Id.Number) is { Presence: ServerPresence.Present } peer && peer.Link == silo).Id;
         if (heir.IsMember)
         {

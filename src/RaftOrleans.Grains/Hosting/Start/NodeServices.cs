@@ -58,6 +58,7 @@ internal static class NodeServices
         PortProtection.AddTo(silo);
         DirectListener.AddTo(services);
         SiloWorker.Add<SiloLinks>(services);
+        services.AddSingleton<StorageLeaders>();
         SiloWorker.Add<LeaderBalancer>(services);
         SiloWorker.Add<LogTrimmer>(services);
         SiloWorker.Add<QuotaWatch>(services);
