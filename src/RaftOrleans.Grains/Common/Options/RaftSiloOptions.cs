@@ -66,6 +66,11 @@ public sealed class RaftSiloOptions
     /// <summary>Whether nodes may live on this silo. Set it to false on silos that are stopped without a drain. Default: true.</summary>
     public bool HoldsNodes { get; set; } = true;
 
+    /// <summary>
+    /// Whether a grain with Raft state and no placement of its own is activated where the group of that state leads. Default: false.
+    /// </summary>
+    public bool PlaceGrainsWithState { get; set; }
+
     /// <summary>How long a silo may stay away before other silos take its nodes; 1 s to 30 days, the same on all silos. Default: 5 min.</summary>
     public TimeSpan ReplaceAfter { get; set; } = new KeeperOptions().ReplaceAfter;
 

@@ -20,6 +20,11 @@ internal static class PlannedOptions
             NameCluster(services);
         }
 
+        if (options.PlaceGrainsWithState)
+        {
+            StatePlacementResolver.AddTo(services);
+        }
+
         if (plan.Settings is not { } settings)
         {
             return;

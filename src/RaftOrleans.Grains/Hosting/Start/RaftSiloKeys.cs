@@ -62,6 +62,8 @@ internal sealed class RaftSiloKeys(IConfiguration configuration, List<string> er
     {
         options.Zone = configuration[$"{Section}:{nameof(options.Zone)}"]?.Trim() is { Length: > 0 } zone ? zone : null;
         options.HoldsNodes = Value<bool>($"{Section}:{nameof(options.HoldsNodes)}", ValueText.Flag, "true or false") ?? true;
+        options.PlaceGrainsWithState =
+            Value<bool>($"{Section}:{nameof(options.PlaceGrainsWithState)}", ValueText.Flag, "true or false") ?? false;
         options.ReplaceAfter = Value($"{Section}:{nameof(options.ReplaceAfter)}", Time, "a time such as 5m or 00:05:00") ?? options.ReplaceAfter;
         options.UpgradeAfter = Value($"{Section}:{nameof(options.UpgradeAfter)}", Time, "a time such as 1h or 01:00:00") ?? options.UpgradeAfter;
     }

@@ -9,6 +9,8 @@ internal sealed class StorageLayout(string storage, string prefix, int count)
 {
     private static readonly TimeSpan ReadTimeout = TimeSpan.FromSeconds(5);
 
+    public string Name => storage;
+
     public StorageSpread Spread { get; } = new(prefix, count);
 
     public string[] Groups => field ??= [.. Spread.Groups];
