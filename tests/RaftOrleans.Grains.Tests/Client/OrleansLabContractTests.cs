@@ -3,9 +3,11 @@ using RaftOrleans.Lab.Contract;
 namespace RaftOrleans.Grains.Tests.Labs;
 
 [Collection(nameof(GroupContractSilo))]
+[Trait("Category", "Quick")]
 public sealed class OneSiloGroupContractTests(OneSilo silo) : GroupContract(silo.World);
 
 [Collection(nameof(FaultContractSilo))]
+[Trait("Category", "Quick")]
 public sealed class OneSiloFaultContractTests(OneSilo silo) : FaultContract(silo.World);
 
 [Collection(nameof(ContractSilos))]

@@ -2,6 +2,7 @@ using RaftOrleans.Consensus;
 
 namespace RaftOrleans.Grains.Tests.Silos;
 
+[Trait("Category", "Quick")]
 public class LogTrimmerTests
 {
     [Fact]

@@ -3,6 +3,7 @@ using RaftOrleans.Simulation;
 
 namespace RaftOrleans.Grains.Tests.Links;
 
+[Trait("Category", "Quick")]
 public class SiloInboxTests
 {
     [Theory]

@@ -2,6 +2,7 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Events;
 
+[Trait("Category", "Quick")]
 public class ShortHistoryTests
 {
     [Fact]

@@ -3,6 +3,7 @@ using RaftOrleans.Consensus;
 
 namespace RaftOrleans.Grains.Tests.Network;
 
+[Trait("Category", "Quick")]
 public class PeerTests
 {
     private readonly FakeNodeGrain _grain = new();
