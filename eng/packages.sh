@@ -52,7 +52,7 @@ stop() {
 
 if [[ $steps == pack* ]]; then
   # A version of its own, because NuGet takes packages that it knows from its cache.
-  version=0.1.0-check.$(date +%s)
+  version=$(dotnet msbuild src/RaftOrleans.Grains -getProperty:VersionPrefix)-check.$(date +%s)
   rm -rf artifacts/feed
   quietly dotnet pack -p:Version="$version" --output "$feed"
   echo "$version" >"$feed/version"

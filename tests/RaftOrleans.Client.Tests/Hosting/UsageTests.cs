@@ -118,11 +118,12 @@ public sealed class UsageTests
     }
 
     [Fact]
-    public async Task The_version_is_printed()
+    public async Task The_version_is_the_newest_of_the_changelog()
     {
         Raft run = (await Raft.RunAsync(new RunOptions(Nobody), "--version")).Succeeds();
 
-        Assert.Matches(@"^\d+\.\d+\.\d+\r?\n$", run.Out);
+        string newest = File.ReadLines(Path.Combine(RepositoryTop.Find(), "CHANGELOG.md")).First(static line => line is ['#', '#', ..]);
+        Assert.Equal(newest[3..] + Environment.NewLine, run.Out.ReplaceLineEndings());
     }
 
     [Fact]
