@@ -9,9 +9,9 @@ namespace RaftOrleans.Storage;
 /// </summary>
 internal static class SnapshotFile
 {
-    private const uint Magic = 0x3153_4652; // "RFS1"
-    private const int PieceSize = 64 << 10;
-    private const int FixedSize = 16;
+    public const uint Magic = 0x3153_4652; // "RFS1"
+    public const int PieceSize = 64 << 10;
+    public const int FixedSize = 16;
 
     /// <summary>Bytes that are read at once: a whole number of pieces.</summary>
     private const int ChunkSize = 16 * PieceSize;

@@ -5,8 +5,8 @@ namespace RaftOrleans.Storage;
 /// <summary>The content of a <see cref="SnapshotFile"/> that may be damaged, and which of its pieces are intact.</summary>
 internal sealed class SnapshotSalvage
 {
-    private const int PieceSize = 64 << 10;
-    private const int FixedSize = 16;
+    private const int PieceSize = SnapshotFile.PieceSize;
+    private const int FixedSize = SnapshotFile.FixedSize;
 
     /// <summary>What a rescue tool writes for a sector that it cannot read.</summary>
     private static readonly byte[] ZeroedSector = new byte[512];
@@ -19,7 +19,7 @@ internal sealed class SnapshotSalvage
         _isIntact = new bool[(reference.Length - FixedSize + perPiece - 1) / perPiece];
         byte[] stored = file.Read(0, FixedSize + (_isIntact.Length * sizeof(uint)));
         byte[] computed = new byte[stored.Length];
-        "RFS1"u8.CopyTo(computed);
+        BinaryPrimitives.WriteUInt32LittleEndian(computed, SnapshotFile.Magic);
         BinaryPrimitives.WriteInt32LittleEndian(computed.AsSpan(4), PieceSize);
         BinaryPrimitives.WriteInt64LittleEndian(computed.AsSpan(8), reference.Length - stored.Length);
 

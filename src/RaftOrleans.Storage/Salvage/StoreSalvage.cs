@@ -53,7 +53,7 @@ internal sealed class StoreSalvage(Func<string, Stream> open, List<string> damag
         NameRanges doubts = new(remains.Doubts.Where(static range => IsDocument(range.First)).Select(static range =>
             new NameRange(TextOf(range.First), range.Last is { } last && IsDocument(last) ? TextOf(last) : null)));
         IEnumerable<DocumentItem> documents = remains.Read().Where(static item => IsDocument(item.Key))
-            .Select(static item => DocumentItem.Read(NameOf(item.Key), item.Value.Span));
+            .Select(static item => DocumentItem.Read(StoredDocuments.NameOf(item.Key), item.Value.Span));
         ReadOnlyMemory<byte> bytes = remains.Read().FirstOrDefault(static item => item.Key is [0xFF]).Value;
         if (bytes.IsEmpty)
         {
@@ -80,7 +80,5 @@ internal sealed class StoreSalvage(Func<string, Stream> open, List<string> damag
 
     private static bool IsDocument(byte[] key) => key is not [0xFF, ..];
 
-    private static byte[] NameOf(byte[] key) => Array.ConvertAll(key, static one => one is 0xFD or 0xFE ? (byte)(one - 0xFD + 0xEE) : one);
-
-    private static string TextOf(byte[] key) => Encoding.UTF8.GetString(NameOf(key));
+    private static string TextOf(byte[] key) => Encoding.UTF8.GetString(StoredDocuments.NameOf(key));
 }

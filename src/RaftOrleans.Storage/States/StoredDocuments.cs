@@ -101,7 +101,7 @@ internal sealed class StoredDocuments : IStoredDocuments
     /// <summary>Names sort as in UTF-16; see <see cref="KeyComparer"/>. So two bytes change places with two that UTF-8 never has.</summary>
     private static ReadOnlySpan<byte> KeyOf(ReadOnlySpan<byte> name) => Replace(name, 0xEE, 0xFD);
 
-    private static ReadOnlySpan<byte> NameOf(ReadOnlySpan<byte> key) => Replace(key, 0xFD, 0xEE);
+    public static ReadOnlySpan<byte> NameOf(ReadOnlySpan<byte> key) => Replace(key, 0xFD, 0xEE);
 
     private static ReadOnlySpan<byte> Replace(ReadOnlySpan<byte> text, byte first, byte by) => !text.ContainsAnyInRange(first, (byte)(first + 1))
         ? text

@@ -100,6 +100,32 @@ public sealed class EngineTests
     }
 
     [Fact]
+    public async Task A_restart_does_not_postpone_the_verification_that_is_due()
+    {
+        await using BackedUpCluster cluster = await new BackedUpCluster(1, OnDisk, LeastMemory).StartAsync();
+        await FillAsync(cluster.Any);
+        await SnapshotAsync(cluster.Any);
+        await cluster.StopAsync();
+        new VerificationMark(DateTimeOffset.UnixEpoch, StorePlace.Start).TryWrite(cluster.DataOf(0));
+
+        await cluster.StartAsync();
+
+        await cluster.UntilAsync(() => VerificationMark.Read(cluster.DataOf(0))?.Ended > DateTimeOffset.UnixEpoch, "a pass has ended");
+    }
+
+    [Fact]
+    public async Task A_state_over_the_limit_is_logged_with_its_grain()
+    {
+        await using BackedUpCluster cluster = await new BackedUpCluster(1).StartAsync();
+        IGrainStorage storage = cluster.Any.Services.GetRequiredKeyedService<IGrainStorage>("Default");
+
+        await Assert.ThrowsAsync<InvalidOperationException>(
+            () => storage.WriteStateAsync("events", GrainId.Create("account", "7"), new GrainState<string>(new string('x', 17 << 20))));
+
+        Assert.Matches("(?m)^Error: .*account/7", string.Join('\n', cluster.Logged));
+    }
+
+    [Fact]
     public async Task The_only_silo_serves_again_when_its_stores_are_put_back_and_frees_the_disk_of_cleared_states()
     {
         await using BackedUpCluster cluster = await new BackedUpCluster(1, OnDisk, LeastMemory).StartAsync();
