@@ -220,7 +220,10 @@ internal sealed partial class GroupClient
     {
         // A follower answers any read, so the node that would pass one on answers it.
         route = lane.IsForReads && route.Via.IsMember ? new Route(route.Via) : route;
-        bool mayBeNear = calls[0] is { Query.Consistency: ReadConsistency.Linearizable, Unanswered: 0 } && !_tracker.AvoidsNear(now);
+
+        // A lease has no time to find out that the near follower is slow.
+        bool mayBeNear = calls[0] is { Query.Consistency: ReadConsistency.Linearizable, Unanswered: 0, IsUrgent: false }
+            && !_tracker.AvoidsNear(now);
         NodeId near = mayBeNear ? _transport.FindNearReader() : NodeId.None;
         Attempt attempt = new(lane, near.IsMember ? new Route(near) : route, calls, now)
         {

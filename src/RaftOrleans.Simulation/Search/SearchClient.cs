@@ -72,7 +72,10 @@ internal abstract class SearchClient
     {
         ReadConsistency consistency = Random.Chance(Plan.LeaseReads) ? ReadConsistency.Lease : ReadConsistency.Linearizable;
         Begin(Plan.Patience);
-        _group.Read(ChooseNode(), query, consistency, answer =>
+
+        // Silos read at their own followers.
+        bool isNear = World.Options.Revision >= 2 && _group.Settings.Guest is null && Random.Chance(0.5);
+        _group.Read(isNear ? AnyNode() : ChooseNode(), query, consistency, answer =>
         {
             Learn(answer.Leader);
             OnRead(operation, answer);

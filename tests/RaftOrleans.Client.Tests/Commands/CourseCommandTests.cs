@@ -48,7 +48,7 @@ public sealed class CourseCommandTests
     {
         JsonElement table = (await RunAsync("course", "mit-6.5840", "--only", "TestBasicAgree3B", "--break", "all", "--json")).Succeeds().Json;
 
-        Assert.Equal(45, table.GetProperty("rows").GetArrayLength());
+        Assert.Equal(46, table.GetProperty("rows").GetArrayLength());
         Assert.Equal(
             ["prevote-answers-own-term", "timer-lost", "batch-sent-in-part"],
             table.GetProperty("rows").EnumerateArray()

@@ -27,7 +27,7 @@ internal static class OptionWords
         foreach (string word in words)
         {
             changed = word == Plain
-                ? changed with { PreVote = false, CheckQuorum = false, LeaderStickiness = false, Leases = false }
+                ? changed with { PreVote = false, CheckQuorum = false, LeaderStickiness = false, FollowerReads = false, Leases = false }
                 : Set(changed, word, error);
         }
 

@@ -188,12 +188,12 @@ public class FollowerReadTests
     [Fact]
     public void A_leader_that_steps_down_refuses_the_requests_of_followers()
     {
-        NodeUnderTest leader = Given.SettledLeader(term: 2);
+        NodeUnderTest leader = Given.SettledLeader(term: 2, members: 5);
         leader.Receive(new ReadIndexRequest(N2, N1, 2, 5));
         leader.Do(core => core.StepDown(leader.Now));
         Assert.False(Assert.Single(leader.SentOf<ReadIndexReply>()).IsGranted);
 
-        NodeUnderTest alone = Given.SettledLeader(term: 2, options: Given.PlainRaft);
+        NodeUnderTest alone = Given.SettledLeader(term: 2, members: 5, options: Given.PlainRaft);
         alone.Receive(new ReadIndexRequest(N2, N1, 2, 5));
         alone.Elapse(Given.Options.ElectionTimeoutMax);
         Assert.False(Assert.Single(alone.SentOf<ReadIndexReply>()).IsGranted);

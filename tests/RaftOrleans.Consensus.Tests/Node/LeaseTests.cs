@@ -127,6 +127,7 @@ public class LeaseTests
     {
         NodeUnderTest node = Leader();
         node.Acknowledge(N2, index: 1);
+        node.ChangeOptions(node.Core.Options with { FollowerReads = false });
         node.Forget().Receive(new ReadIndexRequest(N2, N1, 2, 8, mayUseLease: true));
         ReadIndexReply reply = Assert.Single(node.SentOf<ReadIndexReply>());
         Assert.Equal((8, true, 1), (reply.Request, reply.IsGranted, reply.ReadIndex));

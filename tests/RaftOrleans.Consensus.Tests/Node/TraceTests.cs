@@ -111,7 +111,7 @@ public class TraceTests
         node.Read();
         node.Receive(new ReadIndexRequest(N3, N1, 2, 1));
         node.Acknowledge(N2, index: 1);
-        Assert.Equal(["ReadConfirmed Leader 2 - 1 ", "ReadConfirmed Leader 2 n3 1 "], node.Trace.Select(Show));
+        Assert.Equal(["ReadConfirmed Leader 2 n3 1 ", "ReadConfirmed Leader 2 - 1 "], node.Trace.Select(Show));
     }
 
     [Fact]

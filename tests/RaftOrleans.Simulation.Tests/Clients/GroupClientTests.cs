@@ -23,6 +23,25 @@ public sealed class GroupClientTests
         Assert.Equal([N1, N3, N3], _nodes.Sent.Select(static sent => sent.Route.Node));
     });
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Reads_prefer_the_near_follower_and_avoid_it_for_a_while_if_it_is_silent_or_refuses(bool isSilent) => Run(async () =>
+    {
+        Task ReadAsync() => _client.AskAsync(Command, ReadConsistency.Linearizable, default);
+        _nodes.Near = N3;
+        await ReadAsync();
+        (_nodes.IsCut, _nodes.NearOutcome) = (route => isSilent && route.Node == N3, ReadOutcome.TimedOut);
+        await ReadAsync();
+        await ReadAsync();
+        Assert.InRange(_client.Now.TotalSeconds, 0, 0.6);
+
+        (_nodes.IsCut, _nodes.NearOutcome) = (static _ => false, ReadOutcome.Answered);
+        await _process.DelayAsync(TimeSpan.FromSeconds(2));
+        await ReadAsync();
+        Assert.Equal([N3, N3, N1, N1, N3], _nodes.Asked);
+    });
+
     [Fact]
     public void Concurrent_commands_share_calls() => Run(async () =>
     {

@@ -26,6 +26,14 @@ internal sealed class ScriptedTransport(SimulatedProcess process) : INodeTranspo
     /// <summary>All batches that were sent.</summary>
     public List<(Route Route, CommandBatch Batch)> Sent { get; } = [];
 
+    /// <summary>The follower on the client's machine.</summary>
+    public NodeId Near { get; set; }
+
+    public ReadOutcome NearOutcome { get; set; } = ReadOutcome.Answered;
+
+    /// <summary>The nodes that were sent reads.</summary>
+    public List<NodeId> Asked { get; } = [];
+
     public static Task<NodeReply> Never => new TaskCompletionSource<NodeReply>().Task;
 
     public Task<NodeReply> All(CommandBatch batch, ProposalOutcome outcome) =>
@@ -56,8 +64,9 @@ internal sealed class ScriptedTransport(SimulatedProcess process) : INodeTranspo
 
     public async Task<NodeReply> ReadAsync(NodeId node, ReadRequest request)
     {
+        Asked.Add(node);
         await ArriveAsync(new Route(node));
-        return NodeReply.Of(new ReadAnswer(ReadOutcome.Answered, 1, request.Query, Leader));
+        return NodeReply.Of(new ReadAnswer(node == Near ? NearOutcome : ReadOutcome.Answered, 1, request.Query, Leader));
     }
 
     public async Task<LeaderView?> ProbeAsync(Route route)
@@ -65,6 +74,8 @@ internal sealed class ScriptedTransport(SimulatedProcess process) : INodeTranspo
         await ArriveAsync(route);
         return new LeaderView(Leader, Term, IsLeaderIdle);
     }
+
+    public NodeId FindNearReader() => Near;
 
     public bool IsAbsent(NodeId node) => false;
 
