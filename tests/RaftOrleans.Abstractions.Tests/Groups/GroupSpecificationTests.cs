@@ -14,7 +14,7 @@ public sealed class GroupSpecificationTests
 
     [Theory]
     [InlineData("0")]
-    [InlineData("46")]
+    [InlineData("47")]
     [InlineData("-1")]
     [InlineData("commit-earlier")]
     [InlineData("")]

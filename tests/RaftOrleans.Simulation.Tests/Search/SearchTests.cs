@@ -162,6 +162,7 @@ public sealed class SearchTests
         { 43, 1 },
         { 44, 6 },
         { 45, 18 },
+        { 46, 10_001_078 },
     };
 
     [Fact]
@@ -208,5 +209,7 @@ public sealed class SearchTests
     private sealed class ReadsNeverConfirmed : SafetyRules
     {
         public override bool IsReadConfirmed(long readRound, long confirmedRound) => false;
+
+        internal override bool IsTermConfirmed(int witnesses, int voters) => false;
     }
 }
