@@ -51,16 +51,24 @@ internal abstract class PacedWorld : IWorldTurn
 
     public async Task<T> WaitAsync<T>(Task<T> waited, TimeSpan within, CancellationToken cancellation)
     {
-        double speed = await InvokeAsync(() => IsPaused ? 1 : Speed);
+        (double speed, TimeSpan began) = await InvokeAsync(() => (IsPaused ? 1 : Speed, _world.Now));
         TimeSpan wall = TimeSpan.FromSeconds(Math.Min(within.TotalSeconds / speed, 3600)) + StillPatience;
-        try
+        while (true)
         {
-            return await waited.WaitAsync(wall, cancellation);
-        }
-        catch (TimeoutException e)
-        {
-            throw new LabException(
-                LabFailure.TimedOut, "virtual time is paused or is too slow: resume the world, step it, or make it faster", e);
+            try
+            {
+                return await waited.WaitAsync(wall, cancellation);
+            }
+            catch (TimeoutException e) when (e != waited.Exception?.InnerException)
+            {
+                // A busy machine only delays the world, which is no reason to give up before the virtual time is over.
+                bool isOnItsWay = await InvokeAsync(() => !IsPaused && Speed >= speed && _world.Now - began < within);
+                if (!isOnItsWay && !waited.IsCompleted)
+                {
+                    throw new LabException(
+                        LabFailure.TimedOut, "virtual time is paused or is too slow: resume the world, step it, or make it faster", e);
+                }
+            }
         }
     }
 
