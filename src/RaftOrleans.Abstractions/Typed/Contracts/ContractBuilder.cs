@@ -57,6 +57,11 @@ internal sealed class ContractBuilder
     private static Dictionary<string, FormPart>? Sorted(IEnumerable<(string Name, FormPart Part)> parts) =>
         parts.DistinctBy(static one => one.Name).OrderBy(static one => one.Name, StringComparer.Ordinal).ToDictionary() is { Count: > 0 } all ? all : null;
 
+    private static string[]? PrioritiesOf(Type type, ShapeCatalog catalog) =>
+        TypeText.KindOf(type) == typeof(PriorityQueue<,>) && catalog.Of(type.GenericTypeArguments[1]) is EnumShape choice
+            ? [.. choice.CodeNames.OrderBy(name => Enum.Parse(choice.Type, name.Value)).Select(static name => name.Key)]
+            : null;
+
     /// <summary>What only a new object shows of a member: the collection or the lock that it begins with, and whether its value is computed.</summary>
     private static (object? Initial, bool IsComputed) Sample(ObjectShape owner, Member member)
     {
@@ -134,7 +139,7 @@ internal sealed class ContractBuilder
         ConvertedShape { Converter: "JsonStringEnumConverter" } when catalog.Of(shape.Type) is EnumShape choice => Describe(choice, catalog, place),
         ConvertedShape converted => new($"{(catalog.Of(shape.Type) is ScalarShape scalar and not EnumShape ? scalar.Type.Name : "value")} by {converted.Converter}"),
         ArrayShape => new(shape.Type.IsSZArray ? "list" : $"array of rank {shape.Type.GetArrayRank()}") { Elements = [Note(shape.Type.GetElementType()!, place)] },
-        CollectionShape => DescribeCollection(shape.Type, place),
+        CollectionShape => DescribeCollection(shape.Type, place) with { Priorities = PrioritiesOf(shape.Type, catalog) },
         InterfaceShape when KnownCollections.UsualFor(shape.Type) is not null => DescribeCollection(shape.Type, place),
         InterfaceShape when ApplicationTypes.IsOfFramework(shape.Type) => new(TypeForm.Open) { Values = Sorted(Subtypes(shape.Type, _types.Known)) },
         ObjectShape { Type.IsAbstract: false } concrete => DescribeObject(concrete, place),

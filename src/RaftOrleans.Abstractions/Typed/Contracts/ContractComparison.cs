@@ -125,6 +125,11 @@ internal sealed class ContractComparison
             return;
         }
 
+        if ((old.Priorities, now.Priorities) is ({ } first, { } second) && !first.Intersect(second).SequenceEqual(second.Intersect(first)))
+        {
+            Add(ChangeEffect.Alters, $"{before} had the priorities {string.Join(", ", first)}; keep the order of these values");
+        }
+
         if (now.IsNeverNull && before.EndsWith('?'))
         {
             Add(ChangeEffect.Loses, remedy);

@@ -22,8 +22,9 @@ internal sealed record StoredContract(
     private static readonly JsonSerializerOptions Identifying = MessageJson.Make(static type =>
     {
         // Samples decide what is computed, so one build may not always give the same answer.
-        // Older libraries do not know what a member holds, and must get the same fingerprint.
-        foreach (JsonPropertyInfo property in type.Properties.Where(static one => one.Name is "earlier" or "isComputed" or "holds"))
+        // Older libraries do not know what a member holds or the priorities, and must get the same fingerprint.
+        foreach (JsonPropertyInfo property in type.Properties.Where(
+            static one => one.Name is "earlier" or "isComputed" or "holds" or "priorities"))
         {
             property.ShouldSerialize = static (_, _) => false;
         }
@@ -91,6 +92,10 @@ internal sealed record TypeForm(string Kind)
     /// <summary>The values of an enum, or the constants and derived types of a class.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public Dictionary<string, FormPart>? Values { get; init; }
+
+    /// <summary>The stored names of the enum that orders a priority queue, in that order.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string[]? Priorities { get; init; }
 
     /// <summary>The names in its <see cref="RemovedPropertiesAttribute"/>.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

@@ -10,6 +10,7 @@ public sealed class RefactoringTests
     private const string Plain = "public class Item { public int Total { get; set; } }";
     private const string Filled = "new Item(new Basket { Prices = [3, 4] })";
     private const string Shapes = "public sealed record Item(Shape Total); public abstract record Shape;";
+    private const string Queued = "public record Item(int Total, PriorityQueue<string, Stage>? Jobs = null);";
     private const string Staged = "public sealed record Item(Stage Total);";
 
     /// <summary>The state shows <c>Item.Total</c>. In a source, <c>«old|new»</c> stands for the two versions.</summary>
@@ -26,6 +27,7 @@ public sealed class RefactoringTests
         ["list to array"] = new("public record Item(«List<int>|int[]» Total);", "new Item([1, 2])"),
         ["interface to list"] = new("public record Item(«IReadOnlyList|List»<int> Total);", "new Item([1, 2])") { Stored = "put.Item with { Total = «put.Item.Total.ToArray()|put.Item.Total» }" },
         ["reorder an enum"] = new($"{Staged} public enum Stage {{ «New, Paid|Paid, Draft, New» }}", "new Item(Stage.Paid)"),
+        ["add a priority"] = new($"{Queued} public enum Stage {{ New, «|Draft,» Paid }}", "new Item(7)"),
         ["rename a subtype with an alias"] = new($"{Shapes} «|[Alias(\"Circle\")]» public record «Circle|Disc» : Shape {{ public override string ToString() => \"round\"; }}", "new Item(new Circle())"),
         ["remove a member with the attribute"] = new("«|[RemovedProperties(\"Note\")]» public record Item(int Total«, string Note|»);", "new Item(7, \"x\")"),
         ["remove an unused value with the attribute"] = new($"{Staged} public enum Stage {{ New«, Lost|» }}", "new Item(Stage.New)") { Attribute = "«|[RemovedProperties(\"Lost\")]»" },
@@ -102,6 +104,10 @@ public sealed class RefactoringTests
         ["list to stack"] = new("public record Item(«List|Stack»<int> Total);", "new Item([1, 2])") { Refusal = "was List<Int32> and is now Stack<Int32>" },
         ["reorder a tuple"] = new("public record Item(«(int Net, int Tax)|(int Tax, int Net)» Total);", "new Item((7, 1))") { Refusal = "had the tuple elements (Net, Tax) and now has (Tax, Net)" },
         ["declare the base class"] = new("public record Item(«Gift|Sale» Total); public record Sale(int Cents); public record Gift(int Cents) : Sale(Cents);", "new Item(new Gift(7))") { Refusal = "was Gift and is now Sale" },
+        ["reorder priorities"] = new($"{Queued} public enum Stage {{ «New, Paid|Paid, New» }}", "new Item(7)")
+        {
+            Refusal = "had the priorities New, Paid; keep the order",
+        },
         ["rename a value"] = new($"{Staged} public enum Stage {{ New, «Paid|Settled» }}", "new Item(Stage.Paid)")
         {
             Refusal = "The value Stage.Paid was stored as 'Paid' and is gone, and the build has added Stage.Settled as 'Settled'; if it was renamed, keep the stored name by [JsonStringEnumMemberName(\"Paid\")]",
