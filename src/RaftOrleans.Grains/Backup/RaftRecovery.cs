@@ -116,7 +116,8 @@ public sealed class RaftRecovery
                 + " Keep them, and put the files *.log back, or restore a backup"
                 + (directories.Contains(place) || StateEngines.AllIn(place) is [] ? "" : ". To recover its stores, name that directory")
             : "these files hold no data of any group" + string.Concat(files.Damages.Take(1).Select(static damage => $": {damage}"))
-                + string.Concat(files.Unplaced.Take(1).Select(static path => $". No file says which group {path} belongs to; keep it"));
+                + string.Concat(files.Unplaced.Take(1).Select(static path => $". No file says which group {path} belongs to; keep it"))
+                + string.Concat(directories.SelectMany(DamagedLog.AllIn).Except(directories).Select(static log => $". Name {log} too"));
 
     /// <summary>A silo that has started without its log has moved the snapshots to a subdirectory.</summary>
     private static string? FindSnapshotsWithoutLog(string directory) => Array.Find(

@@ -16,7 +16,8 @@ internal sealed partial class UnsavedGrains(StopStages stages, IGrainContextAcce
     {
         Late = message =>
         {
-            if (stages.Current != StopStage.Running && running.GrainContext is { } caller && !caller.GrainId.IsSystemTarget())
+            if (stages.Current != StopStage.Running && running.GrainContext is { } caller
+                && !caller.GrainId.IsSystemTarget() && !caller.GrainId.IsClient())
             {
                 _failed.Enqueue((group, caller.GrainId));
             }

@@ -56,6 +56,7 @@ public sealed class BackupTests
         highest = await restored.WriteAsync(3);
         await restored.UntilAsync(() => HaveAllNodesAllEntriesAsync(restored), "the last silo has all writes");
         await restored.StopAsync();
+        WriteAheadLog.Open(Path.Combine(restored.DataOf(2), DamagedLog.DirectoryName)).Dispose();
         RaftRecovery recovery = await RaftRecovery.PlanAsync([restored.DataOf(2)]);
         Assert.True(recovery.KnowsAllGroups);
         Assert.All(recovery.Groups, static group => Assert.NotNull(group.StateMachine));

@@ -57,7 +57,9 @@ internal sealed partial class LocalFounder : IFounderProcess, IFounder
 
     public Guid Log => _log?.Id ?? Guid.Empty;
 
-    public bool HasDamagedLog => _log is not null && Directory.Exists(Path.Combine(_log.Path, DamagedLog.DirectoryName));
+    /// <summary>A recovery has dealt with that loss.</summary>
+    public bool HasDamagedLog =>
+        _log is not null && Recovery is null && Directory.Exists(Path.Combine(_log.Path, DamagedLog.DirectoryName));
 
     public bool ForbidsFounding => _members.ForbidsFounding;
 
