@@ -35,7 +35,9 @@ public partial class RaftNode
         ArgumentOutOfRangeException.ThrowIfLessThan(leastEntries, 1);
         Advance(now);
         long applied = AppliedSinceSnapshot;
-        _isTrimWanted = IsAsleep && _options.SnapshotEntries > 0 && applied >= leastEntries && IsLogWorthItsState()
+        bool isSmaller = _state.Machine is DocumentStore and IHasQuota states
+            && DocumentTotals.HasShrunk(_snapshot?.EstimatedBytes ?? 0, states.Use.Bytes);
+        _isTrimWanted = IsAsleep && _options.SnapshotEntries > 0 && applied >= leastEntries && (isSmaller || IsLogWorthItsState())
             && Array.TrueForAll(_peers, peer => PresenceOf(peer.Id) == ServerPresence.Present);
         return _isTrimWanted;
     }

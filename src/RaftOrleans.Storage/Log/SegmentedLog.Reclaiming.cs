@@ -11,6 +11,10 @@ internal sealed partial class SegmentedLog
 
     private int FirstNeeded => _streams.Count == 0 ? _segment : Math.Min(_segment, _streams.Values.Min(stream => stream.FirstSegment));
 
+    /// <summary>Has the next <see cref="Commit"/> look for files to delete, as if it had begun a file.</summary>
+    /// <returns>False if there are none, or the disk lacks the room to write live data again.</returns>
+    public bool ReclaimSoon() => _hasBegun |= _closed.Count > 0 && (!IsTooLong() || !(_files.Space?.Free < BytesToRepair));
+
     /// <summary>Deletes a replaced snapshot once the change that replaces it is durable.</summary>
     private void Abandon(SnapshotReference? old, SnapshotReference? current)
     {
