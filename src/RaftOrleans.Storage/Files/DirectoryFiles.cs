@@ -55,7 +55,7 @@ public sealed class DirectoryFiles : IStorageFiles
         try
         {
             FileStream held = LockedFile.Hold(name);
-            if (IsRefused())
+            if (!LockedFile.IsFree(name))
             {
                 return new DirectoryFiles(full, held) { IsLocked = true };
             }
@@ -67,19 +67,6 @@ public sealed class DirectoryFiles : IStorageFiles
         catch (IOException failure) when (LockedFile.IsHeld(failure))
         {
             throw new StorageInUseException($"the directory {full} is in use by another process (it holds {LockName} open)", failure);
-        }
-
-        bool IsRefused()
-        {
-            try
-            {
-                LockedFile.Hold(name).Dispose();
-                return false;
-            }
-            catch (IOException)
-            {
-                return true;
-            }
         }
     }
 

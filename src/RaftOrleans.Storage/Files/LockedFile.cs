@@ -12,6 +12,20 @@ internal static class LockedFile
     /// <exception cref="IOException">Another handle holds it (<see cref="IsHeld"/>), or it cannot be written.</exception>
     public static FileStream Hold(string path) => new(path, FileMode.OpenOrCreate, FileAccess.ReadWrite, FileShare.None, bufferSize: 0);
 
+    /// <summary>Whether a further handle could hold it.</summary>
+    public static bool IsFree(string path)
+    {
+        try
+        {
+            Hold(path).Dispose();
+            return true;
+        }
+        catch (IOException)
+        {
+            return false;
+        }
+    }
+
     /// <summary>Whether another handle is the cause of a failure, and not a disk that is full, broken or read-only.</summary>
     public static bool IsHeld(IOException failure) =>
         failure.HResult == (OperatingSystem.IsWindows() ? LockedOnWindows : OperatingSystem.IsLinux() ? LockedOnLinux : LockedOnMacOs);

@@ -81,6 +81,7 @@ internal sealed class LogRecovery
             numbers.RemoveAll(number => number < recovery.FirstSegment);
             recovery.ReadSegments(numbers);
             recovery.CheckEnd();
+            recovery.CheckSnapshots();
         }
         catch (StorageDamagedException found)
         {
@@ -174,6 +175,18 @@ internal sealed class LogRecovery
             throw _lengths is [.., var (number, length)]
                 ? Damaged(number, length, $"the log ends there with frame {LastSequence}, but once reached frame {end.Sequence}")
                 : new StorageDamagedException($"{At(end.Segment)} is missing");
+        }
+    }
+
+    /// <summary>An opening would delete the newer snapshots as leftovers, and their stores with them.</summary>
+    private void CheckSnapshots()
+    {
+        // A very large segment can use up its numbers, which shows in those that the log names.
+        long named = _streams.Values.Max(static stream => stream.Head.Snapshot?.Number) ?? 0;
+        bool hasOverflowed = _lengths is [.., var (last, _)] && named > (last + 0.5) * SnapshotFile.NumbersPerSegment;
+        if (!hasOverflowed && SnapshotFile.FindNewerThanLog(_files.List()) is { } newer)
+        {
+            throw new StorageDamagedException($"the log in {_files.Path} is an older copy: the snapshot {newer} was written after its end");
         }
     }
 

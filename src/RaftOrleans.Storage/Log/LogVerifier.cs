@@ -20,8 +20,13 @@ internal sealed class LogVerifier(WriteAheadLog log, IStorageFiles files, Func<i
     /// <inheritdoc cref="VerifyAsync" path="/exception"/>
     public async Task<HashSet<string>> FindSuspectsAsync()
     {
+        if (files is OwnFiles own && own.Retake())
+        {
+            // The copy of an idle log lacks nothing yet, but would miss the next writes.
+            await log.AskAsync(static live => live.TryMark());
+        }
+
         (HashSet<string> names, (string current, long offset, long sequence)) = await log.AskAsync(static live => (NamesOf(live), live.LastFrame));
-        (files as OwnFiles)?.Retake();
         names.ExceptWith(files.List());
         return HasFrame(current, offset, sequence) ? names : [.. names, current];
     }

@@ -37,8 +37,9 @@ internal sealed class OwnFiles(IStorageFiles files) : IStorageFiles
     }
 
     /// <summary>Creates the directory and its lock again if they were deleted, so that the log can be written anew and no other process takes its place.</summary>
+    /// <returns>Whether the lock was gone, as it is in a copy that has replaced the directory.</returns>
     /// <exception cref="DirectoryNotFoundException">The directory is missing for the first time. An operator may be about to put another one there.</exception>
-    public void Retake()
+    public bool Retake()
     {
         bool wasMissing = _isMissing;
         _isMissing = !Directory.Exists(Checked().Path);
@@ -47,10 +48,14 @@ internal sealed class OwnFiles(IStorageFiles files) : IStorageFiles
             throw new DirectoryNotFoundException("the data directory is gone");
         }
 
-        if (!File.Exists(System.IO.Path.Combine(Path, DirectoryFiles.LockName)))
+        string name = System.IO.Path.Combine(Path, DirectoryFiles.LockName);
+        bool isLost = !File.Exists(name) || (files is DirectoryFiles { IsLocked: true } && LockedFile.IsFree(name));
+        if (isLost)
         {
             Interlocked.Exchange(ref _retaken, DirectoryFiles.Take(Path))?.Dispose();
         }
+
+        return isLost;
     }
 
     public IReadOnlyList<string> List() => Checked().List();

@@ -34,6 +34,18 @@ internal sealed partial class SegmentedLog
         return FirstNeeded > number;
     }
 
+    /// <summary>Writes an empty frame, if the file has room for one.</summary>
+    public bool TryMark()
+    {
+        bool hasRoom = _offset + FrameHeader.Size <= _length;
+        if (hasRoom)
+        {
+            Write(_small, FrameKind.Mark);
+        }
+
+        return hasRoom;
+    }
+
     /// <summary>Writes <see cref="LogEnd"/> again if it cannot be read. Returns whether it did.</summary>
     public bool RepairEnd()
     {

@@ -96,12 +96,16 @@ internal sealed partial class SegmentedLog
     {
         HashSet<long> snapshots = [.. _streams.Values.Select(stream => stream.Head.Snapshot?.Number).OfType<long>()];
         int last = Recovery.Segments is [.., var (number, _)] ? number : 0;
-        foreach (string name in _files.List())
+        IReadOnlyList<string> names = _files.List();
+
+        // No crash loses a snapshot that counts. Another one may then be its successor, and the last copy.
+        bool hasAll = snapshots.IsSubsetOf(names.Select(SnapshotFile.NumberOf).OfType<long>());
+        foreach (string name in names)
         {
             LastSnapshot = Math.Max(LastSnapshot, SnapshotFile.NumberOf(name) ?? 0);
             if (name is NextName or SyncProbe.Name or LogEnd.TemporaryName || SnapshotFile.IsTemporary(name)
                 || (SegmentStart.NumberOf(name) is { } segment && (segment < _firstSegment || segment > last))
-                || (SnapshotFile.NumberOf(name) is { } snapshot && !snapshots.Contains(snapshot)))
+                || (hasAll && SnapshotFile.NumberOf(name) is { } snapshot && !snapshots.Contains(snapshot)))
             {
                 _files.Delete(name);
             }

@@ -79,6 +79,9 @@ internal sealed partial class SegmentedLog : IDisposable
     /// <summary>The highest number of a snapshot file when the log was opened; 0 for none.</summary>
     public long LastSnapshot { get; private set; }
 
+    /// <summary>The last file that would count after a crash.</summary>
+    public int DurableSegment { get; private set; }
+
     public long Syncs { get; private set; }
 
     /// <summary>Reads the log and prepares it for writing.</summary>
@@ -149,7 +152,7 @@ internal sealed partial class SegmentedLog : IDisposable
         {
             _file.Sync();
             Syncs++;
-            _durable = _sequence;
+            (_durable, DurableSegment) = (_sequence, _segment);
         }
 
         DeleteAbandoned();

@@ -16,6 +16,14 @@ internal static class SnapshotFile
     /// <summary>Bytes that are read at once: a whole number of pieces.</summary>
     private const int ChunkSize = 16 * PieceSize;
 
+    /// <summary>The numbers of snapshots begin with that of the log's segment, so that they expose an older copy of the log.</summary>
+    public const long NumbersPerSegment = 1_000_000;
+
+    /// <summary>The name of a snapshot that was written after the last of these segments had ended, or null.</summary>
+    public static string? FindNewerThanLog(IReadOnlyList<string> names) => names.Max(SegmentStart.NumberOf) is { } last
+        ? names.FirstOrDefault(name => NumberOf(name) / NumbersPerSegment > last)
+        : null;
+
     public static string NameOf(long number) => $"{number:D12}.snapshot";
 
     public static string TemporaryNameOf(long number) => NameOf(number) + ".tmp";

@@ -68,6 +68,16 @@ public sealed partial class WriteAheadLog
         }
     });
 
+    /// <summary>Other threads take numbers meanwhile, so this only adds.</summary>
+    private void SkipSnapshotNumbers(SegmentedLog log)
+    {
+        long gap = Math.Max(log.LastSnapshot, log.DurableSegment * SnapshotFile.NumbersPerSegment) - Volatile.Read(ref _lastSnapshot);
+        if (gap > 0)
+        {
+            Interlocked.Add(ref _lastSnapshot, gap);
+        }
+    }
+
     private SnapshotReference WriteSnapshot(string stream, long claim, Snapshot snapshot)
     {
         if (StoreReference.NameIn(snapshot) is { } store)

@@ -171,7 +171,7 @@ public sealed partial class WriteAheadLog : IDisposable
         log.Remover = new FileRemover(_files);
 
         // A snapshot may be written while the log is read again. Its number is taken.
-        _lastSnapshot = Math.Max(_lastSnapshot, log.LastSnapshot);
+        SkipSnapshotNumbers(log);
         return log;
     }
 
@@ -254,6 +254,7 @@ public sealed partial class WriteAheadLog : IDisposable
             }
 
             log.Commit();
+            SkipSnapshotNumbers(log);
         });
         _companions.Learn(requests.Count, _countWaiting(), Stopwatch.GetElapsedTime(start));
 

@@ -107,9 +107,10 @@ internal sealed class DirectorySalvage : IDisposable
 
         // A snapshot that is newer than the whole log suggests that the log is an older copy.
         long named = log.Streams.Values.Max(static stream => stream.Head.Snapshot?.Number) ?? 0;
-        if (unsure.Count > 0 && _files.Any(file => SnapshotFile.NumberOf(Path.GetFileName(file)) > named))
+        string[] names = Array.ConvertAll(_files, static file => Path.GetFileName(file));
+        if (SnapshotFile.FindNewerThanLog(names) is not null || (unsure.Count > 0 && names.Max(SnapshotFile.NumberOf) > named))
         {
-            HasGaps = true;
+            (HasGaps, unsure) = (true, [.. Nodes]);
             Nodes.ForEach(static node => node.MayBeLonger = true);
         }
 

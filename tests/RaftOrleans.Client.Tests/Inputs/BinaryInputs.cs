@@ -117,7 +117,7 @@ internal sealed class LogInputs : InputReader
     private const int HeaderSize = 40;
 
     private static readonly WriteAheadLogOptions Options = new() { SegmentBytes = WriteAheadLogOptions.MinSegmentBytes, Fsync = FsyncPolicy.Never };
-    private static readonly string[] Names = ["00000001.log", "000000000001.snapshot", "log.end"];
+    private static readonly string[] Names = ["00000001.log", "000001000001.snapshot", "log.end"];
 
     public override bool IsText => false;
 

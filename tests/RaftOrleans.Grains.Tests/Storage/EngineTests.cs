@@ -100,6 +100,49 @@ public sealed class EngineTests
     }
 
     [Fact]
+    public async Task An_older_log_beside_newer_stores_is_refused_and_a_recovery_saves_them()
+    {
+        await using BackedUpCluster cluster = await new BackedUpCluster(1, OnDisk, LeastMemory).StartAsync();
+        string data = cluster.DataOf(0);
+        await cluster.StopAsync();
+        Dictionary<string, byte[]> older = Directory.GetFiles(data, "*log*").ToDictionary(static path => path, File.ReadAllBytes);
+        await cluster.StartAsync();
+        await FillAsync(cluster.Any);
+        await SnapshotAsync(cluster.Any);
+        await cluster.UntilAsync(() => AreAllSavedAsync(cluster.Any), "the states are saved");
+        await cluster.StopAsync();
+        Array.ForEach(Directory.GetFiles(data, "*.log"), File.Delete);
+        older.ToList().ForEach(static file => File.WriteAllBytes(file.Key, file.Value));
+
+        StorageDamagedException refusal = Assert.Throws<StorageDamagedException>(() => WriteAheadLog.Open(data));
+        Assert.Contains("is an older copy", refusal.Message, StringComparison.Ordinal);
+        WriteAheadLog.Open(data, options: null, replacesDamaged: true).Dispose();
+        RaftRecovery recovery = await RaftRecovery.PlanAsync([data, .. DamagedLog.AllIn(data)]);
+        Assert.NotEmpty(recovery.Losses);
+        await recovery.ApplyAsync();
+        await cluster.StartAsync();
+        await CheckAsync(cluster.Any);
+    }
+
+    [Theory]
+    [InlineData("Memory")]
+    [InlineData("RocksDb")]
+    public async Task An_idle_silo_frees_the_log_of_cleared_states(string engine)
+    {
+        await using BackedUpCluster cluster = await new BackedUpCluster(1, ("Raft:Engine", engine)).StartAsync();
+        IGrainStorage storage = cluster.Any.Services.GetRequiredKeyedService<IGrainStorage>("Default");
+        GrainState<string>[] states = [.. Enumerable.Range(0, 40).Select(static _ => new GrainState<string>(new string('x', 1 << 20)))];
+        await Task.WhenAll(states.Select((state, key) => storage.WriteStateAsync("large", GrainId.Create("large", $"{key}"), state)));
+
+        await Task.WhenAll(states.Select((state, key) => storage.ClearStateAsync(
+            "large", GrainId.Create("large", $"{key}"), new GrainState<List<long>>([], state.ETag!))));
+
+        await cluster.UntilAsync(
+            () => Directory.GetFiles(cluster.DataOf(0), "*.log").Length <= 4 && SnapshotBytes(cluster.DataOf(0)) < 30 << 20,
+            "the room is back");
+    }
+
+    [Fact]
     public async Task A_restart_does_not_postpone_the_verification_that_is_due()
     {
         await using BackedUpCluster cluster = await new BackedUpCluster(1, OnDisk, LeastMemory).StartAsync();

@@ -40,6 +40,23 @@ public sealed class LogVerifierTests
         }
     }
 
+    [UnixFact("the renaming of open directories")]
+    public async Task An_idle_log_notices_that_a_copy_has_replaced_its_directory()
+    {
+        using TemporaryDirectory directory = new();
+        (string data, string old) = (directory.At("data"), directory.At("old"));
+        using WriteAheadLog log = WriteAheadLog.Open(data, Small);
+        LogVerifier verifier = new(log, log.Files, static _ => ValueTask.CompletedTask);
+        Assert.Empty(await verifier.FindSuspectsAsync());
+
+        Directory.Move(data, old);
+        DirectoryFiles.Take(data).Dispose();
+        Array.ForEach([SegmentStart.NameOf(1), LogEnd.Name], name => File.Copy(Path.Combine(old, name), Path.Combine(data, name)));
+
+        Assert.Equal([SegmentStart.NameOf(1)], await verifier.FindSuspectsAsync());
+        Assert.Throws<StorageInUseException>(() => DirectoryFiles.Take(data));
+    }
+
     [Fact]
     public async Task A_snapshot_that_its_node_does_not_have_is_reported_until_it_is_gone()
     {
