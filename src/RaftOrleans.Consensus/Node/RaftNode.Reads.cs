@@ -10,8 +10,8 @@ namespace RaftOrleans.Consensus;
 public partial class RaftNode
 {
     /// <summary>Whether a client on the same machine should read here rather than at the leader. Any thread may ask.</summary>
-    internal bool ServesNearReads =>
-        HasFollowerReads && IsReadyVoter && _heardCommit <= CommitIndex && CommitIndex - LastApplied <= _options.MaxEntriesPerMessage;
+    internal bool ServesNearReads => HasFollowerReads && IsReadyVoter && _storage.HardStateTicket <= _storage.DurableTicket
+        && _heardCommit <= CommitIndex && CommitIndex - LastApplied <= _options.MaxEntriesPerMessage;
 
     private bool HasFollowerReads => _options.FollowerReads && !ReadsAsBefore;
 

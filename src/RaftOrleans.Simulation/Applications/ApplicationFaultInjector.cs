@@ -79,6 +79,13 @@ internal sealed class ApplicationFaultInjector(ApplicationWorld run, SimulatedGr
             TimeSpan time = _plan.Nodes.Options.ElectionTimeoutMax * (2 + (4 * random.NextDouble()));
             node.StallDisk(time);
             group.StepDown(leader.Id);
+            _world.After(time * 0.7, () =>
+            {
+                if (Group == group && node.Process == ProcessState.Running)
+                {
+                    group.TakeSnapshot(node.Id);
+                }
+            });
             _world.After(time * 0.9, () => (IsOver ? null : directory)?.Restart());
         }
     }

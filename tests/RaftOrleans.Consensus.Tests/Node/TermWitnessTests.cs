@@ -149,6 +149,17 @@ public class TermWitnessTests
         Assert.False(node.Core.ServesNearReads);
     }
 
+    [Fact]
+    public void A_follower_invites_no_near_reads_while_its_request_would_wait_for_its_disk()
+    {
+        NodeUnderTest node = PollingFollower();
+        node.HasSlowDisk = true;
+        node.AppendFrom(N3, term: 3, At(1, 2), commit: 1);
+        Assert.False(node.Core.ServesNearReads);
+        node.CompleteWrites();
+        Assert.True(node.Core.ServesNearReads);
+    }
+
     private static (int Hops, string? Result) ReadInHops(Cluster cluster, NodeUnderTest follower)
     {
         (long read, int hops) = (follower.Read(), 0);
