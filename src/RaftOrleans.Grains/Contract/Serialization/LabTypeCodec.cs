@@ -40,11 +40,7 @@ internal sealed class LabTypeCodec : IGeneralizedCodec, IGeneralizedCopier, ITyp
         serializer.Configure(static options => options.WellKnownTypeAliases[Alias] = typeof(LabTypeCodec));
     }
 
-    public bool IsSupportedType(Type type) =>
-        type == typeof(LabTypeCodec)
-            || type == typeof(RaftOptions)
-            || (type.Assembly == typeof(GroupStatus).Assembly && type.Namespace == typeof(GroupStatus).Namespace
-                && type is { IsClass: true, IsAbstract: false, IsGenericType: false } && !type.IsAssignableTo(typeof(Exception)));
+    public bool IsSupportedType(Type type) => type == typeof(LabTypeCodec) || WireRecords.Has(type);
 
     public bool? IsTypeAllowed(Type type) => IsSupportedType(type) ? true : null;
 
@@ -81,18 +77,8 @@ internal sealed class LabTypeCodec : IGeneralizedCodec, IGeneralizedCopier, ITyp
         field.EnsureWireType(WireType.LengthPrefixed);
         ReadOnlySpan<byte> bytes = reader.ReadBytes(reader.ReadVarUInt32());
         string name = System.Text.Encoding.UTF8.GetString(bytes.Slice(1, bytes[0]));
-        object? value = JsonSerializer.Deserialize(bytes[(1 + bytes[0])..], TypeOf(name), Options);
+        object? value = JsonSerializer.Deserialize(bytes[(1 + bytes[0])..], WireRecords.Find(name), Options);
         ReferenceCodec.RecordObject(reader.Session, value!);
         return value;
-    }
-
-    private Type TypeOf(string name)
-    {
-        Type? type = name == nameof(RaftOptions)
-            ? typeof(RaftOptions)
-            : typeof(GroupStatus).Assembly.GetType($"{typeof(GroupStatus).Namespace}.{name}");
-        return type is not null && IsSupportedType(type)
-            ? type
-            : throw new NotSupportedException($"'{name}' is not a record of the lab's contract");
     }
 }
