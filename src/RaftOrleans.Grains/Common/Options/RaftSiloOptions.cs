@@ -116,6 +116,12 @@ public sealed class RaftSiloOptions
     /// </summary>
     public bool? AllowFaults { get; set; }
 
+    /// <summary>
+    /// Whether the silo starts although a later registration replaces one of Raft's providers, as a fake does. Test clusters and the test
+    /// server of ASP.NET Core always allow that. Default: false.
+    /// </summary>
+    public bool AllowReplacedProviders { get; set; }
+
     /// <inheritdoc cref="RaftClusteringOptions.Listen"/>
     public string? Listen { get; set; }
 

@@ -29,7 +29,8 @@ internal sealed record AskedProvider(Type Service, string? Key, string What, str
             {
                 (isTest ? warnings : errors).Add(
                     $"Raft is set up as the {what}, but a later registration replaces it by {found.GetType().Name}."
-                    + $" Remove that line, such as {example}, or else the setting or call for Raft");
+                    + $" Remove that line, such as {example}, or else the setting or call for Raft."
+                    + $" A test can allow it with {SettingNames.Section}:{nameof(RaftSiloOptions.AllowReplacedProviders)}=true");
             }
             else if (IsContested(registered, service, key))
             {

@@ -34,6 +34,8 @@ internal sealed class RaftSiloKeys(IConfiguration configuration, List<string> er
             Secret = SecretSetting.Read(section, errors),
             ProtectPorts = Value<bool>(PortProtection.Setting, ValueText.Flag, "true or false") ?? false,
             AllowFaults = Value<bool>(FaultGate.Setting, ValueText.Flag, "true or false"),
+            AllowReplacedProviders =
+                Value<bool>($"{Section}:{nameof(options.AllowReplacedProviders)}", ValueText.Flag, "true or false") ?? false,
             HasHomes = nameof(NodePlacement.Home).Equals(configuration["Cluster:Placement"], StringComparison.OrdinalIgnoreCase),
             Groups = GroupKeys.Read(section, errors),
         };

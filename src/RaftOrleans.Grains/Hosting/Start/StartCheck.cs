@@ -33,7 +33,7 @@ internal sealed partial class StartCheck(IServiceCollection registered, IService
         SiloPlan plan = _start.Plan;
         List<string> errors = [.. plan.Errors];
         List<string> warnings = [.. plan.Warnings, .. _start.Warnings, .. SiloIdentity.FindConflicts(plan.Options, services), .. MessageSize.FindConflicts(services)];
-        bool isTest = plan.Wishes.TestCluster || registered.Any(static one => one.ServiceType.Namespace == "Orleans.Runtime.TestHooks");
+        bool isTest = plan.Wishes.TestCluster || plan.Options.AllowReplacedProviders || registered.Any(IsOfTestHost);
         AskedProvider.Check(registered, services, isTest, errors, warnings);
         if (plan is { HasNodes: true, Wishes: { TestCluster: false, Files: null } } && services.GetService<IConfiguration>() is { } configuration)
         {
@@ -53,6 +53,12 @@ internal sealed partial class StartCheck(IServiceCollection registered, IService
             LogClusterId(SettingNames.ClusterName);
         }
     }
+
+    /// <summary>Whether Orleans' TestingHost or the test server of ASP.NET Core has registered a service.</summary>
+    private static bool IsOfTestHost(ServiceDescriptor service) =>
+        service.ServiceType.Namespace == "Orleans.Runtime.TestHooks"
+        || (!service.IsKeyedService && (service.ImplementationType ?? service.ImplementationFactory?.Method.DeclaringType)?.Namespace
+            is "Microsoft.AspNetCore.TestHost" or "Microsoft.AspNetCore.Mvc.Testing");
 
     private void FindUnread(IConfiguration configuration, List<string> errors, List<string> warnings)
     {
