@@ -28,7 +28,7 @@ internal sealed class BackupGrain(
     {
         get
         {
-            _idle ??= this.RegisterGrainTimer(End, new GrainTimerCreationOptions(IdleFor, IdleFor));
+            _idle ??= ClockTimers.RegisterGrainTimer(this, End, new GrainTimerCreationOptions(IdleFor, IdleFor));
             _idle.Change(IdleFor, IdleFor);
             return _silo ??= new BackupSilo(this, BackupRules.Correct);
         }

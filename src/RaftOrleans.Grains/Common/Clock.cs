@@ -4,16 +4,18 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace RaftOrleans.Grains;
 
-/// <summary>The one clock of this project: the <see cref="TimeProvider"/> of Orleans' grains, which also drives their timers.</summary>
+/// <summary>The one clock of this project. Like each area of Orleans, it has a key, and defaults to the silo's own provider.</summary>
 /// <remarks>
-/// A test replaces it by its key, <see cref="TimeProviderNames.Grains"/>; Orleans hangs if the silo's own provider is replaced. The build bans
-/// all other sources of time here, and <c>.editorconfig</c> names the exceptions.
+/// It is separate from the clock of the grains, so storage answers while a test holds that one still. The build bans all other sources of
+/// time here, and <c>.editorconfig</c> names the exceptions.
 /// </remarks>
 internal static class Clock
 {
+    public const string Key = "RaftOrleans";
+
     [SuppressMessage("ApiDesign", "RS0030", Justification = "A test of a leader service may have a host without Orleans.")]
     public static TimeProvider GetClock(this IServiceProvider services) =>
-        services.GetKeyedService<TimeProvider>(TimeProviderNames.Grains) ?? TimeProvider.System;
+        services.GetKeyedService<TimeProvider>(Key) ?? TimeProvider.System;
 
     /// <summary>Waits for a time, or until a stop. Never throws.</summary>
     public static ConfiguredTaskAwaitable PauseAsync(this TimeProvider time, TimeSpan pause, CancellationToken stop) =>
@@ -22,7 +24,7 @@ internal static class Clock
 
 /// <summary>Has the container pass the <see cref="Clock"/> to a constructor.</summary>
 [AttributeUsage(AttributeTargets.Parameter)]
-internal sealed class ClockAttribute() : FromKeyedServicesAttribute(TimeProviderNames.Grains);
+internal sealed class ClockAttribute() : FromKeyedServicesAttribute(Clock.Key);
 
 /// <summary>Is cancelled when a time has passed on a clock, or with another token.</summary>
 internal sealed class TimeLimit : CancellationTokenSource

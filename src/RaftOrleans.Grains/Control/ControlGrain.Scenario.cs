@@ -45,7 +45,7 @@ internal sealed partial class ControlGrain
     {
         if (State.Group is { IsTemporary: true })
         {
-            _lease ??= this.RegisterGrainTimer(CheckLeaseAsync, LeaseTick, LeaseTick);
+            _lease ??= ClockTimers.RegisterGrainTimer(this, CheckLeaseAsync, new GrainTimerCreationOptions(LeaseTick, LeaseTick));
         }
     }
 

@@ -47,7 +47,7 @@ internal sealed class RaftNodeGrain : Grain, IRaftNodeGrain, IDisposable
         if (_timer is null || isLost)
         {
             _timer?.Dispose();
-            _timer = this.RegisterGrainTimer(OnTimerAsync, new GrainTimerCreationOptions(wait, Timeout.InfiniteTimeSpan) { Interleave = true });
+            _timer = ClockTimers.RegisterGrainTimer(this, OnTimerAsync, new(wait, Timeout.InfiniteTimeSpan) { Interleave = true });
         }
         else
         {
@@ -160,7 +160,8 @@ internal sealed class RaftNodeGrain : Grain, IRaftNodeGrain, IDisposable
     public void After(TimeSpan time, Action work) => GrainContext.Scheduler.QueueAction(() =>
     {
         IGrainTimer? timer = null;
-        timer = this.RegisterGrainTimer(
+        timer = ClockTimers.RegisterGrainTimer(
+            this,
             () =>
             {
                 timer!.Dispose();

@@ -49,7 +49,7 @@ internal sealed class ApplicationCluster : IAsyncDisposable
             silo.Services.AddKeyedSingleton<IGrainStorage>(Disks, disks);
             if (clock is not null)
             {
-                silo.Services.AddKeyedSingleton(TimeProviderNames.Grains, clock);
+                silo.Services.AddKeyedSingleton(Clock.Key, clock);
             }
 
             silo.Services.Configure<RaftGrainsOptions>(options =>

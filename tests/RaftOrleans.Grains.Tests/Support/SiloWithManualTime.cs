@@ -46,7 +46,7 @@ public sealed class SiloWithManualTime : IAsyncLifetime, IIncomingGrainCallFilte
         silo => silo.Services
             .AddSingleton(new StateMachineRegistry().Register(TallyName, () => new Tally(Faults)).Register(TypedMachine.Define<BlockedCount>()))
             .AddSingleton<IIncomingGrainCallFilter>(this)
-            .AddKeyedSingleton<TimeProvider>(TimeProviderNames.Grains, Time)
+            .AddKeyedSingleton<TimeProvider>(Clock.Key, Time)
             .AddKeyedSingleton<IGrainStorage>(
                 Provider, (services, _) => new WatchedStorage(this, services.GetRequiredKeyedService<IGrainStorage>(RaftGrainsOptions.MemoryProvider))));
 

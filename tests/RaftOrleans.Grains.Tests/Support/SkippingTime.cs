@@ -23,7 +23,7 @@ internal sealed class SkippingTime : TimeProvider
         return timer;
     }
 
-    public void AddTo(IServiceCollection services) => services.AddKeyedSingleton<TimeProvider>(TimeProviderNames.Grains, this);
+    public void AddTo(IServiceCollection services) => services.AddKeyedSingleton<TimeProvider>(Clock.Key, this);
 
     public void Skip(TimeSpan time)
     {

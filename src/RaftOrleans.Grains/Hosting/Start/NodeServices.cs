@@ -29,6 +29,7 @@ internal static class NodeServices
         services.AddSingleton<ISiloWarnings, MemoryWarning>().AddTransient<IConfigurationValidator, MemoryWarning>();
         services.AddSingleton<ISiloWarnings, LoneWarning>().AddTransient<IConfigurationValidator, LoneWarning>();
         services.AddSingleton<StartStages>();
+        services.AddSingleton<ClockTimers>();
         StartOrder.AddTo(services);
         StopOrder.AddTo(services);
         Admission.AddTo(services);

@@ -114,7 +114,7 @@ public sealed class PortHandshakeTests
     private static ServiceProvider ServicesOf(string? secret, WatchedLog log) => new ServiceCollection()
         .AddLogging(logging => logging.AddProvider(log))
         .Configure<PortProtection>(ports => (ports.IsOn, ports.Secret) = (secret is not null, secret))
-        .AddKeyedSingleton(TimeProviderNames.Grains, TimeProvider.System)
+        .AddKeyedSingleton(Clock.Key, TimeProvider.System)
         .AddSingleton(static services => new RejectionLog(services.GetRequiredService<ILogger<RejectionLog>>(), TimeProvider.System))
         .AddSingleton<PortSecret>().AddSingleton<PortCaller>().AddSingleton<PortListener>()
         .BuildServiceProvider();
