@@ -8,6 +8,7 @@ namespace RaftOrleans.Grains;
 /// <remarks>Nodes get their places when a group is made. With files they keep them, so a group made too early would be on one silo.</remarks>
 internal sealed partial class GroupMaker(
     IRaftGroups groups,
+    IGrainFactory grains,
     IEnumerable<GroupSpecification> specifications,
     GroupFit fit,
     StartStages stages,
@@ -24,6 +25,7 @@ internal sealed partial class GroupMaker(
 
     private readonly ILogger _logger = new GuardedLogger(logger);
     private readonly ConcurrentQueue<GroupSpecification> _failed = new();
+    private readonly ConcurrentDictionary<string, bool> _asked = new(StringComparer.Ordinal);
 
     protected override async Task RunAsync(CancellationToken stop)
     {
@@ -66,9 +68,15 @@ internal sealed partial class GroupMaker(
             stages.Created(group.Name).TrySetException(failure);
             return true;
         }
+        catch (LabException failure) when (failure.Reason == LabFailure.Conflict)
+        {
+            // Another silo has just created it. The list hides it while further silos try the same, so the control must confirm it.
+            _asked.TryRemove(group.Name, out _);
+            return false;
+        }
         catch (Exception failure) when (failure is LabException or OrleansException or OperationCanceledException)
         {
-            // Another silo has just made it, or the silo that knows the groups does not answer yet.
+            // The silo that knows the groups does not answer yet.
             return false;
         }
         catch (Exception failure)
@@ -82,6 +90,13 @@ internal sealed partial class GroupMaker(
 
     private async Task<bool> ExistsAsync(string group, CancellationToken stop)
     {
+        // Each question activates and ends the control of a missing group. On a busy machine, the creation would never find it active.
+        if (!_asked.TryAdd(group, true)
+            && !(await GrainCall.Run(grains.GetDirectory().GetLastingGroups, "the list of groups", Time, stop)).Contains(group))
+        {
+            return false;
+        }
+
         try
         {
             await groups.Group(group).GetStateMachineAsync(stop);
