@@ -68,7 +68,9 @@ internal sealed partial class ClosedPorts(
 
     /// <summary>What this silo sees of another one.</summary>
     public async Task<PortState> LookAsync(SiloAddress silo, CancellationToken cancellation) => membership.CurrentSnapshot.Members.ContainsKey(silo)
-        ? await LookAsync(services.GetRequiredService<SiloLinks>().Find(silo), () => PortProbe.RunAsync(silo.Endpoint, Time, cancellation))
+        ? await LookAsync(
+            services.GetRequiredService<SiloLinks>().Find(silo),
+            () => PortProbe.RunAsync(silo.Endpoint, services.GetService<MachineNetwork>(), Time, cancellation))
         : PortState.Unreached;
 
     protected override async Task RunAsync(CancellationToken stop)

@@ -24,13 +24,13 @@ internal static class PortProbe
 {
     private static readonly TimeSpan ConnectWithin = TimeSpan.FromSeconds(1);
 
-    public static async Task<PortState> RunAsync(IPEndPoint endpoint, TimeProvider time, CancellationToken cancellation)
+    public static async Task<PortState> RunAsync(
+        IPEndPoint endpoint, MachineNetwork? network, TimeProvider time, CancellationToken cancellation)
     {
         using TimeLimit limit = new(ConnectWithin, time, cancellation);
         try
         {
-            using Socket socket = new(endpoint.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
-            await socket.ConnectAsync(endpoint, limit.Token);
+            await using Stream _ = await (network ?? MachineNetwork.Real).ConnectAsync([endpoint.Address], endpoint.Port, limit.Token);
             return PortState.Open;
         }
         catch (Exception failure) when (failure is SocketException or OperationCanceledException && !cancellation.IsCancellationRequested)

@@ -10,7 +10,12 @@ namespace RaftOrleans.Grains;
 /// A failed connection proves nothing, because a firewall causes the same error. A silo has ended if this one has its endpoint, if its port on this
 /// machine has no listener, or if it writes no keep-alive while this silo watches.
 /// </remarks>
-internal sealed partial class SiloWatch(ILocalSiloDetails self, IOptions<ClusterMembershipOptions> options, ILogger<SiloWatch> logger, [Clock] TimeProvider time)
+internal sealed partial class SiloWatch(
+    ILocalSiloDetails self,
+    IOptions<ClusterMembershipOptions> options,
+    ILogger<SiloWatch> logger,
+    [Clock] TimeProvider time,
+    MachineNetwork? network = null)
 {
     /// <summary>A silo with an open port may only stall, so it gets as much time as Orleans' probes would give it.</summary>
     private const int OpenPortFactor = 5;
@@ -26,7 +31,7 @@ internal sealed partial class SiloWatch(ILocalSiloDetails self, IOptions<Cluster
     public long Since { get; private set; } = time.GetTimestamp();
 
     internal Func<IPEndPoint, CancellationToken, Task<PortState>> ProbeAsync { get; init; } =
-        (endpoint, cancellation) => PortProbe.RunAsync(endpoint, time, cancellation);
+        (endpoint, cancellation) => PortProbe.RunAsync(endpoint, network, time, cancellation);
 
     /// <param name="silos">Entries that are not dead, from a read that began after the last look and has just ended.</param>
     public async Task<SiloSigns[]> LookAsync(IReadOnlyList<MembershipEntry> silos, CancellationToken cancellation)

@@ -125,7 +125,8 @@ public sealed class EndedSilosTests : IDisposable
         return new(table ?? _table, watch, Options.Create(_options), time);
     }
 
-    private static Task<PortState> ProbeAsync(IPEndPoint endpoint, CancellationToken cancellation) => PortProbe.RunAsync(endpoint, TimeProvider.System, cancellation);
+    private static Task<PortState> ProbeAsync(IPEndPoint endpoint, CancellationToken cancellation) =>
+        PortProbe.RunAsync(endpoint, MachineNetwork.Real, TimeProvider.System, cancellation);
 
     /// <summary>The probes of these tests advance the clock, so the pause between two probes cannot wait for it.</summary>
     private sealed class WithRealPauses(ManualTime time) : TimeProvider

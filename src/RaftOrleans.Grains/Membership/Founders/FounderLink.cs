@@ -77,15 +77,15 @@ internal sealed class FounderLink(FoundingMembers members, FounderAddress addres
 
     private async Task<FounderConnection> ConnectAsync()
     {
-        TcpClient client = new() { NoDelay = true };
+        NetworkStream? socket = null;
         FounderConnection? connection = null;
         try
         {
             using TimeLimit limit = new(SharedSecret.Patience, members.Time, stop);
             IPAddress[] found = await members.Network.ResolveAsync(Address, limit.Token);
-            await client.ConnectAsync(found.Length > 0 ? found : throw new IOException("its name does not resolve"), Address.Port, limit.Token);
-            QuickRetransmission.ApplyTo(client.Client);
-            Stream stream = await members.Secret.ConnectAsync(client.GetStream(), limit.Token);
+            socket = await members.Network.ConnectAsync(
+                found.Length > 0 ? found : throw new IOException("its name does not resolve"), Address.Port, limit.Token);
+            Stream stream = await members.Secret.ConnectAsync(socket, limit.Token);
             connection = new FounderConnection(stream, OnReceived, members.Time, stop);
             if (Address.IsName)
             {
@@ -98,7 +98,7 @@ internal sealed class FounderLink(FoundingMembers members, FounderAddress addres
         catch (Exception failure)
         {
             connection?.Dispose();
-            client.Dispose();
+            socket?.Close();
             _failedAt = members.Time.GetTimestamp();
             _pause = _pause * 2 < LongestPause ? _pause * 2 : LongestPause;
             string reason = failure is OperationCanceledException ? "it does not answer" : failure.Message;

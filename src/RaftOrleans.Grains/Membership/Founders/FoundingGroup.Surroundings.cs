@@ -52,7 +52,7 @@ internal sealed partial class FoundingGroup
     private async Task<string?> AskForOwnLogAsync(IPEndPoint place, CancellationToken cancellation)
     {
         // An address that is gone costs only the short time of a probe.
-        if (await PortProbe.RunAsync(place, _members.Time, cancellation) != PortState.Open)
+        if (await PortProbe.RunAsync(place, _members.Network, _members.Time, cancellation) != PortState.Open)
         {
             return null;
         }

@@ -36,6 +36,24 @@ internal class MachineNetwork
     public Task<IPAddress[][]> ResolveAsync(IEnumerable<FounderAddress> founders, CancellationToken cancellation) =>
         Task.WhenAll(founders.Select(founder => ResolveAsync(founder, cancellation)));
 
+    /// <summary>Opens the connections that do not pass Orleans' middleware: those to founders, and probes of ports.</summary>
+    /// <exception cref="SocketException">No address accepts the connection.</exception>
+    public virtual async Task<NetworkStream> ConnectAsync(IPAddress[] addresses, int port, CancellationToken cancellation)
+    {
+        Socket socket = new(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
+        try
+        {
+            await socket.ConnectAsync(addresses, port, cancellation);
+            QuickRetransmission.ApplyTo(socket);
+            return Open(socket, port);
+        }
+        catch
+        {
+            socket.Dispose();
+            throw;
+        }
+    }
+
     public virtual bool IsLocal(IPAddress address) => IPAddress.IsLoopback(address) || NetworkInterface.GetAllNetworkInterfaces()
         .SelectMany(static adapter => adapter.GetIPProperties().UnicastAddresses)
         .Any(own => own.Address.Equals(address));
@@ -55,6 +73,8 @@ internal class MachineNetwork
             return null;
         }
     }
+
+    protected virtual NetworkStream Open(Socket socket, int port) => new(socket, ownsSocket: true);
 
     /// <exception cref="SocketException">The name is unknown.</exception>
     protected virtual Task<IPAddress[]> LookUpAsync(string name, CancellationToken cancellation) => Dns.GetHostAddressesAsync(name, cancellation);

@@ -26,7 +26,8 @@ internal sealed partial class EarlierSilos(IServiceProvider services, ILogger<Ea
     {
         MembershipTableData list = await services.GetRequiredService<IMembershipTable>().ReadAllAsync(cancellation);
         SiloAddress[] listed = [.. list.Members.Select(static member => member.Item1).Where(static silo => silo.Status != SiloStatus.Dead).Select(static silo => silo.SiloAddress)];
-        PortState[] ports = await Task.WhenAll(listed.Select(silo => PortProbe.RunAsync(silo.Endpoint, time, cancellation)));
+        MachineNetwork? network = services.GetService<MachineNetwork>();
+        PortState[] ports = await Task.WhenAll(listed.Select(silo => PortProbe.RunAsync(silo.Endpoint, network, time, cancellation)));
         return listed.Where((_, place) => ports[place] == PortState.Open).FirstOrDefault()?.Endpoint.ToString();
     }
 
