@@ -7,14 +7,18 @@ internal static class GroupReport
 {
     private const int MaxEvents = 15;
 
+    private static readonly TimeSpan Timeout = TimeSpan.FromSeconds(5);
+
     public static async Task<string> WriteAsync(OrleansLab lab, string name, CancellationToken cancellation)
     {
         try
         {
-            IReadOnlyList<string> groups = await lab.GetGroupsAsync(cancellation);
-            return groups.Contains(name) ? await WriteAsync(lab.Group(name), cancellation) : Section("Groups", groups);
+            IReadOnlyList<string> groups = await lab.GetGroupsAsync(cancellation).WaitAsync(Timeout, cancellation);
+            return groups.Contains(name)
+                ? await WriteAsync(lab.Group(name), cancellation).WaitAsync(Timeout, cancellation)
+                : Section("Groups", groups);
         }
-        catch (LabException failure)
+        catch (Exception failure) when (failure is LabException or TimeoutException)
         {
             return $"Its status is unknown: {failure.Message}";
         }
@@ -38,5 +42,6 @@ internal static class GroupReport
     private static string Describe(NodeStatus node) =>
         $"{node.Id}: {node.Health}, {node.Role} in term {node.Term}, log {node.LastIndex}, commit {node.CommitIndex}, applied {node.LastApplied}, on {node.Silo}";
 
-    private static string Section(string heading, IEnumerable<string> lines) => $"{heading}:\n  {string.Join("\n  ", lines.DefaultIfEmpty("none"))}\n";
+    public static string Section(string heading, IEnumerable<string> lines) =>
+        $"{heading}:\n  {string.Join("\n  ", lines.DefaultIfEmpty("none"))}\n";
 }

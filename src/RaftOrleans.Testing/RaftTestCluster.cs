@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -7,20 +8,26 @@ using Orleans.TestingHost;
 namespace RaftOrleans.Testing;
 
 /// <summary>Silos with Raft on Orleans' TestingHost. The cluster also stands for its group <c>default</c>, a key-value store.</summary>
+/// <remarks>Its silos share their disks and always reach each other, unlike <see cref="RaftTestSilos"/>.</remarks>
 public sealed class RaftTestCluster : RaftTestGroup, IAsyncDisposable
 {
-    private const int MaxSilos = 25;
+    /// <summary>Without options, the start gets more time than the later waits, because a busy machine may need it.</summary>
+    private static readonly RaftTestOptions Patient = new() { Timeout = TimeSpan.FromMinutes(2) };
 
     private readonly ConcurrentDictionary<string, RaftTestGroup> _groups = new(StringComparer.Ordinal);
+    private readonly TestSetup _setup;
 
-    private RaftTestCluster(InProcessTestCluster host)
-        : base(host, GroupSpecification.DefaultName) => Host = host;
+    private RaftTestCluster(InProcessTestCluster host, TestSetup setup)
+        : base(() => ServicesOf(host), GroupSpecification.DefaultName) => (Host, _setup) = (host, setup);
 
     /// <summary>Orleans' test cluster.</summary>
     public InProcessTestCluster Host { get; }
 
     /// <summary>The Orleans client, which calls the application's grains.</summary>
     public IClusterClient Client => Host.Client;
+
+    /// <summary>Orleans' <c>GetActiveSilos</c> appends to a log that is not thread-safe.</summary>
+    private IEnumerable<InProcessSiloHandle> RunningSilos => Host.Silos.Where(static silo => silo.IsActive);
 
     private bool HasOneSilo => RunningSilos.Count() == 1;
 
@@ -30,34 +37,36 @@ public sealed class RaftTestCluster : RaftTestGroup, IAsyncDisposable
     /// <param name="configureSilo">The application's set-up of each silo, such as its storage providers.</param>
     /// <param name="configure">Any other set-up, such as services that the client needs too.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is out of its range.</exception>
-    /// <exception cref="TimeoutException">A group has no leader in time.</exception>
+    /// <exception cref="TimeoutException">A silo has not started in time, or a group has no leader; the message names it.</exception>
+    public static Task<RaftTestCluster> StartAsync(
+        int nodes = 3,
+        int silos = 1,
+        Action<ISiloBuilder>? configureSilo = null,
+        Action<InProcessTestClusterBuilder>? configure = null,
+        CancellationToken cancellationToken = default) => StartAsync(Patient, nodes, silos, configureSilo, configure, cancellationToken);
+
+    /// <inheritdoc cref="StartAsync(int, int, Action{ISiloBuilder}, Action{InProcessTestClusterBuilder}, CancellationToken)"/>
+    /// <param name="options">The options of Raft, a fake clock, and the timeout.</param>
+    [OverloadResolutionPriority(1)]
+    [SuppressMessage("ApiDesign", "RS0026", Justification = "The required first parameter distinguishes the overloads.")]
     public static async Task<RaftTestCluster> StartAsync(
+        RaftTestOptions options,
         int nodes = 3,
         int silos = 1,
         Action<ISiloBuilder>? configureSilo = null,
         Action<InProcessTestClusterBuilder>? configure = null,
         CancellationToken cancellationToken = default)
     {
+        ArgumentNullException.ThrowIfNull(options);
         ArgumentOutOfRangeException.ThrowIfLessThan(nodes, 1);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(nodes, GroupSpecification.MaxNodes);
-        GroupSpecification own = new() { Name = GroupSpecification.DefaultName, Nodes = nodes };
-        RaftTestCluster cluster = await DeployAsync(silos, configureSilo + (silo => silo.Services.AddRaftGroup(own)), configure);
-        try
+        configureSilo += silo => silo.Services.AddSingleton(_ => new GroupSpecification
         {
-            foreach (GroupSpecification group in cluster.Host.Silos[0].ServiceProvider.GetServices<GroupSpecification>())
-            {
-                await cluster.Group(group.Name).WaitForWholeStatusAsync(cancellationToken);
-                await cluster.Group(group.Name).WaitUntilSpreadAsync(cancellationToken);
-                await cluster.Group(group.Name).WaitForLeaderAsync(cancellationToken: cancellationToken);
-            }
-
-            return cluster;
-        }
-        catch
-        {
-            await cluster.DisposeAsync();
-            throw;
-        }
+            Name = GroupSpecification.DefaultName,
+            Nodes = nodes,
+            Options = GroupKeys.Read(silo.Configuration.GetSection(SettingNames.Section), []).ApplyTo(RaftOptions.Default),
+        });
+        return await DeployAsync(silos, configureSilo, configure, options, waitsForGroups: true, cancellationToken);
     }
 
     /// <summary>Runs a scenario on silos of its own, and throws unless it holds. A run that a stall of the machine spoils is repeated twice at most.</summary>
@@ -91,7 +100,8 @@ public sealed class RaftTestCluster : RaftTestGroup, IAsyncDisposable
     }
 
     /// <summary>A group that the application has registered.</summary>
-    public RaftTestGroup Group(string name) => name == Name ? this : _groups.GetOrAdd(name, _ => new RaftTestGroup(Host, name) { Timeout = Timeout });
+    public RaftTestGroup Group(string name) =>
+        name == Name ? this : _groups.GetOrAdd(name, _ => new RaftTestGroup(() => ServicesOf(Host), name) { Timeout = Timeout });
 
     /// <summary>A service of the client, or else of the only silo. A service of one of several silos would end when the test kills that silo.</summary>
     /// <exception cref="InvalidOperationException">There is no such service.</exception>
@@ -104,7 +114,7 @@ public sealed class RaftTestCluster : RaftTestGroup, IAsyncDisposable
     /// <exception cref="InvalidOperationException">It is the only silo.</exception>
     public async Task KillSiloAsync(NodeStatus of, CancellationToken cancellationToken = default)
     {
-        await Host.KillSiloAsync(SiloOf(of), cancellationToken);
+        await _setup.InRealTimeAsync(() => Host.KillSiloAsync(SiloOf(of), cancellationToken));
 
         // Until the others and the client have noticed, they would send the test's next call to that silo.
         await Host.WaitForLivenessToStabilizeAsync(didKill: true).WaitAsync(cancellationToken);
@@ -141,33 +151,73 @@ public sealed class RaftTestCluster : RaftTestGroup, IAsyncDisposable
     /// <summary>Stops the silos.</summary>
     public async ValueTask DisposeAsync()
     {
-        await Host.StopAllSilosAsync();
-        await Host.DisposeAsync();
+        await _setup.InRealTimeAsync(async () =>
+        {
+            await Host.StopAllSilosAsync();
+            await Host.DisposeAsync();
+        });
+        _setup.Dispose();
     }
 
     /// <summary>Starts silos without the group <c>default</c>.</summary>
-    internal static async Task<RaftTestCluster> DeployAsync(int silos, Action<ISiloBuilder>? configureSilo, Action<InProcessTestClusterBuilder>? configure = null)
+    internal static Task<RaftTestCluster> DeployAsync(
+        int silos, Action<ISiloBuilder>? configureSilo, Action<InProcessTestClusterBuilder>? configure = null) =>
+        DeployAsync(silos, configureSilo, configure, Patient, waitsForGroups: false, CancellationToken.None);
+
+    private static async Task<RaftTestCluster> DeployAsync(
+        int silos,
+        Action<ISiloBuilder>? configureSilo,
+        Action<InProcessTestClusterBuilder>? configure,
+        RaftTestOptions options,
+        bool waitsForGroups,
+        CancellationToken cancellation)
     {
-        ArgumentOutOfRangeException.ThrowIfGreaterThan(silos, MaxSilos);
+        TestSetup setup = new(silos, options);
+        SiloLog log = new();
         InProcessTestClusterBuilder builder = new((short)silos);
         builder.Options.ConfigureFileLogging = false;
         builder.ConfigureHost(RaftTestHost.Setup(silos));
         builder.ConfigureHost(static host => host.Logging.ClearProviders());
+        builder.ConfigureSiloHost((_, host) => options.ConfigureHost?.Invoke(host));
         configure?.Invoke(builder);
-        builder.ConfigureSilo((_, silo) => configureSilo?.Invoke(silo));
-        InProcessTestCluster host = builder.Build();
+        builder.ConfigureClient(client => options.ConfigureClient?.Invoke(client));
+        builder.ConfigureSilo((own, silo) =>
+        {
+            configureSilo?.Invoke(silo);
+            setup.AddTo(silo.Services);
+            log.AddTo(silo.Services, own.SiloName);
+        });
+        RaftTestCluster cluster = new(builder.Build(), setup);
+        cluster.Timeout = options == Patient ? cluster.Timeout : options.Timeout;
         try
         {
-            await Task.Run(() => host.DeployAsync());
-
-            // Orleans continues after 100 ms, even if the silos do not know each other yet.
-            await Task.WhenAll(host.Silos.Select(static silo => silo.ServiceProvider.GetRequiredService<IClusterMembershipService>().Refresh().AsTask()));
-            return new RaftTestCluster(host);
+            await setup.InRealTimeAsync(
+                () => Wait.RunAsync(options.Timeout, wait => cluster.DeployAsync(waitsForGroups, wait), log.ToString, cancellation));
+            return cluster;
         }
         catch
         {
-            await host.DisposeAsync();
+            // The cause of the failed start may block the stop too.
+            await cluster.DisposeAsync().AsTask().WaitAsync(options.Timeout, CancellationToken.None)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             throw;
+        }
+    }
+
+    private static IEnumerable<IServiceProvider> ServicesOf(InProcessTestCluster host) =>
+        host.Silos.Where(static silo => silo.IsActive).Select(static silo => silo.ServiceProvider);
+
+    private async Task DeployAsync(bool waitsForGroups, Wait wait)
+    {
+        await wait.ForAsync("the start of its silos", Host.DeployAsync(wait.Token));
+
+        // Orleans continues after 100 ms, even if the silos do not know each other yet.
+        await wait.ForAsync(
+            "the silos to learn the list of silos",
+            ServicesOf(Host).Select(static silo => silo.GetRequiredService<IClusterMembershipService>().Refresh().AsTask()));
+        if (waitsForGroups)
+        {
+            await WaitForRegisteredAsync(SiloServices, Group, wait);
         }
     }
 

@@ -1,20 +1,25 @@
+using System.Diagnostics;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
-using Orleans.TestingHost;
 
 namespace RaftOrleans.Testing;
 
-/// <summary>One group of a <see cref="RaftTestCluster"/>.</summary>
+/// <summary>One group of a <see cref="RaftTestCluster"/> or of <see cref="RaftTestSilos"/>.</summary>
 /// <remarks>A method that waits throws a <see cref="TimeoutException"/> with the status of the nodes, the faults in force and the last events.</remarks>
 public class RaftTestGroup
 {
     /// <summary>A leader that is cut off never answers, so a request looks for the leader again after this time.</summary>
     private static readonly TimeSpan AttemptTimeout = TimeSpan.FromSeconds(2);
 
-    private readonly InProcessTestCluster _host;
+    /// <summary>The first look gets this time at least, so that a very short timeout has a cause too.</summary>
+    private static readonly TimeSpan FirstLookTimeout = TimeSpan.FromSeconds(5);
 
-    internal RaftTestGroup(InProcessTestCluster host, string name) => (_host, Name, Control) = (host, name, new RaftTestControl(this));
+    private readonly Func<IEnumerable<IServiceProvider>> _silos;
+
+    /// <param name="silos">Gives the silos that run and reach each other.</param>
+    internal RaftTestGroup(Func<IEnumerable<IServiceProvider>> silos, string name) =>
+        (_silos, Name, Control) = (silos, name, new RaftTestControl(this));
 
     /// <summary>The name of the group.</summary>
     public string Name { get; }
@@ -29,13 +34,10 @@ public class RaftTestGroup
     public IReadOnlyList<NodeStatus> Followers { get; private set; } = [];
 
     /// <summary>Any silo may be killed, so each call looks for one that runs.</summary>
-    internal IServiceProvider SiloServices => RunningSilos.FirstOrDefault()?.ServiceProvider
-        ?? throw new InvalidOperationException("no silo runs; start one with Host.StartAdditionalSiloAsync");
+    internal IServiceProvider SiloServices => _silos().FirstOrDefault() ?? throw new InvalidOperationException(
+        "no silo runs; start one with RaftTestSilos.RestartAsync or RaftTestCluster.Host.StartAdditionalSiloAsync");
 
-    internal OrleansLab Lab => SiloServices.GetRequiredService<OrleansLab>();
-
-    /// <summary>Orleans' <c>GetActiveSilos</c> appends to a log that is not thread-safe.</summary>
-    private protected IEnumerable<InProcessSiloHandle> RunningSilos => _host.Silos.Where(static silo => silo.IsActive);
+    internal OrleansLab Lab => SiloServices.GetRequiredService<SiloLab>().Lab;
 
     private KeyValueClient Store => new(Lab, Control.Group);
 
@@ -97,6 +99,19 @@ public class RaftTestGroup
         return read.Value is null ? default : JsonSerializer.Deserialize<T>(read.Value);
     }
 
+    /// <summary>Waits until each group that a silo registers is spread over the silos and has a leader.</summary>
+    /// <exception cref="LabException">A group rejects its options.</exception>
+    internal static async Task WaitForRegisteredAsync(IServiceProvider silo, Func<string, RaftTestGroup> groups, Wait wait)
+    {
+        foreach (RaftTestGroup group in silo.GetServices<GroupSpecification>().Select(one => groups(one.Name)))
+        {
+            await wait.ForAsync($"the creation of group '{group.Name}'", silo.GetRequiredService<StartStages>().WhenCreated(group.Name));
+            await wait.ForAsync($"the nodes of group '{group.Name}'", group.WaitForWholeStatusAsync(wait.Token));
+            await wait.ForAsync($"group '{group.Name}' to spread over the silos", group.WaitUntilSpreadAsync(wait.Token));
+            await wait.ForAsync($"a leader of group '{group.Name}'", group.WaitForLeaderAsync(cancellationToken: wait.Token));
+        }
+    }
+
     /// <summary>Waits until the control has no node left to move. It may have placed them before its silo knew all others.</summary>
     internal Task WaitUntilSpreadAsync(CancellationToken cancellation) => UntilAsync(
         "its nodes to spread over the silos",
@@ -114,7 +129,7 @@ public class RaftTestGroup
         return status.Nodes.Any(IsLate) ? null : status;
 
         bool IsLate(NodeStatus node) => node.Health == NodeHealth.Unreachable && node.Disk == DiskFaults.None && node.StepTime == TimeSpan.Zero
-            && (node.Silo is null || RunningSilos.Any(silo => silo.Name == node.Silo));
+            && (node.Silo is null || _silos().Any(silo => silo.GetRequiredService<ILocalSiloDetails>().Name == node.Silo));
     }
 
     private Task<T> AskLeaderAsync<T>(string what, Func<NodeId, Task<T?>> ask, CancellationToken cancellation)
@@ -128,10 +143,27 @@ public class RaftTestGroup
         where T : class
     {
         T? found = null;
-        string reason = "";
-        await Lab.WaitUntilAsync(IsFoundAsync, Timeout, cancellation);
-        return found ?? throw new TimeoutException(
-            $"Group '{Name}' waited {Timeout.TotalSeconds:0.###} s for {what}{reason}.\n{await GroupReport.WriteAsync(Lab, Name, cancellation)}");
+        string reason = ": the group does not answer";
+        Stopwatch waited = Stopwatch.StartNew();
+        for (TimeSpan left = Timeout > FirstLookTimeout ? Timeout : FirstLookTimeout; left > TimeSpan.Zero; left = Timeout - waited.Elapsed)
+        {
+            // Raft's own timeouts may be longer than the test's, or follow a clock that stands still.
+            Task<bool> look = IsFoundAsync();
+            Task limited = look.WaitAsync(TimeSpan.FromMilliseconds(Math.Min(left.TotalMilliseconds, int.MaxValue)), cancellation);
+            await limited.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (look.IsCompleted && await look)
+            {
+                return found!;
+            }
+
+            look.Ignore();
+            await Task.Delay(Wait.PollInterval, cancellation);
+        }
+
+        throw new TimeoutException(
+            $"Group '{Name}' waited {Timeout.TotalSeconds:0.###} s for {what}{reason}.\n"
+            + (SiloServices.GetClock() is DrivenClock ? DrivenClock.Hint : "")
+            + await GroupReport.WriteAsync(Lab, Name, cancellation));
 
         async Task<bool> IsFoundAsync()
         {

@@ -35,6 +35,9 @@ public interface ICounterGrain : IGrainWithStringKey
     [Alias("Increment")]
     Task<int> Increment();
 
+    [Alias("Read")]
+    Task<int> Read();
+
     [Alias("GetSilo")]
     Task<string> GetSilo();
 }
@@ -47,6 +50,8 @@ public sealed class CounterGrain([PersistentState("count")] IPersistentState<int
         await count.WriteStateAsync();
         return count.State;
     }
+
+    public Task<int> Read() => Task.FromResult(count.State);
 
     public Task<string> GetSilo() => Task.FromResult(silo.Name);
 }

@@ -1,8 +1,23 @@
 namespace RaftOrleans.Testing.Tests;
 
-/// <summary>Raft in five tests. Each starts a silo on Orleans' TestingHost, in which every node is a grain.</summary>
+/// <summary>A split brain between three silos, and then Raft in five tests on Orleans' TestingHost. Every node is a grain.</summary>
 public sealed class Tour
 {
+    [Fact]
+    public async Task A_split_brain_activates_a_grain_twice()
+    {
+        await using var silos = await RaftTestSilos.StartAsync(3, silo => silo.AddRaftGrainStorageAsDefault());
+        var cutOff = await silos[0].PlaceAsync<ICounterGrain>("visits");
+        await silos.PartitionAsync([silos[0]], [silos[1], silos[2]]);
+
+        var second = silos[1].Grains.GetGrain<ICounterGrain>("visits");
+        Assert.Equal(1, await second.Increment()); // The majority activates the grain again.
+        Assert.Equal(0, await cutOff.Read());      // The first activation still answers, with a stale value.
+
+        await silos.HealAsync();
+        Assert.Equal(1, await silos[0].Grains.GetGrain<ICounterGrain>("visits").Read());
+    }
+
     [Fact]
     public async Task The_nodes_elect_one_leader()
     {

@@ -8,6 +8,8 @@ internal sealed class GroupKeys(IReadOnlyList<(PropertyInfo Option, object Value
 {
     public static readonly GroupKeys None = new([]);
 
+    private Func<RaftOptions, RaftOptions> Change { get; init; } = static options => options;
+
     /// <param name="errors">Gets a line for each malformed value.</param>
     public static GroupKeys Read(IConfigurationSection section, List<string> errors)
     {
@@ -41,12 +43,16 @@ internal sealed class GroupKeys(IReadOnlyList<(PropertyInfo Option, object Value
     /// Changes a group that has the default options of typed groups, recipes, grain storage or reminders. Options that the application has
     /// chosen stay, and so do those of a grain directory, which must fit its lease.
     /// </summary>
-    public GroupSpecification ApplyTo(GroupSpecification group) =>
-        group.Options == LibraryDefaults.Options || group.Options == new RaftProviderOptions().Raft
-            ? group with { Options = ApplyTo(group.Options) }
-            : group;
+    public GroupSpecification ApplyTo(GroupSpecification group)
+    {
+        bool hasDefaults = group.Options == LibraryDefaults.Options || group.Options == new RaftProviderOptions().Raft;
+        return group with { Options = Change(hasDefaults ? ApplyTo(group.Options) : group.Options) };
+    }
 
-    private RaftOptions ApplyTo(RaftOptions defaults)
+    /// <summary>Adds the change of a test, which follows the keys and applies to every group.</summary>
+    public GroupKeys Then(Func<RaftOptions, RaftOptions> change) => new(values) { Change = change };
+
+    public RaftOptions ApplyTo(RaftOptions defaults)
     {
         RaftOptions options = defaults with { };
         foreach ((PropertyInfo option, object value) in values)

@@ -56,6 +56,7 @@ internal sealed record SiloPlan(SiloWishes Wishes)
         IConfiguration keys = hasDefaults ? configuration : new ConfigurationBuilder().AddInMemoryCollection(section.AsEnumerable()).Build();
         RaftSiloOptions options = new RaftSiloKeys(keys, errors, unknown: ownsSection ? errors : warnings).Read();
         wishes.Configure?.Invoke(options);
+        wishes.Override?.Invoke(options);
         if (wishes.Files is { } files)
         {
             warnings.AddRange(options.Data is null ? []

@@ -9,6 +9,9 @@ internal sealed record SiloWishes
     /// <summary>The arguments of those calls.</summary>
     public Action<RaftSiloOptions>? Configure { get; init; }
 
+    /// <summary>Follows those arguments, so that the silo of a test never opens the files or ports of production.</summary>
+    public Action<RaftSiloOptions>? Override { get; init; }
+
     /// <summary>It has called <c>AddRaftGrains</c>.</summary>
     public bool Lab { get; init; }
 

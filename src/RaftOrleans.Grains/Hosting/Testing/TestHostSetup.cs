@@ -42,11 +42,20 @@ internal sealed class TestHostSetup : IProviderBuilder<ISiloBuilder>, IProviderB
 
     public void Configure(IClientBuilder builder, string? name, IConfigurationSection configurationSection) => builder.AddRaftGrains();
 
+    /// <summary>Reads the finished configuration, because a test may set a key at any point of its set-up.</summary>
+    private static void ReadGroupKeys(RaftGrainsOptions options, IConfiguration configuration)
+    {
+        List<string> errors = [];
+        options.GroupKeys = GroupKeys.Read(configuration.GetSection(SettingNames.Section), errors);
+        StartCheck.RequireNone(errors);
+    }
+
     private static void AddTo(ISiloBuilder silo)
     {
         silo.AddRaftGrains();
         silo.Services.AddOptions<RaftGrainsOptions>().Configure<TestClusterPart>(
             static (options, part) => (options.Silos, options.StorageProvider) = (part.Silos, Disks));
+        silo.Services.AddOptions<RaftGrainsOptions>().Configure<IConfiguration>(ReadGroupKeys);
         silo.Services.AddKeyedSingleton<IGrainStorage>(Disks, static (services, name) => new DocumentGrainStorage(
             services.GetRequiredService<TestClusterPart>().Disks,
             services.GetRequiredKeyedService<IGrainStorageSerializer>(name),

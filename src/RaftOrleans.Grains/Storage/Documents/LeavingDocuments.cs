@@ -30,7 +30,7 @@ internal sealed class LeavingDocuments(IDocuments documents, TimeProvider time, 
     /// <param name="otherwise">What a silo gets that stops and has no majority of founders any more.</param>
     private async Task<T> AskAsync<T>(Func<Task<T>> call, T otherwise)
     {
-        if (_isLast)
+        if (_isLast || Stop is { IsCutOff: true })
         {
             return otherwise;
         }

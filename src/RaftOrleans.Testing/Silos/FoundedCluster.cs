@@ -2,7 +2,7 @@ using System.Collections.Concurrent;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
-using Microsoft.Extensions.Logging;
+using Orleans.Configuration;
 
 namespace RaftOrleans.Testing;
 
@@ -18,10 +18,19 @@ internal class FoundedCluster(int founders, Func<int, int[]> takePorts, params (
 
     private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("raft-cluster-");
     private readonly ConcurrentDictionary<int, int[]> _ports = new();
-    private readonly ConcurrentDictionary<int, IHost> _running = new();
-    private readonly ConcurrentQueue<Task> _starts = new();
-    private readonly ConcurrentQueue<string> _logged = new();
-    private readonly CancellationTokenSource _disposed = new();
+    private readonly ConcurrentDictionary<int, SiloProcess> _processes = new();
+    private readonly SiloLog _log = new();
+    private readonly Lock _lock = new();
+    private bool _isDisposed;
+
+    public SiloNetwork Network { get; } = new();
+
+    public int Founders => founders;
+
+    /// <summary>The silos that have been started at some time.</summary>
+    public IEnumerable<int> Silos => _processes.Keys.Order();
+
+    public IEnumerable<int> Running => Silos.Where(silo => _processes[silo].IsRunning);
 
     /// <summary>The startup code that follows <c>AddRaftSilo</c> in the silos that start from now on.</summary>
     public Action<HostApplicationBuilder>? Application { get; set; }
@@ -32,14 +41,16 @@ internal class FoundedCluster(int founders, Func<int, int[]> takePorts, params (
     public string Members => string.Join(',', Enumerable.Range(0, founders).Select(SelfOf));
 
     /// <summary>The warnings and errors of all silos, each with its level in front.</summary>
-    public IEnumerable<string> Logged => _logged;
+    public IEnumerable<string> Logged => _log.Warnings;
 
     /// <summary>The first silo that runs.</summary>
-    public IHost Any => _running.MinBy(static silo => silo.Key).Value;
+    public IHost Any => this[Running.FirstOrDefault()];
 
     public IRaftCluster Cluster => Any.Services.GetRequiredService<IRaftCluster>();
 
-    public IHost this[int silo] => _running[silo];
+    public IHost this[int silo] => ProcessOf(silo) is { IsRunning: true } process
+        ? process.Host
+        : throw new InvalidOperationException($"{Describe(silo)}, so it has no services");
 
     public static string NameOf(int silo) => $"silo-{silo}";
 
@@ -56,42 +67,47 @@ internal class FoundedCluster(int founders, Func<int, int[]> takePorts, params (
     public Task StartAsync(params int[] silos) => Task.WhenAll(silos.Select(silo => StartAsync(silo, [])));
 
     /// <param name="own">Settings for this start alone.</param>
-    public Task StartAsync(int silo, (string Key, string Value)[] own) => StartAsync(silo, Build(silo, own));
+    public Task StartAsync(int silo, (string Key, string Value)[] own) => LimitAsync(silo, LaunchAsync(silo, own));
 
-    /// <summary>Starts a host, and disposes it when it stops or fails to start.</summary>
-    public Task StartAsync(int silo, IHost host)
+    /// <summary>Starts a host that the test has built. No cut affects the connections that it opens.</summary>
+    public Task StartAsync(int silo, IHost host) => LimitAsync(silo, LaunchAsync(silo, new SiloProcess(), () => host));
+
+    /// <summary>Starts a silo without a time limit.</summary>
+    public Task LaunchAsync(int silo, params (string Key, string Value)[] own)
     {
-        // The few threads of a test framework's context would delay the silo.
-        Task start = Task.Run(async () =>
+        SiloProcess process = new();
+        return LaunchAsync(silo, process, () => Build(silo, process, own));
+    }
+
+    /// <summary>The latest run of a silo; null before its first start.</summary>
+    public SiloProcess? ProcessOf(int silo) => _processes.GetValueOrDefault(silo);
+
+    /// <summary>Kills silos, also one that is just being built.</summary>
+    public void Kill(IEnumerable<int> silos)
+    {
+        lock (_lock)
         {
-            using CancellationTokenSource late = CancellationTokenSource.CreateLinkedTokenSource(_disposed.Token);
-            late.CancelAfter(Timeout);
-            try
-            {
-                await host.StartAsync(late.Token);
-                _running[silo] = host;
-            }
-            catch
-            {
-                await ((IAsyncDisposable)host).DisposeAsync();
-                throw;
-            }
-        });
-        _starts.Enqueue(start);
-        return start;
+            silos.ToList().ForEach(silo => ProcessOf(silo)?.Kill());
+        }
     }
 
     /// <summary>Stops a silo in order, if it runs. Its files stay.</summary>
     public async Task StopAsync(int silo)
     {
-        if (_running.TryRemove(silo, out IHost? host))
+        if (ProcessOf(silo) is { Ended.IsCompleted: false } process)
         {
-            await using IAsyncDisposable disposal = (IAsyncDisposable)host;
-            await host.StopAsync();
+            process.Stop();
+            await process.Ended;
         }
     }
 
-    public Task StopAsync() => Task.WhenAll(_running.Keys.Select(StopAsync));
+    public Task StopAsync() => Task.WhenAll(Running.Select(StopAsync));
+
+    public string Describe(int silo) => $"{NameOf(silo)} {ProcessOf(silo)?.State ?? "has not started"}";
+
+    public string Describe() => GroupReport.Section("Silos", Silos.Select(Describe))
+        + GroupReport.Section("Cuts", Network.Cuts.Select(static cut => $"{NameOf(cut.From)} to {NameOf(cut.To)}"))
+        + _log;
 
     public async Task<HealthReportEntry> HealthAsync(int silo, string check) =>
         (await this[silo].Services.GetRequiredService<HealthCheckService>().CheckHealthAsync(registration => registration.Name == check)).Entries[check];
@@ -104,7 +120,7 @@ internal class FoundedCluster(int founders, Func<int, int[]> takePorts, params (
 
     /// <summary>Waits until the running silos have found the groups that they register.</summary>
     public Task UntilGroupsExistAsync() => Task.WhenAll(
-        from host in _running.Values
+        from host in Running.Select(silo => this[silo])
         from specification in host.Services.GetServices<GroupSpecification>()
         select host.Services.GetRequiredService<StartStages>().WhenCreated(specification.Name)).WaitAsync(Timeout);
 
@@ -117,17 +133,44 @@ internal class FoundedCluster(int founders, Func<int, int[]> takePorts, params (
 
     public async ValueTask DisposeAsync()
     {
+        lock (_lock)
+        {
+            _isDisposed = true;
+        }
+
         // A test that fails may leave silos that still wait for each other.
-        await _disposed.CancelAsync();
-        await Task.WhenAll(_starts).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        List<SiloProcess> others = [.. _processes.Values.Where(static process => !process.IsRunning)];
+        others.ForEach(static process => process.Kill());
+        await Task.WhenAll(others.Select(static process => process.Ended)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         await StopAsync();
-        _disposed.Dispose();
         _directory.Delete(recursive: true);
     }
 
     protected virtual void Configure(HostApplicationBuilder builder, int silo) => builder.AddRaftSilo();
 
-    private IHost Build(int silo, (string Key, string Value)[] own)
+    protected virtual void OnBuilt(IHost host, SiloProcess process)
+    {
+    }
+
+    /// <summary>The ports of a silo's seat, of the silo itself, and of its gateway.</summary>
+    protected int[] PortsOf(int silo) => _ports.GetOrAdd(silo, _ => takePorts(3));
+
+    private Task LimitAsync(int silo, Task start) =>
+        Wait.RunAsync(Timeout, wait => wait.ForAsync($"the start of {NameOf(silo)}", start), Describe, CancellationToken.None);
+
+    /// <remarks>A start that has timed out may still be building its silo when the cluster is disposed.</remarks>
+    private Task LaunchAsync(int silo, SiloProcess process, Func<IHost> build)
+    {
+        lock (_lock)
+        {
+            ObjectDisposedException.ThrowIf(_isDisposed, this);
+            IHost host = build();
+            Network.Listen(new NetworkEnd(silo, process.Killed), PortsOf(silo));
+            return (_processes[silo] = process).StartAsync(host);
+        }
+    }
+
+    private IHost Build(int silo, SiloProcess process, (string Key, string Value)[] own)
     {
         (string, string)[] founding = founders == 0 ? [] : [("Raft:Members", Members), ("Raft:Self", SelfOf(silo))];
         (string Key, string Value)[] all =
@@ -137,13 +180,20 @@ internal class FoundedCluster(int founders, Func<int, int[]> takePorts, params (
         ];
         HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings());
         Array.ForEach(all, setting => builder.Configuration[setting.Key] = setting.Value);
-        builder.Services.AddSingleton<ILoggerProvider>(_ => new WarningLog(NameOf(silo), _logged));
+        NetworkEnd self = new(silo, process.Killed);
+        builder.Services.AddSingleton<MachineNetwork>(new CutSockets(Network, self));
         Configure(builder, silo);
         Application?.Invoke(builder);
-        return builder.Build();
-    }
 
-    private int[] PortsOf(int silo) => _ports.GetOrAdd(silo, _ => takePorts(3));
+        // The cuts are closest to the socket, below the application's TLS.
+        builder.Services.SetDefaults<SiloConnectionOptions>(
+            connections => connections.ConfigureSiloOutboundConnection(new CutMiddleware(Network, self).AddTo));
+        _log.AddTo(builder.Services, NameOf(silo));
+        process.AddTo(builder.Services);
+        IHost host = builder.Build();
+        OnBuilt(host, process);
+        return host;
+    }
 
     private async Task<T> UntilAsync<T>(Func<Task<T>> look, Func<T, bool> condition, Func<T, string> what)
     {
@@ -153,34 +203,12 @@ internal class FoundedCluster(int founders, Func<int, int[]> takePorts, params (
         {
             if (late.IsCancellationRequested)
             {
-                throw new TimeoutException($"The cluster waited {Timeout.TotalSeconds} s until {what(seen)}\n{string.Join('\n', Logged.TakeLast(20))}");
+                throw new TimeoutException($"The cluster waited {Timeout.TotalSeconds} s until {what(seen)}\n{Describe()}");
             }
 
             await Task.Delay(PollInterval);
         }
 
         return seen;
-    }
-
-    private sealed class WarningLog(string silo, ConcurrentQueue<string> lines) : ILoggerProvider, ILogger
-    {
-        public ILogger CreateLogger(string categoryName) => this;
-
-        public IDisposable? BeginScope<TState>(TState state)
-            where TState : notnull => null;
-
-        public bool IsEnabled(LogLevel logLevel) => logLevel >= LogLevel.Warning;
-
-        public void Log<TState>(LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)
-        {
-            if (IsEnabled(logLevel))
-            {
-                lines.Enqueue($"{logLevel}: {formatter(state, exception)} {exception?.Message} ({silo})");
-            }
-        }
-
-        public void Dispose()
-        {
-        }
     }
 }

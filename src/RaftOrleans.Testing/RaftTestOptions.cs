@@ -1,0 +1,27 @@
+using Microsoft.Extensions.Hosting;
+
+namespace RaftOrleans.Testing;
+
+/// <summary>The options of <see cref="RaftTestSilos"/> and of a <see cref="RaftTestCluster"/>.</summary>
+public sealed class RaftTestOptions
+{
+    /// <summary>Changes the options of every registered group, such as <c>raft => raft with { PreVote = false }</c>.</summary>
+    /// <remarks>It includes the groups of providers, and takes precedence over code and configuration.</remarks>
+    public Func<RaftOptions, RaftOptions>? Raft { get; init; }
+
+    /// <summary>The clock of grains, their timers and their reminders, such as a <c>FakeTimeProvider</c>. Default: real time.</summary>
+    public TimeProvider? Time { get; init; }
+
+    /// <summary>Whether Raft's elections, heartbeats, leases and timeouts follow <see cref="Time"/> too. Default: false.</summary>
+    /// <remarks>Raft's time also passes while the cluster starts, stops, splits or heals silos, because those need elections.</remarks>
+    public bool TimeDrivesRaft { get; init; }
+
+    /// <summary>The real time that the start and each later wait may take; 1 ms to 1 day, default 1 min.</summary>
+    public TimeSpan Timeout { get; init; } = TimeSpan.FromMinutes(1);
+
+    /// <summary>The application's startup code, which runs at each start of a silo. It may set configuration and add logging.</summary>
+    public Action<IHostApplicationBuilder>? ConfigureHost { get; init; }
+
+    /// <summary>The application's set-up of each Orleans client.</summary>
+    public Action<IClientBuilder>? ConfigureClient { get; init; }
+}

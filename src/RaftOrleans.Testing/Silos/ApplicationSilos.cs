@@ -1,0 +1,74 @@
+using System.Net;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Options;
+using Orleans.Configuration;
+
+namespace RaftOrleans.Testing;
+
+/// <summary>Runs the startup code of any application in a <see cref="FoundedCluster"/>, whatever it has chosen for production.</summary>
+internal sealed class ApplicationSilos(int silos, PortClaims ports, TestSetup setup, Action<ISiloBuilder>? configureSilo)
+    : FoundedCluster(Math.Min(silos, MaxFounders), ports.Take)
+{
+    private const int MaxFounders = 9;
+
+    private readonly JoinTurns _turns = new();
+
+    /// <summary>Builds a client that knows only the gateways of some silos.</summary>
+    public IHost BuildClient(IEnumerable<int> gateways)
+    {
+        ClusterOptions ids = Any.Services.GetRequiredService<IOptions<ClusterOptions>>().Value;
+        PortProtection protection = Any.Services.GetRequiredService<IOptions<PortProtection>>().Value;
+        HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings());
+        builder.UseOrleansClient(client =>
+        {
+            client.Configure<ClientConnectionOptions>(own => own.ConfigureConnection(new CutMiddleware(Network, NetworkEnd.Outside).AddTo));
+            client.AddRaftGrains().Configure<PortProtection>(own => (own.IsOn, own.Secret) = (protection.IsOn, protection.Secret));
+            setup.Options.ConfigureClient?.Invoke(client);
+            client.UseStaticClustering([.. gateways.Select(silo => new IPEndPoint(IPAddress.Loopback, GatewayOf(silo)))]);
+            client.Configure<ClusterOptions>(own => (own.ClusterId, own.ServiceId) = (ids.ClusterId, ids.ServiceId));
+        });
+        return builder.Build();
+    }
+
+    protected override void Configure(HostApplicationBuilder builder, int silo)
+    {
+        IServiceCollection services = builder.Services;
+        SiloStart.Of(services, builder.Configuration).Wish(wishes => wishes with { Override = options => Override(options, silo) });
+        setup.Options.ConfigureHost?.Invoke(builder);
+        builder.UseOrleans(configureSilo + (static orleans => orleans.AddGrainExtension<IGrainLocation, GrainLocation>()));
+        builder.AddRaftSilo();
+        TestSetup.KeepOrleansInRealTime(services);
+        setup.AddTo(services);
+        _turns.AddTo(services);
+
+        services.Where(IsOtherClustering).ToList().ForEach(other => services.Remove(other));
+        services.PostConfigure<SiloOptions>(options => options.SiloName = NameOf(silo));
+        services.PostConfigure<RaftClusteringOptions>(options =>
+            (options.Members, options.Self, options.Seat, options.Listen) = (Members.Split(','), SelfOf(silo), SeatOf(silo), null));
+        services.PostConfigure<EndpointOptions>(options =>
+        {
+            (options.AdvertisedIPAddress, options.SiloPort, options.GatewayPort) = (IPAddress.Loopback, PortOf(silo), GatewayOf(silo));
+            options.SiloListeningEndpoint = options.GatewayListeningEndpoint = null;
+        });
+    }
+
+    /// <summary>A program ends when its application asks for that.</summary>
+    protected override void OnBuilt(IHost host, SiloProcess process) =>
+        host.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping.Register(() => process.Stop("has stopped itself"));
+
+    private static bool IsOtherClustering(ServiceDescriptor service) =>
+        service is { IsKeyedService: false } && service.ServiceType == typeof(IMembershipTable)
+        && service.ImplementationFactory?.Method.Module != typeof(RaftClustering).Module;
+
+    private string? SeatOf(int silo) => silo < Founders ? null : $"{HostOf(silo)}:{PortsOf(silo)[0]}";
+
+    private void Override(RaftSiloOptions options, int silo)
+    {
+        (options.Name, options.Data, options.Port, options.GatewayPort) = (NameOf(silo), DataOf(silo), PortOf(silo), GatewayOf(silo));
+        (options.Members, options.Self, options.Seat, options.Silos) = (Members.Split(','), SelfOf(silo), SeatOf(silo), silos);
+        options.Address = options.Listen = options.Cluster = null;
+        options.AllowFounding = options.AllowReplacedProviders = true;
+        options.AllowFaults ??= true;
+    }
+}

@@ -1,0 +1,78 @@
+using Microsoft.Extensions.DependencyInjection;
+
+namespace RaftOrleans.Testing;
+
+/// <summary>Reads and changes the list of silos through the side that has a majority of the founders.</summary>
+/// <remarks>It skips the time of Orleans' probes instead of shortening them. Short probes kill healthy silos on a busy machine.</remarks>
+internal sealed class SiloMembership(FoundedCluster cluster)
+{
+    /// <summary>The running silos that one silo reaches in both directions. Of all such sides, it has the most founders.</summary>
+    public int[] MainSide => cluster.Running
+        .Select(one => cluster.Running.Where(other => cluster.Network.AreLinked(one, other)).OrderBy(other => other != one).ToArray())
+        .MaxBy(side => (side.Count(HasSeat), side.Length)) ?? [];
+
+    public bool HasMajority => MainSide.Count(HasSeat) > cluster.Founders / 2;
+
+    /// <summary>Declares the silos dead that no silo of the majority reaches, and waits until all of it knows.</summary>
+    public Task DeclareLostAsync(Wait wait) =>
+        DeclareAsync(silo => HasEnded(silo) || !MainSide.Any(one => cluster.Network.AreLinked(one, silo)), wait);
+
+    /// <summary>The same for silos that have ended, which the majority would soon find by their closed ports.</summary>
+    public Task DeclareEndedAsync(Wait wait) => DeclareAsync(HasEnded, wait);
+
+    /// <summary>Waits until the silos of the majority have the latest list, and know each other's grain classes.</summary>
+    public Task SpreadAsync(Wait wait) => wait.UntilAsync("the silos to learn the list of silos", async () =>
+    {
+        int[] side = MainSide;
+        if (!HasMajority)
+        {
+            return true;
+        }
+
+        MembershipVersion latest = new((await Get<IMembershipTable>(side[0]).ReadAllAsync(wait.Token)).Version.Version);
+        await Task.WhenAll(side.Select(silo => Task.WhenAny(
+            Get<IClusterMembershipService>(silo).Refresh(latest, wait.Token).AsTask(), cluster.ProcessOf(silo)!.Ended)));
+        return side.All(silo => Get<IClusterMembershipService>(silo).CurrentSnapshot.Version >= latest && KnowsAll(silo, side));
+    });
+
+    /// <summary>If a silo of the side was declared dead, this stays false until it has stopped.</summary>
+    private bool KnowsAll(int silo, int[] side) => side.Select(AddressOf).All(other =>
+        Get<IClusterMembershipService>(silo).CurrentSnapshot.GetSiloStatus(other) == SiloStatus.Active
+        && Get<IClusterManifestProvider>(silo).Current.Silos.ContainsKey(other));
+
+    private async Task DeclareAsync(Func<int, bool> isLost, Wait wait)
+    {
+        await wait.UntilAsync(
+            "the majority to declare the lost silos dead", async () => !HasMajority || await TryDeclareAsync(isLost, wait.Token));
+        await SpreadAsync(wait);
+    }
+
+    /// <returns>Whether no lost silo is left.</returns>
+    private async Task<bool> TryDeclareAsync(Func<int, bool> isLost, CancellationToken cancellation)
+    {
+        int voter = MainSide.FirstOrDefault();
+        IMembershipTable table = Get<IMembershipTable>(voter);
+        MembershipTableData list = await table.ReadAllAsync(cancellation);
+        HashSet<string> names = [.. cluster.Silos.Where(isLost).Select(FoundedCluster.NameOf)];
+        if (list.Members.FirstOrDefault(row => row.Item1.Status != SiloStatus.Dead && names.Contains(row.Item1.SiloName))
+            is not (MembershipEntry lost, string version))
+        {
+            return true;
+        }
+
+        // The vote tells Orleans that the silo has not left by itself.
+        lost.AddSuspector(AddressOf(voter), DateTime.UtcNow);
+        lost.Status = SiloStatus.Dead;
+        await table.UpdateRowAsync(lost, version, list.Version.Next(), cancellation);
+        return false;
+    }
+
+    private bool HasEnded(int silo) => cluster.ProcessOf(silo)!.Killed.IsCancellationRequested;
+
+    private bool HasSeat(int silo) => Get<FoundingGroup>(silo).Node is not null;
+
+    private SiloAddress AddressOf(int silo) => Get<ILocalSiloDetails>(silo).SiloAddress;
+
+    private T Get<T>(int silo)
+        where T : notnull => cluster.ProcessOf(silo)!.Host.Services.GetRequiredService<T>();
+}

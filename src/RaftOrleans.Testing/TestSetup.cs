@@ -1,0 +1,78 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+using Orleans.Reminders;
+
+namespace RaftOrleans.Testing;
+
+/// <summary>Applies the <see cref="RaftTestOptions"/> to the silos of one cluster.</summary>
+internal sealed class TestSetup : IDisposable
+{
+    public const int MaxSilos = 25;
+
+    /// <summary>A test may have chosen a short timeout in order to see it elapse.</summary>
+    public static readonly TimeSpan DisposalTimeout = TimeSpan.FromMinutes(3);
+
+    private static readonly TimeSpan Century = TimeSpan.FromDays(36_500);
+
+    private readonly DrivenClock? _clock;
+
+    /// <exception cref="ArgumentException">An option or the number of silos is not allowed.</exception>
+    public TestSetup(int silos, RaftTestOptions options)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(silos, 1);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(silos, MaxSilos);
+        RequireTimeout(options.Timeout);
+        Options = options;
+        if (options.TimeDrivesRaft)
+        {
+            _clock = new DrivenClock(options.Time ?? throw new ArgumentException("TimeDrivesRaft needs a clock in Time", nameof(options)));
+        }
+    }
+
+    public RaftTestOptions Options { get; }
+
+    public static TimeSpan RequireTimeout(TimeSpan timeout) => timeout >= TimeSpan.FromMilliseconds(1) && timeout <= TimeSpan.FromDays(1)
+        ? timeout
+        : throw new ArgumentOutOfRangeException(nameof(timeout), $"Timeout is {timeout}; it must be 1 ms to 1 day");
+
+    /// <summary>Keeps the silo's own provider, which may be a fake, for grains and reminders. Orleans' other areas would hang.</summary>
+    public static void KeepOrleansInRealTime(IServiceCollection services)
+    {
+        services.AddKeyedSingleton(KeyedService.AnyKey, static (_, _) => TimeProvider.System);
+        foreach (string area in (string[])[TimeProviderNames.Grains, ReminderTimeProviderNames.Reminders])
+        {
+            services.TryAddKeyedSingleton(area, static (provider, _) => provider.GetRequiredService<TimeProvider>());
+        }
+    }
+
+    /// <summary>Follows the application's set-up of a silo.</summary>
+    public void AddTo(IServiceCollection services)
+    {
+        if (Options.Time is { } time)
+        {
+            KeepOrleansInRealTime(services.AddSingleton(time));
+        }
+
+        services.TryAdd(ServiceDescriptor.KeyedSingleton(Clock.Key, _clock ?? TimeProvider.System));
+        services.SetDefaults<ReminderOptions>(LoadAllOnFakeClock);
+        if (Options.Raft is { } change)
+        {
+            services.PostConfigure<RaftGrainsOptions>(grains => grains.GroupKeys = grains.GroupKeys.Then(change));
+        }
+    }
+
+    /// <summary>Lets Raft's time pass during some work, even if the test drives it.</summary>
+    /// <remarks>The work leaves the test framework's context, whose few threads would delay it.</remarks>
+    public Task InRealTimeAsync(Func<Task> work) => Task.Run(() => _clock?.RunDuringAsync(work) ?? work());
+
+    public void Dispose() => _clock?.Dispose();
+
+    /// <summary>Orleans loads a reminder only shortly before it is due, so it would miss the tick when a clock jumps.</summary>
+    private static void LoadAllOnFakeClock(ReminderOptions reminders, IServiceProvider services)
+    {
+        if (services.GetKeyedService<TimeProvider>(ReminderTimeProviderNames.Reminders) != TimeProvider.System)
+        {
+            reminders.ReminderLoadingWindow = Century;
+        }
+    }
+}

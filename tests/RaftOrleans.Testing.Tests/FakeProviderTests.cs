@@ -1,0 +1,70 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Mvc.Testing;
+using Microsoft.AspNetCore.TestHost;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Orleans.Storage;
+
+namespace RaftOrleans.Testing.Tests;
+
+public sealed class FakeProviderTests
+{
+    [Fact]
+    public async Task A_WebApplicationFactory_allows_a_fake()
+    {
+        FakeDatabase fake = new();
+        await using Factory factory = new(fake);
+
+        await factory.Services.GetRequiredService<IGrainFactory>().GetGrain<ICounterGrain>("visits").Increment();
+
+        Assert.Single(fake.Rows);
+    }
+
+    [Fact]
+    public Task The_test_server_allows_a_fake()
+    {
+        WebApplicationBuilder builder = WebApplication.CreateEmptyBuilder(new());
+        builder.WebHost.UseTestServer();
+        return WriteToFakeAsync(builder, builder.Build);
+    }
+
+    [Fact]
+    public async Task Another_host_needs_the_setting_that_its_refusal_names()
+    {
+        const string setting = "Raft:AllowReplacedProviders=true";
+        HostApplicationBuilder without = Host.CreateEmptyApplicationBuilder(new());
+        HostApplicationBuilder with = Host.CreateEmptyApplicationBuilder(new() { Args = [setting] });
+
+        Exception refusal = await Assert.ThrowsAsync<OrleansConfigurationException>(() => WriteToFakeAsync(without, without.Build));
+
+        Assert.EndsWith(setting, refusal.Message, StringComparison.Ordinal);
+        await WriteToFakeAsync(with, with.Build);
+    }
+
+    private static async Task WriteToFakeAsync(IHostApplicationBuilder builder, Func<IHost> build)
+    {
+        FakeDatabase fake = new();
+        int port = TestPorts.Take(1)[0];
+        builder.AddRaftSilo(raft => (raft.Port, raft.GatewayPort) = (port, 0));
+        builder.UseOrleans(silo => fake.AddTo(silo.AddRaftGrainStorageAsDefault()));
+        using IHost host = build();
+        await host.StartAsync();
+
+        await host.Services.GetRequiredService<IGrainFactory>().GetGrain<ICounterGrain>("visits").Increment();
+
+        Assert.Single(fake.Rows);
+        await host.StopAsync();
+    }
+
+    private sealed class Factory(FakeDatabase fake) : WebApplicationFactory<FakeProviderTests>
+    {
+        protected override IHostBuilder CreateHostBuilder() => new HostBuilder().UseOrleans(
+            static silo => silo.UseLocalhostClustering(TestPorts.Take(1)[0], gatewayPort: 0).AddRaftGrainStorageAsDefault());
+
+        protected override void ConfigureWebHost(IWebHostBuilder builder) => builder
+            .UseContentRoot(AppContext.BaseDirectory)
+            .Configure(static _ => { })
+            .ConfigureTestServices(services => services.AddKeyedSingleton<IGrainStorage>("Default", fake));
+    }
+}

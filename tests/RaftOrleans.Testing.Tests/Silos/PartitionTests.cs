@@ -1,0 +1,112 @@
+using Microsoft.Extensions.DependencyInjection;
+using RaftOrleans.Grains;
+using RaftOrleans.Lab;
+
+namespace RaftOrleans.Testing.Tests;
+
+public sealed class PartitionTests
+{
+    [Fact]
+    public async Task The_Raft_directory_prevents_the_second_activation()
+    {
+        await using var silos = await RaftTestSilos.StartAsync(3, silo => silo
+            .AddRaftGrainStorageAsDefault()
+            .AddRaftGrainDirectoryAsDefault());
+        var cutOff = await silos[0].PlaceAsync<ICounterGrain>("visits");
+        await silos.PartitionAsync([silos[0]]);
+
+        Assert.Equal(1, await silos[1].Grains.GetGrain<ICounterGrain>("visits").Increment());
+        await Assert.ThrowsAnyAsync<Exception>(() => cutOff.Read().WaitAsync(TimeSpan.FromSeconds(1)));
+
+        await silos.HealAsync();
+        Assert.Equal(1, await silos[0].Grains.GetGrain<ICounterGrain>("visits").Read());
+        Assert.Equal(0, Environment.ExitCode);
+    }
+
+    [Fact]
+    public async Task Clients_on_both_sides_lose_an_update_in_a_database_without_ETags()
+    {
+        await using RaftTestSilos silos = await RaftTestSilos.StartAsync(5, new FakeDatabase().AddTo);
+        ICounterGrain left = (await silos.ConnectClientAsync(silos[0])).GetGrain<ICounterGrain>("visits");
+        ICounterGrain right = (await silos.ConnectClientAsync(silos[4])).GetGrain<ICounterGrain>("visits");
+        await silos[0].PlaceAsync(left);
+
+        await silos.PartitionAsync([silos[0], silos[1]]);
+
+        Assert.Equal((1, 1), (await right.Increment(), await left.Increment()));
+        RaftTestSilo added = await silos.AddAsync();
+        Assert.Equal(2, await added.Grains.GetGrain<ICounterGrain>("visits").Increment());
+    }
+
+    [Theory]
+    [InlineData(0, 1)]
+    [InlineData(1, 0)]
+    public async Task A_one_way_cut_holds_one_direction_until_it_is_healed(int from, int to)
+    {
+        Inbox inbox = new();
+        await using RaftTestSilos silos = await RaftTestSilos.StartAsync(
+            2, silo => silo.AddMemoryGrainStorageAsDefault().Services.AddSingleton(inbox));
+        INoteGrain forth = await CallAsync(silos[from], silos[to]), back = await CallAsync(silos[to], silos[from]);
+
+        silos.Cut([silos[from]], [silos[to]], oneWay: true);
+        await forth.Tell("held");
+        for (int round = 0; round < 20; round++)
+        {
+            await back.Tell("passed");
+            Assert.Equal("passed", await inbox.NextAsync());
+        }
+
+        await silos.HealAsync();
+        Assert.Equal("held", await inbox.NextAsync());
+        Assert.Empty(await forth.Read());
+
+        static async Task<INoteGrain> CallAsync(RaftTestSilo caller, RaftTestSilo host)
+        {
+            await host.PlaceAsync<INoteGrain>(host.Name);
+            INoteGrain note = caller.Grains.GetGrain<INoteGrain>(host.Name);
+            await note.Read();
+            return note;
+        }
+    }
+
+    [Fact]
+    public async Task A_cut_stops_Raft_the_founders_and_the_probes_of_Orleans()
+    {
+        await using RaftTestSilos silos = await RaftTestSilos.StartAsync(
+            3, static silo => silo.Services.AddRaftGroup(new GroupSpecification { Name = "store" }));
+        NodeStatus old = await silos.Group("store").WaitForLeaderAsync();
+        RaftTestSilo alone = silos.SiloOf(old);
+        SiloAddress address = alone.Services.GetRequiredService<ILocalSiloDetails>().SiloAddress;
+
+        silos.Cut([alone], silos.Except([alone]));
+
+        await Assert.ThrowsAnyAsync<IOException>(() => alone.Services.GetRequiredService<IMembershipTable>().ReadAllAsync(default));
+        using CancellationTokenSource late = new(TimeSpan.FromMinutes(3));
+        await silos.First(silo => silo != alone).Services.GetRequiredService<IClusterMembershipService>().MembershipUpdates
+            .FirstAsync(list => list.GetSiloStatus(address) == SiloStatus.Dead, late.Token);
+        Assert.True((await silos.Group("store").WaitForLeaderAsync(except: old)).Term > old.Term);
+        Assert.True(alone.IsRunning);
+
+        await silos.HealAsync();
+        Assert.NotEqual(address, alone.Services.GetRequiredService<ILocalSiloDetails>().SiloAddress);
+        await silos.WaitUntilHealthyAsync();
+    }
+
+    [Fact]
+    public async Task Without_a_majority_no_silo_is_declared_dead_and_a_write_waits_for_the_healing()
+    {
+        await using RaftTestSilos silos = await RaftTestSilos.StartAsync(3, static silo => silo.AddRaftGrainStorageAsDefault());
+        await silos[1].PlaceAsync<ICounterGrain>("visits");
+        ICounterGrain counter = await silos[0].PlaceAsync<ICounterGrain>("visits");
+        Assert.Equal("silo-0", await counter.GetSilo());
+        await Assert.ThrowsAsync<ArgumentException>(() => silos.PartitionAsync(silos));
+        await Assert.ThrowsAsync<ArgumentException>(() => silos.PartitionAsync([silos[0]], [silos[0]]));
+
+        await silos.PartitionAsync([silos[0]], [silos[1]]);
+        Task<int> write = counter.Increment();
+
+        await Assert.ThrowsAsync<TimeoutException>(() => write.WaitAsync(TimeSpan.FromSeconds(1)));
+        await silos.HealAsync();
+        Assert.Equal(1, await write);
+    }
+}

@@ -1,0 +1,112 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using RaftOrleans.Consensus;
+using RaftOrleans.Lab;
+
+namespace RaftOrleans.Testing.Tests;
+
+public sealed class SetupTests
+{
+    private static readonly RaftTestOptions Changed = new()
+    {
+        Raft = static raft => raft with { PreVote = false },
+        ConfigureHost = static host => host.Configuration["Raft:SnapshotEntries"] = "77",
+    };
+
+    [Fact]
+    public async Task Startup_code_runs_without_its_ports_disks_and_clustering_and_with_a_fake_provider()
+    {
+        string production = Path.Combine(Path.GetTempPath(), Guid.NewGuid().ToString());
+        FakeDatabase fake = new();
+        await using RaftTestSilos silos = await RaftTestSilos.StartAsync(2, fake.AddTo, new()
+        {
+            ConfigureHost = host => host
+                .AddRaftSilo(raft => (raft.Data, raft.Name, raft.Secret, raft.ProtectPorts) = (production, "shop", new('s', 16), true))
+                .UseOrleans(static silo => silo.AddRaftGrainStorageAsDefault().UseLocalhostClustering().Services.AddRaftCounter("visits")),
+            ConfigureClient = static client => client.Services.AddRaftCounter("visits"),
+        });
+        IClusterClient client = await silos.ConnectClientAsync();
+
+        await client.GetGrain<ICounterGrain>("visits").Increment();
+
+        Assert.Single(fake.Rows);
+        Assert.NotNull(client.ServiceProvider.GetKeyedService<IRaftCounter>("visits"));
+        Assert.False(Directory.Exists(production));
+    }
+
+    [Fact]
+    public async Task Options_and_configuration_reach_the_groups_of_silos()
+    {
+        await using RaftTestSilos silos = await RaftTestSilos.StartAsync(1, AddProviders, Changed);
+        await RequireChangedAsync(silos[0].Services.GetRequiredService<IRaftGroups>());
+    }
+
+    [Fact]
+    public async Task Options_and_configuration_reach_the_groups_on_the_TestingHost()
+    {
+        await using RaftTestCluster cluster = await RaftTestCluster.StartAsync(Changed, configureSilo: AddProviders);
+        await RequireChangedAsync(cluster.GetService<IRaftGroups>());
+    }
+
+    [Fact]
+    public async Task Invalid_options_stop_the_start()
+    {
+        RaftTestOptions argument = new() { Raft = static raft => raft with { HeartbeatInterval = TimeSpan.FromHours(1) } };
+        RaftTestOptions setting = new() { ConfigureHost = static host => host.Configuration["Raft:PreVote"] = "perhaps" };
+
+        Assert.Matches("HeartbeatInterval", await FailureAsync<LabException>(RaftTestSilos.StartAsync(1, AddProviders, argument)));
+        Assert.Matches("HeartbeatInterval", await FailureAsync<LabException>(RaftTestCluster.StartAsync(argument)));
+        Assert.Matches("is 'perhaps'", await FailureAsync<OrleansConfigurationException>(RaftTestSilos.StartAsync(options: setting)));
+        Assert.Matches("is 'perhaps'", await FailureAsync<OrleansConfigurationException>(RaftTestCluster.StartAsync(setting)));
+    }
+
+    [Fact]
+    public async Task A_start_that_hangs_ends_at_its_timeout_with_the_cause()
+    {
+        // The first silo of a process spends its time on compiling.
+        await (await RaftTestSilos.StartAsync(1)).DisposeAsync();
+        RaftTestOptions options = new() { Timeout = TimeSpan.FromSeconds(15) };
+        string[] failures = await Task.WhenAll(
+            FailureAsync<TimeoutException>(RaftTestSilos.StartAsync(1, Hang, options)),
+            FailureAsync<TimeoutException>(RaftTestCluster.StartAsync(options, configureSilo: Hang)));
+
+        Assert.All(failures, static failure => Assert.Matches("(?s)waited 15 s for the start of.*0 waits for a startup task", failure));
+
+        static void Hang(ISiloBuilder silo) => silo.AddStartupTask(static (_, _) => new TaskCompletionSource().Task);
+    }
+
+    [Fact]
+    public async Task A_restart_without_a_majority_names_the_missing_silos_and_the_cuts()
+    {
+        await using RaftTestSilos silos = await RaftTestSilos.StartAsync(3);
+        await silos.KillAsync(silos[0], silos[1]);
+        silos.Cut([silos[0]], [silos[2]], oneWay: true);
+        silos.Timeout = TimeSpan.FromSeconds(2);
+
+        Assert.Matches(
+            "(?s)the start of silo-0, which needs 2 of the founding silos.*silo-1 was killed.*Cuts:\n  silo-0 to silo-2\n",
+            await FailureAsync<TimeoutException>(silos.RestartAsync(silos[0])));
+
+        silos.Timeout = TimeSpan.FromMinutes(1);
+        await silos.HealAsync();
+        await silos.RestartAsync(silos[0], silos[1]);
+        await silos.WaitUntilHealthyAsync();
+    }
+
+    private static void AddProviders(ISiloBuilder silo) => silo.AddRaftGrainStorageAsDefault().AddRaftGrainDirectory("own");
+
+    private static async Task RequireChangedAsync(IRaftGroups groups)
+    {
+        IReadOnlyList<string> names = await groups.GetGroupsAsync();
+        Assert.InRange(names.Count, 5, 6);
+        foreach (string name in names)
+        {
+            // As in production, the configuration leaves a grain directory alone.
+            RaftOptions options = await groups.Group(name).GetOptionsAsync();
+            Assert.Equal((false, !name.EndsWith("own", StringComparison.Ordinal)), (options.PreVote, options.SnapshotEntries == 77));
+        }
+    }
+
+    private static async Task<string> FailureAsync<T>(Task failing)
+        where T : Exception => (await Assert.ThrowsAsync<T>(() => failing)).Message;
+}
