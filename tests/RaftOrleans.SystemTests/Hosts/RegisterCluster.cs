@@ -23,6 +23,8 @@ internal sealed class RegisterCluster : IAsyncDisposable
     /// <summary>Calls the silo of a host.</summary>
     public HttpClient HttpOf(int host) => _http[host];
 
+    public string DataOf(int host) => Path.Combine(_directory, $"host-{host + 1}");
+
     /// <summary>Ends silos as a loss of power would.</summary>
     public Task KillAsync(params int[] hosts) => Task.WhenAll(hosts.Select(host => _silos[host]!.KillAsync()));
 
@@ -143,7 +145,7 @@ internal sealed class RegisterCluster : IAsyncDisposable
         File.Delete(SocketOf(host));
         string members = string.Join(' ', Enumerable.Range(0, TestHosts.Count).Select(member => $"--Raft:Members:{member}={TestHosts.AddressOf(member)}:11110"));
         string arguments =
-            $"--urls http://unix:{SocketOf(host)} --Raft:Name=host-{host + 1} --Raft:Data={Path.Combine(_directory, $"host-{host + 1}")} {members} {_settings}"
+            $"--urls http://unix:{SocketOf(host)} --Raft:Name=host-{host + 1} --Raft:Data={DataOf(host)} {members} {_settings}"
             + " --Raft:Secret=a-secret-for-three-hosts --Raft:ProtectPorts=true --Logging:LogLevel:Default=Warning"
             + " --Orleans:GrainStorage:Default:ProviderType=Raft --Orleans:GrainDirectory:Default:ProviderType=Raft";
         _silos[host] = new TestProcess([.. Hosts.Enter(host), .. Programs.Command("RaftOrleans.RegisterSilo", arguments)]);
