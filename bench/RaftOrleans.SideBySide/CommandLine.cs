@@ -11,17 +11,25 @@ internal static class CommandLine
     {
         RootCommand root = new("Measures three silo processes beside PostgreSQL, Redis, etcd and the floor of the machine.")
         {
-            Failover(), Growth(), Snapshot(), StudyTable.Create(),
+            Budgets(), Failover(), Growth(), Snapshot(), StudyTable.Create(),
         };
         Array.ForEach([.. HostCommands.Create(), .. RehearsalCommands.Create()], root.Add);
-        AddCalls(root);
+        AddCalls(root, [.. Catalog.AllStorages, .. Catalog.Groups], [.. Row.All.Select(static row => row.Name), IdleTable.RowName]);
         return InvokeAsync(root, args);
     }
 
-    private static void AddCalls(Command command)
+    private static Command Budgets()
     {
-        Option<string[]> systems = Names("--systems", "The systems to measure.", [.. Catalog.Storages, .. Catalog.Groups]);
-        Option<string[]> rows = Names("--rows", "The rows to measure.", [.. Row.All.Select(static row => row.Name), IdleTable.RowName]);
+        Command command = new("budgets", "The rows that have goals, beside PostgreSQL. bench/zones/run.sh measures them across zones.");
+        string[] rows = [.. Row.All.Where(static row => row.Goals.Length > 0).Select(static row => row.Name)];
+        AddCalls(command, [.. Catalog.AllStorages.Except([Catalog.Redis])], rows);
+        return command;
+    }
+
+    private static void AddCalls(Command command, string[] systemNames, string[] rowNames)
+    {
+        Option<string[]> systems = Names("--systems", "The systems to measure.", systemNames);
+        Option<string[]> rows = Names("--rows", "The rows to measure.", rowNames);
         Option<double> seconds = Number("--seconds", "The length of a round", 3.0, 0.1, 600);
         Option<int> rounds = Number("--rounds", "Rounds for each median", 3, 1, 99);
         Option<double> warmUp = Number("--warm-up", "The maximum seconds that each system gets to compile its code", 60.0, 0, 600);

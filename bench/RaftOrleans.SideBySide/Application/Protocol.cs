@@ -25,6 +25,9 @@ internal enum Call
 
     /// <summary>The first call of a grain, which reads its state.</summary>
     Activate,
+
+    /// <summary><c>ReadStateAsync</c> of a state that exists, without a grain call.</summary>
+    ReadState,
 }
 
 internal enum Question
@@ -42,6 +45,8 @@ internal enum Question
 
     /// <summary>The answer is a list of <see cref="GroupState"/>.</summary>
     Groups,
+
+    AllocatedBytes,
 }
 
 internal sealed record Order(Question Question, Job? Job);

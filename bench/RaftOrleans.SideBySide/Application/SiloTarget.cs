@@ -102,6 +102,16 @@ internal sealed class SiloTarget(IServiceProvider services) : ITarget
         });
     }
 
+    private static async Task ReadAsync(IGrainStorage storage, GrainId grain, int length)
+    {
+        GrainState<Document> document = new(new Document());
+        await storage.ReadStateAsync(DocumentGrain.StateName, grain, document);
+        if (document.State?.Text.Length != length)
+        {
+            throw new InvalidDataException($"grain {grain} does not have the state that was written");
+        }
+    }
+
     private Func<long, Task> CallOfGrains(Job job, string value)
     {
         IGrainFactory grains = services.GetRequiredService<IGrainFactory>();
@@ -113,6 +123,7 @@ internal sealed class SiloTarget(IServiceProvider services) : ITarget
             Call.WriteShared => key =>
                 grains.GetGrain<ISharedDocumentGrain>(job.Seconds is null ? key : Random.Shared.Next(shared)).SaveAsync(value),
             Call.Activate => _ => ActivateAsync(grains, job),
+            Call.ReadState => key => ReadAsync(storage, grains.GetGrain<IDocumentGrain>(key).GetGrainId(), job.Bytes),
             _ => key => storage.WriteStateAsync(
                 DocumentGrain.StateName, grains.GetGrain<IDocumentGrain>(key).GetGrainId(), new GrainState<Document>(new() { Revision = 1, Text = value })),
         };

@@ -37,6 +37,7 @@ internal static class WorkerProgram
         { Question: Question.Pace, Job: { } job } => await Callers.PaceAsync(job, target.CallOf(job)),
         { Question: Question.CompiledMethods } => JitInfo.GetCompiledMethodCount(),
         { Question: Question.LiveHeap } => GC.GetTotalMemory(forceFullCollection: true),
+        { Question: Question.AllocatedBytes } => GC.GetTotalAllocatedBytes(precise: true),
         { Question: Question.Groups } => await target.GetGroupsAsync(),
         _ => throw new ArgumentException($"{order.Question} needs a job", nameof(order)),
     };

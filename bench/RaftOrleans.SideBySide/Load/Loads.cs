@@ -59,7 +59,7 @@ internal static class Loads
     /// <summary>Writes each key once, so that grains are active and reads find values.</summary>
     public static Task PrepareAsync(this Contender system, Job job) => system.RunAsync(job with
     {
-        Call = job.Call is Call.Get ? Call.Put : job.Call,
+        Call = job.Call switch { Call.Get => Call.Put, Call.ReadState => Call.WriteState, _ => job.Call },
         Callers = system is FloorProcesses ? 1 : PreparingCallers,
         Seconds = null,
     });
@@ -89,6 +89,12 @@ internal static class Loads
         foreach (Job job in repeating.DistinctBy(static job => (job.Bytes, job.Call is Call.WriteShared)))
         {
             await system.PrepareAsync(job);
+            if (job.Call is Call.WriteShared)
+            {
+                // A silo's first call of a grain asks the directory, which would add a round trip to the early rounds.
+                Job all = job with { Keys = Contender.Three * job.Keys, Callers = PreparingCallers, Seconds = null };
+                await Task.WhenAll(system.Workers.Select(worker => worker.AskAsync<Tally>(Question.Run, all)));
+            }
         }
 
         // One calm slice may only be the pause between two tiers of compilation.

@@ -6,7 +6,7 @@ namespace RaftOrleans.SideBySide;
 internal sealed record Round(double Rate, double P50, double P99, long Failed, string? Failure)
 {
     /// <summary>Wakes the system after the turns of the others: its threads, its connections and its sleeping groups.</summary>
-    private const double LeadInSeconds = 0.3;
+    public const double LeadInSeconds = 0.3;
 
     public double ProcessorMicroseconds { get; private init; }
 

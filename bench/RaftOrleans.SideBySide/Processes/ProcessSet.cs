@@ -29,6 +29,13 @@ internal class ProcessSet(Workspace workspace, string name) : IDisposable
         return ProcessStat.Family(ProcessStat.ReadAll(), ids).Sum(static process => process.ProcessorSeconds);
     }
 
+    /// <summary>The threads of the system's processes, of its client, and of their descendants.</summary>
+    public int[] FindThreads()
+    {
+        int[] ids = [.. _children.Select(static child => child.Process.Id)];
+        return [.. ProcessStat.Family(ProcessStat.ReadAll(), ids).SelectMany(static process => process.FindThreads())];
+    }
+
     public void Dispose()
     {
         Stop();

@@ -40,4 +40,17 @@ internal sealed record ProcessStat(int Id, int Parent, bool IsZombie, double Pro
 
         return family;
     }
+
+    /// <returns>None if the process has exited.</returns>
+    public int[] FindThreads()
+    {
+        try
+        {
+            return [.. Directory.EnumerateDirectories($"/proc/{Id}/task").Select(static path => int.Parse(Path.GetFileName(path)))];
+        }
+        catch (IOException)
+        {
+            return [];
+        }
+    }
 }

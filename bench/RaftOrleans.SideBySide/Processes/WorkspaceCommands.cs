@@ -44,7 +44,7 @@ internal static class WorkspaceCommands
                 }
 
                 using Workspace workspace = new(parsed.GetRequiredValue(Disk), parsed.GetValue(Logs), parsed.GetValue(Port), cancellation);
-                Console.WriteLine(workspace.Machine);
+                Console.WriteLine($"{workspace.Machine} {Delays.Current}");
 
                 // After Ctrl+C the measurement is abandoned, and the workspace stops its processes.
                 await write(parsed, workspace).WaitAsync(cancellation);

@@ -5,6 +5,8 @@ internal static class Catalog
 {
     public const string Raft = "raft";
     public const string RocksDb = "rocksdb";
+    public const string RaftPlaced = "raft-placed";
+    public const string RocksDbPlaced = "rocksdb-placed";
     public const string PostgreSql = "postgresql";
     public const string Standbys = "standbys";
     public const string Redis = "redis";
@@ -12,8 +14,14 @@ internal static class Catalog
     public const string Etcd = "etcd";
     public const string Floor = "floor";
 
+    private const string OnDisk = "Raft:Engine=RocksDb";
+    private const string Placed = "Raft:PlaceGrainsWithState=true";
+
     /// <summary>Raft grain storage, and the systems that it is compared with.</summary>
     public static readonly string[] Storages = [Raft, RocksDb, PostgreSql, Standbys, Redis];
+
+    /// <summary>The same and the systems with placement, which differ only for grains without a placement of their own.</summary>
+    public static readonly string[] AllStorages = [Raft, RaftPlaced, RocksDb, RocksDbPlaced, PostgreSql, Standbys, Redis];
 
     /// <summary>A typed group, and the systems that it is compared with.</summary>
     public static readonly string[] Groups = [Typed, Etcd, Floor];
@@ -24,7 +32,9 @@ internal static class Catalog
     public static Contender Create(Workspace workspace, string name, ElectionTimes? election = null) => name switch
     {
         Raft => new RaftSilos(workspace, name, Role.RaftStorage, election),
-        RocksDb => new RaftSilos(workspace, name, Role.RaftStorage, election, "Raft:Engine=RocksDb"),
+        RocksDb => new RaftSilos(workspace, name, Role.RaftStorage, election, OnDisk),
+        RaftPlaced => new RaftSilos(workspace, name, Role.RaftStorage, election, Placed),
+        RocksDbPlaced => new RaftSilos(workspace, name, Role.RaftStorage, election, OnDisk, Placed),
         Typed => new RaftSilos(workspace, name, Role.TypedGroup, election),
         PostgreSql => new PostgreSqlSilos(workspace, name, standbys: 0),
         Standbys => new PostgreSqlSilos(workspace, name, standbys: 2),

@@ -44,6 +44,19 @@ internal abstract class Contender(Workspace workspace, string name) : ProcessSet
     public async Task<long> CountCompiledMethodsAsync() =>
         (await Task.WhenAll(Workers.Select(static worker => worker.AskAsync<long>(Question.CompiledMethods)))).Sum();
 
+    /// <returns>NaN for an older build, which does not know the question.</returns>
+    public async Task<double> CountAllocatedBytesAsync()
+    {
+        try
+        {
+            return (await Task.WhenAll(Workers.Select(static worker => worker.AskAsync<long>(Question.AllocatedBytes)))).Sum();
+        }
+        catch (BenchmarkException) when (OtherBuild is not null)
+        {
+            return double.NaN;
+        }
+    }
+
     public Task<GroupState[]> GetGroupsAsync() => Workers[0].AskAsync<GroupState[]>(Question.Groups);
 
     /// <summary>Waits until each group has a leader.</summary>

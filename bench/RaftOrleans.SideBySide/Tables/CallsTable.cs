@@ -20,7 +20,7 @@ internal sealed class CallsTable(Workspace workspace, string[] systemNames, stri
         }
 
         // Only systems that are compared run together, because idle systems take processor time too.
-        await CompareAsync(Catalog.Storages, Row.SmallState);
+        await CompareAsync(Catalog.AllStorages, Row.SmallState);
         await CompareAsync(Catalog.Groups, Row.Command);
         _idle?.Write();
     }
@@ -59,7 +59,7 @@ internal sealed class CallsTable(Workspace workspace, string[] systemNames, stri
         foreach (Contender system in systems)
         {
             Job[] jobs = [.. RowsOf(system.Kind).Select(row => row.Job with { Stored = states }).DefaultIfEmpty(usualJob)];
-            await system.StoreAsync(Catalog.Storages.Contains(system.Kind) ? states : 0);
+            await system.StoreAsync(Catalog.AllStorages.Contains(system.Kind) ? states : 0);
             await system.WarmUpAsync(jobs, timing.WarmUpSeconds);
         }
 
@@ -71,6 +71,7 @@ internal sealed class CallsTable(Workspace workspace, string[] systemNames, stri
         ];
         await MeasureAsync(rows);
         Write(rows);
+        await WriteCostsAsync([.. rows.SelectMany(static cells => cells)]);
         await (_idle?.MeasureAsync([.. systems.Where(static system => system is not FloorProcesses)]) ?? Task.CompletedTask);
 
         // After a failure, the workspace stops them.
@@ -136,7 +137,9 @@ internal sealed class CallsTable(Workspace workspace, string[] systemNames, stri
     /// <summary>Compares one of our systems with the rivals, with its other build, and with the default settings.</summary>
     private void WriteRatio(Cell ours, Cell other)
     {
-        if (ours == other || (other.System is RaftSilos && other.System.Kind != ours.System.Kind && other.System.Name != Catalog.Raft))
+        Goal? goal = Array.Find(ours.Row.Goals, one => one.Applies(ours.System.Kind, other.System.Name));
+        bool isOtherVariant = other.System is RaftSilos && other.System.Kind != ours.System.Kind && other.System.Name != Catalog.Raft;
+        if (ours == other || (isOtherVariant && goal is null))
         {
             return;
         }
@@ -145,9 +148,31 @@ internal sealed class CallsTable(Workspace workspace, string[] systemNames, stri
         string ratio = ours.Rounds.Concat(other.Rounds).Any(static round => round.Failed > 0) ? "calls failed"
             : other.System is FloorProcesses ? $"p50: {ours.RatiosTo(other, static round => round.P50).MedianAndRange(2)}"
             : ours.RatiosTo(other, static round => round.Rate).MedianAndRange(2);
-        Goal? goal = Array.Find(
-            ours.Row.Goals, one => one.To == other.System.Name && (one.Of ?? ours.System.Kind) == ours.System.Kind && states >= one.States);
         Line(ours.Row.Title, ours.System.Name, other.System.Name, ratio, $"{goal?.Ratio}");
+    }
+
+    private async Task WriteCostsAsync(Cell[] cells)
+    {
+        if (cells.Length == 0)
+        {
+            return;
+        }
+
+        Head(
+            "Counts for one call, in all processes of a system. Allocations are those of .NET; the others need root and tracefs.",
+            ["call", "system"],
+            "allocated, KB", "syncs", "socket sends", "thread switches");
+        foreach (Cell cell in cells)
+        {
+            Costs costs = await Costs.CountAsync(cell.System, cell.Row.Job with { Seconds = timing.Seconds, Stored = states });
+            Line(
+                cell.Row.Title,
+                cell.System.Name,
+                Figure(costs.AllocatedBytes / 1024, 1),
+                Figure(costs.Syncs, 2),
+                Figure(costs.Sends, 2),
+                Figure(costs.ThreadSwitches, 1));
+        }
     }
 
     private sealed record Cell(Row Row, Contender System)
