@@ -191,7 +191,7 @@ internal sealed partial class GroupClient
         }
 
         // The leader's state is the freshest, so a weak read prefers it if it can be reached.
-        bool prefersLeader = call.Query!.Value.Consistency != ReadConsistency.Linearizable && !call.IsRedirected
+        bool prefersLeader = call.Query!.Value.Consistency != ReadConsistency.Linearizable && !call.IsRedirected && !attempt.IsNear
             && _tracker.Leader is { Via.IsMember: false } leader && leader.Node != attempt.Route.Node;
         call.IsRedirected |= prefersLeader;
         return !prefersLeader;

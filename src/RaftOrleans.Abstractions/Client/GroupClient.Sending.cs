@@ -222,8 +222,7 @@ internal sealed partial class GroupClient
         route = lane.IsForReads && route.Via.IsMember ? new Route(route.Via) : route;
 
         // A lease has no time to find out that the near follower is slow.
-        bool mayBeNear = calls[0] is { Query.Consistency: ReadConsistency.Linearizable, Unanswered: 0, IsUrgent: false }
-            && !_tracker.AvoidsNear(now);
+        bool mayBeNear = calls[0] is { ReadsLatest: true, Unanswered: 0, IsUrgent: false } && !_tracker.AvoidsNear(now);
         NodeId near = mayBeNear ? _transport.FindNearReader() : NodeId.None;
         Attempt attempt = new(lane, near.IsMember ? new Route(near) : route, calls, now)
         {

@@ -69,6 +69,10 @@ internal sealed class PendingCall(GroupClient client) : TaskCompletionSource<Pro
     /// <summary>Whether it may be sent again while its outcome is unknown.</summary>
     public bool MayRepeat => Query is not null || !Header.IsPlain || Request is OpenSessionRequest or KeepSessionAliveRequest or CloseSessionRequest;
 
+    /// <summary>Whether it is a read that any node answers with the latest state.</summary>
+    public bool ReadsLatest => Query is { Consistency: ReadConsistency.Linearizable or ReadConsistency.Lease }
+        or { Consistency: ReadConsistency.Bounded, MaxAge.Ticks: 0 };
+
     public GroupClient Client => client;
 
     public void Deliver()
