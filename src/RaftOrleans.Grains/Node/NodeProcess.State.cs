@@ -46,7 +46,7 @@ internal sealed partial class NodeProcess
         BackgroundWork.Start(loan.Bytes, () =>
         {
             loan.Run(WorkClock);
-            turns.Post(ran => OnLoanEnded((StateLoan)ran!), loan);
+            turns.Run(ran => OnLoanEnded((StateLoan)ran!), loan);
         });
     }
 
