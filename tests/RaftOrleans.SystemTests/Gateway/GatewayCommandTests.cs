@@ -148,7 +148,8 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
             await silo.UntilAsync("the console reaches the gateway in time", async () =>
             {
                 set = await silo.RaftAsync(group, ["set", "x", "1", "--timeout", "2s", .. session]);
-                return !set.Error.Contains("answers at gateway", StringComparison.Ordinal);
+                return !set.Error.Contains("answers at gateway", StringComparison.Ordinal)
+                    && !set.Error.Contains("accepts connections", StringComparison.Ordinal);
             });
             set.EndsWith(3).Says($"group '{group}' had no leader in time");
         }
