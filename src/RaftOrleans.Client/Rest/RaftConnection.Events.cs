@@ -1,6 +1,7 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Net.ServerSentEvents;
+using System.Net.Sockets;
 using System.Runtime.CompilerServices;
 using System.Text;
 
@@ -136,7 +137,7 @@ internal sealed partial class RaftConnection
                 throw Refusals.Of(Target, response, await response.Content.ReadAsStringAsync(cancellation), changes: false);
             }
         }
-        catch (HttpRequestException error)
+        catch (Exception error) when (error is HttpRequestException or SocketException)
         {
             throw Refusals.Of(_settings, error, changes: false);
         }
@@ -157,7 +158,7 @@ internal sealed partial class RaftConnection
                     yield break;
                 }
             }
-            catch (Exception error) when (error is HttpRequestException or IOException)
+            catch (Exception error) when (error is HttpRequestException or SocketException or IOException)
             {
                 if (follow)
                 {

@@ -1,4 +1,5 @@
 using System.Net.Http.Headers;
+using System.Net.Sockets;
 using System.Text.Json;
 
 namespace RaftOrleans.Client;
@@ -235,7 +236,7 @@ internal sealed partial class RaftConnection : IAsyncDisposable
         {
             throw Refusals.TimedOut(Target, within + Grace, changes);
         }
-        catch (Exception error) when (error is HttpRequestException or IOException)
+        catch (Exception error) when (error is HttpRequestException or SocketException or IOException)
         {
             throw Refusals.Of(_settings, error, changes);
         }

@@ -124,7 +124,8 @@ internal sealed class ClusterClient(int number, IReadOnlyList<Uri> silos) : IDis
         {
             return (OperationOutcome.Fail, default);
         }
-        catch (Exception exception) when (exception is HttpRequestException or OperationCanceledException or IOException or JsonException)
+        catch (Exception exception)
+            when (exception is HttpRequestException or SocketException or OperationCanceledException or IOException or JsonException)
         {
             return (OperationOutcome.Info, default);
         }

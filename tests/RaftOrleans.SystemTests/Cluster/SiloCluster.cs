@@ -1,3 +1,4 @@
+using System.Net.Sockets;
 using System.Text.Json;
 
 namespace RaftOrleans.SystemTests;
@@ -141,7 +142,8 @@ internal sealed class SiloCluster : IAsyncDisposable
                     return started;
                 }
             }
-            catch (Exception exception) when (exception is HttpRequestException or OperationCanceledException or Xunit.Sdk.XunitException)
+            catch (Exception exception)
+                when (exception is HttpRequestException or SocketException or OperationCanceledException or Xunit.Sdk.XunitException)
             {
                 last = exception.Message;
             }

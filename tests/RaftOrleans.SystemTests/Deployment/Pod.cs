@@ -138,7 +138,7 @@ internal sealed class Pod : IAsyncDisposable
             using HttpResponseMessage response = await Http.GetAsync(probe.Text("httpGet.path"), limit.Token);
             return response.IsSuccessStatusCode;
         }
-        catch (Exception failure) when (failure is HttpRequestException or OperationCanceledException)
+        catch (Exception failure) when (failure is HttpRequestException or SocketException or OperationCanceledException)
         {
             return false;
         }

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Net;
 using System.Net.Http.Json;
+using System.Net.Sockets;
 using System.Text.Json;
 using RaftOrleans.Verification;
 
@@ -126,7 +127,8 @@ internal sealed class RegisterClient(int number, int host, string kind, HttpClie
             // The silo does not listen.
             return (OperationOutcome.Fail, null);
         }
-        catch (Exception failure) when (failure is HttpRequestException or OperationCanceledException or IOException or JsonException)
+        catch (Exception failure)
+            when (failure is HttpRequestException or SocketException or OperationCanceledException or IOException or JsonException)
         {
             return (OperationOutcome.Info, null);
         }

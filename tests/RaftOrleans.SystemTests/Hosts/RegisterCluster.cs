@@ -96,7 +96,7 @@ internal sealed class RegisterCluster : IAsyncDisposable
         {
             return await http.GetStringAsync(new Uri("/health", UriKind.Relative));
         }
-        catch (Exception failure) when (failure is HttpRequestException or OperationCanceledException)
+        catch (Exception failure) when (failure is HttpRequestException or SocketException or OperationCanceledException)
         {
             return failure.Message;
         }

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Net.Http.Json;
+using System.Net.Sockets;
 using System.Text.Json;
 
 namespace RaftOrleans.SystemTests.Storage;
@@ -59,7 +60,7 @@ internal sealed class AppendingClient(string name, int padding = 0)
                 return true;
             }
         }
-        catch (Exception lost) when (lost is HttpRequestException or IOException or OperationCanceledException)
+        catch (Exception lost) when (lost is HttpRequestException or SocketException or IOException or OperationCanceledException)
         {
             LastAnswer = lost.Message;
         }
