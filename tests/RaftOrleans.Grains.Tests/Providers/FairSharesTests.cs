@@ -25,5 +25,20 @@ public class FairSharesTests
         Assert.InRange(chosen.Zip(wishes).Count(static one => one.First.Equals(one.Second)), atLeader * grains, grains);
     }
 
+    [Theory]
+    [InlineData(4)]
+    [InlineData(5)]
+    public void A_silo_that_begins_to_lead_gets_no_crowd(int silosBefore)
+    {
+        SiloAddress[] silos = [.. Enumerable.Range(0, 5).Select(AddressOf)];
+        FairShares shares = new();
+        for (int grain = 0; grain < 500; grain++)
+        {
+            shares.Choose(silos[0], silos[..silosBefore]);
+        }
+
+        Assert.InRange(Enumerable.Range(0, 60).Count(_ => shares.Choose(silos[4], silos).Equals(silos[4])), 17, 23);
+    }
+
     private static SiloAddress AddressOf(int silo) => SiloAddress.New(IPAddress.Loopback, 1000 + silo, 1);
 }

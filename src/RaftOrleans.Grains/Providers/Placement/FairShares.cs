@@ -1,32 +1,28 @@
 namespace RaftOrleans.Grains;
 
-/// <summary>Counts where this silo has lately placed grains, so that no silo gets much more than its share. Thread-safe.</summary>
+/// <summary>Keeps any silo from getting much more than its share of the grains that this silo places. Thread-safe.</summary>
+/// <remarks>Each grain gives all silos a little credit, and costs the chosen silo a whole one.</remarks>
 internal sealed class FairShares
 {
-    /// <summary>Below the promised 1.5, because each silo that places grains rounds up.</summary>
+    /// <summary>Below the promised 1.5, to leave room for saved credit.</summary>
     private const double MaxShare = 1.45;
 
-    /// <summary>The count starts again after so many grains per silo. Otherwise a new silo would get all grains for a long time.</summary>
-    private const int GrainsPerRound = 200;
+    /// <summary>In grains. With more, a new leader would get a crowd; with less, chance would keep grains from their leader.</summary>
+    private const double MaxCredit = 5;
 
     private readonly Lock _lock = new();
-    private readonly Dictionary<SiloAddress, int> _placed = [];
+    private Dictionary<SiloAddress, double> _credit = [];
 
-    /// <returns>The preferred silo if it has room, and otherwise one that has got the fewest grains.</returns>
+    /// <returns>The preferred silo if it has credit, and otherwise one with the most.</returns>
     public SiloAddress Choose(SiloAddress? preferred, SiloAddress[] silos)
     {
         lock (_lock)
         {
-            int total = silos.Sum(_placed.GetValueOrDefault) + 1;
-            bool hasRoom = preferred is not null && silos.Contains(preferred)
-                && _placed.GetValueOrDefault(preferred) < MaxShare * total / silos.Length;
-            SiloAddress chosen = hasRoom ? preferred! : silos.Shuffle().MinBy(_placed.GetValueOrDefault)!;
-            _placed[chosen] = _placed.GetValueOrDefault(chosen) + 1;
-            if (total >= GrainsPerRound * silos.Length)
-            {
-                _placed.Clear();
-            }
-
+            _credit = silos.ToDictionary(
+                static silo => silo, silo => Math.Min(MaxCredit, _credit.GetValueOrDefault(silo, 1) + (MaxShare / silos.Length)));
+            bool hasCredit = preferred is not null && _credit.GetValueOrDefault(preferred) >= 1;
+            SiloAddress chosen = hasCredit ? preferred! : silos.Shuffle().MaxBy(silo => _credit[silo])!;
+            _credit[chosen]--;
             return chosen;
         }
     }
