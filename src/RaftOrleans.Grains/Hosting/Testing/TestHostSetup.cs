@@ -1,6 +1,7 @@
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Orleans.Configuration;
 using Orleans.Providers;
 using Orleans.Serialization.Serializers;
 using Orleans.Storage;
@@ -21,9 +22,13 @@ internal sealed class TestHostSetup : IProviderBuilder<ISiloBuilder>, IProviderB
     public const string Type = "RaftTestHost";
     private const string Disks = "raft-test-disks";
 
+    /// <summary>TestingHost does not close the other end of a connection that opens too slowly, so its messages vanish for good.</summary>
+    private static readonly TimeSpan OpenConnectionTimeout = TimeSpan.FromMinutes(2);
+
     public static void AddTo(IHostApplicationBuilder host, TestClusterPart part)
     {
         host.Services.AddSingleton(part);
+        host.Services.SetDefaults<ConnectionOptions>(static options => options.OpenConnectionTimeout = OpenConnectionTimeout);
         SiloStart.Of(host.Services, host.Configuration).Wish(static wishes => wishes with { TestCluster = true });
         host.Configuration.AddInMemoryCollection([new($"{SettingNames.OrleansClustering}:ProviderType", Type)]);
 
