@@ -9,6 +9,9 @@ public partial class RaftNode
     /// <summary>How many times as large as the log since its last snapshot a large state may be when the next one is taken.</summary>
     private const int LargeStatePerLog = 4;
 
+    /// <summary>So many bytes of entries may stay behind a snapshot, however small that is.</summary>
+    private const long LeastTrailingBytes = 1 << 20;
+
     /// <summary>The approximate bytes of memory for an entry besides its command.</summary>
     private const int EntryOverhead = 100;
 
@@ -175,9 +178,15 @@ public partial class RaftNode
     private void Compact(long trailing)
     {
         long index = _snapshot!.Last.Index;
-        long bytes = 0;
+        long bytes = 0, maxBytes = _options.SnapshotTrailingBytes;
+        if (_state.Machine is DocumentStore)
+        {
+            // More would cost a follower more than the snapshot does, and keep cleared states on the disk of an idle group for ever.
+            maxBytes = Math.Min(maxBytes, Math.Max(_snapshot.EstimatedBytes, LeastTrailingBytes));
+        }
+
         while (index > _log.Base.Index && _snapshot.Last.Index - index < trailing
-            && (bytes += _log[index].Command.Length) <= _options.SnapshotTrailingBytes)
+            && (bytes += _log[index].Command.Length) <= maxBytes)
         {
             index--;
         }

@@ -9,11 +9,22 @@ internal sealed partial class SegmentedLog
     /// <summary>How many times as large as the live data, or as a whole file, the log may be.</summary>
     private const int TimesLive = 3;
 
+    /// <summary>Whether the next reclaiming leaves only one file's worth of dead data. A busy log lets more of it die by itself.</summary>
+    private bool _isThorough;
+
+    private int _segmentWhenAsked;
+
     private int FirstNeeded => _streams.Count == 0 ? _segment : Math.Min(_segment, _streams.Values.Min(stream => stream.FirstSegment));
 
     /// <summary>Has the next <see cref="Commit"/> look for files to delete, as if it had begun a file.</summary>
     /// <returns>False if there are none, or the disk lacks the room to write live data again.</returns>
-    public bool ReclaimSoon() => _hasBegun |= _closed.Count > 0 && (!IsTooLong() || !(_files.Space?.Free < BytesToRepair));
+    public bool ReclaimSoon()
+    {
+        bool hasRoom = !(_files.Space?.Free < BytesToRepair);
+        _isThorough = hasRoom && _segment == _segmentWhenAsked;
+        _segmentWhenAsked = _segment;
+        return _hasBegun |= _closed.Count > 0 && (hasRoom || !IsTooLong());
+    }
 
     /// <summary>Deletes a replaced snapshot once the change that replaces it is durable.</summary>
     private void Abandon(SnapshotReference? old, SnapshotReference? current)
@@ -59,7 +70,7 @@ internal sealed partial class SegmentedLog
             RewriteOldest();
         }
 
-        _hasBegun = false;
+        _hasBegun = _isThorough = false;
         if (FirstNeeded > _firstSegment)
         {
             // If files are missing at the next opening, the log must show that they were deleted on purpose.
@@ -79,7 +90,7 @@ internal sealed partial class SegmentedLog
         int first = FirstNeeded;
         long bytes = _closed.Where(closed => closed.Key >= first).Sum(closed => closed.Value);
         long live = _streams.Values.Sum(stream => stream.LiveBytes);
-        return bytes > TimesLive * Math.Max(_options.SegmentBytes, live)
+        return bytes > Math.Max((_isThorough ? 1L : TimesLive) * _options.SegmentBytes, TimesLive * live)
             || _segment - first > FilesAllowed + (TimesLive * live / _options.SegmentBytes);
     }
 

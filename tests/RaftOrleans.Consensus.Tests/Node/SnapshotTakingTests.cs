@@ -77,6 +77,25 @@ public class SnapshotTakingTests
     }
 
     [Fact]
+    public void Removed_documents_do_not_stay_in_the_trailing_entries()
+    {
+        RaftOptions options = Asked with { SnapshotTrailing = 100 };
+        NodeUnderTest node = new(
+            N1, First(1), options, new PersistentState(default, []), 1, TimeSpan.Zero, machines: static () => new DocumentStore());
+        node.Campaign(forced: true);
+        string[] names = ["a", "b", "c", "d"];
+        Array.ForEach(names, name => node.Propose(DocumentCommand.Write(name, 0, new byte[600_000]).ToArray()));
+        node.TakeSnapshot();
+        Assert.InRange(CountLarge(), 3, 4);
+
+        Array.ForEach(names, name => node.Propose(DocumentCommand.Remove(name, DocumentCommand.AnyVersion).ToArray()));
+        node.TakeSnapshot();
+        Assert.Equal(1, CountLarge());
+
+        int CountLarge() => node.Disk.Durable.Entries.Count(static entry => entry.Command.Length > 600_000);
+    }
+
+    [Fact]
     public void Nothing_is_compacted_if_the_log_is_shorter_than_the_trailing_entries()
     {
         NodeUnderTest node = Given.Follower(options: Asked with { SnapshotTrailing = 10 });

@@ -29,6 +29,31 @@ public sealed class ReclaimingTests
     }
 
     [Fact]
+    public void A_log_that_has_become_quiet_keeps_at_most_one_file_of_dead_data()
+    {
+        CrashingFiles files = new();
+        using SegmentedLog log = SegmentedLog.Open(files, Small);
+        log.Stage(Appended("idle", 1, 3, 0));
+        for (int i = 0; CountSegments() < 4; i++)
+        {
+            log.Stage(Appended("busy", 1 + i, 1, i));
+            log.Commit();
+        }
+
+        Assert.Equal((4, 1), (Reclaim(), Reclaim()));
+        Assert.Equal(3, LogRecovery.Run(files).Streams["idle"].Entries().Count);
+
+        int CountSegments() => files.List().Count(static name => SegmentStart.NumberOf(name) is not null);
+
+        int Reclaim()
+        {
+            log.ReclaimSoon();
+            log.Commit();
+            return CountSegments();
+        }
+    }
+
+    [Fact]
     public void Live_data_is_not_rewritten_repeatedly()
     {
         CrashingFiles files = new();
