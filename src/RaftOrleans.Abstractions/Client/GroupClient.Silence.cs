@@ -147,7 +147,7 @@ internal sealed partial class GroupClient
         return now - attempt.LeftAt >= (wait + TimeToSend(attempt.BytesAhead)) * (1 << Math.Min(attempt.Calls[0].Repetitions, 2));
     }
 
-    /// <summary>Asks some nodes who leads, and tries a doubted leader through one of them.</summary>
+    /// <summary>Asks some nodes who leads, and tries a doubted leader through them.</summary>
     private void Probe(GroupShape shape, TimeSpan now)
     {
         _nextProbes = now + (_tracker.Leader is null ? TimeSpan.Zero : SilentAfter / 2);
@@ -174,12 +174,24 @@ internal sealed partial class GroupClient
             }
         }
 
-        NodeId doubted = _tracker.Doubted;
-        if (doubted.IsMember && _tracker.Leader is null && now - SilentAfter >= _relayProbedAt && Array.Find(others, node => node != doubted) is { IsMember: true } via)
+        if (_tracker.Doubted.IsMember && _tracker.Leader is not { Via.IsNone: true } && now - SilentAfter >= _relayProbedAt)
         {
-            _relayProbedAt = now;
-            Later(() => ProbeAsync(new Route(doubted, via), now));
+            ProbeRelays(others, now);
         }
+    }
+
+    /// <summary>Checks the relay in use, or tries several. A node may answer this client and still be cut off from the leader.</summary>
+    private void ProbeRelays(NodeId[] candidates, TimeSpan now)
+    {
+        if (_unansweredRelay is { } silent)
+        {
+            _tracker.Failed(silent);
+        }
+
+        (_relayProbedAt, _unansweredRelay) = (now, _tracker.Leader);
+        NodeId doubted = _tracker.Doubted;
+        Route[] routes = _unansweredRelay is { } used ? [used] : [.. candidates.Except([doubted]).Select(via => new Route(doubted, via))];
+        Array.ForEach(routes, route => Later(() => ProbeAsync(route, now)));
     }
 
     private async Task ProbeAsync(Route route, TimeSpan asked)
@@ -214,6 +226,7 @@ internal sealed partial class GroupClient
                 return;
             }
 
+            _unansweredRelay = _unansweredRelay == route ? null : _unansweredRelay;
             _heardAt[route.Node.Number] = route.Via.IsNone ? asked : _heardAt[route.Node.Number];
             Route? before = _tracker.Leader;
             if (_tracker.Saw(route, view, now) && view.IsIdle)

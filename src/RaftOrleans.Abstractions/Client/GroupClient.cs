@@ -56,6 +56,7 @@ internal sealed partial class GroupClient : IThreadPoolWorkItem
     private TimeSpan _firstDeadline = TimeSpan.MaxValue;
     private TimeSpan _nextProbes = TimeSpan.MinValue;
     private TimeSpan _relayProbedAt = TimeSpan.MinValue;
+    private Route? _unansweredRelay;
 
     public GroupClient(string name, INodeTransport transport, ClientRuntime runtime, ClientOptions options)
     {

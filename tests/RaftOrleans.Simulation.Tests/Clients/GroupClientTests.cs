@@ -143,6 +143,22 @@ public sealed class GroupClientTests
         }
     });
 
+    [Theory]
+    [InlineData(2, 3)]
+    [InlineData(3, 2)]
+    public void A_relay_that_is_cut_off_from_the_leader_is_replaced(int first, int second) => Run(async () =>
+    {
+        await SendAsync();
+        foreach (Route open in (Route[])[new(N1, NodeId.Of(first)), new(N1, NodeId.Of(second))])
+        {
+            _nodes.IsCut = route => route.Node == N1 && route != open;
+            TimeSpan begun = _client.Now;
+            await SendAsync();
+            Assert.Equal(open, _nodes.Sent[^1].Route);
+            Assert.InRange((_client.Now - begun).TotalSeconds, 0.4, 1.5);
+        }
+    });
+
     [Fact]
     public void An_expired_session_is_replaced_unless_the_command_may_have_been_applied() => Run(async () =>
     {

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
+using Orleans.Storage;
 using RaftOrleans.Grains;
 using RaftOrleans.Lab;
 
@@ -66,6 +67,35 @@ public sealed class PartitionTests
             INoteGrain note = caller.Grains.GetGrain<INoteGrain>(host.Name);
             await note.Read();
             return note;
+        }
+    }
+
+    [Fact]
+    public async Task A_silo_reaches_the_leader_through_a_third_one_each_time_that_their_link_is_cut()
+    {
+        await using RaftTestSilos silos = await RaftTestSilos.StartAsync(
+            3, static silo => silo.AddRaftGrainStorageAsDefault(static options => options.Groups = 1));
+        GrainState<string> state = new("");
+        foreach (bool oneWay in (bool[])[true, false, false])
+        {
+            RaftTestSilo leader = silos.SiloOf(await silos.Group("orleans-storage-Default-1").WaitForLeaderAsync());
+            RaftTestSilo follower = silos.First(silo => silo != leader);
+            await WriteAndReadAsync(follower);
+
+            silos.Cut([follower], [leader], oneWay);
+
+            await WriteAndReadAsync(follower);
+            await silos.HealAsync();
+        }
+
+        async Task WriteAndReadAsync(RaftTestSilo silo)
+        {
+            IGrainStorage storage = silo.Services.GetRequiredKeyedService<IGrainStorage>("Default");
+            GrainState<string> read = new();
+            state.State += "x";
+            await storage.WriteStateAsync("text", GrainId.Create("note", "1"), state);
+            await storage.ReadStateAsync("text", GrainId.Create("note", "1"), read);
+            Assert.Equal(state.State, read.State);
         }
     }
 
