@@ -106,7 +106,7 @@ internal sealed class SiloLossTable(TextWriter output, HostProcess[] hosts, int 
                 _acknowledged[group] = value;
                 Interlocked.Increment(ref _writes);
             }
-            catch (HttpRequestException)
+            catch (Exception failure) when (failure is HttpRequestException or System.Net.Sockets.SocketException)
             {
                 Interlocked.Increment(ref _failures);
             }

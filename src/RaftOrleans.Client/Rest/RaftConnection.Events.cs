@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Http.Headers;
 using System.Net.ServerSentEvents;
-using System.Net.Sockets;
 using System.Runtime.CompilerServices;
 using System.Text;
 
@@ -137,7 +136,7 @@ internal sealed partial class RaftConnection
                 throw Refusals.Of(Target, response, await response.Content.ReadAsStringAsync(cancellation), changes: false);
             }
         }
-        catch (Exception error) when (error is HttpRequestException or SocketException)
+        catch (HttpRequestException error)
         {
             throw Refusals.Of(_settings, error, changes: false);
         }
@@ -158,7 +157,7 @@ internal sealed partial class RaftConnection
                     yield break;
                 }
             }
-            catch (Exception error) when (error is HttpRequestException or SocketException or IOException)
+            catch (Exception error) when (error is HttpRequestException or IOException)
             {
                 if (follow)
                 {

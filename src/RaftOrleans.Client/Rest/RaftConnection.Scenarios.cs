@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Sockets;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 
@@ -53,7 +52,7 @@ internal sealed partial class RaftConnection
             {
                 throw Refusals.TimedOut(Target, Timeout + Grace, changes: false);
             }
-            catch (Exception error) when (error is HttpRequestException or SocketException or IOException or JsonException)
+            catch (Exception error) when (error is HttpRequestException or IOException or JsonException)
             {
                 throw explain(error);
             }

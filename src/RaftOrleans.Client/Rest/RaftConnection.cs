@@ -1,5 +1,4 @@
 using System.Net.Http.Headers;
-using System.Net.Sockets;
 using System.Text.Json;
 
 namespace RaftOrleans.Client;
@@ -65,7 +64,7 @@ internal sealed partial class RaftConnection : IAsyncDisposable
             PooledConnectionIdleTimeout = TimeSpan.FromMinutes(1),
             ConnectCallback = gateway is null ? null : gateway.ConnectAsync,
         };
-        _http = new HttpClient(handler) { BaseAddress = server, Timeout = System.Threading.Timeout.InfiniteTimeSpan };
+        _http = new HttpClient(new SocketFailures(handler)) { BaseAddress = server, Timeout = System.Threading.Timeout.InfiniteTimeSpan };
         _http.DefaultRequestHeaders.UserAgent.Add(new ProductInfoHeaderValue("raft", null));
         if (settings.Token is { } token)
         {
@@ -236,7 +235,7 @@ internal sealed partial class RaftConnection : IAsyncDisposable
         {
             throw Refusals.TimedOut(Target, within + Grace, changes);
         }
-        catch (Exception error) when (error is HttpRequestException or SocketException or IOException)
+        catch (Exception error) when (error is HttpRequestException or IOException)
         {
             throw Refusals.Of(_settings, error, changes);
         }
