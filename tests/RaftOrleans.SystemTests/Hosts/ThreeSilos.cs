@@ -23,7 +23,7 @@ internal interface IThreeSilos : IAsyncDisposable
 
 internal sealed class SilosOnHosts : IThreeSilos
 {
-    private readonly RegisterCluster _cluster = new("--Raft:LostAfter=6s");
+    private readonly RegisterCluster _cluster = new(settings: "");
 
     public Task IsolateAsync(int silo) => Task.Run(() => _cluster.Hosts.SetLink(silo, isUp: false));
 
