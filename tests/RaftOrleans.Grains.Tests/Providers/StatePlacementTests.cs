@@ -1,3 +1,4 @@
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Orleans.Metadata;
 using Orleans.Placement;
@@ -17,6 +18,11 @@ public class StatePlacementTests
     {
         /// <summary>Counts the call in its state.</summary>
         Task<(SiloAddress Silo, int Calls)> Visit();
+    }
+
+    public interface IFiltered : IGrainWithIntegerKey
+    {
+        Task<SiloAddress> Locate();
     }
 
     [Fact]
@@ -78,6 +84,20 @@ public class StatePlacementTests
         Assert.Same(silos[0].Get<PlacementStrategy>(), StrategyOf<ElsewhereGrain>(silos[0]));
     }
 
+    [Fact]
+    public async Task A_placement_filter_wins_over_leaders_and_shares()
+    {
+        await using RaftTestSilos silos = await RaftTestSilos.StartAsync(
+            3,
+            static silo => silo.AddRaftGrainStorageAsDefault().Services.AddPlacementFilter<OneSilo, OneSilo>(ServiceLifetime.Transient),
+            new() { ConfigureHost = static host => host.Configuration["Raft:PlaceGrainsWithState"] = "true" });
+
+        SiloAddress[] homes = await Task.WhenAll(Enumerable.Range(0, 30).Select(key => silos[1].Grains.GetGrain<IFiltered>(key).Locate()));
+
+        Assert.IsType<StatePlacement>(StrategyOf<FilteredGrain>(silos[1].Services.GetRequiredService<IHost>()));
+        Assert.Single(homes.Distinct());
+    }
+
     private static PlacementStrategy StrategyOf<TGrain>(IHost silo) =>
         silo.Get<PlacementStrategyResolver>().GetPlacementStrategy(silo.Get<GrainTypeResolver>().GetGrainType(typeof(TGrain)));
 
@@ -98,6 +118,21 @@ public class StatePlacementTests
     }
 
     public sealed class InheritingGrain<T> : Grain<List<T>>, IGrainWithGuidKey;
+
+    public sealed class OneSilo() : PlacementFilterStrategy(order: 0), IPlacementFilterDirector
+    {
+        public IEnumerable<SiloAddress> Filter(
+            PlacementFilterStrategy filterStrategy, PlacementTarget target, IEnumerable<SiloAddress> silos) => silos.Order().Take(1);
+    }
+
+    [AttributeUsage(AttributeTargets.Class)]
+    public sealed class OneSiloAttribute() : PlacementFilterAttribute(new OneSilo());
+
+    [OneSilo]
+    public sealed class FilteredGrain(ILocalSiloDetails silo) : Grain<int>, IFiltered
+    {
+        public Task<SiloAddress> Locate() => Task.FromResult(silo.SiloAddress);
+    }
 
     [PreferLocalPlacement]
     public sealed class LocalGrain : Grain<int>, IGrainWithGuidKey;

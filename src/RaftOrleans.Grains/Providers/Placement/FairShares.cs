@@ -18,8 +18,16 @@ internal sealed class FairShares
     {
         lock (_lock)
         {
-            _credit = silos.ToDictionary(
-                static silo => silo, silo => Math.Min(MaxCredit, _credit.GetValueOrDefault(silo, 1) + (MaxShare / silos.Length)));
+            foreach (SiloAddress silo in silos)
+            {
+                _credit[silo] = Math.Min(MaxCredit, _credit.GetValueOrDefault(silo, 1) + (MaxShare / silos.Length));
+            }
+
+            if (_credit.Count > silos.Length)
+            {
+                _credit = silos.ToDictionary(static silo => silo, silo => _credit[silo]);
+            }
+
             bool hasCredit = preferred is not null && _credit.GetValueOrDefault(preferred) >= 1;
             SiloAddress chosen = hasCredit ? preferred! : silos.Shuffle().MaxBy(silo => _credit[silo])!;
             _credit[chosen]--;
