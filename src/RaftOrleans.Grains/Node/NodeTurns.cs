@@ -25,7 +25,7 @@ internal sealed class NodeTurns(Action<Exception> failed) : SynchronizationConte
     private const int CallsBetweenLooks = 8;
 
     /// <summary>A run of this many timestamp ticks is worth a change of threads.</summary>
-    private static readonly long LongRun = Stopwatch.Frequency / 10_000;
+    private static readonly long LongRun = Stopwatch.Frequency / 1_000;
 
     /// <summary>The nodes that this thread has woken and will run next.</summary>
     [ThreadStatic]
