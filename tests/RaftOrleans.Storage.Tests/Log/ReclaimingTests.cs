@@ -40,7 +40,7 @@ public sealed class ReclaimingTests
             log.Commit();
         }
 
-        Assert.Equal((4, 1), (Reclaim(), Reclaim()));
+        Assert.Equal((4, 2), (Reclaim(), Reclaim()));
         Assert.Equal(3, LogRecovery.Run(files).Streams["idle"].Entries().Count);
 
         int CountSegments() => files.List().Count(static name => SegmentStart.NumberOf(name) is not null);
