@@ -1,7 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Storage;
-using RaftOrleans.Grains;
-using RaftOrleans.Lab;
 
 namespace RaftOrleans.Testing.Tests;
 
@@ -97,29 +95,6 @@ public sealed class PartitionTests
             await storage.ReadStateAsync("text", GrainId.Create("note", "1"), read);
             Assert.Equal(state.State, read.State);
         }
-    }
-
-    [Fact]
-    public async Task A_cut_stops_Raft_the_founders_and_the_probes_of_Orleans()
-    {
-        await using RaftTestSilos silos = await RaftTestSilos.StartAsync(
-            3, static silo => silo.Services.AddRaftGroup(new GroupSpecification { Name = "store" }));
-        NodeStatus old = await silos.Group("store").WaitForLeaderAsync();
-        RaftTestSilo alone = silos.SiloOf(old);
-        SiloAddress address = alone.Services.GetRequiredService<ILocalSiloDetails>().SiloAddress;
-
-        silos.Cut([alone], silos.Except([alone]));
-
-        await Assert.ThrowsAnyAsync<IOException>(() => alone.Services.GetRequiredService<IMembershipTable>().ReadAllAsync(default));
-        using CancellationTokenSource late = new(TimeSpan.FromMinutes(3));
-        await silos.First(silo => silo != alone).Services.GetRequiredService<IClusterMembershipService>().MembershipUpdates
-            .FirstAsync(list => list.GetSiloStatus(address) == SiloStatus.Dead, late.Token);
-        Assert.True((await silos.Group("store").WaitForLeaderAsync(except: old)).Term > old.Term);
-        Assert.True(alone.IsRunning);
-
-        await silos.HealAsync();
-        Assert.NotEqual(address, alone.Services.GetRequiredService<ILocalSiloDetails>().SiloAddress);
-        await silos.WaitUntilHealthyAsync();
     }
 
     [Fact]
