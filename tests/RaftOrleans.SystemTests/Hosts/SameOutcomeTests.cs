@@ -11,6 +11,9 @@ public sealed class SameOutcomeTests(ITestOutputHelper output)
     private static readonly TimeSpan Silence = TimeSpan.FromSeconds(3);
     private static readonly bool[] GrainAndGroup = [true, false];
 
+    /// <summary>With default settings, Orleans may take more than a minute to declare a silent silo dead.</summary>
+    private static readonly TimeSpan Patience = TestProcess.Deadline * 3;
+
     [Fact]
     public async Task In_the_test_cluster()
     {
@@ -75,7 +78,7 @@ public sealed class SameOutcomeTests(ITestOutputHelper output)
         {
             Stopwatch waited = Stopwatch.StartNew();
             Task<Answer> call;
-            while (!await SucceedsAsync(call = silos.CallAsync(silo, isGrain, write)) && waited.Elapsed < TestProcess.Deadline)
+            while (!await SucceedsAsync(call = silos.CallAsync(silo, isGrain, write)) && waited.Elapsed < Patience)
             {
                 await Task.Delay(100);
             }
