@@ -20,6 +20,7 @@ internal sealed class ApplicationSilos(int silos, PortClaims ports, TestSetup se
         ClusterOptions ids = Any.Services.GetRequiredService<IOptions<ClusterOptions>>().Value;
         PortProtection protection = Any.Services.GetRequiredService<IOptions<PortProtection>>().Value;
         HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings());
+        builder.Services.AddSingleton<IHostLifetime, TestLifetime>();
         builder.UseOrleansClient(client =>
         {
             client.Configure<ClientConnectionOptions>(own => own.ConfigureConnection(new CutMiddleware(Network, NetworkEnd.Outside).AddTo));

@@ -32,8 +32,9 @@ internal sealed class SiloProcess : IFatalErrorHandler
     public string State => _cause ?? (IsRunning ? "runs" : "is starting");
 
     /// <summary>Keeps the stop of a silo that was declared dead, and replaces each exit of the process by a kill.</summary>
-    public void AddTo(IServiceCollection services) => services.AddSingleton<IFatalErrorHandler>(provider =>
-        new DeadSiloStop(this, provider, TimeProvider.System)
+    public void AddTo(IServiceCollection services) => services
+        .AddSingleton<IHostLifetime, TestLifetime>()
+        .AddSingleton<IFatalErrorHandler>(provider => new DeadSiloStop(this, provider, TimeProvider.System)
         {
             SetExitCode = _ => Stop(DeclaredDead),
             Exit = _ => Kill(DeclaredDead),

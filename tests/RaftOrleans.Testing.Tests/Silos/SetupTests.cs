@@ -1,5 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Hosting.Internal;
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
 
@@ -73,6 +74,15 @@ public sealed class SetupTests
         Assert.All(failures, static failure => Assert.Matches("(?s)waited 15 s for the start of.*0 waits for a startup task", failure));
 
         static void Hang(ISiloBuilder silo) => silo.AddStartupTask(static (_, _) => new TaskCompletionSource().Task);
+    }
+
+    [Fact]
+    public async Task Neither_a_silo_nor_a_client_takes_the_signals_of_the_process()
+    {
+        await using RaftTestSilos silos = await RaftTestSilos.StartAsync(1);
+        IServiceProvider[] hosts = [silos[0].Services, (await silos.ConnectClientAsync()).ServiceProvider];
+
+        Assert.All(hosts, static host => Assert.IsNotType<ConsoleLifetime>(host.GetRequiredService<IHostLifetime>()));
     }
 
     [Fact]
