@@ -2,7 +2,7 @@ namespace RaftOrleans.Lab;
 
 /// <summary>What one silo does for the groups of grain storages.</summary>
 /// <param name="Leads">The groups that it leads.</param>
-/// <param name="CouldLead">The groups in which it has another voter that has caught up.</param>
+/// <param name="CouldLead">The groups in which it has another voter that has caught up and reaches a majority.</param>
 internal sealed record StorageRoles(string Silo, string[] Leads, string[] CouldLead);
 
 internal sealed record LeaderMove(string Group, string From, string To);

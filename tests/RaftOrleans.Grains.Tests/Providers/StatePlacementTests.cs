@@ -70,6 +70,25 @@ public class StatePlacementTests
         }
     }
 
+    [Fact]
+    public async Task A_follower_that_could_not_win_an_election_asks_for_no_leadership()
+    {
+        const string section = "Orleans:GrainStorage:Default";
+        await using FoundedCluster silos = new(founders: 4, TestPorts.Take, Storage, ($"{section}:Groups", "1"), ($"{section}:Nodes", "4"));
+        await silos.StartAsync(0, 1, 2, 3);
+        int[] followers = [];
+        await silos.UntilAsync(() => (followers = [.. silos.Running.Where(CouldLead)]).Length == 3, "all followers could lead");
+
+        silos.Network.Cut(followers[0], followers[1]);
+        silos.Network.Cut(followers[0], followers[2]);
+
+        await silos.UntilAsync(() => !CouldLead(followers[0]) && followers.Any(CouldLead), "only those with a majority could lead");
+        silos.Network.Heal();
+        await silos.UntilAsync(() => silos.Running.Count(CouldLead) == 3, "all could lead again");
+
+        bool CouldLead(int silo) => silos[silo].Get<StorageLeaders>().OwnRoles(takesMore: true).CouldLead.Length > 0;
+    }
+
     [Theory]
     [InlineData(true)]
     [InlineData(false)]

@@ -26,7 +26,8 @@ internal sealed class StorageLeaders(
     public StorageRoles OwnRoles(bool takesMore)
     {
         ILookup<bool, string> isLed = Storages.SelectMany(static one => one.Groups).ToLookup(group => FindLeader(group) is not null);
-        IEnumerable<string> followed = isLed[false].Where(group => takesMore && nodes.FindAny(group)?.Core is { IsReadyVoter: true });
+        IEnumerable<string> followed = isLed[false]
+            .Where(group => takesMore && nodes.FindAny(group) is { Core.IsReadyVoter: true, SeesMajority: true });
         return new StorageRoles(silos.SiloName, [.. isLed[true]], [.. followed]);
     }
 
