@@ -35,22 +35,12 @@ internal sealed class TestSetup : IDisposable
         ? timeout
         : throw new ArgumentOutOfRangeException(nameof(timeout), $"Timeout is {timeout}; it must be 1 ms to 1 day");
 
-    /// <summary>Keeps the silo's own provider, which may be a fake, for grains and reminders. Orleans' other areas would hang.</summary>
-    public static void KeepOrleansInRealTime(IServiceCollection services)
-    {
-        services.AddKeyedSingleton(KeyedService.AnyKey, static (_, _) => TimeProvider.System);
-        foreach (string area in (string[])[TimeProviderNames.Grains, ReminderTimeProviderNames.Reminders])
-        {
-            services.TryAddKeyedSingleton(area, static (provider, _) => provider.GetRequiredService<TimeProvider>());
-        }
-    }
-
     /// <summary>Follows the application's set-up of a silo.</summary>
     public void AddTo(IServiceCollection services)
     {
         if (Options.Time is { } time)
         {
-            KeepOrleansInRealTime(services.AddSingleton(time));
+            OrleansClocks.KeepInRealTime(services.AddSingleton(time));
         }
 
         services.TryAdd(ServiceDescriptor.KeyedSingleton(Clock.Key, _clock ?? TimeProvider.System));

@@ -39,7 +39,7 @@ internal sealed class ApplicationSilos(int silos, PortClaims ports, TestSetup se
         setup.Options.ConfigureHost?.Invoke(builder);
         builder.UseOrleans(configureSilo + (static orleans => orleans.AddGrainExtension<IGrainLocation, GrainLocation>()));
         builder.AddRaftSilo();
-        TestSetup.KeepOrleansInRealTime(services);
+        OrleansClocks.KeepInRealTime(services);
         setup.AddTo(services);
         _turns.AddTo(services);
 

@@ -1,5 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
+using Orleans.Runtime.Placement;
 using RaftOrleans.Lab;
 
 namespace RaftOrleans.Testing.Tests;
@@ -86,6 +87,27 @@ public sealed class TimeTests
         Assert.Equal(1, await (await silos[0].PlaceAsync<ICounterGrain>("visits")).Read());
     }
 
+    [Fact]
+    public async Task A_failed_placement_is_repeated_while_the_clock_stands_still()
+    {
+        await using RaftTestSilos silos = await RaftTestSilos.StartAsync(
+            1,
+            static silo => silo.AddRaftGrainStorageAsDefault().Services
+                .AddKeyedSingleton<IPlacementDirector, FailsOnce>(typeof(RandomPlacement))
+                .AddSingleton<PlacementStrategy, RandomPlacement>(),
+            new() { Time = new FakeTimeProvider() });
+
+        Assert.Empty(await silos[0].Grains.GetGrain<INoteGrain>("unlucky").Read());
+    }
+
+    [Fact]
+    public async Task A_reminder_is_armed_when_its_registration_returns()
+    {
+        SlowTimers time = new();
+        await using RaftTestCluster cluster = await RaftTestCluster.StartAsync(new() { Time = time }, configureSilo: AddProviders);
+        await RequireTicksAsync(cluster.Client, time);
+    }
+
     private void AddProviders(ISiloBuilder silo) => silo.AddRaftGrainStorageAsDefault().UseRaftReminders().Services.AddSingleton(_inbox);
 
     private async Task RequireTicksAsync(IGrainFactory grains, FakeTimeProvider time)
@@ -95,5 +117,25 @@ public sealed class TimeTests
         Assert.Equal("timer at 01:00", await _inbox.NextAsync());
         time.Advance(TimeSpan.FromHours(4));
         Assert.Equal("reminder at 05:00", await _inbox.NextAsync());
+    }
+
+    private sealed class FailsOnce : IPlacementDirector
+    {
+        private int _calls;
+
+        public Task<SiloAddress> OnAddActivation(PlacementStrategy strategy, PlacementTarget target, IPlacementContext context) =>
+            target.GrainIdentity.Key.ToString() == "unlucky" && ++_calls == 1
+                ? throw new OrleansException("its silo is not active yet")
+                : Task.FromResult(context.LocalSilo);
+    }
+
+    /// <summary>Stalls the thread that arms the reminder, as a busy machine does.</summary>
+    private sealed class SlowTimers : FakeTimeProvider
+    {
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            Thread.Sleep(dueTime > TimeSpan.FromHours(3) ? 500 : 0);
+            return base.CreateTimer(callback, state, dueTime, period);
+        }
     }
 }
