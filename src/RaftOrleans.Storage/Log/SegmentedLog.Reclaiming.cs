@@ -65,7 +65,9 @@ internal sealed partial class SegmentedLog
             return;
         }
 
-        while (IsTooLong())
+        // Many nearly empty streams take more room than their live data, however often they are written again.
+        int current = _segment;
+        while (FirstNeeded < current && IsTooLong())
         {
             RewriteOldest();
         }

@@ -54,6 +54,28 @@ public sealed class ReclaimingTests
     }
 
     [Fact]
+    public void Reclaiming_ends_although_the_names_of_the_streams_fill_several_files()
+    {
+        CrashingFiles files = new();
+        using SegmentedLog log = SegmentedLog.Open(files, Small);
+        for (int i = 0; i < 200; i++)
+        {
+            log.Stage(Appended($"{i,200}", 1, 1, 0));
+        }
+
+        for (int round = 0; round < 4; round++)
+        {
+            log.ReclaimSoon();
+            log.Commit();
+            log.Stage(Appended("busy", 1 + round, 1, round));
+            log.Commit();
+        }
+
+        Assert.Equal(201, LogRecovery.Run(files).Streams.Count);
+        Assert.InRange(files.List().Count, 1, 10);
+    }
+
+    [Fact]
     public void Live_data_is_not_rewritten_repeatedly()
     {
         CrashingFiles files = new();
