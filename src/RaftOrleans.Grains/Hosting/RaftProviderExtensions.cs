@@ -27,6 +27,11 @@ public static class RaftProviderExtensions
         silo.AddProviderGroups($"grain storage '{name}'", options, [.. layout.InOrderOfCreation]);
         silo.Services.AddSingleton(layout);
         silo.Services.TryAddSingleton<OwnMembership>();
+        if (TransactionGuard.IsNeeded)
+        {
+            silo.Services.TryAddEnumerable(ServiceDescriptor.Singleton<IIncomingGrainCallFilter, TransactionGuard>());
+        }
+
         Array.ForEach(layout.Groups, group => silo.Services.AddSingleton(new LimitedGroup(group, IsTyped: false, options.QuotaOfGroup)));
         silo.Services.AddTransient<IConfigurationValidator>(services => new StorageCircleValidator(
             name, services.GetRequiredService<IOptions<RaftGrainsOptions>>()));

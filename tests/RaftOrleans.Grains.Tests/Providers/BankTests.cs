@@ -13,7 +13,7 @@ public sealed class BankTests(ITestOutputHelper output)
     private const int TransfersBeforeFault = 30;
 
     /// <summary>Long enough for the participants to ask the next activation of a lost transaction manager.</summary>
-    private static readonly TimeSpan SplitTime = TimeSpan.FromSeconds(13);
+    private static readonly TimeSpan SplitTime = TimeSpan.FromSeconds(3);
 
     private readonly int[] _acknowledged = new int[LongTests.Count(2, 25, 50)];
 
@@ -43,11 +43,10 @@ public sealed class BankTests(ITestOutputHelper output)
     }
 
     /// <summary>By default, a participant asks for an outcome after a minute, so each fault would have to last as long.</summary>
-    /// <remarks>It must not ask within the lock timeout of 8 s; see <see cref="EarlyQuestionTests"/>.</remarks>
     internal static void AddBank(ISiloBuilder silo, bool hasRaftDirectory)
     {
         silo.UseTransactions().Services.AddSingleton<Bank>()
-            .Configure<TransactionalStateOptions>(static options => options.RemoteTransactionPingFrequency = TimeSpan.FromSeconds(12));
+            .Configure<TransactionalStateOptions>(static options => options.RemoteTransactionPingFrequency = TimeSpan.FromSeconds(0.5));
         if (hasRaftDirectory)
         {
             silo.AddRaftGrainDirectoryAsDefault();

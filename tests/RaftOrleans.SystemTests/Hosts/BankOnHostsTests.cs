@@ -20,7 +20,7 @@ public sealed class BankOnHostsTests(ITestOutputHelper output)
     {
         // The long form has the default settings, with which a split takes more than a minute.
         string quick =
-            _acknowledged.Length == FewRounds ? "--Raft:LostAfter=3s --Transactions:RemoteTransactionPingFrequency=00:00:12" : "";
+            _acknowledged.Length == FewRounds ? "--Raft:LostAfter=3s --Transactions:RemoteTransactionPingFrequency=00:00:01" : "";
         await using RegisterCluster cluster = new(quick) { HasRaftDirectory = false };
         await cluster.SettledAsync();
         for (int round = 0; round < _acknowledged.Length; round++)

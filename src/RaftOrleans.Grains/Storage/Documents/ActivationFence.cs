@@ -1,4 +1,3 @@
-using System.Runtime.CompilerServices;
 using Orleans.Storage;
 
 namespace RaftOrleans.Grains;
@@ -16,33 +15,41 @@ internal sealed class ActivationFence(IGrainContextAccessor activations, Func<Ta
     private const string JournalAsLog = "Orleans.EventSourcing.LogStorage.LogStateWithMetaData`1";
     private const string JournalAsState = "Orleans.EventSourcing.StateStorage.GrainStateWithMetaData`1";
 
-    /// <summary>The activations that have lost a transactional record, with the refusal of their write.</summary>
-    private readonly ConditionalWeakTable<IGrainContext, InconsistentStateException> _superseded = [];
-
     public static bool Protects<T>() => Kind<T>.Name is Transactional or JournalAsLog or JournalAsState;
 
     /// <exception cref="InconsistentStateException">Another activation has the state.</exception>
-    public async Task<Document> LoadAsync(Func<Task<Document>> read, IDocuments documents, GrainId grain)
+    public async Task<Document> LoadAsync<T>(Func<Task<Document>> read, IDocuments documents, string stateName, GrainId grain)
     {
-        if (ActivationOf(grain) is { } activation && _superseded.TryGetValue(activation, out InconsistentStateException? refusal))
+        // Orleans ends a transactional activation after a conflict, but first loads again, which would fence its successor.
+        IGrainContext? holder = HolderOf<T>(grain);
+        if (holder is not null && HeldRecord.Find(holder, stateName) is { IsLost: true } lost)
         {
-            throw new InconsistentStateException(refusal.Message, refusal.StoredEtag, refusal.CurrentEtag);
+            throw lost.Lost();
         }
 
-        return await DocumentTakeover.LoadAsync(read, requireMember, one => documents.WriteAsync(one.Name, one.Version, one.Content))
+        Document taken = await DocumentTakeover.LoadAsync(read, requireMember, RewriteAsync)
             ?? throw new InconsistentStateException($"the state of {grain} was not loaded, because another activation keeps changing it");
+        if (holder is not null)
+        {
+            new HeldRecord(documents, taken with { Content = default }).AddTo(holder, stateName);
+        }
+
+        return taken;
+
+        Task<long?> RewriteAsync(Document found) => documents.WriteAsync(found.Name, found.Version, found.Content);
     }
 
-    /// <summary>Orleans ends a transactional activation after a conflict, but first loads again, which would fence its successor.</summary>
-    public void NoteConflict<T>(GrainId grain, InconsistentStateException refusal)
+    public void NoteWrite<T>(string stateName, GrainId grain, Task<long?> write)
     {
-        if (Kind<T>.Name == Transactional && ActivationOf(grain) is { } activation)
+        if (HolderOf<T>(grain) is { } holder && HeldRecord.Find(holder, stateName) is { } record)
         {
-            _superseded.AddOrUpdate(activation, refusal);
+            record.LastWrite = write;
         }
     }
 
-    private IGrainContext? ActivationOf(GrainId grain) => activations.GrainContext is { } caller && caller.GrainId == grain ? caller : null;
+    /// <returns>The calling activation, if the state is its own transactional record.</returns>
+    private IGrainContext? HolderOf<T>(GrainId grain) =>
+        Kind<T>.Name == Transactional && activations.GrainContext is { } caller && caller.GrainId == grain ? caller : null;
 
     private static class Kind<T>
     {

@@ -43,7 +43,7 @@ internal sealed class DocumentGrainStorage(
         StateTypes<T>.RequireUnchanged(grainState.State);
         ReadOnlyMemory<byte> bytes = serializer.Serialize(grainState.State).ToMemory();
         (documents as StorageGroups)?.LargeStates?.Note(stateName, grainId, bytes.Length);
-        await ReplaceAsync(nameOf(stateName, grainId), grainId, grainState, bytes);
+        await ReplaceAsync(stateName, grainId, grainState, bytes);
         grainState.RecordExists = true;
     }
 
@@ -54,7 +54,7 @@ internal sealed class DocumentGrainStorage(
         // An empty document hides the state under an earlier name.
         if (!DeletesOnClear || !(await ReadEarlierAsync(stateName, grainId)).IsEmpty)
         {
-            await ReplaceAsync(name, grainId, grainState, default);
+            await ReplaceAsync(stateName, grainId, grainState, default);
         }
         else if (await For(grainState).RemoveAsync(name, VersionOf(grainState.ETag)))
         {
@@ -72,7 +72,7 @@ internal sealed class DocumentGrainStorage(
     private async Task LoadAsync<T>(string stateName, GrainId grain, IGrainState<T> grainState, ActivationFence? fence)
     {
         (IDocuments held, string name) = (For(grainState), nameOf(stateName, grain));
-        Document found = fence is null ? await ReadAsync() : await fence.LoadAsync(ReadAsync, held, grain);
+        Document found = fence is null ? await ReadAsync() : await fence.LoadAsync<T>(ReadAsync, held, stateName, grain);
         (grainState.RecordExists, grainState.ETag) = (!found.Content.IsEmpty, TagOf(found.Version));
         grainState.State = (found.Content.IsEmpty ? default : serializer.Deserialize<T>(new BinaryData(found.Content))) ?? NewState<T>();
         StateTypes<T>.RequireUnchanged(grainState.State);
@@ -84,13 +84,14 @@ internal sealed class DocumentGrainStorage(
         }
     }
 
-    private async Task ReplaceAsync<T>(string name, GrainId grain, IGrainState<T> grainState, ReadOnlyMemory<byte> bytes)
+    private async Task ReplaceAsync<T>(string stateName, GrainId grain, IGrainState<T> grainState, ReadOnlyMemory<byte> bytes)
     {
-        if (await For(grainState).WriteAsync(name, VersionOf(grainState.ETag), bytes) is not { } version)
+        string name = nameOf(stateName, grain);
+        Task<long?> write = For(grainState).WriteAsync(name, VersionOf(grainState.ETag), bytes);
+        Fence?.NoteWrite<T>(stateName, grain, write);
+        if (await write is not { } version)
         {
-            InconsistentStateException refusal = await ChangedAsync(name, grainState.ETag);
-            Fence?.NoteConflict<T>(grain, refusal);
-            throw refusal;
+            throw await ChangedAsync(name, grainState.ETag);
         }
 
         grainState.ETag = TagOf(version);

@@ -1,0 +1,45 @@
+using Orleans.Storage;
+
+namespace RaftOrleans.Grains;
+
+/// <summary>A transactional record as one activation has loaded it. Only that activation's turns use it.</summary>
+internal sealed class HeldRecord(IDocuments documents, Document loaded)
+{
+    /// <summary>Gives the version that the activation holds, or null if another activation has taken the record.</summary>
+    public Task<long?> LastWrite { get; set; } = Task.FromResult<long?>(loaded.Version);
+
+    public bool IsLost => LastWrite is { IsCompletedSuccessfully: true, Result: null };
+
+    /// <summary>The transactions whose commit request the activation is handling.</summary>
+    public HashSet<Guid> Committing { get; } = [];
+
+    /// <summary>The transactions whose participants have asked for the outcome. Only a fault makes them ask.</summary>
+    public HashSet<Guid> Asked { get; } = [];
+
+    /// <returns>Null if the activation has not loaded that state from a Raft storage.</returns>
+    public static HeldRecord? Find(IGrainContext activation, string stateName) =>
+        activation.GetComponent<Dictionary<string, HeldRecord>>()?.GetValueOrDefault(stateName);
+
+    /// <summary>Replaces the record of an earlier load. Orleans breaks all locks before it loads, so no transaction continues.</summary>
+    public void AddTo(IGrainContext activation, string stateName)
+    {
+        Dictionary<string, HeldRecord> all = activation.GetComponent<Dictionary<string, HeldRecord>>() ?? [];
+        all[stateName] = this;
+        activation.SetComponent(all);
+    }
+
+    /// <summary>Proves that no other activation had taken the record when this call began.</summary>
+    /// <exception cref="InconsistentStateException">That is not certain. The exception ends the activation.</exception>
+    public async Task RequireOwnAsync()
+    {
+        long stored = (await documents.ReadAsync(loaded.Name)).Version;
+        Task<long?> write = LastWrite;
+        await ((Task)write).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+        if (!write.IsCompletedSuccessfully || write.Result is null || write.Result < stored)
+        {
+            throw Lost();
+        }
+    }
+
+    public InconsistentStateException Lost() => new($"'{loaded.Name}' may belong to another activation, so this one ends");
+}

@@ -1,0 +1,79 @@
+namespace RaftOrleans.Grains;
+
+/// <summary>Checks the two answers that Orleans' transactions give from memory, where no ETag protects them.</summary>
+/// <remarks>
+/// A manager that does not know a transaction tells the participant to abort, and a participant that does not know it reports its commit.
+/// Either splits the transaction if another activation has it, or if its commit request is still on the way.
+/// </remarks>
+internal sealed class TransactionGuard : IIncomingGrainCallFilter
+{
+    // The library does not depend on the package of these interfaces.
+    private static readonly Type? Manager = Find("ITransactionManagerExtension");
+    private static readonly Type? Participant = Find("ITransactionalResourceExtension");
+
+    /// <summary>An application without that package gets no filter.</summary>
+    public static bool IsNeeded => Manager is not null;
+
+    public Task Invoke(IIncomingGrainCallContext context)
+    {
+        Type? called = context.InterfaceMethod?.DeclaringType;
+        if (called is null || (called != Manager && called != Participant)
+            || context.Request.GetArgument(0) is not string stateName || context.Request.GetArgument(1) is not Guid transaction
+            || HeldRecord.Find(context.TargetContext, stateName) is not { } record)
+        {
+            return context.Invoke();
+        }
+
+        return context.MethodName switch
+        {
+            "PrepareAndCommit" => CommitAsync(context, record, transaction),
+            "Ping" => AnswerAsync(context, record, transaction),
+            "Confirm" => ConfirmAsync(context, record),
+            _ => context.Invoke(),
+        };
+    }
+
+    private static Type? Find(string type) => Type.GetType($"Orleans.Transactions.Abstractions.{type}, Orleans.Transactions");
+
+    private static async Task CommitAsync(IIncomingGrainCallContext call, HeldRecord record, Guid transaction)
+    {
+        if (record.Asked.Remove(transaction))
+        {
+            // Orleans aborts a request whose counts of reads and writes are wrong, frees its lock, and tells the caller.
+            call.Request.SetArgument(2, Activator.CreateInstance(call.Request.GetArgument(2)!.GetType())!);
+        }
+
+        record.Committing.Add(transaction);
+        try
+        {
+            await call.Invoke();
+        }
+        finally
+        {
+            record.Committing.Remove(transaction);
+        }
+    }
+
+    private static async Task AnswerAsync(IIncomingGrainCallContext call, HeldRecord record, Guid transaction)
+    {
+        // The participant hears the outcome when it is decided, or asks again.
+        if (!record.Committing.Contains(transaction))
+        {
+            record.Asked.Add(transaction);
+            await record.RequireOwnAsync();
+            await call.Invoke();
+        }
+    }
+
+    private static async Task ConfirmAsync(IIncomingGrainCallContext call, HeldRecord record)
+    {
+        Task<long?> earlier = record.LastWrite;
+        await call.Invoke();
+
+        // A participant that knows the transaction writes, so the usual confirmation needs no read.
+        if (record.LastWrite == earlier || await record.LastWrite is null)
+        {
+            await record.RequireOwnAsync();
+        }
+    }
+}
