@@ -133,6 +133,7 @@ internal sealed partial class Founding
 
         if (view.IsCommitted)
         {
+            await process.RequireAdmissionAsync(cancellationToken);
             await RestartAsync(view.MemberOf(number), number, notice: null, cancellationToken);
         }
         else

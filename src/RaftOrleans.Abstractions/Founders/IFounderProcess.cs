@@ -45,6 +45,9 @@ internal interface IFounderProcess
     /// <summary>Stops the node, and deletes what it has stored.</summary>
     Task RemoveNodeAsync(NodeId node);
 
+    /// <exception cref="FoundingRefusedException">The cluster would refuse this silo, so it must not become a voter.</exception>
+    Task RequireAdmissionAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
     /// <summary>Deletes what the earlier incarnations of a node have stored.</summary>
     Task DropEarlierDisksAsync(NodeId node) => Task.CompletedTask;
 

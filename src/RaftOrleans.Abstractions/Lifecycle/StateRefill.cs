@@ -71,9 +71,8 @@ internal static class StateRefill
     public static StorageWrite WriteFor(PersistentState log, Snapshot state)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(state.Last.Index, log.LogBase.Index, nameof(state));
-        bool continues = log.LogContinues(state.Last);
-        HardState promises = state.Last.Term > log.HardState.Term ? new HardState(state.Last.Term, NodeId.None) : log.HardState;
-        return new StorageWrite(1, promises, state, continues ? null : new LogStart(state.Last, IsReset: true), 0, []);
+        LogStart? start = log.LogContinues(state.Last) ? null : new LogStart(state.Last, IsReset: true);
+        return new StorageWrite(1, log.PromisesBeside(state.Last), state, start, 0, []);
     }
 
     private static async Task<Snapshot?> CopyAsync(IRefillSite site, NodeId peer, StateOffer offer, Func<bool> isWanted)

@@ -24,6 +24,9 @@ public sealed record PersistentState(HardState HardState, Snapshot? Snapshot, Lo
 
     /// <summary>Whether the log has the last entry of a snapshot. Otherwise it belongs to another history.</summary>
     internal bool LogContinues(LogPosition last) => LogBase == last || Entries.Any(entry => entry.Position == last);
+
+    /// <summary>Term and vote beside a snapshot that may be ahead of the log. The node has promised nothing in a later term.</summary>
+    internal HardState PromisesBeside(LogPosition last) => last.Term > HardState.Term ? new HardState(last.Term, NodeId.None) : HardState;
 }
 
 /// <summary>What a node must remember across a crash besides its log (paper, figure 2, 'persistent state').</summary>

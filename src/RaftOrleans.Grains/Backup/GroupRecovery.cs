@@ -13,7 +13,7 @@ internal sealed class GroupRecovery(string name, GroupRecord? record, IReadOnlyL
 
     public List<string> Losses { get; } = [];
 
-    /// <summary>The copies that a restore has replaced.</summary>
+    /// <summary>The copies that a restore or a later snapshot has replaced.</summary>
     public List<string> Unused { get; } = [];
 
     /// <param name="copies">Of one history.</param>
@@ -65,36 +65,22 @@ internal sealed class GroupRecovery(string name, GroupRecord? record, IReadOnlyL
 
     private static NodeRemains LongestOf(List<NodeRemains> history) => history.MaxBy(static node => node.Reach)!;
 
-    /// <summary>Whether two copies are of one history: by their lives, their snapshots and their entries.</summary>
-    private static Cover Compare(NodeRemains one, NodeRemains other)
+    /// <summary>Whether a copy has all writes of another. If a snapshot has replaced these, the past of their directories decides.</summary>
+    private Cover Holds(NodeRemains holder, NodeRemains copy)
     {
-        (NodeRemains ahead, NodeRemains behind) = one.Committed.Index >= other.Committed.Index ? (one, other) : (other, one);
-        if (Coverage.Of(new CopyHistory(ahead.Life, ahead.Committed), new CopyMark(behind.Life, behind.Committed)) == Cover.No)
-        {
-            return Cover.No;
-        }
-
-        return CompareLogs(other, one) == Cover.No ? Cover.No : CompareLogs(one, other);
+        Cover cover = Coverage.ByContent(holder.History, copy.Mark);
+        return cover == Cover.Unknown ? DirectoryOf(holder).SharesPastWith(DirectoryOf(copy)) : cover;
     }
 
-    /// <summary>A term has one leader, so a log that has an entry of it has all earlier entries of that term too.</summary>
-    private static Cover CompareLogs(NodeRemains one, NodeRemains other)
+    /// <summary>Whether two copies are of one history.</summary>
+    private Cover Compare(NodeRemains one, NodeRemains other)
     {
-        CopyHistory own = CopyHistory.Of(one.Life, one.Committed, one.Runs);
-        Dictionary<long, long> endOfTerm = [];
-        foreach (LogEntry entry in one.Runs.SelectMany(static run => run))
-        {
-            endOfTerm[entry.Term] = entry.Index;
-        }
-
-        // Before a gap in a damaged log, entries may stand that a lost frame has replaced.
-        bool hasGaps = one.Runs.Count > 1;
-        LogEntry? shared = other.Runs.SelectMany(static run => run).Reverse().FirstOrDefault(entry => own.EntryAt(entry.Index) is { } held
-            && (held.Term == entry.Term || (!hasGaps && entry.Index <= endOfTerm.GetValueOrDefault(entry.Term))));
-        return Coverage.Of(own, shared is null ? new CopyMark(other.Life) : CopyMark.Of(other.Life, shared));
+        bool haveParted = DirectoryOf(one).SharesPastWith(DirectoryOf(other)) == Cover.No
+            && Holds(one, other) != Cover.Yes && Holds(other, one) != Cover.Yes;
+        return haveParted ? Cover.No : CopyComparison.Of(one, other);
     }
 
-    private static Cover Compare(List<NodeRemains> one, List<NodeRemains> other)
+    private Cover Compare(List<NodeRemains> one, List<NodeRemains> other)
     {
         Cover[] pairs = [.. one.SelectMany(_ => other, Compare)];
         return pairs.Contains(Cover.No) ? Cover.No : pairs.FirstOrDefault(static pair => pair == Cover.Yes, Cover.Unknown);
@@ -122,8 +108,7 @@ internal sealed class GroupRecovery(string name, GroupRecord? record, IReadOnlyL
     {
         IEnumerable<LogPosition> ends = copy.Runs.SelectMany(static run => run.TakeLast(1)).Select(static entry => entry.Position);
         return copy.Source != preferred && history.Exists(node => node.Source == preferred
-            && ends.Append(copy.Committed).Any(end => Outranks(end, node))
-            && Coverage.Of(CopyHistory.Of(copy.Life, copy.Committed, copy.Runs), node.Mark) == Cover.No);
+            && ends.Append(copy.Committed).Any(end => Outranks(end, node)) && Holds(copy, node) != Cover.Yes);
     }
 
     private List<NodeRemains>? Choose(List<List<NodeRemains>> histories)
@@ -165,6 +150,15 @@ internal sealed class GroupRecovery(string name, GroupRecord? record, IReadOnlyL
         {
             Losses.Add($"the last writes in {overruled.Source}, up to entry {overruled.Mark.Last.Index}, are left out, because another copy"
                 + " overrules them. They were acknowledged only if older files were put back. To take them, name it with --prefer");
+        }
+
+        foreach (NodeRemains older in chosen.Where(node => node.Place != copy.Place && node.Mark.Last.Index < saved.Base.Index))
+        {
+            if (!chosen.Exists(holder => holder != older && Holds(holder, older) == Cover.Yes))
+            {
+                Unused.Add($"the data in {older.Source}, up to entry {older.Reach}, is left out, because a later snapshot replaces it."
+                    + " It has other writes only if older files were put back. To take it instead, name it with --prefer");
+            }
         }
 
         if (IsDeleted(chosen))

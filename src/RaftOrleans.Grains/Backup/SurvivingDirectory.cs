@@ -11,6 +11,8 @@ internal sealed record SurvivingDirectory(DirectorySalvage Files, bool IsNamed, 
     /// <summary>The name of a control's record in <see cref="ClusterDocuments"/>, without the name of its group.</summary>
     public const string ControlPrefix = "raft-control/group/";
 
+    private readonly Dictionary<string, Cover> _pasts = new(StringComparer.Ordinal);
+
     public string Place => Files.Place;
 
     /// <summary>Empty if the files do not say it. A silo that is alone has it only in the shared mark, which is in its files too.</summary>
@@ -55,8 +57,54 @@ internal sealed record SurvivingDirectory(DirectorySalvage Files, bool IsNamed, 
         Files.Nodes.FindAll(static node => node is { Life: Coverage.UnknownLife, Group: not null }).ForEach(InferLife);
     }
 
+    /// <summary>The disk of the silo's own founder, if it has entries.</summary>
+    public static NodeRemains? FounderIn(DirectorySalvage files) =>
+        files.Nodes.Find(static node => node is { Group: ClusterView.Founders, Mark.Last.Index: > 0 } && node.Source == node.Place);
+
+    /// <summary>Whether both logs have one past. Older files that were put back begin a second one, for all their groups at once.</summary>
+    public Cover SharesPastWith(SurvivingDirectory other)
+    {
+        if (Place == other.Place)
+        {
+            return Cover.Yes;
+        }
+
+        if (!_pasts.TryGetValue(other.Place, out Cover past))
+        {
+            past = EitherOf(Files.Runs.Continues(other.Files.Runs), other.Files.Runs.Continues(Files.Runs));
+            _pasts[other.Place] = past = past == Cover.Unknown ? CompareFounders(other) : past;
+        }
+
+        return past;
+    }
+
     public bool IsEarlierCopyOf(SurvivingDirectory other) =>
         !other.IsSetAside && Files.Log is not null && Files.Log == other.Files.Log && Files.LastFrame < other.Files.LastFrame;
+
+    private static Cover EitherOf(Cover one, Cover other) => (one, other) switch
+    {
+        (Cover.Yes, _) or (_, Cover.Yes) => Cover.Yes,
+        (Cover.No, Cover.No) => Cover.No,
+        _ => Cover.Unknown,
+    };
+
+    /// <summary>The founders write every few seconds, and keep their entries for hours.</summary>
+    private Cover CompareFounders(SurvivingDirectory other)
+    {
+        if (FounderIn(Files) is not { } own || FounderIn(other.Files) is not { } others)
+        {
+            return Cover.Unknown;
+        }
+
+        // A later leader may have replaced a last entry, so only the comparison of both logs can prove two pasts.
+        if (CopyComparison.Of(own, others) == Cover.No)
+        {
+            return Cover.No;
+        }
+
+        Cover ends = EitherOf(Coverage.ByContent(own.History, others.Mark), Coverage.ByContent(others.History, own.Mark));
+        return ends == Cover.Yes ? Cover.Yes : Cover.Unknown;
+    }
 
     /// <summary>The disk of an earlier release has no life, but a record in the same log may name its member.</summary>
     private void InferLife(NodeRemains node)

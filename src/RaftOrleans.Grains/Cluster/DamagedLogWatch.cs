@@ -11,7 +11,8 @@ internal sealed partial class DamagedLogWatch(
     SiloPosts posts,
     SiloGate gate,
     ILogger<DamagedLogWatch> logger,
-    [Clock] TimeProvider time)
+    [Clock] TimeProvider time,
+    FoundingGroup? founders = null)
     : SiloWorker(time)
 {
     private static readonly TimeSpan MaxPause = TimeSpan.FromMinutes(1);
@@ -36,17 +37,19 @@ internal sealed partial class DamagedLogWatch(
     private static bool HoldsData(string? group) =>
         group is not null && !group.Contains('@', StringComparison.Ordinal) && BackupSites.IsSaved(group);
 
-    private static Content Read(string directory)
+    internal static Content Read(string directory)
     {
         using DirectorySalvage files = new([directory], ReadableFile.OpenShared);
         (List<NodeRemains> nodes, string? doubt) = files.ReadEnds();
+
+        // A lost frame may have had the only write of a group.
         HashSet<(string, CopyMark)> copies =
         [
             .. from node in nodes
-               where HoldsData(node.Group) && (node.Mark.Last.Index > 0 || node.Life == Coverage.UnknownLife)
+               where HoldsData(node.Group) && (node.Mark.Last.Index > 0 || node.Life == Coverage.UnknownLife || files.HasGaps)
                select (node.Group!, node.Mark),
         ];
-        return new Content(files.Log, copies, doubt);
+        return new Content(files.Log, copies, SurvivingDirectory.FounderIn(files)?.Mark, doubt);
     }
 
     private async Task SettleAsync(string directory, CancellationToken stop)
@@ -106,6 +109,7 @@ internal sealed partial class DamagedLogWatch(
 
         ClusterView view = await cluster.SurveyAsync();
         bool isSafe = view.Doubt is null && view.Groups.All(static group => group.IsHeldByMajority);
+        string? unproven = null;
         foreach ((string group, CopyMark copy) in content.Copies)
         {
             if (copy.Life == Coverage.UnknownLife)
@@ -113,20 +117,32 @@ internal sealed partial class DamagedLogWatch(
                 return (Cover.Unknown, $"an earlier release wrote it, so it may be of another life of group '{group}'");
             }
 
-            Cover cover = await CompareAsync(group, copy, view);
+            Cover? cover = await CompareAsync(group, copy, view);
             if (cover == Cover.No)
             {
-                return (cover, $"it has data that group '{group}' lacks");
+                return (Cover.No, $"it has data that group '{group}' lacks");
             }
 
-            isSafe &= cover == Cover.Yes;
+            isSafe &= cover is not null;
+            unproven ??= cover == Cover.Unknown ? group : null;
         }
 
         IsWaiting = !isSafe;
-        return (isSafe ? Cover.Yes : Cover.Unknown, null);
+        if (!isSafe || unproven is null)
+        {
+            return (isSafe ? Cover.Yes : Cover.Unknown, null);
+        }
+
+        return await CompareFoundersAsync(content) switch
+        {
+            null => (Cover.Unknown, null),
+            Cover.Yes => (Cover.Yes, null),
+            _ => (Cover.Unknown, $"group '{unproven}' has replaced these entries by a snapshot, so they cannot be compared"),
+        };
     }
 
-    private async Task<Cover> CompareAsync(string name, CopyMark copy, ClusterView view)
+    /// <returns>Null if the group cannot compare it yet.</returns>
+    private async Task<Cover?> CompareAsync(string name, CopyMark copy, ClusterView view)
     {
         // A restore may only bridge the time until the damaged log is recovered, so it does not release that log.
         CopyHistory present = await disks.HistoryOf(name) with { Replaced = [] };
@@ -138,9 +154,13 @@ internal sealed partial class DamagedLogWatch(
         _seenAlive.Add((name, copy.Life));
         return gate.Gate.Active >= ClusterVersions.Lives && view.Find(name) is { IsHeldByMajority: true } group
             && group.Members.FirstOrDefault(member => member.Id == group.Leader)?.Silo is { } silo && posts.Find(silo) is { } post
-            ? (Cover)await post.Covers(GrainKeys.Of(name, group.Leader), copy.Life, copy.Last.Index, copy.Last.Term, copy.Fingerprint)
-            : Cover.Unknown;
+            ? (Cover?)await post.Covers(GrainKeys.Of(name, group.Leader), copy.Life, copy.Last.Index, copy.Last.Term, copy.Fingerprint)
+            : null;
     }
+
+    /// <summary>The founders write every few seconds. If they have their last entry of the log, no older files were put back.</summary>
+    private async Task<Cover?> CompareFoundersAsync(Content content) =>
+        content.Founder is { Last.Index: > 0 } copy && founders?.Node is { } node ? await node.CoversAsync(copy) : Cover.Unknown;
 
     [LoggerMessage(Level = LogLevel.Information, Message = "The damaged log in {Directory} is deleted, because a majority holds its data")]
     private partial void LogDeleted(string directory);
@@ -152,5 +172,5 @@ internal sealed partial class DamagedLogWatch(
     [LoggerMessage(Level = LogLevel.Warning, Message = "The damaged log in {Directory} cannot be compared with the cluster yet: {Reason}")]
     private partial void LogDelayed(string directory, string reason);
 
-    private sealed record Content(Guid? Log, HashSet<(string Group, CopyMark Copy)> Copies, string? Doubt);
+    internal sealed record Content(Guid? Log, HashSet<(string Group, CopyMark Copy)> Copies, CopyMark? Founder, string? Doubt);
 }

@@ -58,8 +58,8 @@ internal sealed class SiloPost(
 
     public Task DropNode(string group, NodeId node) => Task.Run(() => local.DropAsync(group, node));
 
-    public Task<int> Covers(string node, long life, long index, long term, long? fingerprint) => Task.Run(async () =>
-        (int)(nodes.Find(node) is { } leader ? await leader.CoversAsync(new(life, new(index, term), fingerprint)) : Cover.Unknown));
+    public Task<int?> Covers(string node, long life, long index, long term, long? fingerprint) => Task.Run(async () =>
+        nodes.Find(node) is { } leader ? (int?)await leader.CoversAsync(new(life, new(index, term), fingerprint)) : null);
 
     public Task RepairSeat(NodeRepair repair) => Task.Run(() => local.RepairSeatAsync(repair));
 

@@ -48,9 +48,9 @@ internal interface ISiloPost : IGrainService
     Task DropNode(string group, NodeId node);
 
     /// <summary>Compares a <see cref="CopyMark"/> with the log of a leader, from <see cref="ClusterVersions.Lives"/> on.</summary>
-    /// <returns>A <see cref="Cover"/>.</returns>
+    /// <returns>A <see cref="Cover"/>; null if the node cannot compare it yet.</returns>
     [Alias("Covers")]
-    Task<int> Covers(string node, long life, long index, long term, long? fingerprint);
+    Task<int?> Covers(string node, long life, long index, long term, long? fingerprint);
 
     /// <summary>Carries out a repair of the founding group whose target is this silo.</summary>
     [ResponseTimeout(LongTimeout.Text)]

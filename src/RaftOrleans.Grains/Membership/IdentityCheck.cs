@@ -40,15 +40,18 @@ internal sealed class IdentityCheck(SiloGate gate, IOptions<RaftGrainsOptions> o
             return RefusalOf(facts);
         }
 
+        founders.FindRefusal = AskClusterAsync;
         try
         {
             return RefusalOf(facts with { OriginalAt = await founders.FindOwnLogAsync(facts.Files.Places, cancellation) })
-                ?? (await founders.AnswersWithoutThisSiloAsync(cancellation) ? await DecideAsync(await FindPlacesAsync(cancellation), null, cancellation) : null);
+                ?? (await founders.AnswersWithoutThisSiloAsync(cancellation) ? await AskClusterAsync(cancellation) : null);
         }
         catch (IOException)
         {
             return null;
         }
+
+        async Task<string?> AskClusterAsync(CancellationToken token) => await DecideAsync(await FindPlacesAsync(token), null, token);
 
         static string? RefusalOf(IdentityFacts facts) => IdentityJudge.Judge(facts, IdentityRules.Correct).Refusal;
     }
@@ -80,6 +83,7 @@ internal sealed class IdentityCheck(SiloGate gate, IOptions<RaftGrainsOptions> o
             IdentityRecord own = (await ReadLocalAsync()).Own with { Places = _places! };
             await gate.AskSharedAsync(shared => KeepAsync(shared, NameOf(own.Silo!), new IdentityRecord { Silo = own.Silo, Log = own.Log }), cancellation);
             await KeepAsync(new LogDocuments(_log), OwnName, own);
+            await LogRuns.RecordAsync(_log);
         }
 
         return refusal;

@@ -18,20 +18,13 @@ internal sealed partial class NodeServer
     private long GroupLife => _life.Member is { } member ? Coverage.LifeOf(member.Identity) : Coverage.UnknownLife;
 
     /// <summary>Compares a copy with the committed entries. May be called from any thread.</summary>
-    /// <returns>Unknown if the node does not lead, or has not committed the last entry of the copy yet.</returns>
-    public async Task<Cover> CoversAsync(CopyMark copy)
+    /// <returns>Null if the node does not lead, or has not committed the last entry of the copy yet.</returns>
+    public async Task<Cover?> CoversAsync(CopyMark copy)
     {
         await _turns;
-        if (Core is not { Role: Role.Leader, Log: var log } core || core.CommitIndex < Math.Min(copy.Last.Index, log.LastIndex))
-        {
-            return Cover.Unknown;
-        }
-
-        CopyHistory own = new(GroupLife, log.Base)
-        {
-            EntryAt = index => index >= log.FirstIndex && index <= log.LastIndex ? log[index] : null,
-        };
-        return Coverage.Of(own, copy);
+        return Core is { Role: Role.Leader, Log: var log } core && core.CommitIndex >= Math.Min(copy.Last.Index, log.LastIndex)
+            ? Coverage.ByContent(CopyHistory.Of(GroupLife, log), copy)
+            : null;
     }
 
     /// <summary>See <see cref="RaftNode.TrimLog"/>. May be called from any thread.</summary>

@@ -38,7 +38,7 @@ internal sealed partial class FileDisks(WriteAheadLog log, IDocuments shared, IL
     /// <param name="moving">See <see cref="FileNodeStorage.Moving"/>.</param>
     public INodeStorage Of(
         string node, int member, StateHome? home = null, Action<long>? moving = null, long life = 0) => new RememberedDisk(
-        new FileNodeStorage(log, node, member) { Home = home, Moving = moving, Life = life },
+        new FileNodeStorage(log, node, member) { Home = home, Moving = moving, Life = life, Kept = ReportKept },
         new DiskClaim(shared, node, new DiskNote(member, log.Id), isComplete, LifecycleRules.Correct),
         this,
         node,
@@ -52,10 +52,8 @@ internal sealed partial class FileDisks(WriteAheadLog log, IDocuments shared, IL
     public async Task DropAsync(string node, int member)
     {
         (string group, _) = GrainKeys.Parse(node);
-        Array.ForEach(await new FileNodeStorage(log, node).ClearAsync(lastOwner: member, await HistoryOf(group)), ReportKept);
+        await new FileNodeStorage(log, node) { Kept = ReportKept }.ClearAsync(lastOwner: member, await HistoryOf(group));
     }
-
-    public void ReportKept(string disk) => LogKept(Logger, disk, log.Path);
 
     /// <summary>The disk of a member, also if it is set aside; empty if this silo has none.</summary>
     public Task<PersistentState> ReadAsync(string node, int member) => new FileNodeStorage(log, node, member).ReadOwnAsync();
@@ -104,9 +102,11 @@ internal sealed partial class FileDisks(WriteAheadLog log, IDocuments shared, IL
     /// <summary>The document with the name of the silo that has a log.</summary>
     public static string NameOf(Guid log) => $"log/{log:N}";
 
+    private void ReportKept(string disk) => LogKept(Logger, disk, log.Path);
+
     [LoggerMessage(Level = LogLevel.Warning, Message =
         "A disk may have data that its group lacks, so it is kept as {Disk}. To see or delete it, run: raft kept {Directory}")]
-    private static partial void LogKept(ILogger logger, string disk, string directory);
+    public static partial void LogKept(ILogger logger, string disk, string directory);
 }
 
 /// <summary>A node's disk in the files of one silo, which opens only through a <see cref="DiskClaim"/>.</summary>
@@ -134,13 +134,7 @@ internal sealed class RememberedDisk(FileNodeStorage disk, DiskClaim claim, File
 
     public Task<long?> FindLifeAsync() => disk.FindLifeAsync();
 
-    public async Task KeepOtherLifeAsync()
-    {
-        if (await disk.KeepOtherLifeAsync() is { } kept)
-        {
-            all.ReportKept(kept);
-        }
-    }
+    public Task KeepOtherLifeAsync() => disk.KeepOtherLifeAsync();
 
     public async Task<bool> IsEmptyAsync() => await disk.PeekAsync() == default;
 

@@ -17,9 +17,13 @@ internal static class RecoveryFiles
     /// <summary>The recovery that waits beside the log of a silo; null if there is none, or if the silo has no files.</summary>
     public static string? FindArchive(WriteAheadLog? log) => log is null ? null : FindArchive(log.Path);
 
-    /// <summary>Where the log of the lost cluster is. A log beside an archive that was never restored belongs to a start that has failed.</summary>
-    public static string FindOldLog(string directory) => FindArchive(directory) is null ? directory
-        : Directory.GetDirectories(directory, $"{AsidePrefix}*").Where(HasLog).Max(StringComparer.Ordinal) ?? directory;
+    /// <summary>Where the log of the lost cluster is.</summary>
+    /// <remarks>A log beside an archive belongs to a start that has failed, unless the last recovery was restored.</remarks>
+    public static string FindOldLog(string directory) =>
+        FindArchive(directory) is not null && FindLastAside(directory) is { } old
+            && !File.Exists(Path.Combine(old, KeptFiles.RestoredArchive))
+            ? old
+            : directory;
 
     /// <summary>Ends a recovery that was interrupted, before the log of a directory is opened.</summary>
     public static void Continue(string directory)
@@ -34,13 +38,19 @@ internal static class RecoveryFiles
     /// <returns>The subdirectory with the log of the lost cluster.</returns>
     public static string SetLogAside(IStorageFiles files)
     {
-        string prefix = FindOldLog(files.Path) == files.Path ? AsidePrefix : KeptFiles.FailedStart;
-        string aside = NameAfter(Path.Combine(files.Path, PendingName), prefix);
-        KeptFiles.MoveLog(files, aside, alsoMoved: DamagedLog.MarkName);
-        if (FindArchive(files.Path) is not null)
+        bool isFailedStart = FindOldLog(files.Path) != files.Path;
+        string aside = NameAfter(Path.Combine(files.Path, PendingName), isFailedStart ? KeptFiles.FailedStart : AsidePrefix);
+
+        // The order keeps the answer of FindOldLog after a crash.
+        if (isFailedStart)
         {
-            // The earlier recovery may have read directories that are gone by now.
-            files.Rename(ArchiveName, Path.Combine(aside, ArchiveName));
+            KeptFiles.MoveLog(files, aside, alsoMoved: DamagedLog.MarkName);
+            MoveArchive(files, aside);
+        }
+        else
+        {
+            MoveArchive(files, aside);
+            KeptFiles.MoveLog(files, aside, alsoMoved: DamagedLog.MarkName);
         }
 
         File.Move(Path.Combine(files.Path, PendingName), Path.Combine(files.Path, ArchiveName), overwrite: true);
@@ -55,6 +65,19 @@ internal static class RecoveryFiles
         string kept = Path.Combine(FindOldLog(Path.GetDirectoryName(archive)!), KeptFiles.RestoredArchive);
         File.Move(archive, kept, overwrite: true);
         return kept;
+    }
+
+    private static string? FindLastAside(string directory) =>
+        Directory.GetDirectories(directory, $"{AsidePrefix}*").Where(HasLog).Max(StringComparer.Ordinal);
+
+    /// <summary>An earlier recovery may have read directories that are gone by now, so its archive stays.</summary>
+    private static void MoveArchive(IStorageFiles files, string aside)
+    {
+        if (FindArchive(files.Path) is not null)
+        {
+            files.CreateDirectory(aside);
+            files.Rename(ArchiveName, Path.Combine(aside, ArchiveName));
+        }
     }
 
     private static bool HasLog(string directory) => Directory.EnumerateFiles(directory).Any(static path => DamagedLog.IsOfLog(Path.GetFileName(path)));

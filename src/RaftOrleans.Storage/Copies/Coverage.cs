@@ -39,6 +39,14 @@ internal static class Coverage
         return knowsLives ? When(held == copy.Last || (held.Index > copy.Last.Index && held.Term >= copy.Last.Term)) : Cover.Unknown;
     }
 
+    /// <summary>The same for a holder that may have continued from older files. A snapshot then proves nothing by its position.</summary>
+    public static Cover ByContent(CopyHistory holder, CopyMark copy)
+    {
+        Cover cover = Of(holder, copy);
+        bool isProven = copy.Last.Index == 0 || (copy.Fingerprint is not null && holder.EntryAt(copy.Last.Index) is not null);
+        return cover == Cover.Yes && !isProven ? Cover.Unknown : cover;
+    }
+
     private static Cover When(bool covers) => covers ? Cover.Yes : Cover.No;
 }
 
@@ -62,6 +70,9 @@ internal sealed record CopyHistory(long Life, LogPosition Base)
 
     /// <summary>A whole life of a group, as a majority holds it.</summary>
     public static CopyHistory AllOf(long life) => new(life, new LogPosition(long.MaxValue, long.MaxValue));
+
+    public static CopyHistory Of(long life, RaftLog log) =>
+        new(life, log.Base) { EntryAt = index => index >= log.FirstIndex && index <= log.LastIndex ? log[index] : null };
 
     /// <param name="runs">Each is without gaps. A later one overrules an earlier one.</param>
     public static CopyHistory Of(long life, LogPosition start, IReadOnlyList<IReadOnlyList<LogEntry>> runs) => new(life, start)

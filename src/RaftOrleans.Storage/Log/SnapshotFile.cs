@@ -31,6 +31,9 @@ internal static class SnapshotFile
 
     public static bool IsTemporary(string name) => name.EndsWith(".snapshot.tmp", StringComparison.Ordinal);
 
+    /// <summary>The bytes of a header that have the checksum of a piece.</summary>
+    public static Span<byte> ChecksumIn(byte[] header, long piece) => header.AsSpan((int)(FixedSize + (piece * sizeof(uint))));
+
     /// <summary>The header for so many bytes of content, with room for the checksums.</summary>
     public static byte[] NewHeader(long length)
     {
@@ -127,7 +130,7 @@ internal static class SnapshotFile
             ReadSectors(files, name, file, () => file.ReadAtLeast(chunk, chunk.Length));
             for (int start = 0; start < chunk.Length; start += PieceSize, piece++)
             {
-                uint checksum = BinaryPrimitives.ReadUInt32LittleEndian(header.AsSpan((int)(FixedSize + (piece * sizeof(uint)))));
+                uint checksum = BinaryPrimitives.ReadUInt32LittleEndian(ChecksumIn(header, piece));
                 if (Checksum.Compute(chunk.AsSpan(start, Math.Min(PieceSize, chunk.Length - start))) != checksum)
                 {
                     throw Damaged(files, name, offset + start, $"a checksum of the {PieceSize} bytes from there on does not match");

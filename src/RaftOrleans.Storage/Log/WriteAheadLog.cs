@@ -53,7 +53,7 @@ public sealed partial class WriteAheadLog : IDisposable
             (_log, EarlierDamage) = (Read(), damage.Message);
         }
 
-        Id = _log.Id;
+        (Id, FrameAtOpening) = (_log.Id, _log.LastSequence);
         Stores = new StateStores(memory => StateEngines.Load(new EngineSetup(StoreDirectory, memory, IsReadOnly: false))) { FindRefusal = FindForeignFiles };
         (files as OwnFiles)?.Claim(Id);
         _writer = new Thread(Write) { Name = "raft write-ahead log", IsBackground = true };
@@ -71,6 +71,9 @@ public sealed partial class WriteAheadLog : IDisposable
 
     /// <summary>The options of the log.</summary>
     public WriteAheadLogOptions Options => _options;
+
+    /// <summary>See <see cref="LogRuns"/>.</summary>
+    internal long FrameAtOpening { get; }
 
     /// <summary>Whether snapshots and stores get a <see cref="CopyLabel"/> with their life, which earlier releases cannot read.</summary>
     internal Func<bool> WritesLabels { get; set; } = static () => false;

@@ -40,13 +40,20 @@ internal static class EarlierDisks
     }
 
     /// <summary>Frees the name of a disk.</summary>
-    public static void SetAside(SegmentedLog files, StreamState disk)
+    /// <returns>The new name of the disk whose place it takes; null if a place was free.</returns>
+    public static string? SetAside(SegmentedLog files, StreamState disk)
     {
         string[] names = NamesOf(disk.Name);
-        if (HasData(disk) && names.Length > 0)
+        if (!HasData(disk) || names.Length == 0)
         {
-            files.StageMove(disk, names[PlaceAmong(Array.ConvertAll(names, name => files.Find(name)?.Head.Owner))]);
+            return null;
         }
+
+        // No majority has replaced that disk yet, or it would be gone.
+        string place = names[PlaceAmong(Array.ConvertAll(names, name => files.Find(name)?.Head.Owner))];
+        string? kept = files.Find(place) is { } earlier ? Drop(files, earlier, CopyHistory.AllOf(Coverage.UnknownLife)) : null;
+        files.StageMove(disk, place);
+        return kept;
     }
 
     /// <summary>All disks of a node, with the present one first.</summary>

@@ -31,6 +31,9 @@ public sealed class FileNodeStorage(WriteAheadLog log, string stream, int owner 
     /// <summary>Is told the bytes of a state that is about to move to the other engine, which takes a while.</summary>
     internal Action<long>? Moving { get; init; }
 
+    /// <summary>Is told the new name of a disk that is kept instead of deleted, on the thread of the log.</summary>
+    internal Action<string>? Kept { get; init; }
+
     /// <inheritdoc/>
     public async Task<PersistentState> OpenAsync()
     {
@@ -117,17 +120,22 @@ public sealed class FileNodeStorage(WriteAheadLog log, string stream, int owner 
 
     /// <summary>Removes the disks of the members up to <paramref name="lastOwner"/>, with those that are set aside. Nothing else deletes a disk.</summary>
     /// <inheritdoc cref="EarlierDisks.Drop" path="/param"/>
-    /// <returns>The new names of the disks that the successor does not cover.</returns>
-    internal Task<string[]> ClearAsync(int lastOwner, CopyHistory? successor = null) => log.AskAsync<string[]>(files =>
-    [
-        .. EarlierDisks.Of(files, stream).Where(disk => disk.Head.Owner <= lastOwner)
-            .Select(disk => EarlierDisks.Drop(files, disk, successor)).OfType<string>(),
-    ]);
+    internal Task ClearAsync(int lastOwner, CopyHistory? successor = null) => log.AskAsync(files =>
+    {
+        foreach (StreamState disk in EarlierDisks.Of(files, stream).Where(disk => disk.Head.Owner <= lastOwner))
+        {
+            Report(EarlierDisks.Drop(files, disk, successor));
+        }
+
+        return true;
+    });
 
     /// <summary>Frees the name of the node from a disk of another life.</summary>
-    /// <inheritdoc cref="EarlierDisks.Drop" path="/returns"/>
-    internal Task<string?> KeepOtherLifeAsync() => log.AskAsync(files =>
-        Find(files) is { } disk && disk.Head.Life != Life ? EarlierDisks.Drop(files, disk, CopyHistory.AllOf(Life)) : null);
+    internal Task KeepOtherLifeAsync() => log.AskAsync(files =>
+    {
+        Report(Find(files) is { } disk && disk.Head.Life != Life ? EarlierDisks.Drop(files, disk, CopyHistory.AllOf(Life)) : null);
+        return true;
+    });
 
     /// <summary>The life that the disk belongs to; null if this member has never opened it.</summary>
     internal Task<long?> FindLifeAsync() => log.AskAsync(files => Find(files)?.Head.Life);
@@ -156,6 +164,14 @@ public sealed class FileNodeStorage(WriteAheadLog log, string stream, int owner 
 
     /// <summary>The stream; null if only an earlier member has used it.</summary>
     private StreamState? Find(SegmentedLog files) => files.Find(stream) is { } state && state.Head.Owner >= owner ? state : null;
+
+    private void Report(string? kept)
+    {
+        if (kept is not null)
+        {
+            Kept?.Invoke(kept);
+        }
+    }
 
     private StreamState ExistingOf(SegmentedLog files) =>
         files.Find(stream) is { Head.Snapshot: not null } state && state.Head.Owner == owner
@@ -201,7 +217,7 @@ public sealed class FileNodeStorage(WriteAheadLog log, string stream, int owner 
         {
             if (state is not null)
             {
-                EarlierDisks.SetAside(files, state);
+                Report(EarlierDisks.SetAside(files, state));
             }
 
             files.Stage(new StreamChange(stream, new StreamHead(incarnation, owner, default, default, 0, null, Life)) { IsWhole = true });

@@ -40,6 +40,8 @@ internal sealed class DirectorySalvage : IDisposable
 
     public Dictionary<string, ReadOnlyMemory<byte>> Documents { get; private set; } = new(StringComparer.Ordinal);
 
+    public LogRuns Runs => field ??= new(LogRuns.Parse(Documents.GetValueOrDefault(LogRuns.Document)), LastFrame, HasGaps);
+
     public List<string> Damages { get; } = [];
 
     /// <summary>The stores and snapshots that may have data of an unknown node.</summary>
@@ -65,7 +67,11 @@ internal sealed class DirectorySalvage : IDisposable
         {
             if (CopyLabel.Read(path, _open) is { } label)
             {
-                ends.Add(new NodeRemains(label.Stream, Place) { Life = FindOwner(label)?.Life ?? label.Life, LogBase = label.Last });
+                NodeRemains? owner = FindOwner(label);
+                if (owner is null || label.Log != Log || owner.Reach < label.Last.Index)
+                {
+                    ends.Add(new NodeRemains(label.Stream, Place) { Life = owner?.Life ?? label.Life, LogBase = label.Last });
+                }
             }
             else if (!log.Streams.Values.Any(stream => stream.Head.Snapshot is { } named && named.Number == NumberOf(path)))
             {

@@ -50,6 +50,8 @@ internal sealed record NodeRemains(string Name, string Place)
 
     public bool HasData => Reach > 0 || Parts.Count > 0 || LogBase.Index > 0 || LostEnd > 0;
 
+    public CopyHistory History => CopyHistory.Of(Life, Committed, Runs);
+
     /// <summary>The end of its data. Later entries, such as those of an election, hold no write.</summary>
     public CopyMark Mark =>
         Runs.SelectMany(static run => run).LastOrDefault(static entry => entry.Kind is EntryKind.Command or EntryKind.SessionCommand)

@@ -26,13 +26,13 @@ internal sealed class SnapshotSalvage
         IsUnverified = (isZeroed || file.HasFailed(0, stored.Length)) && file.Length - reference.Length is >= 0 and <= CopyLabel.MaxBytes;
         for (int piece = 0; piece < _isIntact.Length; piece++)
         {
-            (long offset, int place) = (stored.Length + Content.Length, FixedSize + (piece * sizeof(uint)));
+            long offset = stored.Length + Content.Length;
             byte[] bytes = file.Read(offset, (int)Math.Min(PieceSize, reference.Length - offset));
             uint checksum = Checksum.Compute(bytes);
-            BinaryPrimitives.WriteUInt32LittleEndian(computed.AsSpan(place), checksum);
+            BinaryPrimitives.WriteUInt32LittleEndian(SnapshotFile.ChecksumIn(computed, piece), checksum);
             _isIntact[piece] = IsUnverified
                 ? piece > 0 && !file.HasFailed(offset, bytes.Length) && bytes.AsSpan().IndexOf(ZeroedSector) < 0
-                : isOwn && checksum == BinaryPrimitives.ReadUInt32LittleEndian(stored.AsSpan(place));
+                : isOwn && checksum == BinaryPrimitives.ReadUInt32LittleEndian(SnapshotFile.ChecksumIn(stored, piece));
             Content.Add(bytes);
         }
 

@@ -1,4 +1,5 @@
 using System.Text;
+using static RaftOrleans.Storage.StoredDocuments;
 
 namespace RaftOrleans.Storage;
 
@@ -20,7 +21,7 @@ internal sealed class StoreSalvage(Func<string, Stream> open, List<string> damag
         node.HasStore = true;
         try
         {
-            Snapshot whole = StoredDocuments.SnapshotIn(new OpenStore(engine.Open(name)), home: null);
+            Snapshot whole = SnapshotIn(new OpenStore(engine.Open(name)), home: null);
             whole.Write(Stream.Null);
             node.Snapshots.Add(whole);
             if (whole.Last.Index >= needed.Index)
@@ -53,15 +54,15 @@ internal sealed class StoreSalvage(Func<string, Stream> open, List<string> damag
         NameRanges doubts = new(remains.Doubts.Where(static range => IsDocument(range.First)).Select(static range =>
             new NameRange(TextOf(range.First), range.Last is { } last && IsDocument(last) ? TextOf(last) : null)));
         IEnumerable<DocumentItem> documents = remains.Read().Where(static item => IsDocument(item.Key))
-            .Select(static item => DocumentItem.Read(StoredDocuments.NameOf(item.Key), item.Value.Span));
-        ReadOnlyMemory<byte> bytes = remains.Read().FirstOrDefault(static item => item.Key is [0xFF]).Value;
+            .Select(static item => DocumentItem.Read(NameOf(item.Key), item.Value.Span));
+        ReadOnlyMemory<byte> bytes = remains.Read().FirstOrDefault(static item => IsHead(item.Key)).Value;
         if (bytes.IsEmpty)
         {
             // Nothing shows that it is no older copy.
             return new PartialState(needed, documents, NameRanges.All);
         }
 
-        (Snapshot head, DocumentTotals totals, ReadOnlyMemory<byte> sessions) = StoredDocuments.ReadHead(name, bytes.ToArray());
+        (Snapshot head, DocumentTotals totals, ReadOnlyMemory<byte> sessions) = ReadHead(name, bytes.ToArray());
         if (doubts.Ranges is [.., { Last: null }])
         {
             // The head has the last key, so a later one may be lost.
@@ -75,7 +76,5 @@ internal sealed class StoreSalvage(Func<string, Stream> open, List<string> damag
         };
     }
 
-    private static bool IsDocument(byte[] key) => key is not [0xFF, ..];
-
-    private static string TextOf(byte[] key) => Encoding.UTF8.GetString(StoredDocuments.NameOf(key));
+    private static string TextOf(byte[] key) => Encoding.UTF8.GetString(NameOf(key));
 }

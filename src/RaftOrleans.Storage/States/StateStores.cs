@@ -70,8 +70,8 @@ internal sealed class StateStores(Func<long, IStateEngine> load) : IDisposable
         Snapshot stored = home?.Take(store) ?? StoredDocuments.SnapshotIn(store, home: null);
         RequireEntry(name, stored.Last.Index, needed);
 
-        // A crash may leave the store ahead of the log, which does no harm: it has only committed entries. The node has promised nothing in a later term.
-        return disk with { Snapshot = stored, HardState = stored.Last.Term > disk.HardState.Term ? new HardState(stored.Last.Term, NodeId.None) : disk.HardState };
+        // A crash may leave the store ahead of the log, which does no harm: it has only committed entries.
+        return disk with { Snapshot = stored, HardState = disk.PromisesBeside(stored.Last) };
     }
 
     public OpenStore Create(StateHome owner)

@@ -29,6 +29,10 @@ internal sealed class StoredDocuments : IStoredDocuments
 
     private static ReadOnlySpan<byte> HeadKey => [0xFF];
 
+    public static bool IsDocument(ReadOnlySpan<byte> key) => !key.StartsWith(HeadKey);
+
+    public static bool IsHead(ReadOnlySpan<byte> key) => key.SequenceEqual(HeadKey);
+
     /// <summary>The snapshot that a store holds now.</summary>
     public static Snapshot SnapshotIn(OpenStore store, StateHome? home)
     {
@@ -130,9 +134,9 @@ internal sealed class StoredDocuments : IStoredDocuments
         byte[]? next = null;
         _view.Read(from, (key, value) =>
         {
-            if (key.SequenceEqual(HeadKey) || room <= 0)
+            if (IsHead(key) || room <= 0)
             {
-                next = key.SequenceEqual(HeadKey) ? null : key.ToArray();
+                next = IsHead(key) ? null : key.ToArray();
                 return false;
             }
 

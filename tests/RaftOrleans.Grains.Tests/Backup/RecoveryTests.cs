@@ -143,6 +143,58 @@ public sealed class RecoveryTests : IDisposable
         }
     }
 
+    [Fact]
+    public async Task An_archive_that_is_copied_into_a_recovered_directory_does_not_hide_its_log()
+    {
+        await using BackedUpCluster cluster = await new BackedUpCluster(1).StartAsync();
+        string data = cluster.DataOf(0);
+        await cluster.WriteAsync(1);
+        await cluster.StopAsync();
+        string aside = await (await RaftRecovery.PlanAsync([data])).ApplyAsync();
+        await cluster.StartAsync();
+        await cluster.WriteAsync(2);
+        await cluster.StopAsync();
+
+        File.Copy(Path.Combine(aside, KeptFiles.RestoredArchive), Path.Combine(data, KeptFiles.RecoveryArchive));
+        await (await RaftRecovery.PlanAsync([data])).ApplyAsync();
+
+        await cluster.StartAsync();
+        Assert.Equal((2, "2"), await cluster.ValuesAsync());
+    }
+
+    /// <summary>These logs have no starts and no founders, so nothing says whether they have one past.</summary>
+    [Fact]
+    public async Task A_copy_that_only_a_later_snapshot_replaces_is_named_and_can_be_preferred()
+    {
+        string[] both = [await WriteLogAsync("ahead", entries: 5, life: 7), await WriteLogAsync("behind", 2, text: "other", life: 7)];
+        using (WriteAheadLog log = WriteAheadLog.Open(both[0]))
+        {
+            FileNodeStorage disk = new(log, "a/n1");
+            PersistentState state = await disk.OpenAsync();
+            Snapshot snapshot = new(new LogPosition(4, 1), Membership.Of(NodeId.Of(1)), 0, new byte[] { 1 });
+            StorageBatch batch = new();
+            batch.Add(new StorageWrite(1, state.HardState, snapshot, new LogStart(snapshot.Last, IsReset: false), 0, []));
+            await disk.WriteAsync(batch);
+        }
+
+        RaftRecovery newest = await RaftRecovery.PlanAsync(both), preferred = await RaftRecovery.PlanPreferringAsync(both[1], both);
+
+        Assert.Equal((5, 2), (Assert.Single(newest.Groups).Index, Assert.Single(preferred.Groups).Index));
+        Assert.Contains($"{both[1]}, up to entry 2, is left out", Assert.Single(newest.Unused), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_group_whose_only_write_is_unreadable_is_compared_before_its_log_is_deleted()
+    {
+        string data = await WriteLogAsync("data", entries: 1, text: "the only write", life: 7);
+        string segment = Path.Combine(data, "00000001.log");
+        byte[] bytes = await File.ReadAllBytesAsync(segment);
+        bytes[bytes.AsSpan().IndexOf("the only write"u8)] ^= 1;
+        await File.WriteAllBytesAsync(segment, bytes);
+
+        Assert.Equal(("a", new CopyMark(7)), Assert.Single(DamagedLogWatch.Read(data).Copies));
+    }
+
     /// <summary>These disks have no life, like those of an earlier release.</summary>
     [Fact]
     public async Task Logs_with_different_entries_are_not_joined_and_the_operator_chooses()
@@ -183,11 +235,12 @@ public sealed class RecoveryTests : IDisposable
         Assert.StartsWith(damaged, Assert.Single(recovery.Losses), StringComparison.Ordinal);
     }
 
-    private async Task<string> WriteLogAsync(string name, int entries, Guid? cluster = null, string text = "command", string terms = "11111")
+    private async Task<string> WriteLogAsync(
+        string name, int entries, Guid? cluster = null, string text = "command", string terms = "11111", long life = 0)
     {
         using WriteAheadLog log = WriteAheadLog.Open(_directory.At(name));
         await new LogDocuments(log).WriteAsync(SiloGate.SharedName, 0, JsonSerializer.SerializeToUtf8Bytes(new ClusterMark(cluster ?? Guid.Empty, 1)));
-        FileNodeStorage disk = new(log, "a/n1");
+        FileNodeStorage disk = new(log, "a/n1") { Life = life };
         await disk.OpenAsync();
         for (int index = 1; index <= entries; index++)
         {

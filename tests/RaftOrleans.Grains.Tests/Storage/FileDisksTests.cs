@@ -158,6 +158,19 @@ public sealed class FileDisksTests : IDisposable
     }
 
     [Fact]
+    public async Task A_fourth_earlier_disk_takes_the_place_of_the_third_which_is_kept()
+    {
+        FileDisks silo = Silo("one", Shared("storage"));
+        for (int member = 0; member < 5; member++)
+        {
+            await FillAsync(silo.Of(Node, member, life: 7));
+        }
+
+        Assert.Equal([0, 1, 2, 3, 4], LogInspection.Of(_logs[0].Path).Nodes.Select(static disk => disk.Owner).Order());
+        Assert.Equal($"kept@1@{Node}", Assert.Single(KeptFiles.List(_logs[0].Path)).Name);
+    }
+
+    [Fact]
     public async Task The_disk_of_an_earlier_release_gets_its_life_only_when_it_opens_without_damage()
     {
         FileDisks silo = Silo("one", Shared("storage"));

@@ -1,3 +1,4 @@
+using System.Net;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Orleans.Configuration;
@@ -65,6 +66,27 @@ public sealed class ServiceIdentityTests : IDisposable
     {
         string[] seats = [.. TestPorts.Take(2).Select(static port => $"127.0.0.1:{port}")];
         return RefuseAndJoinAsync([("Raft:Members", seats[0])], [("Raft:Members", string.Join(',', seats)), ("Raft:Self", seats[1])]);
+    }
+
+    [Fact]
+    public async Task A_new_founder_of_another_service_that_starts_before_its_cluster_claims_no_seat()
+    {
+        int[] ports = TestPorts.Take(2);
+        string[] seats = [.. ports.Select(static port => $"127.0.0.1:{port}")];
+        await RunAsync(Silo("one", "shop", ("Raft:Members", seats[0])), SellAsync);
+
+        // It listens once its first check has found no cluster.
+        Task<string> refusal = RefusalOfAsync(Silo("two", "staging", ("Raft:Members", string.Join(',', seats)), ("Raft:Self", seats[1])));
+        await Repeated.UntilAsync(
+            () => PortProbe.RunAsync(new(IPAddress.Loopback, ports[1]), MachineNetwork.Real, TimeProvider.System, default),
+            static port => port == PortState.Open);
+
+        await RunAsync(Silo("one", "shop", ("Raft:Members", seats[0])), async silo =>
+        {
+            Assert.Contains("belongs to the service 'shop'", await refusal, StringComparison.Ordinal);
+            Assert.Empty(ContentOf("two"));
+            await RequireSoldAsync(silo);
+        });
     }
 
     [Fact]

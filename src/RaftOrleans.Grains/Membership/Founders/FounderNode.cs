@@ -77,7 +77,22 @@ internal sealed partial class FounderNode(
     public async Task RemoveAsync(NodeId id)
     {
         await StopAsync();
-        await DiskOf(FounderGroup.GroupName, id).ClearAsync();
+        await DropDisksAsync(id, lastMember: int.MaxValue);
+    }
+
+    /// <summary>Deletes the disks of members that a majority has replaced.</summary>
+    public Task DropDisksAsync(NodeId id, int lastMember) => DiskOf(FounderGroup.GroupName, id) is FileNodeStorage disk
+        ? disk.ClearAsync(lastMember, CopyHistory.AllOf(Coverage.FirstLife))
+        : Task.CompletedTask;
+
+    /// <summary>Compares a copy with the committed entries.</summary>
+    /// <returns>Null until the node has caught up with the copy.</returns>
+    public async Task<Cover?> CoversAsync(CopyMark copy)
+    {
+        await _turns;
+        return _process?.Core is { } core && core.CommitIndex >= copy.Last.Index
+            ? Coverage.ByContent(CopyHistory.Of(Coverage.FirstLife, core.Log), copy)
+            : null;
     }
 
     public void Receive(Message[] messages) => _turns.Post(_ => _process?.Receive(messages), null);
@@ -218,7 +233,11 @@ internal sealed partial class FounderNode(
 
     private INodeStorage DiskOf(string group, NodeId node) => log is null
         ? new ForgetfulDisk()
-        : new FileNodeStorage(log, GrainKeys.Of(group, node), node.Incarnation) { Life = Coverage.FirstLife };
+        : new FileNodeStorage(log, GrainKeys.Of(group, node), node.Incarnation)
+        {
+            Life = Coverage.FirstLife,
+            Kept = disk => FileDisks.LogKept(_logger, disk, log.Path),
+        };
 
     private void End()
     {

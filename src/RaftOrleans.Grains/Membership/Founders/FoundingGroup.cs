@@ -40,6 +40,9 @@ internal sealed partial class FoundingGroup : IAsyncDisposable
 
     public StartProgress Progress { get; }
 
+    /// <summary>Checks the silo's identity before it claims a seat. The group may not have answered at the silo's start.</summary>
+    public Func<CancellationToken, Task<string?>>? FindRefusal { get; set; }
+
     /// <summary>This silo's node of the group; null if it has no seat.</summary>
     public FounderNode? Node => _founder.Node;
 

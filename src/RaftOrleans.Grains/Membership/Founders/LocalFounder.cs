@@ -193,8 +193,15 @@ internal sealed partial class LocalFounder : IFounderProcess, IFounder
 
     public Task RemoveNodeAsync(NodeId node) => _node.RemoveAsync(node);
 
-    public Task DropEarlierDisksAsync(NodeId node) =>
-        _log is null ? Task.CompletedTask : new FileNodeStorage(_log, GrainKeys.Of(FounderGroup.GroupName, node)).ClearAsync(lastOwner: node.Incarnation - 1);
+    public Task DropEarlierDisksAsync(NodeId node) => _node.DropDisksAsync(node, lastMember: node.Incarnation - 1);
+
+    public async Task RequireAdmissionAsync(CancellationToken cancellationToken)
+    {
+        if (!_hasJoined && _cluster.FindRefusal is { } find && await find(cancellationToken) is { } refusal)
+        {
+            throw new FoundingRefusedException(refusal);
+        }
+    }
 
     public void Report(FoundingNotice notice, string detail = "")
     {

@@ -124,6 +124,7 @@ internal sealed class KeptGroup
             .Select(node => NodeReport.Of(Name, node.Activation!.Status, peer => HomeOf(peer)?.Name));
 
     /// <summary>Keeps the disk of a member that gives way, in the places that the files of a silo have.</summary>
+    /// <remarks>A disk that loses its place is out of reach for the cluster, so it counts as deleted.</remarks>
     public void SetAside(FormerMember former, PersistentState disk, EngineDisk? files = null)
     {
         int[] taken = [.. _earlier.Index().Where(one => IsOfNode(one.Item.Former, former)).Select(static one => one.Index)];

@@ -4,9 +4,12 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Backup;
 
 /// <summary>Real silos, the commands of their operator, and what their data must be. Odd seeds keep grain states in RocksDB.</summary>
+/// <remarks>A snapshot replaces all entries, as it does in an idle storage, or in any group after a thousand more writes.</remarks>
 internal sealed class ClusterWithPast : IAsyncDisposable
 {
     private const string Shop = "shop";
+
+    private static readonly GroupSpecification ShopSpecification = new() { Name = Shop, Options = new() { SnapshotTrailing = 0 } };
 
     private readonly TemporaryDirectory _root = new();
     private readonly Action<string> _note;
@@ -16,7 +19,8 @@ internal sealed class ClusterWithPast : IAsyncDisposable
     {
         (Random, _note, Shared) = (new Random(seed), note, silos == 1 ? _root.At("shared") : null);
         (string, string)[] alone = Shared is null ? [] : [("Raft:Cluster", Shared), ("Raft:Silos", "1")];
-        Silos = new BackedUpCluster(silos, [("Raft:Engine", seed % 2 == 1 ? "RocksDb" : "Memory"), .. alone])
+        string engine = seed % 2 == 1 ? "RocksDb" : "Memory";
+        Silos = new BackedUpCluster(silos, [("Raft:Engine", engine), ("Raft:SnapshotTrailing", "0"), .. alone])
         {
             Application = static host => host.Services.AddSingleton<OrleansLab>(),
         };
@@ -34,6 +38,9 @@ internal sealed class ClusterWithPast : IAsyncDisposable
     /// <summary>Copies of the first directory from earlier times.</summary>
     public List<string> Copies { get; } = [];
 
+    /// <summary>The latest copies of all directories.</summary>
+    public string[] LastCopies { get; private set; } = [];
+
     /// <summary>All orders of the shop's history, so that any mix of histories differs; and the value of the other groups.</summary>
     public (string Orders, long Value) Expected { get; set; } = ("", 0);
 
@@ -46,7 +53,7 @@ internal sealed class ClusterWithPast : IAsyncDisposable
     public async Task LiveAsync()
     {
         await Silos.StartAsync();
-        await Lab.CreateGroupAsync(new GroupSpecification { Name = Shop });
+        await Lab.CreateGroupAsync(ShopSpecification);
         await WriteAsync();
         await SaveAsync();
         foreach (Func<Task> step in Random.GetItems<Func<Task>>([SaveAsync, RestoreAsync, RecreateAsync, CopyAsync, SnapshotAsync], 4))
@@ -83,25 +90,32 @@ internal sealed class ClusterWithPast : IAsyncDisposable
     public async Task RecreateAsync()
     {
         await Lab.DeleteGroupAsync(Shop);
-        await Lab.CreateGroupAsync(new GroupSpecification { Name = Shop });
+        await Lab.CreateGroupAsync(ShopSpecification);
         Expected = Expected with { Orders = "" };
     }
 
     public async Task CopyAsync()
     {
-        await UntilShopIsStoredAsync();
+        await UntilAllIsStoredAsync();
         await Silos.StopAsync();
-        Copies.Add(NewPath());
-        WrittenDirectory.Copy(Directories[0], Copies[^1]);
+        LastCopies = CopyStopped();
+        Copies.Add(LastCopies[0]);
         await Silos.StartAsync();
     }
+
+    public string[] CopyStopped() => Array.ConvertAll(Directories, directory =>
+    {
+        string copy = NewPath();
+        WrittenDirectory.Copy(directory, copy);
+        return copy;
+    });
 
     public Task SnapshotAsync() => SnapshotAsync(shopNodes: 3);
 
     /// <summary>Some nodes of the shop and all nodes of the other groups save their state.</summary>
     public async Task SnapshotAsync(int shopNodes)
     {
-        await UntilShopIsStoredAsync();
+        await UntilAllIsStoredAsync();
         foreach (var group in Nodes().Where(static one => BackupSites.IsSaved(one.Node.Group)).GroupBy(static one => one.Node.Group))
         {
             long committed = group.Max(static one => one.Node.Core?.CommitIndex ?? 0);
@@ -116,6 +130,12 @@ internal sealed class ClusterWithPast : IAsyncDisposable
             }
         }
     }
+
+    public Task UntilAllIsStoredAsync() => Silos.UntilAsync(
+        () => Nodes().Where(static one => BackupSites.IsSaved(one.Node.Group))
+            .GroupBy(static one => one.Node.Group, static one => one.Node.Core?.DurableIndex)
+            .All(static ends => ends.Distinct().Count() == 1),
+        "all nodes have the entries of their groups");
 
     /// <summary>Founds a new cluster as the manual says, and checks its data.</summary>
     public async Task ApplyAsync(RaftRecovery recovery)
@@ -139,10 +159,6 @@ internal sealed class ClusterWithPast : IAsyncDisposable
            from node in Silos[silo].Get<SiloNodes>().All
            select (node, Silos[silo].Get<WriteAheadLog>()),
     ];
-
-    private Task UntilShopIsStoredAsync() => Silos.UntilAsync(
-        () => Nodes().Where(static one => one.Node.Group == Shop).Select(static one => one.Node.Core?.DurableIndex).Distinct().Count() == 1,
-        "all nodes of the shop have its entries");
 
     private async Task SaveAsync()
     {

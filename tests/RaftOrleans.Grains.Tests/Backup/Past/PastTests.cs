@@ -62,6 +62,89 @@ public sealed class PastTests(ITestOutputHelper output)
     }
 
     [Theory]
+    [MemberData(nameof(Runs), new[] { 3 }, 800)]
+    public async Task A_damaged_log_outlives_older_directories_whose_snapshots_overtake_it(int silos, int seed)
+    {
+        await using ClusterWithPast past = new(silos, seed, output.WriteLine);
+        await past.LiveAsync();
+        await past.CopyAsync();
+        (string, long) yesterday = past.Expected;
+        await past.WriteAsync();
+        await past.UntilAllIsStoredAsync();
+        (string, long) today = past.Expected;
+        await past.Silos.StopAsync();
+        string damaged = Damage(past, silo: 0);
+
+        past.Expected = yesterday;
+        await OvertakeAsync(past, [1, 2]);
+        await past.Silos.StartAsync(0);
+
+        await RecoverKeptAsync(past, damaged, today);
+    }
+
+    [Theory]
+    [MemberData(nameof(Runs), new[] { 3 }, 901)]
+    public async Task A_damaged_log_is_deleted_if_the_snapshots_that_overtake_it_have_its_writes(int silos, int seed)
+    {
+        await using ClusterWithPast past = new(silos, seed, output.WriteLine);
+        await past.LiveAsync();
+        await past.Silos.UntilHealthyAsync();
+        await past.Silos.StopAsync(0);
+        string damaged = Damage(past, silo: 0);
+        await past.WriteAsync();
+        await past.SnapshotAsync();
+
+        await past.Silos.StartAsync(0);
+
+        await UntilComparedAsync(past, damaged);
+        Assert.Null(DamagedLog.WhyKept(damaged));
+        await past.CheckAsync();
+    }
+
+    [Theory]
+    [MemberData(nameof(Runs), new[] { 1, 3 }, 1000)]
+    public async Task A_recovery_tells_two_pasts_apart_after_snapshots_have_replaced_their_entries(int silos, int seed)
+    {
+        await using ClusterWithPast past = new(silos, seed, output.WriteLine);
+        await past.LiveAsync();
+        await past.CopyAsync();
+        (string, long) yesterday = past.Expected;
+        await past.WriteAsync();
+        await past.SnapshotAsync();
+        (string, long) abandoned = past.Expected;
+        await past.Silos.StopAsync();
+        string other = past.CopyStopped()[^1];
+
+        past.Expected = yesterday;
+        await OvertakeAsync(past, [.. Enumerable.Range(0, silos)]);
+        await past.Silos.StopAsync();
+
+        string[] both = [past.Directories[0], other];
+        LabException refusal = await Assert.ThrowsAsync<LabException>(() => RaftRecovery.PlanAsync(both, past.Shared));
+        Assert.Contains("different histories", refusal.Message, StringComparison.Ordinal);
+        past.Expected = abandoned;
+        await past.ApplyAsync(await RaftRecovery.PlanPreferringAsync(other, both, past.Shared));
+    }
+
+    [Theory]
+    [MemberData(nameof(Runs), new[] { 1, 3 }, 1101)]
+    public async Task A_recovery_has_no_doubt_about_an_older_copy_that_later_snapshots_include(int silos, int seed)
+    {
+        await using ClusterWithPast past = new(silos, seed, output.WriteLine);
+        await past.LiveAsync();
+        await past.CopyAsync();
+        await past.WriteAsync();
+        await past.SnapshotAsync();
+        await past.Silos.StopAsync();
+
+        RaftRecovery recovery = await RaftRecovery.PlanAsync([past.Directories[0], past.LastCopies[^1]], past.Shared);
+
+        Assert.Empty(recovery.Losses);
+        Assert.DoesNotContain(recovery.Unused, static line => line.Contains("a later snapshot", StringComparison.Ordinal));
+        await past.ApplyAsync(recovery);
+    }
+
+    [Theory]
     [MemberData(nameof(Runs), new[] { 1, 3 }, 300)]
     public async Task A_recovery_does_not_take_a_deleted_group_for_the_present_one(int silos, int seed)
     {
@@ -174,9 +257,12 @@ public sealed class PastTests(ITestOutputHelper output)
         return [.. past.Silos.Running];
     }
 
+    private static Task UntilComparedAsync(ClusterWithPast past, string damaged) =>
+        past.Silos.UntilAsync(() => !Directory.Exists(damaged) || File.Exists(Path.Combine(damaged, "kept")), "the log is compared");
+
     private static async Task RecoverKeptAsync(ClusterWithPast past, string damaged, (string, long) data)
     {
-        await past.Silos.UntilAsync(() => !Directory.Exists(damaged) || File.Exists(Path.Combine(damaged, "kept")), "the log is compared");
+        await UntilComparedAsync(past, damaged);
         await past.Silos.StopAsync();
         Assert.Contains(KeptFiles.List(past.Directories[0]), static item => item is { Name: "damaged", Bytes: > 0 });
 
@@ -204,10 +290,22 @@ public sealed class PastTests(ITestOutputHelper output)
         return log.EarlierDamage;
     }
 
-    private static void PutOlderDirectoryBack(ClusterWithPast past)
+    private static void PutOlderDirectoryBack(ClusterWithPast past, int silo = 0)
     {
-        Array.ForEach(Directory.GetFiles(past.Directories[0]), File.Delete);
-        Array.ForEach(StateEngines.AllIn(past.Directories[0]), static stores => Directory.Delete(stores, recursive: true));
-        WrittenDirectory.Copy(past.Copies[^1], past.Directories[0]);
+        Array.ForEach(Directory.GetFiles(past.Directories[silo]), File.Delete);
+        Array.ForEach(StateEngines.AllIn(past.Directories[silo]), static stores => Directory.Delete(stores, recursive: true));
+        WrittenDirectory.Copy(past.LastCopies[silo], past.Directories[silo]);
+    }
+
+    /// <summary>Lets some silos continue from their older copies, beyond the term and the index of the writes that these lack.</summary>
+    private static async Task OvertakeAsync(ClusterWithPast past, int[] silos)
+    {
+        Array.ForEach(silos, silo => PutOlderDirectoryBack(past, silo));
+        await past.Silos.StartAsync(silos);
+        await past.WriteAsync();
+        await past.Silos.StopAsync();
+        await past.Silos.StartAsync(silos);
+        await past.WriteAsync();
+        await past.SnapshotAsync();
     }
 }
