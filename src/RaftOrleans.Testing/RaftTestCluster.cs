@@ -60,13 +60,14 @@ public sealed class RaftTestCluster : RaftTestGroup, IAsyncDisposable
         ArgumentNullException.ThrowIfNull(options);
         ArgumentOutOfRangeException.ThrowIfLessThan(nodes, 1);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(nodes, GroupSpecification.MaxNodes);
+        TestSetup setup = new(silos, options);
         configureSilo += silo => silo.Services.AddSingleton(_ => new GroupSpecification
         {
             Name = GroupSpecification.DefaultName,
             Nodes = nodes,
-            Options = GroupKeys.Read(silo.Configuration.GetSection(SettingNames.Section), []).ApplyTo(RaftOptions.Default),
+            Options = setup.OptionsOfDefaultGroup(GroupKeys.Read(silo.Configuration.GetSection(SettingNames.Section), [])),
         });
-        return await DeployAsync(silos, configureSilo, configure, options, waitsForGroups: true, cancellationToken);
+        return await DeployAsync(silos, configureSilo, configure, setup, waitsForGroups: true, cancellationToken);
     }
 
     /// <summary>Runs a scenario on silos of its own, and throws unless it holds. A run that a stall of the machine spoils is repeated twice at most.</summary>
@@ -118,6 +119,7 @@ public sealed class RaftTestCluster : RaftTestGroup, IAsyncDisposable
 
         // Until the others and the client have noticed, they would send the test's next call to that silo.
         await Host.WaitForLivenessToStabilizeAsync(didKill: true).WaitAsync(cancellationToken);
+        await _setup.InRealTimeAsync(() => WaitForRemindersAsync(cancellationToken));
     }
 
     /// <summary>In every group, cuts the nodes on the silo of a node off from the others. Grain calls between the silos still pass.</summary>
@@ -162,17 +164,17 @@ public sealed class RaftTestCluster : RaftTestGroup, IAsyncDisposable
     /// <summary>Starts silos without the group <c>default</c>.</summary>
     internal static Task<RaftTestCluster> DeployAsync(
         int silos, Action<ISiloBuilder>? configureSilo, Action<InProcessTestClusterBuilder>? configure = null) =>
-        DeployAsync(silos, configureSilo, configure, Patient, waitsForGroups: false, CancellationToken.None);
+        DeployAsync(silos, configureSilo, configure, new TestSetup(silos, Patient), waitsForGroups: false, CancellationToken.None);
 
     private static async Task<RaftTestCluster> DeployAsync(
         int silos,
         Action<ISiloBuilder>? configureSilo,
         Action<InProcessTestClusterBuilder>? configure,
-        RaftTestOptions options,
+        TestSetup setup,
         bool waitsForGroups,
         CancellationToken cancellation)
     {
-        TestSetup setup = new(silos, options);
+        RaftTestOptions options = setup.Options;
         SiloLog log = new();
         InProcessTestClusterBuilder builder = new((short)silos);
         builder.Options.ConfigureFileLogging = false;
@@ -219,7 +221,12 @@ public sealed class RaftTestCluster : RaftTestGroup, IAsyncDisposable
         {
             await WaitForRegisteredAsync(SiloServices, Group, wait);
         }
+
+        await wait.ForAsync("the silos to load their reminders", WaitForRemindersAsync(wait.Token));
     }
+
+    private Task WaitForRemindersAsync(CancellationToken cancellation) =>
+        Task.WhenAll(ServicesOf(Host).Select(silo => ReminderLoading.WaitAsync(silo, cancellation)));
 
     private InProcessSiloHandle SiloOf(NodeStatus of) => HasOneSilo
         ? throw new InvalidOperationException("only one silo runs, so no other could continue; start the cluster with more, such as silos: 3")

@@ -1,6 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
-using Orleans.Reminders;
 
 namespace RaftOrleans.Testing;
 
@@ -13,6 +12,13 @@ internal sealed class TestSetup : IDisposable
     public static readonly TimeSpan DisposalTimeout = TimeSpan.FromMinutes(3);
 
     private static readonly TimeSpan Century = TimeSpan.FromDays(36_500);
+
+    /// <summary>The timeouts of typed groups and providers.</summary>
+    private static readonly RaftOptions PatientElections = RaftOptions.Default with
+    {
+        ElectionTimeoutMin = TimeSpan.FromMilliseconds(500),
+        ElectionTimeoutMax = TimeSpan.FromSeconds(1),
+    };
 
     private readonly DrivenClock? _clock;
 
@@ -51,6 +57,17 @@ internal sealed class TestSetup : IDisposable
         }
     }
 
+    /// <summary>The options of the group <c>default</c>. A busy machine would break the short timeouts of the Raft paper.</summary>
+    /// <remarks>A test that sets one election timeout has chosen it to fit the other, and a test that drives the time counts on both.</remarks>
+    public RaftOptions OptionsOfDefaultGroup(GroupKeys keys)
+    {
+        RaftOptions patient = keys.ApplyTo(PatientElections);
+        RaftOptions chosen = Options.Raft?.Invoke(patient) ?? patient;
+        bool setsTimeout = chosen.ElectionTimeoutMin != PatientElections.ElectionTimeoutMin
+            || chosen.ElectionTimeoutMax != PatientElections.ElectionTimeoutMax;
+        return setsTimeout || Options.TimeDrivesRaft ? keys.ApplyTo(RaftOptions.Default) : patient;
+    }
+
     /// <summary>Lets Raft's time pass during some work, even if the test drives it.</summary>
     /// <remarks>The work leaves the test framework's context, whose few threads would delay it.</remarks>
     public Task InRealTimeAsync(Func<Task> work) => Task.Run(() => _clock?.RunDuringAsync(work) ?? work());
@@ -60,7 +77,7 @@ internal sealed class TestSetup : IDisposable
     /// <summary>Orleans loads a reminder only shortly before it is due, so it would miss the tick when a clock jumps.</summary>
     private static void LoadAllOnFakeClock(ReminderOptions reminders, IServiceProvider services)
     {
-        if (services.GetKeyedService<TimeProvider>(ReminderTimeProviderNames.Reminders) != TimeProvider.System)
+        if (OrleansClocks.RemindersFollowFake(services))
         {
             reminders.ReminderLoadingWindow = Century;
         }
