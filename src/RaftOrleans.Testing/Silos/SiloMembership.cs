@@ -32,7 +32,14 @@ internal sealed class SiloMembership(FoundedCluster cluster)
         MembershipVersion latest = new((await Get<IMembershipTable>(side[0]).ReadAllAsync(wait.Token)).Version.Version);
         await Task.WhenAll(side.Select(silo => Task.WhenAny(
             Get<IClusterMembershipService>(silo).Refresh(latest, wait.Token).AsTask(), cluster.ProcessOf(silo)!.Ended)));
-        return side.All(silo => Get<IClusterMembershipService>(silo).CurrentSnapshot.Version >= latest && KnowsAll(silo, side));
+        if (!side.All(silo => Get<IClusterMembershipService>(silo).CurrentSnapshot.Version >= latest && KnowsAll(silo, side)))
+        {
+            return false;
+        }
+
+        wait.Reason = "they are loading their reminders";
+        await Task.WhenAll(side.Select(silo => ReminderLoading.WaitAsync(cluster.ProcessOf(silo)!.Host.Services, wait.Token)));
+        return true;
     });
 
     /// <summary>If a silo of the side was declared dead, this stays false until it has stopped.</summary>
