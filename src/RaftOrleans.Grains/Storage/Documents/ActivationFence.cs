@@ -15,6 +15,8 @@ internal sealed class ActivationFence(IGrainContextAccessor activations, Func<Ta
     private const string JournalAsLog = "Orleans.EventSourcing.LogStorage.LogStateWithMetaData`1";
     private const string JournalAsState = "Orleans.EventSourcing.StateStorage.GrainStateWithMetaData`1";
 
+    public static IEnumerable<string> Records => [Transactional, JournalAsLog, JournalAsState];
+
     public static bool Protects<T>() => Kind<T>.Name is Transactional or JournalAsLog or JournalAsState;
 
     /// <exception cref="InconsistentStateException">Another activation has the state.</exception>
