@@ -1,5 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using System.Runtime.InteropServices;
 
 namespace RaftOrleans.Grains;
 
@@ -9,12 +8,14 @@ namespace RaftOrleans.Grains;
 /// which runs only in a process that uses them.
 /// </remarks>
 [SuppressMessage("ApiDesign", "RS0030", Justification = "It stands in for the system's clock only.")]
+[SuppressMessage("Design", "CA1001", Justification = "Its one instance lasts as long as the process.")]
 internal sealed class PreciseClock : TimeProvider
 {
     private static readonly Lazy<PreciseClock> Instance = new(static () => new PreciseClock());
 
-    /// <summary>Also the monitor that the thread waits on.</summary>
+    /// <summary>Also their lock.</summary>
     private readonly SortedDictionary<(TimeSpan Due, long Number), Alarm> _alarms = [];
+    private readonly PreciseWait _wait = new();
     private long _lastNumber;
 
     private PreciseClock() => new Thread(Run) { IsBackground = true, Name = "Raft delays" }.UnsafeStart();
@@ -39,22 +40,16 @@ internal sealed class PreciseClock : TimeProvider
         return alarm;
     }
 
-    [DllImport("libc", EntryPoint = "usleep")]
-    [DefaultDllImportSearchPaths(DllImportSearchPath.SafeDirectories)]
-    private static extern int SleepMicroseconds(uint microseconds);
-
     private void Run()
     {
         while (true)
         {
-            _ = SleepMicroseconds((uint)Math.Ceiling(RunUntilShortWait().TotalMicroseconds));
+            _wait.Wait(RingDueAlarms());
         }
     }
 
-    /// <summary>
-    /// A monitor waits whole milliseconds. On Linux this returns any shorter wait; elsewhere it rounds up, and never returns.
-    /// </summary>
-    private TimeSpan RunUntilShortWait()
+    /// <returns>The time until the next one.</returns>
+    private TimeSpan RingDueAlarms()
     {
         lock (_alarms)
         {
@@ -62,19 +57,13 @@ internal sealed class PreciseClock : TimeProvider
             {
                 ((TimeSpan Due, long) key, Alarm? next) = _alarms.FirstOrDefault();
                 TimeSpan left = next is null ? TimeSpan.MaxValue : key.Due - Now;
-                if (left <= TimeSpan.Zero)
-                {
-                    _alarms.Remove(key);
-                    ThreadPool.UnsafeQueueUserWorkItem(next!, preferLocal: false);
-                }
-                else if (left.TotalMilliseconds < 1 && OperatingSystem.IsLinux())
+                if (left > TimeSpan.Zero)
                 {
                     return left;
                 }
-                else
-                {
-                    Monitor.Wait(_alarms, (int)Math.Clamp(left.TotalMilliseconds, 1, int.MaxValue));
-                }
+
+                _alarms.Remove(key);
+                ThreadPool.UnsafeQueueUserWorkItem(next!, preferLocal: false);
             }
         }
     }
@@ -97,7 +86,7 @@ internal sealed class PreciseClock : TimeProvider
                     clock._alarms.Add(_key, this);
                     if (clock._alarms.First().Value == this)
                     {
-                        Monitor.Pulse(clock._alarms);
+                        clock._wait.Wake();
                     }
                 }
             }

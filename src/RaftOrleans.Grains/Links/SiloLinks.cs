@@ -54,8 +54,10 @@ internal sealed class SiloLinks(
         Task telling = Task.CompletedTask;
         int told = 0;
         PoolLag lag = new();
-        using ManualResetEvent stopped = new(false);
-        using CancellationTokenRegistration waking = stop.Register(() => stopped.Set());
+
+        // A late beat counts as load, so it must not wait for the system's tick.
+        using PreciseWait pause = new();
+        using CancellationTokenRegistration waking = stop.Register(pause.Wake);
         HashSet<SiloAddress> active = [];
         while (!stop.IsCancellationRequested)
         {
@@ -79,7 +81,7 @@ internal sealed class SiloLinks(
             }
 
             long start = TimeProvider.System.GetTimestamp();
-            stopped.WaitOne(BeatPeriod);
+            pause.Wait(BeatPeriod);
             _load.Note(TimeProvider.System.GetElapsedTime(start) - BeatPeriod + lag.Measure(), nodes.Count);
             Slowdown = Present.Select(static link => link.Slowdown).Append(_load.Slowdown).Max();
         }

@@ -12,10 +12,11 @@ internal sealed class RealTimeEvents
 {
     private static readonly TimeSpan LongestWait = TimeSpan.FromSeconds(1);
 
-    private readonly object _gate = new();
+    private readonly Lock _gate = new();
     private readonly PriorityQueue<Action, (TimeSpan At, long Number)> _later = new();
     private readonly long _start = Stopwatch.GetTimestamp();
     private ExceptionDispatchInfo? _failure;
+    private Action? _wake;
     private long _lastNumber;
     private bool _isOver;
 
@@ -53,7 +54,7 @@ internal sealed class RealTimeEvents
         lock (_gate)
         {
             _later.Enqueue(action, (moment, ++_lastNumber));
-            Monitor.PulseAll(_gate);
+            _wake?.Invoke();
         }
     }
 
@@ -63,7 +64,7 @@ internal sealed class RealTimeEvents
         lock (_gate)
         {
             _isOver = true;
-            Monitor.PulseAll(_gate);
+            _wake?.Invoke();
         }
     }
 
@@ -71,23 +72,34 @@ internal sealed class RealTimeEvents
     /// <exception cref="Exception">Something that was done has failed, on whichever thread.</exception>
     public void Run()
     {
-        lock (_gate)
+        using PreciseWait pause = new();
+        while (DoWhatIsDue(pause) is { } time)
         {
-            while (!_isOver)
-            {
-                TimeSpan wait = _later.TryPeek(out _, out (TimeSpan At, long Number) next) ? next.At - Now : LongestWait;
-                if (wait <= TimeSpan.Zero)
-                {
-                    Do(_later.Dequeue());
-                }
-                else
-                {
-                    // A wait counts whole milliseconds; 0 would not wait at all.
-                    Monitor.Wait(_gate, (int)Math.Ceiling(Math.Min(wait.TotalMilliseconds, LongestWait.TotalMilliseconds)));
-                }
-            }
+            pause.Wait(time);
         }
 
         _failure?.Throw();
+    }
+
+    /// <returns>The time until the next thing; null if the run is over.</returns>
+    private TimeSpan? DoWhatIsDue(PreciseWait pause)
+    {
+        lock (_gate)
+        {
+            _wake = null;
+            while (!_isOver)
+            {
+                TimeSpan wait = _later.TryPeek(out _, out (TimeSpan At, long Number) next) ? next.At - Now : LongestWait;
+                if (wait > TimeSpan.Zero)
+                {
+                    _wake = pause.Wake;
+                    return wait;
+                }
+
+                Do(_later.Dequeue());
+            }
+
+            return null;
+        }
     }
 }
