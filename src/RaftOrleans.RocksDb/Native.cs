@@ -67,6 +67,9 @@ internal static unsafe partial class Native
     [LibraryImport(Library, EntryPoint = "rocksdb_cancel_all_background_work")]
     public static partial void CancelBackgroundWork(nint database, byte waits);
 
+    [LibraryImport(Library, EntryPoint = "rocksdb_set_db_options", StringMarshalling = StringMarshalling.Utf8)]
+    public static partial void ChangeOptions(nint database, int count, string[] names, string[] values, ref nint error);
+
     [LibraryImport(Library, EntryPoint = "rocksdb_disable_file_deletions")]
     public static partial void PauseDeletions(nint database, ref nint error);
 

@@ -25,6 +25,10 @@ internal sealed class RocksDbEngine : IStateEngine, ISalvagingEngine
         _gate = new CallGate($"The engine of {_directory}", CloseStores);
     }
 
+    /// <summary>Whether a flush appends to the manifest. A new one replaces the file CURRENT, which checks and readers open.</summary>
+    /// <remarks>Windows refuses to replace an open file, and RocksDB tries only once, so the flush would fail.</remarks>
+    public bool KeepsManifest { get; init; } = OperatingSystem.IsWindows();
+
     public IReadOnlyList<string> List() => Status.OfFiles<IReadOnlyList<string>>(() =>
     {
         try
@@ -157,6 +161,7 @@ internal sealed class RocksDbEngine : IStateEngine, ISalvagingEngine
     private RocksDbStore Open(string path, nint basis, string settings, bool isReadOnly)
     {
         (nint options, nint database, nint error) = (Native.CreateOptions(), 0, 0);
+        settings += KeepsManifest ? $"{StoreOptions.ManifestSize}={StoreOptions.LastingManifest};" : "";
         Native.ParseOptions(basis, settings, options, ref error);
         if (error == 0)
         {
@@ -170,7 +175,10 @@ internal sealed class RocksDbEngine : IStateEngine, ISalvagingEngine
             StoreFiles.ShareLock(path);
         }
 
-        RocksDbStore store = new(path, database, isReadOnly, _shared, closed => _open.TryRemove(closed, out _));
+        RocksDbStore store = new(path, database, isReadOnly, _shared, closed => _open.TryRemove(closed, out _))
+        {
+            KeepsManifest = KeepsManifest,
+        };
         _open[store] = true;
         try
         {

@@ -30,6 +30,9 @@ internal sealed class RocksDbStore : IStateStore
 
     public bool IsReadOnly => _isReadOnly;
 
+    /// <inheritdoc cref="RocksDbEngine.KeepsManifest"/>
+    public bool KeepsManifest { get; init; }
+
     internal int Views => _snapshots.Count;
 
     public void Write(Action<IStoreBatch> fill)
@@ -95,10 +98,17 @@ internal sealed class RocksDbStore : IStateStore
     {
         using CallGate.Call call = _gate.Enter();
         StoreFiles.CheckTables(_path, _database);
-
-        // A flush needs a change. No store has this key.
-        Write(static batch => batch.Remove([0xFF, 0xFF]));
-        Flush();
+        LimitManifest(StoreOptions.NewManifestEachTime);
+        try
+        {
+            // A flush needs a change. No store has this key.
+            Write(static batch => batch.Remove([0xFF, 0xFF]));
+            Flush();
+        }
+        finally
+        {
+            LimitManifest(StoreOptions.LastingManifest);
+        }
     }
 
     public long MeasureFiles()
@@ -139,6 +149,16 @@ internal sealed class RocksDbStore : IStateStore
 
     /// <summary>A write that waits for compactions fails instead of delaying the close.</summary>
     public void Dispose() => _gate.Close(hurry: () => Native.CancelBackgroundWork(_database, waits: 0));
+
+    private void LimitManifest(string bytes)
+    {
+        if (KeepsManifest)
+        {
+            nint error = 0;
+            Native.ChangeOptions(_database, 1, [StoreOptions.ManifestSize], [bytes], ref error);
+            Status.Check(error, _path);
+        }
+    }
 
     private void Release(nint snapshot)
     {

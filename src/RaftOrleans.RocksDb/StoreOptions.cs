@@ -3,6 +3,12 @@ namespace RaftOrleans.RocksDb;
 /// <summary>The options of a store that differ from RocksDB's defaults, which verify the checksum of every block that is read.</summary>
 internal static class StoreOptions
 {
+    public const string ManifestSize = "max_manifest_file_size";
+    public const string NewManifestEachTime = "1";
+
+    /// <summary>Enough for thousands of flushes; see <see cref="RocksDbEngine.KeepsManifest"/>.</summary>
+    public const string LastingManifest = "1048576";
+
     /// <summary>Index and filters are in the cache, in small parts, so that they may outgrow it. A newer RocksDB must keep the format.</summary>
     /// <remarks><see cref="TableBlock"/> relies on the format, the size of a block, and the lack of compression.</remarks>
     private const string Tables = "compression=kNoCompression;block_based_table_factory={format_version=6;block_size=8K;filter_policy=bloomfilter:10;"
@@ -21,7 +27,7 @@ internal static class StoreOptions
     private const string Files = "bytes_per_sync=1M;allow_fallocate=false;max_file_opening_threads=1;avoid_flush_during_shutdown=true;";
 
     /// <summary>Each change writes a new list of files, so a flush repairs a damaged one.</summary>
-    private const string Manifest = "max_manifest_file_size=1;max_manifest_space_amp_pct=0;";
+    private const string Manifest = $"{ManifestSize}={NewManifestEachTime};max_manifest_space_amp_pct=0;";
 
     private const string InfoLog = "info_log_level=WARN_LEVEL;max_log_file_size=256K;keep_log_file_num=2;stats_dump_period_sec=0;stats_persist_period_sec=0;";
 

@@ -78,6 +78,28 @@ public sealed class RocksDbEngineTests : StateEngineContract
         Assert.Throws<StorageDamagedException>(() => Engine.Open(closed));
     }
 
+    /// <summary>On Windows, a flush that replaced that file would fail while a check or a reader has it open.</summary>
+    [Fact]
+    public void With_a_lasting_manifest_only_a_repair_replaces_the_file_CURRENT()
+    {
+        using RocksDbEngine engine = new(new EngineSetup(Stores, Memory, IsReadOnly: false)) { KeepsManifest = true };
+        using IStateStore store = engine.Create();
+        string current = Path.Combine(Stores, store.Name, "CURRENT");
+        for (int repairs = 0; repairs < 2; repairs++)
+        {
+            string manifest = File.ReadAllText(current);
+            using (File.OpenRead(current))
+            {
+                Write(store, $"a={repairs}");
+                store.Flush();
+            }
+
+            Assert.Equal(manifest, File.ReadAllText(current));
+            store.Relist();
+            Assert.NotEqual(manifest, File.ReadAllText(current));
+        }
+    }
+
     [Fact]
     public async Task Compactions_are_no_damage_for_the_owner_or_for_a_reader()
     {

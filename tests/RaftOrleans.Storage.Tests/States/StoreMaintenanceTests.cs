@@ -138,15 +138,15 @@ public sealed class StoreMaintenanceTests : IDisposable
 
     private string[] Describe() =>
         [.. Directory.GetFiles(Store).Order()
-            .Select(static file => $"{file} {Convert.ToHexString(SHA256.HashData(File.ReadAllBytes(file)))}")];
+            .Select(static file => $"{file} {Convert.ToHexString(SHA256.HashData(OpenFiles.Read(file)))}")];
 
     /// <returns>What puts the file back.</returns>
     private Action Damage(string pattern, string how)
     {
         string file = Newest(pattern);
-        byte[] intact = File.ReadAllBytes(file);
+        byte[] intact = OpenFiles.Read(file);
         int middle = intact.Length / 2;
-        File.WriteAllBytes(file, how switch
+        OpenFiles.Write(file, how switch
         {
             "flipped" => [.. intact[..middle], (byte)(intact[middle] ^ 1), .. intact[(middle + 1)..]],
             "cut" => intact[..middle],
@@ -157,7 +157,7 @@ public sealed class StoreMaintenanceTests : IDisposable
             File.Delete(file);
         }
 
-        return () => File.WriteAllBytes(file, intact);
+        return () => OpenFiles.Write(file, intact);
     }
 
     private async Task<DocumentNode> SavedAsync()
@@ -165,7 +165,10 @@ public sealed class StoreMaintenanceTests : IDisposable
         DocumentNode node = (await DocumentNode.OpenAsync(_log)).Fill(100, 1_000);
         node.Disk.Home!.Failed = _failures.Add;
         await node.SaveAsync();
-        Array.ForEach(["MANIFEST-*", "CURRENT", "*.sst"], pattern => _older[pattern] = File.ReadAllBytes(Newest(pattern)));
+        Array.ForEach(["MANIFEST-*", "CURRENT", "*.sst"], pattern => _older[pattern] = OpenFiles.Read(Newest(pattern)));
+
+        // On Windows a flush keeps the manifest, so the older CURRENT would be the present one.
+        Assert.Single(_log.Stores.All()).Files.Relist();
         await node.Fill(100, 1_000).SaveAsync();
         return node;
     }
