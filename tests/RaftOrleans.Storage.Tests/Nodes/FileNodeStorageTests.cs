@@ -123,7 +123,7 @@ public sealed class FileNodeStorageTests : IDisposable
         Assert.Throws<InvalidOperationException>(() => files.Delete("00000001.log"));
     }
 
-    [Fact]
+    [UnixFact("links that everyone may create")]
     public void A_lock_file_that_cannot_be_opened_is_not_blamed_on_another_process()
     {
         string file = Path.Combine(_directory.Path, DirectoryFiles.LockName);
