@@ -9,6 +9,9 @@ internal static class WholeFile
 
     private static readonly TimeSpan SyncEvery = TimeSpan.FromMilliseconds(100);
 
+    /// <summary>On Windows, a virus scanner opens a new file for a moment, and that blocks its rename.</summary>
+    private static readonly TimeSpan RenameTimeout = TimeSpan.FromSeconds(5);
+
     /// <exception cref="IOException">The file cannot be written, or another process is writing it.</exception>
     public static async Task<T> WriteAsync<T>(string path, Func<FileStream, Task<T>> write, bool overwrite = true)
     {
@@ -30,7 +33,7 @@ internal static class WholeFile
                 result = await WriteAndSyncAsync(file, write);
             }
 
-            File.Move(file.Name, path, overwrite);
+            DiskSync.Rename(file.Name, path, RenameTimeout, overwrite);
             DiskSync.SyncNames(directory);
             return result;
         }

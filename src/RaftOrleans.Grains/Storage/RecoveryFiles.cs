@@ -53,7 +53,7 @@ internal static class RecoveryFiles
             KeptFiles.MoveLog(files, aside, alsoMoved: DamagedLog.MarkName);
         }
 
-        File.Move(Path.Combine(files.Path, PendingName), Path.Combine(files.Path, ArchiveName), overwrite: true);
+        files.Rename(PendingName, ArchiveName);
         files.SyncNames();
         return FindOldLog(files.Path);
     }

@@ -89,16 +89,16 @@ internal static partial class DiskSync
     /// waits while another process has the replaced file open, which would make the call fail.
     /// </summary>
     /// <exception cref="IOException">The file cannot be renamed.</exception>
-    public static void Rename(string path, string newPath, TimeSpan patience)
+    public static void Rename(string path, string newPath, TimeSpan patience, bool overwrite = true)
     {
         if (!OperatingSystem.IsWindows())
         {
-            File.Move(path, newPath, overwrite: true);
+            File.Move(path, newPath, overwrite);
             return;
         }
 
         long start = Environment.TickCount64;
-        while (!MoveFile(path, newPath, ReplaceExisting | WriteThrough))
+        while (!MoveFile(path, newPath, (overwrite ? ReplaceExisting : 0) | WriteThrough))
         {
             if (Marshal.GetLastPInvokeError() is not (AccessDenied or SharingViolation)
                 || Environment.TickCount64 - start > patience.TotalMilliseconds)
