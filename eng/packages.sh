@@ -175,6 +175,48 @@ expect '"ok":false' curl --silent --show-error --max-time 60 --request POST "$ad
 expect '<h2>Silos</h2>' curl --silent --show-error --max-time 60 "$address/raft"
 stop
 
+# An application in one file serves. Built for native AOT, with trimming or without reflection in JSON, it names the property to change.
+mkdir "$work/file"
+cd "$work/file"
+project Microsoft.NET.Sdk.Web RaftOrleans
+sed '/<OutputType>\|<TargetFramework>/d; s/<Project .*/<Project>/' app.csproj >Directory.Build.props
+rm app.csproj
+cat >app.cs <<'CSHARP'
+#:sdk Microsoft.NET.Sdk.Web
+using RaftOrleans;
+
+HostApplicationBuilder builder = Host.CreateApplicationBuilder(args);
+builder.AddRaftSilo();
+builder.Services.AddRaftGroup<Till>("till", nodes: 3);
+using IHost host = builder.Build();
+await host.StartAsync();
+Console.WriteLine($"paid {await host.Services.GetRequiredService<IRaftGroup<Till>>().SendAsync(new Pay(10))}");
+await host.StopAsync();
+
+public sealed record Pay(int Amount) : ICommand<int>;
+
+public sealed class Till : IApply<Pay, int>
+{
+    public int Sum { get; set; }
+
+    public int Apply(Pay command, long index) => Sum += command.Amount;
+}
+CSHARP
+# in_one_file <verb> <property...>: builds the application with these directives. The text that is expected tells whether it has failed.
+in_one_file() {
+  { head -1 app.cs; for property in "${@:2}"; do echo "#:property $property"; done; tail -n +2 app.cs; } >variant.cs
+  XDG_DATA_HOME=$work Raft__Port=$silo_port Raft__GatewayPort=0 timeout 180 dotnet "$1" variant.cs || true
+}
+ulimit -c 0
+expect "paid 10" in_one_file run
+expect "Set PublishAot=false" in_one_file run PublishAot=true
+expect "Set JsonSerializerIsReflectionEnabledByDefault=true" in_one_file run JsonSerializerIsReflectionEnabledByDefault=false
+expect "error RAFT001" in_one_file publish PublishAot=true
+expect "error RAFT002" in_one_file publish PublishTrimmed=true
+expect "warning RAFT003" in_one_file publish PublishTrimmed=true TrimMode=partial JsonSerializerIsReflectionEnabledByDefault=true \
+  TreatWarningsAsErrors=false
+expect "Set PublishTrimmed=false" bash -c "timeout 60 artifacts/variant/variant || true"
+
 # Grain state on disk. The second start reads what the first has written, and the console reads and recovers it with the host's engine.
 mkdir "$work/disk"
 cd "$work/disk"

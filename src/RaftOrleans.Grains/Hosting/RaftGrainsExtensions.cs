@@ -63,6 +63,7 @@ public static class RaftGrainsExtensions
     /// <summary>Lets a client outside the silos use <see cref="OrleansLab"/>.</summary>
     public static IClientBuilder AddRaftGrains(this IClientBuilder client)
     {
+        RuntimeNeeds.RequireForClient();
         client.Services.TryAddSingleton<OrleansLab>();
         client.Services.TryAddSingleton<IRaftGroups>(static provider => provider.GetRequiredService<OrleansLab>());
         client.Services.TryAddSingleton<IRaftCluster, RaftCluster>();

@@ -17,6 +17,7 @@ internal sealed class SiloStart
 
     private SiloStart(IServiceCollection services, IConfiguration configuration)
     {
+        RuntimeNeeds.RequireForSilo();
         (_services, _configuration) = (services, configuration);
         services.AddSingleton(this);
         WatchSources();

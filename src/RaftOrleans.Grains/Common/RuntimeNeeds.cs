@@ -1,0 +1,46 @@
+using System.Collections.Immutable;
+using System.Runtime.CompilerServices;
+using System.Text.Json;
+
+namespace RaftOrleans.Grains;
+
+/// <summary>Rejects a build that lacks what Orleans and this library need of .NET. Orleans would retry its start in silence.</summary>
+internal static class RuntimeNeeds
+{
+    /// <summary>Trimming removes the method with which JSON creates a collection of a group's control.</summary>
+    private static bool IsTrimmed => typeof(ImmutableSortedDictionary<,>).Assembly
+        .GetType("System.Collections.Immutable.ImmutableSortedDictionary")?.GetMember(nameof(ImmutableSortedDictionary.CreateRange))
+        is not [_, _, _, ..];
+
+    /// <exception cref="OrleansConfigurationException">The message names the property of the project.</exception>
+    public static void RequireForSilo() => Require("silo", IsTrimmed);
+
+    /// <inheritdoc cref="RequireForSilo"/>
+    public static void RequireForClient() => Require("client", isTrimmed: false);
+
+    private static void Require(string host, bool isTrimmed)
+    {
+        if (FindLack(isTrimmed) is var (cause, remedy))
+        {
+            throw new OrleansConfigurationException(
+                $"the {host} cannot start: {cause}. Set {remedy} in the project, or with '#:property' in a file-based application");
+        }
+    }
+
+    private static (string Cause, string Remedy)? FindLack(bool isTrimmed)
+    {
+        if (!RuntimeFeature.IsDynamicCodeSupported)
+        {
+            return ("Orleans generates code at run time, which a build for native AOT forbids", "PublishAot=false");
+        }
+
+        if (isTrimmed)
+        {
+            return ("trimming has removed code that Orleans and RaftOrleans find by reflection", "PublishTrimmed=false");
+        }
+
+        return JsonSerializer.IsReflectionEnabledByDefault
+            ? null
+            : ("RaftOrleans needs reflection in JSON, which is off", "JsonSerializerIsReflectionEnabledByDefault=true");
+    }
+}
