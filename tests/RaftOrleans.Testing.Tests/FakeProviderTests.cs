@@ -5,6 +5,7 @@ using Microsoft.AspNetCore.TestHost;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Orleans.Storage;
+using Orleans.TestingHost;
 
 namespace RaftOrleans.Testing.Tests;
 
@@ -27,6 +28,21 @@ public sealed class FakeProviderTests
         WebApplicationBuilder builder = WebApplication.CreateEmptyBuilder(new());
         builder.WebHost.UseTestServer();
         return WriteToFakeAsync(builder, builder.Build);
+    }
+
+    [Fact]
+    public async Task A_plain_cluster_of_the_TestingHost_allows_a_fake()
+    {
+        FakeDatabase fake = new();
+        InProcessTestClusterBuilder builder = new(1);
+        builder.Options.ConfigureFileLogging = false;
+        builder.ConfigureSilo((_, silo) => fake.AddTo(silo.AddRaftGrainStorageAsDefault()));
+        await using InProcessTestCluster cluster = builder.Build();
+        await cluster.DeployAsync();
+
+        await cluster.Silos[0].ServiceProvider.GetRequiredService<IGrainFactory>().GetGrain<ICounterGrain>("visits").Increment();
+
+        Assert.Single(fake.Rows);
     }
 
     [Fact]

@@ -53,6 +53,9 @@ internal sealed partial class GroupMaker(
             {
                 if (!await restore.MayCreateGroupsAsync(stop) || !await fit.MayCreateAsync(group.Name, stop))
                 {
+                    stages.Obstacles[group.Name] = restore.HasEnoughSilos
+                        ? "the check of the cluster, a restore or another group must complete first"
+                        : $"fewer than the {options.Value.Silos} silos of Raft:Silos are active";
                     return false;
                 }
 
@@ -77,6 +80,7 @@ internal sealed partial class GroupMaker(
         catch (Exception failure) when (failure is LabException or OrleansException or OperationCanceledException)
         {
             // The silo that knows the groups does not answer yet.
+            stages.Obstacles[group.Name] = failure.Message;
             return false;
         }
         catch (Exception failure)

@@ -1,4 +1,3 @@
-using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Orleans.Configuration;
@@ -14,6 +13,8 @@ namespace RaftOrleans.Grains;
 /// </remarks>
 internal static class NodeDirectory
 {
+    public static bool CanCopy => FindDirectory(SiloDraft.Describe(AddDistributed)) is not null;
+
     public static void AddTo(ISiloBuilder silo)
     {
         IServiceCollection services = silo.Services;
@@ -22,7 +23,7 @@ internal static class NodeDirectory
             return;
         }
 
-        ServiceDescriptor[] added = Describe(silo.Configuration);
+        ServiceDescriptor[] added = SiloDraft.Describe(AddDistributed, silo.Configuration);
         services.TryAddEnumerable(ServiceDescriptor.Singleton<IGrainDirectoryResolver, OwnGrains>());
         if (FindDirectory(added) is not { } directory)
         {
@@ -70,19 +71,9 @@ internal static class NodeDirectory
             ? directory
             : null;
 
-    /// <summary>Finds the services that Orleans registers for the directory. Their types are internal.</summary>
-    private static ServiceDescriptor[] Describe(IConfiguration configuration)
-    {
-        Draft draft = new(new ServiceCollection(), configuration);
-        AddDistributed(draft);
-        return [.. draft.Services];
-    }
-
 #pragma warning disable ORLEANSEXP003 // Orleans' own tests run on this directory.
     private static void AddDistributed(ISiloBuilder silo) => silo.AddDistributedGrainDirectory(OwnGrains.Directory);
 #pragma warning restore ORLEANSEXP003
-
-    private sealed record Draft(IServiceCollection Services, IConfiguration Configuration) : ISiloBuilder;
 
     private sealed class Bystander : ILifecycleParticipant<ISiloLifecycle>
     {

@@ -43,7 +43,13 @@ internal static class QuickRetransmission
     /// <remarks>Orleans' own transport does not offer the public feature.</remarks>
     public static Socket? SocketOf(ConnectionContext connection) =>
         connection.Features.Get<IConnectionSocketFeature>()?.Socket
-        ?? connection.GetType().GetField("_socket", BindingFlags.Instance | BindingFlags.NonPublic)?.GetValue(connection) as Socket;
+        ?? SocketField(connection.GetType())?.GetValue(connection) as Socket;
+
+    /// <summary>Whether a class is a connection in which <see cref="SocketOf"/> finds the socket.</summary>
+    public static bool HasSocket(Type type) => type.IsAssignableTo(typeof(ConnectionContext))
+        && (type.IsAssignableTo(typeof(IConnectionSocketFeature)) || SocketField(type)?.FieldType == typeof(Socket));
+
+    private static FieldInfo? SocketField(Type type) => type.GetField("_socket", BindingFlags.Instance | BindingFlags.NonPublic);
 
     private static void Add(IConnectionBuilder connections) => connections.Use(static next => connection =>
     {

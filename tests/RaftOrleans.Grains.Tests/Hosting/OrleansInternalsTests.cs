@@ -1,6 +1,15 @@
+using System.Reflection;
+using System.Reflection.Emit;
+using System.Text;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
 using Orleans.GrainDirectory;
+using Orleans.Storage;
+using RaftOrleans.Grains.Tests.Hosting;
+using RaftOrleans.Values;
 
 namespace RaftOrleans.Grains.Tests.Silos;
 
@@ -18,5 +27,86 @@ public sealed class OrleansInternalsTests
         Assert.Null(leaving.Cache);
         Assert.Null(NodeDirectory.FindDirectory([]));
         Assert.Null(NodeDirectory.FindDirectory([ServiceDescriptor.Singleton<IGrainDirectory>(static _ => null!)]));
+    }
+
+    [Fact]
+    public async Task This_version_of_Orleans_has_all_that_a_silo_probes_and_causes_no_warning()
+    {
+        using ExistingApplication application = new();
+        Assert.All(
+            ActivationFence.Records, static name => Assert.NotNull(Type.GetType($"{name}, {string.Join('.', name.Split('.')[..2])}")));
+
+        await application.RunAsync("raft-silo storage directory", static (host, _) =>
+        {
+            Assert.NotNull(host.Services.GetService<LeavingSilos>());
+            OrleansCheck check = Assert.Single(host.Services.GetServices<ILifecycleParticipant<ISiloLifecycle>>().OfType<OrleansCheck>());
+            Assert.All(check.Probes, probe => Assert.True(probe.Holds(host.Services), probe.Subject));
+            return Task.CompletedTask;
+        });
+
+        Assert.DoesNotContain(application.Log.Take(), static line => line.Contains("pgrade RaftOrleans", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void This_version_of_the_runtime_can_clear_its_caches_of_reflection() => Assert.True(ReloadWatch.CanClearCache);
+
+    [Fact]
+    public async Task A_start_warns_of_a_later_Orleans_and_of_each_change_and_continues()
+    {
+        using ExistingApplication application = new();
+        HostApplicationBuilder builder = TestApplication.Builder(("Raft:Port", $"{application.Ports[0]}"), ("Raft:GatewayPort", "0"));
+        builder.AddRaftSilo().Logging.AddProvider(application.Log);
+        builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(
+            static silo => new OrleansCheck(silo, silo.GetRequiredService<ILogger<OrleansCheck>>())
+            {
+                Tested = new Version(10, 0),
+                Probes =
+                [
+                    new("a field", "calls are slower", static _ => false),
+                    new("a class", "stops are slower", static _ => throw new TypeLoadException()),
+                    new("nothing", "all works", static _ => true),
+                ],
+            });
+        using IHost host = builder.Build();
+        Version built = new OrleansCheck(host.Services, host.Get<ILogger<OrleansCheck>>()).Tested;
+
+        await Task.Run(() => host.StartAsync());
+        await Task.Run(() => host.StopAsync());
+
+        Assert.Collection(
+            application.Log.Take().Where(static line => line.Contains("pgrade RaftOrleans", StringComparison.Ordinal)),
+            line => Assert.Matches($@"^Warning: .* tested with Orleans 10\.0, not with {built}\.", line),
+            static line => Assert.Matches("^Warning: .* a field, so calls are slower", line),
+            static line => Assert.Matches("^Warning: .* a class, so stops are slower", line));
+    }
+
+    [Fact]
+    public void An_assembly_of_the_application_may_be_named_like_one_of_Orleans()
+    {
+        Type cart = AssemblyBuilder.DefineDynamicAssembly(new AssemblyName("Orleans.Shop"), AssemblyBuilderAccess.Run)
+            .DefineDynamicModule("Shop").DefineType("Cart").CreateType();
+
+        Assert.False(OrleansCode.Declares(cart));
+        Assert.All(
+            [typeof(Silo), typeof(IReminderTable), typeof(MemoryGrainStorage)], static type => Assert.True(OrleansCode.Declares(type)));
+    }
+
+    [Fact]
+    public void Each_log_filter_of_the_host_names_a_class_a_namespace_or_a_text_of_Orleans()
+    {
+        ServiceCollection services = new();
+        HostLogFilters.AddTo(services.AddOptions());
+        using ServiceProvider provider = services.BuildServiceProvider();
+        Assembly[] orleans = [typeof(Silo).Assembly, typeof(IClusterClient).Assembly];
+        string[] types = [.. orleans.SelectMany(static assembly => assembly.GetTypes()).Select(static type => type.FullName!)];
+        byte[][] files = [.. orleans.Select(static assembly => File.ReadAllBytes(assembly.Location))];
+
+        string[] categories = [.. provider.GetRequiredService<IOptions<LoggerFilterOptions>>().Value.Rules
+            .Select(static rule => rule.CategoryName!).Where(static name => name.StartsWith("Orleans.", StringComparison.Ordinal))];
+
+        Assert.NotEmpty(categories);
+        Assert.All(categories, category => Assert.True(
+            Array.Exists(types, type => type.StartsWith(category, StringComparison.Ordinal))
+            || Array.Exists(files, file => file.AsSpan().IndexOf(Encoding.Unicode.GetBytes(category)) >= 0)));
     }
 }

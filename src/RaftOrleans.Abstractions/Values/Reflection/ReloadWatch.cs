@@ -16,7 +16,7 @@ internal sealed class ReloadWatch
 
     /// <summary>What a hot reload calls, some time after the edited code has begun to run. Null if the runtime has renamed it.</summary>
     private static readonly MethodInfo? ClearReflectionCache =
-        Type.GetType("System.Reflection.Metadata.RuntimeTypeMetadataUpdateHandler")?.GetMethod("ClearCache");
+        Type.GetType("System.Reflection.Metadata.RuntimeTypeMetadataUpdateHandler")?.GetMethod("ClearCache", [typeof(Type[])]);
 
     private static volatile int _reloads;
 
@@ -24,6 +24,11 @@ internal sealed class ReloadWatch
     private readonly Dictionary<Type, HashSet<string>> _declarations = [];
     private readonly HashSet<Type> _seen = [];
     private Type? _changed;
+
+    /// <summary>False if this process can be edited, and an edit would show only when the runtime reports it.</summary>
+    public static bool SeesEditsAtOnce => !MetadataUpdater.IsSupported || CanClearCache;
+
+    public static bool CanClearCache => ClearReflectionCache is { IsStatic: true };
 
     /// <summary>Ends the message about a type that is not found; empty unless this process was edited.</summary>
     public static string Hint => _reloads == 0 ? "" : "; if a hot reload has added it, restart the application";

@@ -23,7 +23,8 @@ internal sealed class UnusedGrains(IServiceProvider services) : TypeManifestProv
 
         // Orleans may call the generated provider after this one. Each provider runs only once, so this call takes the place of that one.
         Assembly own = typeof(UnusedGrains).Assembly;
-        foreach (TypeManifestProviderAttribute provider in own.GetCustomAttributes<TypeManifestProviderAttribute>())
+        foreach (TypeManifestProviderAttribute provider in own.GetCustomAttributes<TypeManifestProviderAttribute>()
+            .Where(static provider => provider.ProviderType != typeof(UnusedGrains)))
         {
             ((ITypeManifestProvider)ActivatorUtilities.CreateInstance(services, provider.ProviderType)).Configure(options);
         }

@@ -14,6 +14,8 @@ internal sealed class SiloServices(ISiloBuilder silo, SiloStart start)
         bool isLaboratory = plan.Options.IsLaboratory;
         AddOnce("checks", isWanted: true, () => StartCheck.AddTo(silo.Services));
         AddOnce("shared", plan.HasNodes || plan.HasFounders, () => silo.Services.AddSerializer(LabTypeCodec.AddTo).AddHealthChecks());
+        AddOnce("start watch", plan.HasNodes || plan.HasFounders, () => StartWatch.AddTo(silo.Services));
+        AddOnce("Orleans check", plan.HasNodes || plan.HasFounders, () => OrleansCheck.AddTo(silo.Services));
         AddOnce("lab", plan.Wishes.Lab, silo.Services.TryAddSingleton<OrleansLab>);
         AddOnce("nodes", plan.HasNodes, () => NodeServices.AddTo(silo));
         AddOnce("host's log", isLaboratory, () => HostLogFilters.AddTo(silo.Services));

@@ -20,6 +20,9 @@ internal sealed class StartOrder(IServiceProvider services, bool hasStartupTasks
     private readonly ISiloStatusOracle _silos = services.GetRequiredService<ISiloStatusOracle>();
     private readonly string[] _groups = [.. services.GetServices<RequiredMachine>().Select(static required => required.Group)];
 
+    public static bool RecognizesTasks =>
+        SiloDraft.Describe(static silo => silo.AddStartupTask(static (_, _) => Task.CompletedTask)).Any(IsStartupTask);
+
     /// <summary>Founding silos start together. Any other silo may start only when this one is ready, so it must not be awaited.</summary>
     private bool ExpectsEnoughSilos
     {

@@ -22,7 +22,8 @@ internal sealed class ApplicationGrains : IConfigureGrainContextProvider, IConfi
 
     /// <summary>Leaves out grains whose first call would fail, and those of Orleans, such as stream queues, which the others use.</summary>
     public IGrainContext[] Activated =>
-        [.. _grains.Where(static grain => grain.Value && !IsOfOrleans(grain.Key)).Select(static grain => grain.Key)];
+        [.. _grains.Where(static grain => grain.Value && !OrleansCode.Declares(grain.Key.GrainInstance?.GetType()))
+            .Select(static grain => grain.Key)];
 
     /// <summary>Completes when the grains have finished their calls and are deactivated.</summary>
     public Task DeactivateAsync(IGrainContext[] grains, CancellationToken timeout)
@@ -65,7 +66,4 @@ internal sealed class ApplicationGrains : IConfigureGrainContextProvider, IConfi
             _grains.TryRemove(grain, out _);
         }
     }
-
-    private static bool IsOfOrleans(IGrainContext grain) =>
-        grain.GrainInstance?.GetType().Assembly.FullName?.StartsWith("Orleans.", StringComparison.Ordinal) == true;
 }

@@ -1,0 +1,105 @@
+using System.Reflection;
+using Microsoft.AspNetCore.Connections;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+using Orleans.Configuration;
+using RaftOrleans.Values;
+
+namespace RaftOrleans.Grains;
+
+/// <summary>Warns at the start if Orleans or .NET has changed an internal whose loss would be silent.</summary>
+/// <remarks>docs/internals/orleans.md lists all reliances. Some only a test can check, so an untested version is a warning too.</remarks>
+internal sealed partial class OrleansCheck(IServiceProvider services, ILogger<OrleansCheck> logger) : ILifecycleParticipant<ISiloLifecycle>
+{
+    private readonly ILogger _logger = new GuardedLogger(logger);
+
+    public IReadOnlyList<Probe> Probes { get; init; } =
+    [
+        new("the socket of a connection", "connections recover more slowly after a cut", HasSocket),
+        new("its transport", "links between nodes are slower, and only probes find an ended silo", HasOwnTransport),
+        new("the cache of grain addresses", "calls can fail while a silo stops", HasCache),
+        new("the services of its distributed directory", "the groups of a lost silo wait 30 s", static _ => NodeDirectory.CanCopy),
+        new("the registration of startup tasks", "they can run before the groups exist", static _ => StartOrder.RecognizesTasks),
+        new("the handler of fatal errors", "a silo that is declared dead aborts its process", HasDeadSiloStop),
+        new("the records of transactions or journals", "a split can halve a transaction or lose an event", HasRecords),
+        new("the caches of reflection", "a call during a hot reload can lose a new member", static _ => ReloadWatch.SeesEditsAtOnce),
+    ];
+
+    /// <summary>The version with which this library was built and tested.</summary>
+    public Version Tested { get; init; } = VersionOf(
+        typeof(OrleansCheck).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>()
+            .Single(static one => one.Key == "OrleansVersion").Value)!;
+
+    private static Version? Running =>
+        VersionOf(typeof(Silo).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion);
+
+    public static void AddTo(IServiceCollection services) => services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, OrleansCheck>();
+
+    public void Participate(ISiloLifecycle lifecycle) =>
+        lifecycle.Subscribe(nameof(OrleansCheck), ServiceLifecycleStage.RuntimeInitialize, _ => CheckAsync());
+
+    public Task CheckAsync()
+    {
+        if (Running is { } running && running > Tested)
+        {
+            LogUntested(_logger, running, Tested);
+        }
+
+        foreach (Probe changed in Probes.Where(probe => !Holds(probe)))
+        {
+            LogChanged(_logger, changed.Subject, changed.Consequence);
+        }
+
+        return Task.CompletedTask;
+    }
+
+    /// <summary>Leaves out the patch, which counts as tested.</summary>
+    private static Version? VersionOf(string? text) =>
+        text?.Split('.') is [var major, var minor, ..] && Version.TryParse($"{major}.{minor}", out Version? version) ? version : null;
+
+    private static bool CoreHas(Predicate<Type> isWanted) => Array.Exists(typeof(ConnectionOptions).Assembly.GetTypes(), isWanted);
+
+    private static bool HasSocket(IServiceProvider silo) => CoreHas(QuickRetransmission.HasSocket);
+
+    private static bool HasOwnTransport(IServiceProvider silo) =>
+        CoreHas(typeof(IConnectionFactory).IsAssignableFrom) && silo.GetKeyedServices<IConnectionFactory>(KeyedService.AnyKey).Any();
+
+    private static bool HasCache(IServiceProvider silo) => silo.GetService<LeavingSilos>() is not { Cache: null };
+
+    private static bool HasRecords(IServiceProvider silo) => ActivationFence.Records.All(Exists);
+
+    private static bool HasDeadSiloStop(IServiceProvider silo) =>
+        silo.GetService<ClosedPorts>() is null || !OrleansCode.Declares(silo.GetRequiredService<IFatalErrorHandler>().GetType());
+
+    /// <summary>A silo has loaded all packages of Orleans that it uses, and their names begin the names of their types.</summary>
+    private static bool Exists(string type) => AppDomain.CurrentDomain.GetAssemblies()
+        .Where(assembly => assembly.GetName().Name == string.Join('.', type.Split('.')[..2]))
+        .All(assembly => assembly.GetType(type) is not null);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "This version of RaftOrleans was tested with Orleans {Tested}, not with {Running}."
+            + " Test a stop and a crash of your silos, or upgrade RaftOrleans")]
+    private static partial void LogUntested(ILogger logger, Version running, Version tested);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Orleans or .NET has changed {Subject}, so {Consequence}. Upgrade RaftOrleans, or return to the earlier version")]
+    private static partial void LogChanged(ILogger logger, string subject, string consequence);
+
+    private bool Holds(Probe probe)
+    {
+        try
+        {
+            return probe.Holds(services);
+        }
+        catch (Exception)
+        {
+            // A missing type or member is a change too, and must not stop the silo.
+            return false;
+        }
+    }
+
+    /// <param name="Subject">Completes "Orleans or .NET has changed".</param>
+    internal sealed record Probe(string Subject, string Consequence, Func<IServiceProvider, bool> Holds);
+}
