@@ -5,8 +5,9 @@ on:
     branches: [main]
   pull_request:
   schedule:
-    # A dependency can get an advisory without a commit here.
+    # A dependency can get an advisory or a new version without a commit here.
     - cron: '17 4 * * 1'
+  workflow_dispatch:
 
 permissions:
   contents: read
@@ -54,6 +55,18 @@ jobs:
         with:
           init-shell: none
       - run: git config --global --add safe.directory "$PWD" && .ci/run
+
+  # The packages accept any later 10.x. A release of Orleans must not fail an unrelated pull request.
+  newest-orleans:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-dotnet@v5
+        with:
+          dotnet-version: 10.0.x
+      - run: eng/newest-orleans.sh
 
   audit:
     runs-on: ubuntu-latest
