@@ -65,7 +65,7 @@ internal sealed class GroupRecovery(string name, GroupRecord? record, IReadOnlyL
 
     private static NodeRemains LongestOf(List<NodeRemains> history) => history.MaxBy(static node => node.Reach)!;
 
-    /// <summary>Whether a copy has all writes of another. If a snapshot has replaced these, the past of their directories decides.</summary>
+    /// <summary>Whether a copy has all writes of another. Past a snapshot, the past of their directories decides.</summary>
     private Cover Holds(NodeRemains holder, NodeRemains copy)
     {
         Cover cover = Coverage.ByContent(holder.History, copy.Mark);

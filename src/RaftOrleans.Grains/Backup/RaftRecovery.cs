@@ -35,7 +35,7 @@ public sealed class RaftRecovery
     /// <summary>The groups, writes and states that are lost or may be stale. The backup keeps this list. The words may change.</summary>
     public IReadOnlyList<string> Losses => _files.Losses;
 
-    /// <summary>The data that is left out, because a restore, a recovery or a later snapshot has replaced it. The words may change.</summary>
+    /// <summary>The data that is left out, because a restore, a recovery or a snapshot replaced it. The words may change.</summary>
     public IReadOnlyList<string> Unused => _files.Unused;
 
     /// <summary>Hears how far the backup is written, as with <see cref="IRaftBackup.WithProgress"/>. Default null.</summary>

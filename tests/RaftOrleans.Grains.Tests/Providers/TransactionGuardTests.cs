@@ -1,5 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Configuration;
+using Orleans.Core.Internal;
 using Orleans.Storage;
 using Orleans.Transactions;
 using Orleans.Transactions.Abstractions;
@@ -62,6 +63,28 @@ public sealed class TransactionGuardTests
         }
     }
 
+    [Fact]
+    public async Task A_grain_is_deactivated_although_a_confirmation_waits_for_an_earlier_transaction()
+    {
+        await using RaftTestSilos silos = await StartAsync(static silo => silo.AddRaftGrainStorageAsDefault());
+        IGrainStorage storage = silos[0].Services.GetRequiredService<IGrainStorage>();
+        IBankAccount payee = silos[0].Grains.GetGrain<IBankAccount>(Payee);
+        ITransactionalResourceExtension participant = payee.AsReference<ITransactionalResourceExtension>();
+
+        // A manager without that state answers no question, so both transactions stay prepared.
+        ParticipantId silent = IdOf(silos[0].Grains.GetGrain<IBankAccount>(Payer), "missing");
+        (Guid second, DateTime time) = (Guid.NewGuid(), DateTime.UtcNow);
+        await ChangeAsync(storage, payee, record => record.PendingStates =
+            [Prepared(1, Guid.NewGuid(), time.AddSeconds(-1), silent), Prepared(2, second, time, silent)]);
+        await participant.Confirm("books", Guid.NewGuid(), time.AddSeconds(1));
+        Task waiting = participant.Confirm("books", second, time);
+
+        await payee.AsReference<IGrainManagementExtension>().DeactivateOnIdle();
+
+        await Assert.ThrowsAsync<TimeoutException>(() => waiting);
+        await participant.Confirm("books", Guid.NewGuid(), time.AddSeconds(1));
+    }
+
     /// <summary>The defaults would repeat a question after a minute, and a confirmation after half of one.</summary>
     private static Task<RaftTestSilos> StartAsync(Action<ISiloBuilder> addStorage) => RaftTestSilos.StartAsync(
         1,
@@ -82,30 +105,33 @@ public sealed class TransactionGuardTests
     private static async Task CommitWithoutConfirmationAsync(IGrainStorage storage, IBankAccount payer, IBankAccount payee)
     {
         (Guid transaction, DateTime now) = (Guid.NewGuid(), DateTime.UtcNow);
-        await ChangeAsync(payee, record => record.PendingStates.Add(new PendingTransactionState<Books>
-        {
-            SequenceId = record.CommittedSequenceId + 1,
-            TransactionId = $"{transaction}",
-            TimeStamp = now,
-            TransactionManager = IdOf(payer),
-            State = new Books { Balance = 10, Deposits = 1 },
-        }));
-        await ChangeAsync(payer, record =>
+        await ChangeAsync(
+            storage, payee, record => record.PendingStates.Add(Prepared(record.CommittedSequenceId + 1, transaction, now, IdOf(payer))));
+        await ChangeAsync(storage, payer, record =>
         {
             (record.CommittedState, record.CommittedSequenceId) = (new Books { Balance = -10 }, record.CommittedSequenceId + 1);
             record.Metadata.CommitRecords[transaction] = new CommitRecord { Timestamp = now, WriteParticipants = [IdOf(payee)] };
         });
+    }
 
-        static ParticipantId IdOf(IBankAccount account) =>
-            new("books", (GrainReference)account, ParticipantId.Role.Resource | ParticipantId.Role.Manager);
+    private static PendingTransactionState<Books> Prepared(long number, Guid transaction, DateTime time, ParticipantId manager) => new()
+    {
+        SequenceId = number,
+        TransactionId = $"{transaction}",
+        TimeStamp = time,
+        TransactionManager = manager,
+        State = new Books { Balance = 10, Deposits = 1 },
+    };
 
-        async Task ChangeAsync(IBankAccount account, Action<TransactionalStateRecord<Books>> change)
-        {
-            Account state = new();
-            await storage.ReadStateAsync("books", account.GetGrainId(), state);
-            change(state.State!);
-            await storage.WriteStateAsync("books", account.GetGrainId(), state);
-        }
+    private static ParticipantId IdOf(IBankAccount account, string state = "books") =>
+        new(state, (GrainReference)account, ParticipantId.Role.Resource | ParticipantId.Role.Manager);
+
+    private static async Task ChangeAsync(IGrainStorage storage, IBankAccount account, Action<TransactionalStateRecord<Books>> change)
+    {
+        Account state = new();
+        await storage.ReadStateAsync("books", account.GetGrainId(), state);
+        change(state.State!);
+        await storage.WriteStateAsync("books", account.GetGrainId(), state);
     }
 
     /// <summary>Holds the commit request back, as a cut link does, until the participant has been told to abort.</summary>

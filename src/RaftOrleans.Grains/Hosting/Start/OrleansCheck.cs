@@ -22,6 +22,7 @@ internal sealed partial class OrleansCheck(IServiceProvider services, ILogger<Or
         new("the registration of startup tasks", "they can run before the groups exist", static _ => StartOrder.RecognizesTasks),
         new("the handler of fatal errors", "a silo that is declared dead aborts its process", HasDeadSiloStop),
         new("the records of transactions or journals", "a split can halve a transaction or lose an event", HasRecords),
+        new("the protocol of transactions", "a second activation can halve a transaction", static _ => TransactionGuard.KnowsProtocol),
         new("the caches of reflection", "a call during a hot reload can lose a new member", static _ => ReloadWatch.SeesEditsAtOnce),
     ];
 

@@ -17,13 +17,12 @@ internal sealed class HeldRecord(IDocuments documents, Document loaded)
     public HashSet<Guid> Asked { get; } = [];
 
     /// <returns>Null if the activation has not loaded that state from a Raft storage.</returns>
-    public static HeldRecord? Find(IGrainContext activation, string stateName) =>
-        activation.GetComponent<Dictionary<string, HeldRecord>>()?.GetValueOrDefault(stateName);
+    public static HeldRecord? Find(IGrainContext activation, string stateName) => AllOf(activation)?.GetValueOrDefault(stateName);
 
     /// <summary>Replaces the record of an earlier load. Orleans breaks all locks before it loads, so no transaction continues.</summary>
     public void AddTo(IGrainContext activation, string stateName)
     {
-        Dictionary<string, HeldRecord> all = activation.GetComponent<Dictionary<string, HeldRecord>>() ?? [];
+        Dictionary<string, HeldRecord> all = AllOf(activation) ?? [];
         all[stateName] = this;
         activation.SetComponent(all);
     }
@@ -42,4 +41,7 @@ internal sealed class HeldRecord(IDocuments documents, Document loaded)
     }
 
     public InconsistentStateException Lost() => new($"'{loaded.Name}' may belong to another activation, so this one ends");
+
+    private static Dictionary<string, HeldRecord>? AllOf(IGrainContext activation) =>
+        activation.GetComponent<Dictionary<string, HeldRecord>>();
 }

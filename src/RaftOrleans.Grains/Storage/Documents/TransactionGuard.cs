@@ -1,3 +1,7 @@
+using Microsoft.Extensions.Options;
+using Orleans.Configuration;
+using Orleans.Serialization.Invocation;
+
 namespace RaftOrleans.Grains;
 
 /// <summary>Checks the two answers that Orleans' transactions give from memory, where no ETag protects them.</summary>
@@ -5,14 +9,22 @@ namespace RaftOrleans.Grains;
 /// A manager that does not know a transaction tells the participant to abort, and a participant that does not know it reports its commit.
 /// Either splits the transaction if another activation has it, or if its commit request is still on the way.
 /// </remarks>
-internal sealed class TransactionGuard : IIncomingGrainCallFilter
+internal sealed class TransactionGuard(IOptions<SiloMessagingOptions> messaging, [Clock] TimeProvider time) : IIncomingGrainCallFilter
 {
+    private const string Commit = "PrepareAndCommit";
+    private const string Question = "Ping";
+    private const string Confirmation = "Confirm";
+
     // The library does not depend on the package of these interfaces.
     private static readonly Type? Manager = Find("ITransactionManagerExtension");
     private static readonly Type? Participant = Find("ITransactionalResourceExtension");
 
     /// <summary>An application without that package gets no filter.</summary>
     public static bool IsNeeded => Manager is not null;
+
+    /// <summary>False if the application has a package whose methods this filter would not recognize.</summary>
+    public static bool KnowsProtocol => Type.GetType("Orleans.Transactions.TransactionalStatus, Orleans.Transactions") is null
+        || (Has(Manager, Commit) && Has(Manager, Question) && Has(Participant, Confirmation));
 
     public Task Invoke(IIncomingGrainCallContext context)
     {
@@ -24,16 +36,23 @@ internal sealed class TransactionGuard : IIncomingGrainCallFilter
             return context.Invoke();
         }
 
-        return context.MethodName switch
+        Task call = context.MethodName switch
         {
-            "PrepareAndCommit" => CommitAsync(context, record, transaction),
-            "Ping" => AnswerAsync(context, record, transaction),
-            "Confirm" => ConfirmAsync(context, record),
+            Commit => CommitAsync(context, record, transaction),
+            Question => AnswerAsync(context, record, transaction),
+            Confirmation => ConfirmAsync(context, record),
             _ => context.Invoke(),
         };
+
+        // A deactivation waits for running calls, and lets none in that these wait for. So a call must end when its caller has given up.
+        call.Ignore();
+        return messaging.Value.ResponseTimeout is { Days: 0 } timeout ? call.WaitAsync(timeout, time) : call;
     }
 
     private static Type? Find(string type) => Type.GetType($"Orleans.Transactions.Abstractions.{type}, Orleans.Transactions");
+
+    private static bool Has(Type? type, string name) => type?.GetMethods().Any(method => method.Name == name
+        && method.GetParameters() is [{ ParameterType.Name: nameof(String) }, { ParameterType.Name: nameof(Guid) }, _, ..]) == true;
 
     private static async Task CommitAsync(IIncomingGrainCallContext call, HeldRecord record, Guid transaction)
     {
@@ -56,13 +75,16 @@ internal sealed class TransactionGuard : IIncomingGrainCallFilter
 
     private static async Task AnswerAsync(IIncomingGrainCallContext call, HeldRecord record, Guid transaction)
     {
-        // The participant hears the outcome when it is decided, or asks again.
-        if (!record.Committing.Contains(transaction))
+        if (record.Committing.Contains(transaction))
         {
-            record.Asked.Add(transaction);
-            await record.RequireOwnAsync();
-            await call.Invoke();
+            // The participant hears the outcome when it is decided, or asks again.
+            call.Response = Response.Completed;
+            return;
         }
+
+        record.Asked.Add(transaction);
+        await record.RequireOwnAsync();
+        await call.Invoke();
     }
 
     private static async Task ConfirmAsync(IIncomingGrainCallContext call, HeldRecord record)
