@@ -3,7 +3,8 @@ namespace RaftOrleans.Testing;
 /// <summary>A leader that can commit. A leader that was cut off a moment ago still has its role and its followers, so the network counts too.</summary>
 internal sealed record Leadership(NodeStatus Leader, IReadOnlyList<NodeStatus> Followers)
 {
-    public static Leadership? Of(GroupStatus status, NetworkStatus network)
+    /// <param name="areSilosLinked">Null if all silos reach each other.</param>
+    public static Leadership? Of(GroupStatus status, NetworkStatus network, Func<NodeStatus, NodeStatus, bool>? areSilosLinked = null)
     {
         if (status.Leader.IsNone || status.Node(status.Leader) is not { Membership: { } members } leader)
         {
@@ -16,7 +17,8 @@ internal sealed record Leadership(NodeStatus Leader, IReadOnlyList<NodeStatus> F
             ? new Leadership(leader, reached)
             : null;
 
-        bool IsLinked(NodeStatus node) => !IsBlocked(leader, node) && !IsBlocked(node, leader);
+        bool IsLinked(NodeStatus node) =>
+            !IsBlocked(leader, node) && !IsBlocked(node, leader) && areSilosLinked?.Invoke(leader, node) != false;
 
         bool IsBlocked(NodeStatus from, NodeStatus to) => network.Links.Any(
             link => link.From.Number == from.Id.Number && link.To.Number == to.Id.Number && (link.IsCut || link.IsClogged || link.Faults.Drop >= 1));

@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Collections.Concurrent;
 using System.Diagnostics.CodeAnalysis;
 using System.Runtime.CompilerServices;
@@ -175,7 +176,7 @@ public sealed class RaftTestCluster : RaftTestGroup, IAsyncDisposable
         CancellationToken cancellation)
     {
         RaftTestOptions options = setup.Options;
-        SiloLog log = new();
+        SiloLog log = new(options.Output);
         InProcessTestClusterBuilder builder = new((short)silos);
         builder.Options.ConfigureFileLogging = false;
         builder.ConfigureHost(RaftTestHost.Setup(silos));
@@ -186,6 +187,7 @@ public sealed class RaftTestCluster : RaftTestGroup, IAsyncDisposable
         builder.ConfigureSilo((own, silo) =>
         {
             configureSilo?.Invoke(silo);
+            options.ConfigureSilo?.Invoke(silo, int.Parse(own.SiloName.Split('_')[^1], CultureInfo.InvariantCulture));
             setup.AddTo(silo.Services);
             log.AddTo(silo.Services, own.SiloName);
         });

@@ -33,6 +33,9 @@ public class RaftTestGroup
     /// <summary>The nodes that followed the leader when <see cref="WaitForLeaderAsync"/> last returned.</summary>
     public IReadOnlyList<NodeStatus> Followers { get; private set; } = [];
 
+    /// <summary>Null in a <see cref="RaftTestCluster"/>, whose silos always reach each other.</summary>
+    internal FoundedCluster? Cluster { get; init; }
+
     /// <summary>Any silo may be killed, so each call looks for one that runs.</summary>
     internal IServiceProvider SiloServices => _silos().FirstOrDefault() ?? throw new InvalidOperationException(
         "no silo runs; start one with RaftTestSilos.RestartAsync or RaftTestCluster.Host.StartAdditionalSiloAsync");
@@ -50,8 +53,8 @@ public class RaftTestGroup
     {
         Leadership found = await UntilAsync(
             except is null ? "a leader" : $"a leader other than {except.Id}",
-            async () => await FindWholeStatusAsync(cancellationToken) is { } status
-                && Leadership.Of(status, await Control.Group.GetNetworkAsync(cancellationToken)) is { } leadership && leadership.Leader.Id != except?.Id ? leadership : null,
+            async () => await FindLeaderAsync(needsAllNodes: true, cancellationToken) is { } one
+                && one.Leader.Id != except?.Id ? one : null,
             cancellationToken);
         Followers = found.Followers;
         return found.Leader;
@@ -134,10 +137,25 @@ public class RaftTestGroup
 
     private Task<T> AskLeaderAsync<T>(string what, Func<NodeId, Task<T?>> ask, CancellationToken cancellation)
         where T : class =>
-        UntilAsync(what, async () => await FindLeaderAsync(cancellation) is { } found ? await ask(found.Leader.Id) : null, cancellation);
+        UntilAsync(
+            what,
+            async () => await FindLeaderAsync(needsAllNodes: false, cancellation) is { } found ? await ask(found.Leader.Id) : null,
+            cancellation);
 
-    private async Task<Leadership?> FindLeaderAsync(CancellationToken cancellation) =>
-        Leadership.Of(await GetStatusAsync(cancellation), await Control.Group.GetNetworkAsync(cancellation));
+    private async Task<Leadership?> FindLeaderAsync(bool needsAllNodes, CancellationToken cancellation)
+    {
+        if (Cluster is { Network.HasFaults: true })
+        {
+            // The control itself may be behind a cut.
+            Task<NetworkStatus> asking = Control.Group.GetNetworkAsync(cancellation);
+            await ((Task)asking).WaitAsync(AttemptTimeout, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            asking.Ignore();
+            return await StatusPastCuts.FindLeaderAsync(Cluster, Name, asking.IsCompletedSuccessfully ? await asking : new([]));
+        }
+
+        GroupStatus? status = needsAllNodes ? await FindWholeStatusAsync(cancellation) : await GetStatusAsync(cancellation);
+        return status is null ? null : Leadership.Of(status, await Control.Group.GetNetworkAsync(cancellation));
+    }
 
     private async Task<T> UntilAsync<T>(string what, Func<Task<T?>> find, CancellationToken cancellation)
         where T : class
@@ -162,6 +180,7 @@ public class RaftTestGroup
 
         throw new TimeoutException(
             $"Group '{Name}' waited {Timeout.TotalSeconds:0.###} s for {what}{reason}.\n"
+            + (Cluster?.Membership.LackOfMajority is { } lack ? $"{lack}\n" : "")
             + (SiloServices.GetClock() is DrivenClock ? DrivenClock.Hint : "")
             + await GroupReport.WriteAsync(Lab, Name, cancellation));
 

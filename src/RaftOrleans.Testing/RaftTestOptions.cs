@@ -22,6 +22,12 @@ public sealed class RaftTestOptions
     /// <summary>The application's startup code, which runs at each start of a silo. It may set configuration and add logging.</summary>
     public Action<IHostApplicationBuilder>? ConfigureHost { get; init; }
 
+    /// <summary>The set-up that differs between silos. It gets the number of the silo, from 0, and follows that of all silos.</summary>
+    public Action<ISiloBuilder, int>? ConfigureSilo { get; init; }
+
+    /// <summary>Gets the logs of all silos line by line, such as xunit's <c>output.WriteLine</c>. Their log levels apply.</summary>
+    public Action<string>? Output { get; init; }
+
     /// <summary>The application's set-up of each Orleans client.</summary>
     public Action<IClientBuilder>? ConfigureClient { get; init; }
 }

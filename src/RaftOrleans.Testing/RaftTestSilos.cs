@@ -2,6 +2,7 @@ using System.Collections;
 using System.Collections.Concurrent;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Orleans.Messaging;
 
 namespace RaftOrleans.Testing;
 
@@ -11,10 +12,12 @@ public sealed class RaftTestSilos : IReadOnlyList<RaftTestSilo>, IAsyncDisposabl
 {
     private readonly PortClaims _ports = new();
     private readonly ConcurrentQueue<IHost> _clients = new();
+    private readonly ConcurrentQueue<LivingGateways> _following = new();
     private readonly ConcurrentDictionary<string, RaftTestGroup> _groups = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<int, RaftTestSilo> _silos = new();
     private readonly TestSetup _setup;
     private readonly SiloMembership _membership;
+    private readonly ClusterRecovery _recovery;
     private int _count;
     private bool _isDisposed;
 
@@ -22,7 +25,7 @@ public sealed class RaftTestSilos : IReadOnlyList<RaftTestSilo>, IAsyncDisposabl
     {
         (_count, _setup, Timeout) = (count, new TestSetup(count, options), options.Timeout);
         Hosts = new ApplicationSilos(count, _ports, _setup, configureSilo);
-        _membership = new SiloMembership(Hosts);
+        (_membership, _recovery) = (Hosts.Membership, new ClusterRecovery(Hosts));
     }
 
     /// <summary>The number of silos, including those that do not run.</summary>
@@ -67,12 +70,43 @@ public sealed class RaftTestSilos : IReadOnlyList<RaftTestSilo>, IAsyncDisposabl
     }
 
     /// <summary>A group that the application has registered, as the majority sees it.</summary>
-    public RaftTestGroup Group(string name) => _groups.GetOrAdd(name, _ => new RaftTestGroup(() => MainSide, name) { Timeout = Timeout });
+    public RaftTestGroup Group(string name) =>
+        _groups.GetOrAdd(name, _ => new RaftTestGroup(() => MainSide, name) { Timeout = Timeout, Cluster = Hosts });
 
     /// <summary>The silo of a node, such as the leader of a group.</summary>
     /// <exception cref="ArgumentException">The status names no silo of this cluster.</exception>
     public RaftTestSilo SiloOf(NodeStatus node) => this.FirstOrDefault(silo => silo.Name == node.Silo)
         ?? throw new ArgumentException($"{node.Id} is on no silo of this cluster", nameof(node));
+
+    /// <summary>Runs a workload under random faults. Each round injects one fault or two, recovers from them, and checks.</summary>
+    /// <param name="work">One call of the workload. Many run at once, each through a running silo.</param>
+    /// <param name="check">Throws if the data is wrong. It runs after each round, once idle grains are deactivated.</param>
+    /// <param name="seed">Chooses the faults. Default: another one in each run.</param>
+    /// <param name="rounds">The number of rounds; 1 or more.</param>
+    /// <param name="faults">The kinds to draw from.</param>
+    /// <returns>How the calls have ended.</returns>
+    /// <exception cref="RaftTestRunException">A check has failed, too few calls succeed, or the silos do not recover.</exception>
+    /// <exception cref="ArgumentException">There is no round, or none of the kinds is possible with these silos.</exception>
+    public Task<RaftTestCalls> RunUnderFaultsAsync(
+        Func<RaftTestSilo, Random, Task> work,
+        Func<RaftTestSilo, RaftTestCalls, Task> check,
+        int? seed = null,
+        int rounds = 8,
+        RaftTestFaults faults = RaftTestFaults.All,
+        CancellationToken cancellationToken = default)
+    {
+        ArgumentNullException.ThrowIfNull(work);
+        ArgumentNullException.ThrowIfNull(check);
+        ArgumentOutOfRangeException.ThrowIfLessThan(rounds, 1);
+        return RunAsync();
+
+        async Task<RaftTestCalls> RunAsync()
+        {
+            FaultRun run = new(this, work, check, seed ?? Random.Shared.Next(1_000_000));
+            await _setup.InRealTimeAsync(() => run.RunAsync(rounds, faults, cancellationToken));
+            return run.Calls;
+        }
+    }
 
     /// <summary>Splits the network into sides; the silos that are not named form one more. Earlier cuts stay.</summary>
     /// <remarks>If a side has a majority, it declares the others dead at once, as its probes would later. Those keep running.</remarks>
@@ -87,46 +121,60 @@ public sealed class RaftTestSilos : IReadOnlyList<RaftTestSilo>, IAsyncDisposabl
         }
 
         Array.ForEach(all, side => Cut(side, this.Except(side)));
-        return RunAsync(_membership.DeclareLostAsync);
+        return _recovery.Follow(ChangeAsync(_membership.DeclareLostAsync));
     }
 
     /// <summary>Cuts the links between two sets of silos. Only Orleans' probes declare a silo dead, so a short cut kills none.</summary>
     /// <param name="oneWay">Whether the messages in the other direction still pass on open connections.</param>
     /// <exception cref="ArgumentException">A silo is named twice, or a side is empty.</exception>
-    public void Cut(IEnumerable<RaftTestSilo> from, IEnumerable<RaftTestSilo> to, bool oneWay = false)
+    public void Cut(IEnumerable<RaftTestSilo> from, IEnumerable<RaftTestSilo> to, bool oneWay = false) =>
+        Array.ForEach(LinksBetween(from, to, oneWay), link => Hosts.Network.Cut(link.From, link.To));
+
+    /// <summary>Lets the open connections between two sets of silos lose all messages.</summary>
+    /// <remarks>A firewall does that when it forgets them. New connections work. The old ones are reset when the network is healed.</remarks>
+    /// <exception cref="ArgumentException">A silo is named twice, or a side is empty.</exception>
+    public void DropConnections(IEnumerable<RaftTestSilo> from, IEnumerable<RaftTestSilo> to) =>
+        Array.ForEach(LinksBetween(from, to, oneWay: false), link => Hosts.Network.DropConnections(link.From, link.To));
+
+    /// <summary>Stalls silos until the healing. Their grains run no turn, and their messages and calls wait.</summary>
+    /// <remarks>Only Orleans' probes or a partition declare them dead. The timers of Orleans and Raft keep running.</remarks>
+    /// <exception cref="ArgumentException">No silo is named.</exception>
+    /// <exception cref="InvalidOperationException">A silo does not run.</exception>
+    public Task PauseAsync(params IEnumerable<RaftTestSilo> silos)
     {
-        RaftTestSilo[] senders = Require(from), receivers = Require(to);
-        Require([.. senders, .. receivers]);
-        foreach ((int one, int other) in senders.SelectMany(_ => receivers, static (one, other) => (one.Number, other.Number)))
+        RaftTestSilo[] named = Require(silos);
+        if (Array.Find(named, static silo => !silo.IsRunning) is { } ended)
         {
-            Hosts.Network.Cut(one, other);
-            if (!oneWay)
-            {
-                Hosts.Network.Cut(other, one);
-            }
+            throw new InvalidOperationException($"{ended}, so it cannot be paused");
         }
+
+        SiloProcess[] processes = Array.ConvertAll(named, static silo => silo.Process!);
+        Array.ForEach(processes, static process => process.Pause());
+        return RunAsync(wait => wait.UntilAsync(
+            $"the grains of {NamesOf(named)} to end their turns", () => Task.FromResult(processes.All(static one => one.TryHoldGrains()))));
     }
 
-    /// <summary>Removes all cuts. Silos that were declared dead find out, stop, and start again as under a service manager.</summary>
-    public Task HealAsync() => RunAsync(async wait =>
+    /// <summary>Ends all cuts and pauses.</summary>
+    /// <remarks>Silos that were declared dead find out, stop, and start again as under a service manager.</remarks>
+    public Task HealAsync() => ChangeAsync(async wait =>
     {
-        Hosts.Network.Heal();
+        _recovery.EndFaults();
         await _membership.SpreadAsync(wait);
         await LaunchAsync([.. this.Where(static silo => silo.Process?.State == SiloProcess.DeclaredDead)], wait);
     });
 
-    /// <summary>Crashes silos at the same moment: no grain is deactivated, and no message leaves them. Their disks stay.</summary>
+    /// <summary>Heals, starts every silo that does not run, and waits until all groups have their nodes and a leader.</summary>
+    /// <remarks>It also waits for the faults whose methods have not completed, such as a restart behind a cut.</remarks>
+    public Task RecoverAsync(CancellationToken cancellationToken = default) => RecoverAsync(Timeout, cancellationToken);
+
+    /// <summary>Crashes silos at the same moment. Their grains stop, and no message or log leaves them. Their disks stay.</summary>
     /// <remarks>If a majority remains, it knows of the loss when the task completes.</remarks>
     /// <exception cref="ArgumentException">No silo is named.</exception>
     public Task KillAsync(params IEnumerable<RaftTestSilo> silos)
     {
         RaftTestSilo[] named = Require(silos);
         Hosts.Kill(named.Select(static silo => silo.Number));
-        return RunAsync(async wait =>
-        {
-            await UntilEndedAsync(named, wait);
-            await _membership.DeclareEndedAsync(wait);
-        });
+        return _recovery.Follow(ChangeAsync(wait => DeclareAsync(named, wait)), named);
     }
 
     /// <summary>Stops silos in order, as SIGTERM does. Their disks stay.</summary>
@@ -134,11 +182,13 @@ public sealed class RaftTestSilos : IReadOnlyList<RaftTestSilo>, IAsyncDisposabl
     public Task StopAsync(params IEnumerable<RaftTestSilo> silos)
     {
         RaftTestSilo[] named = Require(silos);
-        return RunAsync(async wait =>
+        return _recovery.Follow(ChangeAsync(StopAndDeclareAsync), named);
+
+        async Task StopAndDeclareAsync(Wait wait)
         {
             await wait.ForAsync($"the stop of {NamesOf(named)}", named.Select(silo => Hosts.StopAsync(silo.Number)));
-            await _membership.DeclareEndedAsync(wait);
-        });
+            await DeclareAsync(named, wait);
+        }
     }
 
     /// <summary>Kills silos and deletes their disks. They are empty at their next start.</summary>
@@ -146,10 +196,15 @@ public sealed class RaftTestSilos : IReadOnlyList<RaftTestSilo>, IAsyncDisposabl
     public async Task WipeAsync(params IEnumerable<RaftTestSilo> silos)
     {
         RaftTestSilo[] named = Require(silos);
-        await KillAsync(named);
-        foreach (string disk in named.Select(silo => Hosts.DataOf(silo.Number)).Where(Directory.Exists))
+        await _recovery.Follow(KillAndDeleteAsync(), named);
+
+        async Task KillAndDeleteAsync()
         {
-            Directory.Delete(disk, recursive: true);
+            await KillAsync(named);
+            foreach (string disk in named.Select(silo => Hosts.DataOf(silo.Number)).Where(Directory.Exists))
+            {
+                Directory.Delete(disk, recursive: true);
+            }
         }
     }
 
@@ -159,8 +214,13 @@ public sealed class RaftTestSilos : IReadOnlyList<RaftTestSilo>, IAsyncDisposabl
     public async Task RestartAsync(params IEnumerable<RaftTestSilo> silos)
     {
         RaftTestSilo[] named = Require(silos);
-        await KillAsync(named);
-        await RunAsync(wait => LaunchAsync(named, wait));
+        await _recovery.Follow(KillAndLaunchAsync(), named);
+
+        async Task KillAndLaunchAsync()
+        {
+            await KillAsync(named);
+            await ChangeAsync(wait => LaunchAsync(named, wait));
+        }
     }
 
     /// <summary>Starts one more silo with an empty disk. During a partition, it joins the side of the majority.</summary>
@@ -173,7 +233,7 @@ public sealed class RaftTestSilos : IReadOnlyList<RaftTestSilo>, IAsyncDisposabl
             Cut([added], [other]);
         }
 
-        await RunAsync(wait => LaunchAsync([added], wait));
+        await _recovery.Follow(ChangeAsync(wait => LaunchAsync([added], wait)), added);
         return added;
     }
 
@@ -189,13 +249,18 @@ public sealed class RaftTestSilos : IReadOnlyList<RaftTestSilo>, IAsyncDisposabl
         cancellationToken);
 
     /// <summary>Connects an Orleans client, which ends with the cluster. No cut separates it from its gateways.</summary>
-    /// <param name="gateways">The silos through which it calls; all if none is named.</param>
+    /// <param name="gateways">The only silos through which it calls. If none is named, it follows the silos that are active.</param>
     public async Task<IClusterClient> ConnectClientAsync(params IEnumerable<RaftTestSilo> gateways)
     {
-        RaftTestSilo[] named = gateways.ToArray() is [_, ..] some ? Require(some) : [.. this];
-        IHost client = Hosts.BuildClient(named.Select(static silo => silo.Number));
+        RaftTestSilo[] named = gateways.ToArray() is [_, ..] some ? Require(some) : [];
+        IHost client = Hosts.BuildClient([.. named.Select(static silo => silo.Number)]);
         _clients.Enqueue(client);
-        await RunAsync(wait => wait.ForAsync($"a client to connect to {NamesOf(named)}", client.StartAsync(wait.Token)));
+        await RunAsync(wait => wait.ForAsync("a client to connect", client.StartAsync(wait.Token)));
+        if (client.Services.GetRequiredService<IGatewayListProvider>() is LivingGateways following)
+        {
+            _following.Enqueue(following);
+        }
+
         return client.Services.GetRequiredService<IClusterClient>();
     }
 
@@ -233,6 +298,16 @@ public sealed class RaftTestSilos : IReadOnlyList<RaftTestSilo>, IAsyncDisposabl
         return RunAsync(steps, Timeout, cancellation);
     }
 
+    internal Task RunAsync(Func<Wait, Task> steps, TimeSpan timeout, CancellationToken cancellation) =>
+        _setup.InRealTimeAsync(() => Wait.RunAsync(timeout, steps, Hosts.Describe, cancellation));
+
+    internal Task RecoverAsync(TimeSpan timeout, CancellationToken cancellation)
+    {
+        ObjectDisposedException.ThrowIf(_isDisposed, this);
+        _recovery.EndFaults();
+        return RunAsync(wait => TellClientsAfterAsync(_recovery.RunAsync, wait), timeout, cancellation);
+    }
+
     private static string NamesOf(RaftTestSilo[] silos) => string.Join(", ", silos.Select(static silo => silo.Name));
 
     private static async Task CloseAsync(IHost client)
@@ -245,8 +320,20 @@ public sealed class RaftTestSilos : IReadOnlyList<RaftTestSilo>, IAsyncDisposabl
     private static Task UntilEndedAsync(RaftTestSilo[] silos, Wait wait) => wait.UntilAsync(
         $"the end of {NamesOf(silos)}", () => Task.FromResult(silos.All(static silo => silo.Process is not { Ended.IsCompleted: false })));
 
-    private Task RunAsync(Func<Wait, Task> steps, TimeSpan timeout, CancellationToken cancellation) =>
-        _setup.InRealTimeAsync(() => Wait.RunAsync(timeout, steps, Hosts.Describe, cancellation));
+    /// <summary>Runs steps that change which silos are active.</summary>
+    private Task ChangeAsync(Func<Wait, Task> steps) => RunAsync(wait => TellClientsAfterAsync(steps, wait));
+
+    private async Task TellClientsAfterAsync(Func<Wait, Task> steps, Wait wait)
+    {
+        await steps(wait);
+        await Task.WhenAll(_following.Select(client => client.FollowAsync(wait)));
+    }
+
+    private async Task DeclareAsync(RaftTestSilo[] ending, Wait wait)
+    {
+        await UntilEndedAsync(ending, wait);
+        await _membership.DeclareEndedAsync(wait);
+    }
 
     private async Task FoundAsync(Wait wait)
     {
@@ -261,6 +348,14 @@ public sealed class RaftTestSilos : IReadOnlyList<RaftTestSilo>, IAsyncDisposabl
             $"the start of {NamesOf(silos)}, which needs {(Hosts.Founders / 2) + 1} of the founding silos",
             silos.Select(silo => Hosts.LaunchAsync(silo.Number)));
         await _membership.SpreadAsync(wait);
+    }
+
+    private (int From, int To)[] LinksBetween(IEnumerable<RaftTestSilo> from, IEnumerable<RaftTestSilo> to, bool oneWay)
+    {
+        RaftTestSilo[] senders = Require(from), receivers = Require(to);
+        Require([.. senders, .. receivers]);
+        (int From, int To)[] forth = [.. senders.SelectMany(_ => receivers, static (one, other) => (one.Number, other.Number))];
+        return oneWay ? forth : [.. forth, .. forth.Select(static link => (link.To, link.From))];
     }
 
     private RaftTestSilo[] Require(IEnumerable<RaftTestSilo> silos)

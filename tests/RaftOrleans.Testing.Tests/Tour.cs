@@ -1,6 +1,6 @@
 namespace RaftOrleans.Testing.Tests;
 
-/// <summary>A split brain between three silos, and then Raft in five tests on Orleans' TestingHost. Every node is a grain.</summary>
+/// <summary>A split brain and random faults on three silos, and then Raft in five tests on Orleans' TestingHost.</summary>
 public sealed class Tour
 {
     [Fact]
@@ -16,6 +16,20 @@ public sealed class Tour
 
         await silos.HealAsync();
         Assert.Equal(1, await silos[0].Grains.GetGrain<ICounterGrain>("visits").Read());
+    }
+
+    [Fact]
+    public async Task A_counter_counts_each_call_once_under_random_faults()
+    {
+        await using var silos = await RaftTestSilos.StartAsync(3, silo => silo.AddRaftGrainStorageAsDefault());
+        await silos.RunUnderFaultsAsync(
+            work: (silo, random) => silo.Grains.GetGrain<IVisitsGrain>("home").Add(),
+            check: async (silo, calls) =>
+            {
+                int visits = await silo.Grains.GetGrain<IVisitsGrain>("home").Read();
+                Assert.InRange(visits, calls.Succeeded, calls.Succeeded + calls.Unknown);
+            },
+            rounds: 2);
     }
 
     [Fact]

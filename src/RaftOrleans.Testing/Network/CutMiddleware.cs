@@ -26,13 +26,13 @@ internal sealed class CutMiddleware(SiloNetwork network, NetworkEnd self)
     {
         NetworkEnd other = network.At(((IPEndPoint)connection.RemoteEndPoint!).Port);
         using CancellationTokenSource closed = CancellationTokenSource.CreateLinkedTokenSource(self.Ended, other.Ended);
-        IDuplexPipe socket = connection.Transport;
+        (IDuplexPipe socket, long number) = (connection.Transport, network.Open());
         Pipe sent = new(Unbounded), arrived = new(Unbounded), delivered = new(Unbounded);
         connection.Transport = new DuplexPipe(delivered.Reader, sent.Writer);
         Task relays = Task.WhenAll(
-            RelayAsync(sent.Reader, socket.Output, self, other, closed.Token),
+            RelayAsync(sent.Reader, socket.Output, () => network.PassAsync(self, other, number, closed.Token)),
             ReceiveAsync(socket.Input, arrived.Writer, closed),
-            RelayAsync(arrived.Reader, delivered.Writer, other, self, closed.Token));
+            RelayAsync(arrived.Reader, delivered.Writer, () => network.PassAsync(other, self, number, closed.Token)));
         try
         {
             await next(connection);
@@ -45,15 +45,15 @@ internal sealed class CutMiddleware(SiloNetwork network, NetworkEnd self)
         }
     }
 
-    /// <param name="closed">Drops the bytes that a cut holds. Others still pass, such as the last answer of a silo that stops.</param>
-    private async Task RelayAsync(PipeReader source, PipeWriter target, NetworkEnd from, NetworkEnd to, CancellationToken closed)
+    /// <remarks>A closing drops the bytes that a cut holds. Others still pass, such as the last answer of a silo that stops.</remarks>
+    private static async Task RelayAsync(PipeReader source, PipeWriter target, Func<ValueTask> pass)
     {
         try
         {
             for (ReadResult read = default; read is { IsCompleted: false, IsCanceled: false }; source.AdvanceTo(read.Buffer.End))
             {
                 read = await source.ReadAsync(CancellationToken.None);
-                await network.PassAsync(from, to, closed);
+                await pass();
                 await target.WriteAsync(read.Buffer.ToArray(), CancellationToken.None);
             }
         }

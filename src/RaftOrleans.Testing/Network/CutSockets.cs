@@ -11,8 +11,8 @@ internal sealed class CutSockets(SiloNetwork network, NetworkEnd self) : Machine
         try
         {
             // TCP's handshake needs both directions.
-            await network.PassAsync(self, network.At(port), cancellation);
-            await network.PassAsync(network.At(port), self, cancellation);
+            await network.PassAsync(self, network.At(port), network.Open(), cancellation);
+            await network.PassAsync(network.At(port), self, network.Open(), cancellation);
         }
         catch (IOException)
         {
@@ -28,16 +28,18 @@ internal sealed class CutSockets(SiloNetwork network, NetworkEnd self) : Machine
     private sealed class CutStream(Socket socket, SiloNetwork network, NetworkEnd self, NetworkEnd other)
         : NetworkStream(socket, ownsSocket: true)
     {
+        private readonly long _number = network.Open();
+
         public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
         {
             int count = await base.ReadAsync(buffer, cancellationToken);
-            await network.PassAsync(other, self, cancellationToken);
+            await network.PassAsync(other, self, _number, cancellationToken);
             return count;
         }
 
         public override async ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
         {
-            await network.PassAsync(self, other, cancellationToken);
+            await network.PassAsync(self, other, _number, cancellationToken);
             await base.WriteAsync(buffer, cancellationToken);
         }
     }

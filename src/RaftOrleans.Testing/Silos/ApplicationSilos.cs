@@ -3,19 +3,28 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
+using Orleans.Messaging;
 
 namespace RaftOrleans.Testing;
 
 /// <summary>Runs the startup code of any application in a <see cref="FoundedCluster"/>, whatever it has chosen for production.</summary>
-internal sealed class ApplicationSilos(int silos, PortClaims ports, TestSetup setup, Action<ISiloBuilder>? configureSilo)
-    : FoundedCluster(Math.Min(silos, MaxFounders), ports.Take)
+internal sealed class ApplicationSilos : FoundedCluster
 {
     private const int MaxFounders = 9;
 
     private readonly JoinTurns _turns = new();
+    private readonly int _silos;
+    private readonly TestSetup _setup;
+    private readonly Action<ISiloBuilder>? _configureSilo;
 
-    /// <summary>Builds a client that knows only the gateways of some silos.</summary>
-    public IHost BuildClient(IEnumerable<int> gateways)
+    public ApplicationSilos(int silos, PortClaims ports, TestSetup setup, Action<ISiloBuilder>? configureSilo)
+        : base(Math.Min(silos, MaxFounders), ports.Take) =>
+        (_silos, _setup, _configureSilo, Log) = (silos, setup, configureSilo, new SiloLog(setup.Options.Output));
+
+    public override string Describe() => (Membership.LackOfMajority is { } lack ? $"{lack}\n" : "") + base.Describe();
+
+    /// <param name="gateways">The only silos that the client knows; none for one that follows the living silos.</param>
+    public IHost BuildClient(int[] gateways)
     {
         ClusterOptions ids = Any.Services.GetRequiredService<IOptions<ClusterOptions>>().Value;
         PortProtection protection = Any.Services.GetRequiredService<IOptions<PortProtection>>().Value;
@@ -25,8 +34,18 @@ internal sealed class ApplicationSilos(int silos, PortClaims ports, TestSetup se
         {
             client.Configure<ClientConnectionOptions>(own => own.ConfigureConnection(new CutMiddleware(Network, NetworkEnd.Outside).AddTo));
             client.AddRaftGrains().Configure<PortProtection>(own => (own.IsOn, own.Secret) = (protection.IsOn, protection.Secret));
-            setup.Options.ConfigureClient?.Invoke(client);
-            client.UseStaticClustering([.. gateways.Select(silo => new IPEndPoint(IPAddress.Loopback, GatewayOf(silo)))]);
+            _setup.Options.ConfigureClient?.Invoke(client);
+            client.AddOutgoingGrainCallFilter(new MajorityHint(Membership));
+            if (gateways.Length > 0)
+            {
+                client.UseStaticClustering([.. gateways.Select(silo => new IPEndPoint(IPAddress.Loopback, GatewayOf(silo)))]);
+            }
+            else
+            {
+                client.Services.AddSingleton<IGatewayListProvider>(new LivingGateways(this));
+                client.Configure<GatewayOptions>(static own => own.GatewayListRefreshPeriod = LivingGateways.RefreshPeriod);
+            }
+
             client.Configure<ClusterOptions>(own => (own.ClusterId, own.ServiceId) = (ids.ClusterId, ids.ServiceId));
         });
         return builder.Build();
@@ -36,11 +55,16 @@ internal sealed class ApplicationSilos(int silos, PortClaims ports, TestSetup se
     {
         IServiceCollection services = builder.Services;
         SiloStart.Of(services, builder.Configuration).Wish(wishes => wishes with { Override = options => Override(options, silo) });
-        setup.Options.ConfigureHost?.Invoke(builder);
-        builder.UseOrleans(configureSilo + (static orleans => orleans.AddGrainExtension<IGrainLocation, GrainLocation>()));
+        _setup.Options.ConfigureHost?.Invoke(builder);
+        builder.UseOrleans(orleans =>
+        {
+            _configureSilo?.Invoke(orleans);
+            _setup.Options.ConfigureSilo?.Invoke(orleans, silo);
+            orleans.AddGrainExtension<IGrainLocation, GrainLocation>().AddOutgoingGrainCallFilter(new MajorityHint(Membership));
+        });
         builder.AddRaftSilo();
         OrleansClocks.KeepInRealTime(services);
-        setup.AddTo(services);
+        _setup.AddTo(services);
         _turns.AddTo(services);
 
         services.Where(IsOtherClustering).ToList().ForEach(other => services.Remove(other));
@@ -67,7 +91,7 @@ internal sealed class ApplicationSilos(int silos, PortClaims ports, TestSetup se
     private void Override(RaftSiloOptions options, int silo)
     {
         (options.Name, options.Data, options.Port, options.GatewayPort) = (NameOf(silo), DataOf(silo), PortOf(silo), GatewayOf(silo));
-        (options.Members, options.Self, options.Seat, options.Silos) = (Members.Split(','), SelfOf(silo), SeatOf(silo), silos);
+        (options.Members, options.Self, options.Seat, options.Silos) = (Members.Split(','), SelfOf(silo), SeatOf(silo), _silos);
         options.Address = options.Listen = options.Cluster = null;
         options.AllowFounding = options.AllowReplacedProviders = true;
         options.AllowFaults ??= true;

@@ -19,11 +19,14 @@ internal class FoundedCluster(int founders, Func<int, int[]> takePorts, params (
     private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("raft-cluster-");
     private readonly ConcurrentDictionary<int, int[]> _ports = new();
     private readonly ConcurrentDictionary<int, SiloProcess> _processes = new();
-    private readonly SiloLog _log = new();
     private readonly Lock _lock = new();
     private bool _isDisposed;
 
     public SiloNetwork Network { get; } = new();
+
+    public SiloLog Log { get; protected init; } = new();
+
+    public SiloMembership Membership => field ??= new(this);
 
     public int Founders => founders;
 
@@ -41,7 +44,7 @@ internal class FoundedCluster(int founders, Func<int, int[]> takePorts, params (
     public string Members => string.Join(',', Enumerable.Range(0, founders).Select(SelfOf));
 
     /// <summary>The warnings and errors of all silos, each with its level in front.</summary>
-    public IEnumerable<string> Logged => _log.Warnings;
+    public IEnumerable<string> Logged => Log.Warnings;
 
     /// <summary>The first silo that runs.</summary>
     public IHost Any => this[Running.FirstOrDefault()];
@@ -105,9 +108,9 @@ internal class FoundedCluster(int founders, Func<int, int[]> takePorts, params (
 
     public string Describe(int silo) => $"{NameOf(silo)} {ProcessOf(silo)?.State ?? "has not started"}";
 
-    public string Describe() => GroupReport.Section("Silos", Silos.Select(Describe))
+    public virtual string Describe() => GroupReport.Section("Silos", Silos.Select(Describe))
         + GroupReport.Section("Cuts", Network.Cuts.Select(static cut => $"{NameOf(cut.From)} to {NameOf(cut.To)}"))
-        + _log;
+        + Log;
 
     public async Task<HealthReportEntry> HealthAsync(int silo, string check) =>
         (await this[silo].Services.GetRequiredService<HealthCheckService>().CheckHealthAsync(registration => registration.Name == check)).Entries[check];
@@ -165,7 +168,7 @@ internal class FoundedCluster(int founders, Func<int, int[]> takePorts, params (
         {
             ObjectDisposedException.ThrowIf(_isDisposed, this);
             IHost host = build();
-            Network.Listen(new NetworkEnd(silo, process.Killed), PortsOf(silo));
+            Network.Listen(new NetworkEnd(silo, process), PortsOf(silo));
             return (_processes[silo] = process).StartAsync(host);
         }
     }
@@ -180,7 +183,7 @@ internal class FoundedCluster(int founders, Func<int, int[]> takePorts, params (
         ];
         HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings());
         Array.ForEach(all, setting => builder.Configuration[setting.Key] = setting.Value);
-        NetworkEnd self = new(silo, process.Killed);
+        NetworkEnd self = new(silo, process);
         builder.Services.AddSingleton<MachineNetwork>(new CutSockets(Network, self));
         Configure(builder, silo);
         Application?.Invoke(builder);
@@ -188,7 +191,7 @@ internal class FoundedCluster(int founders, Func<int, int[]> takePorts, params (
         // The cuts are closest to the socket, below the application's TLS.
         builder.Services.SetDefaults<SiloConnectionOptions>(
             connections => connections.ConfigureSiloOutboundConnection(new CutMiddleware(Network, self).AddTo));
-        _log.AddTo(builder.Services, NameOf(silo));
+        Log.AddTo(builder.Services, NameOf(silo));
         process.AddTo(builder.Services);
         IHost host = builder.Build();
         OnBuilt(host, process);

@@ -13,6 +13,17 @@ internal sealed class SiloMembership(FoundedCluster cluster)
 
     public bool HasMajority => MainSide.Count(HasSeat) > cluster.Founders / 2;
 
+    /// <summary>Explains the timeouts of a cluster that has started; null while it has a majority.</summary>
+    public string? LackOfMajority => HasMajority || cluster.Silos.All(silo => cluster.ProcessOf(silo)!.State == SiloProcess.Starting)
+        ? null
+        : $"The cluster has no majority: {(cluster.Founders / 2) + 1} of its {cluster.Founders} founding silos must run and reach"
+            + " each other. Until then, writes wait and no silo is declared dead, so no grain moves to another silo.";
+
+    /// <summary>The running silos that the main side has not declared dead.</summary>
+    public int[] Active => MainSide is [var voter, ..]
+        ? [.. cluster.Running.Where(silo => StatusAt(voter, silo) != SiloStatus.Dead)]
+        : [];
+
     /// <summary>Declares the silos dead that no silo of the majority reaches, and waits until all of it knows.</summary>
     public Task DeclareLostAsync(Wait wait) =>
         DeclareAsync(silo => HasEnded(silo) || !MainSide.Any(one => cluster.Network.AreLinked(one, silo)), wait);
@@ -21,7 +32,9 @@ internal sealed class SiloMembership(FoundedCluster cluster)
     public Task DeclareEndedAsync(Wait wait) => DeclareAsync(HasEnded, wait);
 
     /// <summary>Waits until the silos of the majority have the latest list, and know each other's grain classes.</summary>
-    public Task SpreadAsync(Wait wait) => wait.UntilAsync("the silos to learn the list of silos", async () =>
+    public Task SpreadAsync(Wait wait) => wait.UntilAsync("the silos to learn the list of silos", () => TrySpreadAsync(wait));
+
+    public async Task<bool> TrySpreadAsync(Wait wait)
     {
         int[] side = MainSide;
         if (!HasMajority)
@@ -40,12 +53,14 @@ internal sealed class SiloMembership(FoundedCluster cluster)
         wait.Reason = "they are loading their reminders";
         await Task.WhenAll(side.Select(silo => ReminderLoading.WaitAsync(cluster.ProcessOf(silo)!.Host.Services, wait.Token)));
         return true;
-    });
+    }
 
     /// <summary>If a silo of the side was declared dead, this stays false until it has stopped.</summary>
-    private bool KnowsAll(int silo, int[] side) => side.Select(AddressOf).All(other =>
-        Get<IClusterMembershipService>(silo).CurrentSnapshot.GetSiloStatus(other) == SiloStatus.Active
-        && Get<IClusterManifestProvider>(silo).Current.Silos.ContainsKey(other));
+    private bool KnowsAll(int silo, int[] side) => side.All(other =>
+        StatusAt(silo, other) == SiloStatus.Active && Get<IClusterManifestProvider>(silo).Current.Silos.ContainsKey(AddressOf(other)));
+
+    private SiloStatus StatusAt(int silo, int other) =>
+        Get<IClusterMembershipService>(silo).CurrentSnapshot.GetSiloStatus(AddressOf(other));
 
     private async Task DeclareAsync(Func<int, bool> isLost, Wait wait)
     {

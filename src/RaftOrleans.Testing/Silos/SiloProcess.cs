@@ -9,13 +9,20 @@ namespace RaftOrleans.Testing;
 internal sealed class SiloProcess : IFatalErrorHandler
 {
     public const string DeclaredDead = "was declared dead";
+    public const string Starting = "is starting";
 
     /// <summary>How long a kill waits for a step that ignores its cancellation, such as a hosted service of the application.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(5);
 
+    /// <summary>The process whose start the calling code descends from. A test's own code has none.</summary>
+    private static readonly AsyncLocal<SiloProcess> Caller = new();
+
     private readonly CancellationTokenSource _killed = new();
     private readonly TaskCompletionSource _started = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly TaskCompletionSource _stop = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly Lock _lock = new();
+    private volatile TaskCompletionSource? _pause;
+    private HeldGrains? _grains;
     private string? _cause;
 
     public IHost Host { get; private set; } = null!;
@@ -28,22 +35,40 @@ internal sealed class SiloProcess : IFatalErrorHandler
 
     public bool IsRunning => _started.Task.IsCompletedSuccessfully && _cause is null;
 
+    /// <summary>Is complete unless the silo is paused.</summary>
+    public Task Resumed => _pause?.Task ?? Task.CompletedTask;
+
+    /// <summary>Whether the calling code belongs to this process, and would no longer exist in production.</summary>
+    public bool IsKilledCaller => Killed.IsCancellationRequested && Caller.Value == this;
+
     /// <summary>Completes a sentence about the silo.</summary>
-    public string State => _cause ?? (IsRunning ? "runs" : "is starting");
+    public string State => _cause ?? (IsRunning, Resumed.IsCompleted) switch
+    {
+        (_, false) => "is paused",
+        (true, _) => "runs",
+        _ => Starting,
+    };
 
     /// <summary>Keeps the stop of a silo that was declared dead, and replaces each exit of the process by a kill.</summary>
-    public void AddTo(IServiceCollection services) => services
-        .AddSingleton<IHostLifetime, TestLifetime>()
-        .AddSingleton<IFatalErrorHandler>(provider => new DeadSiloStop(this, provider, TimeProvider.System)
+    public void AddTo(IServiceCollection services)
+    {
+        services.AddSingleton<IHostLifetime, TestLifetime>();
+        services.AddSingleton<IFatalErrorHandler>(provider => new DeadSiloStop(this, provider, TimeProvider.System)
         {
             SetExitCode = _ => Stop(DeclaredDead),
             Exit = _ => Kill(DeclaredDead),
         });
 
+        // It is the last filter, so those of the application see no failure either.
+        services.AddSingleton<IOutgoingGrainCallFilter>(new ProcessCalls(this));
+        ProcessLogs.AddTo(services, Killed);
+    }
+
     public Task StartAsync(IHost host)
     {
+        (Host, _grains) = (host, new HeldGrains(host.Services));
+
         // The few threads of a test framework's context would delay the silo.
-        Host = host;
         Ended = Task.Run(RunAsync);
         return _started.Task;
     }
@@ -51,14 +76,52 @@ internal sealed class SiloProcess : IFatalErrorHandler
     public void Stop(string cause = "was stopped")
     {
         Interlocked.CompareExchange(ref _cause, cause, null);
+        Resume();
         _stop.TrySetResult();
     }
 
-    /// <summary>No byte leaves the silo after this call.</summary>
+    /// <summary>No byte leaves the silo after this call, and a grain runs only until it is idle.</summary>
     public void Kill(string cause = "was killed")
     {
         Interlocked.CompareExchange(ref _cause, cause, null);
-        _killed.CancelAsync().Ignore();
+        lock (_lock)
+        {
+            _grains?.TryHoldAll();
+            _killed.CancelAsync().Ignore();
+            _pause?.TrySetResult();
+        }
+    }
+
+    /// <summary>Stalls the network of the silo and its calls. <see cref="TryHoldGrains"/> comes next.</summary>
+    public void Pause()
+    {
+        lock (_lock)
+        {
+            if (Resumed.IsCompleted && _cause is null)
+            {
+                _pause = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            }
+        }
+    }
+
+    /// <returns>False while a grain of a paused silo is still in its turn.</returns>
+    public bool TryHoldGrains()
+    {
+        lock (_lock)
+        {
+            return Resumed.IsCompleted || _grains!.TryHoldAll();
+        }
+    }
+
+    public void Resume()
+    {
+        lock (_lock)
+        {
+            if (!Killed.IsCancellationRequested && _pause?.TrySetResult() == true)
+            {
+                _grains!.Release();
+            }
+        }
     }
 
     bool IFatalErrorHandler.IsUnexpected(Exception exception) => true;
@@ -71,6 +134,7 @@ internal sealed class SiloProcess : IFatalErrorHandler
 
     private async Task RunAsync()
     {
+        Caller.Value = this;
         if (!await TryStartAsync())
         {
             return;
@@ -104,12 +168,23 @@ internal sealed class SiloProcess : IFatalErrorHandler
         catch (Exception failure)
         {
             Kill($"has failed to start: {failure.Message}");
-            Host.Services.GetService<StopStages>()?.CutOff();
-            await AllowAsync(() => starting);
-            await ((IAsyncDisposable)Host).DisposeAsync().AsTask().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await AbandonAsync(starting).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             _started.SetException(failure);
             return false;
         }
+    }
+
+    private async Task AbandonAsync(Task starting)
+    {
+        Host.Services.GetService<StopStages>()?.CutOff();
+        ISiloLifecycleSubject? steps = Host.Services.GetService<ISiloLifecycleSubject>();
+        await AllowAsync(() => starting);
+        await CrashAsync().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await ((IAsyncDisposable)Host).DisposeAsync().AsTask().ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+        // Orleans stops no silo that has not become active, so its first steps would keep running.
+        // If they stop before the disposal, that waits for ever.
+        await AllowAsync(() => steps?.OnStop(Killed) ?? Task.CompletedTask);
     }
 
     /// <summary>Frees the threads and ports of a silo that the network has already dropped.</summary>
@@ -117,6 +192,10 @@ internal sealed class SiloProcess : IFatalErrorHandler
     {
         IServiceProvider services = Host.Services;
         services.GetService<StopStages>()?.CutOff();
+
+        // The stop fails all open calls, so no grain may be left that could catch that.
+        using CancellationTokenSource late = new(Grace);
+        await HostClock.UntilAsync(_grains!.TryHoldAll, late.Token);
 
         // Even a forced stop of Orleans calls OnDeactivateAsync, unless the activation is disposed.
         IEnumerable<IAsyncDisposable> grains = services.GetService<ApplicationGrains>()?.All.OfType<IAsyncDisposable>() ?? [];

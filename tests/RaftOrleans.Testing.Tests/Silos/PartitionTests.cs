@@ -1,5 +1,8 @@
 using Microsoft.Extensions.DependencyInjection;
+using Orleans.Messaging;
 using Orleans.Storage;
+using RaftOrleans.Grains;
+using RaftOrleans.Lab;
 
 namespace RaftOrleans.Testing.Tests;
 
@@ -95,6 +98,61 @@ public sealed class PartitionTests
             await storage.ReadStateAsync("text", GrainId.Create("note", "1"), read);
             Assert.Equal(state.State, read.State);
         }
+    }
+
+    [Fact]
+    public async Task A_leader_is_found_whichever_single_link_is_cut()
+    {
+        await using RaftTestSilos silos = await RaftTestSilos.StartAsync(
+            3, static silo => silo.Services.AddRaftGroup(new GroupSpecification { Name = "g" }));
+        foreach (RaftTestSilo silo in silos)
+        {
+            RaftTestSilo next = silos[(silo.Number + 1) % 3];
+            silos.Cut([silo], [next]);
+
+            RaftTestSilo leader = silos.SiloOf(await silos.Group("g").WaitForLeaderAsync());
+
+            Assert.Equal(leader == silo || leader == next ? 1 : 2, silos.Group("g").Followers.Count);
+            await silos.HealAsync();
+        }
+    }
+
+    [Fact]
+    public async Task Dropped_connections_lose_their_messages_and_new_ones_work()
+    {
+        Inbox inbox = new();
+        await using RaftTestSilos silos = await RaftTestSilos.StartAsync(
+            3, silo => silo.AddRaftGrainStorageAsDefault().Services.AddSingleton(inbox));
+        await silos[1].PlaceAsync<INoteGrain>("note");
+        INoteGrain note = silos[0].Grains.GetGrain<INoteGrain>("note");
+        await note.Read();
+
+        silos.DropConnections([silos[0]], [silos[1]]);
+        await note.Tell("lost");
+        await silos.RestartAsync(silos[0]);
+        await silos[0].Grains.GetGrain<INoteGrain>("note").Tell("passed");
+
+        Assert.Equal("passed", await inbox.NextAsync());
+    }
+
+    [Fact]
+    public async Task A_client_leaves_a_silo_that_is_declared_dead_and_finds_one_that_was_added()
+    {
+        await using RaftTestSilos silos = await RaftTestSilos.StartAsync(3, new FakeDatabase().AddTo);
+        IClusterClient client = await silos.ConnectClientAsync();
+        await AskSilosAsync("before");
+        await silos.AddAsync();
+
+        await silos.PartitionAsync([silos[0]]);
+        Assert.DoesNotContain("silo-0", await AskSilosAsync("split"));
+
+        IGatewayListProvider gateways = client.ServiceProvider.GetRequiredService<IGatewayListProvider>();
+        Assert.Equal(
+            silos.Skip(1).Select(silo => silos.Hosts.GatewayOf(silo.Number)),
+            (await gateways.GetGateways()).Select(static uri => uri.Port));
+
+        Task<string[]> AskSilosAsync(string name) =>
+            Task.WhenAll(Enumerable.Range(0, 30).Select(key => client.GetGrain<ICounterGrain>($"{name}-{key}").GetSilo()));
     }
 
     [Fact]

@@ -15,6 +15,19 @@ public sealed class SetupTests
     };
 
     [Fact]
+    public async Task A_set_up_can_differ_between_silos_in_both_clusters()
+    {
+        RaftTestOptions options = new() { ConfigureSilo = static (silo, number) => silo.Services.AddSingleton(new Version(number, 0)) };
+        await using RaftTestSilos silos = await RaftTestSilos.StartAsync(2, options: options);
+        await using RaftTestCluster cluster = await RaftTestCluster.StartAsync(options, silos: 2);
+
+        Assert.Equal([0, 1], silos.Select(static silo => NumberOf(silo.Services)));
+        Assert.Equal([0, 1], cluster.Host.Silos.Select(static silo => NumberOf(silo.ServiceProvider)).Order());
+
+        static int NumberOf(IServiceProvider silo) => silo.GetRequiredService<Version>().Major;
+    }
+
+    [Fact]
     public async Task Startup_code_runs_without_its_ports_disks_and_clustering_and_with_a_fake_provider()
     {
         string production = Path.Combine(Path.GetTempPath(), Guid.NewGuid().ToString());

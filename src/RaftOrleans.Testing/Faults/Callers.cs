@@ -1,0 +1,90 @@
+namespace RaftOrleans.Testing;
+
+/// <summary>Calls the user's work through all running silos at once, and counts how the calls end. Thread-safe.</summary>
+internal sealed class Callers(RaftTestSilos silos, Func<RaftTestSilo, Random, Task> work, Timeline timeline, int seed)
+{
+    private const int Count = 16;
+    private const int MaxOpenCalls = 200;
+
+    /// <summary>A caller leaves a slow call open and makes the next, or a cut would soon hold all callers.</summary>
+    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(1);
+
+    /// <summary>Silos that start need the processors too.</summary>
+    private static readonly TimeSpan Rest = TimeSpan.FromMilliseconds(200);
+
+    private readonly Random _seeds = new(seed);
+    private int _succeeded;
+    private int _failed;
+    private int _unknown;
+    private int _open;
+    private Exception? _brokenAssertion;
+    private volatile bool _areBusy;
+
+    public RaftTestCalls Calls => new(Volatile.Read(ref _succeeded), Volatile.Read(ref _failed), Volatile.Read(ref _unknown));
+
+    public int OpenCalls => Volatile.Read(ref _open);
+
+    /// <summary>The first assertion that has failed in the work.</summary>
+    public Exception? BrokenAssertion => Volatile.Read(ref _brokenAssertion);
+
+    /// <summary>Whether they call without a rest, so that a fault meets calls in flight.</summary>
+    public bool AreBusy { get => _areBusy; set => _areBusy = value; }
+
+    /// <summary>Completes when no further call begins. Calls may still be open then.</summary>
+    public Task RunAsync(CancellationToken stop) => Task.WhenAll(
+        [.. Enumerable.Range(0, Count).Select(_ => new Random(_seeds.Next())).Select(random => Task.Run(() => RepeatAsync(random, stop)))]);
+
+    private async Task RepeatAsync(Random random, CancellationToken stop)
+    {
+        while (!stop.IsCancellationRequested)
+        {
+            bool hasSucceeded = false;
+            if (OpenCalls < MaxOpenCalls && silos.Where(static silo => silo.IsRunning).ToArray() is [_, ..] running)
+            {
+                Interlocked.Increment(ref _open);
+                (RaftTestSilo silo, Random own) = (running[random.Next(running.Length)], new Random(random.Next()));
+                Task<bool> call = Task.Run(() => CallAsync(silo, own), CancellationToken.None);
+                await ((Task)call).WaitAsync(MaxWait, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                hasSucceeded = call.IsCompleted && await call;
+            }
+
+            await Task.Delay(hasSucceeded && AreBusy ? TimeSpan.Zero : Rest * random.NextDouble(), CancellationToken.None);
+        }
+    }
+
+    private async Task<bool> CallAsync(RaftTestSilo silo, Random random)
+    {
+        SiloProcess process = silo.Process!;
+        Task call = Task.Run(() => work(silo, random));
+        try
+        {
+            // A call may wait for ever for a service of a silo that has ended.
+            await call.WaitAsync(process.Killed);
+            Interlocked.Increment(ref _succeeded);
+            return true;
+        }
+        catch (Exception failure)
+        {
+            call.Ignore();
+            Note(failure, silo, hasEnded: !process.IsRunning);
+            return false;
+        }
+        finally
+        {
+            Interlocked.Decrement(ref _open);
+        }
+    }
+
+    private void Note(Exception failure, RaftTestSilo silo, bool hasEnded)
+    {
+        if (CallFailures.IsAssertion(failure))
+        {
+            Interlocked.CompareExchange(ref _brokenAssertion, failure, null);
+        }
+
+        bool isUnknown = hasEnded || CallFailures.IsOfFault(failure);
+        Interlocked.Increment(ref isUnknown ? ref _unknown : ref _failed);
+        string cause = hasEnded ? "its silo has ended" : $"{failure.GetType().Name}: {failure.Message}";
+        timeline.Add(isUnknown ? "unknown" : "failed", silo.Name, cause);
+    }
+}

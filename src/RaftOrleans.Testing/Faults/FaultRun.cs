@@ -1,0 +1,184 @@
+using Microsoft.Extensions.DependencyInjection;
+
+namespace RaftOrleans.Testing;
+
+/// <summary>One run of <see cref="RaftTestSilos.RunUnderFaultsAsync"/>. Each round injects its faults, recovers, and checks.</summary>
+internal sealed class FaultRun
+{
+    /// <summary>So many calls must succeed before the faults of a round, and again after them.</summary>
+    private const int MinSuccesses = 20;
+    private const int MaxFailures = 1000;
+
+    private readonly RaftTestSilos _silos;
+    private readonly Func<RaftTestSilo, RaftTestCalls, Task> _check;
+    private readonly int _seed;
+    private readonly Timeline _timeline = new();
+    private readonly Callers _callers;
+    private readonly List<string> _code = [];
+    private string _failure = "";
+
+    public FaultRun(RaftTestSilos silos, Func<RaftTestSilo, Random, Task> work, Func<RaftTestSilo, RaftTestCalls, Task> check, int seed)
+    {
+        (_silos, _check, _seed) = (silos, check, seed);
+        _callers = new Callers(silos, work, _timeline, seed);
+    }
+
+    public RaftTestCalls Calls => _callers.Calls;
+
+    /// <summary>Orleans lets a call wait for half a minute, and leaves a transaction in doubt for a whole one.</summary>
+    private TimeSpan CallTimeout => _silos.Timeout * 3;
+
+    public async Task RunAsync(int rounds, RaftTestFaults kinds, CancellationToken cancellation)
+    {
+        await _silos.RecoverAsync(cancellation);
+        bool hasCopies = _silos.Hosts.Founders >= 3
+            && _silos[0].Services.GetServices<GroupSpecification>().All(static group => group.Nodes >= 3);
+        FaultPlan plan = new(_seed, _silos.Count, hasCopies ? kinds : kinds & ~RaftTestFaults.Wipe);
+        _silos.Hosts.Log.Warned = AddWarning;
+        int round = 1;
+        try
+        {
+            for (; round <= rounds; round++)
+            {
+                _timeline.BeginRound(round);
+                _code.Add($"// Round {round}");
+                await WorkAsync(plan.DrawRound(), cancellation);
+                await CheckAsync(cancellation);
+            }
+        }
+        catch (Exception cause) when (!cancellation.IsCancellationRequested)
+        {
+            throw new RaftTestRunException(Explain(cause, round, rounds), cause, _seed, round);
+        }
+        finally
+        {
+            _silos.Hosts.Log.Warned = null;
+        }
+
+        void AddWarning(string silo, string text)
+        {
+            // Orleans gives this advice at every start.
+            if (!text.Contains("ServerGC", StringComparison.Ordinal))
+            {
+                _timeline.Add("warning", silo, text);
+            }
+        }
+    }
+
+    private async Task WorkAsync(PlannedFault[] faults, CancellationToken cancellation)
+    {
+        if (Array.Exists(faults, static fault => fault.Kind == RaftTestFaults.Wipe))
+        {
+            _failure = "The cluster was not healthy enough for a wipe";
+            await _silos.WaitUntilHealthyAsync(cancellation);
+        }
+
+        using CancellationTokenSource stop = new();
+        _callers.AreBusy = true;
+        Task calling = _callers.RunAsync(stop.Token);
+        try
+        {
+            await WaitForSuccessesAsync("before the faults", cancellation);
+            foreach ((int place, PlannedFault fault) in faults.Index())
+            {
+                Inject(fault);
+                _callers.AreBusy = place < faults.Length - 1;
+                await Task.Delay(fault.Milliseconds, cancellation);
+            }
+
+            _failure = "The cluster did not recover";
+            _code.Add("await silos.RecoverAsync();");
+            _timeline.AddStep("heal", "all faults end");
+            await _silos.RecoverAsync(CallTimeout, cancellation);
+            await WaitForSuccessesAsync("after the faults", cancellation);
+        }
+        finally
+        {
+            await stop.CancelAsync();
+            await calling;
+        }
+
+        _failure = "Some calls did not end";
+        await UntilAsync("the open calls to end", () => _callers.OpenCalls == 0, cancellation);
+    }
+
+    /// <summary>A fault may have to wait for the end of another one, as a start does for a majority. The recovery waits for all.</summary>
+    private void Inject(PlannedFault fault)
+    {
+        _code.AddRange([fault.Code, $"await Task.Delay({fault.Milliseconds});"]);
+        _timeline.AddStep("fault", fault.Code);
+        InjectAsync().Ignore();
+
+        async Task InjectAsync()
+        {
+            try
+            {
+                await fault.Inject(_silos);
+            }
+            catch (Exception failure)
+            {
+                _timeline.Add("failed", "the fault", failure.Message);
+            }
+        }
+    }
+
+    private async Task WaitForSuccessesAsync(string when, CancellationToken cancellation)
+    {
+        RaftTestCalls before = Calls;
+        _failure = $"Too few calls succeeded {when}";
+        await UntilAsync(
+            $"{MinSuccesses} calls to succeed", () => AreEnough() || Calls.Failed - before.Failed >= MaxFailures, cancellation);
+        if (!AreEnough())
+        {
+            throw new InvalidOperationException($"{MaxFailures} calls failed before {MinSuccesses} had succeeded.");
+        }
+
+        bool AreEnough() => Calls.Succeeded - before.Succeeded >= MinSuccesses;
+    }
+
+    private async Task UntilAsync(string step, Func<bool> isDone, CancellationToken cancellation)
+    {
+        await _silos.RunAsync(wait => wait.UntilAsync(step, IsOverAsync), CallTimeout, cancellation);
+        if (_callers.BrokenAssertion is { } broken)
+        {
+            _failure = "An assertion in the work failed";
+            throw broken;
+        }
+
+        Task<bool> IsOverAsync() => Task.FromResult(isDone() || _callers.BrokenAssertion is not null);
+    }
+
+    private Task CheckAsync(CancellationToken cancellation)
+    {
+        RaftTestCalls calls = _callers.Calls;
+        _failure = "The check failed";
+        _timeline.AddStep("check", $"{calls.Succeeded} calls have succeeded, {calls.Failed} have failed, {calls.Unknown} are unknown");
+        return _silos.RunAsync(
+            wait => wait.UntilAsync("the check to get its answers", () => TryCheckAsync(calls, wait)), CallTimeout, cancellation);
+    }
+
+    private async Task<bool> TryCheckAsync(RaftTestCalls calls, Wait wait)
+    {
+        try
+        {
+            // The check should see what is stored. An activation could show more than that, or less after a late write.
+            await _silos[0].Grains.GetGrain<IManagementGrain>(0).ForceActivationCollection(TimeSpan.Zero);
+            await _check(_silos[0], calls);
+            return true;
+        }
+        catch (Exception failure)
+            when (!CallFailures.IsAssertion(failure) && (CallFailures.IsOfFault(failure) || CallFailures.IsConflict(failure)))
+        {
+            wait.Reason = failure.Message;
+            _timeline.Add("failed", "the check", $"{failure.GetType().Name}: {failure.Message}");
+            return false;
+        }
+    }
+
+    private string Explain(Exception cause, int round, int rounds) =>
+        $"{_failure} in round {round} of {rounds}.\n"
+        + GroupReport.Section("Cause", cause.Message.TrimEnd().Split('\n').TakeWhile(static line => line != $"{SiloLog.FirstHeading}:"))
+        + $"Repeat the faults with the argument seed: {_seed}. The seed does not repeat the order in which threads run.\n"
+        + GroupReport.Section("Faults", _code)
+        + _timeline;
+}

@@ -1,0 +1,82 @@
+using System.Collections.Concurrent;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+using Orleans.Storage;
+
+namespace RaftOrleans.Testing.Tests;
+
+public sealed partial class FaultRunTests
+{
+    [Fact]
+    public async Task An_answer_before_the_write_is_found_and_explained()
+    {
+        await using RaftTestSilos silos = await RaftTestSilos.StartAsync(1, static silo => silo.AddRaftGrainStorageAsDefault());
+        ConcurrentBag<string> answered = [];
+
+        // The note is saved only when its grain is deactivated.
+        RaftTestRunException failure = await Assert.ThrowsAsync<RaftTestRunException>(() => silos.RunUnderFaultsAsync(
+            async (silo, random) =>
+            {
+                string key = $"{random.Next(20)}-{silo.Services.GetHashCode()}";
+                await silo.Grains.GetGrain<INoteGrain>(key).Set("saved");
+                LogHasty(silo.Services.GetRequiredService<ILogger<FaultRunTests>>(), key);
+                answered.Add(key);
+            },
+            async (silo, _) => Assert.DoesNotContain(
+                "", await Task.WhenAll(answered.Distinct().Select(key => silo.Grains.GetGrain<INoteGrain>(key).Read()))),
+            seed: 7,
+            faults: RaftTestFaults.Kill));
+
+        Assert.Equal((7, 1), (failure.Seed, failure.Round));
+        Assert.IsType<Xunit.Sdk.DoesNotContainException>(failure.InnerException);
+        Assert.StartsWith("The check failed in round 1 of 8.", failure.Message, StringComparison.Ordinal);
+        Assert.Contains("seed: 7", failure.Message, StringComparison.Ordinal);
+        Assert.Matches(@"_ = silos.KillAsync\(silos\[0\]\);\s+await Task.Delay\(\d+\);\s+await silos.RecoverAsync\(\);", failure.Message);
+        Assert.Matches(
+            @"(?s)warning  silo-0: Note \S+ is not saved yet \(and \d+ alike\).* fault .* unknown  silo-0: .* heal .* check ",
+            failure.Message);
+    }
+
+    [Fact]
+    public async Task Calls_are_counted_by_how_they_end_and_an_assertion_in_one_ends_the_run()
+    {
+        await using RaftTestSilos silos = await RaftTestSilos.StartAsync(1);
+        Exception?[] ends =
+        [
+            null, null, new InvalidOperationException("sold out"), new InconsistentStateException("taken"), new TimeoutException(),
+            new InvalidOperationException("wrapped", new OutcomeUnknownException("g", "lost")),
+        ];
+        int[] counts = new int[ends.Length];
+
+        RaftTestCalls calls = await silos.RunUnderFaultsAsync(WorkAsync, NoCheckAsync, rounds: 1, faults: RaftTestFaults.Pause);
+
+        Assert.Equal(new RaftTestCalls(counts[0] + counts[1], counts[2] + counts[3], counts[4] + counts[5]), calls);
+        RaftTestRunException failure = await Assert.ThrowsAsync<RaftTestRunException>(
+            () => silos.RunUnderFaultsAsync(static async (_, _) => Assert.Equal(1, await Task.FromResult(2)), NoCheckAsync));
+        Assert.IsType<Xunit.Sdk.EqualException>(failure.InnerException);
+
+        Task WorkAsync(RaftTestSilo silo, Random random)
+        {
+            int end = random.Next(ends.Length);
+            Interlocked.Increment(ref counts[end]);
+            return ends[end] is { } thrown ? Task.FromException(thrown) : Task.CompletedTask;
+        }
+    }
+
+    [Fact]
+    public async Task A_run_whose_calls_do_not_succeed_fails()
+    {
+        await using RaftTestSilos silos = await RaftTestSilos.StartAsync(1);
+
+        RaftTestRunException failure = await Assert.ThrowsAsync<RaftTestRunException>(
+            () => silos.RunUnderFaultsAsync(static (_, _) => throw new InvalidOperationException("sold out"), NoCheckAsync));
+
+        Assert.StartsWith("Too few calls succeeded", failure.Message, StringComparison.Ordinal);
+        Assert.Contains("failed   silo-0: InvalidOperationException: sold out", failure.Message, StringComparison.Ordinal);
+    }
+
+    private static Task NoCheckAsync(RaftTestSilo silo, RaftTestCalls calls) => Task.CompletedTask;
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Note {Key} is not saved yet")]
+    private static partial void LogHasty(ILogger logger, string key);
+}
