@@ -23,6 +23,7 @@ internal static partial class DiskSync
 
     private const int ReplaceExisting = 1;
     private const int WriteThrough = 8;
+    private const int FileNotFound = 2;
     private const int AccessDenied = 5;
     private const int SharingViolation = 32;
 
@@ -88,6 +89,7 @@ internal static partial class DiskSync
     /// Renames a file and replaces the one with the new name. On Windows it returns when the new name would survive a crash. There it also
     /// waits while another process has the replaced file open, which would make the call fail.
     /// </summary>
+    /// <exception cref="FileNotFoundException">The file does not exist.</exception>
     /// <exception cref="IOException">The file cannot be renamed.</exception>
     public static void Rename(string path, string newPath, TimeSpan patience, bool overwrite = true)
     {
@@ -100,6 +102,11 @@ internal static partial class DiskSync
         long start = Environment.TickCount64;
         while (!MoveFile(path, newPath, (overwrite ? ReplaceExisting : 0) | WriteThrough))
         {
+            if (Marshal.GetLastPInvokeError() == FileNotFound)
+            {
+                throw new FileNotFoundException($"{path} cannot be renamed, because it does not exist", path);
+            }
+
             if (Marshal.GetLastPInvokeError() is not (AccessDenied or SharingViolation)
                 || Environment.TickCount64 - start > patience.TotalMilliseconds)
             {
