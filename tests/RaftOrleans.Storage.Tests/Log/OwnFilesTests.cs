@@ -17,7 +17,7 @@ public sealed class OwnFilesTests : IDisposable
         _volume.Dispose();
     }
 
-    [Theory]
+    [OpenDeletionTheory]
     [InlineData("another log")]
     [InlineData("another log without its end")]
     [InlineData("an older copy")]
@@ -51,7 +51,7 @@ public sealed class OwnFilesTests : IDisposable
         }
     }
 
-    [Fact]
+    [OpenDeletionFact]
     public async Task A_single_segment_of_another_log_is_not_taken_for_damage()
     {
         await FillVolumeAsync("another log");
@@ -65,7 +65,7 @@ public sealed class OwnFilesTests : IDisposable
         Assert.Equal(await File.ReadAllBytesAsync(_volume.At(name)), await File.ReadAllBytesAsync(_path.At(name)));
     }
 
-    [Fact]
+    [OpenDeletionFact]
     public async Task An_emptied_directory_is_still_written_again()
     {
         using (WriteAheadLog log = WriteAheadLog.Open(_path.Path, Small))
@@ -81,8 +81,15 @@ public sealed class OwnFilesTests : IDisposable
     [Theory]
     [InlineData("emptied")]
     [InlineData("emptied before the log begins a file")]
-    [InlineData("replaced by a copy of this run")]
     public Task A_quick_look_finds_lost_files_and_no_write_is_lost(string kind) => LoseAndRepairAsync(kind);
+
+    [OpenDeletionFact]
+    public Task A_quick_look_finds_replaced_files_and_no_write_is_lost() => LoseAndRepairAsync("replaced by a copy of this run");
+
+    /// <summary>The log then prepares its next file again.</summary>
+    [Fact]
+    public void The_rename_of_a_deleted_file_fails_in_the_same_way_on_each_system() =>
+        Assert.Throws<FileNotFoundException>(() => DiskSync.Rename(_path.At("next.tmp"), _path.At("1.log"), TimeSpan.Zero));
 
     [UnixFact("the deletion of a held lock")]
     public Task A_deleted_directory_is_created_and_locked_again_at_the_second_look() => LoseAndRepairAsync("deleted");

@@ -62,7 +62,7 @@ public sealed class RocksDbEngineTests : StateEngineContract
         Assert.Equal("damaged", ContentOrDamage(Engine, name));
     }
 
-    [Theory]
+    [OpenDeletionTheory]
     [InlineData("*.sst")]
     [InlineData("MANIFEST-*")]
     [InlineData("CURRENT")]
