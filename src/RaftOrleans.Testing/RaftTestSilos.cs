@@ -91,7 +91,7 @@ public sealed class RaftTestSilos : IReadOnlyList<RaftTestSilo>, IAsyncDisposabl
         Func<RaftTestSilo, Random, Task> work,
         Func<RaftTestSilo, RaftTestCalls, Task> check,
         int? seed = null,
-        int rounds = 8,
+        int rounds = 10,
         RaftTestFaults faults = RaftTestFaults.All,
         CancellationToken cancellationToken = default)
     {

@@ -1,5 +1,17 @@
 namespace RaftOrleans.Testing;
 
+internal enum Pace
+{
+    /// <summary>Callers rest between calls. Silos that start need the processors too.</summary>
+    Slow,
+
+    /// <summary>Callers do not rest, so that a fault meets calls in flight.</summary>
+    Busy,
+
+    /// <summary>No call begins.</summary>
+    Waiting,
+}
+
 /// <summary>Calls the user's work through all running silos at once, and counts how the calls end. Thread-safe.</summary>
 internal sealed class Callers(RaftTestSilos silos, Func<RaftTestSilo, Random, Task> work, Timeline timeline, int seed)
 {
@@ -9,26 +21,30 @@ internal sealed class Callers(RaftTestSilos silos, Func<RaftTestSilo, Random, Ta
     /// <summary>A caller leaves a slow call open and makes the next, or a cut would soon hold all callers.</summary>
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(1);
 
-    /// <summary>Silos that start need the processors too.</summary>
     private static readonly TimeSpan Rest = TimeSpan.FromMilliseconds(200);
 
     private readonly Random _seeds = new(seed);
+    private readonly int[] _open = new int[silos.Count + FaultPlan.MaxJoins];
     private int _succeeded;
     private int _failed;
     private int _unknown;
-    private int _open;
     private Exception? _brokenAssertion;
-    private volatile bool _areBusy;
+    private volatile Pace _pace;
+    private volatile RaftTestSilo? _avoided;
 
     public RaftTestCalls Calls => new(Volatile.Read(ref _succeeded), Volatile.Read(ref _failed), Volatile.Read(ref _unknown));
 
-    public int OpenCalls => Volatile.Read(ref _open);
+    public int OpenCalls => silos.Sum(OpenCallsThrough);
 
     /// <summary>The first assertion that has failed in the work.</summary>
     public Exception? BrokenAssertion => Volatile.Read(ref _brokenAssertion);
 
-    /// <summary>Whether they call without a rest, so that a fault meets calls in flight.</summary>
-    public bool AreBusy { get => _areBusy; set => _areBusy = value; }
+    public Pace Pace { get => _pace; set => _pace = value; }
+
+    /// <summary>A silo through which no further call goes.</summary>
+    public RaftTestSilo? Avoided { get => _avoided; set => _avoided = value; }
+
+    public int OpenCallsThrough(RaftTestSilo silo) => Volatile.Read(ref _open[silo.Number]);
 
     /// <summary>Completes when no further call begins. Calls may still be open then.</summary>
     public Task RunAsync(CancellationToken stop) => Task.WhenAll(
@@ -39,16 +55,17 @@ internal sealed class Callers(RaftTestSilos silos, Func<RaftTestSilo, Random, Ta
         while (!stop.IsCancellationRequested)
         {
             bool hasSucceeded = false;
-            if (OpenCalls < MaxOpenCalls && silos.Where(static silo => silo.IsRunning).ToArray() is [_, ..] running)
+            RaftTestSilo[] running = [.. silos.Where(silo => silo.IsRunning && silo != Avoided)];
+            if (Pace != Pace.Waiting && OpenCalls < MaxOpenCalls && running.Length > 0)
             {
-                Interlocked.Increment(ref _open);
                 (RaftTestSilo silo, Random own) = (running[random.Next(running.Length)], new Random(random.Next()));
+                Interlocked.Increment(ref _open[silo.Number]);
                 Task<bool> call = Task.Run(() => CallAsync(silo, own), CancellationToken.None);
                 await ((Task)call).WaitAsync(MaxWait, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 hasSucceeded = call.IsCompleted && await call;
             }
 
-            await Task.Delay(hasSucceeded && AreBusy ? TimeSpan.Zero : Rest * random.NextDouble(), CancellationToken.None);
+            await Task.Delay(hasSucceeded && Pace == Pace.Busy ? TimeSpan.Zero : Rest * random.NextDouble(), CancellationToken.None);
         }
     }
 
@@ -71,7 +88,7 @@ internal sealed class Callers(RaftTestSilos silos, Func<RaftTestSilo, Random, Ta
         }
         finally
         {
-            Interlocked.Decrement(ref _open);
+            Interlocked.Decrement(ref _open[silo.Number]);
         }
     }
 

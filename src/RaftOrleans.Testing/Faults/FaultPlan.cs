@@ -12,7 +12,9 @@ internal sealed record PlannedFault(RaftTestFaults Kind, int[] Silos, string Cod
 /// <remarks>It deals the kinds like cards, so that a short run has them all.</remarks>
 internal sealed class FaultPlan
 {
-    private const int MaxJoins = 2;
+    public const int MaxJoins = 2;
+
+    private const int MaxOpeningRounds = 3;
     private const int MaxGapMilliseconds = 500;
     private const int MinMilliseconds = 500;
     private const int MaxMilliseconds = 3000;
@@ -34,6 +36,16 @@ internal sealed class FaultPlan
             throw new ArgumentException(
                 $"no fault of '{kinds}' is possible: a cut needs 2 silos, a split 3, and a wipe 3 nodes in every group", nameof(kinds));
         }
+    }
+
+    /// <summary>The single crashes with which a run begins, on one silo after another.</summary>
+    public PlannedFault[] DrawOpening(int rounds)
+    {
+        RaftTestFaults[] crashes = [.. _kinds.Intersect([RaftTestFaults.Kill, RaftTestFaults.Restart])];
+        int count = crashes.Length > 0 && _silos > 1 ? Math.Min(rounds / 3, MaxOpeningRounds) : 0;
+        int first = _random.Next(_silos);
+        return [.. Enumerable.Range(first, count).Select(turn =>
+            Draw(crashes[_random.Next(crashes.Length)], turn % _silos) with { Milliseconds = MinMilliseconds })];
     }
 
     /// <returns>One fault or two; none if only joins are allowed, and they are used up.</returns>

@@ -34,6 +34,7 @@ internal sealed class FaultRun
         bool hasCopies = _silos.Hosts.Founders >= 3
             && _silos[0].Services.GetServices<GroupSpecification>().All(static group => group.Nodes >= 3);
         FaultPlan plan = new(_seed, _silos.Count, hasCopies ? kinds : kinds & ~RaftTestFaults.Wipe);
+        PlannedFault[] opening = plan.DrawOpening(rounds);
         _silos.Hosts.Log.Warned = AddWarning;
         int round = 1;
         try
@@ -42,7 +43,8 @@ internal sealed class FaultRun
             {
                 _timeline.BeginRound(round);
                 _code.Add($"// Round {round}");
-                await WorkAsync(plan.DrawRound(), cancellation);
+                bool isOpening = round <= opening.Length;
+                await WorkAsync(isOpening ? [opening[round - 1]] : plan.DrawRound(), isOpening, cancellation);
                 await CheckAsync(cancellation);
             }
         }
@@ -65,7 +67,11 @@ internal sealed class FaultRun
         }
     }
 
-    private async Task WorkAsync(PlannedFault[] faults, CancellationToken cancellation)
+    /// <param name="isOpening">
+    /// Whether only calls in flight through other silos meet the fault. Few outcomes are then unknown, and each of those blunts all
+    /// later checks: a call that has counted twice hides behind one that may have counted.
+    /// </param>
+    private async Task WorkAsync(PlannedFault[] faults, bool isOpening, CancellationToken cancellation)
     {
         if (Array.Exists(faults, static fault => fault.Kind == RaftTestFaults.Wipe))
         {
@@ -74,15 +80,24 @@ internal sealed class FaultRun
         }
 
         using CancellationTokenSource stop = new();
-        _callers.AreBusy = true;
+        _callers.Pace = Pace.Busy;
         Task calling = _callers.RunAsync(stop.Token);
         try
         {
             await WaitForSuccessesAsync("before the faults", cancellation);
+            if (isOpening)
+            {
+                await AvoidAsync(_silos[faults[0].Silos[0]], cancellation);
+            }
+
             foreach ((int place, PlannedFault fault) in faults.Index())
             {
+                if (place == faults.Length - 1)
+                {
+                    _callers.Pace = isOpening ? Pace.Waiting : Pace.Slow;
+                }
+
                 Inject(fault);
-                _callers.AreBusy = place < faults.Length - 1;
                 await Task.Delay(fault.Milliseconds, cancellation);
             }
 
@@ -90,6 +105,7 @@ internal sealed class FaultRun
             _code.Add("await silos.RecoverAsync();");
             _timeline.AddStep("heal", "all faults end");
             await _silos.RecoverAsync(CallTimeout, cancellation);
+            (_callers.Pace, _callers.Avoided) = (Pace.Slow, null);
             await WaitForSuccessesAsync("after the faults", cancellation);
         }
         finally
@@ -100,6 +116,15 @@ internal sealed class FaultRun
 
         _failure = "Some calls did not end";
         await UntilAsync("the open calls to end", () => _callers.OpenCalls == 0, cancellation);
+    }
+
+    /// <summary>Calls have gone through that silo before, because Orleans prefers to place a grain near its first call.</summary>
+    private async Task AvoidAsync(RaftTestSilo victim, CancellationToken cancellation)
+    {
+        _callers.Avoided = victim;
+        _failure = "Some calls did not end";
+        await UntilAsync($"the calls through {victim.Name} to end", () => _callers.OpenCallsThrough(victim) == 0, cancellation);
+        await WaitForSuccessesAsync("before the faults", cancellation);
     }
 
     /// <summary>A fault may have to wait for the end of another one, as a start does for a majority. The recovery waits for all.</summary>

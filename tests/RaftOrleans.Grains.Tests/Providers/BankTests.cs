@@ -18,7 +18,7 @@ public sealed class BankTests(ITestOutputHelper output)
     {
         await using RaftTestSilos silos = await RaftTestSilos.StartAsync(
             3, silo => AddBank(silo.AddRaftGrainStorageAsDefault(), hasRaftDirectory));
-        int rounds = LongTests.Count(3, 25, 50);
+        int rounds = LongTests.Count(4, 25, 50);
 
         RaftTestCalls all = await silos.RunUnderFaultsAsync(
             static (silo, random) => BankOf(silo).TransferAsync(random.Next(Branches)), AuditAsync, seed: 1, rounds, faults);

@@ -54,6 +54,15 @@ public sealed class FaultPlanTests
         }
     }
 
+    [Theory]
+    [InlineData(10, 3, RaftTestFaults.All, 3)]
+    [InlineData(50, 3, RaftTestFaults.Kill, 3)]
+    [InlineData(2, 3, RaftTestFaults.All, 0)]
+    [InlineData(10, 1, RaftTestFaults.All, 0)]
+    [InlineData(10, 3, RaftTestFaults.Split, 0)]
+    public void A_run_opens_with_crashes_of_different_silos(int rounds, int silos, RaftTestFaults kinds, int crashes) => Assert.Equal(
+        crashes, new FaultPlan(1, silos, kinds).DrawOpening(rounds).SelectMany(static fault => fault.Silos).Distinct().Count());
+
     [Fact]
     public void Kinds_that_the_silos_do_not_allow_are_refused()
     {

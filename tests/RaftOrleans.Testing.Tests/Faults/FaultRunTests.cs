@@ -29,12 +29,45 @@ public sealed partial class FaultRunTests
 
         Assert.Equal((7, 1), (failure.Seed, failure.Round));
         Assert.IsType<Xunit.Sdk.DoesNotContainException>(failure.InnerException);
-        Assert.StartsWith("The check failed in round 1 of 8.", failure.Message, StringComparison.Ordinal);
+        Assert.StartsWith("The check failed in round 1 of 10.", failure.Message, StringComparison.Ordinal);
         Assert.Contains("seed: 7", failure.Message, StringComparison.Ordinal);
         Assert.Matches(@"_ = silos.KillAsync\(silos\[0\]\);\s+await Task.Delay\(\d+\);\s+await silos.RecoverAsync\(\);", failure.Message);
         Assert.Matches(
             @"(?s)warning  silo-0: Note \S+ is not saved yet \(and \d+ alike\).* fault .* unknown  silo-0: .* heal .* check ",
             failure.Message);
+    }
+
+    [Fact]
+    public async Task A_retry_that_counts_twice_is_found_by_a_sum()
+    {
+        await using RaftTestSilos silos = await RaftTestSilos.StartAsync(3, static silo => silo.AddRaftGrainStorageAsDefault()
+            .AddIncomingGrainCallFilter(AnswerLateAsync));
+        string[] pages = [.. Enumerable.Range(0, 50).Select(static page => $"{page}")];
+
+        RaftTestRunException failure = await Assert.ThrowsAsync<RaftTestRunException>(() => silos.RunUnderFaultsAsync(
+            (silo, random) => AddAsync(silo, silo.Grains.GetGrain<IVisitsGrain>(pages[random.Next(pages.Length)])),
+            async (silo, calls) => Assert.InRange(
+                (await Task.WhenAll(pages.Select(page => silo.Grains.GetGrain<IVisitsGrain>(page).Read()))).Sum(),
+                0,
+                calls.Succeeded + calls.Unknown),
+            seed: 1));
+
+        Assert.IsType<Xunit.Sdk.InRangeException>(failure.InnerException);
+
+        // A crash then nearly always meets a call that has written.
+        static async Task AnswerLateAsync(IIncomingGrainCallContext call)
+        {
+            await call.Invoke();
+            await Task.Delay(call.MethodName == nameof(IVisitsGrain.Add) ? 200 : 0);
+        }
+
+        static async Task AddAsync(RaftTestSilo silo, IVisitsGrain page)
+        {
+            while (await Record.ExceptionAsync(page.Add) is not null && silo.IsRunning)
+            {
+                await Task.Delay(100);
+            }
+        }
     }
 
     [Fact]
