@@ -37,6 +37,7 @@ internal sealed class SiloHost(SiloSettings settings, TextWriter output, TextWri
             try
             {
                 await WaitForSilosAsync(lab, stopping);
+                await WaitForRestoreAsync(lab, app.Services.GetService<Grains.StartRestore>(), stopping);
                 Dictionary<string, GroupStatus> kept = await CreateGroupsAsync(lab, stopping);
                 Banner.Write(output, settings, kept, $"{world.Name} ({why})", lab.Capabilities.Storage, listeners);
                 foreach (GroupSpecification group in settings.Groups)
@@ -167,6 +168,11 @@ internal sealed class SiloHost(SiloSettings settings, TextWriter output, TextWri
             return active >= wanted;
         }
     }
+
+    /// <summary>A restore refuses a group that is created beside it, and a recovered silo would then never start.</summary>
+    private Task WaitForRestoreAsync(ILab lab, Grains.StartRestore? restore, CancellationToken stopping) => restore is null
+        ? Task.CompletedTask
+        : UntilAsync(lab, async () => !await restore.IsPendingAsync(stopping), static () => "waiting for a restore to end", stopping);
 
     /// <summary>Creates the groups of the settings.</summary>
     /// <returns>The groups that existed before, with their status, which may differ from the settings.</returns>

@@ -1,0 +1,33 @@
+using System.Runtime.InteropServices;
+
+namespace RaftOrleans.SystemTests;
+
+public sealed class RecoveredHostTests : IDisposable
+{
+    private readonly TemporaryDirectory _data = new();
+
+    public void Dispose() => _data.Dispose();
+
+    [UnixFact]
+    public async Task The_host_starts_with_its_data_after_the_recovery_of_a_damaged_log()
+    {
+        await using (TestProcess first = Programs.StartFree($"--data {_data.Path}"))
+        {
+            await first.ReadyAsync();
+            await first.Client.WriteAsync("/api/set", new { key = "k", value = 42 });
+            await first.Client.WriteAsync("/api/set", new { key = "later", value = "damaged here" });
+            first.Signal(PosixSignal.SIGTERM);
+            await first.ExitAsync();
+        }
+
+        string log = Path.Combine(_data.Path, "00000001.log");
+        byte[] bytes = await File.ReadAllBytesAsync(log);
+        bytes[bytes.AsSpan().IndexOf("damaged here"u8)] ^= 1;
+        await File.WriteAllBytesAsync(log, bytes);
+        await TestProcess.SucceedAsync(Programs.Command("RaftOrleans.Client", $"recover {_data.Path} --yes"));
+
+        await using TestProcess recovered = Programs.StartFree($"--data {_data.Path}");
+        await recovered.ReadyAsync();
+        Assert.Equal(42, (await recovered.GetAsync("/api/get/k")).GetProperty("value").GetInt32());
+    }
+}
