@@ -57,10 +57,6 @@ internal sealed record SurvivingDirectory(DirectorySalvage Files, bool IsNamed, 
         Files.Nodes.FindAll(static node => node is { Life: Coverage.UnknownLife, Group: not null }).ForEach(InferLife);
     }
 
-    /// <summary>The disk of the silo's own founder, if it has entries.</summary>
-    public static NodeRemains? FounderIn(DirectorySalvage files) =>
-        files.Nodes.Find(static node => node is { Group: ClusterView.Founders, Mark.Last.Index: > 0 } && node.Source == node.Place);
-
     /// <summary>Whether both logs have one past. Older files that were put back begin a second one, for all their groups at once.</summary>
     public Cover SharesPastWith(SurvivingDirectory other)
     {
@@ -91,7 +87,7 @@ internal sealed record SurvivingDirectory(DirectorySalvage Files, bool IsNamed, 
     /// <summary>The founders write every few seconds, and keep their entries for hours.</summary>
     private Cover CompareFounders(SurvivingDirectory other)
     {
-        if (FounderIn(Files) is not { } own || FounderIn(other.Files) is not { } others)
+        if (Files.OwnCopyOf(ClusterView.Founders) is not { } own || other.Files.OwnCopyOf(ClusterView.Founders) is not { } others)
         {
             return Cover.Unknown;
         }

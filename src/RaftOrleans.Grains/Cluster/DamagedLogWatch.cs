@@ -49,7 +49,7 @@ internal sealed partial class DamagedLogWatch(
                where HoldsData(node.Group) && (node.Mark.Last.Index > 0 || node.Life == Coverage.UnknownLife || files.HasGaps)
                select (node.Group!, node.Mark),
         ];
-        return new Content(files.Log, copies, SurvivingDirectory.FounderIn(files)?.Mark, doubt);
+        return new Content(files.Log, copies, files.OwnCopyOf(ClusterView.Founders)?.Mark, doubt);
     }
 
     private async Task SettleAsync(string directory, CancellationToken stop)

@@ -82,6 +82,10 @@ internal sealed class DirectorySalvage : IDisposable
         return (ends, doubt);
     }
 
+    /// <summary>A disk of a group that has writes, and is not set aside.</summary>
+    public NodeRemains? OwnCopyOf(string group) =>
+        Nodes.Find(node => node.Group == group && node.Source == Place && node.Mark.Last.Index > 0);
+
     public void Dispose()
     {
         _stores.Dispose();
