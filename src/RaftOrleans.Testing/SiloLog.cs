@@ -13,6 +13,7 @@ internal sealed class SiloLog(Action<string>? output = null)
 
     private const int MaxKept = 10_000;
     private const int MaxPrinted = 12;
+    private const int MaxLength = 600;
 
     private readonly ConcurrentQueue<string> _warnings = new();
     private readonly ConcurrentDictionary<string, string> _starts = new(StringComparer.Ordinal);
@@ -33,7 +34,11 @@ internal sealed class SiloLog(Action<string>? output = null)
         GroupReport.Section(FirstHeading, _starts.Select(static start => $"{start.Key} {start.Value}").Order(StringComparer.Ordinal))
         + GroupReport.Section("Last warnings", _warnings.Select(FirstLineOf).Reverse().Distinct().Take(MaxPrinted).Reverse());
 
-    private static string FirstLineOf(string text) => text.Split('\n', 2)[0];
+    private static string FirstLineOf(string text)
+    {
+        string line = text.Split('\n', 2)[0];
+        return line.Length <= MaxLength ? line : $"{line[..(MaxLength / 2)]} ... {line[^(MaxLength / 2)..]}";
+    }
 
     private void Add(string silo, LogLevel level, string message, Exception? exception)
     {

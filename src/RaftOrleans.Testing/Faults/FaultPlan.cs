@@ -26,15 +26,16 @@ internal sealed class FaultPlan
     private int _silos;
 
     /// <exception cref="ArgumentException">No kind is possible with so few silos.</exception>
-    public FaultPlan(int seed, int silos, RaftTestFaults kinds)
+    public FaultPlan(int seed, int silos, RaftTestFaults faults)
     {
         (_random, _silos, _maxSilos) = (new Random(seed), silos, Math.Min(silos + MaxJoins, TestSetup.MaxSilos));
         _kinds = [.. Enum.GetValues<RaftTestFaults>()
-            .Where(kind => int.IsPow2((int)kind) && kinds.HasFlag(kind) && silos >= MinSilosOf(kind))];
+            .Where(kind => int.IsPow2((int)kind) && faults.HasFlag(kind) && silos >= MinSilosOf(kind))];
         if (_kinds.Length == 0)
         {
             throw new ArgumentException(
-                $"no fault of '{kinds}' is possible: a cut needs 2 silos, a split 3, and a wipe 3 nodes in every group", nameof(kinds));
+                "a run needs a kind of fault that its silos allow; a cut needs 2 silos, a split 3, and a wipe 3 nodes in every group",
+                nameof(faults));
         }
     }
 

@@ -176,7 +176,7 @@ internal sealed class FaultRun
     private Task CheckAsync(CancellationToken cancellation)
     {
         RaftTestCalls calls = _callers.Calls;
-        _failure = "The check failed";
+        _failure = "The check got no answer";
         _timeline.AddStep("check", $"{calls.Succeeded} calls have succeeded, {calls.Failed} have failed, {calls.Unknown} are unknown");
         return _silos.RunAsync(
             wait => wait.UntilAsync("the check to get its answers", () => TryCheckAsync(calls, wait)), CallTimeout, cancellation);
@@ -197,6 +197,11 @@ internal sealed class FaultRun
             wait.Reason = failure.Message;
             _timeline.Add("failed", "the check", $"{failure.GetType().Name}: {failure.Message}");
             return false;
+        }
+        catch
+        {
+            _failure = "The check failed";
+            throw;
         }
     }
 
