@@ -29,6 +29,13 @@ public sealed class EarlierDisksTests : IDisposable
             await new FileNodeStorage(log, Node).ClearAsync();
         }
 
+        // The disks that have lost their places go only if a command names them.
+        Assert.Equal([2, 3], LogInspection.Of(_directory.Path).Nodes.Select(static disk => disk.Owner));
+        foreach (KeptItem kept in KeptFiles.List(_directory.Path))
+        {
+            await KeptFiles.DeleteAsync(_directory.Path, kept);
+        }
+
         Assert.Empty(LogInspection.Of(_directory.Path).Nodes);
         Assert.Empty(Directory.GetFiles(_directory.Path, "*.snapshot"));
 
