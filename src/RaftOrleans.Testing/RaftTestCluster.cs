@@ -13,7 +13,7 @@ namespace RaftOrleans.Testing;
 public sealed class RaftTestCluster : RaftTestGroup, IAsyncDisposable
 {
     /// <summary>Without options, the start gets more time than the later waits, because a busy machine may need it.</summary>
-    private static readonly RaftTestOptions Patient = new() { Timeout = TimeSpan.FromMinutes(2) };
+    private static readonly RaftTestOptions Patient = new();
 
     private readonly ConcurrentDictionary<string, RaftTestGroup> _groups = new(StringComparer.Ordinal);
     private readonly TestSetup _setup;

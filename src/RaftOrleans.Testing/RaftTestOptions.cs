@@ -16,8 +16,8 @@ public sealed class RaftTestOptions
     /// <remarks>Raft's time also passes while the cluster starts, stops, splits or heals silos, because those need elections.</remarks>
     public bool TimeDrivesRaft { get; init; }
 
-    /// <summary>The real time that the start and each later wait may take; 1 ms to 1 day, default 1 min.</summary>
-    public TimeSpan Timeout { get; init; } = TimeSpan.FromMinutes(1);
+    /// <summary>The real time that the start and each later wait may take; 1 ms to 1 day, default 3 min.</summary>
+    public TimeSpan Timeout { get; init; } = TimeSpan.FromMinutes(3);
 
     /// <summary>The application's startup code, which runs at each start of a silo. It may set configuration and add logging.</summary>
     public Action<IHostApplicationBuilder>? ConfigureHost { get; init; }

@@ -131,7 +131,7 @@ public sealed class RaftTestSilos : IReadOnlyList<RaftTestSilo>, IAsyncDisposabl
         Array.ForEach(LinksBetween(from, to, oneWay), link => Hosts.Network.Cut(link.From, link.To));
 
     /// <summary>Lets the open connections between two sets of silos lose all messages.</summary>
-    /// <remarks>A firewall does that when it forgets them. New connections work. The old ones are reset when the network is healed.</remarks>
+    /// <remarks>A firewall does that when it forgets them. New connections work, and the healing resets the old ones.</remarks>
     /// <exception cref="ArgumentException">A silo is named twice, or a side is empty.</exception>
     public void DropConnections(IEnumerable<RaftTestSilo> from, IEnumerable<RaftTestSilo> to) =>
         Array.ForEach(LinksBetween(from, to, oneWay: false), link => Hosts.Network.DropConnections(link.From, link.To));
@@ -165,7 +165,11 @@ public sealed class RaftTestSilos : IReadOnlyList<RaftTestSilo>, IAsyncDisposabl
 
     /// <summary>Heals, starts every silo that does not run, and waits until all groups have their nodes and a leader.</summary>
     /// <remarks>It also waits for the faults whose methods have not completed, such as a restart behind a cut.</remarks>
-    public Task RecoverAsync(CancellationToken cancellationToken = default) => RecoverAsync(Timeout, cancellationToken);
+    public Task RecoverAsync(CancellationToken cancellationToken = default)
+    {
+        _recovery.EndFaults();
+        return RunAsync(wait => TellClientsAfterAsync(_recovery.RunAsync, wait), cancellationToken);
+    }
 
     /// <summary>Crashes silos at the same moment. Their grains stop, and no message or log leaves them. Their disks stay.</summary>
     /// <remarks>If a majority remains, it knows of the loss when the task completes.</remarks>
@@ -298,16 +302,6 @@ public sealed class RaftTestSilos : IReadOnlyList<RaftTestSilo>, IAsyncDisposabl
         return RunAsync(steps, Timeout, cancellation);
     }
 
-    internal Task RunAsync(Func<Wait, Task> steps, TimeSpan timeout, CancellationToken cancellation) =>
-        _setup.InRealTimeAsync(() => Wait.RunAsync(timeout, steps, Hosts.Describe, cancellation));
-
-    internal Task RecoverAsync(TimeSpan timeout, CancellationToken cancellation)
-    {
-        ObjectDisposedException.ThrowIf(_isDisposed, this);
-        _recovery.EndFaults();
-        return RunAsync(wait => TellClientsAfterAsync(_recovery.RunAsync, wait), timeout, cancellation);
-    }
-
     private static string NamesOf(RaftTestSilo[] silos) => string.Join(", ", silos.Select(static silo => silo.Name));
 
     private static async Task CloseAsync(IHost client)
@@ -319,6 +313,9 @@ public sealed class RaftTestSilos : IReadOnlyList<RaftTestSilo>, IAsyncDisposabl
     /// <remarks>A process that has failed to stop in order has ended too.</remarks>
     private static Task UntilEndedAsync(RaftTestSilo[] silos, Wait wait) => wait.UntilAsync(
         $"the end of {NamesOf(silos)}", () => Task.FromResult(silos.All(static silo => silo.Process is not { Ended.IsCompleted: false })));
+
+    private Task RunAsync(Func<Wait, Task> steps, TimeSpan timeout, CancellationToken cancellation) =>
+        _setup.InRealTimeAsync(() => Wait.RunAsync(timeout, steps, Hosts.Describe, cancellation));
 
     /// <summary>Runs steps that change which silos are active.</summary>
     private Task ChangeAsync(Func<Wait, Task> steps) => RunAsync(wait => TellClientsAfterAsync(steps, wait));

@@ -58,7 +58,7 @@ internal sealed class TestSetup : IDisposable
     }
 
     /// <summary>The options of the group <c>default</c>. A busy machine would break the short timeouts of the Raft paper.</summary>
-    /// <remarks>A test that sets one election timeout has chosen it to fit the other, and a test that drives the time counts on both.</remarks>
+    /// <remarks>A test that sets one election timeout has chosen it to fit the other. One that drives the time counts on both.</remarks>
     public RaftOptions OptionsOfDefaultGroup(GroupKeys keys)
     {
         RaftOptions patient = keys.ApplyTo(PatientElections);

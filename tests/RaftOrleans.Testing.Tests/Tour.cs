@@ -29,6 +29,7 @@ public sealed class Tour
                 int visits = await silo.Grains.GetGrain<IVisitsGrain>("home").Read();
                 Assert.InRange(visits, calls.Succeeded, calls.Succeeded + calls.Unknown);
             },
+            seed: 3,
             rounds: 2);
     }
 

@@ -25,9 +25,6 @@ internal sealed class FaultRun
 
     public RaftTestCalls Calls => _callers.Calls;
 
-    /// <summary>Orleans lets a call wait for half a minute, and leaves a transaction in doubt for a whole one.</summary>
-    private TimeSpan CallTimeout => _silos.Timeout * 3;
-
     public async Task RunAsync(int rounds, RaftTestFaults kinds, CancellationToken cancellation)
     {
         await _silos.RecoverAsync(cancellation);
@@ -104,7 +101,7 @@ internal sealed class FaultRun
             _failure = "The cluster did not recover";
             _code.Add("await silos.RecoverAsync();");
             _timeline.AddStep("heal", "all faults end");
-            await _silos.RecoverAsync(CallTimeout, cancellation);
+            await _silos.RecoverAsync(cancellation);
             (_callers.Pace, _callers.Avoided) = (Pace.Slow, null);
             await WaitForSuccessesAsync("after the faults", cancellation);
         }
@@ -163,7 +160,7 @@ internal sealed class FaultRun
 
     private async Task UntilAsync(string step, Func<bool> isDone, CancellationToken cancellation)
     {
-        await _silos.RunAsync(wait => wait.UntilAsync(step, IsOverAsync), CallTimeout, cancellation);
+        await _silos.RunAsync(wait => wait.UntilAsync(step, IsOverAsync), cancellation);
         if (_callers.BrokenAssertion is { } broken)
         {
             _failure = "An assertion in the work failed";
@@ -178,8 +175,7 @@ internal sealed class FaultRun
         RaftTestCalls calls = _callers.Calls;
         _failure = "The check got no answer";
         _timeline.AddStep("check", $"{calls.Succeeded} calls have succeeded, {calls.Failed} have failed, {calls.Unknown} are unknown");
-        return _silos.RunAsync(
-            wait => wait.UntilAsync("the check to get its answers", () => TryCheckAsync(calls, wait)), CallTimeout, cancellation);
+        return _silos.RunAsync(wait => wait.UntilAsync("the check to get its answers", () => TryCheckAsync(calls, wait)), cancellation);
     }
 
     private async Task<bool> TryCheckAsync(RaftTestCalls calls, Wait wait)

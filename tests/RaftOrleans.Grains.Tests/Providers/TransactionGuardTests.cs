@@ -88,8 +88,7 @@ public sealed class TransactionGuardTests
     /// <summary>The defaults would repeat a question after a minute, and a confirmation after half of one.</summary>
     private static Task<RaftTestSilos> StartAsync(Action<ISiloBuilder> addStorage) => RaftTestSilos.StartAsync(
         1,
-        addStorage + (static silo => silo.UseTransactions().Services.AddSingleton<Bank>().Configure<TransactionalStateOptions>(Hurry)),
-        new() { Timeout = TimeSpan.FromMinutes(3) });
+        addStorage + (static silo => silo.UseTransactions().Services.AddSingleton<Bank>().Configure<TransactionalStateOptions>(Hurry)));
 
     private static void Hurry(TransactionalStateOptions options)
     {
