@@ -11,8 +11,6 @@ namespace RaftOrleans.Grains.Tests.Providers;
 /// <summary>The write of an activation waits in a split, and arrives after the next activation has loaded the state.</summary>
 public sealed class LateWriteTests
 {
-    private static readonly RaftTestOptions Patient = new() { Timeout = TimeSpan.FromMinutes(3) };
-
     private readonly TaskCompletionSource<Func<IGrainStorage, Task>> _held = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly ConcurrentQueue<IGrainContext> _loads = new();
     private Func<object?, bool> _holds = static _ => false;
@@ -32,12 +30,19 @@ public sealed class LateWriteTests
         await silos.PartitionAsync([silos[0]]);
 
         // Only the participant's question activates the manager again.
-        await Repeated.UntilAsync(() => PeekAsync(silos[1], "0-1"), static state => state.State!.PendingStates.Count == 0);
+        await Repeated.UntilAsync(PeekAtParticipantAsync, static state => state.State!.PendingStates.Count == 0);
 
         await Assert.ThrowsAsync<InconsistentStateException>(() => commit(StorageOf(silos[1])));
         await silos.HealAsync();
         Books books = (await Repeated.UntilAsync(() => bank.AuditAsync(0), static books => books is not null))!;
         Assert.Equal((0, 0), (books.Balance, books.Deposits));
+
+        // Orleans deactivates the participant if the dead silo had its directory entry, and it would then never ask.
+        async Task<GrainState<TransactionalStateRecord<Books>>> PeekAtParticipantAsync()
+        {
+            await silos[1].PlaceAsync<IBankAccount>("0-1");
+            return await PeekAsync(silos[1], "0-1");
+        }
     }
 
     [Fact]
@@ -122,7 +127,7 @@ public sealed class LateWriteTests
     [Fact]
     public async Task A_late_removal_of_a_reminder_is_refused_and_a_late_registration_wins()
     {
-        await using RaftTestSilos silos = await RaftTestSilos.StartAsync(1, static silo => silo.UseRaftReminders(), Patient);
+        await using RaftTestSilos silos = await RaftTestSilos.StartAsync(1, static silo => silo.UseRaftReminders());
         IReminderTable table = silos[0].Services.GetRequiredService<IReminderTable>();
         ReminderEntry earlier = Every(days: 1);
         earlier.ETag = await table.UpsertRow(earlier);
@@ -179,8 +184,7 @@ public sealed class LateWriteTests
             silo.AddLogStorageBasedLogConsistencyProvider().AddStateStorageBasedLogConsistencyProvider();
             silo.Services.AddSingleton<IGrainStorage>(services => new Delaying(
                 this, services.GetRequiredKeyedService<IGrainStorage>("raft"), services.GetRequiredService<IGrainContextAccessor>()));
-        },
-        Patient);
+        });
 
     /// <returns>The write of a call, which the test delivers.</returns>
     private Task<Func<IGrainStorage, Task>> HoldAsync(Func<Task> call, Func<object?, bool> isMeant)
