@@ -16,7 +16,7 @@ internal sealed class SiloLog(Action<string>? output = null)
     private const int MaxLength = 600;
 
     private readonly ConcurrentQueue<string> _warnings = new();
-    private readonly ConcurrentDictionary<string, string> _starts = new(StringComparer.Ordinal);
+    private readonly ConcurrentDictionary<string, SiloLifecycle> _starts = new(StringComparer.Ordinal);
     private readonly Action<string>? _output = output;
     private readonly long _start = Stopwatch.GetTimestamp();
 
@@ -28,11 +28,14 @@ internal sealed class SiloLog(Action<string>? output = null)
 
     public void AddTo(IServiceCollection services, string silo) => services
         .AddSingleton<ILoggerProvider>(_ => new Logger(this, silo))
-        .AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(new Stages(this, silo));
+        .AddSingleton<ISiloPart>(new Start(this, silo));
 
     public override string ToString() =>
-        GroupReport.Section(FirstHeading, _starts.Select(static start => $"{start.Key} {start.Value}").Order(StringComparer.Ordinal))
+        GroupReport.Section(FirstHeading, _starts.Select(Describe).Order(StringComparer.Ordinal))
         + GroupReport.Section("Last warnings", _warnings.Select(FirstLineOf).Reverse().Distinct().Take(MaxPrinted).Reverse());
+
+    private static string Describe(KeyValuePair<string, SiloLifecycle> start) =>
+        start.Value.StartWaits is { } step ? $"{start.Key} waits {step}" : $"{start.Key} has started";
 
     private static string FirstLineOf(string text)
     {
@@ -69,19 +72,9 @@ internal sealed class SiloLog(Action<string>? output = null)
         }
     }
 
-    private sealed class Stages(SiloLog log, string silo) : ILifecycleParticipant<ISiloLifecycle>
+    private sealed class Start(SiloLog log, string silo) : ISiloPart
     {
-        public void Participate(ISiloLifecycle lifecycle)
-        {
-            log._starts[silo] = "waits for the list of silos, or for a hosted service";
-            Note(ServiceLifecycleStage.RuntimeInitialize, "waits for the start of Orleans or of a provider");
-            Note(ServiceLifecycleStage.ValidateInitialConnectivity, "waits until it reaches all active silos");
-            Note(ServiceLifecycleStage.Active, "waits for a startup task");
-            Note(ServiceLifecycleStage.Last, "has started");
-
-            void Note(int stage, string text) =>
-                lifecycle.Subscribe(nameof(SiloLog), stage, _ => Task.FromResult(log._starts[silo] = text));
-        }
+        public void Join(SiloLifecycle lifecycle) => log._starts[silo] = lifecycle;
     }
 
     private sealed class Logger(SiloLog log, string silo) : ILoggerProvider, ILogger

@@ -1,5 +1,4 @@
 using System.Text.Json;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
@@ -7,15 +6,23 @@ namespace RaftOrleans.Grains;
 
 /// <summary>Runs the <see cref="FirstRestore"/> of this silo, with the backup of <see cref="RaftBackupOptions.Restore"/> or what <see cref="RaftRecovery"/> has left.</summary>
 internal sealed partial class StartRestore(
-    SiloGate gate, Admission admission, SiloNodes nodes, ILocalSiloDetails details, IOptions<RaftGrainsOptions> options, IServiceProvider services,
+    SiloGate gate,
+    Admission admission,
+    SiloNodes nodes,
+    ILocalSiloDetails details,
+    IOptions<RaftGrainsOptions> options,
+    IRaftBackup backup,
+    LateRefusal late,
     ILogger<StartRestore> logger,
-    [Clock] TimeProvider time)
+    [Clock] TimeProvider time,
+    WriteAheadLog? log = null,
+    ClusterDocuments? documents = null)
     : SiloWorker(time), IFirstRestoreHost
 {
     private const string RecordName = "restore";
 
     private readonly ILogger _logger = new GuardedLogger(logger);
-    private readonly string? _recovered = RecoveryFiles.FindArchive(services.GetService<WriteAheadLog>());
+    private readonly string? _recovered = RecoveryFiles.FindArchive(log);
     private FirstRestore? _first;
     private string? _awaited;
 
@@ -31,10 +38,10 @@ internal sealed partial class StartRestore(
 
     private FirstRestore First => LazyInitializer.EnsureInitialized(ref _first, () => new FirstRestore(this, BackupRules.Correct));
 
-    public static void AddTo(IServiceCollection services)
+    public override void Join(SiloLifecycle lifecycle)
     {
-        Add<StartRestore>(services);
-        services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, EarlyClaim>();
+        base.Join(lifecycle);
+        lifecycle.On(SiloSteps.RestoreClaim, ClaimEarlyAsync);
     }
 
     public async Task<bool> MayCreateGroupsAsync(CancellationToken stop) => admission.Admitted.IsCompletedSuccessfully && await First.MayCreateGroupsAsync(stop);
@@ -77,7 +84,7 @@ internal sealed partial class StartRestore(
 
         try
         {
-            RestoreResult result = await services.GetRequiredService<IRaftBackup>().RestoreAsync(Archive!, options: null, cancellationToken);
+            RestoreResult result = await backup.RestoreAsync(Archive!, options: null, cancellationToken);
             LogRestored(result.Restored.Count + result.Unchanged.Count, Archive!, result.Backup.Time);
             string kept = _recovered is null ? Archive! : RecoveryFiles.PutAway(_recovered);
             if (result.Backup.Losses is [var first, ..] losses)
@@ -112,14 +119,14 @@ internal sealed partial class StartRestore(
     {
         if (await admission.WaitAsync(stop))
         {
-            await LateRefusal.StopAsync(RefusalOfAsync(First.RunAsync(stop)), services);
+            await late.StopAsync(RefusalOfAsync(First.RunAsync(stop)));
         }
     }
 
     /// <summary>Only founding silos and a shared directory answer before the silo is active.</summary>
     private async Task ClaimEarlyAsync(CancellationToken cancellation)
     {
-        if ((gate.IsBoundToCluster || services.GetService<ClusterDocuments>()?.Documents is LogDocuments)
+        if ((gate.IsBoundToCluster || documents?.Documents is LogDocuments)
             && await RefusalOfAsync(First.ClaimEarlyAsync(cancellation)) is { } reason)
         {
             throw LateRefusal.AtStart(reason);
@@ -160,10 +167,4 @@ internal sealed partial class StartRestore(
     [LoggerMessage(Level = LogLevel.Warning, Message =
         "The restored data may be incomplete. Its recovery lists {Count} loss(es), first: {First}. See raft backup inspect {Archive}")]
     private partial void LogLosses(int count, string first, string archive);
-
-    private sealed class EarlyClaim(StartRestore restore) : ILifecycleParticipant<ISiloLifecycle>
-    {
-        /// <summary>Follows <see cref="Admission"/>.</summary>
-        public void Participate(ISiloLifecycle lifecycle) => lifecycle.Subscribe(nameof(EarlyClaim), ServiceLifecycleStage.First + 2, restore.ClaimEarlyAsync);
-    }
 }

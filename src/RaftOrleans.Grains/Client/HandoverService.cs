@@ -4,17 +4,16 @@ namespace RaftOrleans.Grains;
 
 /// <summary>Hands leaderships over to other silos before this one stops, which saves an election timeout (dissertation, 3.10).</summary>
 internal sealed partial class HandoverService(SiloLab groups, SiloNodes nodes, ISiloStatusOracle silo, ILogger<HandoverService> logger, [Clock] TimeProvider time)
-    : ILifecycleParticipant<ISiloLifecycle>
+    : ISiloPart
 {
     private const int AtOnce = 32;
 
     /// <summary>A stopping silo has little time, and a group without its leader soon elects another one.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan Patience = SiloSteps.Handover.Limit;
 
     private readonly ILogger _logger = new GuardedLogger(logger);
 
-    public void Participate(ISiloLifecycle lifecycle) =>
-        lifecycle.Subscribe(nameof(HandoverService), ServiceLifecycleStage.Active, static _ => Task.CompletedTask, StopAsync);
+    public void Join(SiloLifecycle lifecycle) => lifecycle.On(SiloSteps.Handover, StopAsync);
 
     private async Task StopAsync(CancellationToken cancellation)
     {

@@ -1,4 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
 namespace RaftOrleans.Grains;
@@ -12,7 +11,11 @@ internal sealed record VersionedGroup(string Name, Func<IServiceProvider, Versio
 /// and a silo that was rolled back forbids them again.
 /// </summary>
 internal sealed partial class VersionAnnouncer(
-    IEnumerable<VersionedGroup> groups, IServiceProvider services, ILogger<VersionAnnouncer> logger, [Clock] TimeProvider time)
+    IEnumerable<VersionedGroup> groups,
+    IServiceProvider services,
+    ILogger<VersionAnnouncer> logger,
+    [Clock] TimeProvider time,
+    StartStages? stages = null)
     : SiloWorker(time)
 {
     /// <summary>The pauses double, so silent nodes are asked for about two minutes. After that their own silos announce them.</summary>
@@ -25,13 +28,15 @@ internal sealed partial class VersionAnnouncer(
 
     private readonly ILogger _logger = logger;
 
-    protected override Task RunAsync(CancellationToken stop) => Task.WhenAll(groups.Select(group => AnnounceAsync(group, stop)));
+    /// <remarks>A silo without nodes may register a typed group, and has nothing to announce.</remarks>
+    protected override Task RunAsync(CancellationToken stop) =>
+        stages is null ? Task.CompletedTask : Task.WhenAll(groups.Select(group => AnnounceAsync(group, stages.WhenCreated(group.Name), stop)));
 
-    private async Task AnnounceAsync(VersionedGroup group, CancellationToken stop)
+    private async Task AnnounceAsync(VersionedGroup group, Task created, CancellationToken stop)
     {
         try
         {
-            await services.GetRequiredService<StartStages>().WhenCreated(group.Name).WaitAsync(stop);
+            await created.WaitAsync(stop);
             for (int attempt = 1; attempt <= MaxAttempts; attempt++)
             {
                 if ((await group.Find(services).UpdateAsync(mayBegin: attempt >= BeginsAtAttempt, stop).WaitAsync(stop)).IsComplete)

@@ -9,9 +9,6 @@ namespace RaftOrleans.Grains;
 internal sealed class DirectoryStop(ILifecycleParticipant<ISiloLifecycle> directory, IClusterMembershipService membership, TimeProvider time)
     : ILifecycleParticipant<ISiloLifecycle>, IDisposable
 {
-    /// <summary>Without a majority of the founders, a silo may never learn that the others have stopped.</summary>
-    private static readonly TimeSpan HandoverTimeout = TimeSpan.FromSeconds(5);
-
     private ILifecycleObserver? _running;
 
     public void Participate(ISiloLifecycle lifecycle) => directory.Participate(new Relay(lifecycle, this));
@@ -20,12 +17,12 @@ internal sealed class DirectoryStop(ILifecycleParticipant<ISiloLifecycle> direct
 
     private IDisposable Subscribe(ISiloLifecycle lifecycle, string name, int stage, ILifecycleObserver observer)
     {
-        if (stage == ServiceLifecycleStage.GrainDirectoryShutdown)
+        if (stage == SiloSteps.Directory.Stage)
         {
             return lifecycle.Subscribe(name, stage, observer.OnStart, stop => HandOverAsync(observer, stop));
         }
 
-        if (stage == ServiceLifecycleStage.RuntimeInitialize)
+        if (stage == SiloSteps.Runtime.Stage)
         {
             _running = observer;
             return lifecycle.Subscribe(name, stage, observer.OnStart, stop => Interlocked.Exchange(ref _running, null)?.OnStop(stop) ?? Task.CompletedTask);
@@ -36,7 +33,7 @@ internal sealed class DirectoryStop(ILifecycleParticipant<ISiloLifecycle> direct
 
     private async Task HandOverAsync(ILifecycleObserver observer, CancellationToken stop)
     {
-        using TimeLimit limit = new(HandoverTimeout, time, stop);
+        using TimeLimit limit = new(SiloSteps.Directory.Limit, time, stop);
         Task handover = observer.OnStop(limit.Token);
         await Task.WhenAny(handover, UntilNoSiloIsActiveAsync(limit.Token));
         await limit.CancelAsync();

@@ -1,5 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
-
 namespace RaftOrleans.Grains;
 
 /// <summary>A group whose callers work only with this state machine.</summary>
@@ -10,17 +8,20 @@ internal sealed class GroupFit(
     IRaftGroups groups,
     IEnumerable<StorageLayout> storages,
     IEnumerable<RequiredMachine> machines,
-    IServiceProvider services,
+    LateRefusal late,
     [Clock] TimeProvider time)
-    : ILifecycleParticipant<ISiloLifecycle>, IDisposable
+    : ISiloPart, IDisposable
 {
     private static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(200);
 
     private readonly CancellationTokenSource _stop = new();
     private readonly TaskCompletionSource<string?> _misfit = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    public void Participate(ISiloLifecycle lifecycle) =>
-        services.GetRequiredService<StartStages>().OnceActive(lifecycle, nameof(GroupFit), StartAsync, _stop.CancelAsync);
+    public void Join(SiloLifecycle lifecycle)
+    {
+        lifecycle.On(SiloSteps.Checks, StartAsync);
+        lifecycle.On(SiloSteps.EndWork, _ => _stop.CancelAsync());
+    }
 
     public void Dispose() => _stop.Dispose();
 
@@ -45,7 +46,7 @@ internal sealed class GroupFit(
         }
 
         CancellationToken stop = _stop.Token;
-        await LateRefusal.CheckAsync(Task.Run(() => FindMisfitAsync(stop), CancellationToken.None), services, cancellation);
+        await late.CheckAsync(Task.Run(() => FindMisfitAsync(stop), CancellationToken.None), cancellation);
     }
 
     /// <summary>A misfit that is found after the first check stops the application too.</summary>
@@ -57,7 +58,7 @@ internal sealed class GroupFit(
             return await _misfit.Task;
         }
 
-        LateRefusal.StopAsync(_misfit.Task, services).Ignore();
+        late.StopAsync(_misfit.Task).Ignore();
         return null;
     }
 

@@ -6,14 +6,14 @@ internal sealed class LoneSiloGuard(
     ISiloStatusOracle silos,
     ILocalSiloDetails silo,
     IGrainFactory grains,
-    StartStages stages,
+   
     [Clock] TimeProvider time)
-    : ILifecycleParticipant<ISiloLifecycle>
+    : ISiloPart
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
-    public void Participate(ISiloLifecycle lifecycle) => stages.OnceActive(
-        lifecycle, nameof(LoneSiloGuard), _ => CheckAsync(other => grains.GetGrain<IDocumentsGrain>(other.Endpoint.ToString())));
+    public void Join(SiloLifecycle lifecycle) =>
+        lifecycle.On(SiloSteps.Checks, _ => CheckAsync(other => grains.GetGrain<IDocumentsGrain>(other.Endpoint.ToString())));
 
     /// <summary>Looks for another silo that hosts Raft groups.</summary>
     /// <param name="documentsOf">The grain that answers for a silo.</param>

@@ -10,7 +10,7 @@ namespace RaftOrleans.Grains;
 /// Such a call serves many callers or none, and a write names its own parent (<see cref="RaftActivities"/>). Orleans has no option to omit a call.
 /// So a listener marks its span as not recorded, which exporters respect. The listener asks for no spans itself.
 /// </remarks>
-internal sealed class QuietCalls(IServiceProvider services) : ILifecycleParticipant<ISiloLifecycle>, ILifecycleParticipant<IClusterClientLifecycle>, IDisposable
+internal sealed class QuietCalls(IGrainContextAccessor? running = null) : ISiloPart, ILifecycleParticipant<IClusterClientLifecycle>, IDisposable
 {
     private static readonly FrozenSet<string> OwnMethods = typeof(QuietCalls).Assembly.GetTypes()
         .Where(static type => type.IsInterface && type.IsAssignableTo(typeof(IAddressable)))
@@ -21,11 +21,11 @@ internal sealed class QuietCalls(IServiceProvider services) : ILifecycleParticip
 
     public static void AddTo(IServiceCollection services) => services.TryAddEnumerable(
     [
-        ServiceDescriptor.Singleton<ILifecycleParticipant<ISiloLifecycle>, QuietCalls>(),
+        ServiceDescriptor.Singleton<ISiloPart, QuietCalls>(),
         ServiceDescriptor.Singleton<ILifecycleParticipant<IClusterClientLifecycle>, QuietCalls>(),
     ]);
 
-    public void Participate(ISiloLifecycle lifecycle) => Listen(services.GetRequiredService<IGrainContextAccessor>());
+    public void Join(SiloLifecycle lifecycle) => Listen(running);
 
     public void Participate(IClusterClientLifecycle lifecycle) => Listen(running: null);
 

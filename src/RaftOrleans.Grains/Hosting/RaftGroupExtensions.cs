@@ -38,7 +38,7 @@ public static class RaftGroupExtensions
         services.AddSingleton(new LimitedGroup(group.Name, IsTyped: true));
         services.AddKeyedSingleton<IRaftGroup<TState>>(group.Name, (provider, _) => provider.GetRequiredKeyedService<TypedGroup<TState>>(group.Name));
         services.AddSingleton(new VersionedGroup(group.Name, provider => provider.GetRequiredKeyedService<TypedGroup<TState>>(group.Name).Versions));
-        services.TryAddEnumerable(ServiceDescriptor.Singleton<ILifecycleParticipant<ISiloLifecycle>, VersionAnnouncer>());
+        services.TryAddEnumerable(ServiceDescriptor.Singleton<ISiloPart, VersionAnnouncer>());
         services.TryAddSingleton(provider => provider.GetRequiredKeyedService<IRaftGroup<TState>>(group.Name));
         return services;
     }

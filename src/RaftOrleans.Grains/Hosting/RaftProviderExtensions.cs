@@ -35,7 +35,7 @@ public static class RaftProviderExtensions
         Array.ForEach(layout.Groups, group => silo.Services.AddSingleton(new LimitedGroup(group, IsTyped: false, options.QuotaOfGroup)));
         silo.Services.AddTransient<IConfigurationValidator>(services => new StorageCircleValidator(
             name, services.GetRequiredService<IOptions<RaftGrainsOptions>>()));
-        silo.Services.TryAddEnumerable(ServiceDescriptor.Singleton<ILifecycleParticipant<ISiloLifecycle>, SerializerWarmUp>());
+        silo.Services.TryAddEnumerable(ServiceDescriptor.Singleton<ISiloPart, SerializerWarmUp>());
         if (!silo.Services.Any(static service => service.ServiceType == typeof(ClearedStatesWatch)))
         {
             SiloWorker.Add<ClearedStatesWatch>(silo.Services);
@@ -95,7 +95,7 @@ public static class RaftProviderExtensions
         silo.Services.AddKeyedSingleton(
             name, (services, _) => new SiloLeases(group, options, services));
         silo.Services.AddSingleton(services => services.GetRequiredKeyedService<SiloLeases>(name));
-        silo.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(services => services.GetRequiredKeyedService<SiloLeases>(name));
+        silo.Services.AddSingleton<ISiloPart>(services => services.GetRequiredKeyedService<SiloLeases>(name));
         silo.Services.TryAddEnumerable(ServiceDescriptor.Singleton<IIncomingGrainCallFilter, LeaseGuard>());
         silo.Services.TryAddEnumerable(ServiceDescriptor.Singleton<IGrainDirectoryResolver, OwnGrains>());
         if (!silo.Services.Any(static service => service.ServiceType == typeof(LeavingSilos)))

@@ -92,7 +92,7 @@ public static class RaftRecipes
             provider.GetClock(),
             provider.GetRequiredService<ILogger<ConfigurationWatcher>>()));
         builder.Services.AddHostedService(static provider => provider.GetRequiredService<ConfigurationWatcher>());
-        builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(static provider => provider.GetRequiredService<ConfigurationWatcher>());
+        builder.Services.AddSingleton<ISiloPart>(static provider => provider.GetRequiredService<ConfigurationWatcher>());
         builder.Services.AddHealthChecks().AddCheck<ConfigurationWatcher>("raft configuration values");
         return builder;
     }

@@ -2,11 +2,10 @@ namespace RaftOrleans.Grains;
 
 /// <summary>Adds the state machines that the application has registered to the silo's registry, before any node starts.</summary>
 internal sealed class StateMachineCollector(StateMachineRegistry registry, IEnumerable<StateMachineDefinition> machines)
-    : ILifecycleParticipant<ISiloLifecycle>
+    : ISiloPart
 {
-    /// <summary>The silo calls this when it is made.</summary>
     /// <exception cref="OrleansConfigurationException">The registry has another state machine of the same name.</exception>
-    public void Participate(ISiloLifecycle lifecycle)
+    public void Join(SiloLifecycle lifecycle)
     {
         foreach (StateMachineDefinition machine in machines)
         {

@@ -43,7 +43,7 @@ internal sealed class SiloLinks(
             silo, silos.TryGetSiloName(silo, out string? name) ? name : null, new SiloRoute(posts.Of(silo), silos.SiloAddress), Time));
 
     /// <summary>Grains still write while their silo stops, and a link that has lost a frame needs its ticks to continue.</summary>
-    protected override int LastStage => ServiceLifecycleStage.RuntimeServices;
+    protected override SiloStep LastStep => SiloSteps.EndLinks;
 
     /// <summary>Beats have their own thread. Waking the pool ten times a second would be most of the work of an idle silo.</summary>
     protected override Task RunAsync(CancellationToken stop) =>

@@ -12,11 +12,8 @@ namespace RaftOrleans.Grains;
 /// <para>This silo stays out of the list as long as it cannot reach an active one, because Orleans lets a joining silo vote.</para>
 /// </remarks>
 internal sealed class EndedSilos(IMembershipTable table, SiloWatch watch, IOptions<ClusterMembershipOptions> options, [Clock] TimeProvider time)
-    : ILifecycleParticipant<ISiloLifecycle>
+    : ISiloPart
 {
-    /// <summary>The founding silos are there by then, and the silo listens in the next stage.</summary>
-    public const int Stage = ServiceLifecycleStage.RuntimeInitialize - 2;
-
     /// <summary>Silos that restart at new addresses wait for three periods. Orleans' periods are longer, to spare a database.</summary>
     private static readonly TimeSpan KeepAlivePeriod = TimeSpan.FromSeconds(5);
 
@@ -27,11 +24,11 @@ internal sealed class EndedSilos(IMembershipTable table, SiloWatch watch, IOptio
 
     public static void AddTo(IServiceCollection services)
     {
-        services.AddSingleton<SiloWatch>().TryAddEnumerable(ServiceDescriptor.Singleton<ILifecycleParticipant<ISiloLifecycle>, EndedSilos>());
+        services.AddSingleton<SiloWatch>().TryAddEnumerable(ServiceDescriptor.Singleton<ISiloPart, EndedSilos>());
         services.SetDefaults<ClusterMembershipOptions>(static membership => membership.IAmAliveTablePublishTimeout = membership.TableRefreshTimeout = KeepAlivePeriod);
     }
 
-    public void Participate(ISiloLifecycle lifecycle) => lifecycle.Subscribe(nameof(EndedSilos), Stage, async cancellation =>
+    public void Join(SiloLifecycle lifecycle) => lifecycle.On(SiloSteps.EndedSilos, async cancellation =>
     {
         if (await DeclareDeadAsync(cancellation))
         {

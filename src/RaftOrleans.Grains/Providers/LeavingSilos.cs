@@ -22,7 +22,7 @@ internal sealed class LeavingSilos(IClusterMembershipService membership, IServic
             : null;
 
     /// <summary>The leaving silo forwards calls, so it must forget its own grains too.</summary>
-    protected override int LastStage => ServiceLifecycleStage.RuntimeServices;
+    protected override SiloStep LastStep => SiloSteps.EndLinks;
 
     protected override async Task RunAsync(CancellationToken stop)
     {

@@ -7,7 +7,7 @@ using Orleans.Configuration;
 namespace RaftOrleans.Grains;
 
 /// <summary>Runs a <see cref="LeasedDirectory"/> in a silo, and ties the silo's activations to its lease.</summary>
-internal sealed partial class SiloLeases : ILifecycleParticipant<ISiloLifecycle>, IDisposable
+internal sealed partial class SiloLeases : ISiloPart, IDisposable
 {
     /// <summary>
     /// Calls that waited for an activation are forwarded when it ends. Their callers fail them once this silo is dead, and Orleans does not tell when they
@@ -52,11 +52,11 @@ internal sealed partial class SiloLeases : ILifecycleParticipant<ISiloLifecycle>
 
     /// <summary>A silo has its lease from before its first grain is activated until its last one has ended.</summary>
     /// <remarks>Renewals run on the thread pool, so that they do not wait for the scheduler of the lifecycle.</remarks>
-    public void Participate(ISiloLifecycle lifecycle) => lifecycle.Subscribe(
-        nameof(SiloLeases),
-        ServiceLifecycleStage.ApplicationServices,
-        _ => Task.Run(Directory.Leases.Start, CancellationToken.None),
-        StopAsync);
+    public void Join(SiloLifecycle lifecycle)
+    {
+        lifecycle.On(SiloSteps.Providers, _ => Task.Run(Directory.Leases.Start, CancellationToken.None));
+        lifecycle.On(SiloSteps.EndProviders, StopAsync);
+    }
 
     public void Dispose() => Directory.Dispose();
 

@@ -12,17 +12,17 @@ internal sealed class JoinTurns
 
     private readonly SemaphoreSlim _turn = new(1);
 
-    public void AddTo(IServiceCollection services) => services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(
+    public void AddTo(IServiceCollection services) => services.AddSingleton<ISiloPart>(
         provider => new Participant(_turn, provider.GetRequiredService<ISiloStatusOracle>()));
 
-    private sealed class Participant(SemaphoreSlim turn, ISiloStatusOracle silo) : ILifecycleParticipant<ISiloLifecycle>
+    private sealed class Participant(SemaphoreSlim turn, ISiloStatusOracle silo) : ISiloPart
     {
-        public void Participate(ISiloLifecycle lifecycle)
+        public void Join(SiloLifecycle lifecycle)
         {
-            TakeBefore(ServiceLifecycleStage.AfterRuntimeGrainServices, SiloStatus.Joining);
-            TakeBefore(ServiceLifecycleStage.BecomeActive, SiloStatus.Active);
+            TakeBefore(SiloSteps.TurnToJoin, SiloStatus.Joining);
+            TakeBefore(SiloSteps.TurnToBeActive, SiloStatus.Active);
 
-            void TakeBefore(int stage, SiloStatus next) => lifecycle.Subscribe(nameof(JoinTurns), stage - 1, async cancellation =>
+            void TakeBefore(SiloStep step, SiloStatus next) => lifecycle.On(step, async cancellation =>
             {
                 await turn.WaitAsync(cancellation);
                 ReleaseAtAsync(next).Ignore();

@@ -38,7 +38,7 @@ public sealed class LoneSiloGuardTests
         ILocalSiloDetails silo = Substitute.For<ILocalSiloDetails>();
         silo.SiloAddress.Returns(mine);
         ClusterDocuments documents = new(Substitute.For<IDocuments>(), isShared);
-        return new LoneSiloGuard(documents, silos, silo, Substitute.For<IGrainFactory>(), new StartStages(), TimeProvider.System);
+        return new LoneSiloGuard(documents, silos, silo, Substitute.For<IGrainFactory>(), TimeProvider.System);
     }
 
     /// <summary>The documents of another silo, if it answers.</summary>

@@ -39,7 +39,7 @@ public sealed class OrleansInternalsTests
         await application.RunAsync("raft-silo storage directory", static (host, _) =>
         {
             Assert.NotNull(host.Services.GetService<LeavingSilos>());
-            OrleansCheck check = Assert.Single(host.Services.GetServices<ILifecycleParticipant<ISiloLifecycle>>().OfType<OrleansCheck>());
+            OrleansCheck check = Assert.Single(host.Services.GetServices<ISiloPart>().OfType<OrleansCheck>());
             Assert.All(check.Probes, probe => Assert.True(probe.Holds(host.Services), probe.Subject));
             return Task.CompletedTask;
         });
@@ -56,7 +56,7 @@ public sealed class OrleansInternalsTests
         using ExistingApplication application = new();
         HostApplicationBuilder builder = TestApplication.Builder(("Raft:Port", $"{application.Ports[0]}"), ("Raft:GatewayPort", "0"));
         builder.AddRaftSilo().Logging.AddProvider(application.Log);
-        builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(
+        builder.Services.AddSingleton<ISiloPart>(
             static silo => new OrleansCheck(silo, silo.GetRequiredService<ILogger<OrleansCheck>>())
             {
                 Tested = new Version(10, 0),

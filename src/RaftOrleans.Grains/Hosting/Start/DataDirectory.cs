@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging;
 namespace RaftOrleans.Grains;
 
 /// <summary>Opens the directory with the disks of a silo's nodes, and reports what it did with a damaged log.</summary>
-internal sealed partial class DataDirectory(WriteAheadLog log, ILogger<DataDirectory> logger) : ILifecycleParticipant<ISiloLifecycle>
+internal sealed partial class DataDirectory(WriteAheadLog log, ILogger<DataDirectory> logger) : ISiloPart
 {
     private readonly ILogger _logger = logger;
 
@@ -31,7 +31,7 @@ internal sealed partial class DataDirectory(WriteAheadLog log, ILogger<DataDirec
         }
     }
 
-    public void Participate(ISiloLifecycle lifecycle)
+    public void Join(SiloLifecycle lifecycle)
     {
         if (log.EarlierDamage is { } damage)
         {

@@ -22,21 +22,21 @@ internal static class NodeServices
         AddFaultGate(silo);
         QuietCalls.AddTo(services);
         services.TryAddSingleton<StateMachineRegistry>();
-        services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, StateMachineCollector>();
+        services.AddSingleton<ISiloPart, StateMachineCollector>();
         services.TryAddSingleton<StepTraces>();
         services.TryAddSingleton(SiloLab.Find);
         services.TryAddSingleton<IRaftGroups>(static provider => provider.GetRequiredService<SiloLab>().Lab);
-        services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, TrialCall>();
+        services.AddSingleton<ISiloPart, TrialCall>();
         services.AddSingleton<ISiloWarnings, MemoryWarning>().AddTransient<IConfigurationValidator, MemoryWarning>();
         services.AddSingleton<ISiloWarnings, LoneWarning>().AddTransient<IConfigurationValidator, LoneWarning>();
-        services.AddSingleton<StartStages>();
+        services.AddSingleton<StartStages>().AddSingleton<LateRefusal>();
         services.AddSingleton<ClockTimers>();
         StartOrder.AddTo(services);
         StopOrder.AddTo(services);
         Admission.AddTo(services);
         SiloWorker.Add<WakeUpService>(services);
         SiloWorker.Add<GroupMaker>(services);
-        services.AddSingleton<GroupFit>().AddFromExisting<ILifecycleParticipant<ISiloLifecycle>, GroupFit>();
+        services.AddSingleton<GroupFit>().AddFromExisting<ISiloPart, GroupFit>();
         services.AddSingleton<SiloNodes>();
         services.AddHealthChecks().AddCheck<NodesHealthCheck>(NodesHealthCheck.Name);
         services.AddSingleton<LocalSilo>();
@@ -45,7 +45,7 @@ internal static class NodeServices
         services.AddSingleton<ClusterSurvey>(static provider => () => provider.GetRequiredService<ClusterWatch>().SurveyAsync());
         services.TryAddSingleton<IRaftCluster, RaftCluster>();
         services.TryAddSingleton<IRaftBackup, RaftBackup>();
-        StartRestore.AddTo(services);
+        SiloWorker.Add<StartRestore>(services);
         SiloWorker.Add<BackupSchedule>(services);
         services.AddFromExisting<ISiloWarnings, BackupSchedule>();
         ClusterChecks.AddTo(services);
@@ -67,7 +67,7 @@ internal static class NodeServices
         services.AddFromExisting<ISiloWarnings, QuotaWatch>();
         ClusterSampler.AddTo(services);
         services.AddSingleton<HandoverService>();
-        services.AddFromExisting<ILifecycleParticipant<ISiloLifecycle>, HandoverService>();
+        services.AddFromExisting<ISiloPart, HandoverService>();
         services.AddPlacementDirector<NodePlacementStrategy, NodePlacementDirector>();
         services.AddPlacementDirector<SiloPlacementStrategy, SiloPlacementDirector>();
         services.AddKeyedSingleton<IGrainStorageSerializer>(
@@ -98,14 +98,14 @@ internal static class NodeServices
         });
         services.AddSingleton<SiloEngine>().AddFromExisting<IConfigurationValidator, SiloEngine>();
         SiloWorker.Add<StoreWatch>(services);
-        services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, DataDirectory>();
+        services.AddSingleton<ISiloPart, DataDirectory>();
         SiloWorker.Add<FileWatch>(services);
         services.AddFromExisting<ISiloWarnings, FileWatch>();
         SiloWorker.Add<DamagedLogWatch>(services);
         SiloWorker.Add<DiskWatch>(services);
         services.AddFromExisting<ISiloWarnings, DiskWatch>();
         services.AddSingleton<LoneSiloGuard>();
-        services.AddFromExisting<ILifecycleParticipant<ISiloLifecycle>, LoneSiloGuard>();
+        services.AddFromExisting<ISiloPart, LoneSiloGuard>();
         services.AddKeyedSingleton<IGrainStorage>(RaftGrainsOptions.FileProvider, static (provider, name) => new DocumentGrainStorage(
             provider.GetRequiredService<ClusterDocuments>().Documents,
             provider.GetRequiredKeyedService<IGrainStorageSerializer>(name),

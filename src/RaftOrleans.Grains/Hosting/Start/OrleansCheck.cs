@@ -9,7 +9,7 @@ namespace RaftOrleans.Grains;
 
 /// <summary>Warns at the start if Orleans or .NET has changed an internal whose loss would be silent.</summary>
 /// <remarks>docs/internals/orleans.md lists all reliances. Some only a test can check, so an untested version is a warning too.</remarks>
-internal sealed partial class OrleansCheck(IServiceProvider services, ILogger<OrleansCheck> logger) : ILifecycleParticipant<ISiloLifecycle>
+internal sealed partial class OrleansCheck(IServiceProvider services, ILogger<OrleansCheck> logger) : ISiloPart
 {
     private readonly ILogger _logger = new GuardedLogger(logger);
 
@@ -34,10 +34,9 @@ internal sealed partial class OrleansCheck(IServiceProvider services, ILogger<Or
     private static Version? Running =>
         VersionOf(typeof(Silo).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion);
 
-    public static void AddTo(IServiceCollection services) => services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, OrleansCheck>();
+    public static void AddTo(IServiceCollection services) => services.AddSingleton<ISiloPart, OrleansCheck>();
 
-    public void Participate(ISiloLifecycle lifecycle) =>
-        lifecycle.Subscribe(nameof(OrleansCheck), ServiceLifecycleStage.RuntimeInitialize, _ => CheckAsync());
+    public void Join(SiloLifecycle lifecycle) => lifecycle.On(SiloSteps.Runtime, _ => CheckAsync());
 
     public Task CheckAsync()
     {

@@ -36,7 +36,7 @@ internal sealed class RaftClustering : IProviderBuilder<ISiloBuilder>, IProvider
         silo.Services.AddTransient<IConfigurationValidator, NodesRequired>();
         EndedSilos.AddTo(silo.Services);
         AddFounders(silo.Services, isSilo: true);
-        silo.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, FoundingLifecycle>();
+        silo.Services.AddSingleton<ISiloPart, FoundingLifecycle>();
         silo.Services.AddHealthChecks().Add(new HealthCheckRegistration(
             "raft founders", static provider => new GroupHealthCheck(provider.GetRequiredService<FoundingGroup>().Group, provider.GetClock()), null, null));
         silo.Services.AddOptions<EndpointOptions>().PostConfigure<IOptions<RaftClusteringOptions>>(static (endpoints, founders) =>
@@ -124,15 +124,12 @@ internal sealed class NodesRequired(IServiceProviderIsService services) : IConfi
 }
 
 /// <summary>Runs the founding group from before Orleans asks for the list of silos until it has left.</summary>
-internal sealed class FoundingLifecycle(FoundingGroup founders) : ILifecycleParticipant<ISiloLifecycle>
+internal sealed class FoundingLifecycle(FoundingGroup founders) : ISiloPart
 {
-    public void Participate(ISiloLifecycle lifecycle)
+    public void Join(SiloLifecycle lifecycle)
     {
-        lifecycle.Subscribe(nameof(FoundingLifecycle), ServiceLifecycleStage.First, founders.StartAsync, _ => founders.StopAsync());
-        lifecycle.Subscribe(nameof(FoundingLifecycle), ServiceLifecycleStage.Active + 1, _ =>
-        {
-            founders.OnStarted();
-            return Task.CompletedTask;
-        });
+        lifecycle.On(SiloSteps.Founders, founders.StartAsync);
+        lifecycle.On(SiloSteps.Serving, founders.OnStarted);
+        lifecycle.On(SiloSteps.EndFounders, _ => founders.StopAsync());
     }
 }

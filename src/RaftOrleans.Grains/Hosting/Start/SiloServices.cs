@@ -13,8 +13,9 @@ internal sealed class SiloServices(ISiloBuilder silo, SiloStart start)
     {
         bool isLaboratory = plan.Options.IsLaboratory;
         AddOnce("checks", isWanted: true, () => StartCheck.AddTo(silo.Services));
+        AddOnce("lifecycle", isWanted: true, () => SiloLifecycle.AddTo(silo.Services));
         AddOnce("shared", plan.HasNodes || plan.HasFounders, () => silo.Services.AddSerializer(LabTypeCodec.AddTo).AddHealthChecks());
-        AddOnce("start watch", plan.HasNodes || plan.HasFounders, () => StartWatch.AddTo(silo.Services));
+        AddOnce("step watch", plan.HasNodes || plan.HasFounders, () => StepWatch.AddTo(silo.Services));
         AddOnce("Orleans check", plan.HasNodes || plan.HasFounders, () => OrleansCheck.AddTo(silo.Services));
         AddOnce("lab", plan.Wishes.Lab, silo.Services.TryAddSingleton<OrleansLab>);
         AddOnce("nodes", plan.HasNodes, () => NodeServices.AddTo(silo));

@@ -9,16 +9,17 @@ namespace RaftOrleans.Grains;
 /// Groups need an active silo, and Orleans runs startup tasks in the very next stage. So this shares the stage that makes the silo active,
 /// and begins the library's part of the next one early.
 /// </remarks>
-internal sealed class StartOrder(IServiceProvider services, bool hasStartupTasks) : ILifecycleParticipant<ISiloLifecycle>
+internal sealed class StartOrder(
+    StartStages stages,
+    ISiloStatusOracle silos,
+    IEnumerable<RequiredMachine> machines,
+    IOptions<RaftClusteringOptions> clustering,
+    IOptions<RaftGrainsOptions> options,
+    ILogger<StartOrder> logger,
+    bool hasStartupTasks)
+    : ISiloPart
 {
-    /// <summary>The gateway opens only afterwards, and an operator may need it to repair the cluster.</summary>
-    private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(2);
-
     private static readonly TimeSpan Period = TimeSpan.FromMilliseconds(250);
-
-    private readonly StartStages _stages = services.GetRequiredService<StartStages>();
-    private readonly ISiloStatusOracle _silos = services.GetRequiredService<ISiloStatusOracle>();
-    private readonly string[] _groups = [.. services.GetServices<RequiredMachine>().Select(static required => required.Group)];
 
     public static bool RecognizesTasks =>
         SiloDraft.Describe(static silo => silo.AddStartupTask(static (_, _) => Task.CompletedTask)).Any(IsStartupTask);
@@ -28,20 +29,19 @@ internal sealed class StartOrder(IServiceProvider services, bool hasStartupTasks
     {
         get
         {
-            int founders = services.GetRequiredService<IOptions<RaftClusteringOptions>>().Value.Members.Count;
-            int listed = _silos.GetApproximateSiloStatuses().Values.Count(static silo => silo is SiloStatus.Joining or SiloStatus.Active);
-            return Math.Max(founders, listed) >= services.GetRequiredService<IOptions<RaftGrainsOptions>>().Value.Silos;
+            int listed = silos.GetApproximateSiloStatuses().Values.Count(static silo => silo is SiloStatus.Joining or SiloStatus.Active);
+            return Math.Max(clustering.Value.Members.Count, listed) >= options.Value.Silos;
         }
     }
 
     public static void AddTo(IServiceCollection services) =>
-        services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(provider => new StartOrder(provider, services.Any(IsStartupTask)));
+        services.AddSingleton<ISiloPart>(provider => ActivatorUtilities.CreateInstance<StartOrder>(provider, services.Any(IsStartupTask)));
 
-    public void Participate(ISiloLifecycle lifecycle)
+    public void Join(SiloLifecycle lifecycle)
     {
-        if (hasStartupTasks && _groups.Length > 0)
+        if (hasStartupTasks && machines.Any())
         {
-            lifecycle.Subscribe(nameof(StartOrder), ServiceLifecycleStage.BecomeActive, WaitAsync);
+            lifecycle.On(SiloSteps.StartupTasks, cancellation => WaitAsync(lifecycle, cancellation));
         }
     }
 
@@ -49,22 +49,23 @@ internal sealed class StartOrder(IServiceProvider services, bool hasStartupTasks
     private static bool IsStartupTask(ServiceDescriptor service) => !service.IsKeyedService
         && service.ImplementationFactory?.Method.DeclaringType?.DeclaringType == typeof(SiloBuilderStartupExtensions);
 
-    private async Task WaitAsync(CancellationToken cancellation)
+    private async Task WaitAsync(SiloLifecycle lifecycle, CancellationToken cancellation)
     {
-        using TimeLimit limit = new(MaxWait, HostClock.Time, cancellation);
-        await HostClock.UntilAsync(() => _silos.CurrentStatus >= SiloStatus.Active, limit.Token);
-        if (_silos.CurrentStatus != SiloStatus.Active)
+        using TimeLimit limit = new(SiloSteps.StartupTasks.Limit, HostClock.Time, cancellation);
+        await HostClock.UntilAsync(() => silos.CurrentStatus >= SiloStatus.Active, limit.Token);
+        if (silos.CurrentStatus != SiloStatus.Active)
         {
             return;
         }
 
         // A check that refuses the silo throws in its own stage.
-        Task checks = _stages.BeginEarlyAsync(cancellation);
-        Task created = Task.WhenAll(_groups.Select(_stages.WhenCreated));
-        StartProgress progress = new(new GuardedLogger(services.GetRequiredService<ILogger<StartOrder>>()), HostClock.Time);
+        Task checks = lifecycle.BeginEarlyAsync(SiloSteps.Checks, cancellation);
+        lifecycle.BeginEarlyAsync(SiloSteps.Work, cancellation).Ignore();
+        Task created = Task.WhenAll(machines.Select(required => stages.WhenCreated(required.Group)));
+        StartProgress progress = new(new GuardedLogger(logger), HostClock.Time);
         while (!created.IsCompleted && checks.Exception is null && ExpectsEnoughSilos && !limit.IsCancellationRequested)
         {
-            progress.Waits("with the application's startup tasks until its groups exist");
+            progress.Waits(SiloSteps.StartupTasks.Waits!);
             await created.WaitAsync(Period, HostClock.Time, limit.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }

@@ -1,19 +1,25 @@
-using Microsoft.Extensions.DependencyInjection;
 using Orleans.Concurrency;
 
 namespace RaftOrleans.Grains;
 
 /// <summary>Stops a silo whose call filters reject the calls of this library. Its groups would never be created, and each write would time out.</summary>
-internal sealed class TrialCall(IServiceProvider services, [Clock] TimeProvider time) : ILifecycleParticipant<ISiloLifecycle>
+internal sealed class TrialCall(
+    IEnumerable<IOutgoingGrainCallFilter> outgoing,
+    IEnumerable<IIncomingGrainCallFilter> incoming,
+    IGrainFactory grains,
+    ISiloStatusOracle silos,
+    LateRefusal late,
+    [Clock] TimeProvider time)
+    : ISiloPart
 {
     private static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(200);
 
-    public void Participate(ISiloLifecycle lifecycle) => services.GetRequiredService<StartStages>().OnceActive(
-        lifecycle, nameof(TrialCall), cancellation => LateRefusal.CheckAsync(FindRejectionAsync(), services, cancellation));
+    public void Join(SiloLifecycle lifecycle) =>
+        lifecycle.On(SiloSteps.Checks, cancellation => late.CheckAsync(FindRejectionAsync(), cancellation));
 
     private async Task<string?> FindRejectionAsync()
     {
-        IEnumerable<object> all = services.GetServices<IOutgoingGrainCallFilter>().Concat<object>(services.GetServices<IIncomingGrainCallFilter>());
+        IEnumerable<object> all = outgoing.Concat<object>(incoming);
         string[] filters = [.. all.Where(static filter => filter is not LeaseGuard).Select(static filter => filter.GetType().Name)];
         return filters.Length == 0 || await CallAsync() is not { } failure ? null
             : $"a grain call filter of the application ({string.Join(", ", filters)}) stops the calls that Raft groups need: {failure}."
@@ -23,8 +29,7 @@ internal sealed class TrialCall(IServiceProvider services, [Clock] TimeProvider 
     private async Task<string?> CallAsync()
     {
         // With its type, the grain is found before the cluster's manifest has arrived.
-        ITrialGrain grain = services.GetRequiredService<IGrainFactory>().GetGrain<ITrialGrain>(GrainId.Create(TrialGrain.Type, "0"));
-        ISiloStatusOracle silos = services.GetRequiredService<ISiloStatusOracle>();
+        ITrialGrain grain = grains.GetGrain<ITrialGrain>(GrainId.Create(TrialGrain.Type, "0"));
         while (silos.CurrentStatus == SiloStatus.Active)
         {
             try

@@ -1,45 +1,39 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
 namespace RaftOrleans.Grains;
 
 /// <summary>Deactivates the application's grains before the nodes that store their last state. Orleans would end all at once.</summary>
-/// <remarks>
-/// <para>The first round runs while the silo is active. When no silo is, Orleans registers no reminder and activates no grain.</para>
-/// <para>The second runs when Orleans activates no more grains here, and takes those that have come meanwhile.</para>
-/// <para>After each round, the silo waits for the other silos that stop.</para>
-/// </remarks>
-internal sealed class StopOrder(
+/// <remarks>It takes the silo through each <see cref="StopPhase"/>, and <see cref="StopRules"/> decides how long that lasts.</remarks>
+internal sealed partial class StopOrder(
     ApplicationGrains grains,
     StopStages stages,
     StoppingSilos others,
     StoppingClients clients,
     UnsavedGrains unsaved,
     ISiloStatusOracle silo,
-    IServiceProvider services)
-    : ILifecycleParticipant<ISiloLifecycle>
+    IEnumerable<RequiredMachine> machines,
+    IOptions<HostOptions> host,
+    ILogger<StopOrder> logger,
+    IMembershipTable? table = null)
+    : ISiloPart
 {
-    private const int BeforeDead = ServiceLifecycleStage.RuntimeInitialize + 2;
+    private readonly ILogger _logger = new GuardedLogger(logger);
+    private long _began;
 
-    private static readonly TimeSpan MaxFirstRound = TimeSpan.FromMinutes(1);
-    private static readonly TimeSpan OneTry = TimeSpan.FromMilliseconds(500);
-
-    /// <summary>One slow grain must not take the time of the second round, in which it can continue.</summary>
-    private TimeSpan FirstRoundTimeout
+    private TimeSpan RoundTimeout
     {
         get
         {
-            TimeSpan share = services.GetRequiredService<IOptions<HostOptions>>().Value.ShutdownTimeout / 3;
-            return share >= TimeSpan.Zero && share < MaxFirstRound ? share : MaxFirstRound;
+            TimeSpan share = host.Value.ShutdownTimeout / 3;
+            return share >= TimeSpan.Zero && share < SiloSteps.FirstRound.Limit ? share : SiloSteps.FirstRound.Limit;
         }
     }
 
-    /// <summary>With its development clustering, Orleans tries once to change the silo's status, which may then stay as it is.</summary>
-    private bool TriesOnce => services.GetService<IMembershipTable>()?.GetType().Assembly == typeof(Silo).Assembly;
-
     /// <summary>Typed groups need no active silo, so without a provider the second round is enough.</summary>
-    private bool HasProviders => services.GetServices<RequiredMachine>().Any(static one => one.Machine == StateMachineRegistry.Documents);
+    private bool HasProviders => machines.Any(static one => one.Machine == StateMachineRegistry.Documents);
 
     public static void AddTo(IServiceCollection services) => services
         .AddSingleton<StopStages>()
@@ -49,49 +43,38 @@ internal sealed class StopOrder(
         .AddSingleton<ApplicationGrains>()
         .AddSingleton<IConfigureGrainContextProvider>(static provider => provider.GetRequiredService<ApplicationGrains>())
         .AddSingleton<IActivationWorkingSetObserver>(static provider => provider.GetRequiredService<ApplicationGrains>())
-        .AddSingleton<ILifecycleParticipant<ISiloLifecycle>, StopOrder>();
+        .AddSingleton<ISiloPart, StopOrder>();
 
-    /// <remarks>Orleans has no stage between its change of the status and its deactivation, so the second round shares the first.</remarks>
-    public void Participate(ISiloLifecycle lifecycle)
+    public void Join(SiloLifecycle lifecycle)
     {
-        OnStop(ServiceLifecycleStage.Active, RunFirstRoundAsync);
-        OnStop(ServiceLifecycleStage.BecomeActive, RunSecondRoundAsync);
-        OnStop(BeforeDead, timeout => TakeTurnAsync(SiloStatus.Dead, timeout));
-
-        void OnStop(int stage, Func<CancellationToken, Task> step) =>
-            lifecycle.Subscribe(nameof(StopOrder), stage, static _ => Task.CompletedTask, step);
+        lifecycle.On(SiloSteps.FirstRound, RunFirstRoundAsync);
+        lifecycle.On(SiloSteps.SecondRound, RunSecondRoundAsync);
+        lifecycle.On(SiloSteps.TurnToLeave, timeout => PassAsync(StopPhase.TurnToLeave, timeout));
     }
-
-    private Task TakeTurnAsync(SiloStatus next, CancellationToken timeout) =>
-        IsOrderly(timeout) && !TriesOnce && !stages.IsCutOff ? others.TakeTurnAsync(next, timeout) : Task.CompletedTask;
 
     private bool IsOrderly(CancellationToken timeout) => silo.CurrentStatus != SiloStatus.Dead && !timeout.IsCancellationRequested;
 
     private async Task RunFirstRoundAsync(CancellationToken timeout)
     {
+        _began = HostClock.Time.GetTimestamp();
         stages.Reach(StopStage.Begun);
         clients.GiveUpWithoutMajorityAsync().Ignore();
-        if (!IsOrderly(timeout))
+        if (IsOrderly(timeout))
         {
-            return;
+            await PassAsync(StopPhase.FirstRound, timeout, grains.DeactivateAsync(HasProviders ? grains.Activated : [], timeout));
+            await PassAsync(StopPhase.OthersFirstRound, timeout);
+            await PassAsync(StopPhase.TurnToShutDown, timeout);
         }
-
-        using TimeLimit limit = new(FirstRoundTimeout, HostClock.Time, timeout);
-        Task round = grains.DeactivateAsync(HasProviders ? grains.Activated : [], timeout);
-        await round.WaitAsync(limit.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        stages.Reach(StopStage.Leaving);
-        await others.WaitAsync(StopStage.Leaving, limit.Token);
-        await TakeTurnAsync(SiloStatus.ShuttingDown, timeout);
     }
 
     private async Task RunSecondRoundAsync(CancellationToken timeout)
     {
         if (stages.Current == StopStage.Leaving)
         {
-            await DeactivateRestAsync(timeout).WaitAsync(timeout).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await PassAsync(StopPhase.OwnStatus, timeout);
+            await PassAsync(StopPhase.SecondRound, timeout, DeactivateRestAsync(timeout));
             unsaved.Log(timeout.IsCancellationRequested ? grains.All : []);
-            stages.Reach(StopStage.Saved);
-            await others.WaitAsync(StopStage.Saved, timeout);
+            await PassAsync(StopPhase.OthersSecondRound, timeout);
         }
 
         stages.Reach(StopStage.NodesStop);
@@ -99,13 +82,46 @@ internal sealed class StopOrder(
 
     private async Task DeactivateRestAsync(CancellationToken timeout)
     {
-        using TimeLimit limit = new(TriesOnce ? OneTry : FirstRoundTimeout, HostClock.Time, timeout);
-        await HostClock.UntilAsync(() => silo.CurrentStatus.IsTerminating() || stages.IsCutOff, limit.Token);
         do
         {
             // A stateless grain can still add workers.
             await grains.DeactivateAsync(grains.All, timeout);
         }
-        while (IsOrderly(timeout) && silo.CurrentStatus.IsTerminating() && grains.All.Any(static grain => !grain.Deactivated.IsCompleted));
+        while (IsOrderly(timeout) && silo.CurrentStatus.IsTerminating() && grains.All.Any(static one => !one.Deactivated.IsCompleted));
     }
+
+    /// <param name="round">Completes when the grains of the phase are deactivated.</param>
+    private async Task PassAsync(StopPhase phase, CancellationToken timeout, Task? round = null)
+    {
+        (long began, HashSet<string> logged) = (HostClock.Time.GetTimestamp(), []);
+        round?.Ignore();
+        stages.Reach(StopRules.StageIn(phase));
+        others.BeginPhase();
+        await HostClock.UntilAsync(IsOver, timeout);
+
+        bool IsOver()
+        {
+            StopFacts facts = new(
+                silo.CurrentStatus,
+                HasGrains: round is { IsCompleted: false },
+                others.Look(StopRules.Correct.AwaitedIn(phase)),
+                HostClock.Time.GetElapsedTime(_began),
+                HostClock.Time.GetElapsedTime(began),
+                RoundTimeout)
+            {
+                IsLate = timeout.IsCancellationRequested,
+                IsCutOff = stages.IsCutOff,
+                TriesOnce = table?.GetType().Assembly == typeof(Silo).Assembly,
+            };
+            foreach (StopPeer behind in StopRules.Correct.FindAwaited(phase, facts).Where(peer => peer.HasAnswered && logged.Add(peer.Name)))
+            {
+                LogWaits(behind.Name);
+            }
+
+            return !StopRules.Correct.Waits(phase, facts);
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "This silo keeps its nodes until silo '{Silo}' has deactivated its grains")]
+    private partial void LogWaits(string silo);
 }

@@ -1,83 +1,70 @@
-using System.Collections.Concurrent;
-using Microsoft.Extensions.Logging;
-
 namespace RaftOrleans.Grains;
 
-/// <summary>Waits for the other silos that stop, because their grains may need the nodes of this one for a majority.</summary>
-internal sealed partial class StoppingSilos(ISiloStatusOracle silos, SiloPosts posts, SiloLinks links, ILogger<StoppingSilos> logger)
+/// <summary>Asks the other silos how far their stop has come. For one caller at a time.</summary>
+internal sealed class StoppingSilos(ISiloStatusOracle silos, SiloPosts posts, SiloLinks links)
 {
     private static readonly TimeSpan AskAgainAfter = TimeSpan.FromMilliseconds(25);
-    private static readonly TimeSpan AnswerTimeout = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan TurnTimeout = TimeSpan.FromSeconds(2);
 
-    private readonly ILogger _logger = new GuardedLogger(logger);
+    private readonly Dictionary<SiloAddress, Inquiry> _inquiries = [];
 
-    /// <summary>The latest answer of each silo; null if it gave none.</summary>
-    private readonly ConcurrentDictionary<SiloAddress, StopStage?> _answers = new();
-
-    private IEnumerable<SiloAddress> Others =>
-        from silo in silos.GetApproximateSiloStatuses()
-        where silo.Value is SiloStatus.Active or SiloStatus.ShuttingDown && !silo.Key.Equals(silos.SiloAddress)
-        select silo.Key;
-
-    /// <summary>Completes when each silo that has begun to stop has reached a stage or is silent, or with the cancellation.</summary>
-    public async Task WaitAsync(StopStage stage, CancellationToken cancellation)
+    /// <summary>Keeps the stages that are known, and forgets all questions.</summary>
+    public void BeginPhase()
     {
-        HashSet<SiloAddress> logged = [];
-        while (!cancellation.IsCancellationRequested && silos.CurrentStatus != SiloStatus.Dead)
+        foreach ((SiloAddress silo, Inquiry earlier) in _inquiries.ToArray())
         {
-            SiloAddress[] asked = [.. Others.Where(silo => !HasReached(silo, stage))];
-            await Task.WhenAll(asked.Select(async silo => _answers[silo] = await AskAsync(silo, cancellation)));
-            SiloAddress[] behind = Array.FindAll(asked, silo => _answers[silo] > StopStage.Running && _answers[silo] < stage);
-            if (behind.Length == 0)
-            {
-                return;
-            }
-
-            foreach (SiloAddress silo in behind.Where(logged.Add))
-            {
-                string name = silos.TryGetSiloName(silo, out string? known) ? known : silo.ToString();
-                LogWaits(name);
-            }
-
-            await HostClock.Time.PauseAsync(AskAgainAfter, cancellation);
+            _inquiries[silo] = new Inquiry { Stage = earlier.Stage };
         }
     }
 
-    /// <summary>Waits until the stopping silos with lower addresses have a status.</summary>
-    /// <remarks>Silos that have waited for each other would write it at once, and Orleans retries a conflict only after seconds.</remarks>
-    public async Task TakeTurnAsync(SiloStatus status, CancellationToken cancellation)
+    /// <param name="awaited">The silos below this stage are asked again; null to ask none.</param>
+    public StopPeer[] Look(StopStage? awaited) =>
+    [
+        .. from silo in silos.GetApproximateSiloStatuses()
+           where silo.Value is SiloStatus.Active or SiloStatus.ShuttingDown && !silo.Key.Equals(silos.SiloAddress)
+           select LookAt(silo.Key, silo.Value, awaited),
+    ];
+
+    private StopPeer LookAt(SiloAddress silo, SiloStatus status, StopStage? awaited)
     {
-        SiloAddress[] before = [.. Others.Where(silo => silo.CompareTo(silos.SiloAddress) < 0 && HasReached(silo, StopStage.Leaving))];
-        using TimeLimit limit = new(TurnTimeout, HostClock.Time, cancellation);
-        await HostClock.UntilAsync(() => before.All(silo => silos.GetApproximateSiloStatus(silo) >= status || HasEnded(silo)), limit.Token);
-    }
-
-    private bool HasReached(SiloAddress silo, StopStage stage) => _answers.GetValueOrDefault(silo) >= stage;
-
-    private bool HasEnded(SiloAddress silo) => silos.GetApproximateSiloStatus(silo) is SiloStatus.Dead or SiloStatus.None;
-
-    private async Task<StopStage?> AskAsync(SiloAddress silo, CancellationToken cancellation)
-    {
-        if (IsGone(silo))
+        Inquiry inquiry = _inquiries.GetValueOrDefault(silo) ?? (_inquiries[silo] = new Inquiry());
+        if (inquiry.Stage < awaited && !inquiry.IsOpen && (inquiry.AskedAt == 0 || inquiry.Age >= AskAgainAfter))
         {
-            return null;
+            inquiry.AskAsync(posts.Of(silo)).Ignore();
         }
 
-        using TimeLimit limit = new(AnswerTimeout, HostClock.Time, cancellation);
-        Task<SiloTraits> answer = Task.Run(posts.Of(silo).GetTraits, CancellationToken.None);
-        answer.Ignore();
-        await HostClock.UntilAsync(() => answer.IsCompleted || IsGone(silo), limit.Token);
-        return answer.IsCompletedSuccessfully ? (await answer).Stop : null;
+        SiloLink? link = links.Find(silo);
+        return new StopPeer(silos.TryGetSiloName(silo, out string? name) ? name : silo.ToString(), status, inquiry.Stage)
+        {
+            HasAnswered = inquiry.HasAnswered,
+            Unanswered = inquiry.HasFailed ? TimeSpan.MaxValue : inquiry.IsOpen ? inquiry.Age : TimeSpan.Zero,
+            GoesFirst = silo.CompareTo(silos.SiloAddress) < 0,
+            IsSilent = link is { IsPresent: false },
+            HasHungUp = link is { HasHungUp: true },
+        };
     }
 
-    /// <summary>A silo that saves thousands of grains may miss heartbeats. Any other silent silo must not delay the stop.</summary>
-    private bool IsGone(SiloAddress silo)
+    /// <summary>The questions to one silo in one phase. Answers arrive on the scheduler of the lifecycle, between two looks.</summary>
+    private sealed class Inquiry
     {
-        bool isSaving = HasReached(silo, StopStage.Begun);
-        return HasEnded(silo) || (links.Find(silo) is { IsPresent: false } link && (link.HasHungUp || !isSaving));
-    }
+        public StopStage Stage { get; set; }
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "This silo keeps its nodes until silo '{Silo}' has deactivated its grains")]
-    private partial void LogWaits(string silo);
+        public long AskedAt { get; private set; }
+
+        public bool IsOpen { get; private set; }
+
+        public bool HasAnswered { get; private set; }
+
+        public bool HasFailed { get; private set; }
+
+        public TimeSpan Age => HostClock.Time.GetElapsedTime(AskedAt);
+
+        public async Task AskAsync(ISiloPost post)
+        {
+            (AskedAt, IsOpen) = (HostClock.Time.GetTimestamp(), true);
+            Task<SiloTraits> answer = Task.Run(post.GetTraits);
+            await ((Task)answer).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
+            Stage = answer.IsCompletedSuccessfully ? (await answer).Stop : Stage;
+            (HasAnswered, HasFailed, IsOpen) = (answer.IsCompletedSuccessfully, !answer.IsCompletedSuccessfully, false);
+        }
+    }
 }

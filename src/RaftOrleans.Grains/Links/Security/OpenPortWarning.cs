@@ -12,13 +12,9 @@ namespace RaftOrleans.Grains;
 /// <summary>Warns at the start of a silo about ports that other machines can reach and that neither the secret nor other TLS protects.</summary>
 internal sealed partial class OpenPortWarning(
     IServiceProvider services, IOptions<EndpointOptions> endpoints, IOptions<SiloConnectionOptions> connections, ILogger<OpenPortWarning> logger)
-    : ILifecycleParticipant<ISiloLifecycle>
+    : ISiloPart
 {
-    public void Participate(ISiloLifecycle lifecycle) => lifecycle.Subscribe(nameof(OpenPortWarning), ServiceLifecycleStage.First, _ =>
-    {
-        Warn();
-        return Task.CompletedTask;
-    });
+    public void Join(SiloLifecycle lifecycle) => lifecycle.On(SiloSteps.Begin, Warn);
 
     public void Warn()
     {

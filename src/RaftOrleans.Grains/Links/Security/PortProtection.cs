@@ -29,7 +29,8 @@ internal sealed class PortProtection
         }
 
         silo.Services.AddSingleton<PortListener>();
-        silo.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, OpenPortWarning>();
+        SiloLifecycle.AddTo(silo.Services);
+        silo.Services.AddSingleton<ISiloPart, OpenPortWarning>();
         silo.Services.PostConfigure<SiloConnectionOptions>(static connections =>
         {
             connections.ConfigureSiloInboundConnection(PortListener.AddTo);

@@ -10,12 +10,19 @@ namespace RaftOrleans.Grains;
 /// With founding silos or a shared directory, a refused silo ends before Orleans starts. Other shared data needs a running silo, which
 /// <see cref="LateRefusal"/> then stops.
 /// </remarks>
-internal sealed class Admission(SiloGate gate, EarlierSilos earlier, IdentityCheck identity, IServiceProvider services, ILogger<Admission> logger)
-    : ILifecycleParticipant<ISiloLifecycle>, IConfigurationValidator, IDisposable
+internal sealed class Admission(
+    SiloGate gate,
+    EarlierSilos earlier,
+    IdentityCheck identity,
+    StartStages stages,
+    LateRefusal late,
+    ILogger<Admission> logger,
+    WriteAheadLog? log = null)
+    : ISiloPart, IConfigurationValidator, IDisposable
 {
     private static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(200);
 
-    private readonly TaskCompletionSource _admitted = services.GetRequiredService<StartStages>().Admitted;
+    private readonly TaskCompletionSource _admitted = stages.Admitted;
     private readonly CancellationTokenSource _stop = new();
     private readonly StartProgress _progress = new(new GuardedLogger(logger), gate.Time);
 
@@ -25,7 +32,7 @@ internal sealed class Admission(SiloGate gate, EarlierSilos earlier, IdentityChe
     public static void AddTo(IServiceCollection services)
     {
         services.AddSingleton<SiloGate>().AddSingleton<EarlierSilos>().AddSingleton<SiloWatch>().AddSingleton<IdentityCheck>().AddSingleton<Admission>();
-        services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(static provider => provider.GetRequiredService<Admission>());
+        services.AddSingleton<ISiloPart>(static provider => provider.GetRequiredService<Admission>());
         services.AddTransient<IConfigurationValidator>(static provider => provider.GetRequiredService<Admission>());
         services.AddHostedService<BeforeFounders>();
         SiloWorker.Add<VersionWatch>(services);
@@ -40,11 +47,15 @@ internal sealed class Admission(SiloGate gate, EarlierSilos earlier, IdentityChe
 
     public void ValidateConfiguration() => Require(gate.Gate.RefusalOfFiles);
 
-    public void Participate(ISiloLifecycle lifecycle)
+    public void Join(SiloLifecycle lifecycle)
     {
-        lifecycle.Subscribe(nameof(Admission), ServiceLifecycleStage.First + 1, JoinEarlyAsync, _ => _stop.CancelAsync());
-        lifecycle.Subscribe(nameof(Admission), EndedSilos.Stage + 1, ClaimAsync);
-        services.GetRequiredService<StartStages>().OnceActive(lifecycle, nameof(Admission), JoinAsActiveAsync, _stop.CancelAsync);
+        lifecycle.On(SiloSteps.Identity, JoinEarlyAsync);
+        lifecycle.On(SiloSteps.IdentityClaim, ClaimAsync);
+        lifecycle.On(SiloSteps.Checks, JoinAsActiveAsync);
+        lifecycle.On(SiloSteps.EndWork, _ => _stop.CancelAsync());
+
+        // A start that is cancelled before its last stage skips the first steps of the stop.
+        lifecycle.On(SiloSteps.EndRuntime, _ => _stop.CancelAsync());
     }
 
     public void Dispose()
@@ -58,7 +69,7 @@ internal sealed class Admission(SiloGate gate, EarlierSilos earlier, IdentityChe
         if (refusal is not null)
         {
             // The usual advice to move the files away would lose a recovery.
-            throw LateRefusal.AtStart(refusal != IdentityJudge.NoFounding && RecoveryFiles.FindArchive(services.GetService<WriteAheadLog>()) is { } archive
+            throw LateRefusal.AtStart(refusal != IdentityJudge.NoFounding && RecoveryFiles.FindArchive(log) is { } archive
                 ? $"its recovery '{archive}' was never restored, and its other files do not fit this cluster. {FirstRestore.Remedy}"
                 : refusal);
         }
@@ -78,7 +89,7 @@ internal sealed class Admission(SiloGate gate, EarlierSilos earlier, IdentityChe
     private Task JoinAsActiveAsync(CancellationToken cancellation)
     {
         CancellationToken stop = _stop.Token;
-        return LateRefusal.CheckAsync(Task.Run(() => AdmitAsync(stop), CancellationToken.None), services, cancellation);
+        return late.CheckAsync(Task.Run(() => AdmitAsync(stop), CancellationToken.None), cancellation);
     }
 
     /// <summary>The early join admits no silo: the version can still rise without it, until surveys can see it.</summary>

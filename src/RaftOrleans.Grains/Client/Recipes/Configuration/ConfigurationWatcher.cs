@@ -11,7 +11,7 @@ namespace RaftOrleans.Grains;
 internal sealed partial class ConfigurationWatcher(
     IRaftGroups groups, GroupClient client, GroupConfigurationProvider provider, GuardedOptions options, TimeSpan timeout, bool startsAfterOrleans,
     TimeProvider time, ILogger logger)
-    : IHostedLifecycleService, ILifecycleParticipant<ISiloLifecycle>, IHealthCheck, IDisposable
+    : IHostedLifecycleService, ISiloPart, IHealthCheck, IDisposable
 {
     private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(1);
 
@@ -26,7 +26,7 @@ internal sealed partial class ConfigurationWatcher(
     private Task _watching = Task.CompletedTask;
     private volatile string? _problem = "the shared values have not arrived yet";
 
-    public void Participate(ISiloLifecycle lifecycle) => lifecycle.Subscribe(nameof(ConfigurationWatcher), ServiceLifecycleStage.Active + 1, BeginAsync);
+    public void Join(SiloLifecycle lifecycle) => lifecycle.On(SiloSteps.Serving, BeginAsync);
 
     public Task StartingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 

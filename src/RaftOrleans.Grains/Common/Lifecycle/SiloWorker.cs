@@ -5,24 +5,22 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace RaftOrleans.Grains;
 
 /// <summary>Work in the background while the silo is active. Work that fails starts again.</summary>
-internal abstract partial class SiloWorker(TimeProvider time) : ILifecycleParticipant<ISiloLifecycle>, IDisposable
+internal abstract partial class SiloWorker(TimeProvider time) : ISiloPart, IDisposable
 {
     private static readonly TimeSpan RestartAfter = TimeSpan.FromSeconds(1);
 
     private readonly CancellationTokenSource _stop = new();
     private Task _work = Task.CompletedTask;
     private ILogger _failures = NullLogger.Instance;
-    private StartStages _stages = new();
     private volatile bool _isLeaving;
 
     /// <summary>Registers a worker as a service and with the silo's lifecycle.</summary>
     public static void Add<TWorker>(IServiceCollection services)
         where TWorker : SiloWorker =>
-        services.AddSingleton<TWorker>().AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(static provider =>
+        services.AddSingleton<TWorker>().AddSingleton<ISiloPart>(static provider =>
         {
             TWorker worker = provider.GetRequiredService<TWorker>();
             worker._failures = new GuardedLogger(provider.GetRequiredService<ILogger<TWorker>>());
-            worker._stages = provider.GetService<StartStages>() ?? worker._stages;
             return worker;
         });
 
@@ -31,18 +29,14 @@ internal abstract partial class SiloWorker(TimeProvider time) : ILifecyclePartic
     /// <summary>Whether the silo has begun to stop its nodes.</summary>
     protected bool IsLeaving => _isLeaving;
 
-    /// <summary>The stage of the silo's stop at which the work ends.</summary>
-    protected virtual int LastStage => ServiceLifecycleStage.Active;
+    /// <summary>The step of the silo's stop at which the work ends.</summary>
+    protected virtual SiloStep LastStep => SiloSteps.EndWork;
 
-    public void Participate(ISiloLifecycle lifecycle)
+    public virtual void Join(SiloLifecycle lifecycle)
     {
-        _stages.OnceActive(lifecycle, GetType().Name, StartAsync);
-        lifecycle.Subscribe(
-            GetType().Name,
-            ServiceLifecycleStage.GrainDeactivation,
-            static _ => Task.CompletedTask,
-            _ => Task.FromResult(_isLeaving = true));
-        lifecycle.Subscribe(GetType().Name, LastStage, static _ => Task.CompletedTask, StopAsync);
+        lifecycle.On(SiloSteps.Work, StartAsync);
+        lifecycle.On(SiloSteps.Nodes, () => _isLeaving = true);
+        lifecycle.On(LastStep, StopAsync);
     }
 
     public void Dispose() => _stop.Dispose();

@@ -6,8 +6,8 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Hosting;
 
-/// <summary>No start hangs in silence.</summary>
-public sealed class StartWatchTests : IDisposable
+/// <summary>No start or stop hangs in silence.</summary>
+public sealed class StepWatchTests : IDisposable
 {
     private readonly WatchedLog _log = new();
     private readonly ManualTime _time = new();
@@ -64,23 +64,54 @@ public sealed class StartWatchTests : IDisposable
         await Task.Run(() => host.StopAsync());
     }
 
+    [Fact]
+    public async Task A_stop_that_takes_long_names_its_step()
+    {
+        TaskCompletionSource reached = new(TaskCreationOptions.RunContinuationsAsynchronously), released = new();
+        using IHost host = Build(builder => builder.Services.AddSingleton<ISiloPart>(new HeldStep(reached, released.Task)));
+        await Task.Run(() => host.StartAsync());
+        Task stopping = Task.Run(() => host.StopAsync());
+        await reached.Task.WaitAsync(TestGroup.Patience);
+
+        Assert.Equal("Information: This silo waits for the stop of a provider", Assert.Single(NextWaits(StepWatch.StopPeriod)).TrimEnd());
+
+        released.SetResult();
+        await stopping;
+        Assert.Empty(NextWaits(TimeSpan.FromHours(1)));
+    }
+
+    [Fact]
+    public void The_table_lists_the_steps_in_the_order_in_which_they_run()
+    {
+        Assert.Equal(SiloSteps.OfStart.OrderBy(static step => step.Stage), SiloSteps.OfStart);
+        Assert.Equal(SiloSteps.OfStop.OrderByDescending(static step => step.Stage), SiloSteps.OfStop);
+    }
+
     private List<string> NextWaits(TimeSpan? time = null)
     {
         _log.Take();
-        _time.Advance(time ?? StartWatch.Period);
+        _time.Advance(time ?? StepWatch.StartPeriod);
         return _log.Take().FindAll(static line => line.Contains("This silo waits", StringComparison.Ordinal));
     }
 
-    /// <summary>Replaces the silo's watch by one on the test's clock.</summary>
+    /// <summary>Gives the silo's watch the test's clock.</summary>
     private IHost Build(Action<HostApplicationBuilder> configure)
     {
         HostApplicationBuilder builder = TestApplication.Builder(("Raft:Port", $"{TestPorts.Take(1)[0]}"), ("Raft:GatewayPort", "0"));
         builder.AddRaftSilo().Logging.AddProvider(_log);
         builder.Services.AddRaftGroup(new GroupSpecification { Name = "shop", Nodes = 3, Options = TestGroup.Options });
         configure(builder);
-        builder.Services.Remove(builder.Services.Single(static service =>
-            !service.IsKeyedService && service.ImplementationFactory?.Method.DeclaringType?.DeclaringType == typeof(StartWatch)));
-        builder.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>>(silo => new StartWatch(silo, _time));
-        return builder.Build();
+        IHost host = builder.Build();
+        host.Services.GetServices<ISiloPart>().OfType<StepWatch>().Single().Time = _time;
+        return host;
+    }
+
+    private sealed class HeldStep(TaskCompletionSource reached, Task released) : ISiloPart
+    {
+        public void Join(SiloLifecycle lifecycle) => lifecycle.On(SiloSteps.EndProviders, _ =>
+        {
+            reached.SetResult();
+            return released;
+        });
     }
 }

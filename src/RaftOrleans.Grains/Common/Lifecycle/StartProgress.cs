@@ -2,7 +2,7 @@ using Microsoft.Extensions.Logging;
 
 namespace RaftOrleans.Grains;
 
-/// <summary>Logs what the start of a silo waits for: each reason once as information, and as a warning every minute if the wait lasts.</summary>
+/// <summary>Logs what the start or stop of a silo waits for: each reason once as information, and as a warning every minute if the wait lasts.</summary>
 internal sealed partial class StartProgress(ILogger logger, TimeProvider time)
 {
     private static readonly TimeSpan WarnAfter = TimeSpan.FromSeconds(10);
