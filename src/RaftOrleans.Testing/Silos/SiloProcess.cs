@@ -197,12 +197,20 @@ internal sealed class SiloProcess : IFatalErrorHandler
         using CancellationTokenSource late = new(Grace);
         await HostClock.UntilAsync(_grains!.TryHoldAll, late.Token);
 
-        // Even a forced stop of Orleans calls OnDeactivateAsync, unless the activation is disposed.
-        IEnumerable<IAsyncDisposable> grains = services.GetService<ApplicationGrains>()?.All.OfType<IAsyncDisposable>() ?? [];
-        await AllowAsync(() => Task.WhenAll(grains.Select(static grain => grain.DisposeAsync().AsTask())));
+        await DisposeGrainsAsync();
 
         // The silo stops first, so that no hosted service can save through it.
         await services.GetRequiredService<Silo>().StopAsync(Killed).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+
+        // A late message may have started a stateless worker. Orleans' disposal would wait for ever for its deactivation.
+        await DisposeGrainsAsync();
         await AllowAsync(() => Host.StopAsync(Killed));
+    }
+
+    /// <summary>Even a forced stop of Orleans calls <c>OnDeactivateAsync</c>, unless the activation is disposed.</summary>
+    private Task DisposeGrainsAsync()
+    {
+        IEnumerable<IAsyncDisposable> grains = Host.Services.GetService<ApplicationGrains>()?.All.OfType<IAsyncDisposable>() ?? [];
+        return AllowAsync(() => Task.WhenAll(grains.Select(static grain => grain.DisposeAsync().AsTask())));
     }
 }

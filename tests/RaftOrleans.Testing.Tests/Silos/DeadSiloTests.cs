@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Orleans.Concurrency;
 using Orleans.Configuration;
 
 namespace RaftOrleans.Testing.Tests;
@@ -69,6 +70,24 @@ public sealed class OrderGrain(Outside outside, ILogger<OrderGrain> logger) : Gr
     }
 }
 
+[Alias("Checkout")]
+public interface ICheckoutGrain : IGrainWithIntegerKey
+{
+    /// <summary>Never answers.</summary>
+    [Alias("Pay")]
+    Task Pay();
+}
+
+[StatelessWorker]
+public sealed class CheckoutGrain(Outside outside) : Grain, ICheckoutGrain
+{
+    public Task Pay()
+    {
+        outside.Shipping.TrySetResult();
+        return new TaskCompletionSource().Task;
+    }
+}
+
 /// <summary>Each test looks again after another silo has started, which takes far longer than a turn or a retry.</summary>
 public sealed class DeadSiloTests
 {
@@ -94,6 +113,17 @@ public sealed class DeadSiloTests
         Assert.Empty(_outside.Refunds);
         Assert.Equal((retries, logs), (_outside.Retries, _logs.Count(IsRetry)));
         Assert.Matches(@"^ *\d+\.\d+ s  silo-0  Warning: retry$", _logs.First(IsRetry));
+    }
+
+    [Fact]
+    public async Task A_stateless_worker_that_a_late_call_has_started_does_not_keep_a_killed_silo_from_ending()
+    {
+        await using RaftTestSilos silos =
+            await StartAsync(1, static silo => silo.Services.AddSingleton<ILifecycleParticipant<ISiloLifecycle>, LateCall>());
+
+        await silos.KillAsync(silos[0]);
+
+        Assert.True(_outside.Shipping.Task.IsCompleted);
     }
 
     [Fact]
@@ -188,6 +218,19 @@ public sealed class DeadSiloTests
             {
                 outside.Refunds.Enqueue("service");
             }
+        }
+    }
+
+    /// <summary>Stands for a message that was on its way when the silo was killed.</summary>
+    private sealed class LateCall(IGrainFactory grains, Outside outside) : ILifecycleParticipant<ISiloLifecycle>
+    {
+        public void Participate(ISiloLifecycle lifecycle) =>
+            lifecycle.Subscribe(nameof(LateCall), ServiceLifecycleStage.Last, static _ => Task.CompletedTask, CallAsync);
+
+        private Task CallAsync(CancellationToken cancellation)
+        {
+            grains.GetGrain<ICheckoutGrain>(0).Pay().Ignore();
+            return outside.Shipping.Task;
         }
     }
 
