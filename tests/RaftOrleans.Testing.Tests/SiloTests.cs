@@ -1,9 +1,20 @@
+using System.Collections.Concurrent;
 using RaftOrleans.Lab;
 
 namespace RaftOrleans.Testing.Tests;
 
 public sealed class SiloTests
 {
+    [Fact]
+    public async Task The_output_gets_the_logs_of_the_silos_on_the_TestingHost()
+    {
+        ConcurrentQueue<string> lines = new();
+
+        await using RaftTestCluster cluster = await RaftTestCluster.StartAsync(new() { Output = lines.Enqueue });
+
+        Assert.Contains(lines, static line => line.Contains("  Information: ", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task Nodes_get_silos_of_their_own_before_Orleans_knows_the_grain_classes_of_these()
     {

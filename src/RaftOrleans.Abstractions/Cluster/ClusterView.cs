@@ -96,6 +96,22 @@ internal sealed class ClusterView
         : Keeper.Roster.IsInMaintenance ? Replacement.EndOfMaintenance
         : null;
 
+    /// <summary>Groups find a way around such a link. Orleans does not, and keeps both silos because a third one hears them.</summary>
+    private IEnumerable<string> FindCutLinks()
+    {
+        IEnumerable<string> links =
+            from report in Reports
+            from silent in report.Unheard
+            where _active.Contains(silent, StringComparer.Ordinal) && (HasAnswered(silent) || Reports.Any(third => Hears(third, silent)))
+            select string.Join("' and '", new[] { report.Silo.Name, silent }.Order(StringComparer.Ordinal));
+        return links.Distinct(StringComparer.Ordinal).Select(static ends =>
+            $"the link between the silos '{ends}' is cut, so their grain calls to each other fail: repair it, or stop one of the two");
+
+        // Silos with nodes of the same group have a link.
+        bool Hears(SiloReport third, string silent) => !third.Unheard.Contains(silent, StringComparer.Ordinal)
+            && third.Nodes.Any(node => Find(node.Group)?.Members.Any(member => member.ShownSilo == silent) == true);
+    }
+
     private ClusterReport Judge()
     {
         List<TroubledGroup> troubles =
@@ -108,6 +124,7 @@ internal sealed class ClusterView
         ];
         List<string> warnings =
         [
+            .. FindCutLinks(),
             .. Doubt is null ? [] : new[] { Doubt },
             .. Reports.SelectMany(static report => report.Warnings, static (report, warning) => $"silo '{report.Silo.Name}': {warning}"),
         ];

@@ -6,7 +6,7 @@ namespace RaftOrleans.Lab;
 public sealed record VersionRange(int Min, int Max)
 {
     /// <summary>The versions of this program.</summary>
-    public static VersionRange Current { get; } = new(ClusterVersions.First, ClusterVersions.Lives);
+    public static VersionRange Current { get; } = new(ClusterVersions.First, ClusterVersions.Routes);
 
     /// <summary>The range as <c>1 to 2</c>, or one number.</summary>
     public override string ToString() => Min == Max ? FormattableString.Invariant($"{Min}") : FormattableString.Invariant($"{Min} to {Max}");
@@ -29,6 +29,9 @@ internal static class ClusterVersions
 
     /// <summary>The life of their group in snapshot files and stores, and the call that compares a copy with its group's log.</summary>
     public const int Lives = 5;
+
+    /// <summary>Handshakes, probes, requests and relays on the links between silos.</summary>
+    public const int Routes = 6;
 }
 
 /// <summary>The shared document that names a cluster and its active version. Each silo keeps a copy in its files.</summary>

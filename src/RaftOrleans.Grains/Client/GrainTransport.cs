@@ -4,7 +4,7 @@ namespace RaftOrleans.Grains;
 /// <param name="local">The nodes of this silo; null in a client.</param>
 internal sealed class GrainTransport(string group, IGrainFactory grains, TimeProvider time, SiloNodes? local) : INodeTransport
 {
-    private static readonly TimeSpan ControlTimeout = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan RecordTimeout = TimeSpan.FromMilliseconds(250);
 
     private readonly IRaftNodeGrain?[] _nodes = new IRaftNodeGrain?[GroupSpecification.MaxNodes];
 
@@ -22,11 +22,13 @@ internal sealed class GrainTransport(string group, IGrainFactory grains, TimePro
     public async Task<GroupShape> DescribeAsync()
     {
         await Ready;
-        Task<(GroupSpecification?, NodePlaces)> asking = GrainCall.Run(grains.GetControl(group).Describe, Control, time, CancellationToken.None);
-        while (local is not null && await Task.WhenAny(asking, Task.Delay(ControlTimeout, time)) != asking)
+        Task<(GroupSpecification?, NodePlaces)> asking = Links is null
+            ? GrainCall.Run(grains.GetControl(group).Describe, Control, time, CancellationToken.None)
+            : GrainCall.Run(Links.DescribeAsync(), Control, time, CancellationToken.None);
+        while (local is not null && await Task.WhenAny(asking, Task.Delay(RecordTimeout, time)) != asking)
         {
-            // The control, or its entry in the directory, may be on a silent silo. Orleans takes a minute to give that one up.
-            if (local.FindAny(group) is { KnowsSilentSilo: true, Shape: { } shape })
+            // The group may serve while neither its record nor its control can be reached.
+            if (local.FindAny(group) is { Shape: { } shape })
             {
                 asking.Ignore();
                 return shape;
@@ -42,7 +44,7 @@ internal sealed class GrainTransport(string group, IGrainFactory grains, TimePro
     public async Task<NodeReply> ProposeAsync(Route route, CommandBatch batch)
     {
         ProposalBatch sent = new(batch.Commands, batch.Parents) { Headers = batch.Headers };
-        Task<ProposalReplies> call = route.Via.IsMember ? Grain(route.Via).RelayBatch(sent, route.Node)
+        Task<ProposalReplies> call = route.Via.IsMember ? RouteTo(route.Via).RelayBatchAsync(sent, route.Node)
             : Links?.ProposeAsync(route.Node, Nearest(route.Node), sent) ?? Nearest(route.Node).Propose(sent);
         return NodeReplies.Of((await call).Replies);
     }
@@ -50,7 +52,10 @@ internal sealed class GrainTransport(string group, IGrainFactory grains, TimePro
     public bool IsSending(CommandBatch batch) => Links?.IsSending(batch) == true;
 
     public async Task<NodeReply> RequestAsync(Route route, LeaderRequest request, string? parent) =>
-        NodeReplies.Of([await (route.Via.IsMember ? Grain(route.Via).Relay(request, route.Node) : Nearest(route.Node).Request(request, parent))]);
+        NodeReplies.Of(
+        [
+            await (route.Via.IsMember ? RouteTo(route.Via).RelayAsync(request, route.Node) : RouteTo(route.Node).RequestAsync(request, parent)),
+        ]);
 
     public async Task<NodeReply> ReadAsync(NodeId node, ReadRequest request)
     {
@@ -61,7 +66,7 @@ internal sealed class GrainTransport(string group, IGrainFactory grains, TimePro
     public NodeId FindNearReader() => local?.FindAny(group)?.NearReader ?? NodeId.None;
 
     public async Task<LeaderView?> ProbeAsync(Route route) =>
-        (await (route.Via.IsMember ? Grain(route.Via).Probe(route.Node) : Nearest(route.Node).Probe(NodeId.None)))?.ToView();
+        (await (route.Via.IsMember ? RouteTo(route.Via).ProbeAsync(route.Node) : RouteTo(route.Node).ProbeAsync(NodeId.None)))?.ToView();
 
     public bool IsAbsent(NodeId node) => local?.IsAbsent(group, node) == true;
 
@@ -69,6 +74,8 @@ internal sealed class GrainTransport(string group, IGrainFactory grains, TimePro
         Ready.IsCompleted ? GrainCall.Run(grains.GetControl(group).GetStatus, Control, time, cancellationToken) : Task.FromException<GroupStatus>(NotFound());
 
     public IRaftNodeGrain Grain(NodeId node) => _nodes[node.Number - 1] ??= grains.GetNode(group, node);
+
+    private NodeRoute RouteTo(NodeId node) => Links?.RouteTo(node, Nearest(node)) ?? new NodeRoute(Nearest(node));
 
     private LabException NotFound() => new(LabFailure.NotFound, $"there is no group '{group}'");
 

@@ -27,6 +27,12 @@ internal sealed class GroupLinks(string group, IServiceProvider services)
     /// <summary>Null in an Orleans client, which has no links.</summary>
     public static GroupLinks? Of(string group, IServiceProvider services) => services.GetService<LinkCalls>() is null ? null : new GroupLinks(group, services);
 
+    public Task<(GroupSpecification? Group, NodePlaces Places)> DescribeAsync() =>
+        services.GetRequiredService<IGroupRecords>().DescribeAsync(group);
+
+    public NodeRoute RouteTo(NodeId node, IRaftNodeGrain grain) =>
+        _calls.RouteTo(GrainKeys.Of(group, node), grain, _nodes.FindLink(group, node));
+
     /// <inheritdoc cref="INodeTransport.IsSending"/>
     public bool IsSending(CommandBatch batch) => _proposals.TryGetValue(batch.Commands, out LinkCall? call) && call.IsWaiting;
 

@@ -47,6 +47,10 @@ internal interface ISiloPost : IGrainService
     [Alias("DropNode")]
     Task DropNode(string group, NodeId node);
 
+    /// <summary>The same, but the disk stays. A silo of an earlier version fails the call.</summary>
+    [Alias("RetireNode")]
+    Task RetireNode(string group, NodeId node);
+
     /// <summary>Compares a <see cref="CopyMark"/> with the log of a leader, from <see cref="ClusterVersions.Lives"/> on.</summary>
     /// <returns>A <see cref="Cover"/>; null if the node cannot compare it yet.</returns>
     [Alias("Covers")]
@@ -109,4 +113,9 @@ internal sealed class FrameCopier : ShallowCopier<LinkFrame>;
 [Immutable]
 [Alias("RaftOrleans.Greeting")]
 internal sealed record Greeting(
-    [property: Id(0)] int Server, [property: Id(1)] SiloAddress Silo, [property: Id(2)] long Stamp, [property: Id(3)] bool IsRunning);
+    [property: Id(0)] int Server, [property: Id(1)] SiloAddress Silo, [property: Id(2)] long Stamp, [property: Id(3)] bool IsRunning)
+{
+    /// <summary>That of the member; null from an earlier version.</summary>
+    [Id(4)]
+    public int? Incarnation { get; init; }
+}

@@ -33,7 +33,7 @@ internal sealed partial class ControlGrain
 
     private StepRecorder? Steps => _traces.Of(_name).Recorder;
 
-    private FaultPlan Plan => new(State.PlanVersion, [.. State.Links], [.. _areClocksHeld ? Members.Select(WithHeldClock) : State.Faults.Values]);
+    private FaultPlan Plan => _areClocksHeld ? State.Plan with { Nodes = [.. Members.Select(WithHeldClock)] } : State.Plan;
 
     public override async Task OnActivateAsync(CancellationToken cancellationToken)
     {
@@ -115,7 +115,7 @@ internal sealed partial class ControlGrain
     public Task<GroupSpecification?> GetSpecification()
     {
         LeaveUnlessNeeded();
-        return Task.FromResult(State.Exists ? State.Group! with { Nodes = Members.Count } : null);
+        return Task.FromResult(_nodes.Specification);
     }
 
     public async Task<(GroupSpecification? Group, NodePlaces Places)> Describe() => (await GetSpecification(), _nodes.Places);
@@ -123,10 +123,7 @@ internal sealed partial class ControlGrain
     public async Task<NodeConfiguration?> GetConfiguration(NodeId node)
     {
         LeaveUnlessNeeded();
-        string? home = await Control.FindHomeAsync(node);
-        return Members.Contains(node.WithoutIncarnation())
-            ? new NodeConfiguration(State.Group!, ConditionOf(node), Plan, State.Current(node.Number).Incarnation, home, _nodes.Places, State.Identity)
-            : null;
+        return await _nodes.ConfigureAsync(node) is { } stored ? stored with { Plan = Plan } : null;
     }
 
     public async Task<GroupStatus> GetStatus()

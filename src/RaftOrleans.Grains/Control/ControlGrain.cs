@@ -84,8 +84,14 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
 
         // The node stays crashed until its disk is cleared. The new disk is well; the clock and the speed are the same.
         NodeFaults kept = new(node.Number) { Ahead = State.FaultsOf(node).Ahead, Drift = State.FaultsOf(node).Drift, Step = State.FaultsOf(node).Step };
+        (NodeId old, string? home) = (State.Current(node.Number), State.Homes.GetValueOrDefault(node.Number));
         (NodeId next, bool isMoved) = await Control.RenewAsync(node, isReplaced, record =>
             ((ControlState)record).With(node, NodeCondition.Crashed).With(kept) with { PlanVersion = State.PlanVersion + 1 });
+        if (isMoved)
+        {
+            await _nodes.RetireAsync(old, home!);
+        }
+
         await _nodes.AskAsync(node, grain => grain.Wipe(), LongTimeout.Time);
         if (isMoved)
         {

@@ -46,6 +46,9 @@ internal sealed partial class ControlProcess : IControlProcess
 
     public IReadOnlyList<string> ActiveSilos => _nodes.ActiveSilos;
 
+    /// <summary>Null unless the group exists.</summary>
+    public GroupSpecification? Specification => Control.Record.Exists ? Control.Record.Group! with { Nodes = Control.Members.Count } : null;
+
     /// <summary>The nodes that callers may ask.</summary>
     public NodePlaces Places
     {
@@ -69,6 +72,27 @@ internal sealed partial class ControlProcess : IControlProcess
     {
         await _stored.LoadAsync();
         Control = new GroupControl(_group, _stored.Value, this, KeeperRules.Correct);
+    }
+
+    /// <inheritdoc cref="IControlGrain.GetConfiguration"/>
+    public async Task<NodeConfiguration?> ConfigureAsync(NodeId node)
+    {
+        string? home = await Control.FindHomeAsync(node);
+        ControlState state = (ControlState)Control.Record;
+        (NodeCondition condition, int incarnation) = (state.Conditions.GetValueOrDefault(node.Number), state.Current(node.Number).Incarnation);
+        return Control.Members.Contains(node.WithoutIncarnation())
+            ? new NodeConfiguration(state.Group!, condition, state.Plan, incarnation, home, Places, state.Identity)
+            : null;
+    }
+
+    /// <summary>Ends a former member on a silo that is no longer its home, to which no call of its grain leads.</summary>
+    /// <remarks>If that fails, it runs without effect until its disk is dropped.</remarks>
+    public async Task RetireAsync(NodeId node, string silo)
+    {
+        ISiloPost? post = _disks is null ? null : _services.GetRequiredService<SiloPosts>().Find(silo);
+        Task retiring = post?.RetireNode(_group, node) ?? Task.CompletedTask;
+        await retiring.WaitAsync(_options.StatusTimeout, Time)
+            .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
     }
 
     public Task StoreAsync(GroupRecord record) => record.Group is null ? _stored.ClearAsync() : _stored.SaveAsync((ControlState)record);

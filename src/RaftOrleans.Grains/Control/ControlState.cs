@@ -17,6 +17,8 @@ internal sealed record ControlState : GroupRecord
     /// <summary>Every directed link that is cut or has faults.</summary>
     public ImmutableList<LinkStatus> Links { get; init; } = [];
 
+    internal FaultPlan Plan => new(PlanVersion, [.. Links], [.. Faults.Values]);
+
     public NodeFaults FaultsOf(NodeId node) => Faults.GetValueOrDefault(node.Number, new NodeFaults(node.Number));
 
     public ControlState With(NodeFaults faults) =>

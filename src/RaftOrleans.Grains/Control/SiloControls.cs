@@ -2,12 +2,14 @@ using System.Collections.Concurrent;
 
 namespace RaftOrleans.Grains;
 
-/// <summary>The controls on this silo. Each node that starts asks its control twice.</summary>
+/// <summary>The controls on this silo.</summary>
 internal sealed class SiloControls(IGrainFactory grains, [Clock] TimeProvider time)
 {
     private readonly ConcurrentDictionary<string, IControlGrain> _controls = new(StringComparer.Ordinal);
 
     public IEnumerable<KeyValuePair<string, IControlGrain>> All => _controls;
+
+    public bool Has(string group) => _controls.ContainsKey(group);
 
     public void Add(string group, IControlGrain control) => _controls[group] = control;
 

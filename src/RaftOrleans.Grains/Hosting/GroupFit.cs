@@ -8,6 +8,8 @@ internal sealed class GroupFit(
     IRaftGroups groups,
     IEnumerable<StorageLayout> storages,
     IEnumerable<RequiredMachine> machines,
+    GroupRecords records,
+    StartStages stages,
     LateRefusal late,
     [Clock] TimeProvider time)
     : ISiloPart, IDisposable
@@ -59,6 +61,7 @@ internal sealed class GroupFit(
         }
 
         late.StopAsync(_misfit.Task).Ignore();
+        Task.WhenAll(storages.Select(storage => RecordCountAsync(storage, stop))).Ignore();
         return null;
     }
 
@@ -68,13 +71,13 @@ internal sealed class GroupFit(
         {
             try
             {
-                HashSet<string> existing = [.. await groups.GetGroupsAsync(stop)];
+                HashSet<string> existing = [.. await records.ListAsync().WaitAsync(stop)];
                 await Task.WhenAll(
                     Task.WhenAll(storages.Select(async storage => Note(await storage.FindMisfitAsync(groups, existing, stop)))),
                     Parallel.ForEachAsync(machines.Where(required => existing.Contains(required.Group)), stop, CheckAsync));
                 return;
             }
-            catch (Exception failure) when (failure is LabException or OrleansException or TimeoutException)
+            catch (Exception failure) when (failure is LabException or OrleansException or TimeoutException or IOException)
             {
                 await Task.Delay(RetryAfter, time, stop);
             }
@@ -83,16 +86,22 @@ internal sealed class GroupFit(
 
     private async ValueTask CheckAsync(RequiredMachine required, CancellationToken stop)
     {
-        try
+        // A group is listed before it is created.
+        if ((await records.DescribeAsync(required.Group).WaitAsync(stop)).Group is { StateMachine: var machine } && machine != required.Machine)
         {
-            string machine = await groups.Group(required.Group).GetStateMachineAsync(stop);
-            Note(machine == required.Machine ? null
-                : $"group '{required.Group}' is registered with the state machine '{required.Machine}', but was created with '{machine}';"
-                    + $" give the group another name, or give a renamed class [Alias(\"{machine}\")]");
+            Note($"group '{required.Group}' is registered with the state machine '{required.Machine}', but was created with '{machine}';"
+                + $" give the group another name, or give a renamed class [Alias(\"{machine}\")]");
         }
-        catch (LabException failure) when (failure.Reason == LabFailure.NotFound)
+    }
+
+    /// <summary>Lets each group of a storage know their number. If that fails, the first call to a group does it.</summary>
+    private async Task RecordCountAsync(StorageLayout storage, CancellationToken stop)
+    {
+        await Task.WhenAll(storage.Groups.Select(stages.WhenCreated)).WaitAsync(stop);
+        Note(await storage.FindMisfitAsync(groups, await records.ListAsync(), stop));
+        if (!_misfit.Task.IsCompleted && !stop.IsCancellationRequested && storage.Documents is { } documents)
         {
-            // It is listed before it is created.
+            await documents.CheckCountsAsync();
         }
     }
 

@@ -10,6 +10,8 @@ internal sealed partial class GroupMaker(
     IRaftGroups groups,
     IGrainFactory grains,
     IEnumerable<GroupSpecification> specifications,
+    GroupRecords records,
+    SiloGate gate,
     GroupFit fit,
     StartStages stages,
     StartRestore restore,
@@ -25,7 +27,15 @@ internal sealed partial class GroupMaker(
 
     private readonly ILogger _logger = new GuardedLogger(logger);
     private readonly ConcurrentQueue<GroupSpecification> _failed = new();
-    private readonly ConcurrentDictionary<string, bool> _asked = new(StringComparer.Ordinal);
+
+    /// <summary>Whether a group existed when this silo last asked for it.</summary>
+    private readonly ConcurrentDictionary<string, bool> _existed = new(StringComparer.Ordinal);
+
+    public override void Join(SiloLifecycle lifecycle)
+    {
+        base.Join(lifecycle);
+        lifecycle.On(SiloSteps.Groups, FindStoredAsync);
+    }
 
     protected override async Task RunAsync(CancellationToken stop)
     {
@@ -43,6 +53,25 @@ internal sealed partial class GroupMaker(
             });
             await DelayAsync(_failed.IsEmpty ? TimeSpan.Zero : options.Value.WakeInterval, stop);
         }
+    }
+
+    /// <summary>Finds the groups before the silo gets grains, so that their first calls wait for nothing but the group itself.</summary>
+    private async Task FindStoredAsync(CancellationToken cancellation)
+    {
+        if (!records.AreAtHome || !gate.IsBoundToCluster)
+        {
+            return;
+        }
+
+        using TimeLimit limit = new(SiloSteps.Groups.Limit, HostClock.Time, cancellation);
+        ParallelOptions atOnce = new() { MaxDegreeOfParallelism = AtOnce, CancellationToken = limit.Token };
+        await Parallel.ForEachAsync(specifications, atOnce, async (group, token) =>
+        {
+            if (await records.IsStoredAsync(group.Name).WaitAsync(token))
+            {
+                _existed[group.Name] = true;
+            }
+        }).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     private async Task<bool> TryMakeAsync(GroupSpecification group, CancellationToken stop)
@@ -73,8 +102,8 @@ internal sealed partial class GroupMaker(
         }
         catch (LabException failure) when (failure.Reason == LabFailure.Conflict)
         {
-            // Another silo has just created it. The list hides it while further silos try the same, so the control must confirm it.
-            _asked.TryRemove(group.Name, out _);
+            // Another silo has just created it. The list hides it while further silos try the same, so its record must confirm it.
+            _existed.TryRemove(group.Name, out _);
             return false;
         }
         catch (Exception failure) when (failure is LabException or OrleansException or OperationCanceledException)
@@ -94,22 +123,16 @@ internal sealed partial class GroupMaker(
 
     private async Task<bool> ExistsAsync(string group, CancellationToken stop)
     {
-        // Each question activates and ends the control of a missing group. On a busy machine, the creation would never find it active.
-        if (!_asked.TryAdd(group, true)
-            && !(await GrainCall.Run(grains.GetDirectory().GetLastingGroups, "the list of groups", Time, stop)).Contains(group))
+        if (_existed.TryGetValue(group, out bool existed))
         {
-            return false;
+            // The list has a group only when its creation is complete. Questions to a missing control would also disturb that creation.
+            if (existed || !(await GrainCall.Run(grains.GetDirectory().GetLastingGroups, "the list of groups", Time, stop)).Contains(group))
+            {
+                return existed;
+            }
         }
 
-        try
-        {
-            await groups.Group(group).GetStateMachineAsync(stop);
-            return true;
-        }
-        catch (LabException failure) when (failure.Reason == LabFailure.NotFound)
-        {
-            return false;
-        }
+        return _existed[group] = (await GrainCall.Run(records.DescribeAsync(group), $"the control of group '{group}'", Time, stop)).Group is not null;
     }
 
     [LoggerMessage(Level = LogLevel.Error, Message = "Group '{Group}' cannot be created: {Reason}")]

@@ -123,7 +123,7 @@ public static class RaftProviderExtensions
     private static StorageGroups OpenStorage(this RaftGrainStorageOptions options, string name, StorageLayout layout, IServiceProvider services)
     {
         GroupDocuments[] groups = [.. layout.Groups.Select(group => options.Open(group, services, options.QuotaOfGroup))];
-        return new StorageGroups(name, groups, options.Raft.MaxCommandBytes - StorageGroups.CommandOverhead)
+        return layout.Documents = new StorageGroups(name, groups, options.Raft.MaxCommandBytes - StorageGroups.CommandOverhead)
         {
             Cleared = [.. groups.Select(services.GetRequiredService<ClearedStatesWatch>().Add)],
             Logger = services.GetRequiredService<ILogger<LargeStateLog>>(),

@@ -1,4 +1,3 @@
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 
@@ -6,30 +5,35 @@ namespace RaftOrleans.Grains;
 
 /// <summary>Wakes the groups and the keeper when a silo starts or is lost, and regularly in between: a grain exists only while it is called.</summary>
 internal sealed partial class WakeUpService(
-    IGrainFactory grains, IOptions<RaftGrainsOptions> options, ILogger<WakeUpService> logger, IServiceProvider services, [Clock] TimeProvider time)
+    IGrainFactory grains,
+    SiloLinks links,
+    SiloNodes nodes,
+    IOptions<RaftGrainsOptions> options,
+    ILogger<WakeUpService> logger,
+    [Clock] TimeProvider time,
+    FileDisks? disks = null,
+    StoredNodes? stored = null)
     : SiloWorker(time)
 {
-    private readonly FileDisks? _disks = services.GetService<FileDisks>();
-    private readonly SiloLinks _links = services.GetRequiredService<SiloLinks>();
-    private readonly SiloNodes _nodes = services.GetRequiredService<SiloNodes>();
     private readonly ILogger _logger = new GuardedLogger(logger);
 
     protected override async Task RunAsync(CancellationToken stop)
     {
-        bool isAnnounced = _disks is null;
+        Task? starting = disks is null ? Task.CompletedTask : null;
         while (!stop.IsCancellationRequested)
         {
-            Task changed = _links.Changed;
+            Task changed = links.Changed;
             try
             {
-                if (!isAnnounced)
+                if (starting is null or { IsFaulted: true })
                 {
-                    await _disks!.AnnounceAsync();
-                    isAnnounced = true;
+                    // The nodes of a renamed silo find their home only after that.
+                    await disks!.AnnounceAsync();
+                    (starting = stored!.StartAsync(stop)).Ignore();
                 }
 
                 await grains.GetDirectory().Wake();
-                await (options.Value.Placement == NodePlacement.Home || _nodes.ActiveSilos.Count > 1 ? grains.GetKeeper().Wake() : Task.CompletedTask);
+                await (options.Value.Placement == NodePlacement.Home || nodes.ActiveSilos.Count > 1 ? grains.GetKeeper().Wake() : Task.CompletedTask);
             }
             catch (Exception error)
             {

@@ -1,6 +1,5 @@
 using System.Buffers;
 using System.Collections.Concurrent;
-using System.Diagnostics.CodeAnalysis;
 using System.IO.Pipelines;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.Extensions.DependencyInjection;
@@ -11,7 +10,7 @@ using Orleans.Configuration;
 namespace RaftOrleans.Grains;
 
 /// <summary>
-/// Keeps a connection to each silo that is present, and receives what that silo sends on it. It connects as Orleans does: to the silo port, and
+/// Keeps a connection to each silo, and receives what that silo sends on it. It connects as Orleans does: to the silo port, and
 /// through the application's middleware, such as TLS.
 /// </summary>
 /// <remarks>The receiver dials because only the dialer owns its socket, which a <see cref="ReceivingSocket"/> needs.</remarks>
@@ -19,45 +18,44 @@ internal sealed partial class DirectDialer(
     IServiceProvider services,
     ILocalSiloDetails self,
     ILinkReceiver inbox,
+    OrleansConnections orleans,
     IOptions<SiloConnectionOptions> options,
     IOptions<SiloMessagingOptions> messaging,
-    ILogger<DirectDialer> logger,
-    [Clock] TimeProvider time)
+    ILogger<DirectDialer> logger)
 {
-    /// <summary>A connection is stuck or lost if it brings nothing for so many beats, although its silo is present.</summary>
-    public const int MaxSilentBeats = 50;
-
-    private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(2);
-
     private readonly IConnectionFactory? _transport = services.GetKeyedServices<IConnectionFactory>(KeyedService.AnyKey).LastOrDefault();
-    private readonly ConcurrentDictionary<SiloLink, Line> _lines = new();
+    private readonly ConcurrentDictionary<SiloLink, DirectLines> _lines = new();
     private readonly ILogger _logger = new GuardedLogger(logger);
 
     /// <summary>Whether the transport is Orleans' own. Any other, such as the one in memory of its TestingHost, makes the connections itself.</summary>
     public bool UsesSockets => _transport?.GetType().Assembly == typeof(ConnectionOptions).Assembly;
 
-    /// <summary>Called with each beat. A connection that is stuck makes its silo absent, and so gives way to calls.</summary>
-    /// <param name="stop">Closes the connection.</param>
-    public void Maintain(SiloLink link, CancellationToken stop)
+    /// <summary>Called with each beat.</summary>
+    /// <param name="stop">Closes the connections.</param>
+    public void Maintain(SiloLink link, int slowdown, CancellationToken stop)
     {
-        if (!link.IsPresent)
+        if (_transport is not { } transport)
         {
-            link.Route.Use(null);
+            return;
         }
-        else if (_lines.TryGetValue(link, out Line? line))
+
+        DirectLines lines = _lines.GetOrAdd(link, static _ => new DirectLines());
+        if (lines.Beat(link.IsPresent, slowdown) is { } line)
         {
-            line.CloseIfSilent();
+            RunAsync(transport, link, line, stop).Ignore();
         }
-        else if (_transport is { } transport)
+
+        if (lines.Replaced is { } silent)
         {
-            RunAsync(transport, link, _lines[link] = new Line(), stop).Ignore();
+            orleans.AbortSilentAsync(link, silent, slowdown, stop).Ignore();
         }
     }
 
     public void Forget(SiloLink link)
     {
         link.Route.Use(null);
-        _lines.GetValueOrDefault(link)?.Close();
+        _lines.TryRemove(link, out DirectLines? lines);
+        lines?.Close();
     }
 
     private static void Take(SiloLink link, DirectRecords.Kind kind, byte[] content, List<LinkItem> arrived)
@@ -76,7 +74,7 @@ internal sealed partial class DirectDialer(
         }
     }
 
-    private async Task RunAsync(IConnectionFactory transport, SiloLink link, Line line, CancellationToken stop)
+    private async Task RunAsync(IConnectionFactory transport, SiloLink link, DirectLine line, CancellationToken stop)
     {
         try
         {
@@ -85,6 +83,7 @@ internal sealed partial class DirectDialer(
                 ? await ReceivingSocket.ConnectAsync(link.Address.Endpoint, end.Token)
                 : await transport.ConnectAsync(link.Address.Endpoint, end.Token);
             await using CancellationTokenRegistration abort = end.Token.Register(connection.Abort);
+            line.State = LineState.Connected;
             link.Connected();
             ConnectionBuilder builder = new(services);
             ((SiloConnectionOptions.ISiloConnectionBuilderOptions)options.Value).ConfigureSiloOutboundBuilder(builder);
@@ -95,20 +94,27 @@ internal sealed partial class DirectDialer(
             LogFailed(_logger, link.Address, failure);
         }
 
-        link.Disconnected();
-        await Task.Delay(RetryAfter, time, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        _lines.TryRemove(link, out _);
+        if (line.State != LineState.Connecting)
+        {
+            link.Disconnected();
+        }
+
+        line.State = LineState.Ended;
     }
 
-    private async Task ReceiveAsync(IDuplexPipe transport, SiloLink link, Line line, CancellationToken end)
+    private async Task ReceiveAsync(IDuplexPipe transport, SiloLink link, DirectLine line, CancellationToken end)
     {
         await transport.Output.WriteAsync(DirectRecords.Hello(DirectRecords.Greeting(self.ClusterId, self.SiloAddress, link.Address)), end);
         List<LinkItem> arrived = [];
         for (ReadResult read = default; read is { IsCanceled: false, IsCompleted: false };)
         {
             read = await transport.Input.ReadAsync(CancellationToken.None);
-            line.Heard();
             ReadOnlySequence<byte> rest = read.Buffer;
+            if (!rest.IsEmpty)
+            {
+                line.Heard();
+            }
+
             while (DirectRecords.TryTake(ref rest, messaging.Value.MaxMessageBodySize, out DirectRecords.Kind kind, out byte[] content))
             {
                 Take(link, kind, content, arrived);
@@ -122,26 +128,4 @@ internal sealed partial class DirectDialer(
 
     [LoggerMessage(Level = LogLevel.Debug, Message = "No direct connection from silo {Silo}; its messages travel as calls")]
     private static partial void LogFailed(ILogger logger, SiloAddress silo, Exception failure);
-
-    /// <summary>A connection, from the attempt to make it until the pause after its end is over.</summary>
-    [SuppressMessage("Design", "CA1001", Justification = "A source without a timer holds nothing to release.")]
-    private sealed class Line
-    {
-        private readonly CancellationTokenSource _closing = new();
-        private int _silentBeats;
-
-        public CancellationToken Closed => _closing.Token;
-
-        public void Heard() => Volatile.Write(ref _silentBeats, 0);
-
-        public void Close() => _closing.CancelAsync().Ignore();
-
-        public void CloseIfSilent()
-        {
-            if (Interlocked.Increment(ref _silentBeats) == MaxSilentBeats)
-            {
-                Close();
-            }
-        }
-    }
 }

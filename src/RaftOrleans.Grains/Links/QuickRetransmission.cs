@@ -21,6 +21,12 @@ internal static class QuickRetransmission
     /// <summary>Keeps the pause constant for the first attempts, on connections with few packets under way.</summary>
     public const int ConstantPauses = 16;
 
+    /// <summary>Limits the time for which data may stay unacknowledged, in milliseconds.</summary>
+    public const int UserTimeout = 18;
+
+    /// <summary>What Linux allows by default. It counts attempts, so with short pauses it would give up after 15 s.</summary>
+    public const int UsualTimeoutMilliseconds = 924_600;
+
     /// <summary>The least that Linux accepts as <see cref="LongestPause"/>.</summary>
     public const int LeastMilliseconds = 1_000;
 
@@ -33,7 +39,17 @@ internal static class QuickRetransmission
 
     public static void ApplyTo(Socket socket)
     {
-        if (OperatingSystem.IsLinux() && !TrySet(socket, LongestPause, LeastMilliseconds))
+        if (!OperatingSystem.IsLinux())
+        {
+            return;
+        }
+
+        if (TrySet(socket, LongestPause, LeastMilliseconds))
+        {
+            // Orleans is patient with a silent silo only while it has a connection to it.
+            TrySet(socket, UserTimeout, UsualTimeoutMilliseconds);
+        }
+        else
         {
             TrySet(socket, ConstantPauses, 1);
         }

@@ -14,6 +14,7 @@ internal sealed class SiloLink(SiloAddress address, string? name, SiloRoute rout
 
     private int _sinceHeard;
     private int _sinceAnswered;
+    private int _connections;
 
     public SiloAddress Address => address;
 
@@ -31,8 +32,8 @@ internal sealed class SiloLink(SiloAddress address, string? name, SiloRoute rout
     /// <summary>Whether signs of life pass in both directions.</summary>
     public bool IsPresent { get; private set; } = true;
 
-    /// <summary>Whether the connection of the <see cref="DirectDialer"/> is open. It stays open while the other process stalls.</summary>
-    public bool IsConnected { get; private set; }
+    /// <summary>Whether a connection of the <see cref="DirectDialer"/> is open. It stays open while the other process stalls.</summary>
+    public bool IsConnected => Volatile.Read(ref _connections) > 0;
 
     /// <summary>Whether the other end has closed a connection that was in use, since the dialer last connected.</summary>
     public bool HasHungUp { get; private set; }
@@ -60,9 +61,13 @@ internal sealed class SiloLink(SiloAddress address, string? name, SiloRoute rout
         Volatile.Write(ref _sinceAnswered, MissedBeats * SiloLoad.MostSlowdown);
     }
 
-    public void Connected() => (IsConnected, HasHungUp) = (true, false);
+    public void Connected()
+    {
+        Interlocked.Increment(ref _connections);
+        HasHungUp = false;
+    }
 
-    public void Disconnected() => IsConnected = false;
+    public void Disconnected() => Interlocked.Decrement(ref _connections);
 
     /// <summary>Sends a sign of life.</summary>
     /// <returns>Whether <see cref="IsPresent"/> has changed.</returns>
@@ -73,11 +78,17 @@ internal sealed class SiloLink(SiloAddress address, string? name, SiloRoute rout
         int unheard = Interlocked.Increment(ref _sinceHeard);
         if (unheard <= limit || IsConnected || !HasHungUp || unheard % BeatsPerRetry == 0)
         {
-            route.Beat(unheard <= limit, slowdown);
+            route.Beat(unheard <= limit, slowdown, isAlsoCall: !IsPresent);
         }
 
         bool wasPresent = IsPresent;
         IsPresent = Interlocked.Increment(ref _sinceAnswered) <= limit;
+        if (wasPresent && !IsPresent)
+        {
+            // A direct connection that is stuck gives way to calls.
+            route.Use(null);
+        }
+
         return IsPresent != wasPresent;
     }
 

@@ -103,7 +103,7 @@ internal sealed class SiloLinks(
             }
 
             bool hasChanged = link.Beat(_load.Slowdown);
-            dialer.Maintain(link, stop);
+            dialer.Maintain(link, Slowdown, stop);
             return hasChanged;
         }
 

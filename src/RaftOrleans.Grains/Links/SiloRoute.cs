@@ -12,9 +12,10 @@ internal sealed class SiloRoute(ISiloPost post, SiloAddress self)
     /// <summary>Takes another connection, or none, and closes the earlier one.</summary>
     public void Use(DirectConnection? direct) => Interlocked.Exchange(ref _direct, direct)?.Close();
 
-    public void Beat(bool hearsReceiver, int slowdown)
+    /// <param name="isAlsoCall">Whether to try both ways, because either may be stuck.</param>
+    public void Beat(bool hearsReceiver, int slowdown, bool isAlsoCall = false)
     {
-        if (_direct?.TrySendBeat(hearsReceiver, slowdown) != true)
+        if (_direct?.TrySendBeat(hearsReceiver, slowdown) != true || isAlsoCall)
         {
             post.Beat(self, hearsReceiver, slowdown).Ignore();
         }

@@ -20,13 +20,13 @@ internal sealed class NodePlacementStrategy : PlacementStrategy
 
 /// <summary>Places a node where its group's control wants it. While its home silo is down, calls fail and messages vanish.</summary>
 internal sealed class NodePlacementDirector(
-    IOptions<RaftGrainsOptions> options, SiloControls controls, ISiloStatusOracle silos, IClusterManifestProvider manifests)
+    IOptions<RaftGrainsOptions> options, IGroupRecords records, ISiloStatusOracle silos, IClusterManifestProvider manifests)
     : IPlacementDirector
 {
     public async Task<SiloAddress> OnAddActivation(PlacementStrategy strategy, PlacementTarget target, IPlacementContext context)
     {
         (string group, NodeId node) = GrainKeys.Parse(target.GrainIdentity.Key.ToString()!);
-        string? place = await controls.AskAsync(group, control => control.GetPlace(node));
+        string? place = await records.GetPlaceAsync(group, node);
         if (context.FindSilo(target, silos, manifests, silo => silos.TryGetSiloName(silo, out string? name) && name == place) is { } found)
         {
             return found;

@@ -47,6 +47,9 @@ internal sealed partial class NodeServer
     /// <summary>The link to the silo where a peer runs. May be asked from any thread.</summary>
     public SiloLink? FindLink(NodeId peer) => FindPeer(peer) is { Greeting.IsRunning: true, Link: { IsDead: false } link } ? link : null;
 
+    /// <summary>The way on which this node relays calls to a peer. May be asked from any thread.</summary>
+    public NodeRoute RouteTo(NodeId peer) => _calls.RouteTo(GrainKeys.Of(_group, peer), _grains.GetNode(_group, peer), FindLink(peer));
+
     public async Task<Greeting> Greet(Greeting greeting)
     {
         Meet(greeting);
@@ -141,7 +144,8 @@ internal sealed partial class NodeServer
         }
     }
 
-    private Greeting NewGreeting(bool isRunning) => new(_server.Number, _silo.SiloAddress, _neighbours.NextStamp(), isRunning);
+    private Greeting NewGreeting(bool isRunning) =>
+        new(_server.Number, _silo.SiloAddress, _neighbours.NextStamp(), isRunning) { Incarnation = _id.Incarnation };
 
     /// <summary>The process has started or continues.</summary>
     private void Arrive()
@@ -189,6 +193,10 @@ internal sealed partial class NodeServer
         GreetPeers();
     }
 
+    /// <summary>A peer without a home is found by the grain call, which also fills Orleans' cache.</summary>
+    private NodeRoute HandshakeRouteTo(Peer peer) =>
+        _calls.RouteTo(peer.Key, peer.Grain, _records.AreAtHome ? _links.Present.FirstOrDefault(link => link.Name == peer.Home) : null);
+
     private async Task GreetAsync(Peer peer)
     {
         Greeting greeting = _greeting;
@@ -203,7 +211,7 @@ internal sealed partial class NodeServer
         peer.IsBeingTold = true;
         try
         {
-            Meet(await peer.Grain.Greet(greeting).WaitAsync(_options.NodeTimeout, _clock.Provider));
+            Meet(await HandshakeRouteTo(peer).GreetAsync(greeting).WaitAsync(_options.NodeTimeout, _clock.Provider));
             peer.Told = greeting.Stamp;
         }
         catch (Exception failure) when (failure is TimeoutException or OrleansException)
@@ -242,7 +250,7 @@ internal sealed partial class NodeServer
         }
 
         WatchPeers();
-        if (peer.Link is not null && !greeting.Silo.Equals(before?.Silo))
+        if (!_records.AreAtHome && peer.Link is not null && !greeting.Silo.Equals(before?.Silo))
         {
             // A call makes this silo learn the peer's address now. When callers need it, the silo that knows it may be lost with the leader.
             peer.Told = 0;

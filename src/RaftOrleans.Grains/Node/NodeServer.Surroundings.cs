@@ -19,7 +19,7 @@ internal sealed partial class NodeServer : INodeSurroundings<NodeConfiguration?>
     {
         _newestOptions = null;
         await _services.GetRequiredService<StartStages>().Admitted.Task;
-        return await _controls.AskAsync(_group, control => control.GetConfiguration(_server));
+        return await _records.GetConfigurationAsync(_group, _server);
     }
 
     public NodeMember? Adopt(NodeConfiguration? answer)

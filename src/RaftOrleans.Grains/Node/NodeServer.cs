@@ -22,7 +22,8 @@ internal sealed partial class NodeServer
     private readonly ILocalSiloDetails _silo;
     private readonly SiloNodes _neighbours;
     private readonly SiloLinks _links;
-    private readonly SiloControls _controls;
+    private readonly IGroupRecords _records;
+    private readonly LinkCalls _calls;
     private readonly ILogger _logger;
     private readonly string _group;
     private readonly NodeId _server;
@@ -61,7 +62,8 @@ internal sealed partial class NodeServer
         _silo = services.GetRequiredService<ILocalSiloDetails>();
         _neighbours = services.GetRequiredService<SiloNodes>();
         _links = services.GetRequiredService<SiloLinks>();
-        _controls = services.GetRequiredService<SiloControls>();
+        _records = services.GetRequiredService<IGroupRecords>();
+        _calls = services.GetRequiredService<LinkCalls>();
         _logger = new GuardedLogger(services.GetRequiredService<ILogger<RaftNodeGrain>>());
         (_group, _server) = GrainKeys.Parse(key);
         _id = _server;

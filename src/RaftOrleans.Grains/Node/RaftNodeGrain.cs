@@ -12,9 +12,11 @@ namespace RaftOrleans.Grains;
 [KeepAlive]
 [Immovable]
 [NodePlacement]
-[GrainType("raft.node")]
+[GrainType(Type)]
 internal sealed class RaftNodeGrain : Grain, IRaftNodeGrain, IDisposable
 {
+    public const string Type = "raft.node";
+
     private static readonly TimeSpan LingeringTick = TimeSpan.FromMilliseconds(20);
 
     private NodeServer _server = null!;
@@ -93,12 +95,12 @@ internal sealed class RaftNodeGrain : Grain, IRaftNodeGrain, IDisposable
 
     public Task<ProposalReply> Request(LeaderRequest request, string? parent = null) => InTurnAsync(server => server.Request(request, parent));
 
-    public Task<ProposalReply> Relay(LeaderRequest request, NodeId leader) => GrainFactory.GetNode(_server.Group, leader).Request(request);
+    public Task<ProposalReply> Relay(LeaderRequest request, NodeId leader) => _server.RouteTo(leader).RequestAsync(request);
 
-    public Task<ProposalReplies> RelayBatch(ProposalBatch batch, NodeId leader) => GrainFactory.GetNode(_server.Group, leader).Propose(batch);
+    public Task<ProposalReplies> RelayBatch(ProposalBatch batch, NodeId leader) => _server.RouteTo(leader).ProposeAsync(batch);
 
     public Task<ProbeReply?> Probe(NodeId other) => other.IsMember
-        ? GrainFactory.GetNode(_server.Group, other).Probe(NodeId.None)
+        ? _server.RouteTo(other).ProbeAsync(NodeId.None)
         : InTurnAsync(static server => Task.FromResult(server.Probe()));
 
     public Task<MessageEnvelope?> SendRaw(MessageEnvelope message, TimeSpan within) =>

@@ -12,7 +12,7 @@ public sealed class GroupMakerTests
         await using FoundedCluster silos = new(founders: 1, TestPorts.Take, ("Raft:Silos", "2"));
         silos.Application = host => host.UseOrleans(silo => silo.AddOutgoingGrainCallFilter(call =>
         {
-            Interlocked.Add(ref toControl, call.MethodName == nameof(IControlGrain.GetSpecification) ? 1 : 0);
+            Interlocked.Add(ref toControl, call.MethodName == nameof(IControlGrain.Describe) ? 1 : 0);
             Interlocked.Add(ref toList, call.MethodName == nameof(IGroupDirectoryGrain.GetLastingGroups) ? 1 : 0);
             return call.Invoke();
         })).Services.AddRaftCounter("visits");
@@ -20,8 +20,8 @@ public sealed class GroupMakerTests
 
         await silos.UntilAsync(() => toControl + toList >= 10, "the silo has looked for its group ten times");
 
-        // One slow question is sent four times at most.
-        Assert.InRange(toControl, 1, 4);
+        // It asks the control only if the record is slow, and one slow question is sent four times at most.
+        Assert.InRange(toControl, 0, 4);
         await silos.StartAsync(1);
         await silos.UntilGroupsExistAsync();
     }

@@ -95,18 +95,20 @@ public class DirectConnectionTests(ThreeSilos silos)
     {
         Pipe sent = new();
         await using QuietConnection connection = new() { Transport = new Ends(new Pipe().Reader, sent.Writer) };
-        IConnectionFactory transport = Fake.Of<IConnectionFactory>((_, _) => new ValueTask<ConnectionContext>(connection));
+        int dialed = 0;
+        IConnectionFactory transport = Fake.Of<IConnectionFactory>(
+            (_, _) => ++dialed == 1 ? new ValueTask<ConnectionContext>(connection) : throw new IOException("refused"));
         await using ServiceProvider services = new ServiceCollection().AddKeyedSingleton("silos", transport).BuildServiceProvider();
         DirectDialer dialer = ActivatorUtilities.CreateInstance<DirectDialer>(
             silos.Cluster.Host.Silos[0].ServiceProvider, services, Options.Create(new SiloConnectionOptions()));
         SiloLink link = new(SiloAddress.Zero, "other", new SiloRoute(Fake.Of<ISiloPost>(static (_, _) => Task.CompletedTask), SiloAddress.Zero), TimeProvider.System);
-        dialer.Maintain(link, CancellationToken.None);
+        dialer.Maintain(link, 1, CancellationToken.None);
         Assert.Equal(DirectRecords.Kind.Hello, DirectRecords.PeekKind((await sent.Reader.ReadAsync()).Buffer));
         Assert.False(connection.Aborted.Task.IsCompleted);
 
-        for (int beat = 0; beat < DirectDialer.MaxSilentBeats; beat++)
+        for (int beat = 0; beat < DirectLines.MaxSilentBeats; beat++)
         {
-            dialer.Maintain(link, CancellationToken.None);
+            dialer.Maintain(link, 1, CancellationToken.None);
         }
 
         await connection.Aborted.Task.WaitAsync(TestGroup.Patience);

@@ -39,6 +39,10 @@ public sealed class QuickRetransmissionTests
             Assert.True(
                 Read(socket, QuickRetransmission.LongestPause) == QuickRetransmission.LeastMilliseconds
                 || Read(socket, QuickRetransmission.ConstantPauses) == 1);
+
+            // Otherwise the short pauses would end the connection after 15 s, and with it Orleans' patience.
+            bool hasShortPauses = Read(socket, QuickRetransmission.LongestPause) == QuickRetransmission.LeastMilliseconds;
+            Assert.Equal(hasShortPauses ? 924_600 : 0, Read(socket, QuickRetransmission.UserTimeout));
         }
 
         await host.StopAsync();

@@ -44,7 +44,7 @@ public class LinkCallsTests(ThreeSilos silos)
         TimeSpan timeout = TimeSpan.FromSeconds(30);
         SiloLink link = new(SiloAddress.Zero, "other", new SiloRoute(Fake.Of<ISiloPost>(static (_, _) => Task.CompletedTask), SiloAddress.Zero), time);
         ReadRequest read = new(default, ReadConsistency.Stale);
-        LinkCalls calls = new(null!, null!, time);
+        LinkCalls calls = new(null!, null!, null!, time);
         LinkCall late = calls.TryRead(link, "g/n1", read)!;
         time.Advance(timeout);
         link.ExpireCalls(timeout);

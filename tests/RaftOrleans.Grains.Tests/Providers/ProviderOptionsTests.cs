@@ -61,7 +61,7 @@ public class ProviderOptionsTests
         TimeoutException error = await Assert.ThrowsAsync<TimeoutException>(
             () => storage.ReadStateAsync("notes", GrainId.Create("notebook", "a"), new GrainState<Notes>()));
 
-        Assert.StartsWith("group 'orleans-storage-Default-1' did not answer within", error.Message, StringComparison.Ordinal);
+        Assert.StartsWith("group 'orleans-storage-Default-3' did not answer within", error.Message, StringComparison.Ordinal);
         Assert.EndsWith(
             "it is not created yet: Silos is 2, and that many silos must be running first", error.Message, StringComparison.Ordinal);
     }

@@ -36,6 +36,18 @@ public sealed class ClusterHealthTests
     }
 
     [Theory]
+    [InlineData("BC", "", 1)]
+    [InlineData("", "C", 0)]
+    [InlineData("", "", 0)]
+    public void A_cut_link_is_named_with_the_step_that_ends_the_outage_but_a_lost_silo_is_no_cut_link(string cut, string away, int warnings)
+    {
+        ClusterReport report = new Reported("ABC", "ABC") { Away = away, Cut = cut }.View.Report;
+
+        Assert.Equal(warnings, report.Warnings.Count);
+        Assert.All(report.Warnings, static warning => Assert.Matches("silos 'B' and 'C' is cut.*stop one of the two", warning));
+    }
+
+    [Theory]
     [InlineData(null, "is catching up, and has 120 of 1300 MiB")]
     [InlineData("it has no room", "is catching up, but it has no room")]
     public void A_refill_says_how_far_it_is_or_why_it_waits(string? lack, string words)

@@ -1,4 +1,6 @@
 using System.Text.RegularExpressions;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
 
 namespace RaftOrleans.Testing.Tests;
 
@@ -68,6 +70,24 @@ public sealed class FaultPlanTests
     {
         Assert.Throws<ArgumentException>(static () => new FaultPlan(1, silos: 2, RaftTestFaults.Split | RaftTestFaults.Wipe));
         Assert.Equal(RaftTestFaults.Cut, new FaultPlan(1, silos: 2, RaftTestFaults.Split | RaftTestFaults.Cut).DrawRound()[0].Kind);
+    }
+
+    [Fact]
+    public void The_printed_code_of_every_kind_compiles()
+    {
+        PlannedFault[] faults = [.. Draw(seed: 1, silos: 5).SelectMany(static round => round)];
+        string body = string.Concat(faults.Select(static fault => fault.Code));
+        string[] libraries = ((string)AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES")!).Split(Path.PathSeparator);
+
+        CSharpCompilation pasted = CSharpCompilation.Create(
+            "Pasted",
+            [CSharpSyntaxTree.ParseText($"class Test {{ void Run(RaftOrleans.Testing.RaftTestSilos silos) {{ {body} }} }}")],
+            libraries.Where(static path => Path.GetFileName(path) is "System.Private.CoreLib.dll" or "System.Runtime.dll" or "RaftOrleans.Testing.dll")
+                .Select(static path => MetadataReference.CreateFromFile(path)),
+            new CSharpCompilationOptions(OutputKind.DynamicallyLinkedLibrary));
+
+        Assert.Equal(Kinds, faults.Select(static fault => fault.Kind).Distinct().Order());
+        Assert.Empty(pasted.GetDiagnostics());
     }
 
     private static PlannedFault[][] Draw(int seed, int silos)

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Orleans.Storage;
+using RaftOrleans.Lab;
 
 namespace RaftOrleans.Testing.Tests;
 
@@ -106,6 +107,16 @@ public sealed partial class FaultRunTests
 
         Assert.StartsWith("Too few calls succeeded", failure.Message, StringComparison.Ordinal);
         Assert.Contains("failed   silo-0: InvalidOperationException: sold out", failure.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task No_wipe_is_drawn_beside_a_group_that_has_one_copy()
+    {
+        await using RaftTestSilos silos =
+            await RaftTestSilos.StartAsync(3, static silo => silo.Services.AddRaftGroup(new GroupSpecification { Name = "alone", Nodes = 1 }));
+
+        await Assert.ThrowsAsync<ArgumentException>(
+            () => silos.RunUnderFaultsAsync(static (_, _) => Task.CompletedTask, NoCheckAsync, faults: RaftTestFaults.Wipe));
     }
 
     private static Task NoCheckAsync(RaftTestSilo silo, RaftTestCalls calls) => Task.CompletedTask;

@@ -5,6 +5,7 @@ using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
+using Orleans.Serialization;
 using Orleans.Serialization.Serializers;
 using Orleans.Storage;
 
@@ -51,14 +52,16 @@ internal static class NodeServices
         ClusterChecks.AddTo(services);
         services.TryAddSingleton<IRaftTransfer, RaftTransfer>();
         services.AddSingleton<SiloControls>().AddSingleton<ControlReports>().AddFromExisting<ISiloWarnings, ControlReports>();
+        services.AddSingleton<GroupRecords>().AddFromExisting<IGroupRecords, GroupRecords>();
         services.AddSingleton<FeedPlaces>();
         silo.AddGrainService<SiloPost>();
         services.AddSingleton<SiloPosts>();
         services.AddSingleton<ILinkReceiver, SiloInbox>();
-        services.AddSingleton<LinkCalls>();
+        services.AddSingleton(NewLinkCalls);
         services.AddSingleton<DirectDialer>();
         PortProtection.AddTo(silo);
         DirectListener.AddTo(services);
+        OrleansConnections.AddTo(services);
         SiloWorker.Add<SiloLinks>(services);
         services.AddSingleton<StorageLeaders>();
         SiloWorker.Add<LeaderBalancer>(services);
@@ -97,6 +100,8 @@ internal static class NodeServices
             Logger = new GuardedLogger(provider.GetRequiredService<ILogger<FileDisks>>()),
         });
         services.AddSingleton<SiloEngine>().AddFromExisting<IConfigurationValidator, SiloEngine>();
+        services.AddSingleton<StoredNodes>();
+        HomeDirectory.AddTo(services);
         SiloWorker.Add<StoreWatch>(services);
         services.AddSingleton<ISiloPart, DataDirectory>();
         SiloWorker.Add<FileWatch>(services);
@@ -111,6 +116,19 @@ internal static class NodeServices
             provider.GetRequiredKeyedService<IGrainStorageSerializer>(name),
             provider.GetRequiredService<IActivatorProvider>(),
             static (stateName, grain) => $"{stateName}/{grain.Key}"));
+    }
+
+    private static LinkCalls NewLinkCalls(IServiceProvider services)
+    {
+        VersionGate gate = services.GetRequiredService<SiloGate>().Gate;
+        return new LinkCalls(
+            services.GetRequiredService<SiloNodes>(),
+            services.GetRequiredService<IGrainFactory>(),
+            services.GetRequiredService<Serializer>(),
+            services.GetClock())
+        {
+            CarriesRoutes = () => gate.Active >= ClusterVersions.Routes,
+        };
     }
 
     /// <summary>The documents are where the silos find each other.</summary>

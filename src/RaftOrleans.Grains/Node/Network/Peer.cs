@@ -7,6 +7,8 @@ internal sealed class Peer(string key, IRaftNodeGrain grain, SiloNodes nodes)
     private NodeServer? _local;
     private (long Identity, string Name) _lane;
 
+    public string Key => key;
+
     public IRaftNodeGrain Grain => grain;
 
     /// <summary>The silo where it is at home; null if it may be anywhere.</summary>
@@ -40,7 +42,9 @@ internal sealed class Peer(string key, IRaftNodeGrain grain, SiloNodes nodes)
     public bool Note(Greeting greeting, SiloLink? link)
     {
         // A node that has moved may take leave from its old silo after it has greeted from the new one.
-        bool isNews = greeting.Silo.Equals(Greeting?.Silo) ? greeting.Stamp > Greeting!.Stamp : greeting.IsRunning || IsLost;
+        // A former member may even still run there.
+        bool isFormer = Greeting is { IsRunning: true } && greeting.Incarnation < Greeting.Incarnation;
+        bool isNews = greeting.Silo.Equals(Greeting?.Silo) ? greeting.Stamp > Greeting!.Stamp : (greeting.IsRunning && !isFormer) || IsLost;
         if (isNews)
         {
             (Greeting, Link) = (greeting, link);

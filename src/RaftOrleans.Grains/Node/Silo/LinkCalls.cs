@@ -1,4 +1,5 @@
 using System.Text;
+using Orleans.Serialization;
 
 namespace RaftOrleans.Grains;
 
@@ -7,7 +8,7 @@ namespace RaftOrleans.Grains;
 /// groups, and a large one travels in pieces, so that no heartbeat waits behind it. Thread-safe.
 /// </summary>
 /// <remarks>A lane is a letter for the kind of upload and the key of the node's grain. An answer has the number of its call.</remarks>
-internal sealed class LinkCalls(SiloNodes nodes, IGrainFactory grains, [Clock] TimeProvider time)
+internal sealed class LinkCalls(SiloNodes nodes, IGrainFactory grains, Serializer codec, [Clock] TimeProvider time)
 {
     public const string Full = "too much data waits for the link between the silos";
 
@@ -15,9 +16,19 @@ internal sealed class LinkCalls(SiloNodes nodes, IGrainFactory grains, [Clock] T
     private const char Read = 'r';
     private const char ProposalAnswer = 'P';
     private const char ReadAnswer = 'R';
+    private const char RouteAnswer = 'A';
     private const char Failure = 'f';
 
     private long _lastCall;
+
+    /// <summary>Whether all silos know the calls of a <see cref="NodeRoute"/>. An earlier version would take them for answers.</summary>
+    public Func<bool> CarriesRoutes { get; init; } = static () => false;
+
+    public Serializer Codec => codec;
+
+    /// <param name="link">To the silo of the node; null if that is this one, or unknown.</param>
+    public NodeRoute RouteTo(string node, IRaftNodeGrain grain, SiloLink? link) =>
+        new(grain, link is { IsPresent: true, Route.IsDirect: true } && CarriesRoutes() ? (this, link, node) : null);
 
     /// <summary>Sends commands. <see cref="CallCodec.DecodeProposalReplies"/> reads the answer.</summary>
     /// <returns>Null if too much waits for the link; then nothing was sent.</returns>
@@ -28,7 +39,7 @@ internal sealed class LinkCalls(SiloNodes nodes, IGrainFactory grains, [Clock] T
 
     public void Receive(SiloLink from, LinkItem upload)
     {
-        if (upload.Lane[0] is Proposal or Read)
+        if (upload.Lane[0] is Proposal or Read || NodeRoute.IsCall(upload.Lane[0]))
         {
             ServeAsync(from, upload).Ignore();
         }
@@ -42,7 +53,7 @@ internal sealed class LinkCalls(SiloNodes nodes, IGrainFactory grains, [Clock] T
         }
     }
 
-    private LinkCall? TryCall(SiloLink link, string lane, ReadOnlyMemory<byte> request)
+    public LinkCall? TryCall(SiloLink link, string lane, ReadOnlyMemory<byte> request)
     {
         LinkCall call = new(link, lane, Interlocked.Increment(ref _lastCall), time.GetTimestamp());
         link.OpenCalls[call.Number] = call;
@@ -69,9 +80,12 @@ internal sealed class LinkCalls(SiloNodes nodes, IGrainFactory grains, [Clock] T
                 await leader.Turns;
             }
 
-            (char kind, ReadOnlyMemory<byte> answer) = call.Lane[0] == Proposal
-                ? (ProposalAnswer, CallCodec.Encode(await node.Propose(CallCodec.DecodeBatch(call.Bytes))))
-                : (ReadAnswer, CallCodec.Encode(await node.Read(CallCodec.DecodeRead(call.Bytes)).ConfigureAwait(false)));
+            (char kind, ReadOnlyMemory<byte> answer) = call.Lane[0] switch
+            {
+                Proposal => (ProposalAnswer, CallCodec.Encode(await node.Propose(CallCodec.DecodeBatch(call.Bytes)))),
+                Read => (ReadAnswer, CallCodec.Encode(await node.Read(CallCodec.DecodeRead(call.Bytes)).ConfigureAwait(false))),
+                var other => (RouteAnswer, await NodeRoute.ServeAsync(node, other, call.Bytes, codec)),
+            };
             if (caller.Traffic.Upload(kind + key, call.Upload, answer))
             {
                 return;

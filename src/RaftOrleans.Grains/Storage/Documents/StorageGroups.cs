@@ -13,7 +13,7 @@ internal sealed class StorageGroups(string storage, IReadOnlyList<IDocuments> gr
     public const int CommandOverhead = 2 << 10;
 
     private readonly bool[] _isMarked = new bool[groups.Count];
-    private volatile bool _isChecked;
+    private readonly bool[] _isChecked = new bool[groups.Count];
 
     /// <summary>One for each group; null where cleared states are not followed, and so fence only until they are collected.</summary>
     public IReadOnlyList<ClearedStates>? Cleared { get; init; }
@@ -54,6 +54,9 @@ internal sealed class StorageGroups(string storage, IReadOnlyList<IDocuments> gr
     /// <summary>The same documents for one holder of an ETag, which stays fenced after a cleared state is collected.</summary>
     public IDocuments For(object holder) => Cleared is null ? this : new HeldStates(this, holder);
 
+    /// <summary>Checks the number of groups in all of them now, so that no later call needs a group but its own.</summary>
+    public Task CheckCountsAsync() => Task.WhenAll(Enumerable.Range(0, groups.Count).Select(CheckCountAsync));
+
     private static string TextOf(string stateName, GrainId grain) => $"{DocumentNames.Part(stateName)}/{grain}";
 
     private void RequireFit(string name, ReadOnlyMemory<byte> bytes)
@@ -69,13 +72,12 @@ internal sealed class StorageGroups(string storage, IReadOnlyList<IDocuments> gr
 
     private async ValueTask<int> PlaceOfAsync(string name)
     {
-        if (!_isChecked)
+        int number = StorageSpread.PlaceOf(name, groups.Count);
+        if (!_isChecked[number])
         {
-            await CheckCountAsync();
-            _isChecked = true;
+            await CheckCountAsync(number);
         }
 
-        int number = StorageSpread.PlaceOf(name, groups.Count);
         if (!_isMarked[number] && (await groups[number].ReadAsync(StorageSpread.MarkName)).Version == 0)
         {
             await groups[number].WriteAsync(StorageSpread.MarkName, 0, default);
@@ -85,16 +87,22 @@ internal sealed class StorageGroups(string storage, IReadOnlyList<IDocuments> gr
         return number;
     }
 
+    /// <summary>The first group decides the number, and each other one keeps a copy.</summary>
     /// <exception cref="OrleansConfigurationException">The states were spread over another number of groups.</exception>
-    private async Task CheckCountAsync()
+    private async Task CheckCountAsync(int number)
     {
         string wanted = groups.Count.ToString(CultureInfo.InvariantCulture);
-        DocumentVersion found = await groups[0].ReadAsync(StorageSpread.CountName);
+        DocumentVersion found = await groups[number].ReadAsync(StorageSpread.CountName);
         if (found.Version == 0)
         {
+            if (number > 0 && !_isChecked[0])
+            {
+                await CheckCountAsync(0);
+            }
+
             // Another silo may do the same; the first one counts.
-            await groups[0].WriteAsync(StorageSpread.CountName, 0, Encoding.UTF8.GetBytes(wanted));
-            found = await groups[0].ReadAsync(StorageSpread.CountName);
+            await groups[number].WriteAsync(StorageSpread.CountName, 0, Encoding.UTF8.GetBytes(wanted));
+            found = await groups[number].ReadAsync(StorageSpread.CountName);
         }
 
         string made = Encoding.UTF8.GetString(found.Bytes.Span);
@@ -102,6 +110,8 @@ internal sealed class StorageGroups(string storage, IReadOnlyList<IDocuments> gr
         {
             throw new OrleansConfigurationException(StorageLayout.Explain(storage, groups.Count, made));
         }
+
+        _isChecked[number] = true;
     }
 
     private sealed class HeldStates(StorageGroups owner, object holder) : IDocuments

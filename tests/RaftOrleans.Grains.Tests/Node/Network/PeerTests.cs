@@ -62,6 +62,19 @@ public class PeerTests
         Assert.Equal(home, _peer.Home);
     }
 
+    [Theory]
+    [InlineData(0, "one")]
+    [InlineData(2, "other")]
+    [InlineData(null, "other")]
+    public void A_former_member_that_still_runs_does_not_take_the_place_of_its_successor(int? incarnation, string silo)
+    {
+        _peer.Note(new Greeting(2, _one.Address, 1, IsRunning: true) { Incarnation = 1 }, _one);
+
+        _peer.Note(new Greeting(2, _other.Address, 1, IsRunning: true) { Incarnation = incarnation }, _other);
+
+        Assert.Equal(silo, _peer.Link!.Name);
+    }
+
     private static SiloLink LinkTo(string name, int port) =>
         new(SiloAddress.New(IPAddress.Loopback, port, 1), name, new SiloRoute(Fake.Of<ISiloPost>(static (_, _) => Task.CompletedTask), SiloAddress.Zero), TimeProvider.System);
 

@@ -1,0 +1,84 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
+using Orleans.Storage;
+
+namespace RaftOrleans.Grains;
+
+/// <summary>Answers questions about groups from their stored records, so that only changes need a control.</summary>
+/// <remarks>
+/// A control stores each decision before it acts, so the record is never behind it. The control still answers if it is on this silo, if
+/// nodes have no homes with files, or if the record is slow.
+/// </remarks>
+internal sealed class GroupRecords(
+    SiloControls controls, IGrainFactory grains, IOptions<RaftGrainsOptions> options, IServiceProvider services, [Clock] TimeProvider time)
+    : IGroupRecords
+{
+    private static readonly TimeSpan RecordTimeout = TimeSpan.FromSeconds(1);
+
+    public bool AreAtHome { get; } = options.Value.Placement == NodePlacement.Home && services.GetService<WriteAheadLog>() is not null;
+
+    public Task<NodeConfiguration?> GetConfigurationAsync(string group, NodeId node) =>
+        AskAsync(group, stored => stored.ConfigureAsync(node), control => control.GetConfiguration(node));
+
+    public Task<string?> GetPlaceAsync(string group, NodeId node) =>
+        AskAsync(group, stored => stored.Control.FindHomeAsync(node), control => control.GetPlace(node));
+
+    public Task<(GroupSpecification? Group, NodePlaces Places)> DescribeAsync(string group) =>
+        AskAsync(group, static stored => Task.FromResult((stored.Specification, stored.Places)), static control => control.Describe());
+
+    /// <summary>Reads only the record, and so makes no grain call.</summary>
+    public async Task<bool> IsStoredAsync(string group) => (await ReadAsync(group)).Specification is not null;
+
+    /// <summary>The names of all groups.</summary>
+    public Task<IReadOnlyList<string>> ListAsync()
+    {
+        return AreAtHome ? PreferAsync(ReadNamesAsync(), AskDirectoryAsync) : AskDirectoryAsync();
+
+        Task<IReadOnlyList<string>> AskDirectoryAsync() => GrainCall.AskAsync(grains.GetDirectory().GetGroups, time);
+    }
+
+    /// <summary>The control of a scenario's group may hold its clocks, and one of an earlier version has yet to choose the homes.</summary>
+    private static bool SaysAll(GroupControl stored) =>
+        stored.Record.Group is not { IsTemporary: true } && stored.Members.All(node => stored.Record.Homes.ContainsKey(node.Number));
+
+    private Task<T> AskAsync<T>(string group, Func<ControlProcess, Task<T>> ofRecord, Func<IControlGrain, Task<T>> ofControl)
+    {
+        return AreAtHome && !controls.Has(group) ? PreferAsync(AskRecordAsync(), AskControlAsync) : AskControlAsync();
+
+        Task<T> AskControlAsync() => controls.AskAsync(group, ofControl);
+
+        async Task<T> AskRecordAsync() =>
+            await (await ReadAsync(group) is var stored && SaysAll(stored.Control) ? ofRecord(stored) : AskControlAsync());
+    }
+
+    /// <summary>The storage of the records may lack a majority while the grain runs, and the other way round.</summary>
+    private async Task<T> PreferAsync<T>(Task<T> reading, Func<Task<T>> askGrain)
+    {
+        await ((Task)reading).WaitAsync(RecordTimeout, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (reading.IsCompletedSuccessfully)
+        {
+            return await reading;
+        }
+
+        Task<T> asking = askGrain();
+        Task.WhenAll(reading, asking).Ignore();
+        await (await Task.WhenAny(reading, asking) is { IsCompletedSuccessfully: true } ? Task.CompletedTask : Task.WhenAll(reading, asking))
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return await (reading.IsCompletedSuccessfully ? reading : asking);
+    }
+
+    private async Task<ControlProcess> ReadAsync(string group)
+    {
+        ControlProcess stored = new(group, services, failed: static () => { });
+        await stored.LoadAsync();
+        return stored;
+    }
+
+    private async Task<IReadOnlyList<string>> ReadNamesAsync()
+    {
+        IGrainStorage storage = services.GetRequiredKeyedService<IGrainStorage>(options.Value.StorageProvider);
+        GroupNames names = new(storage, time, hasHomes: true, failed: static () => { });
+        await names.LoadAsync();
+        return names.All;
+    }
+}

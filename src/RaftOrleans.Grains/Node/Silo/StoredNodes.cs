@@ -1,0 +1,45 @@
+namespace RaftOrleans.Grains;
+
+/// <summary>Starts the nodes whose disks this silo has. Their controls would do that too, but may be out of reach.</summary>
+internal sealed class StoredNodes(
+    WriteAheadLog log, IGroupRecords records, SiloNodes nodes, IGrainFactory grains, ILocalSiloDetails silo, [Clock] TimeProvider time)
+{
+    private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(1);
+
+    public async Task StartAsync(CancellationToken stop)
+    {
+        string[] disks = records.AreAtHome ? await log.AskAsync<string[]>(static files => [.. files.Streams.Where(IsOfNode)]) : [];
+        ParallelOptions atOnce = new() { MaxDegreeOfParallelism = GroupWaker.AtOnce, CancellationToken = stop };
+        await Parallel.ForEachAsync(disks.OrderByDescending(FileDisks.IsOfStorage), atOnce, async (key, _) =>
+        {
+            while (!await TryStartAsync(key).WaitAsync(stop))
+            {
+                await Task.Delay(RetryAfter, time, stop);
+            }
+        });
+    }
+
+    /// <summary>Documents, evidence and earlier disks have other names.</summary>
+    private static bool IsOfNode(string stream) => stream.Split('/') is [var group, var node]
+        && new GroupSpecification { Name = group }.Validate().Count == 0 && NodeId.TryParse(node, out NodeId id) && id.Incarnation == 0;
+
+    /// <returns>False if the node, or the record of its group, does not answer.</returns>
+    private async Task<bool> TryStartAsync(string key)
+    {
+        try
+        {
+            // The node may have been replaced while this silo was away.
+            (string group, NodeId node) = GrainKeys.Parse(key);
+            if (nodes.Find(key) is null && await records.GetPlaceAsync(group, node) == silo.Name)
+            {
+                await grains.GetNode(key).Wake(planVersion: 0);
+            }
+
+            return true;
+        }
+        catch (Exception failure) when (failure is TimeoutException or OrleansException or IOException or LabException)
+        {
+            return false;
+        }
+    }
+}

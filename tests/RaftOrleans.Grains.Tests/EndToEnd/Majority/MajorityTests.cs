@@ -1,0 +1,134 @@
+using Microsoft.Extensions.DependencyInjection;
+using RaftOrleans.Consensus;
+using RaftOrleans.Grains.Tests.Providers;
+using RaftOrleans.Lab;
+using RaftOrleans.Testing;
+
+namespace RaftOrleans.Grains.Tests.EndToEnd.Majority;
+
+/// <summary>A group needs only its own nodes, and links repair themselves.</summary>
+public sealed class MajorityTests
+{
+    private volatile bool _areControlsLost;
+
+    [Fact]
+    public async Task Without_any_control_all_silos_restart_and_serve_and_injected_faults_hold()
+    {
+        await using RaftTestSilos silos = await StartAsync(3);
+        await DirectCalls.WriteAndReadAllAsync([silos[0]]);
+        NodeStatus crashed = await silos.Group(DirectCalls.Typed).WaitForLeaderAsync();
+        await silos.Group(DirectCalls.Typed).Control.Group.CrashAsync(crashed.Id);
+
+        _areControlsLost = true;
+        await silos.RestartAsync(silos);
+
+        await DirectCalls.WriteAndReadAllAsync(silos);
+        NodeStatus status = await silos[0].Grains.GetNode(DirectCalls.Typed, crashed.Id).GetStatus();
+        Assert.Equal((NodeHealth.Crashed, crashed.Silo), (status.Health, status.Silo));
+    }
+
+    [Fact]
+    public async Task The_first_call_of_a_new_silo_needs_neither_a_control_nor_the_first_group()
+    {
+        await using RaftTestSilos silos = await StartAsync(3);
+        string[] groups = DirectCalls.GroupsOf(silos[0]);
+        await silos[0].Services.GetRequiredService<StorageLayout>().Documents!.CheckCountsAsync();
+        await DirectCalls.WriteAndReadAsync(silos[0], DirectCalls.Typed);
+        await Task.WhenAll(Enumerable.Range(1, 3).Select(node => silos.Group(groups[0]).Control.Group.CrashAsync(NodeId.Of(node))));
+
+        _areControlsLost = true;
+        RaftTestSilo added = await silos.AddAsync();
+
+        await Task.WhenAll(groups.Skip(1).Select(group => DirectCalls.WriteAndReadAsync(added, group)));
+    }
+
+    [Fact]
+    public async Task Each_group_of_a_storage_learns_their_number_before_any_call()
+    {
+        await using RaftTestSilos silos = await StartAsync(1);
+
+        foreach (string group in DirectCalls.GroupsOf(silos[0]).SkipLast(1))
+        {
+            await silos.Hosts.UntilAsync(
+                async () => await silos.Group(group).Control.Group.ReadAsync(DocumentCommand.Read(StorageSpread.CountName))
+                    is { Outcome: ReadOutcome.Answered } answer && DocumentAnswer.Read(answer.Result).Documents is [_],
+                $"{group} has the number");
+        }
+    }
+
+    [Fact]
+    public async Task A_silo_that_restarts_beside_a_cut_link_gives_all_three_a_majority()
+    {
+        await using RaftTestSilos silos = await StartAsync(3);
+        silos.Cut([silos[0]], [silos[1]]);
+
+        await silos.RestartAsync(silos[2]);
+
+        await DirectCalls.WriteAndReadAllAsync(silos);
+    }
+
+    [Fact]
+    public async Task When_a_firewall_forgets_all_connections_groups_and_grains_get_new_ones()
+    {
+        await using RaftTestSilos silos = await StartAsync(3);
+        IFaultLedger ledger = await silos[1].PlaceAsync<IFaultLedger>("ledger");
+        await DirectCalls.WriteAndReadAllAsync(silos);
+
+        silos.DropConnections([silos[0]], [silos[1], silos[2]]);
+        silos.DropConnections([silos[1]], [silos[2]]);
+
+        await DirectCalls.WriteAndReadAllAsync(silos);
+        await silos.Hosts.UntilAsync(AnswersAsync, "a grain call gets through");
+        Assert.Contains(silos.Hosts.Logged, static line => line.Contains("only new ones work", StringComparison.Ordinal));
+        Assert.All(silos, static silo => Assert.True(silo.IsRunning));
+
+        // A call on the dead connection is lost with it.
+        async Task<bool> AnswersAsync()
+        {
+            Task call = silos[0].Grains.GetGrain<IFaultLedger>(ledger.GetPrimaryKeyString()).Read();
+            await call.WaitAsync(TimeSpan.FromSeconds(1)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            return call.IsCompletedSuccessfully;
+        }
+    }
+
+    [Fact]
+    public async Task Health_names_a_cut_link_on_every_silo_and_its_step_brings_the_grains_back()
+    {
+        await using RaftTestSilos silos = await StartAsync(3);
+        await (await silos[1].PlaceAsync<IFaultLedger>("ledger")).Enter(1);
+        silos.Cut([silos[0]], [silos[1]]);
+
+        await Task.WhenAll(silos.Select(silo => silos.Hosts.UntilAsync(
+            async () => (await silos.Hosts.HealthAsync(silo.Number, RaftHealthChecks.Cluster)).Description!.Contains(
+                "silos 'silo-0' and 'silo-1' is cut, so their grain calls to each other fail: repair it, or stop one", StringComparison.Ordinal),
+            $"{silo.Name} names the link")));
+        await silos.StopAsync(silos[1]);
+
+        int[] entered = await silos[0].Grains.GetGrain<IFaultLedger>("ledger").Read();
+        Assert.Equal([1], entered);
+    }
+
+    [Fact]
+    public async Task A_wiped_node_that_gets_another_home_ends_on_its_old_one()
+    {
+        await using RaftTestSilos silos = await StartAsync(1);
+        await silos[0].Services.GetRequiredService<IRaftCluster>().SetMaintenanceAsync(isOn: true);
+        RaftTestSilo added = await silos.AddAsync();
+        RaftTestGroup group = silos.Group(DirectCalls.Typed);
+        NodeStatus wiped = (await group.GetStatusAsync()).Nodes.First(node => node.Silo == silos[0].Name);
+
+        await group.Control.Group.WipeAsync(wiped.Id);
+
+        Assert.Equal(added.Name, (await group.GetStatusAsync()).Nodes.Single(node => node.Id.Number == wiped.Id.Number).Silo);
+        Assert.Null(silos[0].Services.GetRequiredService<SiloNodes>().Find(GrainKeys.Of(group.Name, wiped.Id))?.Core);
+    }
+
+    private Task<RaftTestSilos> StartAsync(int count) => RaftTestSilos.StartAsync(count, silo =>
+    {
+        DirectCalls.AddTo(silo);
+        silo.AddOutgoingGrainCallFilter(call =>
+            _areControlsLost && call.Grain is IControlGrain or IGroupDirectoryGrain
+                ? throw new SiloUnavailableException("the test has lost the controls")
+                : call.Invoke());
+    });
+}
