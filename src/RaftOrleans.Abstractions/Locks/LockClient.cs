@@ -16,6 +16,9 @@ internal sealed class LockClient(GroupClient client, LockSettings settings) : IR
     private bool _isPlacing;
     private TimeSpan _pausedUntil;
 
+    /// <summary>Cancelled when the host has stopped. A caller that still waits then would wait for ever.</summary>
+    public CancellationToken Stopped { get; init; }
+
     public async Task<IRaftLockHandle> AcquireAsync(string name, CancellationToken cancellation = default) =>
         (await AcquireAsync(name, mayWait: true, cancellation))!;
 
@@ -32,6 +35,7 @@ internal sealed class LockClient(GroupClient client, LockSettings settings) : IR
         cancellationToken.ThrowIfCancellationRequested();
         LockRequest request = Admit(name, mayWait);
         using CancellationTokenRegistration cancelling = cancellationToken.UnsafeRegister(_ => GiveUp(request), null);
+        using CancellationTokenRegistration stopping = Stopped.UnsafeRegister(_ => GiveUp(request), null);
         using ITimer? timeout = mayWait ? null : client.Time.After(client.Timeout, () => GiveUp(request));
         try
         {

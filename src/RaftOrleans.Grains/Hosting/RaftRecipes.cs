@@ -32,7 +32,10 @@ public static class RaftRecipes
         services.AddServedGroup(GroupOf(LocksGroup, nodes, StateMachineRegistry.Locks));
         return services.AddSingleton<IRaftLocks>(static provider => new LockClient(
             provider.GetRequiredKeyedService<GroupClient>(LocksGroup),
-            RaftLocks.SettingsOf(provider.GetRequiredService<IOptions<RaftLockOptions>>().Value, provider.GetService<ILoggerFactory>()?.CreateLogger("RaftOrleans.RaftLocks"))));
+            RaftLocks.SettingsOf(provider.GetRequiredService<IOptions<RaftLockOptions>>().Value, provider.GetService<ILoggerFactory>()?.CreateLogger("RaftOrleans.RaftLocks")))
+        {
+            Stopped = provider.GetService<IHostApplicationLifetime>()?.ApplicationStopped ?? CancellationToken.None,
+        });
     }
 
     /// <summary>

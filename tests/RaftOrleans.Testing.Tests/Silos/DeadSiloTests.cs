@@ -127,6 +127,22 @@ public sealed class DeadSiloTests
     }
 
     [Fact]
+    public async Task A_test_that_waits_for_a_lock_through_a_killed_silo_gets_a_failure()
+    {
+        await using RaftTestSilos silos = await StartAsync(1, static silo => silo.Services.AddRaftLocks());
+        IRaftLocks locks = silos[0].Services.GetRequiredService<IRaftLocks>();
+        await locks.AcquireAsync("order");
+        Task waiting = locks.AcquireAsync("order");
+
+        await silos.KillAsync(silos[0]);
+
+        Task[] calls = [waiting, locks.AcquireAsync("parcel")];
+        await Task.WhenAll(calls).WaitAsync(silos.Timeout).ConfigureAwait(
+            ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+        Assert.All(calls, static call => Assert.IsType<TimeoutException>(call.Exception?.InnerException));
+    }
+
+    [Fact]
     public async Task The_call_of_a_killed_hosted_service_stays_unanswered()
     {
         await using RaftTestSilos silos = await StartAsync(1, static silo => silo.Services.AddHostedService<Buyer>());
