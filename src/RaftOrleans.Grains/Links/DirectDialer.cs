@@ -45,9 +45,9 @@ internal sealed partial class DirectDialer(
             RunAsync(transport, link, line, stop).Ignore();
         }
 
-        if (lines.Replaced is { } silent)
+        if (lines.Replaced is { } replaced)
         {
-            orleans.AbortSilentAsync(link, silent, slowdown, stop).Ignore();
+            orleans.AbortSilentAsync(link, replaced, slowdown, stop).Ignore();
         }
     }
 

@@ -63,8 +63,8 @@ internal sealed class DirectLines
     private long _sinceDial = int.MaxValue;
     private DirectLine? _inUse;
 
-    /// <summary>The connection that a new one has replaced in the last beat, although it was never closed; null if there is none.</summary>
-    public DirectLine? Replaced { get; private set; }
+    /// <summary>The open connection that a new one has replaced in the last beat, and that new one; null if there is none.</summary>
+    public (DirectLine Silent, DirectLine Fresh)? Replaced { get; private set; }
 
     /// <param name="isPresent">Whether the silo is heard, if only through Orleans.</param>
     /// <param name="slowdown">See <see cref="SiloLoad"/>.</param>
@@ -74,7 +74,8 @@ internal sealed class DirectLines
         _lines.RemoveAll(static line => line.State == LineState.Ended || line.Closed.IsCancellationRequested);
         _lines.ForEach(static line => line.Beat());
         DirectLine? heard = _lines.Where(static line => line.State == LineState.Answered).MinBy(static line => line.SilentBeats);
-        Replaced = heard != _inUse && _inUse is { State: LineState.Answered, SilentBeats: >= RedialBeats } ? _inUse : null;
+        bool isReplaced = heard != _inUse && heard is not null && _inUse is { State: LineState.Answered, SilentBeats: >= RedialBeats };
+        Replaced = isReplaced ? (_inUse!, heard!) : null;
         _inUse = heard;
 
         List<DirectLine> unanswered = _lines.FindAll(static line => line.State == LineState.Connected);

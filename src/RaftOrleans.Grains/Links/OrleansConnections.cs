@@ -31,17 +31,16 @@ internal sealed partial class OrleansConnections(ILogger<OrleansConnections> log
             options.ConfigureSiloOutboundConnection(Track);
         });
 
-    /// <param name="replaced">A direct connection that was silent while a new one has worked.</param>
-    public async Task AbortSilentAsync(SiloLink link, DirectLine replaced, int slowdown, CancellationToken stop)
+    /// <param name="lines">A direct connection that is silent, and the new one that has just answered.</param>
+    public async Task AbortSilentAsync(SiloLink link, (DirectLine Silent, DirectLine Fresh) lines, int slowdown, CancellationToken stop)
     {
-        for (int call = 0; call < TrialCalls; call++)
-        {
-            link.Post.GetTraits().Ignore();
-        }
-
+        Call(link);
         TimeSpan timeout = Timeout * slowdown;
         await Task.Delay(timeout, time, stop);
-        if (!link.IsPresent || replaced.SilentBeats < DirectLines.RedialBeats)
+
+        // If new connections get stuck too, as with a wrong MTU, an abort would only end Orleans' patience with the silo.
+        bool newOnesWork = link.IsPresent && lines.Fresh.SilentBeats < SiloLink.MissedBeats * slowdown;
+        if (!newOnesWork || lines.Silent.SilentBeats < DirectLines.RedialBeats)
         {
             return;
         }
@@ -54,6 +53,18 @@ internal sealed partial class OrleansConnections(ILogger<OrleansConnections> log
                 LogAborted(_logger, link.Name ?? link.Address.ToString());
                 context.Abort();
             }
+        }
+
+        // Orleans is patient only with a silo from which an open connection has brought something.
+        await Task.Delay(SiloLinks.BeatPeriod, time, stop);
+        Call(link);
+    }
+
+    private static void Call(SiloLink link)
+    {
+        for (int call = 0; call < TrialCalls; call++)
+        {
+            link.Post.GetTraits().Ignore();
         }
     }
 
@@ -77,6 +88,7 @@ internal sealed partial class OrleansConnections(ILogger<OrleansConnections> log
         }
     });
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "A connection to silo '{Silo}' is replaced, because only new ones work. Check the firewall")]
+    [LoggerMessage(Level = LogLevel.Warning, Message =
+        "A connection to silo '{Silo}' is replaced, because only new ones work. Check the firewall")]
     private static partial void LogAborted(ILogger logger, string silo);
 }

@@ -29,7 +29,7 @@ public sealed class DirectLinesTests
         fresh.Heard();
         _lines.Beat(isPresent: false, slowdown);
 
-        Assert.Same(dead, _lines.Replaced);
+        Assert.Equal((dead, fresh), _lines.Replaced);
     }
 
     [Fact]
