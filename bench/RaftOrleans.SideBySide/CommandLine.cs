@@ -11,7 +11,7 @@ internal static class CommandLine
     {
         RootCommand root = new("Measures three silo processes beside PostgreSQL, Redis, etcd and the floor of the machine.")
         {
-            Budgets(), Failover(), Growth(), Snapshot(), StudyTable.Create(),
+            Budgets(), Failover(), Outages(), Growth(), Snapshot(), StudyTable.Create(),
         };
         Array.ForEach([.. HostCommands.Create(), .. RehearsalCommands.Create()], root.Add);
         AddCalls(root, [.. Catalog.AllStorages, .. Catalog.Groups], [.. Row.All.Select(static row => row.Name), IdleTable.RowName]);
@@ -59,6 +59,18 @@ internal static class CommandLine
         Define(command, [systems, rounds, warmUp, seconds, timeout], (parsed, workspace) =>
             new FailoverTable(workspace, parsed.GetValue(timeout), parsed.GetValue(warmUp), parsed.GetValue(seconds))
                 .WriteAsync(parsed.GetRequiredValue(systems), parsed.GetValue(rounds)));
+        return command;
+    }
+
+    private static Command Outages()
+    {
+        Command command = new("outages", "The longest gap of writes under faults, beside etcd. bench/outages/run.sh runs it.");
+        Option<string[]> systems = Names("--systems", "The systems to measure.", [Catalog.Typed, Catalog.Etcd]);
+        Option<string[]> faults = Names("--faults", "The faults to inject.", OutageTable.Names);
+        Option<int> rounds = Number("--rounds", "Rounds for each median, each in a new cluster", 3, 1, 99);
+        Option<double> seconds = Number("--seconds", "The length of a fault", 30.0, 8, 120);
+        Define(command, [systems, faults, rounds, seconds], (parsed, workspace) => new OutageTable(workspace, parsed.GetValue(seconds))
+            .WriteAsync(parsed.GetRequiredValue(systems), parsed.GetRequiredValue(faults), parsed.GetValue(rounds)));
         return command;
     }
 

@@ -14,6 +14,8 @@ internal sealed class Child(string name, Process process, string log, Signal sto
     /// <summary>The path of its log.</summary>
     public string Log => log;
 
+    public string[] Command { get; init; } = [];
+
     public void Stop()
     {
         if (!process.HasExited)

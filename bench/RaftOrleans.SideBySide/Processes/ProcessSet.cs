@@ -47,6 +47,15 @@ internal class ProcessSet(Workspace workspace, string name) : IDisposable
     public void StartServer(string label, string[] command, Signal stop = Signal.Kill) =>
         Add(workspace.Start($"{name}-{label}", Home, command, stop), isMember: true);
 
+    /// <summary>Kills a member, and starts its command again. It takes no more orders.</summary>
+    public async Task RestartMemberAsync(int member)
+    {
+        Child killed = _members[member];
+        killed.Stop();
+        await killed.Exited;
+        _children[_children.IndexOf(killed)] = _members[member] = workspace.Start($"{name}-restarted{member}", Home, killed.Command);
+    }
+
     /// <summary>Runs a program to its end, and returns its output.</summary>
     public async Task<string> RunAsync(string label, string[] command)
     {

@@ -97,7 +97,7 @@ internal sealed class Workspace : IDisposable
             ObjectDisposedException.ThrowIf(_isClosed, this);
             Process process = Process.Start(start)!;
             _janitor.StandardInput.WriteLine($"{process.Id} {stop}");
-            return new Child(name, process, log, stop, ForgetAfterExitAsync(process));
+            return new Child(name, process, log, stop, ForgetAfterExitAsync(process)) { Command = command };
         }
     }
 

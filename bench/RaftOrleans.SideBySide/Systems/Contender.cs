@@ -79,9 +79,10 @@ internal abstract class Contender(Workspace workspace, string name) : ProcessSet
     /// <summary>Completes when the system takes calls.</summary>
     protected abstract Task StartAsync();
 
-    protected Worker StartWorker(string label, Role role, string[] settings)
+    protected Worker StartWorker(string label, Role role, string[] settings, string[]? before = null)
     {
-        string[] command = [.. OtherBuild is null ? Workspace.Self : [OtherBuild.FullName], WorkerProgram.Verb, $"{role}", .. settings];
+        string[] command =
+            [.. before ?? [], .. OtherBuild is null ? Workspace.Self : [OtherBuild.FullName], WorkerProgram.Verb, $"{role}", .. settings];
         Workers.Add(new Worker(Add(Workspace.Start($"{Name}-{label}", Home, command, isRead: true), isMember: role is not Role.EtcdClient)));
         return Workers[^1];
     }
@@ -92,7 +93,8 @@ internal abstract class Contender(Workspace workspace, string name) : ProcessSet
         _silos = (role, [.. Enumerable.Range(0, Three).Select(settings)]);
         for (int silo = 0; silo < Three; silo++)
         {
-            Places.Add(new Place(StartWorker($"{SiloTarget.NamePrefix}{silo}", role, _silos.Settings[silo]), silo));
+            Worker worker = StartWorker($"{SiloTarget.NamePrefix}{silo}", role, _silos.Settings[silo], MemberNetwork.Inside(silo));
+            Places.Add(new Place(worker, silo));
         }
 
         return CountCompiledMethodsAsync();

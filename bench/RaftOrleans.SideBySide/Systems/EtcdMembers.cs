@@ -18,6 +18,7 @@ internal sealed class EtcdMembers(Workspace workspace, ElectionTimes? election) 
         {
             StartServer($"member{member}",
             [
+                .. MemberNetwork.Inside(member),
                 server,
                 $"--name=member{member}",
                 $"--initial-cluster={string.Join(',', forPeers.Select(static (url, peer) => $"member{peer}={url}"))}",
@@ -34,5 +35,6 @@ internal sealed class EtcdMembers(Workspace workspace, ElectionTimes? election) 
         await UntilLedAsync();
     }
 
-    private string[] NextUrls() => Array.ConvertAll(NextPorts(Three), static port => $"http://127.0.0.1:{port}");
+    private string[] NextUrls() =>
+        [.. NextPorts(Three).Select(static (port, member) => $"http://{MemberNetwork.AddressOf(member)}:{port}")];
 }

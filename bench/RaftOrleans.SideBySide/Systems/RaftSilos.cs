@@ -14,7 +14,7 @@ internal sealed class RaftSilos(Workspace workspace, string name, Role role, Ele
 
     protected override async Task StartAsync()
     {
-        string[] founders = Array.ConvertAll(NextPorts(Three), static port => $"127.0.0.1:{port}");
+        string[] founders = [.. NextPorts(Three).Select(static (port, member) => $"{MemberNetwork.AddressOf(member)}:{port}")];
         string[] times = election is null ? [] :
         [
             $"--Raft:ElectionTimeoutMin={election.Min}ms",
