@@ -52,10 +52,9 @@ internal sealed class GrainTransport(string group, IGrainFactory grains, TimePro
     public bool IsSending(CommandBatch batch) => Links?.IsSending(batch) == true;
 
     public async Task<NodeReply> RequestAsync(Route route, LeaderRequest request, string? parent) =>
-        NodeReplies.Of(
-        [
-            await (route.Via.IsMember ? RouteTo(route.Via).RelayAsync(request, route.Node) : RouteTo(route.Node).RequestAsync(request, parent)),
-        ]);
+        NodeReplies.Of([await (route.Via.IsMember
+            ? RouteTo(route.Via).RelayAsync(request, route.Node)
+            : RouteTo(route.Node).RequestAsync(request, parent))]);
 
     public async Task<NodeReply> ReadAsync(NodeId node, ReadRequest request)
     {

@@ -29,8 +29,9 @@ internal sealed partial class VersionAnnouncer(
     private readonly ILogger _logger = logger;
 
     /// <remarks>A silo without nodes may register a typed group, and has nothing to announce.</remarks>
-    protected override Task RunAsync(CancellationToken stop) =>
-        stages is null ? Task.CompletedTask : Task.WhenAll(groups.Select(group => AnnounceAsync(group, stages.WhenCreated(group.Name), stop)));
+    protected override Task RunAsync(CancellationToken stop) => stages is null
+        ? Task.CompletedTask
+        : Task.WhenAll(groups.Select(group => AnnounceAsync(group, stages.WhenCreated(group.Name), stop)));
 
     private async Task AnnounceAsync(VersionedGroup group, Task created, CancellationToken stop)
     {

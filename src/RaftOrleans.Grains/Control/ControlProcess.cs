@@ -79,7 +79,8 @@ internal sealed partial class ControlProcess : IControlProcess
     {
         string? home = await Control.FindHomeAsync(node);
         ControlState state = (ControlState)Control.Record;
-        (NodeCondition condition, int incarnation) = (state.Conditions.GetValueOrDefault(node.Number), state.Current(node.Number).Incarnation);
+        NodeCondition condition = state.Conditions.GetValueOrDefault(node.Number);
+        int incarnation = state.Current(node.Number).Incarnation;
         return Control.Members.Contains(node.WithoutIncarnation())
             ? new NodeConfiguration(state.Group!, condition, state.Plan, incarnation, home, Places, state.Identity)
             : null;

@@ -62,9 +62,15 @@ internal sealed class GroupRecords(
 
         Task<T> asking = askGrain();
         Task.WhenAll(reading, asking).Ignore();
-        await (await Task.WhenAny(reading, asking) is { IsCompletedSuccessfully: true } ? Task.CompletedTask : Task.WhenAll(reading, asking))
-            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        return await (reading.IsCompletedSuccessfully ? reading : asking);
+        await foreach (Task<T> answer in Task.WhenEach(reading, asking))
+        {
+            if (answer.IsCompletedSuccessfully)
+            {
+                return await answer;
+            }
+        }
+
+        return await asking;
     }
 
     private async Task<ControlProcess> ReadAsync(string group)

@@ -87,7 +87,8 @@ internal sealed class GroupFit(
     private async ValueTask CheckAsync(RequiredMachine required, CancellationToken stop)
     {
         // A group is listed before it is created.
-        if ((await records.DescribeAsync(required.Group).WaitAsync(stop)).Group is { StateMachine: var machine } && machine != required.Machine)
+        (GroupSpecification? group, _) = await records.DescribeAsync(required.Group).WaitAsync(stop);
+        if (group is { StateMachine: var machine } && machine != required.Machine)
         {
             Note($"group '{required.Group}' is registered with the state machine '{required.Machine}', but was created with '{machine}';"
                 + $" give the group another name, or give a renamed class [Alias(\"{machine}\")]");

@@ -132,7 +132,8 @@ internal sealed partial class GroupMaker(
             }
         }
 
-        return _existed[group] = (await GrainCall.Run(records.DescribeAsync(group), $"the control of group '{group}'", Time, stop)).Group is not null;
+        (GroupSpecification? found, _) = await GrainCall.Run(records.DescribeAsync(group), $"the control of group '{group}'", Time, stop);
+        return _existed[group] = found is not null;
     }
 
     [LoggerMessage(Level = LogLevel.Error, Message = "Group '{Group}' cannot be created: {Reason}")]

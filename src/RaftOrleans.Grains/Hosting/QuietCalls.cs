@@ -10,7 +10,8 @@ namespace RaftOrleans.Grains;
 /// Such a call serves many callers or none, and a write names its own parent (<see cref="RaftActivities"/>). Orleans has no option to omit a call.
 /// So a listener marks its span as not recorded, which exporters respect. The listener asks for no spans itself.
 /// </remarks>
-internal sealed class QuietCalls(IGrainContextAccessor? running = null) : ISiloPart, ILifecycleParticipant<IClusterClientLifecycle>, IDisposable
+internal sealed class QuietCalls(IGrainContextAccessor? running = null)
+    : ISiloPart, ILifecycleParticipant<IClusterClientLifecycle>, IDisposable
 {
     private static readonly FrozenSet<string> OwnMethods = typeof(QuietCalls).Assembly.GetTypes()
         .Where(static type => type.IsInterface && type.IsAssignableTo(typeof(IAddressable)))

@@ -60,6 +60,7 @@ internal sealed class StepWatch(IEnumerable<GroupSpecification> groups, ILogger<
             return null;
         }
 
-        return $"for the creation of group '{missing}'{(stages.Obstacles.TryGetValue(missing, out string? obstacle) ? $": {obstacle}" : "")}";
+        string cause = stages.Obstacles.TryGetValue(missing, out string? obstacle) ? $": {obstacle}" : "";
+        return $"for the creation of group '{missing}'{cause}";
     }
 }

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
@@ -12,12 +11,15 @@ namespace RaftOrleans.Grains;
 /// look the same to one silo, so a majority must see it, unless the port is on this machine.
 /// </remarks>
 internal sealed partial class ClosedPorts(
-    IServiceProvider services,
     IClusterMembershipService membership,
     ILocalSiloDetails self,
     IOptions<ClusterMembershipOptions> options,
     ILogger<ClosedPorts> logger,
-    [Clock] TimeProvider time)
+    [Clock] TimeProvider time,
+    SiloLinks? links = null,
+    SiloPosts? posts = null,
+    DirectDialer? dialer = null,
+    MachineNetwork? network = null)
     : SiloWorker(time)
 {
     /// <summary>Each silo keeps links to so many of the next addresses, so that silos without nodes are watched too.</summary>
@@ -68,20 +70,17 @@ internal sealed partial class ClosedPorts(
 
     /// <summary>What this silo sees of another one.</summary>
     public async Task<PortState> LookAsync(SiloAddress silo, CancellationToken cancellation) => membership.CurrentSnapshot.Members.ContainsKey(silo)
-        ? await LookAsync(
-            services.GetRequiredService<SiloLinks>().Find(silo),
-            () => PortProbe.RunAsync(silo.Endpoint, services.GetService<MachineNetwork>(), Time, cancellation))
+        ? await LookAsync(links?.Find(silo), () => PortProbe.RunAsync(silo.Endpoint, network, Time, cancellation))
         : PortState.Unreached;
 
     protected override async Task RunAsync(CancellationToken stop)
     {
         // With another transport, such as that of a test host, the port of a living silo is closed too.
-        if (!options.Value.LivenessEnabled || services.GetService<DirectDialer>() is not { UsesSockets: true })
+        if (!options.Value.LivenessEnabled || links is null || dialer is not { UsesSockets: true })
         {
             return;
         }
 
-        SiloLinks links = services.GetRequiredService<SiloLinks>();
         Task refresh = Task.CompletedTask;
         for (TimeSpan pause = SiloLinks.BeatPeriod; !stop.IsCancellationRequested;)
         {
@@ -128,7 +127,7 @@ internal sealed partial class ClosedPorts(
         bool IsListed() => membership.CurrentSnapshot.GetSiloStatus(silo) is not (SiloStatus.Dead or SiloStatus.None);
 
         async Task<bool> AskAsync(SiloAddress witness) =>
-            await services.GetRequiredService<SiloPosts>().Of(witness).SeesClosedPort(silo).WaitAsync(WitnessTimeout, Time, stop);
+            await posts!.Of(witness).SeesClosedPort(silo).WaitAsync(WitnessTimeout, Time, stop);
     }
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "The silo {Silo} is declared dead, because its connection and its port are closed")]

@@ -73,12 +73,14 @@ public sealed class StopRulesTests
 
         public List<string> Run()
         {
-            for (; _silos.Any(static silo => silo.StopsAt < HostTimeout && silo.Status != SiloStatus.Dead) && _now < 2 * HostTimeout; _now++)
+            for (; _now < 2 * HostTimeout; _now++)
             {
-                Array.ForEach(Array.FindAll(_silos, silo => _now >= silo.StopsAt && _now < silo.KilledAt && silo.Status != SiloStatus.Dead), Step);
+                Array.ForEach(Array.FindAll(_silos, IsStopping), Step);
             }
 
             return _findings;
+
+            bool IsStopping(Member silo) => _now >= silo.StopsAt && _now < silo.KilledAt && silo.Status != SiloStatus.Dead;
         }
 
         private static int LinkEnd(Member one, Member other) => Math.Min(other.KilledAt, Math.Min(one.CutAt, other.CutAt));
@@ -94,7 +96,8 @@ public sealed class StopRulesTests
             // Orleans writes the status some time after it is asked to, and answers take some ticks.
             silo.Status = phase == StopPhase.OwnStatus && _random.Next(3) == 0 ? SiloStatus.ShuttingDown : silo.Status;
             Member[] others = Array.FindAll(_silos, other => other != silo && other.Status != SiloStatus.Dead);
-            foreach (Member other in others.Where(other => _rules.AwaitedIn(phase) is not null && _now < LinkEnd(silo, other) && _random.Next(2) == 0))
+            Member[] asked = _rules.AwaitedIn(phase) is null ? [] : others;
+            foreach (Member other in asked.Where(other => _now < LinkEnd(silo, other) && _random.Next(2) == 0))
             {
                 silo.Answers[other.Number] = (other.Stage, _now);
             }

@@ -78,12 +78,12 @@ public sealed class FaultPlanTests
         PlannedFault[] faults = [.. Draw(seed: 1, silos: 5).SelectMany(static round => round)];
         string body = string.Concat(faults.Select(static fault => fault.Code));
         string[] libraries = ((string)AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES")!).Split(Path.PathSeparator);
+        string[] needed = ["System.Private.CoreLib.dll", "System.Runtime.dll", "RaftOrleans.Testing.dll"];
 
         CSharpCompilation pasted = CSharpCompilation.Create(
             "Pasted",
             [CSharpSyntaxTree.ParseText($"class Test {{ void Run(RaftOrleans.Testing.RaftTestSilos silos) {{ {body} }} }}")],
-            libraries.Where(static path => Path.GetFileName(path) is "System.Private.CoreLib.dll" or "System.Runtime.dll" or "RaftOrleans.Testing.dll")
-                .Select(static path => MetadataReference.CreateFromFile(path)),
+            libraries.Where(path => needed.Contains(Path.GetFileName(path))).Select(static path => MetadataReference.CreateFromFile(path)),
             new CSharpCompilationOptions(OutputKind.DynamicallyLinkedLibrary));
 
         Assert.Equal(Kinds, faults.Select(static fault => fault.Kind).Distinct().Order());

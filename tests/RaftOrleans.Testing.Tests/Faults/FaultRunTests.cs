@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Orleans.Storage;
+using RaftOrleans.Grains;
 using RaftOrleans.Lab;
 
 namespace RaftOrleans.Testing.Tests;
@@ -112,8 +113,8 @@ public sealed partial class FaultRunTests
     [Fact]
     public async Task No_wipe_is_drawn_beside_a_group_that_has_one_copy()
     {
-        await using RaftTestSilos silos =
-            await RaftTestSilos.StartAsync(3, static silo => silo.Services.AddRaftGroup(new GroupSpecification { Name = "alone", Nodes = 1 }));
+        await using RaftTestSilos silos = await RaftTestSilos.StartAsync(
+            3, static silo => silo.Services.AddRaftGroup(new GroupSpecification { Name = "alone", Nodes = 1 }));
 
         await Assert.ThrowsAsync<ArgumentException>(
             () => silos.RunUnderFaultsAsync(static (_, _) => Task.CompletedTask, NoCheckAsync, faults: RaftTestFaults.Wipe));

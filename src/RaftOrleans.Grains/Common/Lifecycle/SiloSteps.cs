@@ -64,15 +64,15 @@ internal static class SiloSteps
     public static readonly SiloStep Handover = Stop(Active, "until other silos lead its groups", seconds: 3);
 
     /// <summary>It also ends after a third of the <c>ShutdownTimeout</c>.</summary>
-    public static readonly SiloStep FirstRound = Stop(Active, "until its grains, and those of other stopping silos, are saved", seconds: 60);
+    public static readonly SiloStep FirstRound = Stop(Active, "until the stopping silos have saved their grains", seconds: 60);
 
-    // Orleans activates no more grains here. It has no stage between that change and the deactivation, so the second round shares the first.
+    // Orleans activates no more grains here. It has no stage between that change and the deactivation, so two steps share one.
     public static readonly SiloStep ShuttingDown = Stop(BecomeActive, "until the list of silos says that it shuts down");
-    public static readonly SiloStep SecondRound = Stop(BecomeActive, "until its last grains, and those of other stopping silos, are saved");
+    public static readonly SiloStep SecondRound = Stop(BecomeActive, "until the stopping silos have saved their last grains");
     public static readonly SiloStep Nodes = Stop(GrainDeactivation, "for the deactivation of its nodes");
 
     /// <summary>Without a majority of the founders, a silo may never learn that the others have stopped.</summary>
-    public static readonly SiloStep Directory = Stop(GrainDirectoryShutdown, "until other silos have its part of the directory", seconds: 5);
+    public static readonly SiloStep Directory = Stop(GrainDirectoryShutdown, "until others have its part of the directory", seconds: 5);
     public static readonly SiloStep EndProviders = Stop(ApplicationServices, "for the stop of a provider");
     public static readonly SiloStep EndLinks = Stop(RuntimeServices, "for the end of its links");
     public static readonly SiloStep TurnToLeave = Stop(RuntimeInitialize + 2, "for its turn to leave", seconds: 2);

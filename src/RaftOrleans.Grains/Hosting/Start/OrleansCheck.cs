@@ -17,7 +17,7 @@ internal sealed partial class OrleansCheck(IServiceProvider services, ILogger<Or
     [
         new("the socket of a connection", "connections recover more slowly after a cut", HasSocket),
         new("its transport", "links between nodes are slower, and only probes find an ended silo", HasOwnTransport),
-        new("the fields of a connection", "grain calls fail for minutes after a firewall forgets it", static _ => OrleansConnections.CanWatch),
+        new("the fields of a connection", "grain calls keep failing on a dead one", static _ => OrleansConnections.CanWatch),
         new("the cache of grain addresses", "calls can fail while a silo stops", HasCache),
         new("the services of its distributed directory", "the groups of a lost silo wait 30 s", static _ => NodeDirectory.CanCopy),
         new("the registration of startup tasks", "they can run before the groups exist", static _ => StartOrder.RecognizesTasks),

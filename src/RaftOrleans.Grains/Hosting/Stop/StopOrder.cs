@@ -113,7 +113,8 @@ internal sealed partial class StopOrder(
                 IsCutOff = stages.IsCutOff,
                 TriesOnce = table?.GetType().Assembly == typeof(Silo).Assembly,
             };
-            foreach (StopPeer behind in StopRules.Correct.FindAwaited(phase, facts).Where(peer => peer.HasAnswered && logged.Add(peer.Name)))
+            IEnumerable<StopPeer> awaited = StopRules.Correct.FindAwaited(phase, facts);
+            foreach (StopPeer behind in awaited.Where(peer => peer.HasAnswered && logged.Add(peer.Name)))
             {
                 LogWaits(behind.Name);
             }

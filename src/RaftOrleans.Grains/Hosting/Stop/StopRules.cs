@@ -3,7 +3,7 @@ namespace RaftOrleans.Grains;
 /// <summary>The waits of an orderly stop, in order.</summary>
 internal enum StopPhase
 {
-    /// <summary>It deactivates its grains while it is active. When no silo is, Orleans registers no reminder and activates no grain.</summary>
+    /// <summary>It deactivates its grains while it is active. When no silo is, Orleans serves no reminder or grain call.</summary>
     FirstRound,
     OthersFirstRound,
     TurnToShutDown,
@@ -100,7 +100,7 @@ internal class StopRules
     private static bool IsGone(StopPeer peer) =>
         peer.Unanswered >= AnswerTimeout || (peer.IsSilent && (peer.HasHungUp || peer.Stage == StopStage.Running));
 
-    /// <summary>Silos that have waited for each other would write their status at once. Orleans retries a conflict only after seconds.</summary>
+    /// <summary>The silos would all write their status at once, and Orleans retries a conflict only after seconds.</summary>
     private static bool WaitsForTurn(SiloStatus next, StopFacts facts) =>
         facts is { Status: not SiloStatus.Dead, TriesOnce: false, IsCutOff: false }
         && facts.InPhase < SiloSteps.TurnToLeave.Limit

@@ -31,7 +31,7 @@ internal sealed class HomeDirectory(IGroupRecords records, SiloNodes nodes, ILoc
         return AddressOf(grainId, nodes.FindLink(group, node) is { IsPresent: true } link ? link.Address : await FindHomeAsync(key));
     }
 
-    /// <summary>Orleans forwards the call that has activated a node away from its home, and corrects the address that the caller has.</summary>
+    /// <summary>Orleans forwards the call that has activated a node away from its home, and corrects the caller's address.</summary>
     public async Task<GrainAddress?> Register(GrainAddress address)
     {
         // The node itself asks again until it has an answer.
@@ -45,7 +45,7 @@ internal sealed class HomeDirectory(IGroupRecords records, SiloNodes nodes, ILoc
 
     public Task UnregisterSilos(List<SiloAddress> siloAddresses) => Task.CompletedTask;
 
-    /// <remarks>A silo that shuts down keeps its nodes for a while. A silo that has restarted may still be listed with its earlier process.</remarks>
+    /// <remarks>A silo that shuts down keeps its nodes for a while. One that has restarted may be listed twice.</remarks>
     private async Task<SiloAddress?> FindHomeAsync(string key)
     {
         (string group, NodeId node) = GrainKeys.Parse(key);

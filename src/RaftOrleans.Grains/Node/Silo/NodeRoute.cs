@@ -2,7 +2,7 @@ using Orleans.Serialization;
 
 namespace RaftOrleans.Grains;
 
-/// <summary>Carries handshakes, probes, requests and relays to a node: on the link to its silo if there is one, and else as grain calls.</summary>
+/// <summary>Carries handshakes, probes, requests and relays to a node: on the link to its silo, or else as grain calls.</summary>
 /// <remarks>Orleans' connection may be dead or full while the link works.</remarks>
 internal readonly struct NodeRoute(IRaftNodeGrain grain, (LinkCalls Calls, SiloLink Link, string Key)? link = null)
 {
@@ -31,7 +31,8 @@ internal readonly struct NodeRoute(IRaftNodeGrain grain, (LinkCalls Calls, SiloL
             codec.SerializeToArray(await answer(codec.Deserialize<TCall>(bytes)!));
     }
 
-    public Task<Greeting> GreetAsync(Greeting greeting) => link is null ? grain.Greet(greeting) : CallAsync<Greeting, Greeting>(Greeting, greeting);
+    public Task<Greeting> GreetAsync(Greeting greeting) =>
+        link is null ? grain.Greet(greeting) : CallAsync<Greeting, Greeting>(Greeting, greeting);
 
     public Task<ProbeReply?> ProbeAsync(NodeId other) => link is null ? grain.Probe(other) : CallAsync<NodeId, ProbeReply?>(Probe, other);
 

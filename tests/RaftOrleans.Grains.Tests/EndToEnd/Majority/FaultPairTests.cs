@@ -1,12 +1,11 @@
 using Microsoft.Extensions.DependencyInjection;
-using RaftOrleans.Lab;
 using RaftOrleans.Testing;
 using Xunit.Abstractions;
 
 namespace RaftOrleans.Grains.Tests.EndToEnd.Majority;
 
 /// <summary>The eighth guarantee while two random faults are in force.</summary>
-/// <remarks><c>RAFT_LONG_TESTS=all</c> tries every pair of kinds on three silos and on five; <c>RAFT_FAULT_PAIRS=40-59</c> a part of them.</remarks>
+/// <remarks><c>RAFT_LONG_TESTS=all</c> tries every pair of kinds; <c>RAFT_FAULT_PAIRS=40-59</c> tries a part of them.</remarks>
 public sealed class FaultPairTests(ITestOutputHelper output)
 {
     private static readonly RaftTestFaults[] Kinds = [.. Enum.GetValues<RaftTestFaults>().Where(static kind => int.IsPow2((int)kind))];
@@ -61,7 +60,8 @@ public sealed class FaultPairTests(ITestOutputHelper output)
         await RequireServiceAsync(silos, homes);
     }
 
-    private static PlannedFault[] Draw(int silos, RaftTestFaults one, RaftTestFaults other) => Enumerable.Range(((int)one * 1_000) + (int)other, 1_000)
+    private static PlannedFault[] Draw(int silos, RaftTestFaults one, RaftTestFaults other) => Enumerable
+        .Range(((int)one * 1_000) + (int)other, 1_000)
         .Select(seed => new Testing.FaultPlan(seed, silos, one | other).DrawRound())
         .First(round => round.Select(static fault => fault.Kind).Order().SequenceEqual([one, other]));
 
@@ -88,7 +88,8 @@ public sealed class FaultPairTests(ITestOutputHelper output)
             {
                 // Orleans may have declared a silo dead meanwhile.
                 Assert.False(
-                    IsInMajority(silos, node.Silo, homes[node.Group]), $"{node.Group} on {node.Silo.Name}: {failure}\n{silos.Hosts.Describe()}");
+                    IsInMajority(silos, node.Silo, homes[node.Group]),
+                    $"{node.Group} on {node.Silo.Name}: {failure}\n{silos.Hosts.Describe()}");
             }
         }));
     }

@@ -100,7 +100,8 @@ public sealed class MajorityTests
 
         await Task.WhenAll(silos.Select(silo => silos.Hosts.UntilAsync(
             async () => (await silos.Hosts.HealthAsync(silo.Number, RaftHealthChecks.Cluster)).Description!.Contains(
-                "silos 'silo-0' and 'silo-1' is cut, so their grain calls to each other fail: repair it, or stop one", StringComparison.Ordinal),
+                "silos 'silo-0' and 'silo-1' is cut, so their grain calls to each other fail: repair it, or stop one",
+                StringComparison.Ordinal),
             $"{silo.Name} names the link")));
         await silos.StopAsync(silos[1]);
 
