@@ -29,7 +29,7 @@ public partial class LibraryManualTests
         string[] guarantees = Page("guarantees.md").Split("\n## ")[1..];
         string[] sources = [.. Repository.Files("tests", "*.cs").Select(File.ReadAllText)];
 
-        Assert.Equal(7, guarantees.Length);
+        Assert.Equal(8, guarantees.Length);
         Assert.All(guarantees, guarantee => Assert.Matches(TestName(), guarantee));
         string[] missing = [.. TestName().Matches(string.Concat(guarantees)).Where(test => !Exists(test)).Select(test => test.Value)];
         Assert.Empty(missing);

@@ -14,11 +14,14 @@ public sealed partial class FaultRunTests
     {
         await using RaftTestSilos silos = await RaftTestSilos.StartAsync(1, static silo => silo.AddRaftGrainStorageAsDefault());
         ConcurrentBag<string> answered = [];
+        int calls = 0;
 
         // The note is saved only when its grain is deactivated.
         RaftTestRunException failure = await Assert.ThrowsAsync<RaftTestRunException>(() => silos.RunUnderFaultsAsync(
             async (silo, random) =>
             {
+                // The kill meets at least this call, whose outcome is then unknown.
+                await (Interlocked.Increment(ref calls) == 1 ? new TaskCompletionSource().Task : Task.CompletedTask);
                 string key = $"{random.Next(20)}-{silo.Services.GetHashCode()}";
                 await silo.Grains.GetGrain<INoteGrain>(key).Set("saved");
                 LogHasty(silo.Services.GetRequiredService<ILogger<FaultRunTests>>(), key);
