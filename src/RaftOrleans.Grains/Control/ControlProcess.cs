@@ -146,7 +146,16 @@ internal sealed partial class ControlProcess : IControlProcess
 
     public Task StartAsync(NodeId node) => AskAsync(node, static grain => grain.Start());
 
-    public Task RenewAsync(NodeId node) => AskAsync(node, grain => GrainCall.InsistAsync(() => grain.Renew(node.Incarnation), isRepeatable: true));
+    public async Task RenewAsync(NodeId node)
+    {
+        if (Control.Record.Replacement is { IsInPlace: true, Repair: var repair } && repair.Node.Number == node.Number
+            && repair.From != repair.To)
+        {
+            await RetireAsync(repair.Node, repair.From);
+        }
+
+        await AskAsync(node, grain => GrainCall.InsistAsync(() => grain.Renew(node.Incarnation), isRepeatable: true));
+    }
 
     public Task RequestAsync(NodeId leader, LeaderRequest request) => AskAsync(leader, grain => grain.Request(request));
 
