@@ -21,6 +21,9 @@ internal sealed class RaftSilos(Workspace workspace, string name, Role role, Ele
             $"--Raft:ElectionTimeoutMax={election.Max}ms",
             $"--Raft:HeartbeatInterval={election.Heartbeat}ms",
         ];
+
+        // Founders need one unless they are on loopback.
+        string[] secret = MemberNetwork.Exists ? [$"--Raft:Secret={Guid.NewGuid():N}"] : [];
         await StartSilosAsync(role, silo =>
         [
             $"--Raft:Name={SiloTarget.NamePrefix}{silo}",
@@ -30,6 +33,7 @@ internal sealed class RaftSilos(Workspace workspace, string name, Role role, Ele
             $"--Raft:Port={Workspace.Ports.Next()}",
             "--Raft:GatewayPort=0",
             .. times,
+            .. secret,
             .. settings.Select(static setting => $"--{setting}"),
         ]);
         await UntilLedAsync();
