@@ -6,7 +6,6 @@ internal sealed class LoneSiloGuard(
     ISiloStatusOracle silos,
     ILocalSiloDetails silo,
     IGrainFactory grains,
-   
     [Clock] TimeProvider time)
     : ISiloPart
 {
