@@ -138,11 +138,12 @@ internal sealed class ClusterWithPast : IAsyncDisposable
         "all nodes have the entries of their groups");
 
     /// <summary>Founds a new cluster as the manual says, and checks its data.</summary>
-    public async Task ApplyAsync(RaftRecovery recovery)
+    public async Task ApplyAsync(RaftRecovery recovery, int survivor = 0)
     {
         _note(string.Join('\n', [.. recovery.Damages, .. recovery.Losses, .. recovery.Unused]));
         await recovery.ApplyAsync();
-        Directories.Skip(1).Append(Shared).OfType<string>().ToList().ForEach(directory => Directory.Move(directory, NewPath()));
+        Directories.Where((_, silo) => silo != survivor).Append(Shared).OfType<string>().ToList()
+            .ForEach(directory => Directory.Move(directory, NewPath()));
         await Silos.StartAsync();
         await CheckAsync();
     }

@@ -1,3 +1,4 @@
+using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
 using Xunit.Abstractions;
 
@@ -132,6 +133,10 @@ public sealed class PastTests(ITestOutputHelper output)
     {
         await using ClusterWithPast past = new(silos, seed, output.WriteLine);
         await past.LiveAsync();
+        await past.UntilAllIsStoredAsync();
+
+        // The others commit the last entries of its founder. The next test has the other outcome of a joint stop.
+        await past.Silos.StopAsync(silos - 1);
         await past.CopyAsync();
         await past.WriteAsync();
         await past.SnapshotAsync();
@@ -142,6 +147,29 @@ public sealed class PastTests(ITestOutputHelper output)
         Assert.Empty(recovery.Losses);
         Assert.DoesNotContain(recovery.Unused, static line => line.Contains("a later snapshot", StringComparison.Ordinal));
         await past.ApplyAsync(recovery);
+    }
+
+    /// <remarks>The files would be the same if that entry was committed, and copies from just before it were put back.</remarks>
+    [Theory]
+    [MemberData(nameof(Runs), new[] { 3 }, 1101)]
+    public async Task A_recovery_names_an_older_copy_whose_last_entry_the_founders_have_replaced(int silos, int seed)
+    {
+        await using ClusterWithPast past = new(silos, seed, output.WriteLine);
+        await past.LiveAsync();
+        await past.CopyAsync();
+        int last = Enumerable.Range(0, silos).MaxBy(silo => EndOfFounder(past.LastCopies[silo]));
+        (string older, int survivor) = (past.LastCopies[last], (last + 1) % silos);
+        await AppendUncommittedAsync(older, $"{ClusterView.Founders}/n{last + 1}");
+        await past.WriteAsync();
+        await past.SnapshotAsync();
+        await past.Silos.StopAsync();
+
+        RaftRecovery recovery = await RaftRecovery.PlanAsync([past.Directories[survivor], older]);
+
+        Assert.Empty(recovery.Losses);
+        Assert.Contains(recovery.Unused, line =>
+            line.Contains(older, StringComparison.Ordinal) && line.Contains("a later snapshot", StringComparison.Ordinal));
+        await past.ApplyAsync(recovery, survivor);
     }
 
     [Theory]
@@ -244,6 +272,27 @@ public sealed class PastTests(ITestOutputHelper output)
     private static Task<(string Path, byte[] Bytes)[]> CopyLogAsync(WriteAheadLog log) => log.AskAsync(live => live.Segments
         .Select(static segment => segment.Name).Append(LogEnd.Name)
         .Select(name => (Path.Combine(log.Path, name), log.Files.Read(name))).ToArray());
+
+    private static (long Term, long Index) EndOfFounder(string directory)
+    {
+        using DirectorySalvage files = new([directory], ReadableFile.OpenShared);
+        files.Read();
+        LogEntry last = files.OwnCopyOf(ClusterView.Founders)!.Runs[^1][^1];
+        return (last.Term, last.Index);
+    }
+
+    /// <summary>Leaves what a leader leaves that stops last: a repeated command that no follower has got.</summary>
+    private static async Task AppendUncommittedAsync(string directory, string node)
+    {
+        using WriteAheadLog log = WriteAheadLog.Open(directory);
+        FileNodeStorage disk = new(log, node);
+        IReadOnlyList<LogEntry> entries = (await disk.OpenAsync()).Entries;
+        LogEntry write = entries.Last(static entry => entry.Kind is EntryKind.Command or EntryKind.SessionCommand);
+        LogEntry[] added = [new(entries[^1].Index + 1, entries[^1].Term, entries[^1].Timestamp, write.Kind, write.Command)];
+        StorageBatch batch = new();
+        batch.Add(new StorageWrite(1, null, 0, [added]));
+        await disk.WriteAsync(batch);
+    }
 
     /// <returns>The silos that still run.</returns>
     private static async Task<int[]> LeaveOneBehindAsync(ClusterWithPast past)
