@@ -100,6 +100,6 @@ public partial class DocumentationTests
     private static partial Regex CodeAndAddresses();
 
     /// <summary>Links without a scheme: the path, which is empty within a page, and the anchor.</summary>
-    [GeneratedRegex(@"\]\(([^)#:\s]*)(?:#([^)]*))?\)")]
+    [GeneratedRegex(@"(?:\]\(|<a href="")([^)""#:\s]*)(?:#([^)""]*))?[)""]")]
     private static partial Regex Links();
 }
