@@ -128,6 +128,13 @@ public sealed class RaftLog
         int dropped = SegmentOf(FirstIndex);
         _segments.RemoveRange(0, dropped);
         _firstSegment += dropped;
+
+        // The first segment would keep hundreds of removed commands in memory, however large they are.
+        int slot = SlotOf(FirstIndex);
+        LogEntry[] rest = new LogEntry[_segments[0].Length];
+        _segments[0].AsSpan(slot).CopyTo(rest.AsSpan(slot));
+        _segments[0] = rest;
+
         int run = RunOf(FirstIndex);
         _termStarts.RemoveRange(0, run);
         _termStarts[0] = this[FirstIndex].Position;

@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using RaftOrleans.Consensus.Tests.Node;
 using static RaftOrleans.Consensus.Tests.Node.Ids;
 
@@ -8,6 +9,41 @@ public class RaftLogTests
 {
     /// <summary>Longer than one segment of the log.</summary>
     private const int Many = 1500;
+
+    [Theory]
+    [InlineData(3)]
+    [InlineData(512)]
+    [InlineData(600)]
+    public void A_compaction_frees_exactly_the_removed_entries(int removed)
+    {
+        RaftLog log = new();
+        WeakReference[] entries = [.. Enumerable.Range(1, 700).Select(Append)];
+
+        log.CompactTo(removed);
+        GC.Collect();
+
+        Assert.DoesNotContain(entries[..removed], static entry => entry.IsAlive);
+        Assert.All(Enumerable.Range(removed + 1, 700 - removed), index => Assert.Same(entries[index - 1].Target, log[index]));
+
+        [MethodImpl(MethodImplOptions.NoInlining)]
+        WeakReference Append(int index)
+        {
+            log.Append(new LogEntry(index, 1, default, EntryKind.Command, new byte[1]));
+            return new WeakReference(log[index]);
+        }
+    }
+
+    [Fact]
+    public void A_compaction_leaves_a_slice_in_flight_whole()
+    {
+        RaftLog log = new();
+        Enumerable.Range(1, 3).ToList().ForEach(index => log.Append(new LogEntry(index, 1, default, EntryKind.Command, new byte[1])));
+        ReadOnlyMemory<LogEntry> sent = log.Slice(1, 3);
+
+        log.CompactTo(2);
+
+        Assert.Equal([1, 2, 3], sent.ToArray().Select(static entry => entry.Index));
+    }
 
     [Fact]
     public void An_empty_log_ends_at_the_start()
