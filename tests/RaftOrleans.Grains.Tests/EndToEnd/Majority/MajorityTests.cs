@@ -3,6 +3,7 @@ using RaftOrleans.Consensus;
 using RaftOrleans.Grains.Tests.Providers;
 using RaftOrleans.Lab;
 using RaftOrleans.Testing;
+using static RaftOrleans.Grains.Tests.Providers.RandomFaultTests;
 
 namespace RaftOrleans.Grains.Tests.EndToEnd.Majority;
 
@@ -65,6 +66,41 @@ public sealed class MajorityTests
         await silos.RestartAsync(silos[2]);
 
         await DirectCalls.WriteAndReadAllAsync(silos);
+    }
+
+    [Fact]
+    public async Task After_a_restore_and_snapshots_a_restart_beside_a_cut_link_serves_data_and_locks()
+    {
+        await using RaftTestSilos silos = await RaftTestSilos.StartAsync(3, static silo =>
+        {
+            DirectCalls.AddTo(silo);
+            silo.Services.AddRaftLocks();
+        });
+        (IRaftBackup backups, string file) = (silos[0].Services.GetRequiredService<IRaftBackup>(), silos.Hosts.PathOf("all.backup"));
+        await TallyOn(silos[0]).SendAsync(new Count(1));
+        await backups.SaveAsync(file);
+        await TallyOn(silos[0]).SendAsync(new Count(2));
+        await backups.RestoreAsync(file, new RestoreOptions { Replace = true });
+        await TallyOn(silos[0]).SendAsync(new Count(3));
+        await silos.WaitUntilHealthyAsync();
+        await Task.WhenAll(silos.SelectMany(static silo => silo.Services.GetRequiredService<SiloNodes>().All)
+            .Where(static node => node.Core is not null).Select(static node => node.Calls.TakeSnapshot()));
+        silos.Cut([silos[0]], [silos[1]]);
+
+        await silos.RestartAsync(silos[2]);
+
+        long token = 0;
+        foreach (RaftTestSilo silo in silos)
+        {
+            Assert.Equal([1, 3], (await TallyOn(silo).AskAsync(new WhatIsCounted())).Order());
+            await using IRaftLockHandle held = await silo.Services.GetRequiredService<IRaftLocks>().AcquireAsync("door");
+            Assert.InRange(held.Token, token + 1, long.MaxValue);
+            token = held.Token;
+        }
+
+        await DirectCalls.WriteAndReadAllAsync(silos);
+
+        static IRaftGroup<Tallies> TallyOn(RaftTestSilo silo) => silo.Services.GetRequiredService<IRaftGroup<Tallies>>();
     }
 
     [Fact]
