@@ -52,10 +52,13 @@ internal sealed class LocalSilo(
     /// <inheritdoc cref="ISiloPost.DropNode"/>
     public async Task DropAsync(string group, NodeId node)
     {
-        string key = GrainKeys.Of(group, node);
-        await (nodes.Find(key)?.RetireAsync(node.Incarnation) ?? Task.CompletedTask);
-        await (services.GetService<FileDisks>()?.DropAsync(key, node.Incarnation) ?? Task.CompletedTask);
+        await RetireAsync(group, node);
+        await (services.GetService<FileDisks>()?.DropAsync(GrainKeys.Of(group, node), node.Incarnation) ?? Task.CompletedTask);
     }
+
+    /// <inheritdoc cref="ISiloPost.RetireNode"/>
+    public Task RetireAsync(string group, NodeId node) =>
+        nodes.Find(GrainKeys.Of(group, node))?.RetireAsync(node.Incarnation) ?? Task.CompletedTask;
 
     /// <inheritdoc cref="ISiloPost.RepairSeat"/>
     public async Task RepairSeatAsync(NodeRepair repair)

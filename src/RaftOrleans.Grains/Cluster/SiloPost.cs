@@ -58,8 +58,7 @@ internal sealed class SiloPost(
 
     public Task DropNode(string group, NodeId node) => Task.Run(() => local.DropAsync(group, node));
 
-    public Task RetireNode(string group, NodeId node) =>
-        Task.Run(() => nodes.Find(GrainKeys.Of(group, node))?.RetireAsync(node.Incarnation) ?? Task.CompletedTask);
+    public Task RetireNode(string group, NodeId node) => Task.Run(() => local.RetireAsync(group, node));
 
     public Task<int?> Covers(string node, long life, long index, long term, long? fingerprint) => Task.Run(async () =>
         nodes.Find(node) is { } leader ? (int?)await leader.CoversAsync(new(life, new(index, term), fingerprint)) : null);

@@ -13,7 +13,7 @@ internal sealed class SiloRoute(ISiloPost post, SiloAddress self)
     public void Use(DirectConnection? direct) => Interlocked.Exchange(ref _direct, direct)?.Close();
 
     /// <param name="isAlsoCall">Whether to try both ways, because either may be stuck.</param>
-    public void Beat(bool hearsReceiver, int slowdown, bool isAlsoCall = false)
+    public void Beat(bool hearsReceiver, int slowdown, bool isAlsoCall)
     {
         if (_direct?.TrySendBeat(hearsReceiver, slowdown) != true || isAlsoCall)
         {
