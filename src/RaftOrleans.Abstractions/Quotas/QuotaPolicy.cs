@@ -62,6 +62,9 @@ internal readonly record struct QuotaPolicy(long Budget, long Used)
     /// <summary>A silo that starts holds each state twice, as a snapshot and as its content, and a log of up to a quarter of it.</summary>
     public static long BudgetOf(long memory) => (long)((memory - Math.Min(LogBytes, memory / 4)) * 0.45);
 
+    /// <summary>Lets the logs of four groups, with their trailing entries, fit into the quarter that a small heap has for them.</summary>
+    public static long MaxSnapshotBytesOf(long memory) => memory / 4 < LogBytes ? memory / 20 : long.MaxValue;
+
     /// <summary>The memory for the states after a restore. A backup of states that have just passed their quota must fit.</summary>
     /// <param name="granted">The memory that the settings allow some of the states, whatever the budget.</param>
     public static long RestoreLimitOf(long memory, double granted) => (long)Math.Min((1.2 * BudgetOf(memory)) + granted, 0.9 * memory);

@@ -18,6 +18,9 @@ public partial class RaftNode
     /// <summary>Why the node cannot write its state, or cannot read the leader's; null if it can. It continues, and tries again.</summary>
     internal string? SnapshotFailure => _reading.Failure ?? _writing.Failure ?? _copy?.Failure;
 
+    /// <summary>Lowers <see cref="RaftOptions.SnapshotBytes"/> where memory is short. A quarter of it may trail a snapshot.</summary>
+    internal long MaxSnapshotBytes { get; init; } = long.MaxValue;
+
     private long AppliedSinceSnapshot => LastApplied - (_snapshot?.Last.Index ?? 0);
 
     /// <summary>Takes a snapshot of the applied state and compacts the log; does nothing if there is one already.</summary>
@@ -77,7 +80,7 @@ public partial class RaftNode
 
         long applied = AppliedSinceSnapshot;
         bool isLong = (_options.SnapshotEntries > 0 && applied >= _options.SnapshotEntries)
-            || (_options.SnapshotBytes > 0 && _bytesSinceSnapshot >= _options.SnapshotBytes);
+            || (_options.SnapshotBytes > 0 && _bytesSinceSnapshot >= Math.Min(_options.SnapshotBytes, MaxSnapshotBytes));
         isLong = Home is { } home
             ? isLong || LogBytesSinceSnapshot >= home.LogBytes || HasShrunk
             : isLong && IsWorthASnapshot() && !(_lends && _now < _restUntil);
@@ -178,7 +181,7 @@ public partial class RaftNode
     private void Compact(long trailing)
     {
         long index = _snapshot!.Last.Index;
-        long bytes = 0, maxBytes = _options.SnapshotTrailingBytes;
+        long bytes = 0, maxBytes = Math.Min(_options.SnapshotTrailingBytes, MaxSnapshotBytes / 4);
         if (_state.Machine is DocumentStore)
         {
             // More would cost a follower more than the snapshot does, and keep cleared states on the disk of an idle group for ever.

@@ -26,6 +26,9 @@ internal sealed record NodeEnvironment(
     /// <summary>See <see cref="RaftNode.ChecksMemory"/>.</summary>
     public bool ChecksMemory { get; init; }
 
+    /// <summary>See <see cref="RaftNode.MaxSnapshotBytes"/>.</summary>
+    public long MaxSnapshotBytes { get; init; } = long.MaxValue;
+
     /// <summary>See <see cref="RaftNode.FindLack"/>.</summary>
     public Func<long, string?>? FindLack { get; init; }
 

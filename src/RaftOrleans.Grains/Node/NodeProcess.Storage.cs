@@ -56,6 +56,7 @@ internal sealed partial class NodeProcess
             {
                 IsTracing = true,
                 ChecksMemory = environment.ChecksMemory,
+                MaxSnapshotBytes = environment.MaxSnapshotBytes,
                 FindLack = environment.FindLack,
             };
             RaftNode core = state is { Snapshot: null, Entries.Count: 0 } ? Build() : await BackgroundWork.StartAsync(state.Snapshot?.EstimatedBytes ?? 0, Build);

@@ -200,6 +200,7 @@ internal sealed partial class NodeServer : INodeSurroundings<NodeConfiguration?>
         {
             Probe = ProbeAsync,
             ChecksMemory = HasHome,
+            MaxSnapshotBytes = QuotaPolicy.MaxSnapshotBytesOf(_options.MemoryBytes),
             FindLack = findLack is null ? null : bytes => findLack(_group, bytes),
         };
         network.Beneath = NodeUplink.Of(group.Network, group.Layout);

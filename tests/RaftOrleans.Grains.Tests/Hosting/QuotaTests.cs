@@ -12,6 +12,25 @@ public sealed class QuotaTests
 {
     private const int Value = 20_000;
 
+    [Theory]
+    [InlineData(20 << 20, true)]
+    [InlineData(1 << 30, false)]
+    public async Task Only_a_small_heap_shortens_the_log(long memory, bool isShortened)
+    {
+        const int writes = 150;
+        using TemporaryDirectory directory = new();
+        using IHost host = await StartAsync(directory, quota: null, memory);
+        GrainState<List<string>> state = new([new string('x', Value)]);
+        for (int write = 0; write < writes; write++)
+        {
+            await StorageOf(host).WriteStateAsync("s", Key(0), state);
+        }
+
+        NodeServer node = host.Get<SiloNodes>().All.Single(static one => FileDisks.IsOfStorage(one.Group));
+        Assert.Equal(isShortened, node.Core!.Snapshot is not null);
+        await host.StopAsync();
+    }
+
     [Fact]
     public async Task A_quota_rejects_growth_only_and_a_setting_changes_it()
     {
