@@ -31,9 +31,12 @@ internal static class ReferenceRules
         ["Browser"] = ["Dashboard"],
         ["Silo"] = ["Lab", "RocksDb", "Grains", "Web"],
 
+        // Only the console may reference it, so that host, browser and the tests of users do not carry it.
+        ["Search"] = ["Simulation"],
+
         // The console speaks REST, also to a silo: then it runs the API itself. It reads data directories without a host, and runs scenarios on a
         // silo of its own.
-        ["Client"] = ["Lab", "RocksDb", "Grains", "Web"],
+        ["Client"] = ["Lab", "Search", "RocksDb", "Grains", "Web"],
     };
 
     private static readonly string[] MayUseOrleans = ["Grains", "Testing", "Silo", "Client"];

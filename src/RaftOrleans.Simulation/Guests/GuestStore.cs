@@ -5,7 +5,7 @@ namespace RaftOrleans.Simulation;
 /// <summary>
 /// The keys and values of a node of the user, as its log tells them. An entry may hold anything; one that is no command of the store changes nothing.
 /// </summary>
-internal sealed class GuestStore : IStateMachine
+internal sealed class GuestStore : IWatchedMachine
 {
     private readonly KeyValueStore _store = new();
 

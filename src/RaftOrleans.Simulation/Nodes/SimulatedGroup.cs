@@ -81,7 +81,7 @@ public sealed partial class SimulatedGroup : IDurableLogs
     internal SimulatedWatch Watch { get; }
 
     /// <summary>Null unless its nodes can have stores.</summary>
-    internal StoreChecks? StoreChecks { get; set; }
+    internal IStoreChecks? StoreChecks { get; set; }
 
     /// <summary>Whether the nodes are to trace.</summary>
     internal bool IsTracing => Tracer is not null || Recorder is not null;

@@ -48,7 +48,7 @@ public sealed record SimulatedGroupSettings
     internal Func<ISiloDisk> NewDisk { get; init; } = static () => new SimulatedLog();
 
     /// <summary>Makes the directory of a node that is a silo of its own, in a group of documents with stores; otherwise null.</summary>
-    internal Func<SimulatedStores>? NewDirectory { get; init; }
+    internal Func<IStoreDirectory>? NewDirectory { get; init; }
 
     /// <summary>
     /// Gives the node of the user for each start of a process; null for the nodes of this project. The key-value store is what they replicate.

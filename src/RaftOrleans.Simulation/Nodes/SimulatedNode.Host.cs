@@ -7,13 +7,13 @@ public sealed partial class SimulatedNode
     internal static bool IsOfCode(Exception error) => error is InvalidOperationException or ArgumentException or IndexOutOfRangeException
         or NullReferenceException or KeyNotFoundException or FormatException or ArithmeticException or InvalidDataException;
 
-    /// <summary>Whether a state machine is one of this project that watches a class of the user, or stands in for one. A test then judges its states.</summary>
-    private static bool IsWatched(IStateMachine machine) => TypeOf(machine).Assembly == typeof(SimulatedNode).Assembly;
+    private static bool IsWatched(IStateMachine machine) => Unwrap(machine) is IWatchedMachine;
 
     /// <summary>Whether a state machine may throw anything.</summary>
-    private static bool IsOfApplication(IStateMachine machine) => !IsWatched(machine) && TypeOf(machine).Assembly != typeof(RaftNode).Assembly;
+    private static bool IsOfApplication(IStateMachine machine) =>
+        !IsWatched(machine) && Unwrap(machine).GetType().Assembly != typeof(RaftNode).Assembly;
 
-    private static Type TypeOf(IStateMachine machine) => (machine is TimedMachine timed ? timed.Inner : machine).GetType();
+    private static IStateMachine Unwrap(IStateMachine machine) => machine is TimedMachine timed ? timed.Inner : machine;
 
     private sealed partial class Host(SimulatedNode server) : NodeHost(server._clock, server._group.Settings.Host)
     {
@@ -138,7 +138,8 @@ public sealed partial class SimulatedNode
         protected override void Lost(Message message, string why) => server.NoteLost(message, why);
 
         protected override bool IsOfNode(Exception error) =>
-            IsOfCode(error) || error is NewerVersionException || (HasStores && EngineDisk.IsOfStore(error)) || (Core is { } core && IsOfApplication(core.StateMachine));
+            IsOfCode(error) || error is NewerVersionException || (HasStores && IStoreDisk.IsOfStore(error))
+            || (Core is { } core && IsOfApplication(core.StateMachine));
 
         /// <summary>Does something after the time that long work takes, unless the process has ended.</summary>
         private void InThisLife(Action work)
@@ -158,7 +159,7 @@ public sealed partial class SimulatedNode
         {
             FailureSource source = isDisk ? FailureSource.Surroundings : FailureSource.Code;
             NodeStop stop = NodeFailure.Of(error, source).Stop;
-            if (HasStores && EngineDisk.IsOfStore(error))
+            if (HasStores && IStoreDisk.IsOfStore(error))
             {
                 server.StopForStore(error);
             }

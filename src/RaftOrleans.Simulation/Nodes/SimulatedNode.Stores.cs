@@ -4,10 +4,10 @@ namespace RaftOrleans.Simulation;
 public sealed partial class SimulatedNode
 {
     /// <summary>The directory of its silo; null in a run without stores.</summary>
-    internal SimulatedStores? Stores { get; set; }
+    internal IStoreDirectory? Stores { get; set; }
 
     /// <summary>Its disk in that directory; null before it has started there.</summary>
-    internal EngineDisk? Stored { get; private set; }
+    internal IStoreDisk? Stored { get; private set; }
 
     /// <summary>Whether no other node shares its process and directory.</summary>
     private bool IsSilo => _group.Settings.NewDirectory is not null;
@@ -36,17 +36,13 @@ public sealed partial class SimulatedNode
             return _disk.Durable;
         }
 
-        if (Stored is null)
-        {
-            directory.Disks.Add(Stored = new EngineDisk(directory, _disk, _group.StoreChecks!));
-        }
-
+        Stored ??= directory.AddDisk(_disk, _group.StoreChecks!);
         try
         {
             directory.Follow(isUp: true);
             return Stored.Open(StopForStore);
         }
-        catch (Exception error) when (EngineDisk.IsOfStore(error))
+        catch (Exception error) when (IStoreDisk.IsOfStore(error))
         {
             StopForStore(error);
             return null;

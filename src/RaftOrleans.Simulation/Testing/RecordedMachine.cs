@@ -4,7 +4,7 @@ namespace RaftOrleans.Simulation;
 
 /// <summary>Repeats what the class of an application did in a recorded run.</summary>
 /// <param name="countStart">Gives the number of the node's start, at its first command or snapshot.</param>
-internal sealed class RecordedMachine(RecordedAnswers answers, Func<int> countStart) : IStateMachine
+internal sealed class RecordedMachine(RecordedAnswers answers, Func<int> countStart) : IWatchedMachine
 {
     private const string Left = "this run has left the one that was recorded, and this program lacks the class that could answer";
     private const string LeftState = $$"""{"unknown":"{{Left}}"}""";

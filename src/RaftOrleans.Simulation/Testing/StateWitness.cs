@@ -159,7 +159,7 @@ internal sealed class StateWitness<TState>(Func<TState, bool>? invariant)
 }
 
 /// <summary>The state machine of a node, which tells the witness what it applies.</summary>
-internal sealed class WitnessedMachine<TState> : IStateMachine
+internal sealed class WitnessedMachine<TState> : IWatchedMachine
     where TState : class, new()
 {
     private readonly TypedMachine<TState> _machine = new();

@@ -5,7 +5,7 @@ namespace RaftOrleans.Simulation;
 
 /// <summary>The stores of one data directory. Each process on it chooses an engine, and runs the library's <see cref="StateStores"/>.</summary>
 [SuppressMessage("Design", "CA1001", Justification = "Files in memory need no end.")]
-internal sealed class SimulatedStores
+internal sealed class SimulatedStores : IStoreDirectory
 {
     private static readonly TimeSpan UsualLatency = TimeSpan.FromMicroseconds(200);
 
@@ -41,7 +41,6 @@ internal sealed class SimulatedStores
     /// <summary>Those of nodes, and those that are set aside.</summary>
     public List<EngineDisk> Disks { get; } = [];
 
-    /// <summary>The time of all calls of the engine so far.</summary>
     public TimeSpan Clock { get; private set; }
 
     /// <summary>Added to the maximum time of a call of the engine.</summary>
@@ -52,7 +51,13 @@ internal sealed class SimulatedStores
     /// <exception cref="IOException">No process runs.</exception>
     public StateStores Running => _stores ?? throw new IOException("the process has ended");
 
-    /// <summary>Starts a process, or lets it crash.</summary>
+    public IStoreDisk AddDisk(SimulatedDisk disk, IStoreChecks checks)
+    {
+        EngineDisk added = new(this, disk, (StoreChecks)checks);
+        Disks.Add(added);
+        return added;
+    }
+
     public void Follow(bool isUp)
     {
         if (isUp && _stores is null)
@@ -94,7 +99,6 @@ internal sealed class SimulatedStores
         return home;
     }
 
-    /// <summary>Runs work that a silo does outside the turns of its nodes. Only such work may call the engine.</summary>
     public T Beside<T>(Func<T> work)
     {
         _besides++;
@@ -108,7 +112,6 @@ internal sealed class SimulatedStores
         }
     }
 
-    /// <returns>How long the engine has taken for it.</returns>
     public TimeSpan Beside(Action work)
     {
         TimeSpan began = Clock;
@@ -119,7 +122,6 @@ internal sealed class SimulatedStores
         });
     }
 
-    /// <summary>How long a save waits for the engine before it writes.</summary>
     public TimeSpan DrawWait() => _random.NextTime(TimeSpan.Zero, 8 * (UsualLatency + Slowness));
 
     /// <summary>Sweeps as if the process were idle for long. Only the stores that disks name may be left.</summary>

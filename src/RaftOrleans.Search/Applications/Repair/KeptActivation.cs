@@ -66,7 +66,7 @@ internal sealed class KeptActivation : INodeSurroundings<GroupRecord>
     public Task SeedAsync(RestoreMark mark, Snapshot snapshot) => Life.SeedAsync(mark, () => Server.Core?.Log.LastIndex > 0, async () =>
     {
         await ClaimDiskAsync();
-        if (RestoreMark.SeedOf(Server.Stored?.Read() ?? Server.Durable, snapshot) is { HardState: { } hardState })
+        if (RestoreMark.SeedOf(((EngineDisk?)Server.Stored)?.Read() ?? Server.Durable, snapshot) is { HardState: { } hardState })
         {
             _run.Note($"{Server.Id} of group '{_group.Name}' is seeded");
             _node.History.Group.Seed(Server.Id, hardState, snapshot);
@@ -162,7 +162,7 @@ internal sealed class KeptActivation : INodeSurroundings<GroupRecord>
 
     /// <summary>In every fourth run no member gives its state, as in a cluster with an earlier program.</summary>
     public IRefillSite? NewRefillSite() =>
-        Server.Stored is { } disk && _run.Plan.Seed % 4 != 0 ? new KeptRefill(_group, this, Life.Member!, disk) : null;
+        Server.Stored is EngineDisk disk && _run.Plan.Seed % 4 != 0 ? new KeptRefill(_group, this, Life.Member!, disk) : null;
 
     public Task OnReadyAsync() => Task.CompletedTask;
 

@@ -144,7 +144,7 @@ internal sealed class KeptGroup
 
     /// <summary>The same as the silo reads it, with the documents from its own store.</summary>
     public PersistentState ReadDisk(NodeId member, KeptSilo silo) =>
-        (NodesOn(silo).FirstOrDefault(node => !node.IsDiskLost && node.Server.Id == member)?.Server.Stored
+        (NodesOn(silo).FirstOrDefault(node => !node.IsDiskLost && node.Server.Id == member)?.Server.Stored as EngineDisk
             ?? _earlier.Find(one => one.Former == new FormerMember(member, silo.Name)).Files)?.Read() ?? DiskOf(member, silo);
 
     /// <summary>A silo deletes the disk of a former member.</summary>

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Simulation;
 
 /// <summary>The promises of a group whose nodes can have stores. A copy in memory applies each entry too, and all snapshots must have its bytes.</summary>
-internal sealed class StoreChecks(ApplicationWorld run, RaftOptions options)
+internal sealed class StoreChecks(ApplicationWorld run, RaftOptions options) : IStoreChecks
 {
     public const string SameBytes = "same bytes";
     public const string WholeStart = "whole start";

@@ -125,7 +125,7 @@ internal sealed class OverloadWorkload : ApplicationWorkload
     }
 
     /// <summary>A state machine without a state.</summary>
-    internal sealed class Sink : IStateMachine
+    internal sealed class Sink : IWatchedMachine
     {
         public ReadOnlyMemory<byte> Apply(long index, ReadOnlyMemory<byte> command) => default;
 

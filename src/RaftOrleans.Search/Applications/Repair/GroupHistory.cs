@@ -61,7 +61,7 @@ internal sealed class GroupHistory
     }
 
     /// <summary>Answers correctly, but its state looks different when copies are compared. The flaw stays with one member, also across restarts.</summary>
-    private sealed class FlawedMachine(IStateMachine machine, Func<bool> isFlawed) : IComparableStateMachine
+    private sealed class FlawedMachine(IStateMachine machine, Func<bool> isFlawed) : IComparableStateMachine, IWatchedMachine
     {
         public ReadOnlyMemory<byte> Apply(long index, ReadOnlyMemory<byte> command) => machine.Apply(index, command);
 

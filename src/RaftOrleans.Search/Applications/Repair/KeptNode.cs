@@ -134,7 +134,7 @@ internal sealed class KeptNode(KeptCluster cluster, KeptGroup group, GroupHistor
     {
         if (Home is not null && !IsDiskLost && Server.Durable is { LastIndex: > 0 } or { Snapshot: not null })
         {
-            group.SetAside(new FormerMember(Server.Id, Home.Name), Server.Durable, Server.Stored);
+            group.SetAside(new FormerMember(Server.Id, Home.Name), Server.Durable, (EngineDisk?)Server.Stored);
         }
 
         Server.GiveUpStores();

@@ -148,7 +148,7 @@ internal sealed class SimulatedBackupCalls(KeptCluster cluster, SimulatedProcess
             {
                 return Beside(work);
             }
-            catch (Exception failure) when (EngineDisk.IsOfStore(failure))
+            catch (Exception failure) when (IStoreDisk.IsOfStore(failure))
             {
                 throw Unavailable(failure);
             }

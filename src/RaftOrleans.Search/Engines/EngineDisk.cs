@@ -3,14 +3,13 @@ using RaftOrleans.Storage;
 namespace RaftOrleans.Simulation;
 
 /// <summary>Does for a simulated disk what <see cref="FileNodeStorage"/> does in a silo: the documents go to a store, and the disk only names that.</summary>
-internal sealed class EngineDisk(SimulatedStores directory, SimulatedDisk disk, StoreChecks checks)
+internal sealed class EngineDisk(SimulatedStores directory, SimulatedDisk disk, StoreChecks checks) : IStoreDisk
 {
     /// <summary>The snapshots of this life that are saved, each with the content of its file.</summary>
     private readonly List<(Snapshot Snapshot, Snapshot File)> _saved = [];
     private Action<Exception>? _failed;
     private string? _harmed;
 
-    /// <summary>That of the node's latest life; null with the memory engine.</summary>
     public StateHome? Home { get; private set; }
 
     public bool IsSetAside { get; set; }
@@ -24,16 +23,11 @@ internal sealed class EngineDisk(SimulatedStores directory, SimulatedDisk disk, 
     /// <summary>Whether its node depends on a store that a fault has made useless.</summary>
     public bool HasDamage => !IsSetAside && _harmed is not null && Store == _harmed && (directory.Engine.IsDamaged(_harmed) || TryCopy(disk.Durable) is null);
 
-    /// <summary>What a tool reads from a copy of the directory. Without its store, a disk has no data.</summary>
     public PersistentState Durable => disk.Durable is var content && TryCopy(content) is { } copy ? copy : PersistentState.Empty with { HardState = content.HardState };
 
     /// <summary>Its content without the snapshot.</summary>
     public PersistentState Log => disk.Durable with { Snapshot = null };
 
-    public static bool IsOfStore(Exception error) => error is IOException or StorageDamagedException;
-
-    /// <summary>Begins a life of the node, and moves its state to the engine of the process.</summary>
-    /// <param name="failed">Ends that life.</param>
     public PersistentState Open(Action<Exception>? failed) => directory.Beside(() =>
     {
         StateHome? home = Home = directory.NewHome();
@@ -57,7 +51,6 @@ internal sealed class EngineDisk(SimulatedStores directory, SimulatedDisk disk, 
         }
     });
 
-    /// <summary>The life has ended.</summary>
     public void Close()
     {
         _failed = null;
@@ -67,7 +60,6 @@ internal sealed class EngineDisk(SimulatedStores directory, SimulatedDisk disk, 
     /// <summary>Ends the life of the node, if it runs.</summary>
     public void Fail(Exception error) => _failed?.Invoke(error);
 
-    /// <summary>The content of a snapshot's file, which a write may then contain.</summary>
     public Snapshot FileOf(Snapshot snapshot)
     {
         Snapshot file = Home is { IsOpen: true } home ? home.Save(snapshot, static reference => reference) : snapshot.With(snapshot.ToBytes());
@@ -75,10 +67,8 @@ internal sealed class EngineDisk(SimulatedStores directory, SimulatedDisk disk, 
         return file;
     }
 
-    /// <summary>Saves a snapshot beside the log.</summary>
     public void Prepare(Snapshot snapshot) => _saved.Add((snapshot, FileOf(snapshot)));
 
-    /// <summary>A write as it reaches the disk.</summary>
     public StorageWrite WithFile(StorageWrite write) =>
         write.Snapshot is null ? write : write with { Snapshot = _saved.FindLast(one => one.Snapshot == write.Snapshot).File ?? FileOf(write.Snapshot) };
 
@@ -100,7 +90,6 @@ internal sealed class EngineDisk(SimulatedStores directory, SimulatedDisk disk, 
         }
     }
 
-    /// <summary>The node has stopped, or has not started, because of its store.</summary>
     public void RequireCause(Exception error) => checks.Run.Require(
         error is IOException || _harmed is not null,
         StoreChecks.TrueDamage,
