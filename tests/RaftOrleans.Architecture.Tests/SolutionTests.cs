@@ -1,3 +1,5 @@
+using System.Xml.Linq;
+
 namespace RaftOrleans.Architecture.Tests;
 
 /// <summary>Lists that have to be kept in step by hand.</summary>
@@ -12,5 +14,19 @@ public class SolutionTests
             .Where(project => !solution.Contains(Path.GetFileName(project), StringComparison.Ordinal));
 
         Assert.Equal(Repository.Files(Path.Combine("samples", "Aspire"), "*.csproj"), missing);
+    }
+
+    /// <summary>The stage of the quick tests leaves them out, so they would never run.</summary>
+    [Fact]
+    public void Every_project_with_slow_tests_has_a_stage_in_CI()
+    {
+        string script = File.ReadAllText(Path.Combine(Repository.Top, ".ci", "run"));
+        string[] marks = ["Trait(\"Category\", \"Slow\")", new XElement("TestCategory", "Slow").ToString()];
+        string[] projects = [.. Repository.Files("tests", "*.cs*")
+            .Where(file => marks.Any(File.ReadAllText(file).Contains))
+            .Select(static file => Repository.Relative(file).Split('/')[1]).Distinct()];
+
+        Assert.NotEmpty(projects);
+        Assert.All(projects, project => Assert.Contains($"dotnet test tests/{project}", script, StringComparison.Ordinal));
     }
 }

@@ -6,6 +6,7 @@ using RaftOrleans.Testing;
 
 namespace RaftOrleans.Grains.Tests.Backup;
 
+[Trait("Category", "Slow")]
 public sealed class BackupScheduleTests
 {
     [Fact]

@@ -1,5 +1,6 @@
 namespace RaftOrleans.Grains.Tests.Backup;
 
+[Trait("Category", "Slow")]
 public sealed class BackupTimesTests
 {
     private static readonly DateTimeOffset Started = DateTimeOffset.UnixEpoch;

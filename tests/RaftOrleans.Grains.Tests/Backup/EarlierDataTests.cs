@@ -5,6 +5,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Backup;
 
 /// <summary>Nothing goes before its successor is safe.</summary>
+[Trait("Category", "Slow")]
 public sealed class EarlierDataTests
 {
     [Fact]

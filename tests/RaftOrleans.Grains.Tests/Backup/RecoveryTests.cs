@@ -6,6 +6,7 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Backup;
 
+[Trait("Category", "Slow")]
 public sealed class RecoveryTests : IDisposable
 {
     private readonly TemporaryDirectory _directory = new();

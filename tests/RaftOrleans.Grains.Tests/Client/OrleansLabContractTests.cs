@@ -3,28 +3,32 @@ using RaftOrleans.Lab.Contract;
 namespace RaftOrleans.Grains.Tests.Labs;
 
 [Collection(nameof(GroupContractSilo))]
-[Trait("Category", "Quick")]
 public sealed class OneSiloGroupContractTests(OneSilo silo) : GroupContract(silo.World);
 
 [Collection(nameof(FaultContractSilo))]
-[Trait("Category", "Quick")]
 public sealed class OneSiloFaultContractTests(OneSilo silo) : FaultContract(silo.World);
 
 [Collection(nameof(ContractSilos))]
+[Trait("Category", "Slow")]
 public sealed class ThreeSilosGroupContractTests(ThreeSilos silos) : GroupContract(silos.World);
 
 [Collection(nameof(ContractSilos))]
+[Trait("Category", "Slow")]
 public sealed class ThreeSilosFaultContractTests(ThreeSilos silos) : FaultContract(silos.World with { AreAllStepsTold = false });
 
 [Collection(nameof(SilosFromOutside))]
+[Trait("Category", "Slow")]
 public sealed class GatewayGroupContractTests(SilosFromOutside silos) : GroupContract(silos.WorldOf(silos.Cluster.ClientLab));
 
 [Collection(nameof(SilosFromOutside))]
+[Trait("Category", "Slow")]
 public sealed class GatewayFaultContractTests(SilosFromOutside silos)
     : FaultContract(silos.WorldOf(silos.Cluster.ClientLab) with { AreStepsTold = false });
 
 [Collection(nameof(SiloOnFiles))]
+[Trait("Category", "Slow")]
 public sealed class FilesGroupContractTests(SiloOnFiles silo) : GroupContract(silo.World);
 
 [Collection(nameof(SiloOnFiles))]
+[Trait("Category", "Slow")]
 public sealed class FilesFaultContractTests(SiloOnFiles silo) : FaultContract(silo.World);

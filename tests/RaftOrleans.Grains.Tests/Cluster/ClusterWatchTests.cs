@@ -3,6 +3,7 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Cluster;
 
+[Trait("Category", "Slow")]
 public sealed class ClusterWatchTests
 {
     [Fact]

@@ -7,6 +7,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Cluster;
 
 /// <summary>An operator who only starts and stops processes, and believes what health says.</summary>
+[Trait("Category", "Slow")]
 public sealed class SelfRepairTests
 {
     [Fact]

@@ -3,6 +3,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Cluster;
 
 /// <summary>Real silos whose programs claim different ranges of versions.</summary>
+[Trait("Category", "Slow")]
 public sealed class UpgradeTests
 {
     private static readonly VersionRange Old = new(1, 1), New = new(1, 2), Later = new(3, 3);

@@ -2,6 +2,7 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Labs;
 
+[Trait("Category", "Slow")]
 public sealed class GrainCallTests
 {
     [Fact]

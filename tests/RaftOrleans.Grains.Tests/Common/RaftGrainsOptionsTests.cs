@@ -1,5 +1,6 @@
 namespace RaftOrleans.Grains.Tests.Silos;
 
+[Trait("Category", "Slow")]
 public class RaftGrainsOptionsTests
 {
     [Fact]

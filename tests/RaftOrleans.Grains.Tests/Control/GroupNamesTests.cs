@@ -2,7 +2,6 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Silos;
 
-[Trait("Category", "Quick")]
 public class GroupNamesTests
 {
     private readonly FaultyStorage _storage = new() { IsPrompt = true };

@@ -6,7 +6,6 @@ using RaftOrleans.Simulation;
 namespace RaftOrleans.Grains.Tests.Labs;
 
 [Collection(nameof(ThreeSilos))]
-[Trait("Category", "Quick")]
 public class RecreationTests(ThreeSilos silos)
 {
     [Fact]

@@ -3,6 +3,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace RaftOrleans.Grains.Tests.Storage;
 
+[Trait("Category", "Slow")]
 public sealed class DataDirectoryTests
 {
     [Theory]

@@ -6,6 +6,7 @@ using RaftOrleans.Grains.Tests.Typed;
 
 namespace RaftOrleans.Grains.Tests.Hosting;
 
+[Trait("Category", "Slow")]
 public sealed class GroupFitTests
 {
     [Fact]

@@ -3,6 +3,7 @@ using RaftOrleans.Testing;
 
 namespace RaftOrleans.Grains.Tests.Hosting;
 
+[Trait("Category", "Slow")]
 public sealed class GroupMakerTests
 {
     [Fact]

@@ -3,6 +3,7 @@ using NSubstitute;
 
 namespace RaftOrleans.Grains.Tests.Silos;
 
+[Trait("Category", "Slow")]
 public sealed class LoneSiloGuardTests
 {
     private readonly OtherSilo _other = new();

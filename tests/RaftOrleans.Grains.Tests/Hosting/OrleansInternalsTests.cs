@@ -14,6 +14,7 @@ using RaftOrleans.Values;
 namespace RaftOrleans.Grains.Tests.Silos;
 
 /// <summary>A later Orleans may lack what it does not publish.</summary>
+[Trait("Category", "Slow")]
 public sealed class OrleansInternalsTests
 {
     [Fact]

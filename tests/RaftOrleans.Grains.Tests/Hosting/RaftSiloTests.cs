@@ -9,6 +9,7 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Hosting;
 
+[Trait("Category", "Slow")]
 public sealed class RaftSiloTests
 {
     [Fact]

@@ -7,6 +7,7 @@ using RaftOrleans.Grains.Tests.Typed;
 namespace RaftOrleans.Grains.Tests.Hosting;
 
 /// <summary>The sample <c>Tickets.Tests</c> shows the usual way.</summary>
+[Trait("Category", "Slow")]
 public sealed class RaftTestHostTests
 {
     [Fact]

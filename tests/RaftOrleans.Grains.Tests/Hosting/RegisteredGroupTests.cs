@@ -3,6 +3,7 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Hosting;
 
+[Trait("Category", "Slow")]
 public sealed class RegisteredGroupTests
 {
     private static readonly GroupSpecification Notes = new()

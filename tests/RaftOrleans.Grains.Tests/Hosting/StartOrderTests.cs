@@ -6,6 +6,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Hosting;
 
 /// <summary>Groups exist before the application's startup tasks need them.</summary>
+[Trait("Category", "Slow")]
 public sealed class StartOrderTests
 {
     [Fact]

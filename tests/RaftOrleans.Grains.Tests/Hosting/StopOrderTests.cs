@@ -5,6 +5,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Hosting;
 
 /// <summary>Groups serve until the last grain of the application is deactivated.</summary>
+[Trait("Category", "Slow")]
 public sealed class StopOrderTests
 {
     [Fact]

@@ -11,6 +11,7 @@ using RaftOrleans.Consensus;
 namespace RaftOrleans.Grains.Tests.Links;
 
 [Collection(nameof(ThreeSilos))]
+[Trait("Category", "Slow")]
 public class DirectConnectionTests(ThreeSilos silos)
 {
     [Fact]

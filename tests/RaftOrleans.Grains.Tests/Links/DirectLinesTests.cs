@@ -1,5 +1,6 @@
 namespace RaftOrleans.Grains.Tests.Links;
 
+[Trait("Category", "Slow")]
 public sealed class DirectLinesTests
 {
     private readonly DirectLines _lines = new();

@@ -2,6 +2,7 @@ using System.Net;
 
 namespace RaftOrleans.Grains.Tests.Links;
 
+[Trait("Category", "Slow")]
 public class SiloLinkTests
 {
     [Theory]

@@ -5,6 +5,7 @@ using NSubstitute;
 
 namespace RaftOrleans.Grains.Tests.Silos;
 
+[Trait("Category", "Slow")]
 public sealed class DeadSiloStopTests
 {
     [Fact]

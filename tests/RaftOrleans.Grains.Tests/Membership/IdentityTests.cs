@@ -8,6 +8,7 @@ using RaftOrleans.Testing;
 namespace RaftOrleans.Grains.Tests.Silos;
 
 /// <summary>Slips of an operator on real silos, each followed by the legitimate step that looks most like it.</summary>
+[Trait("Category", "Slow")]
 public sealed class IdentityTests
 {
     [Fact]

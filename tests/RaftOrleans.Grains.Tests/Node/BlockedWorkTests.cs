@@ -6,7 +6,6 @@ namespace RaftOrleans.Grains.Tests.Nodes;
 
 /// <summary>Each test blocks one kind of work on a state, as if the state were very large, and expects heartbeats meanwhile.</summary>
 [Collection(nameof(SiloWithManualTime))]
-[Trait("Category", "Quick")]
 public sealed class BlockedWorkTests(SiloWithManualTime silo) : IAsyncLifetime
 {
     private static readonly byte[] Add = "add"u8.ToArray();

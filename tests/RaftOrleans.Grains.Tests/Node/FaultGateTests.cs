@@ -7,7 +7,6 @@ using RaftOrleans.Simulation;
 namespace RaftOrleans.Grains.Tests.Labs;
 
 /// <summary>The silo of an application refuses the faults of the laboratory, and allows what operators need.</summary>
-[Trait("Category", "Quick")]
 public sealed class FaultGateTests
 {
     private static readonly NodeId One = NodeId.Of(1);

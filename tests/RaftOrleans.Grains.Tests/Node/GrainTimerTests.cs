@@ -4,7 +4,6 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Nodes;
 
 [Collection(nameof(SiloWithManualTime))]
-[Trait("Category", "Quick")]
 public class GrainTimerTests(SiloWithManualTime silo)
 {
     private static readonly RaftOptions Options = SiloWithManualTime.Options;

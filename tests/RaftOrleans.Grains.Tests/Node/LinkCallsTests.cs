@@ -4,7 +4,6 @@ using RaftOrleans.Consensus;
 namespace RaftOrleans.Grains.Tests.Links;
 
 [Collection(nameof(ThreeSilos))]
-[Trait("Category", "Quick")]
 public class LinkCallsTests(ThreeSilos silos)
 {
     [Fact]

@@ -2,7 +2,6 @@ using RaftOrleans.Consensus;
 
 namespace RaftOrleans.Grains.Tests.Silos;
 
-[Trait("Category", "Quick")]
 public class LogTrimmerTests
 {
     [Fact]

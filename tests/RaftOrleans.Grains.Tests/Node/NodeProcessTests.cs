@@ -6,7 +6,6 @@ using RaftOrleans.Simulation;
 namespace RaftOrleans.Grains.Tests.Nodes;
 
 [Collection(nameof(OneSilo))]
-[Trait("Category", "Quick")]
 public class NodeProcessTests(OneSilo silo)
 {
     private readonly OrleansLab _lab = silo.Cluster.Lab;

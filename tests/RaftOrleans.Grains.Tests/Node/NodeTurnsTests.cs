@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 
 namespace RaftOrleans.Grains.Tests.Nodes;
 
-[Trait("Category", "Quick")]
 public class NodeTurnsTests
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);

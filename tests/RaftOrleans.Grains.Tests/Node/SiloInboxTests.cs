@@ -3,7 +3,6 @@ using RaftOrleans.Simulation;
 
 namespace RaftOrleans.Grains.Tests.Links;
 
-[Trait("Category", "Quick")]
 public class SiloInboxTests
 {
     [Theory]

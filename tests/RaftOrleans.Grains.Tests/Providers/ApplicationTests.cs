@@ -1,6 +1,7 @@
 namespace RaftOrleans.Grains.Tests.Providers;
 
 /// <summary>Grains with states and reminders, in an application whose configuration names Raft for all three.</summary>
+[Trait("Category", "Slow")]
 public class ApplicationTests
 {
     private static readonly (string, string)[] Settings =

@@ -7,6 +7,7 @@ namespace RaftOrleans.Grains.Tests.Providers;
 
 /// <summary>Storage, reminders, directory, typed groups and locks under the random faults that users get.</summary>
 /// <remarks><c>RAFT_FAULT_SEEDS=100-120</c> tries these seeds. <see cref="BankTests"/> does the same for transactions.</remarks>
+[Trait("Category", "Slow")]
 public sealed class RandomFaultTests(ITestOutputHelper output)
 {
     private const int Keys = 10;

@@ -9,6 +9,7 @@ using RaftOrleans.Testing;
 
 namespace RaftOrleans.Grains.Tests.Providers;
 
+[Trait("Category", "Slow")]
 public class StatePlacementTests
 {
     private const int Grains = 300;

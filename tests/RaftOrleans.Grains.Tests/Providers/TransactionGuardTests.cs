@@ -11,6 +11,7 @@ using Account = Orleans.GrainState<Orleans.Transactions.TransactionalStateRecord
 namespace RaftOrleans.Grains.Tests.Providers;
 
 /// <summary>An account pays 10 to another, and one of them is asked about a transaction that it does not know.</summary>
+[Trait("Category", "Slow")]
 public sealed class TransactionGuardTests
 {
     private const string Payer = "0-0";

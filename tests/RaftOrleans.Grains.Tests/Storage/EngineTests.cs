@@ -11,6 +11,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Storage;
 
 /// <summary>Silos whose grain storage is in RocksDB. Each group gets more bytes than it keeps in its log.</summary>
+[Trait("Category", "Slow")]
 public sealed class EngineTests
 {
     private const int States = 100, StateBytes = 50_000;

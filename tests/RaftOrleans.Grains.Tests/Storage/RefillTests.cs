@@ -3,6 +3,7 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Storage;
 
+[Trait("Category", "Slow")]
 public sealed class RefillTests
 {
     [Fact]

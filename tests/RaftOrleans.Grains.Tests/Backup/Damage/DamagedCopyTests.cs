@@ -5,6 +5,7 @@ using Xunit.Abstractions;
 namespace RaftOrleans.Grains.Tests.Backup;
 
 /// <summary>One of three silos restarts with a damaged file. <c>RAFT_LONG_TESTS=1</c> tries every case instead of a sample.</summary>
+[Trait("Category", "Slow")]
 public sealed class DamagedCopyTests(ITestOutputHelper output)
 {
     private const int Victim = 2;

@@ -3,6 +3,7 @@ using Xunit.Abstractions;
 namespace RaftOrleans.Grains.Tests.Backup;
 
 /// <summary>Recoveries of damaged directories. <see cref="RecoveryOutcome"/> has the checks that hold for all of them.</summary>
+[Trait("Category", "Slow")]
 public sealed class DamagedRecoveryTests(ITestOutputHelper output)
 {
     private static readonly string[] LogFiles = ["*.log", "log.end", "*.snapshot"], StoreFiles = ["*.sst", "MANIFEST-*", "CURRENT", "NODE"];

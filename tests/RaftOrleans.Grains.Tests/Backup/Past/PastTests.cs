@@ -8,6 +8,7 @@ namespace RaftOrleans.Grains.Tests.Backup;
 /// Real directories get a seeded past of backups, restores, deleted groups, snapshots and copies, and then an accident. No silo may serve
 /// a wrong value, and a recovery must find the last copy. <c>RAFT_PAST_SEEDS=10</c> tries 10 seeds.
 /// </summary>
+[Trait("Category", "Slow")]
 public sealed class PastTests(ITestOutputHelper output)
 {
     public static TheoryData<int, int> Runs(int[] sizes, int firstSeed)

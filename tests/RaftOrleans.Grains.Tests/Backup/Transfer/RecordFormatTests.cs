@@ -4,6 +4,7 @@ using RaftOrleans.Client.Tests;
 namespace RaftOrleans.Grains.Tests.Transfer;
 
 /// <summary>The file of an export, without a cluster.</summary>
+[Trait("Category", "Slow")]
 public sealed class RecordFormatTests
 {
     private const string State = """{"state":"s","type":"t","key":"k",""";

@@ -1,5 +1,6 @@
 namespace RaftOrleans.Grains.Tests.Transfer;
 
+[Trait("Category", "Slow")]
 public sealed class TransferWindowTests
 {
     [Theory]

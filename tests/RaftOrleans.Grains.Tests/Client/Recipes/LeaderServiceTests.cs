@@ -7,6 +7,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Recipes;
 
 [Collection(nameof(OneSilo))]
+[Trait("Category", "Slow")]
 public sealed class LeaderServiceTests(OneSilo silo)
 {
     [Fact]

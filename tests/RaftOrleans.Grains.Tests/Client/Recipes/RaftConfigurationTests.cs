@@ -10,6 +10,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Recipes;
 
 /// <summary>The shared configuration in the host of an application.</summary>
+[Trait("Category", "Slow")]
 public sealed class RaftConfigurationTests : IDisposable
 {
     private readonly TemporaryDirectory _directory = new();

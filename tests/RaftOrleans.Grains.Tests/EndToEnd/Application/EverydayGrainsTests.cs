@@ -2,6 +2,7 @@ namespace RaftOrleans.Grains.Tests.Application;
 
 /// <summary>An application names its grains as it likes.</summary>
 [Collection(nameof(OneSilo))]
+[Trait("Category", "Slow")]
 public sealed class EverydayGrainsTests(OneSilo silo)
 {
     [Theory]

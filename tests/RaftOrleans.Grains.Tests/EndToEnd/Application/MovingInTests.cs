@@ -9,6 +9,7 @@ using RaftOrleans.Testing;
 namespace RaftOrleans.Grains.Tests.Application;
 
 /// <summary>The code of docs/library/moving-in.md, on the older <see cref="IHostBuilder"/>.</summary>
+[Trait("Category", "Slow")]
 public sealed class MovingInTests
 {
     [Fact]

@@ -6,6 +6,7 @@ using RaftOrleans.Lab.Contract;
 
 namespace RaftOrleans.Grains.Tests.Copies;
 
+[Trait("Category", "Slow")]
 public sealed class CopiesInSilosTests(SharedApplications shared) : IClassFixture<SharedApplications>
 {
     private static readonly byte[] Add = "add"u8.ToArray();

@@ -6,6 +6,7 @@ namespace RaftOrleans.Grains.Tests.EndToEnd.Majority;
 
 /// <summary>The eighth guarantee while two random faults are in force.</summary>
 /// <remarks><c>RAFT_LONG_TESTS=all</c> tries every pair of kinds; <c>RAFT_FAULT_PAIRS=40-59</c> tries a part of them.</remarks>
+[Trait("Category", "Slow")]
 public sealed class FaultPairTests(ITestOutputHelper output)
 {
     private static readonly RaftTestFaults[] Kinds = [.. Enum.GetValues<RaftTestFaults>().Where(static kind => int.IsPow2((int)kind))];

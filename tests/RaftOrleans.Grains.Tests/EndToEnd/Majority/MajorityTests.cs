@@ -8,6 +8,7 @@ using static RaftOrleans.Grains.Tests.Providers.RandomFaultTests;
 namespace RaftOrleans.Grains.Tests.EndToEnd.Majority;
 
 /// <summary>A group needs only its own nodes, and links repair themselves.</summary>
+[Trait("Category", "Slow")]
 public sealed class MajorityTests
 {
     private volatile bool _areControlsLost;

@@ -3,6 +3,7 @@ using RaftOrleans.Consensus;
 namespace RaftOrleans.Grains.Tests.Silos;
 
 [Collection(nameof(OneSilo))]
+[Trait("Category", "Slow")]
 public class ManyGroupsTests(OneSilo silo)
 {
     [Fact]

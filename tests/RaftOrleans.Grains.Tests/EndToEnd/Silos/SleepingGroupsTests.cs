@@ -6,6 +6,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Silos;
 
 [Collection(nameof(ThreeSilos))]
+[Trait("Category", "Slow")]
 public class SleepingGroupsTests(ThreeSilos silos)
 {
     [Theory]

@@ -10,6 +10,7 @@ using RaftOrleans.Testing;
 
 namespace RaftOrleans.Grains.Tests.Security;
 
+[Trait("Category", "Slow")]
 public sealed class ProtectedPortsTests : IDisposable
 {
     private const string Secret = "the secret of this cluster";

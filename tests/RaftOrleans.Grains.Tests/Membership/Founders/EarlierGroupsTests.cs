@@ -1,5 +1,6 @@
 namespace RaftOrleans.Grains.Tests.Founders;
 
+[Trait("Category", "Slow")]
 public sealed class EarlierGroupsTests
 {
     [Fact]

@@ -5,6 +5,7 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Founders;
 
+[Trait("Category", "Slow")]
 public class FoundingGroupTests
 {
     [Fact]

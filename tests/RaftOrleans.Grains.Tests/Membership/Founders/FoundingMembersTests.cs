@@ -1,5 +1,6 @@
 namespace RaftOrleans.Grains.Tests.Founders;
 
+[Trait("Category", "Slow")]
 public class FoundingMembersTests
 {
     private const string Secret = "sixteen letters!";

@@ -10,6 +10,7 @@ using RaftOrleans.Testing;
 namespace RaftOrleans.Grains.Tests.Founders;
 
 /// <summary>Founding silos that are given by name. All listen on loopback, and none connects to another address.</summary>
+[Trait("Category", "Slow")]
 public sealed class MemberNamesTests : IDisposable
 {
     private const string Members = "a:5001, b:5001,c:5001";

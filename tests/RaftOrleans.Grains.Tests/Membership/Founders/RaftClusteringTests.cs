@@ -5,6 +5,7 @@ using RaftOrleans.Testing;
 
 namespace RaftOrleans.Grains.Tests.Founders;
 
+[Trait("Category", "Slow")]
 public class RaftClusteringTests
 {
     [Fact]

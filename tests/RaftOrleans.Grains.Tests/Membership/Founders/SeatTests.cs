@@ -5,6 +5,7 @@ using RaftOrleans.Testing;
 namespace RaftOrleans.Grains.Tests.Founders;
 
 /// <summary>Seats that move between real founders.</summary>
+[Trait("Category", "Slow")]
 public sealed class SeatTests
 {
     [Fact]

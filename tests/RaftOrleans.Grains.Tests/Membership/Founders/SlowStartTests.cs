@@ -3,6 +3,7 @@ using Orleans.Configuration;
 
 namespace RaftOrleans.Grains.Tests.Founders;
 
+[Trait("Category", "Slow")]
 public sealed class SlowStartTests
 {
     [Fact]

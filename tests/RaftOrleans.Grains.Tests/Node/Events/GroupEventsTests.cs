@@ -4,7 +4,6 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Events;
 
 [Collection(nameof(ThreeSilos))]
-[Trait("Category", "Quick")]
 public class GroupEventsTests(ThreeSilos silos)
 {
     private readonly OrleansLab _lab = silos.Cluster.Lab;

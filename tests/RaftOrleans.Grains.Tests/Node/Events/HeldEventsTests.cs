@@ -4,7 +4,6 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Events;
 
 /// <summary>On a silo with many nodes, further groups keep their events to themselves.</summary>
-[Trait("Category", "Quick")]
 public class HeldEventsTests
 {
     [Fact]

@@ -2,7 +2,6 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Events;
 
-[Trait("Category", "Quick")]
 public class ShortHistoryTests
 {
     [Fact]

@@ -3,7 +3,6 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Network;
 
-[Trait("Category", "Quick")]
 public class NodeNetworkTests
 {
     private static readonly NodeId N1 = NodeId.Of(1);

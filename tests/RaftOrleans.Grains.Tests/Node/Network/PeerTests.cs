@@ -3,7 +3,6 @@ using RaftOrleans.Consensus;
 
 namespace RaftOrleans.Grains.Tests.Network;
 
-[Trait("Category", "Quick")]
 public class PeerTests
 {
     private readonly FakeNodeGrain _grain = new();
