@@ -1,6 +1,6 @@
 namespace RaftOrleans.Simulation;
 
-/// <summary>All workloads of the search over applications. No node may refer to it, or the static site would load them all.</summary>
+/// <summary>All workloads of the search over applications.</summary>
 internal static class ApplicationCatalog
 {
     public static IReadOnlyList<ApplicationWorkload> All { get; } =
