@@ -1,9 +1,12 @@
+using System.Collections.Concurrent;
 using RaftOrleans.Lab;
 
 namespace RaftOrleans.Simulation.Tests;
 
 public sealed class ApplicationSearchTests
 {
+    private static readonly ConcurrentDictionary<string, SwarmReport> FirstReports = new();
+
     public static TheoryData<string> Workloads => [.. ApplicationCatalog.All.Select(static workload => workload.Name)];
 
     [Theory]
@@ -11,10 +14,12 @@ public sealed class ApplicationSearchTests
     public void The_library_keeps_its_guarantees(string name)
     {
         ApplicationWorkload workload = ApplicationCatalog.All.Single(one => one.Name == name);
-        SwarmReport report = ApplicationSearch.Run(new SwarmSearchOptions { Runs = workload.Weight * LongTests.Count(2, 10, 500) }, workload);
+        SwarmReport first = RunFirstSeeds(workload);
+        SwarmSearchOptions others = new() { FirstSeed = first.NextSeed, Runs = workload.Weight * (LongTests.Count(2, 10, 500) - 1) };
+        SwarmReport rest = ApplicationSearch.Run(others, workload);
 
-        Assert.Empty(report.Failures.Select(static failure => $"seed {failure.Plan.Seed}: {failure.Violations[0]}"));
-        Assert.True(report.Committed > report.Totals.Runs);
+        Assert.Empty(first.Failures.Concat(rest.Failures).Select(static run => $"seed {run.Plan.Seed}: {run.Violations[0]}"));
+        Assert.True(first.Committed + rest.Committed > first.Totals.Runs + rest.Totals.Runs);
     }
 
     /// <summary>In these runs a snapshot waits in a narrow link while its group is deleted and created again.</summary>
@@ -62,8 +67,12 @@ public sealed class ApplicationSearchTests
     public void A_seed_gives_the_same_run_again(string name)
     {
         ApplicationWorkload workload = ApplicationCatalog.All.Single(one => one.Name == name);
-        SwarmSearchOptions options = new() { Runs = workload.Weight };
+        SwarmSearchOptions oneCore = new() { Runs = workload.Weight, Cores = 1 };
 
-        Assert.Equal(ApplicationSearch.Run(options, workload).EventHash, ApplicationSearch.Run(options with { Cores = 1 }, workload).EventHash);
+        Assert.Equal(RunFirstSeeds(workload).EventHash, ApplicationSearch.Run(oneCore, workload).EventHash);
     }
+
+    /// <summary>Two tests need these runs on all cores.</summary>
+    private static SwarmReport RunFirstSeeds(ApplicationWorkload workload) =>
+        FirstReports.GetOrAdd(workload.Name, _ => ApplicationSearch.Run(new SwarmSearchOptions { Runs = workload.Weight }, workload));
 }
