@@ -195,8 +195,8 @@ public sealed class RaftTestCluster : RaftTestGroup, IAsyncDisposable
         cluster.Timeout = options == Patient ? cluster.Timeout : options.Timeout;
         try
         {
-            await setup.InRealTimeAsync(
-                () => Wait.RunAsync(options.Timeout, wait => cluster.DeployAsync(waitsForGroups, wait), log.ToString, cancellation));
+            await setup.InRealTimeAsync(() => Wait.RunAsync(
+                options.Timeout, options.TimeoutClock, wait => cluster.DeployAsync(waitsForGroups, wait), log.ToString, cancellation));
             return cluster;
         }
         catch

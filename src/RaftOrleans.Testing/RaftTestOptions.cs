@@ -30,4 +30,7 @@ public sealed class RaftTestOptions
 
     /// <summary>The application's set-up of each Orleans client.</summary>
     public Action<IClientBuilder>? ConfigureClient { get; init; }
+
+    /// <summary>Measures the cluster's <see cref="Timeout"/>, so that a test of that timeout can choose when it elapses.</summary>
+    internal TimeProvider TimeoutClock { get; init; } = TimeProvider.System;
 }

@@ -315,7 +315,7 @@ public sealed class RaftTestSilos : IReadOnlyList<RaftTestSilo>, IAsyncDisposabl
         $"the end of {NamesOf(silos)}", () => Task.FromResult(silos.All(static silo => silo.Process is not { Ended.IsCompleted: false })));
 
     private Task RunAsync(Func<Wait, Task> steps, TimeSpan timeout, CancellationToken cancellation) =>
-        _setup.InRealTimeAsync(() => Wait.RunAsync(timeout, steps, Hosts.Describe, cancellation));
+        _setup.InRealTimeAsync(() => Wait.RunAsync(timeout, _setup.Options.TimeoutClock, steps, Hosts.Describe, cancellation));
 
     /// <summary>Runs steps that change which silos are active.</summary>
     private Task ChangeAsync(Func<Wait, Task> steps) => RunAsync(wait => TellClientsAfterAsync(steps, wait));

@@ -16,14 +16,15 @@ internal sealed class Wait
 
     /// <param name="describe">Gives the state of the cluster for the message.</param>
     /// <exception cref="TimeoutException">The steps took too long, whether or not they heed <see cref="Token"/>.</exception>
-    public static async Task RunAsync(TimeSpan timeout, Func<Wait, Task> steps, Func<string> describe, CancellationToken cancellation)
+    public static async Task RunAsync(
+        TimeSpan timeout, TimeProvider clock, Func<Wait, Task> steps, Func<string> describe, CancellationToken cancellation)
     {
         using CancellationTokenSource end = new();
         Wait wait = new(end.Token);
         Task running = Task.Run(() => steps(wait), cancellation);
         try
         {
-            await running.WaitAsync(timeout, cancellation);
+            await running.WaitAsync(timeout, clock, cancellation);
         }
         catch (TimeoutException late) when (late != running.Exception?.InnerException)
         {

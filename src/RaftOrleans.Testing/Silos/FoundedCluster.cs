@@ -158,8 +158,8 @@ internal class FoundedCluster(int founders, Func<int, int[]> takePorts, params (
     /// <summary>The ports of a silo's seat, of the silo itself, and of its gateway.</summary>
     protected int[] PortsOf(int silo) => _ports.GetOrAdd(silo, _ => takePorts(3));
 
-    private Task LimitAsync(int silo, Task start) =>
-        Wait.RunAsync(Timeout, wait => wait.ForAsync($"the start of {NameOf(silo)}", start), Describe, CancellationToken.None);
+    private Task LimitAsync(int silo, Task start) => Wait.RunAsync(
+        Timeout, TimeProvider.System, wait => wait.ForAsync($"the start of {NameOf(silo)}", start), Describe, CancellationToken.None);
 
     /// <remarks>A start that has timed out may still be building its silo when the cluster is disposed.</remarks>
     private Task LaunchAsync(int silo, SiloProcess process, Func<IHost> build)

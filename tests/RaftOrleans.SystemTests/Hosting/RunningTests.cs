@@ -77,11 +77,11 @@ public sealed class RunningTests
         using StreamReader stream = new(await response.Content.ReadAsStreamAsync());
         Assert.Equal("retry: 1000", await stream.ReadLineAsync());
 
-        DateTime told = DateTime.UtcNow;
         silo.Signal(PosixSignal.SIGINT);
 
+        // A host that waited for the stream would abort it at the shutdown timeout, and the read would fail.
+        Assert.Null(await Record.ExceptionAsync(() => stream.ReadToEndAsync().WaitAsync(TestProcess.Deadline)));
         Assert.Equal(0, await silo.ExitAsync());
-        Assert.True(DateTime.UtcNow - told < TimeSpan.FromSeconds(8), $"it took {DateTime.UtcNow - told} to stop");
     }
 
     [UnixFact]

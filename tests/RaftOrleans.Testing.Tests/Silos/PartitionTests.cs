@@ -11,18 +11,44 @@ public sealed class PartitionTests
     [Fact]
     public async Task The_Raft_directory_prevents_the_second_activation()
     {
+        IGrainContext? lastCalled = null;
+        TaskCompletionSource<Task> read = new(TaskCreationOptions.RunContinuationsAsynchronously);
         await using var silos = await RaftTestSilos.StartAsync(3, silo => silo
+            .AddIncomingGrainCallFilter(WatchAsync)
             .AddRaftGrainStorageAsDefault()
             .AddRaftGrainDirectoryAsDefault());
         var cutOff = await silos[0].PlaceAsync<ICounterGrain>("visits");
+        Assert.Equal("silo-0", await cutOff.GetSilo());
+        IGrainContext first = lastCalled!;
         await silos.PartitionAsync([silos[0]]);
 
         Assert.Equal(1, await silos[1].Grains.GetGrain<ICounterGrain>("visits").Increment());
-        await Assert.ThrowsAnyAsync<Exception>(() => cutOff.Read().WaitAsync(TimeSpan.FromSeconds(1)));
+        Task<int> stale = cutOff.Read();
+
+        // The first activation has ended, or its silo holds the read. Otherwise the read would complete in the turn of its arrival.
+        await Task.WhenAny(read.Task, first.Deactivated).WaitAsync(silos.Timeout);
+        Assert.False(read.Task.IsCompleted && (await read.Task).IsCompletedSuccessfully, "The first activation has answered.");
 
         await silos.HealAsync();
         Assert.Equal(1, await silos[0].Grains.GetGrain<ICounterGrain>("visits").Read());
+        Assert.False(stale.IsCompletedSuccessfully && await stale == 0, "The first activation has answered late.");
         Assert.Equal(0, Environment.ExitCode);
+
+        Task WatchAsync(IIncomingGrainCallContext call)
+        {
+            if (call.Grain is CounterGrain)
+            {
+                lastCalled = call.TargetContext;
+            }
+
+            Task invoked = call.Invoke();
+            if (call is { Grain: CounterGrain, MethodName: nameof(ICounterGrain.Read) })
+            {
+                read.TrySetResult(invoked);
+            }
+
+            return invoked;
+        }
     }
 
     [Fact]

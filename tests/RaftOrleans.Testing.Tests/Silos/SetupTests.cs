@@ -1,7 +1,9 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Hosting.Internal;
+using Microsoft.Extensions.Time.Testing;
 using RaftOrleans.Consensus;
+using RaftOrleans.Grains;
 using RaftOrleans.Lab;
 
 namespace RaftOrleans.Testing.Tests;
@@ -77,16 +79,29 @@ public sealed class SetupTests
     [Fact]
     public async Task A_start_that_hangs_ends_at_its_timeout_with_the_cause()
     {
-        // The first silo of a process spends its time on compiling.
-        await (await RaftTestSilos.StartAsync(1)).DisposeAsync();
-        RaftTestOptions options = new() { Timeout = TimeSpan.FromSeconds(15) };
         string[] failures = await Task.WhenAll(
-            FailureAsync<TimeoutException>(RaftTestSilos.StartAsync(1, Hang, options)),
-            FailureAsync<TimeoutException>(RaftTestCluster.StartAsync(options, configureSilo: Hang)));
+            FailureAsync<TimeoutException>(RaftTestSilos.StartAsync(1, options: Hanging())),
+            FailureAsync<TimeoutException>(RaftTestCluster.StartAsync(Hanging())));
 
         Assert.All(failures, static failure => Assert.Matches("(?s)waited 15 s for the start of.*0 waits for a startup task", failure));
 
-        static void Hang(ISiloBuilder silo) => silo.AddStartupTask(static (_, _) => new TaskCompletionSource().Task);
+        // The timeout elapses when the silo has reached its startup task, however long the machine takes for that.
+        static RaftTestOptions Hanging()
+        {
+            FakeTimeProvider clock = new();
+            TimeSpan timeout = TimeSpan.FromSeconds(15);
+            return new() { Timeout = timeout, TimeoutClock = clock, ConfigureSilo = (silo, _) => silo.AddStartupTask(HangAsync) };
+
+            async Task HangAsync(IServiceProvider services, CancellationToken cancellation)
+            {
+                // The silo's own checks begin in this turn too, and the message would name them while they run.
+                await Task.Yield();
+                SiloLifecycle lifecycle = services.GetServices<ILifecycleParticipant<ISiloLifecycle>>().OfType<SiloLifecycle>().Single();
+                await lifecycle.BeginEarlyAsync(SiloSteps.Checks, cancellation);
+                await Task.Run(() => clock.Advance(timeout), CancellationToken.None);
+                await new TaskCompletionSource().Task;
+            }
+        }
     }
 
     [Fact]
