@@ -73,7 +73,8 @@ internal sealed class ApplicationFaultInjector(ApplicationWorld run, SimulatedGr
     /// <summary>The log of a node stalls, a new term begins, and the node crashes. Its store may have entries of that term by then.</summary>
     private void LetStoreRunAhead(DeterministicRandom random)
     {
-        if (Group is { Leader: { } leader } group && group.Nodes[random.NextInt32(group.Nodes.Count)] is { Stores: SimulatedStores directory } node)
+        if (Group is { Leader: { } leader } group
+            && group.Nodes[random.NextInt32(group.Nodes.Count)] is { Stores: SimulatedStores directory } node)
         {
             run.Note($"fault: stalled log of {node.Id}");
             TimeSpan time = _plan.Nodes.Options.ElectionTimeoutMax * (2 + (4 * random.NextDouble()));
