@@ -38,7 +38,7 @@ steps:
     say: There is no leader after four seconds, more than ten timeouts.
   - expect: { term: { since: before, atLeast: 8 } }
     within: 0s
-    say: Many terms have gone by.
+    say: Many terms have passed.
   - expect: { elections: { since: before, exactly: 0 } }
     within: 0s
     say: Every vote was split.

@@ -22,7 +22,7 @@ steps:
   - when: { leader: agreed }
     say: Five nodes have a leader.
   - pick: { L: leader, B: follower }
-    say: It is called L, and one of the others, which will be the bridge, B.
+    say: The leader is called L. B is the follower that will be the bridge.
   - mark: bridge
   - partition: { shape: bridge, around: B }
     say: Two pairs reach each other only through B. L is in one of them.
@@ -30,13 +30,13 @@ steps:
   - expect: { leader: L }
     say: L leads its pair and the bridge, which are a majority.
   - expect: { term: { since: bridge, exactly: 0 } }
-    say: No node has entered a new term, however long the other pair has heard nothing.
+    say: No node has entered a new term, although the other pair has not heard from L for a long time.
   - expect: { acknowledged: { since: bridge, atLeast: 100 } }
     say: Writes continue.
   - crash: B
     say: The bridge crashes. Now there are two pairs and no majority.
   - expect: { leader: none }
-    say: L hears no majority any more and steps down.
+    say: L no longer hears from a majority, and steps down.
   - mark: without
   - wait: 1s
   - expect: { commit: { since: without, exactly: 0 } }

@@ -19,32 +19,32 @@ steps:
   - when: { leader: agreed }
     say: Five nodes have a leader, and four clients read and write.
   - pick: { L: leader }
-    say: It is called L.
+    say: The leader is called L.
   - mark: first
   - clog: { from: L, to: all, oneWay: true }
-    say: All that L sends waits from now on. It hears the others.
+    say: From now on the network holds back everything that L sends. L still hears the others.
   - expect: { leader: { not: L } }
     say: No node hears L, so another is elected.
   - mark: led
   - expect: { acknowledged: { since: led, atLeast: 50 } }
-    say: The others work without L. What L had sent in its term still waits.
+    say: The others work without L. The messages that L sent in its term are still held back.
   - release: { from: all, to: all, oneWay: true }
-    say: All links are released in random order, and the messages of the old term come now.
+    say: All links are released in random order, and the messages of the old term arrive.
   - expect: { leader: agreed }
     say: They change nothing. L follows.
   - clog: { from: all, to: all, share: 0.4 }
     say: Four in ten links clog, in one direction each, in random order.
   - wait: 400ms
   - release: { from: all, to: all, share: 0.5 }
-    say: Half of the links are released ...
+    say: Half of the links are released.
   - clog: { from: all, to: all, share: 0.3 }
-    say: ... and three in ten clog, among them some that were still clogged.
+    say: Then three in ten links clog, including some that were still clogged.
   - wait: 400ms
   - release: { from: all, to: all, share: 0.5 }
-    say: Once more half of them are released ...
+    say: Half of the links are released again.
   - wait: 400ms
   - release: { from: all, to: all }
-    say: ... and then all that are left.
+    say: The remaining links are released.
   - mark: released
   - expect: { acknowledged: { since: released, atLeast: 100 } }
     say: The group has recovered.

@@ -33,7 +33,7 @@ steps:
     within: 0s
     stop: leader
     ask: Six seconds have passed. Who leads, and in which term?
-    say: L has led all the time.
+    say: L has been the leader the whole time.
   - expect: { term: { since: cut, exactly: 0 } }
     say: No node has entered a new term, not even F.
   - expect: { elections: { since: cut, exactly: 0 } }

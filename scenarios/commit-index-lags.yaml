@@ -39,7 +39,7 @@ steps:
   - wait: 500ms
   - expect: { commit: { of: F, since: start, exactly: 0 } }
     within: 0s
-    say: F has the entry and does not know.
+    say: F has the entry, but does not know that it is committed.
   - expect: { value: { key: choice, is: juice, of: F } }
     within: 0s
     say: In its own state the key still holds juice.
@@ -48,7 +48,7 @@ steps:
     say: F hears L again. No client writes anything.
   - expect: { commit: { of: F, since: blip, atLeast: 1 } }
     within: 110ms
-    say: The next heartbeat has told it.
+    say: The next heartbeat has told F that the entry is committed.
   - expect: { value: { key: choice, is: milk, of: F } }
     within: 0s
     say: F has applied milk.

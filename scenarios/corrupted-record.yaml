@@ -29,7 +29,7 @@ steps:
     say: A record of the log of F is corrupt from now on. F has its log in memory and does not notice.
   - wait: 500ms
   - expect: { process: { of: F, is: running } }
-    say: It runs.
+    say: F keeps running.
   - restart: { nodes: F, outcome: refused }
     say: After a restart it reads its disk, finds that a checksum does not match, and does not start.
   - expect: { process: { of: F, is: crashed } }
@@ -41,7 +41,7 @@ steps:
     as: N
     say: The damaged disk is replaced by an empty one. The node has a new identity now, N, since it has forgotten what F had promised.
   - restart: N
-    say: It starts.
+    say: N starts.
   - members: { remove: F, add: N }
     say: The group replaces F with N. It catches up as a learner first.
   - expect: { voters: [L, G, N] }

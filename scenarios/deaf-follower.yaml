@@ -22,17 +22,17 @@ steps:
     say: F is the one that goes deaf.
   - mark: start
   - cut: { from: rest, to: F, oneWay: true }
-    say: From here on F hears nothing. Every node hears F.
+    say: From now on F hears nothing. Every node hears F.
   - wait: 5s
     say: F starts an election in one term after another.
   - expect: { term: { since: start, atLeast: 5 } }
     within: 0s
-    say: Terms climb,
+    say: The terms keep rising.
   - expect: { elections: { since: start, atLeast: 2 } }
     within: 0s
-    say: and leaders are deposed.
+    say: One leader after another is deposed.
   - options: { preVote: true }
-    say: From here on F asks first.
+    say: From now on F asks for a pre-vote before it starts an election.
   - wait: 2s
     say: Elections in progress finish.
   - mark: calm
@@ -40,7 +40,7 @@ steps:
     say: F asks, and hears no answer.
   - expect: { elections: { since: calm, exactly: 0 } }
     within: 0s
-    say: The leader has stayed.
+    say: The leader has not changed.
   - expect: { term: { since: calm, exactly: 0 } }
     within: 0s
     say: No term has changed.
@@ -48,7 +48,7 @@ steps:
     within: 0s
     say: Clients notice nothing.
   - heal: network
-    say: F hears again.
+    say: F receives messages again.
 
 expect:
   - leader: agreed

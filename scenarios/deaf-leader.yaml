@@ -22,29 +22,29 @@ steps:
   - pick: { L: leader, rest: others }
     say: L leads.
   - cut: { from: rest, to: L, oneWay: true }
-    say: From here on L hears nothing. Every node hears L.
+    say: From now on L hears nothing. Every node hears L.
   - wait: 200ms
   - mark: deaf
   - wait: 3s
     say: L sends heartbeats, and no follower times out.
   - expect: { leader: L }
     within: 0s
-    say: L leads as before,
+    say: L is still the leader.
   - expect: { commit: { since: deaf, exactly: 0 } }
     within: 0s
-    say: and nothing is committed.
+    say: Nothing is committed.
   - expect: { elections: { since: deaf, exactly: 0 } }
     within: 0s
     say: There was no election.
   - options: { checkQuorum: true }
-    say: From here on a leader that hears no majority steps down.
+    say: From now on a leader steps down if it does not hear from a majority.
   - expect: { leader: { not: L } }
-    say: L has stepped down, and another one was elected.
+    say: L has stepped down, and another node has been elected.
   - mark: free
   - expect: { acknowledged: { since: free, atLeast: 50 } }
     say: Writes continue.
   - heal: network
-    say: L hears again.
+    say: L receives messages again.
 
 expect:
   - leader: agreed

@@ -47,7 +47,7 @@ steps:
     say: n2, n3, n6 and n7 can vote for n1. n4 and n5 cannot, because their own logs are more up to date.
   - expect: { term: { of: top, exactly: 9 } }
     within: 0s
-    say: In the figure it is term 8, because there n7 has not started an election before.
+    say: The figure shows term 8, because it leaves out the election that n7 has just lost.
   - expect: { logs: equal }
     stop: repair
     ask: n1 leads. How can it make six different logs like its own?
@@ -64,7 +64,7 @@ expect:
   - value: { key: entry10, is: term 6, of: all }
     say: Entry 10 of n1 is on all nodes. Before, only n4 and n5 had it, too.
   - value: { key: entry11, absent: true, of: all }
-    say: What n4 and n5 had beyond it is gone. It was not on a majority.
+    say: The later entries of n4 and n5 are gone. They were not on a majority.
   - value: { key: entry5, is: term 4, of: all }
     say: The entries of term 2 that only n7 had are replaced.
   - value: { key: choice, is: juice, of: all }

@@ -96,9 +96,9 @@ steps:
   - restart: L5
     say: The previous leader comes back, with the entries that it had.
   - restart: L6
-    say: All five run.
+    say: All five nodes are running.
   - heal: network
-    say: From here on every message arrives once, in order.
+    say: From now on every message arrives once, in order.
   - when: { leader: agreed }
     say: One of them leads.
   - mark: whole

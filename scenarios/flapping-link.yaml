@@ -45,14 +45,14 @@ steps:
     say: Each time F was in a higher term when it came back.
   - expect: { elections: { since: plain, atLeast: 2 } }
     within: 0s
-    say: Leaders that worked were deposed.
+    say: Healthy leaders were deposed.
   - options: { preVote: true }
-    say: From here on nodes ask first.
+    say: From now on nodes ask for a pre-vote before they start an election.
   - when: { leader: agreed }
     say: There is a leader, and F follows.
   - wait: 1s
   - when: { leader: agreed }
-    say: It is settled.
+    say: The group is stable.
   - mark: calm
   - isolate: F
     say: The link of F goes down, with PreVote (1).
@@ -77,7 +77,7 @@ steps:
     say: No term has changed.
   - expect: { elections: { since: calm, exactly: 0 } }
     within: 0s
-    say: The leader has stayed.
+    say: The leader has not changed.
   - expect: { acknowledged: { since: calm, atLeast: 100 } }
     say: Clients have noticed nothing.
 

@@ -23,9 +23,9 @@ steps:
   - set: { key: choice, value: juice }
     say: The group works.
   - disk: { node: F, stall: true }
-    say: The disk of F stalls,
+    say: The disk of F stalls.
   - disk: { node: G, stall: true }
-    say: and that of G. They hear the leader and answer it, but can make nothing durable, and L alone is not a majority.
+    say: The disk of G stalls too. Both followers still answer the leader but cannot store anything, and L alone is not a majority.
   - set:
       key: first
       value: A text of a good eighty characters, which takes most of the hundred bytes that are allowed.
@@ -49,7 +49,7 @@ steps:
   - set:
       key: second
       value: Another text of a good eighty characters, for which there is no room beside the first one.
-    say: There is room for the second one, sent again.
+    say: The client sends the second write again, and now there is room for it.
   - disk: { node: G }
     say: The disk of G recovers, too.
 

@@ -23,13 +23,13 @@ steps:
   - set: { key: choice, value: juice }
     say: The key 'choice' holds juice.
   - get: { key: choice, via: F, value: juice }
-    say: F asks the leader how far a read has to see, waits until it has applied that index, and answers.
+    say: F asks the leader for its commit index, waits until it has applied that index, and answers.
   - link: { from: L, to: F, delay: 40ms }
     say: F hears everything 40 ms late, so it is always behind.
   - set: { key: choice, value: milk }
-    say: Milk is acknowledged, with the other follower.
+    say: The leader commits milk with the help of the other follower.
   - get: { key: choice, via: F, value: milk }
-    say: F answers milk at once after that. Its answer is slower than the leader's, but just as fresh.
+    say: The very next read on F returns milk. Its answer is slower than the leader's, but just as fresh.
   - isolate: F
     say: F is cut off.
   - set: { key: choice, value: tea }
@@ -43,7 +43,7 @@ steps:
   - when: { leader: agreed }
     say: F hears the leader.
   - get: { key: choice, via: F, value: tea }
-    say: F answers tea.
+    say: A read on F returns tea.
 
 expect:
   - logs: equal

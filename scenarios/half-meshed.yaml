@@ -30,12 +30,12 @@ steps:
     say: n4 starts an election, and its new term spreads.
   - expect: { term: { since: start, atLeast: 5 } }
     within: 0s
-    say: Terms climb.
+    say: The terms keep rising.
   - expect: { elections: { since: start, atLeast: 2 } }
     within: 0s
     say: No leader lasts.
   - options: { preVote: true }
-    say: From here on nodes ask first whether they could win.
+    say: From now on nodes ask first whether they could win.
   - wait: 2s
     say: Elections in progress finish.
   - mark: calm
@@ -46,7 +46,7 @@ steps:
     say: There is a leader.
   - expect: { elections: { since: calm, exactly: 0 } }
     within: 0s
-    say: It has led all the time.
+    say: It has been the leader the whole time.
   - expect: { term: { since: calm, exactly: 0 } }
     within: 0s
     say: No term has changed, not even that of n4.

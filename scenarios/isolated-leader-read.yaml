@@ -19,7 +19,7 @@ steps:
   - when: { leader: agreed }
     say: Five nodes have a leader.
   - set: { key: choice, value: juice }
-    say: The key 'choice' holds juice, on every node soon.
+    say: The key 'choice' holds juice, and every node will soon have it.
   - isolate: leader
     as: L
     stop: cut
@@ -30,7 +30,7 @@ steps:
   - expect: { leader: { not: L } }
     say: The others hear nothing from L, and elect a leader of their own.
   - set: { key: choice, value: milk }
-    say: The new leader writes milk. From its answer on, no client may read juice.
+    say: The new leader writes milk. Once it has answered, no client may read juice.
   - wait: 1s
   - expect: { role: { of: L, is: leader } }
     say: L still believes that it leads. Its term and its data are old.
@@ -45,7 +45,7 @@ steps:
     notes: |
       No answer is better than a wrong one. The rule is in section 6.4 of the dissertation.
   - get: { key: choice, value: milk }
-    say: The new leader answers milk.
+    say: A read on the new leader returns milk.
   - heal: network
     stop: heal
     ask: The network is about to heal. How will L learn that it no longer leads?

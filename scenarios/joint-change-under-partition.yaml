@@ -23,9 +23,9 @@ steps:
   - addNode: N
     say: A new node starts.
   - addNode: M
-    say: And another one.
+    say: A second new node starts.
   - members: { learn: [N, M] }
-    say: Both learn first, so that they hold the log.
+    say: Both join as learners first, so that they get the log.
   - expect: { value: { key: choice, absent: true, of: [N, M] } }
     say: They are members and can answer. No client has written this key yet.
   - when: { leader: agreed }
@@ -42,7 +42,7 @@ steps:
       outcome: [unknown, dropped, notLeader]
     say: L is asked to replace D and E with N and M. With L they are three of the five new voters. The change cannot commit.
   - expect: { log: { of: L, since: split, atLeast: 1 } }
-    say: The joint membership is in L's log, and counts there already.
+    say: The joint membership is in L's log, so L already uses it.
   - expect: { leader: { not: L } }
     say: Four of the five old voters elect a leader among themselves.
   - set: { key: choice, value: milk }
@@ -56,9 +56,9 @@ steps:
   - expect: { voters: [L, B, C, D, E] }
     say: The voters are the old five.
   - members: { add: [N, M], remove: [D, E], atOnce: true }
-    say: The same change is asked for again, on a healthy network.
+    say: The same change is requested again, on a healthy network.
   - expect: { voters: [L, B, C, N, M] }
-    say: The joint membership was committed by both majorities, and then left.
+    say: Both majorities have committed the joint membership, and the group has moved on to the new one.
   - crash: [D, E]
     say: The two that were removed are switched off.
   - mark: after

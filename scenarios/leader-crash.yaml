@@ -29,7 +29,7 @@ steps:
       Point at the arcs around the nodes: each is the time that a follower still waits.
   - expect: { leader: { not: L } }
     stop: election
-    ask: No heartbeat comes any more. Which follower will start an election first?
+    ask: The heartbeats have stopped. Which follower will start an election first?
     say: The follower whose timer runs out first starts an election. It needs the votes of three nodes.
     notes: |
       Let people guess from the arcs around the nodes.

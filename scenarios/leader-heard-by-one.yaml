@@ -30,15 +30,15 @@ steps:
     say: C, D and E ask B whether they could win. B hears L and does not listen.
   - expect: { leader: L }
     within: 0s
-    say: L leads as before,
+    say: L is still the leader.
   - expect: { commit: { since: stuck, exactly: 0 } }
     within: 0s
-    say: and nothing is committed.
+    say: Nothing is committed.
   - expect: { elections: { since: stuck, exactly: 0 } }
     within: 0s
     say: There was no election, and there would never be one.
   - options: { checkQuorum: true }
-    say: From here on a leader that hears no majority steps down.
+    say: From now on a leader steps down if it does not hear from a majority.
   - expect: { leader: B }
     say: L has stepped down. B no longer hears a leader, starts an election, and is elected by all others.
   - mark: free

@@ -38,7 +38,7 @@ steps:
   - expect: { leader: { not: L } }
     say: The others have elected a leader.
   - set: { key: choice, value: milk }
-    say: It acknowledges milk. From here on no client may read juice.
+    say: It acknowledges milk. From now on no client may read juice.
   - resume: L
     say: L continues. It reads the answers to what it sent long ago, and believes that it leads.
   - get: { key: choice, via: L, consistency: lease, timeout: 1s, unanswered: true }
@@ -48,7 +48,7 @@ steps:
   - when: { leader: agreed }
     say: L follows.
   - get: { key: choice, via: L, value: milk }
-    say: It answers milk.
+    say: A read on L returns milk.
 
 expect:
   - logs: equal

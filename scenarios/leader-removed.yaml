@@ -22,7 +22,7 @@ steps:
     say: L leads, and will be removed.
   - mark: before
   - members: { remove: L }
-    say: L appends the membership of the other four. It is answered when they have committed it.
+    say: L appends a membership that has only the other four. It answers the request when they have committed that entry.
   - expect: { leader: { not: L } }
     say: L has stepped down, and one of the others was elected.
   - expect: { voters: rest }
@@ -35,7 +35,7 @@ steps:
   - expect: { acknowledged: { since: after, atLeast: 50 } }
     say: Writes continue.
   - expect: { log: { of: L, since: after, exactly: 0 } }
-    say: L gets nothing any more.
+    say: L no longer receives any entries.
   - expect: { gap: { since: before, atMost: 5s } }
     say: Clients waited for about one election timeout.
   - crash: L

@@ -39,11 +39,11 @@ steps:
     say: It does not start an election either while its disk is stalled.
   - disk: { node: L, latency: 20ms }
     add: false
-    say: The disk recovers, only slowly; every write takes 20 ms longer.
+    say: The disk recovers, but every write now takes 20 ms longer.
   - expect: { log: { of: L, since: led, atLeast: 30 } }
     say: The pending writes complete, and L is a normal follower.
   - disk: { node: L }
-    say: The disk is as before.
+    say: The disk is back to normal.
 
 expect:
   - leader: agreed

@@ -52,7 +52,7 @@ steps:
   - expect: { elections: { since: again, exactly: 0 } }
     say: There was no election. Trying a transfer is never dangerous.
   - expect: { acknowledged: { since: again, atLeast: 10 } }
-    say: The writes that came meanwhile had to wait, and are done now.
+    say: The writes that arrived in the meantime had to wait, and have now completed.
   - restart: G
     say: The follower comes back.
 

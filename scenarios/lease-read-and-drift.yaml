@@ -23,7 +23,7 @@ steps:
   - set: { key: choice, value: juice }
     say: The key 'choice' holds juice.
   - get: { key: choice, consistency: lease, value: juice }
-    say: The leader has a lease and answers at once. That is right.
+    say: The leader has a lease and answers at once, which is correct.
   - clock: { node: leader, drift: -0.9 }
     as: L
     stop: clock
@@ -36,9 +36,9 @@ steps:
     ask: L is about to be cut off. How long will it believe that its lease is good?
     say: L is cut off.
   - expect: { leader: { not: L } }
-    say: The promises of the others end, and they elect a leader.
+    say: The lease expires on the other nodes, and they elect a leader.
   - set: { key: choice, value: milk }
-    say: The new leader writes milk. From its answer on, no client may read juice.
+    say: The new leader writes milk. Once it has answered, no client may read juice.
   - get: { key: choice, via: L, consistency: lease, stale: true }
     stop: stale
     ask: A client reads from L by its lease. What will it get?
@@ -54,7 +54,7 @@ steps:
   - when: { leader: agreed }
     say: L follows.
   - get: { key: choice, via: L, value: milk }
-    say: L answers milk.
+    say: A read on L returns milk.
 
 expect:
   - logs: equal

@@ -25,10 +25,10 @@ workload: { clients: 32, keys: 8, think: 5ms, reads: 0.2, timeout: 5s }
 
 steps:
   - link: { from: all, to: all, delay: 40ms, jitter: 20ms, distribution: heavyTail }
-    say: Every message takes 40 ms, and a random time with a heavy tail on top.
+    say: Every message takes 40 ms, plus a random delay with a heavy tail.
   - when: { leader: agreed }
     within: 30s
-    say: Five nodes have a leader all the same.
+    say: The five nodes still manage to elect a leader.
   - mark: clean
   - expect: { acknowledged: { since: clean, atLeast: 300 } }
     within: 60s
@@ -40,16 +40,16 @@ steps:
   - mark: lossy
   - expect: { acknowledged: { since: lossy, atLeast: 300 } }
     within: 60s
-    say: It is slower, but it continues. No refusal starts an avalanche.
+    say: Replication is slower, but it continues. A rejected message does not cause a flood of retries.
   - expect: { inflight: { atMost: 8 } }
     say: The limit holds.
   - heal: network
-    say: The network is a local one again.
+    say: The network is fast and reliable again.
 
 expect:
   - leader: agreed
   - logs: equal
-    say: All that was lost on the way was sent again.
+    say: Every lost entry has been sent again.
   - writes: kept
   - safety: holds
   - history: linearizable

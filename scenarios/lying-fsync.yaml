@@ -30,7 +30,7 @@ steps:
   - disk: { node: L, lie: true, unsynced: everything }
     say: From now on the disk of L acknowledges what it has not synced.
   - disk: { node: F, lie: true, unsynced: everything }
-    say: And so does that of F. Two of three are a majority.
+    say: The disk of F does the same. Two of three are a majority.
   - isolate: T
     say: T, whose disk is honest, is cut off.
   - set: { key: choice, value: juice }
@@ -40,7 +40,7 @@ steps:
   - crash: [L, F]
     say: Both nodes lose power.
   - restart: [L, F]
-    say: It is back. Their disks hold what was synced, and juice is not among it.
+    say: The power is back. Their disks hold only what was synced, which does not include juice.
   - heal: network
     say: T is reachable again. It has never heard of juice.
   - expect: { leader: agreed }

@@ -20,7 +20,7 @@ steps:
   - when: { leader: agreed }
     say: Five nodes have a leader.
   - pick: { L: leader }
-    say: It is called L.
+    say: The leader is called L.
   - mark: ring
   - partition: { shape: ring }
     say: From now on every node reaches two neighbours and no other node.
@@ -37,7 +37,7 @@ steps:
     say: One node finds a majority among itself and its neighbours.
   - mark: second
   - expect: { acknowledged: { since: second, atLeast: 50 } }
-    say: And writes continue with it.
+    say: Writes continue under the new leader.
   - heal: network
     say: All links are restored.
 

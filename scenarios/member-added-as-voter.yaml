@@ -30,35 +30,35 @@ steps:
   - wait: 500ms
   - mark: voter
   - members: { add: N, atOnce: true, timeout: 10s }
-    say: N is added directly as a voter. That is committed when three of four hold it, and one of those is N.
+    say: N is added directly as a voter. The change needs three of four nodes to commit, so it has to wait for N.
   - expect: { gap: { since: voter, atLeast: 700ms } }
     within: 0s
-    say: For as long as N needed to catch up, no client got an answer.
+    say: No client got an answer until N had caught up.
   - restart: G
     say: The one that was down comes back.
   - members: { remove: N }
     say: N leaves again.
   - when: { leader: agreed }
-    say: The group is as before.
+    say: The group has its original members again.
   - addNode: M
     say: One more node starts.
   - link: { from: M, to: all, delay: 400ms }
-    say: It is as far away.
+    say: It is just as far away.
   - crash: G
     say: Again one of the three is down.
   - wait: 500ms
   - mark: learner
   - members: { learn: M, timeout: 10s }
-    say: This time the new node learns first.
+    say: This time the new node joins as a learner first.
   - wait: 2s
-    say: It gets the log meanwhile.
+    say: It receives the log in the background.
   - expect: { gap: { since: learner, atMost: 500ms } }
     within: 0s
     say: No client has waited for it.
   - heal: network
-    say: The new nodes are near.
+    say: The links to the new nodes are fast now.
   - restart: G
-    say: All nodes run.
+    say: All nodes are running.
   - crash: N
     say: The one that left is switched off.
 

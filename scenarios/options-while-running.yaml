@@ -19,7 +19,7 @@ workload: { clients: 3, keys: 4, think: 10ms, reads: 0.3 }
 
 steps:
   - when: { leader: agreed }
-    say: Three nodes with the usual timeouts, which never take a snapshot by themselves.
+    say: Three nodes run with the usual timeouts, and never take a snapshot by themselves.
   - mark: usual
   - expect: { acknowledged: { since: usual, atLeast: 30 } }
     say: The group works.
@@ -47,7 +47,7 @@ steps:
     as: L
     say: The leader crashes.
   - wait: 700ms
-    say: With the usual timeouts another one would have been elected by now, twice over.
+    say: With the usual timeouts, a new leader would have been elected long ago.
   - expect: { elections: { since: patient, exactly: 0 } }
     say: No node starts an election yet. The new timeouts are in force.
   - expect: { leader: { not: L } }

@@ -53,7 +53,7 @@ steps:
   - append: { key: safe, value: 1, session: S, sequence: 1 }
     say: Command 1 comes a third time, and the list still stays as it is.
   - append: { key: safe, value: 2, session: S, sequence: 2 }
-    say: Command 2 is another one, and is applied.
+    say: Command 2 is a new command, so it is applied.
   - append: { key: safe, value: 3, session: short, sequence: 1, outcome: sessionExpired }
     stop: expired
     ask: A session that lived for a millisecond only sends a command. What should the leader do?
@@ -77,5 +77,5 @@ expect:
     say: No node does until the client asks again. Then the new leader answers, in a session with the result that it has remembered.
   - safety: holds
   - history: linearizable
-    say: What was applied in sessions was applied once. The checker treats a retried command as one operation.
+    say: No command of a session was applied twice. The checker treats a retried command as one operation.
 off: { broken: no-duplicate-suppression }

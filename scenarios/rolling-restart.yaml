@@ -24,49 +24,49 @@ steps:
     say: n1 is stopped, for the first time.
   - wait: 400ms
   - restart: n1
-    say: It comes back from its disk.
+    say: It restarts from its disk.
   - when: { leader: agreed }
-    say: It follows, or leads, and every node agrees.
+    say: All nodes agree on the leader again.
   - wait: 200ms
   - crash: n2
     say: n2 is stopped, for the first time.
   - wait: 400ms
   - restart: n2
-    say: It comes back from its disk.
+    say: It restarts from its disk.
   - when: { leader: agreed }
-    say: It follows, or leads, and every node agrees.
+    say: All nodes agree on the leader again.
   - wait: 200ms
   - crash: n3
     say: n3 is stopped, for the first time.
   - wait: 400ms
   - restart: n3
-    say: It comes back from its disk.
+    say: It restarts from its disk.
   - when: { leader: agreed }
-    say: It follows, or leads, and every node agrees.
+    say: All nodes agree on the leader again.
   - wait: 200ms
   - crash: n1
     say: n1 is stopped, for the second time.
   - wait: 400ms
   - restart: n1
-    say: It comes back from its disk.
+    say: It restarts from its disk.
   - when: { leader: agreed }
-    say: It follows, or leads, and every node agrees.
+    say: All nodes agree on the leader again.
   - wait: 200ms
   - crash: n2
     say: n2 is stopped, for the second time.
   - wait: 400ms
   - restart: n2
-    say: It comes back from its disk.
+    say: It restarts from its disk.
   - when: { leader: agreed }
-    say: It follows, or leads, and every node agrees.
+    say: All nodes agree on the leader again.
   - wait: 200ms
   - crash: n3
     say: n3 is stopped, for the second time.
   - wait: 400ms
   - restart: n3
-    say: It comes back from its disk.
+    say: It restarts from its disk.
   - when: { leader: agreed }
-    say: It follows, or leads, and every node agrees.
+    say: All nodes agree on the leader again.
   - wait: 200ms
   - mark: after
   - expect: { acknowledged: { since: after, atLeast: 30 } }
@@ -76,7 +76,7 @@ expect:
   - leader: agreed
   - logs: equal
   - acknowledged: { since: start, atLeast: 100 }
-    say: Clients wrote all the time.
+    say: Clients kept writing the whole time.
   - writes: kept
     say: Every acknowledged value has survived.
   - safety: holds

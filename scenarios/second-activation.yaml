@@ -29,13 +29,13 @@ steps:
     as: L
     say: A second activation of the leader's grain opens its disk. The first continues, and to start an election it has to write its vote.
   - expect: { leader: agreed }
-    say: One leader, whom all three follow. The second activation is the node L from now on.
+    say: All three nodes agree on one leader. From now on the second activation is the node L.
   - set: { key: choice, value: milk }
     say: The group works as before.
   - crash: L
-    say: L crashes,
+    say: L crashes.
   - restart: L
-    say: and starts from the disk that the two had fought for.
+    say: L restarts from the disk that both activations had opened.
 
 expect:
   - leader: agreed

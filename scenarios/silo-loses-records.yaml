@@ -43,7 +43,7 @@ steps:
   - expect: { value: { key: choice, absent: true } }
     say: A linearizable read says that there is no such key. The write that was acknowledged is lost.
   - expect: { value: { key: early, is: 1 } }
-    say: What C held is there.
+    say: The data that C held has survived.
 
 expect:
   - leader: C

@@ -20,11 +20,11 @@ seed: 1
 
 steps:
   - campaign: { node: n1, forced: true }
-    say: Timeouts are so long here that no node starts an election without being told to. n1 is told.
+    say: Timeouts are so long here that no node starts an election by itself. n1 is told to start one.
   - when: { leader: agreed }
     say: n1 leads term 1.
   - when: { leader: n1 }
-    say: Four nodes, of which three decide.
+    say: The group has four nodes, so a majority is three.
   - set: { key: choice, value: juice }
     say: The group works.
   - when: { logs: equal }
@@ -35,7 +35,7 @@ steps:
     say: n1 is cut off with the new node.
   - mark: before
   - members: { add: N, atOnce: true, via: n1, timeout: 100ms, outcome: unknown }
-    say: n1 lets n5 in. Its membership of five nodes counts for n1 and n5, whose logs hold it, and is not committed.
+    say: n1 adds n5. Both use the new membership of five nodes because it is in their logs, but it is not committed.
   - expect: { log: { of: N, since: before, atLeast: 3 } }
     within: 0s
     say: n5 has the whole log, and the entry with the new membership.
@@ -71,7 +71,7 @@ expect:
   - leader: agreed
   - logs: equal
   - voters: [n1, n2, n3, n4, N]
-    say: The membership of the first leader has come back, as it may.
+    say: The membership of the first leader is in force again, which Raft allows.
   - value: { key: choice, is: tea, of: all }
   - writes: kept
   - safety: holds

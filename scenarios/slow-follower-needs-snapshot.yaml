@@ -26,7 +26,7 @@ steps:
   - expect: { acknowledged: { since: away, atLeast: 100 } }
     say: The other two are a majority, and continue.
   - set: { key: choice, value: juice }
-    say: One more write that F does not get.
+    say: F misses one more write.
   - snapshot: all
     stop: snapshot
     ask: A log cannot grow forever. What can the two nodes do with old entries?
@@ -37,7 +37,7 @@ steps:
   - restart: F
     stop: return
     ask: F is about to come back, and the entries that it needs are gone. What can the leader send?
-    say: F restarts. The entry that it needs next is in no log any more.
+    say: F restarts. The entry that it needs next is no longer in any log.
   - expect: { snapshot: { of: F, atLeast: 100 } }
     say: The leader sends its snapshot, in pieces of 64 bytes.
   - expect: { value: { key: choice, is: juice, of: F } }

@@ -25,19 +25,19 @@ steps:
   - expect: { acknowledged: { since: away, atLeast: 200 } }
     say: The other two continue.
   - set: { key: choice, value: juice }
-    say: One more write that F does not get.
+    say: F misses one more write.
   - snapshot: all
     say: Both take a snapshot, and remove the entries.
   - expect: { snapshot: { of: leader, atLeast: 200 } }
     say: The leader's snapshot covers all that was applied.
   - wait: 200ms
-    say: That of the other is written as well.
+    say: The other node has written its snapshot too.
   - restart: F
     say: F comes back and needs the snapshot.
   - wait: 400ms
   - expect: { snapshot: { of: F, exactly: 0 } }
     within: 0s
-    say: It has some pieces of it, which count for nothing.
+    say: F has received some pieces, but cannot use an incomplete snapshot.
   - mark: half
   - crash: leader
     as: L
@@ -51,7 +51,7 @@ steps:
     within: 30s
     say: F has the whole snapshot.
   - expect: { value: { key: choice, is: juice, of: F } }
-    say: And with it what was written while it was away.
+    say: The snapshot includes the writes that F missed.
   - restart: L
     say: The old leader follows.
 

@@ -29,7 +29,7 @@ steps:
       Count: two of five here, three of five there. Only one side can be a majority.
   - wait: 100ms
   - mark: split
-    say: What was in flight when the network split has arrived by now, or never will.
+    say: The messages that were in flight when the network split have arrived by now, or never will.
   - set: { key: choice, value: tea, via: L, timeout: 50ms, outcome: [unknown, dropped, notLeader] }
     stop: tea
     ask: A client asks L to write tea. What answer will it get?

@@ -21,11 +21,11 @@ seed: 1
 
 steps:
   - campaign: { node: n1, forced: true }
-    say: Timeouts are so long here that no node starts an election without being told to. E is told.
+    say: Timeouts are so long here that no node starts an election by itself. E is told to start one.
   - when: { leader: agreed }
     say: E leads term 1.
   - pick: { E: n1, F: n2, B: n3, C: n4, D: n5 }
-    say: Five nodes. The disk of F is the one that matters.
+    say: The group has five nodes. Watch the disk of F.
   - set: { key: choice, value: juice }
     say: The group works.
   - when: { logs: equal }
@@ -34,15 +34,15 @@ steps:
   - partition: [[E, F], [B, C, D]]
     say: E and F are cut off from the others.
   - disk: { node: F, latency: 500ms }
-    say: From here on every write of F takes half a second.
+    say: From now on every write of F takes half a second.
   - set: { key: choice, value: coffee, via: E, background: true, timeout: 1s }
     say: A client asks E to write coffee.
   - when: { copies: { entry: start+1, term: 1, exactly: 2 } }
-    say: F has got it and has begun to write it to disk.
+    say: F has received the entry and has begun to write it to disk.
   - set: { key: choice, value: tea, via: E, background: true, timeout: 1s }
     say: Another client asks E to write tea.
   - when: { copies: { entry: start+2, term: 1, exactly: 2 } }
-    say: F has got this, too. It waits for the disk.
+    say: F has received this entry too, and waits for the disk.
   - partition: [[E], [F, B, C, D]]
     say: F is back with the others, and E is alone.
   - campaign: { node: B, forced: true }
@@ -56,14 +56,14 @@ steps:
   - cut: { from: B, to: D }
     say: D is cut off before it gets anything from B. So B and C are two of five, and F would be the third.
   - wait: 550ms
-    say: The disk of F is done with coffee, and writes tea and the new term together.
+    say: The disk of F has stored coffee, and now writes tea and the new term together.
   - partition: [[E], [F, B, C], [D]]
     say: F hears B.
   - when: { copies: { entry: start+1, term: 2, exactly: 3 } }
     say: F has replaced coffee and tea with the first entry of term 2. It waits for the disk.
   - mark: race
   - wait: 470ms
-    say: The disk of F is done with tea and the term, and has begun to write the entry that replaced them.
+    say: The disk of F has stored tea and the term, and has begun to write the new leader's entry.
   - expect: { commit: { of: B, since: race, atLeast: 1 } }
     within: 0s
     say: F has credited the completed write to the new entry, and has acknowledged it.

@@ -23,7 +23,7 @@ steps:
   - when: { leader: agreed }
     say: Three nodes have a leader.
   - pick: { L: leader, F: follower, T: follower }
-    say: It is called L, the others F and T.
+    say: The leader is called L, the others F and T.
   - disk: { node: L, latency: 30ms, unsynced: everything }
     say: Every write of L takes 30 ms longer, and a crash will lose all unsynced writes.
   - disk: { node: F, latency: 30ms, unsynced: everything }
@@ -36,14 +36,14 @@ steps:
   - crash: all
     say: The power fails.
   - restart: all
-    say: It is back, and every node starts with what its disk holds.
+    say: The power is back, and every node starts with what its disk holds.
   - expect: { leader: agreed }
     say: They elect a leader, and its log holds all that was acknowledged.
   - mark: again
   - expect: { acknowledged: { since: again, atLeast: 40 } }
     say: Writes continue.
   - crash: all
-    say: Once more, at another moment.
+    say: The power fails again, at a different moment.
   - restart: all
     say: The power is back.
   - expect: { leader: agreed }

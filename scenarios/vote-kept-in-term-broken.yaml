@@ -22,7 +22,7 @@ seed: 1
 
 steps:
   - pick: { X: n1, Y: n2, Z: n3 }
-    say: Three nodes. X has one entry of term 1 more than the others.
+    say: The group has three nodes. X has one more entry of term 1 than the others.
   - isolate: Z
     say: Z is cut off.
   - campaign: { node: X, forced: true }
@@ -41,10 +41,10 @@ steps:
     say: Y has forgotten its vote for X and gives it to Z. Z leads term 2, too.
   - expect: { role: { of: X, is: leader } }
     within: 0s
-    say: And so does X, which knows nothing of it.
+    say: X still leads term 2, and knows nothing of Z.
 
 expect:
   - safety: { violated: electionSafety }
-    say: Two leaders in one term, from which everything else follows.
+    say: One term has two leaders, so none of Raft's other guarantees can be trusted.
   - safety: { violated: monotonicity }
     say: Y has told X one thing and Z another.

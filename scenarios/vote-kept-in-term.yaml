@@ -21,7 +21,7 @@ seed: 1
 
 steps:
   - pick: { X: n1, Y: n2, Z: n3 }
-    say: Three nodes. X has one entry of term 1 more than the others.
+    say: The group has three nodes. X has one more entry of term 1 than the others.
   - isolate: Z
     say: Z is cut off.
   - campaign: { node: X, forced: true }
@@ -45,7 +45,7 @@ steps:
     within: 0s
     say: X is the only leader of term 2.
   - campaign: { node: Z, forced: true }
-    say: In term 3 Y has a vote to give.
+    say: In term 3, Y can vote again.
   - expect: { leader: Z }
     say: Z leads term 3.
   - heal: network

@@ -22,11 +22,11 @@ workload: { clients: 8, keys: 8, think: 1ms, reads: 0, timeout: 500ms }
 
 steps:
   - campaign: { node: n1, forced: true }
-    say: Timeouts are so long here that no node starts an election by itself. L is told to.
+    say: Timeouts are so long here that no node starts an election by itself. L is told to start one.
   - when: { leader: agreed }
     say: L leads term 1, and eight clients write.
   - pick: { L: n1, B: n2, C: n3 }
-    say: Three nodes.
+    say: The group has three nodes.
   - mark: usual
   - expect: { acknowledged: { since: usual, atLeast: 100 } }
     say: The group works.

@@ -19,11 +19,11 @@ seed: 1
 
 steps:
   - campaign: { node: n1, forced: true }
-    say: Timeouts are so long here that no node starts an election without being told to. X is told.
+    say: Timeouts are so long here that no node starts an election by itself. X is told to start one.
   - when: { leader: agreed }
     say: X leads term 1.
   - pick: { X: n1, Y: n2, Z: n3 }
-    say: Three nodes.
+    say: The group has three nodes.
   - isolate: Z
     say: Z is cut off.
   - set: { key: choice, value: juice }
@@ -37,7 +37,7 @@ steps:
   - campaign: { node: Z, forced: true }
     say: Z starts an election. Its log does not hold the write.
   - when: { role: { of: Z, is: leader } }
-    say: Y, which would have refused, has forgotten why, and votes for it.
+    say: Y would have refused, but it has lost its log and votes for Z.
   - expect: { value: { key: choice, absent: true } }
     say: A linearizable read says that there is no such key.
   - heal: network

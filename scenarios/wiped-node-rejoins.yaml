@@ -19,7 +19,7 @@ steps:
   - when: { leader: agreed }
     say: Three nodes have a leader.
   - set: { key: choice, value: juice }
-    say: A write that F, too, may have promised to keep.
+    say: A client writes a value, which F may have promised to keep.
   - pick: { L: leader, F: follower, G: follower }
     say: F is the one that will lose its disk.
   - wipe: F
@@ -29,11 +29,11 @@ steps:
     say: R starts. It knows no other node, and no node knows it.
   - wait: 500ms
   - expect: { log: { of: R, exactly: 0 } }
-    say: It gets nothing, although it has the place of F.
+    say: R receives no entries, although it has taken the place of F.
   - expect: { term: { of: R, exactly: 0 } }
-    say: And it does not vote.
+    say: R does not vote either.
   - members: { remove: F, add: R }
-    say: The group forgets F and lets R learn. When R has caught up, it votes.
+    say: The group removes F and adds R as a learner. When R has caught up, it becomes a voter.
   - expect: { voters: [L, G, R] }
     say: There are three voters again.
   - expect: { value: { key: choice, is: juice, of: R } }
@@ -44,7 +44,7 @@ steps:
   - expect: { acknowledged: { since: less, atLeast: 20 } }
     say: L and R are a majority, and R keeps what it promises.
   - restart: G
-    say: G comes back as the member it was.
+    say: G comes back as the same member.
 
 expect:
   - leader: agreed
