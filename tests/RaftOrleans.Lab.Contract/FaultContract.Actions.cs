@@ -36,8 +36,8 @@ public abstract partial class FaultContract
         NodeId added = await group.Group.AddNodeAsync();
         await group.Group.PauseAsync(NodeId.Of(1));
         GroupStatus now = await group.WaitAsync("the new node to run", status => status.Node(added).Health == NodeHealth.Running);
-        Assert.Equal("n4 cannot start an election: it is not a member, and only voters can", await RefusalAsync(added));
-        Assert.Equal("n1 cannot start an election: it is paused", await RefusalAsync(NodeId.Of(1)));
+        Assert.Equal("n4 cannot start an election, because it is not a member, and only voters can", await RefusalAsync(added));
+        Assert.Equal("n1 cannot start an election, because it is paused", await RefusalAsync(NodeId.Of(1)));
 
         async Task<string> RefusalAsync(NodeId node) => (await Assert.ThrowsAsync<LabException>(() => group.Group.ForceCandidateAsync(now.Node(node)))).Message;
     });

@@ -12,11 +12,11 @@ public abstract partial class GroupContract
     {
         KeyValueClient client = new(group.Lab, group.Group);
         await AssertAnswerAsync("set 'x'", client.SetAsync("x", "1", Patient));
-        await AssertAnswerAsync("nothing changed: 'x' holds 1", client.CompareAndSetAsync("x", "2", "3", Patient), swapped: false);
+        await AssertAnswerAsync("nothing changed, because 'x' holds 1", client.CompareAndSetAsync("x", "2", "3", Patient), swapped: false);
         await AssertAnswerAsync("set 'x'", client.CompareAndSetAsync("x", "1", "null", Patient), swapped: true);
         await AssertAnswerAsync("set 'x'", client.SetIfNullAsync("x", "4", Patient), swapped: true);
-        await AssertAnswerAsync("nothing changed: 'x' holds 4", client.SetIfNullAsync("x", "5", Patient), swapped: false);
-        await AssertAnswerAsync("nothing changed: 'x' holds no array", client.AppendAsync("x", "6", Patient));
+        await AssertAnswerAsync("nothing changed, because 'x' holds 4", client.SetIfNullAsync("x", "5", Patient), swapped: false);
+        await AssertAnswerAsync("nothing changed, because 'x' holds no array", client.AppendAsync("x", "6", Patient));
         Assert.Equal("it answers 4", (await client.GetAsync("x", within: GroupUnderTest.Patience)).Describe());
         await AssertAnswerAsync("deleted 'x'", client.DeleteAsync("x", Patient));
         await AssertAnswerAsync("there is no key 'x'", client.DeleteAsync("x", Patient));

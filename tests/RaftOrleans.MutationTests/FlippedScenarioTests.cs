@@ -65,15 +65,25 @@ public sealed class FlippedScenarioTests
     [Theory]
     [InlineData("leader-crash", "electionTimeoutMax", "1h", "a node other than L leads")]
     [InlineData("split-leader-in-minority", "electionTimeoutMax", "1h", "a node other than L leads")]
-    [InlineData("isolated-leader-read", "checkQuorum", "true", "L is leader")]
-    [InlineData("returning-follower-plain", "preVote", "true", "the term of F grows by at least 4", "the number of elections won grows by at least 1 from 'return'")]
-    [InlineData("returning-follower-prevote", "preVote", "false", "the term of F does not grow from 'before'", "the number of elections won does not grow from 'before'")]
-    [InlineData("cloudflare-plain", "leaderStickiness", "true", "the number of elections won grows by at least 1 from 'cut'")]
-    [InlineData("cloudflare-prevote", "preVote", "false", "the highest term does not grow from 'cut'")]
+    [InlineData("isolated-leader-read", "checkQuorum", "true", "L is the leader")]
+    [InlineData(
+        "returning-follower-plain",
+        "preVote",
+        "true",
+        "the term of F grows by at least 4",
+        "at least 1 election is won after the mark 'return'")]
+    [InlineData(
+        "returning-follower-prevote",
+        "preVote",
+        "false",
+        "the term of F does not grow after the mark 'before'",
+        "no election is won after the mark 'before'")]
+    [InlineData("cloudflare-plain", "leaderStickiness", "true", "at least 1 election is won after the mark 'cut'")]
+    [InlineData("cloudflare-prevote", "preVote", "false", "the highest term does not grow after the mark 'cut'")]
     [InlineData("leader-with-stuck-disk", "diskStallTimeout", "0s", "a node other than L leads")]
     [InlineData("flow-control-busy", "maxUncommittedBytes", "100000", "is refused by a busy leader")]
     [InlineData("lease-read-and-drift", "leaseDriftBound", "10", "by lease' is answered with a stale state")]
-    [InlineData("bridge-node", "preVote", "false", "the highest term does not grow from 'bridge'")]
+    [InlineData("bridge-node", "preVote", "false", "the highest term does not grow after the mark 'bridge'")]
     [InlineData("lossy-wan-pipelining", "maxInflightMessages", "256", "the number of messages in flight to a follower is 2 to 8")]
     [InlineData("slow-follower-needs-snapshot", "snapshotTrailing", "100000", "the snapshot index of F is at least 100")]
     public void With_the_option_flipped_the_verdict_turns(string name, string option, string value, params string[] broken)
@@ -98,8 +108,8 @@ public sealed class FlippedScenarioTests
     }
 
     [Theory]
-    [InlineData("cloudflare-prevote", "the number of elections won does not grow from 'cut'")]
-    [InlineData("majorities-in-a-ring", "the number of elections won does not grow from 'ring'")]
+    [InlineData("cloudflare-prevote", "no election is won after the mark 'cut'")]
+    [InlineData("majorities-in-a-ring", "no election is won after the mark 'ring'")]
     public void Without_stickiness_and_PreVote_the_leader_does_not_stay(string name, string broken)
     {
         Scenario scenario = ScenarioFile.WithOption(
@@ -109,14 +119,23 @@ public sealed class FlippedScenarioTests
     }
 
     [Theory]
-    [InlineData("split-leader-in-minority", "quorum-too-small", "is of unknown outcome", "the highest commit index of L, F does not grow", "no safety property is violated")]
+    [InlineData(
+        "split-leader-in-minority",
+        "quorum-too-small",
+        "is of unknown outcome",
+        "the highest commit index of L and F does not grow",
+        "no safety property is violated")]
     [InlineData("no-quorum", "quorum-too-small", "the highest commit index does not grow")]
     [InlineData("isolated-leader-read", "read-unconfirmed", "'get choice via n2 (L)' is not answered", "the history is linearizable")]
     [InlineData("duplicates-and-reordering", "always-truncate", "no safety property is violated")]
-    [InlineData("member-added-as-learner", "learners-counted", "the number of acknowledged writes grows by at least 20 from 'two'")]
+    [InlineData("member-added-as-learner", "learners-counted", "at least 20 writes are acknowledged after the mark 'two'")]
     [InlineData("retried-write-once", "no-duplicate-suppression", "key 'safe' holds [1,2] on all", "the history is linearizable")]
     [InlineData("unsynced-suffix-lost", "append-not-durable", "every acknowledged write is in the log of every running node", "no safety property is violated")]
-    [InlineData("joint-change-under-partition", "joint-left-early", "the highest commit index of L, N, M grows by at most 3", "no safety property is violated")]
+    [InlineData(
+        "joint-change-under-partition",
+        "joint-left-early",
+        "the highest commit index of L, N and M grows by at most 3",
+        "no safety property is violated")]
     public void With_a_rule_of_Raft_broken_the_verdict_turns(string name, string rule, params string[] broken)
     {
         Scenario scenario = ScenarioLibrary.Shipped.Load(name);
@@ -136,20 +155,21 @@ public sealed class FlippedScenarioTests
     [InlineData("all-restart", typeof(ScenarioAction.Process), "the highest commit index is exactly 0")]
     [InlineData("leader-crash", typeof(ScenarioAction.Process), "a node other than L leads")]
     [InlineData("split-leader-in-minority", typeof(ScenarioAction.Partition), "'set choice = \"tea\" via n2 (L)' is of unknown outcome")]
-    [InlineData("no-quorum", typeof(ScenarioAction.Partition), "the number of acknowledged writes does not grow from 'split'")]
-    [InlineData("cloudflare-plain", typeof(ScenarioAction.Cut), "the number of elections won grows by at least 1 from 'cut'")]
-    [InlineData("cloudflare-prevote", typeof(ScenarioAction.Cut), "the commit index of F does not grow from 'cut'")]
+    [InlineData("no-quorum", typeof(ScenarioAction.Partition), "no write is acknowledged after the mark 'split'")]
+    [InlineData("cloudflare-plain", typeof(ScenarioAction.Cut), "at least 1 election is won after the mark 'cut'")]
+    [InlineData("cloudflare-prevote", typeof(ScenarioAction.Cut), "the commit index of F does not grow after the mark 'cut'")]
     [InlineData("leadership-transfer", typeof(ScenarioAction.Transfer), "F leads")]
     [InlineData("leader-removed", typeof(ScenarioAction.Members), "a node other than L leads")]
     [InlineData("joint-change-under-partition", typeof(ScenarioAction.Partition), "a node other than L leads")]
     [InlineData("retried-write-once", typeof(ScenarioAction.Link), "'append 1 to safe as command 1 of session S via n2 (L)' is of unknown outcome")]
-    [InlineData("options-while-running", typeof(ScenarioAction.ChangeOptions), "the snapshot index of leader is at least 20")]
+    [InlineData("options-while-running", typeof(ScenarioAction.ChangeOptions), "the snapshot index of the leader is at least 20")]
     [InlineData("leader-with-stuck-disk", typeof(ScenarioAction.Disk), "a node other than L leads")]
     [InlineData("flow-control-busy", typeof(ScenarioAction.Disk), "is refused by a busy leader")]
-    [InlineData("member-added-as-voter", typeof(ScenarioAction.Link), "the longest time without an acknowledged write from 'voter' on is at least 700ms")]
+    [InlineData(
+        "member-added-as-voter", typeof(ScenarioAction.Link), "the longest pause in writes after the mark 'voter' is at least 700ms")]
     [InlineData("follower-read", typeof(ScenarioAction.Isolate), "'get choice via n3 (F)' is not answered")]
     [InlineData("lease-read-and-drift", typeof(ScenarioAction.Clock), "by lease' is answered with a stale state")]
-    [InlineData("slow-follower-needs-snapshot", typeof(ScenarioAction.TakeSnapshot), "the snapshot index of leader is at least 100")]
+    [InlineData("slow-follower-needs-snapshot", typeof(ScenarioAction.TakeSnapshot), "the snapshot index of the leader is at least 100")]
     [InlineData("clogged-links", typeof(ScenarioAction.Clogging), "a node other than L leads")]
     [InlineData("lying-fsync", typeof(ScenarioAction.Disk), "is answered with a stale state")]
     [InlineData("corrupted-record", typeof(ScenarioAction.Disk), "the process of F is crashed")]

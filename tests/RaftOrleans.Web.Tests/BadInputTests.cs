@@ -48,13 +48,13 @@ public sealed class BadInputTests : ApiTest
         "{}",
         "node",
         "node is missing; it must be n1, n2, ..., leader, follower, followers, random, crashed, others or all")]
-    [InlineData("/api/control/crash", """{"node": "nobody"}""", "node", "'nobody' names no node")]
+    [InlineData("/api/control/crash", """{"node": "nobody"}""", "node", "'nobody' is not a node")]
     [InlineData("/api/control/crash", """{"node": ["n1"]}""", "node", "node is an array")]
     [InlineData("/api/control/crash", """{"node": "n1", "nodes": "n2"}""", "nodes", "there is no field 'nodes' here; expected one of node")]
     [InlineData("/api/control/partition", "{}", "sides", "sides is missing")]
     [InlineData("/api/control/partition", """{"sides": "n1 n2"}""", "sides", "it must be an array of arrays of nodes")]
     [InlineData("/api/control/partition", """{"sides": ["n1"]}""", "sides", "it must be an array of arrays of nodes")]
-    [InlineData("/api/control/partition", """{"sides": [["x"]]}""", "sides", "'x' names no node")]
+    [InlineData("/api/control/partition", """{"sides": [["x"]]}""", "sides", "'x' is not a node")]
     [InlineData("/api/control/partition", """{"sides": []}""", "sides", "a side without nodes")]
     [InlineData("/api/control/partition", """{"sides": [["n1"], []]}""", "sides", "a side without nodes")]
     [InlineData("/api/control/partition", """{"sides": [["n1"], ["n1"]]}""", "sides", "names a node twice")]
@@ -128,14 +128,14 @@ public sealed class BadInputTests : ApiTest
     [InlineData("/api/get/x?consistency=bounded&max_age_ms=-1", "max_age_ms", "max_age_ms is '-1'; it must be 0 to 86400000")]
     [InlineData("/api/get/x?consistency=session&min_index=x", "min_index", "min_index is 'x'")]
     [InlineData("/api/get/x?consistency=stale&consistency=stale", "consistency", "given 2 times")]
-    [InlineData("/api/get/x?node=nobody", "node", "'nobody' names no node")]
+    [InlineData("/api/get/x?node=nobody", "node", "'nobody' is not a node")]
     [InlineData("/api/get/", "key", "key is missing")]
     [InlineData("/api/nodes/n1/get/", "key", "key is missing")]
     [InlineData("/api/state_machine?limit=0", "limit", "limit is '0'; it must be 1 to 10000")]
     [InlineData("/api/logs?from=0", "from", "from is '0'; it must be 1 to")]
     [InlineData("/api/logs?from=one", "from", "from is 'one'")]
     [InlineData("/api/logs?count=10001", "count", "it must be 1 to 10000")]
-    [InlineData("/api/logs?node=x", "node", "'x' names no node")]
+    [InlineData("/api/logs?node=x", "node", "'x' is not a node")]
     public async Task A_wrong_query_gets_400_that_names_the_value(string path, string field, string detail)
     {
         JsonElement problem = await Host.GetAsync(path, HttpStatusCode.BadRequest);

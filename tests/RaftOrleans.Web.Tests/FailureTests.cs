@@ -40,13 +40,14 @@ public sealed class FailureTests : ApiTest
     }
 
     [Theory]
-    [InlineData(ProposalOutcome.NotLeader, HttpStatusCode.ServiceUnavailable, "had no leader in time; the command was not accepted")]
+    [InlineData(
+        ProposalOutcome.NotLeader, HttpStatusCode.ServiceUnavailable, "not accepted, because group 'default' had no leader in time")]
     [InlineData(ProposalOutcome.Busy, HttpStatusCode.ServiceUnavailable, "too many uncommitted entries")]
     [InlineData(ProposalOutcome.Dropped, HttpStatusCode.ServiceUnavailable, "certainly not applied")]
     [InlineData(
         ProposalOutcome.Unknown,
         HttpStatusCode.GatewayTimeout,
-        "the command may have been applied, may be applied later, or never")]
+        "it may have been applied or may still be applied")]
     public async Task A_proposal_that_was_not_applied_is_never_a_success(ProposalOutcome outcome, HttpStatusCode status, string detail)
     {
         Lab.Default.OnPropose = _ => Task.FromResult(new ProposalAnswer(outcome, 0, default, N2));
@@ -121,6 +122,6 @@ public sealed class FailureTests : ApiTest
 
         JsonElement problem = await request;
         Assert.Contains("may have been applied", problem.Detail(), StringComparison.Ordinal);
-        Assert.EndsWith("the server is stopping", problem.Detail(), StringComparison.Ordinal);
+        Assert.Contains("the server is stopping", problem.Detail(), StringComparison.Ordinal);
     }
 }

@@ -19,7 +19,8 @@ public sealed class SlowWorldTests : ApiTest
         JsonElement problem = await Host.SendAsync("/api/set", """{"key": "x", "value": 1}""", HttpStatusCode.GatewayTimeout);
 
         Assert.Contains("may have been applied", problem.Detail(), StringComparison.Ordinal);
-        Assert.EndsWith("; the world's time is paused; POST /api/world/resume lets it run", problem.Detail(), StringComparison.Ordinal);
+        Assert.Contains(
+            "because the world's time is paused (POST /api/world/resume lets it run)", problem.Detail(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -34,7 +35,7 @@ public sealed class SlowWorldTests : ApiTest
 
         JsonElement problem = await Host.GetAsync("/api/get/x", HttpStatusCode.GatewayTimeout);
 
-        Assert.Equal("no answer within 1s; the world's time runs at 0.01 of real time", problem.Detail());
+        Assert.Equal("there was no answer within 1s, because the world's time runs at 0.01 of real time", problem.Detail());
     }
 
     private protected override void Configure(RaftApiOptions options) => options.RequestTimeout = TimeSpan.FromSeconds(1);

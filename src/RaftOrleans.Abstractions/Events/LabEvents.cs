@@ -57,7 +57,7 @@ public static class LabEvents
     /// <summary>Whether an event tells that its node has become the leader of its term.</summary>
     public static bool IsElection(LabEvent labEvent) =>
         labEvent is { Kind: LabEventKind.Node, Name: nameof(TraceKind.RoleChanged) }
-            && labEvent.Details.Contains($" is {Name(Role.Leader)} in term ", StringComparison.Ordinal);
+            && labEvent.Details.Contains($" is {Prose.Of(Role.Leader)} in term ", StringComparison.Ordinal);
 
     /// <summary>Whether an event is kept although many follow it: faults and controls, elections, memberships, violations.</summary>
     public static bool Matters(LabEvent labEvent) => labEvent.Kind switch
@@ -72,7 +72,7 @@ public static class LabEvents
         string because = trace.Reason.Length == 0 ? "" : $": {trace.Reason}";
         return trace.Kind switch
         {
-            TraceKind.RoleChanged => $"{trace.Node} is {Name(trace.Role)} in term {trace.Term}{because}",
+            TraceKind.RoleChanged => $"{trace.Node} is {Prose.Of(trace.Role)} in term {trace.Term}{because}",
             TraceKind.TermChanged => $"{trace.Node} enters term {trace.Index}{because}",
             TraceKind.LeaderChanged when trace.Peer.IsNone => $"{trace.Node} knows no leader in term {trace.Term}",
             TraceKind.LeaderChanged when trace.Peer == trace.Node => $"{trace.Node} leads in term {trace.Term}",
@@ -102,14 +102,6 @@ public static class LabEvents
             _ => $"{trace.Node} {trace.Kind}{because}",
         };
     }
-
-    private static string Name(Role role) => role switch
-    {
-        Role.Follower => "a follower",
-        Role.PreCandidate => "a pre-candidate",
-        Role.Candidate => "a candidate",
-        _ => "the leader",
-    };
 }
 
 /// <summary>Something that happened in a group.</summary>

@@ -68,7 +68,7 @@ public sealed record NodeSelector
     /// </summary>
     /// <exception cref="LabException">It is none of these (<see cref="LabFailure.Invalid"/>).</exception>
     public static NodeSelector Parse(string? text) =>
-        TryParse(text) ?? throw new LabException(LabFailure.Invalid, $"'{text}' names no node; it must be {Allowed}");
+        TryParse(text) ?? throw new LabException(LabFailure.Invalid, $"'{text}' is not a node; use {Allowed}");
 
     /// <summary>As <see cref="Parse"/>, but returns null for other text.</summary>
     internal static NodeSelector? TryParse(string? text) => text?.Trim().ToLowerInvariant() switch
@@ -111,7 +111,7 @@ public sealed record NodeSelector
         {
             throw new LabException(
                 _part == Part.Leader ? LabFailure.Unavailable : LabFailure.Conflict,
-                $"group '{status.Group}' has no node for '{this}' right now: {Describe(status)}");
+                $"no node of group '{status.Group}' matches '{this}' right now, because {Describe(status.Nodes, static id => $"{id}")}");
         }
 
         return IsMany || _part == Part.Leader ? candidates : [candidates[random.Next(candidates.Count)]];
@@ -163,9 +163,12 @@ public sealed record NodeSelector
                 .FirstOrDefault(NodeId.None);
     }
 
-    private static string Describe(GroupStatus status) =>
-        string.Join(", ", status.Nodes.Select(node =>
-            $"{node.Id} is {(node.Health == NodeHealth.Running ? RoleInWords(node.Role) : node.Health.ToString().ToLowerInvariant())}"));
-
-    private static string RoleInWords(Role role) => role == Role.PreCandidate ? "pre-candidate" : role.ToString().ToLowerInvariant();
+    /// <summary><c>n1 has crashed and n2 is a follower</c>.</summary>
+    internal static string Describe(IEnumerable<NodeStatus> nodes, Func<NodeId, string> name) =>
+        Prose.List(nodes.Select(node => node.Health switch
+        {
+            NodeHealth.Running => $"{name(node.Id)} is {Prose.Of(node.Role)}",
+            NodeHealth.Crashed => $"{name(node.Id)} has crashed",
+            _ => $"{name(node.Id)} is {node.Health.ToString().ToLowerInvariant()}",
+        }));
 }

@@ -212,9 +212,9 @@ public sealed record KeyValueAnswer
             _ => $"set '{Key}'",
         },
         KeyValueStatus.NotFound => $"there is no key '{Key}'",
-        KeyValueStatus.Mismatch => $"nothing changed: {(Value is null ? $"there is no key '{Key}'" : $"'{Key}' holds {Value}")}",
-        KeyValueStatus.NotAnArray => $"nothing changed: '{Key}' holds no array",
-        _ => $"nothing changed: {_result?.Reason ?? "the state machine refused the command"}",
+        KeyValueStatus.Mismatch => $"nothing changed, because {(Value is null ? $"there is no key '{Key}'" : $"'{Key}' holds {Value}")}",
+        KeyValueStatus.NotAnArray => $"nothing changed, because '{Key}' holds no array",
+        _ => $"nothing changed, because {_result?.Reason ?? "the state machine refused the command"}",
     };
 }
 

@@ -36,7 +36,7 @@ internal sealed class BackupCommands : ICommandGroup
         }
         catch (LabException failure) when (failure.Reason is LabFailure.Unavailable or LabFailure.TimedOut)
         {
-            throw CommandException.Unavailable(failure.Message, "raft cluster shows the silos and the groups in trouble");
+            throw CommandException.Unavailable(failure.Message, "run `raft cluster` to see the silos and the groups in trouble");
         }
     }
 
@@ -88,7 +88,8 @@ internal sealed class BackupCommands : ICommandGroup
         }
         catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
         {
-            throw CommandException.Failed("interrupted", "some groups may not answer until you repeat the command, or run raft backup undo");
+            throw CommandException.Failed(
+                "interrupted", "some groups may not answer until you repeat the command, or run `raft backup undo`");
         }
 
         string unchanged = result.Unchanged.Count == 0 ? ""
@@ -110,7 +111,7 @@ internal sealed class BackupCommands : ICommandGroup
         if (result is { Restored.Count: 0, Skipped.Count: 0, Unchanged.Count: > 0 })
         {
             throw CommandException.Failed(
-                "nothing was restored: an earlier restore of this backup has finished, and the groups keep what was written since",
+                "nothing was restored, because an earlier restore of this backup has finished, and the groups keep what was written since",
                 "to go back to the backup again, add --replace");
         }
 

@@ -41,7 +41,7 @@ internal sealed class KeptCommand : ICommandGroup
         }
 
         KeptItem named = Array.Find(items, item => item.Name == name)
-            ?? throw CommandException.Usage($"'{directory}' keeps no item '{name}'", $"raft kept {directory} lists the names");
+            ?? throw CommandException.Usage($"'{directory}' keeps no item '{name}'", $"`raft kept {directory}` lists the names");
         try
         {
             await KeptFiles.DeleteAsync(directory, named);

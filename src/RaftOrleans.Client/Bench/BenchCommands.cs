@@ -68,7 +68,7 @@ internal sealed class BenchCommands : ICommandGroup
         Web.BenchRow? idle = rows.FirstOrDefault(row => row.Writes == 0);
         return rows.Count == 0 || idle is not null
             ? throw CommandException.Failed(
-                $"no write was committed with {Words.Count(idle?.Callers ?? callers[0], "caller")}", "check with: raft status")
+                $"no write was committed with {Words.Count(idle?.Callers ?? callers[0], "caller")}", "check the group with `raft status`")
             : ExitCode.Done;
     }
 
@@ -116,7 +116,7 @@ internal sealed class BenchCommands : ICommandGroup
             {
                 throw CommandException.Usage(
                     $"--callers is '{text}'; it must be a comma-separated list of numbers from 1 to {MaxCallers}",
-                    "for example: --callers 1,16,64");
+                    "try `--callers 1,16,64`");
             }
 
             callers.Add(count);

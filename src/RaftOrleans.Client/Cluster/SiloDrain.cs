@@ -10,7 +10,8 @@ internal sealed class SiloDrain(Invocation run, string verb, string name, TimeSp
     private bool _mayBeMarked;
     private string? _lastLine;
 
-    private string StillMarked => $"the silo may still be marked: repeat the command to wait again, or take it back with: raft silos resume {name}";
+    private string StillMarked =>
+        $"the silo may still be marked; repeat the command to wait again, or take it back with `raft silos resume {name}`";
 
     public async Task<int> RunAsync(bool waits, CancellationToken cancellation)
     {

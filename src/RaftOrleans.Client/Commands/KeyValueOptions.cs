@@ -92,7 +92,7 @@ internal sealed class WriteOptions
             string? lonely = sequence is not null ? "--sequence" : run.IsGiven(_outstanding) ? "--first-outstanding" : null;
             return lonely is null
                 ? write
-                : throw CommandException.Usage($"{lonely} requires --session", "open a session with: raft session open");
+                : throw CommandException.Usage($"{lonely} requires --session", "open a session with `raft session open`");
         }
 
         return run.Get(_none) ? throw CommandException.Usage("--session and --no-session contradict each other")
@@ -139,7 +139,13 @@ internal sealed class WriteOptions
 
     private static Task<Answer<WriteAnswer>> SendWithIdAsync(
         Invocation run, RaftConnection connection, Write write, Deadline deadline, CancellationToken cancellation) =>
-        RepeatedWrite.SendAsync(connection, write, deadline, run.Time, $"send it again with --id {write.Body.Id}: it is applied once", cancellation);
+        RepeatedWrite.SendAsync(
+            connection,
+            write,
+            deadline,
+            run.Time,
+            $"send it again with --id {write.Body.Id} to have it applied exactly once",
+            cancellation);
 
     private static async Task<Answer<WriteAnswer>> SendInSessionAsync(
         Invocation run, RaftConnection connection, Write write, Deadline deadline, CancellationToken cancellation)

@@ -122,7 +122,7 @@ internal sealed class LogCommands : ICommandGroup
 
         foreach ((string log, string why) in answer.Unavailable ?? new Dictionary<string, string>())
         {
-            terminal.ErrorLine($"raft: the log of {LogsAnswer.NodeOf(log)} could not be read: {Terminal.Clean(why)}");
+            terminal.Warn(Diagnostic.Because($"the log of {LogsAnswer.NodeOf(log)} could not be read", why));
         }
     }
 

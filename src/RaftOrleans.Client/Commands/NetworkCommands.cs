@@ -126,8 +126,8 @@ internal sealed class NetworkCommands : ICommandGroup
 
         return sides.Length == 0 || run.IsGiven(_around)
             ? throw CommandException.Usage(
-                run.IsGiven(_around) ? "--around requires --shape" : "specify the sides, or --shape",
-                "for example: raft partition n1,n2 n3,n4,n5, or: raft partition --shape ring")
+                run.IsGiven(_around) ? "--around requires --shape" : "a partition needs its sides or --shape",
+                "try `raft partition n1,n2 n3,n4,n5` or `raft partition --shape ring`")
             : run.ControlAsync("partition", new PartitionRequest(NodeArgument.ParseSides(sides)), cancellation);
     }
 
@@ -163,7 +163,7 @@ internal sealed class NetworkCommands : ICommandGroup
         {
             throw CommandException.Usage(
                 $"specify the links: two ends, or --random with a count{(isRelease ? ", or --all" : "")}",
-                $"for example: raft {name} n1 n2 --one-way, or: raft {name} --random 4");
+                $"try `raft {name} n1 n2 --one-way` or `raft {name} --random 4`");
         }
 
         CutRequest? link = from is null ? null : Link(from, to!, run.Get(_oneWay));

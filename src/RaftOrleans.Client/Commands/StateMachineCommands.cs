@@ -81,7 +81,9 @@ internal sealed class StateMachineCommands : ICommandGroup
         int exitCode = run.Judge(answer, answer.Value.Success, ValueArgument.Format(answer.Value.Result), Refusal(answer.Value.Result));
         if (run.Get(_words)[0].IsWord("list") && WholeStateBuilder.IsPage(answer.Value.Result))
         {
-            run.Terminal.Complain("this is only one page of the list", $"for the whole state, run: raft state --group {FileOutput.Quoted(connection.Group)}");
+            run.Terminal.Warn(
+                "this is only one page of the list",
+                $"for the whole state, run `raft state --group {FileOutput.Quoted(connection.Group)}`");
         }
 
         return exitCode;

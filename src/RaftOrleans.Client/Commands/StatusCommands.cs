@@ -114,7 +114,7 @@ internal sealed class StatusCommands : ICommandGroup
     {
         if (trouble is not null)
         {
-            run.Terminal.ErrorLine($"raft: {Terminal.Clean(trouble.Message)}");
+            run.Terminal.Complain(trouble.Message);
         }
         else if (run.Json)
         {

@@ -108,9 +108,9 @@ internal sealed class CourseCommands : ICommandGroup
         IReadOnlyList<CourseTest> tests = course.Tests;
         if (run.Get(_only) is { } only && (tests = course.Select(only)).Count == 0)
         {
-            string parts = Words.List(course.Tests.Select(test => test.Part).Distinct());
+            string parts = Prose.List(course.Tests.Select(test => test.Part).Distinct());
             throw CommandException.Usage(
-                $"--only is '{only}'; it must be one of the parts {parts}, or the name of a test", "list them with: raft course list");
+                $"--only is '{only}'; it must be one of the parts {parts}, or the name of a test", "list them with `raft course list`");
         }
 
         int seeds = run.InRange(_seeds, 1, MaxSeeds);
@@ -120,7 +120,8 @@ internal sealed class CourseCommands : ICommandGroup
         if (run.Get(_break) is { } bug && !bug.IsWord(EveryRule))
         {
             broken = BrokenRule.Find(bug) ?? throw CommandException.Usage(
-                $"--break is '{bug}', which is not the number or name of a known bug, nor 'all'", "list them with: raft fuzz --break list");
+                $"--break is '{bug}', which is not the number or name of a known bug, nor 'all'",
+                "list them with `raft fuzz --break list`");
         }
 
         return new CourseRunOptions { Tests = tests, FirstSeed = run.Get(_seed), Seeds = seeds, Broken = broken, Cores = cores };

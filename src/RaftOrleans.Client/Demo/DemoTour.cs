@@ -69,7 +69,7 @@ internal sealed class DemoTour
         _options = _options.AtSpeed(world.Speed ?? 1);
         if (world.IsPaused == true)
         {
-            throw CommandException.Failed("time is paused in this world, so nothing can happen", "let it run with: raft resume-world");
+            throw CommandException.Failed("time is paused in this world, so nothing can happen", "let it run with `raft resume-world`");
         }
 
         GroupStatusAnswer view = await _connection.GetStatusAsync(cancellation);
@@ -78,15 +78,15 @@ internal sealed class DemoTour
         {
             throw CommandException.Failed(
                 $"the group has {Words.Count(view.Nodes.Count, "node")}; the tour needs {FewestNodes} to survive the loss of one",
-                "create one with: raft groups create demo --nodes 3, then: raft demo --group demo");
+                "create one with `raft groups create demo --nodes 3`, then run `raft demo --group demo`");
         }
 
         string[] down = [.. view.Nodes.Where(node => !node.IsAlive).Select(node => node.NodeId)];
         if (down.Length > 0)
         {
             throw CommandException.Failed(
-                $"the tour starts from a healthy group, but {Words.List(down)} {(down.Length == 1 ? "does" : "do")} not run",
-                $"raft restart {string.Join(' ', down)} (or raft resume, if it is paused)");
+                $"the tour starts from a healthy group, but {Prose.List(down)} {(down.Length == 1 ? "does" : "do")} not run",
+                $"run `raft restart {string.Join(' ', down)}`, or `raft resume` for a paused node");
         }
 
         if ((await _connection.GetAsync<NetworkAnswer>("network", cancellation)).Value.Links is { Count: > 0 } links)
@@ -94,7 +94,7 @@ internal sealed class DemoTour
             throw CommandException.Failed(
                 $"the tour starts from a healthy network, "
                 + $"but {Words.Count(links.Count, "link")} {(links.Count == 1 ? "is" : "are")} cut or faulty",
-                "clear all faults with: raft heal");
+                "clear all faults with `raft heal`");
         }
 
         view = await WaitForLeaderAsync(cancellation);
@@ -183,7 +183,7 @@ internal sealed class DemoTour
         long sent = _time.GetTimestamp();
         await _repair.PartitionAsync([minority, majority], cancellation);
         _narrator.Say(
-            $"Cut {Words.List(minority)} off from {Words.List(majority)}, "
+            $"Cut {Prose.List(minority)} off from {Prose.List(majority)}, "
             + $"and asked {old}, which still believes it leads, for a write.");
         Task<DemoWrite> minorityWrite = _client.WriteAsync(old, _options.MinorityLimit, cancellation);
         DemoWrite write;

@@ -27,7 +27,7 @@ internal sealed class DirectoryLogs(Invocation run, LogInspection found, IReadOn
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
         {
-            throw CommandException.Usage($"--dir is '{directory}', which cannot be read: {failure.Message}");
+            throw CommandException.Usage(Diagnostic.Because($"--dir is '{directory}', which cannot be read", failure.Message));
         }
 
         if (!found.HasLog)
@@ -130,8 +130,8 @@ internal sealed class DirectoryLogs(Invocation run, LogInspection found, IReadOn
         run.Done(files.Count == 0 ? "wrote nothing" : $"wrote {string.Join(", ", files)}", new { files });
         if (!group.IsCommitKnown)
         {
-            run.Terminal.ErrorLine(
-                "raft: only the disks of all voters together show what is committed; the files hold all entries, as if they were");
+            run.Terminal.Warn(
+                "only the disks of all voters together show what is committed; the files hold all entries, as if they were");
         }
 
         return Verdict();
@@ -143,13 +143,13 @@ internal sealed class DirectoryLogs(Invocation run, LogInspection found, IReadOn
     {
         foreach (string damage in Damages)
         {
-            run.Terminal.ErrorLine($"raft: {Terminal.Clean(damage)}");
+            run.Terminal.Complain(damage);
         }
 
         if (found.Damage is not null)
         {
             run.Terminal.ErrorLine(
-                $"      The output covers only the data before the damage. For remedies, see: {Programs.Page("library/storage.md")}");
+                $"  hint: The output covers only the data before the damage. For remedies, see {Programs.Page("library/storage.md")}");
         }
 
         return Damages.Count == 0 ? ExitCode.Done : ExitCode.Failed;

@@ -86,7 +86,7 @@ internal sealed class StoredGroup
         catch (Exception failure) when (failure is InvalidDataException or FormatException)
         {
             throw CommandException.Failed(
-                $"the snapshot of {Name}/{node} does not belong to '{_machine}': {failure.Message}",
+                Diagnostic.Because($"the snapshot of {Name}/{node} does not belong to '{_machine}'", failure.Message),
                 "--machine names what the group replicates");
         }
 

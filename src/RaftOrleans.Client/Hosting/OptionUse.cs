@@ -50,7 +50,7 @@ internal sealed class OptionUse(ParseResult parsed, GlobalOptions globals, Termi
         // Only names: a value may be a token or a secret.
         if (Take(options) is { Length: > 0 } names)
         {
-            terminal.ErrorLine($"raft: warning: {string.Join(", ", names)} {(names.Length == 1 ? "has" : "have")} no effect {reason}");
+            terminal.Warn($"{string.Join(", ", names)} {(names.Length == 1 ? "has" : "have")} no effect {reason}");
         }
     }
 

@@ -84,7 +84,7 @@ internal sealed class Interpreter
                 await Task.Delay(time, _host.Time, cancellation);
                 break;
             case ["wait" or "sleep", ..]:
-                throw CommandException.Usage($"{words[0]} takes one duration from 0 to 24h", $"for example: {words[0]} 500ms");
+                throw CommandException.Usage($"{words[0]} takes one duration from 0 to 24h", $"try `{words[0]} 500ms`");
             case ["--help"]:
                 await Commands.RunAsync(Commands.Parse(words), cancellation);
                 Scope.Terminal.Line("Also available here: help <command>, use <group>, wait <time>, history, exit.");

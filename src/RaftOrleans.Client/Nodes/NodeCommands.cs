@@ -37,12 +37,12 @@ internal sealed class NodeCommands : ICommandGroup
     {
         string language = run.Get(_language)!;
         NodeTemplate template = NodeTemplate.All.FirstOrDefault(template => language.IsWord(template.Language))
-            ?? throw CommandException.Usage($"the language is '{language}'; it must be one of {Words.List(Languages)}");
+            ?? throw CommandException.Usage($"the language is '{language}'; it must be one of {Prose.List(Languages)}");
         string directory = run.Get(_directory)!;
         string file = template.PathOf(directory, template.FileName);
         if (Path.Exists(file))
         {
-            throw CommandException.Usage($"{file} exists already", "choose another directory: raft node new <language> <directory>");
+            throw CommandException.Usage($"{file} exists already", "choose another directory with `raft node new <language> <directory>`");
         }
 
         FileOutput.Write(file, () =>

@@ -42,7 +42,7 @@ internal sealed class StandardErrorReport
         }
         else if (report.File is not null)
         {
-            run.Terminal.ErrorLine($"raft: {report.FileLine}");
+            run.Terminal.ErrorLine($"note: {report.FileLine}");
         }
     }
 

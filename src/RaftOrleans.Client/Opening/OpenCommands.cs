@@ -90,7 +90,7 @@ internal sealed class OpenCommands : ICommandGroup
             }
             catch (Exception failure) when (failure is CommandException or LabException)
             {
-                run.Terminal.ErrorLine($"raft: {Terminal.Clean(failure.Message)}");
+                run.Terminal.Complain(failure.Message);
             }
         }
     }

@@ -60,7 +60,8 @@ internal sealed class GatewayApi : IAsyncDisposable
             cancellation.ThrowIfCancellationRequested();
             if (credentials.Explain(error) is var (cause, advice))
             {
-                throw new RequestException(RequestFailure.Unauthorized, $"cannot connect to gateway {settings.Gateway}: {cause}", advice, error);
+                throw new RequestException(
+                    RequestFailure.Unauthorized, $"cannot connect to gateway {settings.Gateway}, because {cause}", advice, error);
             }
 
             if (limit.IsCancellationRequested && await AcceptsAsync(settings.Gateway!, time, cancellation))
@@ -77,7 +78,7 @@ internal sealed class GatewayApi : IAsyncDisposable
             throw new RequestException(
                 RequestFailure.NoServer,
                 $"no silo of cluster '{settings.ClusterId}', service '{settings.ServiceId}' answers at gateway {settings.Gateway} ({why})",
-                $"start one with: {Programs.Host} (or give its --gateway, --cluster-id, --service-id)",
+                $"start one with `{Programs.Host}`, or give its --gateway, --cluster-id and --service-id",
                 error);
         }
     }

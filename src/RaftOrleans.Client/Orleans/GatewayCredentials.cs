@@ -95,7 +95,7 @@ internal sealed class GatewayCredentials
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or CryptographicException or ArgumentException)
         {
-            throw CommandException.Usage($"cannot read the {what} from '{path}': {failure.Message}");
+            throw CommandException.Usage(Diagnostic.Because($"cannot read the {what} from '{path}'", failure.Message));
         }
     }
 

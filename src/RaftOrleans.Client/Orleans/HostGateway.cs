@@ -56,7 +56,8 @@ internal static class HostGateway
         }
         catch (Exception failure) when (failure is OrleansException or TimeoutException)
         {
-            throw CommandException.Unavailable($"the host's gateway does not answer: {failure.Message}", "raft cluster shows the silos");
+            throw CommandException.Unavailable(
+                Diagnostic.Because("the host's gateway does not answer", failure.Message), "run `raft cluster` to see the silos");
         }
     }
 }

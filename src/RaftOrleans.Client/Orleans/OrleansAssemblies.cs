@@ -28,7 +28,7 @@ internal static class OrleansAssemblies
         {
             throw CommandException.Unavailable(
                 $"{what} needs {needed}, which comes with the package of the host",
-                "install it where raft is, in the same version: dotnet tool install RaftOrleans.Host");
+                "install the same version beside raft with `dotnet tool install RaftOrleans.Host`");
         }
     }
 

@@ -46,7 +46,7 @@ internal sealed class ScenarioSilo : IAsyncDisposable
                 if (attempt == MaxAttempts || error.GetBaseException() is not SocketException)
                 {
                     throw CommandException.Failed(
-                        $"the silo for the scenario does not start: {error.GetBaseException().Message.Split('\n', 2)[0].Trim()}",
+                        $"the silo for the scenario does not start, because {error.GetBaseException().Message.Split('\n', 2)[0].Trim()}",
                         "leave --on out to run in the simulated world");
                 }
             }

@@ -18,7 +18,7 @@ internal static class FileOutput
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException or NotSupportedException)
         {
-            throw CommandException.Failed($"cannot write {path}: {failure.Message}");
+            throw CommandException.Failed(Diagnostic.Because($"cannot write {path}", failure.Message));
         }
     }
 
@@ -98,8 +98,9 @@ internal static class FileInput
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException or NotSupportedException)
         {
-            throw CommandException.Usage(
-                Directory.Exists(path) ? $"'{path}' is a directory, not a file" : $"cannot read '{path}': {failure.Message}");
+            throw CommandException.Usage(Directory.Exists(path)
+                ? $"'{path}' is a directory, not a file"
+                : Diagnostic.Because($"cannot read '{path}'", failure.Message));
         }
     }
 

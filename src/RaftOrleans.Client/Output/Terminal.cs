@@ -109,15 +109,16 @@ internal sealed class Terminal
 
     public void ErrorLine(string text) => _host.Error.WriteLine(text);
 
-    /// <summary>Prints what is wrong and what to do, a line each.</summary>
-    public void Complain(string message, string? advice)
+    /// <summary>Prints what is wrong, its cause and what to do, a line each.</summary>
+    public void Complain(string message, string? advice = null, string severity = "error")
     {
-        ErrorLine($"raft: {Clean(message)}");
-        if (advice is not null)
+        foreach (string line in Diagnostic.Parse(message).Lines(severity, advice))
         {
-            ErrorLine($"      {Clean(advice)}");
+            ErrorLine(Clean(line));
         }
     }
+
+    public void Warn(string message, string? advice = null) => Complain(message, advice, "warning");
 
     /// <summary>
     /// Text from outside, without control characters, which could drive the terminal, and without what is no character at all: half a
@@ -160,13 +161,6 @@ internal static class Words
 {
     /// <summary><c>1 node</c>, <c>3 nodes</c>.</summary>
     public static string Count(long count, string noun) => Plural.Of(count, noun);
-
-    /// <summary><c>n1, n2 and n3</c>.</summary>
-    public static string List(IEnumerable<string> words)
-    {
-        string[] all = [.. words];
-        return all.Length < 2 ? string.Concat(all) : $"{string.Join(", ", all[..^1])} and {all[^1]}";
-    }
 }
 
 /// <summary>A column of a table. A plain title converts to a column that is aligned left.</summary>

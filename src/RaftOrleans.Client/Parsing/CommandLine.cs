@@ -117,7 +117,7 @@ internal sealed class CommandLine
     {
         Command command = parsed.CommandResult.Command;
         string path = string.Join(' ', Upwards(parsed.CommandResult).Reverse().Select(static each => each is RootCommand ? "raft" : each.Name));
-        string help = $"see: {path} --help";
+        string help = $"run `{path} --help` to see the usage";
         string? unknown = parsed.UnmatchedTokens.Count > 0 ? parsed.UnmatchedTokens[0] : null;
         if (unknown is not null && command.Subcommands.Count > 0 && !unknown.StartsWith('-'))
         {
@@ -152,15 +152,23 @@ internal sealed class CommandLine
     private static IEnumerable<Command> Upwards(CommandResult? result) =>
         result is null ? [] : Upwards(result.Parent as CommandResult).Prepend(result.Command);
 
-    // The library's messages begin with a capital, end with a full stop and name .NET types.
-    private static string Reword(string message)
+    // The library's messages are terse, and name .NET types.
+    private static string Reword(string message) => message.Split('\'') switch
     {
-        string text = message.TrimEnd('.').Replace('\n', ' ')
-            .Replace("as expected type 'System.Int32'", "as a whole number", StringComparison.Ordinal)
-            .Replace("as expected type 'System.Int64'", "as a whole number", StringComparison.Ordinal)
-            .Replace("as expected type 'System.Nullable`1[System.Int32]'", "as a whole number", StringComparison.Ordinal)
-            .Replace("as expected type 'System.Nullable`1[System.Int64]'", "as a whole number", StringComparison.Ordinal)
-            .Replace("as expected type 'System.Double'", "as a number", StringComparison.Ordinal);
-        return text.Length > 1 && char.IsUpper(text[0]) && char.IsLower(text[1]) ? char.ToLowerInvariant(text[0]) + text[1..] : text;
-    }
+        ["Required argument ", var name, " missing for command: ", var command, _] => $"'{command}' needs the argument '{name}'",
+        ["Required argument missing for option: ", var option, _] => $"{option} needs a value",
+        ["Unrecognized command or argument ", var word, _] => $"the argument '{word}' is not expected here",
+        ["Cannot parse argument ", var value, " for option ", var option, _, var type, _] when KindOf(type) is { } kind =>
+            $"{option} is '{value}'; it must be {kind}",
+        ["Cannot parse argument ", .. var value, _, _, _, var type, _] when KindOf(type) is { } kind =>
+            $"'{string.Join('\'', value)}' is not {kind}",
+        _ => Prose.Clause(message.Replace('\n', ' ')),
+    };
+
+    private static string? KindOf(string type) => type switch
+    {
+        _ when type.Contains("System.Int", StringComparison.Ordinal) => "a whole number",
+        _ when type.Contains("System.Double", StringComparison.Ordinal) => "a number",
+        _ => null,
+    };
 }

@@ -51,13 +51,14 @@ internal static class NodeArgument
         GroupStatusAnswer status = await connection.GetStatusAsync(cancellation);
         if (nameOrWord == Leader)
         {
-            return status.Leader ?? throw CommandException.Unavailable("the group has no leader right now", "check with: raft status");
+            return status.Leader ?? throw CommandException.Unavailable(
+                "the group has no leader right now", "check the group with `raft status`");
         }
 
         NodeRow[] candidates = [.. status.Nodes.Where(node => node.IsAlive && (nameOrWord != Follower || node.NodeId != status.Leader))];
         return candidates.Length > 0
             ? candidates[System.Random.Shared.Next(candidates.Length)].NodeId
-            : throw CommandException.Failed($"no running node matches '{nameOrWord}'", "check with: raft status");
+            : throw CommandException.Failed($"no running node matches '{nameOrWord}'", "check the group with `raft status`");
     }
 
     /// <summary>Whether two names, such as <c>n3</c>, <c>3</c> and <c>n3.1</c>, are of the same server.</summary>
@@ -81,6 +82,6 @@ internal static class NodeArgument
             ? sides
             : throw CommandException.Usage(
                 $"{twice} is named twice: a node can be on only one side",
-                "for example: raft partition n1,n2 n3,n4,n5");
+                "try `raft partition n1,n2 n3,n4,n5`");
     }
 }

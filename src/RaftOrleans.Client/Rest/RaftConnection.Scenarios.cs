@@ -25,7 +25,9 @@ internal sealed partial class RaftConnection
             {
                 HttpStatusCode.OK or HttpStatusCode.NotFound => Refusals.NotRaft(Target, response, null),
                 HttpStatusCode.RequestEntityTooLarge => new RequestException(
-                    RequestFailure.Invalid, $"the scenario is too large for the host: {refusal.Message}", "shorten the file, or raise the host's Http:MaxBodyBytes"),
+                    RequestFailure.Invalid,
+                Diagnostic.Because("the scenario is too large for the host", refusal.Message),
+                "shorten the file, or raise the host's Http:MaxBodyBytes"),
                 _ => refusal,
             };
         }

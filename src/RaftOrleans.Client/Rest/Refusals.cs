@@ -7,7 +7,7 @@ namespace RaftOrleans.Client;
 /// <summary>Turns failures of HTTP into words that say above all whether a command may have been applied.</summary>
 internal static class Refusals
 {
-    private const string MayHaveBeenApplied = "the command may have been applied, may be applied later, or never";
+    private const string MayHaveBeenApplied = "but the command may have been applied or may still be applied";
     private const int MaxLength = 2_000;
 
     /// <summary>The server answered with a problem.</summary>
@@ -31,8 +31,19 @@ internal static class Refusals
         RequestFailure reason = Reason(response.StatusCode, problem, text, changes);
         bool saysOutcome = text.Contains("may have been applied", StringComparison.OrdinalIgnoreCase)
             || text.Contains("perhaps", StringComparison.Ordinal);
-        string message = reason == RequestFailure.Unknown && !saysOutcome ? $"{text}: {MayHaveBeenApplied}" : text;
-        return new RequestException(reason, message, Advice(reason, text, problem?.Leader)) { Leader = problem?.Leader };
+        Diagnostic message = Diagnostic.Parse(text);
+        if (reason == RequestFailure.Unknown && !saysOutcome)
+        {
+            message = message with { What = $"{message.What}, {MayHaveBeenApplied}" };
+        }
+
+        if (reason is RequestFailure.Unknown or RequestFailure.NoLeader)
+        {
+            // The advice names the same step in the terms of the console.
+            message = message with { Hint = null };
+        }
+
+        return new RequestException(reason, message.ToString(), Advice(reason, text, problem?.Leader)) { Leader = problem?.Leader };
     }
 
     /// <summary>There is no server, or the connection broke before the answer came.</summary>
@@ -45,20 +56,20 @@ internal static class Refusals
         };
         string broke = $"the connection to {settings.Target} broke before the answer came";
         return changes && !isNotSent
-            ? new RequestException(RequestFailure.Unknown, $"{broke}: {MayHaveBeenApplied}", "check with: raft status", error)
+            ? new RequestException(RequestFailure.Unknown, $"{broke}, {MayHaveBeenApplied}", "check the group with `raft status`", error)
             : settings.Gateway is not null ? new RequestException(RequestFailure.NoServer, $"{broke} ({Why(error)})", "try again in a moment", error)
             : new RequestException(
                 RequestFailure.NoServer,
-                $"no server at {settings.Target} ({Why(error)})",
-                $"start one with: {Programs.Host} (or name another with --server)",
+                Diagnostic.Because($"there is no server at {settings.Target}", Why(error)),
+                $"start one with `{Programs.Host}`, or name another with --server",
                 error);
     }
 
     public static RequestException TimedOut(string target, TimeSpan after, bool changes)
     {
-        string text = $"no answer from {target} within {DurationArgument.Format(after)}";
+        string text = $"there was no answer from {target} within {DurationArgument.Format(after)}";
         return changes
-            ? new RequestException(RequestFailure.Unknown, $"{text}: {MayHaveBeenApplied}", "check with: raft status")
+            ? new RequestException(RequestFailure.Unknown, $"{text}, {MayHaveBeenApplied}", "check the group with `raft status`")
             : new RequestException(RequestFailure.TimedOut, text, "allow more time with --timeout");
     }
 
@@ -93,20 +104,20 @@ internal static class Refusals
 
     private static string? Advice(RequestFailure reason, string text, string? leader) => reason switch
     {
-        RequestFailure.NoLeader => "try again in a moment, or check with: raft status",
+        RequestFailure.NoLeader => "try again in a moment, or run `raft status` to see which nodes are down",
         RequestFailure.NotLeader when leader is not null => $"ask {leader}, or leave --node out to ask the leader",
         RequestFailure.NotLeader => "leave --node out to ask the leader",
-        RequestFailure.Unknown => "check the state with: raft status, raft get <key> or raft ask",
-        RequestFailure.SessionExpired when text.StartsWith("id ", StringComparison.Ordinal) => "check with: raft get <key>",
-        RequestFailure.SessionExpired => "open another session with: raft session open",
-        RequestFailure.TimedOut => "a majority may be missing; check with: raft status",
+        RequestFailure.Unknown => "read the state with `raft get <key>` or `raft ask` to find out",
+        RequestFailure.SessionExpired when text.StartsWith("id ", StringComparison.Ordinal) => "check with `raft get <key>`",
+        RequestFailure.SessionExpired => "`raft session open` opens one",
+        RequestFailure.TimedOut => "a majority may be missing; check the group with `raft status`",
         RequestFailure.Unauthorized => "give the host's token with --token or the environment variable RAFT_TOKEN",
         _ => null,
     };
 
     private static string Why(Exception error) => error switch
     {
-        { InnerException: SocketException { SocketErrorCode: SocketError.ConnectionRefused } } => "connection refused",
+        { InnerException: SocketException { SocketErrorCode: SocketError.ConnectionRefused } } => "the connection was refused",
         HttpRequestException { HttpRequestError: HttpRequestError.NameResolutionError } => "its name is not known",
         HttpRequestException { HttpRequestError: HttpRequestError.SecureConnectionError } => $"no secure connection: {Innermost(error)}",
         _ => Innermost(error),

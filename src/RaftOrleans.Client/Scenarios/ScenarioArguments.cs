@@ -70,7 +70,7 @@ internal sealed class ScenarioArguments
             ? ScenarioFile.WithBrokenRule(scenario, rule.Name)
             : throw CommandException.Usage(
                 $"--break is '{bug}'; it must be a number from 1 to {BrokenRule.All.Count} or a name",
-                "list them with: raft fuzz --break list");
+                "list them with `raft fuzz --break list`");
     }
 
     /// <summary>The same changes, for the host.</summary>

@@ -152,7 +152,7 @@ internal sealed class ScenarioCommands : ICommandGroup
         {
             return new CommandException(
                 ExitCode.Unknown,
-                $"{scenario.Name} has no verdict: {excuse}",
+                Diagnostic.Because($"{scenario.Name} has no verdict", excuse),
                 "this is not a failure of Raft; run it on an idle machine without --step, or in virtual time with --on simulated");
         }
 
@@ -161,8 +161,8 @@ internal sealed class ScenarioCommands : ICommandGroup
         string more = broken.Count == 1 ? "" : $"; {broken.Count - 1} more did not hold";
         string found = first.Found.Split('\n')[0].TrimEnd('\r', ':');
         return CommandException.Failed(
-            $"{scenario.Name} does not hold with seed {result.Seed}: expected that {first.Expected}, but {found}",
-            $"{first.Place}, {scenario.Source}:{first.Line}{more}");
+            Diagnostic.Because($"{scenario.Name} does not hold with seed {result.Seed}", $"it expected that {first.Expected}, but {found}"),
+            $"see {first.Place} at {scenario.Source}:{first.Line}{more}");
     }
 
     private Scenario Load(Invocation run) => Reading(() => ScenarioLibrary.Shipped.Load(run.Get(_arguments.Name)));
@@ -179,12 +179,12 @@ internal sealed class ScenarioCommands : ICommandGroup
             {
                 foreach (ScenarioError error in failure.Errors.Take(MostProblems))
                 {
-                    run.Terminal.ErrorLine($"raft: {Terminal.Clean(error.ToString())}");
+                    run.Terminal.Complain(error.ToString());
                 }
 
                 if (failure.Errors.Count > MostProblems)
                 {
-                    run.Terminal.ErrorLine($"      and {failure.Errors.Count - MostProblems} more");
+                    run.Terminal.ErrorLine($"... and {failure.Errors.Count - MostProblems} more");
                 }
 
                 return ExitCode.Usage;
@@ -200,7 +200,7 @@ internal sealed class ScenarioCommands : ICommandGroup
         }
         catch (LabException failure)
         {
-            throw CommandException.Usage(failure.Message, "list them with: raft scenario list");
+            throw CommandException.Usage(failure.Message, "run `raft scenario list` to see the built-in scenarios");
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
@@ -229,7 +229,7 @@ internal sealed class MenuCommands : ICommandGroup
         if (run.Json)
         {
             throw CommandException.Usage(
-                "menu is interactive and prints no JSON", "use raft scenario list --json and raft scenario run <name> --json");
+                "menu is interactive and prints no JSON", "use `raft scenario list --json` and `raft scenario run <name> --json`");
         }
 
         IReadOnlyList<Scenario> scenarios;
@@ -239,7 +239,7 @@ internal sealed class MenuCommands : ICommandGroup
         }
         catch (ScenarioFormatException failure)
         {
-            throw CommandException.Usage(failure.Errors[0].ToString(), "raft scenario list prints all errors");
+            throw CommandException.Usage(failure.Errors[0].ToString(), "run `raft scenario list` to see all errors");
         }
 
         if (scenarios.Count == 0)

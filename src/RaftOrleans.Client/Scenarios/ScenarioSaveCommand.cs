@@ -25,13 +25,13 @@ internal sealed class ScenarioSaveCommand
         FileOutput.WriteText(path, text => text.Write(saved.Text));
         foreach (string omitted in saved.NotSaved)
         {
-            run.Terminal.Complain($"warning: not saved: {omitted}", null);
+            run.Terminal.Warn($"not saved: {omitted}");
         }
 
         string? failure = Replay(saved.Text, path, cancellation);
         if (failure is not null)
         {
-            run.Terminal.Complain($"warning: the scenario does not hold in the simulator: {failure}", null);
+            run.Terminal.Warn(Diagnostic.Because("the scenario does not hold in the simulator", failure));
         }
 
         return run.Done(
@@ -47,7 +47,7 @@ internal sealed class ScenarioSaveCommand
         {
             return ScenarioRunner.RunSimulated(ScenarioFile.Parse(text, path), cancellation: cancellation).Expectations
                 .Where(static expectation => expectation.Verdict == ScenarioVerdict.Broken)
-                .Select(broken => $"{path}:{broken.Line}: expected that {broken.Expected}, but {broken.Found.ReplaceLineEndings(" ")}")
+                .Select(broken => $"{path}:{broken.Line} expected that {broken.Expected}, but {broken.Found.ReplaceLineEndings(" ")}")
                 .FirstOrDefault();
         }
         catch (ScenarioFormatException failure)

@@ -6,6 +6,7 @@ namespace RaftOrleans.Client;
 internal sealed class ScenarioTeller(Invocation run)
 {
     private const string Indent = "             ";
+    private const string BelowVerdict = Indent + "        ";
 
     private bool _hasAsked;
 
@@ -70,11 +71,10 @@ internal sealed class ScenarioTeller(Invocation run)
             case null:
                 run.Narration.Line(time + Terminal.Clean(entry.What));
                 break;
-            case ScenarioVerdict.Held:
-                run.Narration.MarkupLine($"{time}[green]held[/]    {Markup.Escape(Terminal.Clean(entry.What))}: {Escape(entry.Found)}");
-                break;
             default:
-                run.Narration.MarkupLine($"{time}[bold red]BROKEN[/]  {Markup.Escape(Terminal.Clean(entry.What))}: {Escape(entry.Found)}");
+                string verdict = entry.Verdict == ScenarioVerdict.Held ? "[green]held[/]  " : "[bold red]BROKEN[/]";
+                run.Narration.MarkupLine($"{time}{verdict}  {Markup.Escape(Terminal.Clean(entry.What))}");
+                run.Narration.Lines($"found: {entry.Found}", BelowVerdict);
                 break;
         }
 
@@ -99,11 +99,13 @@ internal sealed class ScenarioTeller(Invocation run)
         }
 
         run.Narration.MarkupLine(
-            $"{Markup.Escape(Terminal.Clean(result.Scenario))} {verdict}: {held} of {Plural.Of(result.Expectations.Count, "expectation")}");
-        string time = result.EventHash is null ? "" : "virtual ";
+            $"{Markup.Escape(Terminal.Clean(result.Scenario))} {verdict}: "
+            + $"{held} of {Plural.Of(result.Expectations.Count, "expectation")} met");
+        string time = result.EventHash is null ? "real" : "virtual";
         string hash = result.EventHash is null ? "" : $", event hash {result.EventHash}";
-        run.Narration.Line($"{result.Duration.TotalSeconds:0.000} s of {time}time, {Words.Count(result.Elections, "election")}, "
-            + $"{Words.Count(result.Operations.AcknowledgedWrites, "acknowledged write")}, seed {result.Seed}{hash}");
+        run.Narration.Line(
+            $"the run took {result.Duration.TotalSeconds:0.000} s of {time} time, with {Words.Count(result.Elections, "election")} "
+            + $"and {Words.Count(result.Operations.AcknowledgedWrites, "acknowledged write")} (seed {result.Seed}{hash})");
         if (result is { Held: false, Violation: { } violation })
         {
             run.Narration.Lines($"first violation: {violation.Words}");

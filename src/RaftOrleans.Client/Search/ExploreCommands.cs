@@ -25,7 +25,7 @@ internal sealed class ExploreCommands : ICommandGroup
     private readonly Option<string?> _break = new("--break")
     {
         Description =
-            "Break a rule, by number or name, and see the shortest path to a violation; list the rules with: raft fuzz --break list",
+            "Break a rule, by number or name, and see the shortest path to a violation; list the rules with `raft fuzz --break list`",
         HelpName = "bug",
     };
 

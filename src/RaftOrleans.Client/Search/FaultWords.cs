@@ -21,7 +21,7 @@ internal static class FaultWords
                 All => FaultKinds.All,
                 Drawn => FaultKinds.None,
                 _ => FaultCatalog.Find(word)?.Kind ?? throw CommandException.Usage(
-                    $"--faults names '{word}', which is not a kind of fault", "list them with: raft fuzz --list-faults"),
+                    $"--faults names '{word}', which is not a kind of fault", "list them with `raft fuzz --list-faults`"),
             };
         }
 

@@ -26,7 +26,7 @@ internal static class GuestTeller
         string what = $"this node is not deterministic: {difference.Node} gave two answers to the same inputs, so the run was not shrunk";
         if (json)
         {
-            terminal.ErrorLine($"raft: {what}");
+            terminal.Warn(what);
             return;
         }
 

@@ -86,7 +86,7 @@ internal sealed class KillCommands : ICommandGroup
         ? BrokenRule.All
         : [.. only.Split(',', StringSplitOptions.TrimEntries).Select(bug => BrokenRule.Find(bug)
             ?? throw CommandException.Usage(
-                $"--only names '{bug}', which is not the number or name of a known bug", "list them with: raft fuzz --break list"))];
+                $"--only names '{bug}', which is not the number or name of a known bug", "list them with `raft fuzz --break list`"))];
 
     private KillTableOptions Options(Invocation run) => Defaults with
     {

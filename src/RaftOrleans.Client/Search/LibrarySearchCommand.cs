@@ -45,7 +45,8 @@ internal sealed class LibrarySearchCommand : ICommandGroup
         ApplicationWorkload? workload = run.Get(_workload) is not { } name ? null : ApplicationCatalog.All.FirstOrDefault(one => name.IsWord(one.Name))
             ?? throw CommandException.Usage($"--workload is '{name}'; it must be one of {string.Join(", ", ApplicationCatalog.All.Select(static one => one.Name))}");
         LibraryBug? bug = run.Get(_break) is not { } broken ? null : ApplicationSearch.Bugs.FirstOrDefault(one => broken.IsWord(one.Name))
-            ?? throw CommandException.Usage($"--break is '{broken}', which is not a known bug", $"list them with: raft {Name} --break list");
+            ?? throw CommandException.Usage(
+                $"--break is '{broken}', which is not a known bug", $"list them with `raft {Name} --break list`");
         SwarmReport report = SearchTeller.Searching(run.Terminal, options, progress => ApplicationSearch.Run(options, workload, bug, progress, cancellation));
         (ApplicationPlan Plan, Violation Violation)[] failures =
             [.. report.Failures.Select(failure => (ApplicationSearch.PlanOf(failure.Plan.Seed, workload, bug), failure.Violations[0]))];

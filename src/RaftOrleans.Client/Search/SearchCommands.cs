@@ -232,7 +232,8 @@ internal sealed class SearchCommands : ICommandGroup
         catch (LabException failure)
         {
             throw RunRecording.TryParse(text) is not null
-                ? CommandException.Usage($"{path}: this is a recording, not a run of the search", $"open it with: raft open {FileOutput.Quoted(path)}")
+                ? CommandException.Usage(
+                    $"{path}: this is a recording, not a run of the search", $"open it with `raft open {FileOutput.Quoted(path)}`")
                 : CommandException.Usage($"{path}: {failure.Message}");
         }
     }
@@ -267,7 +268,7 @@ internal sealed class SearchCommands : ICommandGroup
     /// <summary>The known bug that an option names.</summary>
     public static BrokenRule BugOf(string bug) => BrokenRule.Find(bug)
         ?? throw CommandException.Usage(
-            $"--break is '{bug}', which is not the number or name of a known bug", "list them with: raft fuzz --break list");
+            $"--break is '{bug}', which is not the number or name of a known bug", "list them with `raft fuzz --break list`");
 
     /// <summary>The time that an option gives.</summary>
     public static TimeSpan? Duration(Invocation run, Option<string?> option) =>

@@ -33,7 +33,7 @@ internal static class RepeatedWrite
             {
                 throw new RequestException(
                     RequestFailure.Unknown,
-                    lost.Message + (last is null ? "" : $"; then: {last.Message}"),
+                    lost.Message + (last is null ? "" : $". A retry failed too, because {last.Message}"),
                     advice,
                     lost);
             }

@@ -68,7 +68,10 @@ internal sealed class WriteSession(TimeSpan lifetime, TimeProvider time, Action<
     }
 
     private static RequestException TimedOut(string what, RequestException? failure = null) => new(
-        RequestFailure.TimedOut, $"{what}, so nothing was written", "a majority may be missing; check with: raft status", failure);
+        RequestFailure.TimedOut,
+        $"{what}, so nothing was written",
+        "a majority may be missing; check the group with `raft status`",
+        failure);
 
     private async Task OpenAsync(RaftConnection connection, Deadline deadline, CancellationToken cancellation)
     {
@@ -100,7 +103,7 @@ internal sealed class WriteSession(TimeSpan lifetime, TimeProvider time, Action<
         long place = ++_lastSequence;
         write = write with { Body = write.Body with { Session = _number, Sequence = place, FirstOutstanding = place } };
         string advice = $"send it again with --session {_number} --sequence {place} --first-outstanding {place} "
-            + "before any other write of this session: it is applied once";
+            + "before any other write of this session, to have it applied exactly once";
         return await RepeatedWrite.SendAsync(connection, write, deadline, time, advice, cancellation);
     }
 }

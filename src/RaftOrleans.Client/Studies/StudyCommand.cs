@@ -50,7 +50,7 @@ internal sealed class StudyCommand(Invocation run, ScenarioArguments arguments, 
             await HostScenario.RunAsync(run, file, new ScenarioRequest(StudyRunner.WarmUp, Study: true), teller: null, cancellation);
         if (result.World == ScenarioPlaces.Simulated)
         {
-            run.Terminal.ErrorLine("raft: warning: the host runs with --world simulated, so its rows are not measured on grains");
+            run.Terminal.Warn("the host runs with --world simulated, so its rows are not measured on grains");
         }
     }
 

@@ -58,7 +58,7 @@ public abstract class DashboardPanel : ComponentBase, IDisposable
 
         return false;
 
-        void Notify(string reason) => Messages.Warn(CommonTexts.Refused, reason);
+        void Notify(string reason) => Messages.Warn(CommonTexts.Refused, Diagnostic.Parse(reason).Paragraph());
     }
 
     protected Task DoAsync(Action action) => DoAsync(() =>

@@ -75,11 +75,7 @@ public static partial class Words
     public static string Short(string text) => Excerpt.Of(text, ShortChars, "…");
 
     /// <summary>Names, as <c>n1, n3 and n5</c>.</summary>
-    public static string List(IEnumerable<NodeId> nodes)
-    {
-        NodeId[] all = [.. nodes];
-        return all.Length <= 1 ? string.Concat(all) : $"{string.Join(", ", all[..^1])} and {all[^1]}";
-    }
+    public static string List(IEnumerable<NodeId> nodes) => Prose.List(nodes.Select(static node => node.ToString()));
 
     public static string Sentence(string words) => $"{char.ToUpperInvariant(words[0])}{words[1..]}";
 

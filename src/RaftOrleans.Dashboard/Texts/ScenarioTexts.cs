@@ -32,7 +32,7 @@ public static class ScenarioTexts
     internal const string OwnFile = "Open your own scenario file as a lesson or study";
 
     internal static string Problem(ScenarioError error) =>
-        $"{error.File}, line {error.Line}, column {error.Column}: {(error.Key.Length == 0 ? "" : $"{error.Key}: ")}{error.Message}";
+        $"{error.File}, line {error.Line}, column {error.Column}: {error.Statement}";
 
     internal static string MoreProblems(int count) => $"and {count} more";
 

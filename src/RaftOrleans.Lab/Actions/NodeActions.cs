@@ -43,7 +43,9 @@ internal static class NodeActions
         if (node.Membership is { } members && !members.IsVoter(node.Id))
         {
             throw new LabException(
-                LabFailure.Conflict, $"{node.Id} cannot start an election: it is {(members.Contains(node.Id) ? "a learner" : "not a member")}, and only voters can");
+                LabFailure.Conflict,
+                $"{node.Id} cannot start an election, "
+                + $"because it is {(members.Contains(node.Id) ? "a learner" : "not a member")}, and only voters can");
         }
 
         if (node.Role == Role.Leader)
@@ -61,7 +63,8 @@ internal static class NodeActions
         RequireRunning(node, "step down");
         if (node.Role is Role.Candidate or Role.PreCandidate)
         {
-            throw new LabException(LabFailure.Conflict, $"{node.Id} cannot step down: it is a candidate until it hears from a leader");
+            throw new LabException(
+                LabFailure.Conflict, $"{node.Id} cannot step down, because it is a candidate until it hears from a leader");
         }
 
         await group.StepDownAsync(node.Id, cancellation);
@@ -71,7 +74,8 @@ internal static class NodeActions
     {
         if (node.Health != NodeHealth.Running)
         {
-            throw new LabException(LabFailure.Unavailable, $"{node.Id} cannot {action}: it is {node.Health.ToString().ToLowerInvariant()}");
+            throw new LabException(
+                LabFailure.Unavailable, $"{node.Id} cannot {action}, because it is {node.Health.ToString().ToLowerInvariant()}");
         }
     }
 }

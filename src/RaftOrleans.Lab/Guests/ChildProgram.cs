@@ -78,7 +78,7 @@ internal sealed class ChildProgram : IDisposable
         }
         catch (Win32Exception failure)
         {
-            throw new LabException(LabFailure.Invalid, $"'{command[0]}' cannot be started: {failure.Message}", failure);
+            throw new LabException(LabFailure.Invalid, Diagnostic.Because($"'{command[0]}' cannot be started", failure.Message), failure);
         }
     }
 

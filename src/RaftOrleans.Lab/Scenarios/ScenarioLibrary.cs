@@ -86,7 +86,7 @@ public sealed class ScenarioLibrary(string directory)
         return int.TryParse(nameOrFile, NumberStyles.None, CultureInfo.InvariantCulture, out int number)
             ? LoadByNumber(number)
             : File.Exists(nameOrFile) ? ScenarioFile.Load(nameOrFile)
-            : FindByLabel(nameOrFile) ?? throw new LabException(LabFailure.NotFound, $"there is no scenario '{nameOrFile}', there are: {Names()}");
+            : FindByLabel(nameOrFile) ?? throw Missing($"'{nameOrFile}'", nameOrFile);
     }
 
     private Scenario? FindByLabel(string label) => label is [>= '1' and <= '9', ..] && LoadAll() is var all
@@ -99,11 +99,14 @@ public sealed class ScenarioLibrary(string directory)
         return found switch
         {
             [var only] => only,
-            [] => throw new LabException(LabFailure.NotFound, $"there is no scenario with the number {number}, there are: {Names()}"),
+            [] => throw Missing($"with the number {number}", $"number {number}"),
             _ => throw new LabException(
-                LabFailure.Invalid, $"{string.Join(" and ", found.Select(scenario => scenario.Name))} share the number {number}: name one of them"),
+                LabFailure.Invalid,
+                $"{string.Join(" and ", found.Select(scenario => scenario.Name))} share the number {number}; name one of them"),
         };
     }
 
-    private string Names() => Files.Count == 0 ? $"none in {Directory}" : string.Join(", ", Files.Select(Path.GetFileNameWithoutExtension));
+    private LabException Missing(string which, string name) => new(LabFailure.NotFound, Files.Count == 0
+        ? $"there is no scenario {which}, because there are none in {Directory}"
+        : $"there is no scenario {which}; {Spelling.Advice(name, [.. Files.Select(Path.GetFileNameWithoutExtension).OfType<string>()])}");
 }

@@ -9,17 +9,30 @@ public static class StorySentences
         (LabEventKind.Network, "Cut") => $"The link {line.Details} is cut",
         (LabEventKind.Network, "Mended") => $"The link {line.Details} works again",
         (LabEventKind.Network, "Clogged") => $"Messages are held back on the link {line.Details}",
-        (LabEventKind.Network, "Released") => $"The link {line.Details} is released: held-back messages arrive",
+        (LabEventKind.Network, "Released") => $"The link {line.Details} is released, and its held-back messages arrive",
         (LabEventKind.Network, "LinkSet") => $"The link {line.Details}",
-        (LabEventKind.Network, "Healed") => $"The network is healed: {line.Details}",
+        (LabEventKind.Network, "Healed") => $"The network is healed, and {line.Details}",
+        (LabEventKind.Network, "Partitioned") when line.Details.EndsWith(" isolated", StringComparison.Ordinal) =>
+            line.Details.Replace(" isolated", " is isolated from the other nodes", StringComparison.Ordinal),
         (LabEventKind.Network, "Partitioned") =>
             $"The network is split: {string.Join(" | ", line.Details.Split(" | ").Select(side => Side(side, members)))}",
         (LabEventKind.Group, "Created") => $"The group begins with {(line.Details == "1 nodes" ? "1 node" : line.Details)}",
         (LabEventKind.Node, nameof(TraceKind.VoteGranted) or nameof(TraceKind.VoteReceived) or nameof(TraceKind.VoteRefused)) => line.Details
             .Replace(": PreVote ", " (pre-vote): ", StringComparison.Ordinal)
             .Replace(": PreVote", " (pre-vote)", StringComparison.Ordinal),
+        (LabEventKind.Node, nameof(TraceKind.RoleChanged) or nameof(TraceKind.TermChanged) or nameof(TraceKind.TransferEnded))
+            when line.Details.Split(": ", 2) is [var what, var why] => WithReason(what, why),
+        (LabEventKind.Process, "Started" or "Restarted") => line.Details.Split([": ", ", "], 3, StringSplitOptions.None) switch
+        {
+            [var what, var count, var how] => $"{what} {how} ({count})",
+            var parts => string.Join(' ', parts),
+        },
         _ => line.Details,
     };
+
+    /// <summary>A candidate gives what it does next as its reason, which is no cause.</summary>
+    private static string WithReason(string what, string why) =>
+        why.Split(' ', 3) is ["it", "starts" or "asks", _] ? $"{what} and {why["it ".Length..]}" : $"{what}, because {why}";
 
     /// <summary>A side of the network, marked if it is a majority, which can elect a leader and commit.</summary>
     private static string Side(string side, Membership members)

@@ -55,7 +55,7 @@ internal sealed class SiloCommandLine
         if (result.Errors is [ParseError first, ..])
         {
             // Further errors follow from the first: the value of an unknown option, for example, is unknown as well.
-            throw new SettingsException(first.Message + Meant(first, rest), "--help shows all options");
+            throw new SettingsException($"{Prose.Clause(first.Message)}; {Meant(first, rest)}");
         }
 
         // Only help and version have an action.
@@ -104,7 +104,7 @@ internal sealed class SiloCommandLine
 
             string? value = parts.Length == 2 ? parts[1]
                 : i + 1 < args.Count && !args[i + 1].StartsWith("--", StringComparison.Ordinal) ? args[++i]
-                : throw new SettingsException($"{parts[0]} has no value; it is given as {parts[0]}=value");
+                : throw new SettingsException($"{parts[0]} has no value; give it as {parts[0]}=value");
             settings.Add(new RawSetting(parts[0][2..], value, parts[0]));
         }
 
@@ -121,6 +121,6 @@ internal sealed class SiloCommandLine
         .Where(arg => arg.StartsWith('-') && error.Message.Contains($"'{arg}'", StringComparison.Ordinal))
         .Select(arg => Spelling.Nearest(arg.Split('=')[0], _command.Options.Select(option => option.Name)))
         .FirstOrDefault(name => name is not null) is { } meant
-        ? $" Did you mean {meant}?"
-        : "";
+        ? $"did you mean {meant}?"
+        : "use --help to see all options";
 }

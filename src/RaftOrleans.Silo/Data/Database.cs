@@ -140,5 +140,5 @@ internal sealed class DatabaseSchema(IReadOnlyList<string> connectionStrings) : 
 
     // The connection string may hold a password, so the message does not contain it.
     private static InvalidOperationException Unusable(string reason, Exception cause) =>
-        new($"the database of the section {SettingKeys.Orleans} cannot be used: {reason.ReplaceLineEndings(" ")}", cause);
+        new($"the database of the section {SettingKeys.Orleans} cannot be used, because {reason.ReplaceLineEndings(" ")}", cause);
 }

@@ -52,7 +52,8 @@ internal static class OwnedDirectory
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
             log?.Dispose();
-            throw new SettingsException($"{SettingKeys.StoragePath} is '{settings.Path}', which cannot be used: {failure.Message}");
+            throw new SettingsException(
+                Diagnostic.Because($"{SettingKeys.StoragePath} is '{settings.Path}', which cannot be used", failure.Message));
         }
     }
 

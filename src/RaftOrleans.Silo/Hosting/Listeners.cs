@@ -32,7 +32,7 @@ internal sealed class Listeners
     /// <summary>All ports on which the API will listen.</summary>
     public IEnumerable<HostPort> Ports =>
     [
-        new HostPort(Address(_http.Port), "the API", "choose another with --port, 0 for a free one"),
+        new HostPort(Address(_http.Port), "the API", "choose another with --port, or 0 for a free one"),
         .. _nodes.Select(node => new HostPort(
             Address(node.Port), $"node {node.Group}/{node.Node}", "choose others with --node-ports, 0 for free ones, or off")),
     ];

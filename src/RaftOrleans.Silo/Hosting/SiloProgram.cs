@@ -1,6 +1,6 @@
 namespace RaftOrleans.Silo;
 
-/// <summary>Runs the program: arguments in, exit code out. Errors are a line or two, never a stack trace.</summary>
+/// <summary>Runs the program: arguments in, exit code out. An error is a few lines, never a stack trace.</summary>
 internal static class SiloProgram
 {
     public static async Task<int> RunAsync(string[] args, TextWriter output, TextWriter error)
@@ -17,19 +17,22 @@ internal static class SiloProgram
         }
         catch (HostException exception)
         {
-            await error.WriteLineAsync(exception.Message);
+            await ComplainAsync(exception.Message.Split(Environment.NewLine));
             return exception.ExitCode;
         }
         catch (OrleansConfigurationException exception)
         {
-            await error.WriteLineAsync(exception.Message);
+            await ComplainAsync(exception.Message);
             return ExitCode.WrongUsage;
         }
         catch (Exception exception)
         {
-            await error.WriteLineAsync($"this failed: {exception.Message}");
+            await ComplainAsync(exception.Message);
             return ExitCode.Failed;
         }
+
+        Task ComplainAsync(params string[] messages) =>
+            error.WriteLineAsync(string.Join(Environment.NewLine, messages.SelectMany(static one => Diagnostic.Parse(one).Lines())));
     }
 
     internal static SiloSettings Load(SiloArguments arguments)

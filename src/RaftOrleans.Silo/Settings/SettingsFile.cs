@@ -32,7 +32,7 @@ internal static class SettingsFile
         }
 
         string path = Path.GetFullPath(named, directory);
-        return File.Exists(path) ? path : throw new SettingsException($"--config: there is no file {path}");
+        return File.Exists(path) ? path : throw new SettingsException($"there is no file {path}; check the value of --config");
     }
 
     public static SettingsProvider Read(string path)
@@ -61,7 +61,7 @@ internal static class SettingsFile
         }
         catch (Exception exception) when (exception is IOException or UnauthorizedAccessException)
         {
-            throw new SettingsException($"{path} cannot be read: {exception.Message}");
+            throw new SettingsException(Diagnostic.Because($"{path} cannot be read", exception.Message));
         }
         catch (TextFormatException exception)
         {

@@ -3,7 +3,11 @@ using System.Collections;
 namespace RaftOrleans.Silo;
 
 /// <summary>A setting as a user wrote it. Its source is a file, an environment variable or an option.</summary>
-internal sealed record RawSetting(string Key, string Value, string Source);
+internal sealed record RawSetting(string Key, string Value, string Source)
+{
+    /// <summary>The beginning of an error: an option as it was typed, or a key after its place.</summary>
+    public string Subject => Source.StartsWith("--", StringComparison.Ordinal) ? Source : $"{Source}: {Key}";
+}
 
 /// <summary>The settings of one place: the file, the environment or the command line. Errors name the source of each value.</summary>
 internal sealed class SettingsProvider : ConfigurationProvider, IConfigurationSource

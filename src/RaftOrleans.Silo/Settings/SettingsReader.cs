@@ -61,7 +61,7 @@ internal sealed class SettingsReader(IConfigurationRoot raw)
 
     public void Refuse(string key, string allowed, bool isSecret = false) => Errors.Add(raw.Find(key) is not { } setting
         ? $"{key} is not given; it must be {allowed}"
-        : $"{setting.Source}: {setting.Key} is {(isSecret ? "invalid" : $"'{setting.Value}'")}; it must be {allowed}");
+        : $"{setting.Subject} is {(isSecret ? "invalid" : $"'{setting.Value}'")}; it must be {allowed}");
 
     /// <summary>Notes every setting that no object has.</summary>
     public void RefuseUnknown()
@@ -84,7 +84,7 @@ internal sealed class SettingsReader(IConfigurationRoot raw)
                 string meant = Spelling.Nearest(setting.Key, _known) is { } nearest
                     ? $"did you mean {nearest}?"
                     : $"the known settings are {KnownNear(setting.Key)}";
-                Errors.Add($"{setting.Source}: {setting.Key} is not a setting; {meant}");
+                Errors.Add($"{setting.Subject} is not a setting; {meant}");
             }
         }
     }

@@ -101,21 +101,34 @@ internal sealed class ApiCall : IDisposable
     public async ValueTask<object> BodyAsync(Type type, bool isOptional = false) =>
         RequestBinder.Bind(Http, await RequestBody.ReadAsync(Http.Request, Options.MaxBodyBytes, isOptional, Ended), type);
 
-    /// <summary>The probable reason of a timeout in words; empty where none is known.</summary>
-    public async Task<string> WhyTimedOutAsync()
+    /// <summary>The probable cause of a timeout, or null.</summary>
+    public async Task<string?> WhyTimedOutAsync()
     {
         if (!Lab.Capabilities.VirtualTime)
         {
-            return "";
+            return null;
         }
 
         ClockStatus clock = await Lab.Clock.GetStatusAsync(Http.RequestAborted);
         return clock switch
         {
-            { IsPaused: true } => "; the world's time is paused; POST /api/world/resume lets it run",
-            { Speed: < 1 } => FormattableString.Invariant($"; the world's time runs at {clock.Speed} of real time"),
-            _ => "",
+            { IsPaused: true } => "the world's time is paused (POST /api/world/resume lets it run)",
+            { Speed: < 1 } => FormattableString.Invariant($"the world's time runs at {clock.Speed} of real time"),
+            _ => null,
         };
+    }
+
+    /// <summary>Why the group can have no leader; null if it can, or does not tell before the request must be answered.</summary>
+    public async Task<string?> WhyNoLeaderAsync()
+    {
+        try
+        {
+            return GroupMembers.WhyNoMajority(await Group.GetStatusAsync(Ended).WaitAsync(Grace / 4, Services.Time, Ended));
+        }
+        catch (Exception failure) when (failure is LabException or TimeoutException or OperationCanceledException)
+        {
+            return null;
+        }
     }
 
     public void Dispose()

@@ -41,7 +41,19 @@ internal sealed class ApiEndpoint(ApiHandler handler)
         {
             throw new ApiException(
                 StatusCodes.Status504GatewayTimeout,
-                $"no answer within {Duration.Format(call.Longest)}{await call.WhyTimedOutAsync()}");
+                new Diagnostic($"there was no answer within {Duration.Format(call.Longest)}", await call.WhyTimedOutAsync()).ToString());
+        }
+        catch (ApiException failure) when (failure.IsTransient
+            && Diagnostic.Parse(failure.Message) is { Cause: { } cause } message
+            && cause.EndsWith(GroupCommands.NoLeaderInTime, StringComparison.Ordinal))
+        {
+            if (await call.WhyNoLeaderAsync() is not { } why)
+            {
+                throw;
+            }
+
+            string detail = (message with { Cause = $"{cause}; {why}" }).ToString();
+            throw new ApiException(failure.Status, detail) { IsTransient = true, Members = failure.Members };
         }
 
         await answer.ExecuteAsync(context);

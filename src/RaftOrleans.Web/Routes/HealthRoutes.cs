@@ -39,7 +39,7 @@ internal static class HealthRoutes
         return leaderless is null
             ? Json(health)
             : throw ApiException.Unavailable(
-                $"group '{leaderless.Name}' has no leader{(leaderless.Trouble is { } why ? $": {why}" : " at the moment")}");
+                $"group '{leaderless.Name}' has no leader{(leaderless.Trouble is { } why ? $", because {why}" : " at the moment")}");
     }
 
     private static async Task<HealthAnswer> LookAsync(ApiCall call)

@@ -29,9 +29,9 @@ internal static class Proposals
         }
         catch (OperationCanceledException) when (!call.Http.RequestAborted.IsCancellationRequested)
         {
-            string why = call.IsTimedOut ? await call.WhyTimedOutAsync() : "; the server is stopping";
-            throw new ApiException(
-                StatusCodes.Status504GatewayTimeout, ProposalAnswer.Unknown(NodeId.None).Describe(call.GroupName, how) + why);
+            string? why = call.IsTimedOut ? await call.WhyTimedOutAsync() : "the server is stopping";
+            Diagnostic unknown = Diagnostic.Parse(ProposalAnswer.Unknown(NodeId.None).Describe(call.GroupName, how));
+            throw new ApiException(StatusCodes.Status504GatewayTimeout, (unknown with { Cause = why }).ToString());
         }
     }
 

@@ -100,8 +100,8 @@ internal static class SteppingRoutes
         {
             throw new ApiException(
                 StatusCodes.Status501NotImplemented,
-                $"the {call.Lab.Capabilities.World} world runs in real time: what happens next cannot be chosen or recorded; "
-                + "in the simulated world it can");
+                $"the {call.Lab.Capabilities.World} world runs in real time, so what happens next cannot be chosen or recorded; "
+                + "start the host with --world simulated");
         }
     }
 }

@@ -30,7 +30,7 @@ internal static class WorldRoutes
                 throw new ApiException(
                     StatusCodes.Status501NotImplemented,
                     $"the {call.Lab.Capabilities.World} world runs in real time, which cannot be stopped, stepped or sped up; "
-                    + "the simulated world can");
+                    + "start the host with --world simulated");
             }
 
             if (request is StepRequest)

@@ -80,7 +80,7 @@ public sealed class FigureCommandTests : IDisposable
         Raft run = await RunAsync("figure", "election-lan", "--trials", "10000000", option, Path.Combine(_directory, path));
 
         run.EndsWith(1);
-        Assert.Contains("cannot write", run.Error, StringComparison.Ordinal);
+        Assert.Contains("Cannot write", run.Error, StringComparison.Ordinal);
     }
 
     private static Task<Raft> RunAsync(params string[] arguments) => Raft.RunAsync(Nobody, arguments);

@@ -11,7 +11,8 @@ public sealed class InspectionCommandTests
     {
         await using StubServer server = await Canned.ServerAsync();
 
-        Raft run = (await Raft.RunAsync(server, "log", "--count", "2")).EndsWith(0).Says("the log of n3 could not be read: n3 has crashed");
+        Raft run = (await Raft.RunAsync(server, "log", "--count", "2")).EndsWith(0).Says(
+            "the log of n3 could not be read", "cause: n3 has crashed");
 
         Assert.Equal(["index", "n1", "n2", "n3"], Cells(run.Lines[0]));
         Assert.Equal(["11", "t3", "SET", "x", "=", "1", "t3", "SET", "x", "=", "1"], Cells(run.Lines[1]));

@@ -133,7 +133,7 @@ public sealed class KeyValueCommandTests
         await using StubServer server = await Canned.ServerAsync();
         server.On("POST /api/cas", StubAnswer.Json(Canned.Mismatch));
 
-        (await Raft.RunAsync(server, "cas", "x", "5", "six")).EndsWith(1).Says("nothing changed: 'x' holds 7");
+        (await Raft.RunAsync(server, "cas", "x", "5", "six")).EndsWith(1).Says("nothing changed", "cause: 'x' holds 7");
 
         StubRequest request = server.Only("POST /api/cas");
         Assert.Equal("5", request["expected"].GetRawText());

@@ -38,7 +38,7 @@ public sealed class MenuCommandTests
         Assert.Contains(run.Lines, line => line.StartsWith("A node that believes it leads may be wrong", StringComparison.Ordinal));
         Assert.Contains(run.Lines, line => line.EndsWith("L is cut off from all others.", StringComparison.Ordinal));
         Assert.Contains(run.Lines, line => line.Contains(" s  held    ", StringComparison.Ordinal));
-        Assert.Contains("isolated-leader-read holds: 12 of 12 expectations", run.Lines);
+        Assert.Contains("isolated-leader-read holds: 12 of 12 expectations met", run.Lines);
         Assert.Single(Verdicts(run));
     }
 
@@ -49,9 +49,9 @@ public sealed class MenuCommandTests
 
         Assert.Equal(
             [
-                "no-quorum holds: 14 of 14 expectations",
-                "isolated-leader-read holds: 12 of 12 expectations",
-                "isolated-leader-read holds: 12 of 12 expectations",
+                "no-quorum holds: 14 of 14 expectations met",
+                "isolated-leader-read holds: 12 of 12 expectations met",
+                "isolated-leader-read holds: 12 of 12 expectations met",
             ],
             Verdicts(run)[..3]);
         Assert.StartsWith("isolated-leader-read does not hold: ", Verdicts(run)[3], StringComparison.Ordinal);
@@ -70,8 +70,8 @@ public sealed class MenuCommandTests
     {
         Raft run = await AnswerAsync(answer, "", "figure-7", "q");
 
-        run.EndsWith(0).Says($"raft: {message}");
-        Assert.Equal(["figure-7 holds: 15 of 15 expectations"], Verdicts(run));
+        run.EndsWith(0).Says("error: ", message);
+        Assert.Equal(["figure-7 holds: 15 of 15 expectations met"], Verdicts(run));
     }
 
     [Fact]
@@ -79,7 +79,7 @@ public sealed class MenuCommandTests
     {
         Raft run = await AnswerAsync("two-against-two", "n", "L", "q");
 
-        run.EndsWith(0).Says("raft: that was the last one");
+        run.EndsWith(0).Says("error: That was the last one");
         Assert.Equal(2, run.Lines.Count(line => line.TrimStart().StartsWith("1 The leader of five nodes crashes", StringComparison.Ordinal)));
     }
 
@@ -87,7 +87,8 @@ public sealed class MenuCommandTests
     public async Task It_prints_no_document() =>
         (await Raft.RunAsync(Nobody, "menu", "--json")).EndsWith(2).Says("menu is interactive and prints no JSON");
 
-    private static string[] Verdicts(Raft run) => [.. run.Lines.Where(line => line.EndsWith(" expectations", StringComparison.Ordinal))];
+    private static string[] Verdicts(Raft run) =>
+        [.. run.Lines.Where(line => line.EndsWith(" expectations met", StringComparison.Ordinal))];
 
     private static Task<Raft> AnswerAsync(params string[] answers) =>
         Raft.RunAsync(Nobody with { Input = string.Concat(answers.Select(answer => answer + "\n")) }, "menu");

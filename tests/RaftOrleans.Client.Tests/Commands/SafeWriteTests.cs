@@ -104,7 +104,7 @@ public sealed class SafeWriteTests
         });
 
         (await Raft.RunAsync(new RunOptions(server.Url) { Time = clock }, "set", "x", "1", "--timeout", "60s")).EndsWith(1)
-            .Says("may have been applied", $"send it again with --id {IdOf(server.Requests[0])}: it is applied once");
+            .Says("may have been applied", $"send it again with --id {IdOf(server.Requests[0])} to have it applied exactly once");
 
         Assert.Equal(2, server.Requests.Count(request => request.Path == "/api/set"));
     }
@@ -119,7 +119,7 @@ public sealed class SafeWriteTests
             : StubAnswer.Problem(410, TooEarly));
 
         (await Raft.RunAsync(server, "set", "x", "1")).EndsWith(1)
-            .Says("may have been applied", $"then: {TooEarly}");
+            .Says("may have been applied", "A retry failed too", TooEarly);
 
         Assert.DoesNotContain(server.Requests, request => request.Path == "/api/sessions");
     }
@@ -146,7 +146,10 @@ public sealed class SafeWriteTests
         });
 
         (await Raft.RunAsync(new RunOptions(server.Url) { Time = clock }, "set", "x", "1", "--timeout", "60s")).EndsWith(1)
-            .Says("may have been applied", "send it again with --session 17 --sequence 1 --first-outstanding 1 before any other write of this session: it is applied once");
+            .Says(
+                "may have been applied",
+                "send it again with --session 17 --sequence 1 --first-outstanding 1 "
+                + "before any other write of this session, to have it applied exactly once");
 
         Assert.Equal([(17, 1, 1), (17, 1, 1)], server.Requests.Where(request => request.Path == "/api/set").Skip(1).Select(PlaceOf));
         Assert.DoesNotContain(server.Requests, request => request.Method == "DELETE");
@@ -161,7 +164,7 @@ public sealed class SafeWriteTests
             : StubAnswer.Problem(410, "session 17 is not known: it has expired"));
 
         (await Raft.RunAsync(server, "set", "x", "1")).EndsWith(1)
-            .Says("may have been applied", "then: session 17 is not known: it has expired");
+            .Says("may have been applied", "A retry failed too", "cause: Session 17 is not known: it has expired");
 
         Assert.Single(server.Requests, request => request.Path == "/api/sessions");
     }

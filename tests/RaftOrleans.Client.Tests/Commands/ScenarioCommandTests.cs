@@ -69,8 +69,10 @@ public sealed class ScenarioCommandTests
         Assert.Contains(run.Lines, line => line.EndsWith("L is cut off from all others.", StringComparison.Ordinal));
         Assert.Contains(run.Lines, line => line.EndsWith(" s  isolate n2 (L)", StringComparison.Ordinal));
         Assert.Contains(run.Lines, line => line.Contains(" s  held    'set", StringComparison.Ordinal) || line.Contains(" s  held    set", StringComparison.Ordinal));
-        Assert.Equal("isolated-leader-read holds: 12 of 12 expectations", run.Lines[^2]);
-        Assert.Matches("^[0-9.]+ s of virtual time, 2 elections, 2 acknowledged writes, seed 1, event hash [0-9a-f]{16}$", run.Lines[^1]);
+        Assert.Equal("isolated-leader-read holds: 12 of 12 expectations met", run.Lines[^2]);
+        Assert.Matches(
+            @"^the run took [0-9.]+ s of virtual time, with 2 elections and 2 acknowledged writes \(seed 1, event hash [0-9a-f]{16}\)$",
+            run.Lines[^1]);
     }
 
     [Fact]
@@ -95,8 +97,9 @@ public sealed class ScenarioCommandTests
         Raft run = await Raft.RunAsync(Nobody, "scenario", "run", "returning-follower-prevote", "--set", "preVote=false");
 
         run.EndsWith(1).Says(
-            "raft: returning-follower-prevote does not hold with seed 1: expected that F is preCandidate, but n5 (F) is candidate",
-            "step 7, ",
+            "error: returning-follower-prevote does not hold with seed 1.",
+            "cause: It expected that F is a pre-candidate, but n5 (F) is a candidate",
+            "step 7 at ",
             "returning-follower-prevote.yaml:",
             "more did not hold");
         Assert.Contains(run.Lines, line => line.Contains("BROKEN", StringComparison.Ordinal));
@@ -114,7 +117,8 @@ public sealed class ScenarioCommandTests
     {
         Raft run = await Raft.RunAsync(Nobody, ["scenario", "run", "figure-8", .. options]);
 
-        run.EndsWith(1).Says("raft: figure-8 does not hold with seed 1: expected that the commit index of n1 is at most 2");
+        run.EndsWith(1).Says("error: figure-8 does not hold with seed 1.",
+            "cause: It expected that the commit index of n1 is at most 2");
         Assert.Equal("simulated world, 5 nodes, seed 1, rule broken: commit-earlier-term", run.Lines[1]);
     }
 
@@ -153,10 +157,10 @@ public sealed class ScenarioCommandTests
 
         Assert.Equal(2, run.ExitCode);
         Assert.Equal("", run.Out);
-        string[] lines = run.Error.Split('\n', StringSplitOptions.RemoveEmptyEntries);
-        Assert.All(lines, line => Assert.StartsWith($"raft: {file}:", line, StringComparison.Ordinal));
+        string[] lines = run.Error.Replace("\n  hint:", "", StringComparison.Ordinal).Split('\n', StringSplitOptions.RemoveEmptyEntries);
+        Assert.All(lines, line => Assert.StartsWith($"error: {file}:", line, StringComparison.Ordinal));
         Assert.Equal(3, lines.Length);
-        Assert.StartsWith($"raft: {file}:4:1: sede: is not known here; did you mean seed?", lines[0], StringComparison.Ordinal);
+        Assert.StartsWith($"error: {file}:4:1: sede is not known here.\n  hint: Did you mean seed?", run.Error, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -169,17 +173,17 @@ public sealed class ScenarioCommandTests
         Raft run = await Raft.RunAsync(Nobody, "scenario", "show", file);
 
         Assert.Equal(2, run.ExitCode);
-        Assert.EndsWith("      and 10 more\n", run.Error.ReplaceLineEndings("\n"), StringComparison.Ordinal);
+        Assert.EndsWith("... and 10 more\n", run.Error.ReplaceLineEndings("\n"), StringComparison.Ordinal);
     }
 
     [Theory]
-    [InlineData("there is no scenario 'leader-crsh', there are: aligned-timers", "run", "leader-crsh")]
+    [InlineData("there is no scenario 'leader-crsh'.\n  hint: Did you mean leader-crash?", "run", "leader-crsh")]
     [InlineData("there is no scenario with the number 99", "show", "99")]
-    [InlineData("returning-follower-plain and returning-follower-prevote share the number 10: name one of them", "run", "10")]
+    [InlineData("returning-follower-plain and returning-follower-prevote share the number 10.\n  hint: Name one of them", "run", "10")]
     [InlineData("there is no file 'no/such.yaml'", "run", "no/such.yaml")]
-    [InlineData("required argument 'name or file' missing for command: 'run'", "run")]
+    [InlineData("'run' needs the argument 'name or file'", "run")]
     [InlineData("--on is 'mars'; it must be simulated, orleans", "run", "1", "--on", "mars")]
-    [InlineData("cannot parse argument 'x' for option '--seed' as a whole number", "run", "1", "--seed", "x")]
+    [InlineData("--seed is 'x'; it must be a whole number", "run", "1", "--seed", "x")]
     [InlineData("--break is '99'; it must be a number from 1 to 46 or a name", "run", "1", "--break", "99")]
     [InlineData("--off: leader-crash has no key 'off'", "run", "1", "--off")]
     [InlineData("figure-7 runs in the simulated world only", "run", "6", "--on", "orleans")]
@@ -187,9 +191,9 @@ public sealed class ScenarioCommandTests
     [InlineData("leader-crash runs in the simulated world only", "run", "1", "--break", "2", "--on", "orleans")]
     [InlineData("second-activation needs a silo, and rules can be broken in the simulated world only", "run", "40", "--break", "2")]
     [InlineData("--set: 'preVote' is not option=value", "run", "1", "--set", "preVote")]
-    [InlineData("--set: there is no option 'preVotes'; did you mean preVote?", "run", "1", "--set", "preVotes=true")]
+    [InlineData("--set: there is no option 'preVotes'.\n  hint: Did you mean preVote?", "run", "1", "--set", "preVotes=true")]
     [InlineData("with heartbeatInterval=1s, group.options.heartbeatInterval is 1000 ms", "run", "1", "--set", "heartbeatInterval=1s")]
-    [InlineData("there is no command 'scenario shw'; did you mean 'scenario show'?", "shw")]
+    [InlineData("there is no command 'scenario shw'.\n  hint: Did you mean 'scenario show'?", "shw")]
     public async Task Wrong_usage_ends_with_2(string message, params string[] arguments) =>
         (await Raft.RunAsync(Nobody, ["scenario", .. arguments])).EndsWith(2).Says(message);
 

@@ -46,8 +46,8 @@ public sealed class SeveralNodesTests
 
     [Theory]
     [InlineData("cut n1 n2,n9", 2, "n9")]
-    [InlineData("cut n1, n2", 2, "names no node")]
-    [InlineData("cut all others", 1, "no node for 'others'")]
+    [InlineData("cut n1, n2", 2, "is not a node")]
+    [InlineData("cut all others", 1, "no node of group 'default' matches 'others'")]
     [InlineData("partition n2 followers", 2, "twice")]
     [InlineData("transfer others", 2, "a single node")]
     public async Task An_invalid_list_changes_nothing(string command, int exitCode, string reason)

@@ -99,7 +99,8 @@ public sealed class StateMachineCommandTests
 
         (await Raft.RunAsync(server, "call", "subtract", "5")).EndsWith(2)
             .Says("'subtract' is not a command of counter; expected one of: add <n>");
-        (await Raft.RunAsync(server, "set", "x", "1")).EndsWith(1).Says("replicates 'counter', which has no keys; use call and ask with add <n>, read");
+        (await Raft.RunAsync(server, "set", "x", "1")).EndsWith(1)
+            .Says("replicates 'counter', which has no keys", "hint: Use call and ask with add <n>, read");
     }
 
     [Theory]

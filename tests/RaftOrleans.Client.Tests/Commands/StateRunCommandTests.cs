@@ -61,7 +61,7 @@ public sealed class StateRunCommandTests : IDisposable
 
         Raft refused = await RunAsync("replay", failure.Run!);
         refused.EndsWith(2);
-        Assert.Contains("open it with: raft open ", refused.Error, StringComparison.Ordinal);
+        Assert.Contains("Open it with `raft open ", refused.Error, StringComparison.Ordinal);
         (await RunAsync("open", failure.Run!, "--do", "status")).Succeeds();
     }
 
@@ -71,7 +71,7 @@ public sealed class StateRunCommandTests : IDisposable
         Raft refused = await RunAsync("shrink", _file);
 
         refused.EndsWith(1);
-        Assert.Contains("only the test with the class Account can make this run smaller", refused.Error, StringComparison.Ordinal);
+        Assert.Contains("Only the test with the class Account can make this run smaller", refused.Error, StringComparison.Ordinal);
     }
 
     private static Task<Raft> RunAsync(params string[] arguments) => Raft.RunAsync(new RunOptions("http://127.0.0.1:1"), arguments);

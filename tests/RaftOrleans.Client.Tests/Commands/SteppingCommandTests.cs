@@ -125,7 +125,7 @@ public sealed class SteppingCommandTests : IDisposable
         Assert.Contains("0.300000 s", shell.Out, StringComparison.Ordinal);
         Assert.Contains("0.900000 s", shell.Out, StringComparison.Ordinal);
         Assert.Contains("'nonsense' is not a valid command here", shell.Error, StringComparison.Ordinal);
-        Assert.Contains("event 1 is not pending", shell.Error, StringComparison.Ordinal);
+        Assert.Contains("Event 1 is not pending", shell.Error, StringComparison.Ordinal);
     }
 
     [Fact]

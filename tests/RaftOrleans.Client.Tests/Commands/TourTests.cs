@@ -62,7 +62,9 @@ public sealed class TourTests
         Assert.Equal(RaftOptions.Default, await host.Lab.Group("default").GetOptionsAsync());
 
         Raft story = Of("events")[0];
-        Assert.Matches($"(?s)n{leader} crashed.* is the leader .*n{leader} restarted.*n1 isolated.* is the leader .*healed.*n1 removes its entries", story.Out);
+        Assert.Matches(
+            $"(?s)n{leader} crashed.* is the leader .*n{leader} restarted.*n1 is isolated.* is the leader .*healed.*n1 removes its entries",
+            story.Out);
         Assert.InRange(story.Lines.Count, 8, 30);
         double[] times = [.. story.Lines.Select(static line => double.Parse(line.TrimStart().Split(' ')[0], CultureInfo.InvariantCulture))];
         Assert.Equal(times.Order(), times);

@@ -26,7 +26,7 @@ public sealed class WordingTests
     {
         await using SimulatedHost host = await SimulatedHost.StartAsync();
 
-        (await Raft.RunAsync(host.Options, "restart", "crashed")).EndsWith(1).Says("has no node for 'crashed'");
+        (await Raft.RunAsync(host.Options, "restart", "crashed")).EndsWith(1).Says("no node of group 'default' matches 'crashed'");
         await host.RaftAsync("crash n1 n3");
         Assert.Equal(["restarted n1, n3"], (await host.RaftAsync("restart Crashed")).Lines);
         Assert.Equal(["restarted n2, which was running"], (await host.RaftAsync("restart n2")).Lines);

@@ -27,7 +27,8 @@ public sealed class FailureTests
         Raft run = await Raft.RunAsync(new RunOptions("http://127.0.0.1:1"), command.Split(' '));
 
         run.EndsWith(3).Says(
-            "no server at http://127.0.0.1:1 (connection refused)",
+            "no server at http://127.0.0.1:1",
+            "cause: The connection was refused",
             "dotnet run --project src/RaftOrleans.Silo",
             "--server");
     }
@@ -80,7 +81,7 @@ public sealed class FailureTests
         server.On("GET /api/state_machine", StubAnswer.Json(Canned.State))
             .On("GET /api/nodes/n2/state_machine", StubAnswer.Problem(503, "n2 has crashed; restart it"));
 
-        (await Raft.RunAsync(server, "state", "--node", "n2")).EndsWith(1).Says("n2 has crashed; restart it");
+        (await Raft.RunAsync(server, "state", "--node", "n2")).EndsWith(1).Says("error: n2 has crashed", "hint: Restart it");
     }
 
     [Theory]

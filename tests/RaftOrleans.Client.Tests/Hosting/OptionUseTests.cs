@@ -22,7 +22,8 @@ public sealed class OptionUseTests
         foreach ((string line, string warning) in cases)
         {
             Raft run = (await Raft.RunAsync(host.Options, line.Split(' '))).EndsWith(0);
-            Assert.StartsWith($"raft: warning: {warning}", Assert.Single(run.Error.TrimEnd().Split('\n')), StringComparison.Ordinal);
+            string sentence = run.Error.Replace(".\n  cause: The ", ", because the ", StringComparison.Ordinal);
+            Assert.StartsWith($"warning: {warning}", Assert.Single(sentence.TrimEnd().Split('\n')), StringComparison.Ordinal);
             Assert.DoesNotContain("confidential", run.Error, StringComparison.Ordinal);
             Assert.NotEmpty(run.Out);
         }

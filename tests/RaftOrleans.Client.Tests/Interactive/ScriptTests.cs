@@ -71,7 +71,7 @@ public sealed class ScriptTests
 
     [Fact]
     public async Task The_failing_line_is_not_printed_with_its_token() =>
-        Assert.EndsWith("stopped at line 1\n", (await RunAsync("nonsense --token abc")).Error, StringComparison.Ordinal);
+        Assert.EndsWith("stopped at line 1.\n", (await RunAsync("nonsense --token abc")).Error, StringComparison.Ordinal);
 
     [Fact]
     public async Task Json_applies_to_every_command() =>

@@ -33,9 +33,9 @@ public sealed class ShellTests
         Raft run = await ShellAsync(server, keys => keys.Type("stauts\nset x 'open\nget nokey\nuse\nset x 1\n"));
 
         Assert.Equal(0, run.ExitCode);
-        Assert.Contains("did you mean 'status'", run.Error, StringComparison.Ordinal);
+        Assert.Contains("Did you mean 'status'", run.Error, StringComparison.Ordinal);
         Assert.Contains("quote is not closed", run.Error, StringComparison.Ordinal);
-        Assert.Contains("there is no key 'nokey'", run.Error, StringComparison.Ordinal);
+        Assert.Contains("There is no key 'nokey'", run.Error, StringComparison.Ordinal);
         Assert.Contains("use takes the name", run.Error, StringComparison.Ordinal);
         Assert.Single(server.Requests, request => request.Path == "/api/set");
     }
@@ -119,7 +119,7 @@ public sealed class ShellTests
         Raft run = await Raft.RunAsync(options);
 
         Assert.Equal(0, run.ExitCode);
-        Assert.Contains("interrupted", run.Error, StringComparison.Ordinal);
+        Assert.Contains("Interrupted", run.Error, StringComparison.Ordinal);
         server.Only("POST /api/set");
     }
 

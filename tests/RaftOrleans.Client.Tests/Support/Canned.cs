@@ -24,7 +24,7 @@ internal static class Canned
     public const string Written = """{"success":true,"message":"set 'x'","index":13,"status":"ok","value":null,"leader_id":"n2"}""";
 
     public const string Mismatch =
-        """{"success":false,"message":"nothing changed: 'x' holds 7","index":14,"status":"mismatch","value":7}""";
+        """{"success":false,"message":"nothing changed, because 'x' holds 7","index":14,"status":"mismatch","value":7}""";
 
     public const string Found = """{"key":"x","value":{"a":[1,2]},"found":true,"index":13}""";
 

@@ -46,7 +46,9 @@ internal sealed record Raft(int ExitCode, string Out, string Error)
     {
         Assert.True(ExitCode == exitCode, $"exit code {ExitCode}, wanted {exitCode}\nstandard output:\n{Out}\nstandard error:\n{Error}");
         Assert.DoesNotContain("   at ", Error, StringComparison.Ordinal);
-        Assert.True(Error.Split('\n', StringSplitOptions.RemoveEmptyEntries).Length <= 2, "more than two lines of error:\n" + Error);
+        string[] lines = Error.Split('\n', StringSplitOptions.RemoveEmptyEntries);
+        int details = ((string[])["\n  cause: ", "\n  hint: "]).Count(label => Error.Contains(label, StringComparison.Ordinal));
+        Assert.True(lines.Length - details <= 2, "more than two lines of error beside one cause and one hint:\n" + Error);
         return this;
     }
 
@@ -58,12 +60,14 @@ internal sealed record Raft(int ExitCode, string Out, string Error)
         return this;
     }
 
-    /// <summary>Asserts that it complained in these words.</summary>
+    /// <summary>Asserts that it complained in these words, which may begin a sentence.</summary>
     public Raft Says(params string[] words)
     {
         foreach (string word in words)
         {
-            Assert.Contains(word, Error, StringComparison.Ordinal);
+            string beginning = word is [var first, .. var rest] ? char.ToUpperInvariant(first) + rest : word;
+            bool isSaid = Error.Contains(word, StringComparison.Ordinal) || Error.Contains(beginning, StringComparison.Ordinal);
+            Assert.True(isSaid, $"'{word}' is not in:\n{Error}");
         }
 
         return this;

@@ -28,7 +28,7 @@ public sealed class KeysPageTests : DashboardTest
         Assert.Equal("3", await HeldAsync());
 
         await AskAsync("Get", "it answers 3");
-        await AskAsync("Append", "nothing changed: 'x' holds no array", ("Value", "4"));
+        await AskAsync("Append", "nothing changed, because 'x' holds no array", ("Value", "4"));
         await AskAsync("Delete", "is applied");
         Assert.Null(await HeldAsync());
     }

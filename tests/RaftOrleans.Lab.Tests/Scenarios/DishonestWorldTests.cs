@@ -51,8 +51,8 @@ public sealed class DishonestWorldTests
 
     [Theory]
     [InlineData(5, LabEventKind.Violation, "n1 and n2 lead in term 1", "but n1 and n2 lead in term 1")]
-    [InlineData(5, LabEventKind.Lost, "12 events are not kept any more", "but it is not known: 12 events are not kept any more")]
-    [InlineData(0, LabEventKind.Lost, "the numbers have begun again", "but it is not known: the numbers have begun again")]
+    [InlineData(5, LabEventKind.Lost, "12 events are not kept any more", "but that is not known, because 12 events are not kept any more")]
+    [InlineData(0, LabEventKind.Lost, "the numbers have begun again", "but that is not known, because the numbers have begun again")]
     public void False_events_of_a_world_are_found(long number, LabEventKind kind, string details, string found)
     {
         ScenarioResult result = TamperedLab.Run(

@@ -54,18 +54,18 @@ public sealed class ScenarioFaultTests
     }
 
     [Theory]
-    [InlineData("- partition: { shape: star }", "5:25: steps[1].partition.shape: is 'star'; it must be halves, minority, ring, bridge,")]
-    [InlineData("- clog: { from: n1 }", "steps[1].clog.to: is missing")]
-    [InlineData("- clog: { from: n1, to: n2, share: 2 }", "5:38: steps[1].clog.share: is '2'; did you mean 2%?")]
+    [InlineData("- partition: { shape: star }", "5:25: steps[1].partition.shape is 'star'; it must be halves, minority, ring, bridge,")]
+    [InlineData("- clog: { from: n1 }", "steps[1].clog.to is missing")]
+    [InlineData("- clog: { from: n1, to: n2, share: 2 }", "5:38: steps[1].clog.share is '2'; did you mean 2%?")]
     [InlineData("- slow: { node: n1, step: 2m }", "steps[1].slow.step: the time of a step is 00:02:00; it must be 0 to 1 min")]
-    [InlineData("- disk: { node: n1, unsynced: some }", "5:33: steps[1].disk.unsynced: is 'some'; it must be drawn, everything, nothing")]
-    [InlineData("- restart: { nodes: n1, outcome: perhaps }", "5:36: steps[1].restart.outcome: is 'perhaps'; it must be started or")]
+    [InlineData("- disk: { node: n1, unsynced: some }", "5:33: steps[1].disk.unsynced is 'some'; it must be drawn, everything, nothing")]
+    [InlineData("- restart: { nodes: n1, outcome: perhaps }", "5:36: steps[1].restart.outcome is 'perhaps'; it must be started or")]
     public void Invalid_faults_are_reported(string steps, string error) => Assert.Contains(
         ScenarioTexts.ErrorsOf(ScenarioTexts.With(steps)), found => found.Contains(error, StringComparison.Ordinal));
 
     [Theory]
-    [InlineData("- disk: { node: n1, lie: true }", "model: { lyingDisk: covered }\n", "model.lyingDisk: is covered, and this is beyond")]
-    [InlineData("- crash: n1", "model: { crash: beyond }\n", "model.crash: is beyond, and this is covered")]
+    [InlineData("- disk: { node: n1, lie: true }", "model: { lyingDisk: covered }\n", "model.lyingDisk is covered, and this is beyond")]
+    [InlineData("- crash: n1", "model: { crash: beyond }\n", "model.crash is beyond, and this is covered")]
     public void A_scenario_cannot_say_something_else_of_a_fault_than_the_model_does(string steps, string head, string error) => Assert.Contains(
         ScenarioTexts.ErrorsOf(ScenarioTexts.With(steps, head: head)), found => found.Contains(error, StringComparison.Ordinal));
 

@@ -35,9 +35,10 @@ public sealed class ScenarioLibraryTests : IDisposable
     public void A_scenario_is_found_by_the_label_that_lists_show() => Assert.Equal("returning-follower-prevote", ScenarioLibrary.Shipped.Load("10B").Name);
 
     [Theory]
-    [InlineData("c", LabFailure.NotFound, "there is no scenario 'c', there are: a, b")]
-    [InlineData("3", LabFailure.NotFound, "there is no scenario with the number 3, there are: a, b")]
-    [InlineData("2", LabFailure.Invalid, "a and b share the number 2: name one of them")]
+    [InlineData("c", LabFailure.NotFound, "there is no scenario 'c'; did you mean a?")]
+    [InlineData("other", LabFailure.NotFound, "there is no scenario 'other'; use one of a, b")]
+    [InlineData("3", LabFailure.NotFound, "there is no scenario with the number 3; use one of a, b")]
+    [InlineData("2", LabFailure.Invalid, "a and b share the number 2; name one of them")]
     [InlineData("nowhere/x.yaml", LabFailure.NotFound, "there is no file 'nowhere/x.yaml'")]
     [InlineData("x.yml", LabFailure.NotFound, "there is no file 'x.yml'")]
     public void A_scenario_that_is_missing_or_ambiguous_is_reported(string name, LabFailure reason, string message)
@@ -96,7 +97,7 @@ public sealed class ScenarioLibraryTests : IDisposable
         ScenarioLibrary library = new(Path.Combine(_directory.FullName, "none"));
 
         Assert.Empty(library.LoadAll());
-        Assert.Contains("there are: none in ", Assert.Throws<LabException>(() => library.Load("a")).Message, StringComparison.Ordinal);
+        Assert.Contains("there are none in ", Assert.Throws<LabException>(() => library.Load("a")).Message, StringComparison.Ordinal);
     }
 
     private string Write(string name, int number)

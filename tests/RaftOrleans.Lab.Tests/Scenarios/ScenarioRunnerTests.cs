@@ -26,13 +26,13 @@ public sealed class ScenarioRunnerTests
         Assert.Equal([null, ScenarioVerdict.Held, null, null, ScenarioVerdict.Held], told.Select(entry => entry.Verdict));
         Assert.Equal("n2 leads in term 1", told[0].What);
         Assert.Equal("set x = 1", told[1].What);
-        Assert.Equal("it is applied at index 2", told[1].Found);
+        Assert.Equal("the write was applied at index 2", told[1].Found);
         Assert.Equal("crash n2 (L)", told[2].What);
         Assert.Equal("", told[3].What);
         Assert.Equal("key 'x' holds 1", told[4].What);
         Assert.True(told[1].Time >= TimeSpan.FromSeconds(1));
         Assert.Equal(["'set x = 1' is applied", "key 'x' holds 1"], result.Expectations.Select(expectation => expectation.Expected));
-        Assert.Equal("step 2 (line 7): 'set x = 1' is applied: it is applied at index 2", result.Expectations[0].ToString());
+        Assert.Equal("step 2 (line 7): 'set x = 1' is applied: the write was applied at index 2", result.Expectations[0].ToString());
         Assert.Equal("simulated", result.World);
         Assert.Equal(2, result.Elections);
         Assert.Equal(new OperationCounts(2, 1, 0, 0), result.Operations with { All = 2 });
@@ -47,9 +47,9 @@ public sealed class ScenarioRunnerTests
         Assert.Null(result.Stopped);
         Assert.Equal(
             [
-                "step 2 (line 6): expected that the highest term is at most 0, but n1 has 1",
-                "step 3 (line 7): expected that 'set x = 2' is of unknown outcome, but it is applied at index 2",
-                "expectation 1 (line 9): expected that key 'x' holds 3, but it answers 2",
+                "step 2 (line 6): expected that the highest term is at most 0, but the term is 1 on n1",
+                "step 3 (line 7): expected that 'set x = 2' is of unknown outcome, but the write was applied at index 2",
+                "expectation 1 (line 9): expected that key 'x' holds 3, but a read on the leader returns 2",
             ],
             result.Expectations.Select(expectation => expectation.ToString()));
     }
@@ -82,7 +82,10 @@ public sealed class ScenarioRunnerTests
     {
         ScenarioResult result = Run("- stepDown: leader");
 
-        Assert.StartsWith("step 1: group 'scenario-test' has no node for 'leader' right now: n1 is follower", result.Stopped, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "step 1: no node of group 'scenario-test' matches 'leader' right now, because n1 is a follower",
+            result.Stopped,
+            StringComparison.Ordinal);
     }
 
     [Fact]
@@ -98,7 +101,7 @@ public sealed class ScenarioRunnerTests
             "group: { nodes: 5 }\nmodel: { partition: covered }\n");
 
         Assert.True(result.Held, string.Join('\n', result.Expectations));
-        string[] names = result.Timeline[0].What.Split(": ")[1].Split("; ");
+        string[] names = result.Timeline[0].What.Split(", now that ")[0].Split("; ");
         Assert.Equal(["L is n", "A is n", "B is n", "rest is n"], names.Select(name => name[..(name.IndexOf("is n", StringComparison.Ordinal) + 4)]));
         Assert.Equal(5, names.SelectMany(name => name[(name.IndexOf(" is ", StringComparison.Ordinal) + 4)..].Split(", ")).Distinct().Count());
     }
@@ -181,9 +184,9 @@ public sealed class ScenarioRunnerTests
             head: "model: { cut: covered, loss: covered, delay: covered }\n");
 
         Assert.True(result.Held, string.Join('\n', result.Expectations));
-        Assert.Contains(" -> n", result.Timeline[1].What, StringComparison.Ordinal);
-        Assert.EndsWith(": drop 0.1, delay 3ms, jitter 2ms", result.Timeline[4].What, StringComparison.Ordinal);
-        Assert.EndsWith(": no faults", result.Timeline[6].What, StringComparison.Ordinal);
+        Assert.Contains(" to n", result.Timeline[1].What, StringComparison.Ordinal);
+        Assert.StartsWith("inject drop 0.1, delay 3ms, jitter 2ms on ", result.Timeline[4].What, StringComparison.Ordinal);
+        Assert.StartsWith("clear the faults of ", result.Timeline[6].What, StringComparison.Ordinal);
     }
 
     [Fact]

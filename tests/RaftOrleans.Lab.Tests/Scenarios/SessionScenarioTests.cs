@@ -103,7 +103,7 @@ public sealed class SessionScenarioTests
             "- when: { leader: agreed }\n- options: { preVote: false, outcome: refused }\n- options: { leases: false }"));
 
         Assert.Equal(
-            ["'options: preVote false' is refused", "'options: leases false' is applied"],
+            ["'change preVote to false' is refused", "'change leases to false' is applied"],
             result.Expectations.Where(found => found.Verdict == ScenarioVerdict.Broken).Select(found => found.Expected));
     }
 

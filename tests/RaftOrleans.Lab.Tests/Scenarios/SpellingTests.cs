@@ -81,7 +81,7 @@ public sealed class SpellingTests
 
     [Fact]
     public void An_unused_parameter_is_an_error() => Assert.StartsWith(
-        "1:21: parameters.down: is never used",
+        "1:21: parameters.down is never used",
         Assert.Single(ScenarioTexts.ErrorsOf("parameters: { down: 1s }\nsteps: [heal]")),
         StringComparison.Ordinal);
 

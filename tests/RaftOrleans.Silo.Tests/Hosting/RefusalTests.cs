@@ -22,16 +22,16 @@ public sealed class RefusalTests
         SiloRun silo = await SiloRun.RunAsync("--config nothing.json");
 
         Assert.Equal(2, silo.ExitCode);
-        Assert.Contains("--config: there is no file", silo.Errors, StringComparison.Ordinal);
+        Assert.Contains("nothing.json.\n  hint: Check the value of --config.", silo.Errors, StringComparison.Ordinal);
         AssertShort(silo);
     }
 
     [Theory]
-    [InlineData("--prot 80", "'--prot'. Did you mean --port?")]
+    [InlineData("--prot 80", "'--prot'.\n  hint: Did you mean --port?")]
     [InlineData("start", "'start'")]
     [InlineData("--port", "--port")]
-    [InlineData("--Http:Port", "--Http:Port has no value; it is given as --Http:Port=value")]
-    [InlineData("--Http:Prot=80", "--Http:Prot: Http:Prot is not a setting; did you mean Http:Port?")]
+    [InlineData("--Http:Port", "--Http:Port has no value.\n  hint: Give it as --Http:Port=value")]
+    [InlineData("--Http:Prot=80", "--Http:Prot is not a setting.\n  hint: Did you mean Http:Port?")]
     public async Task Wrong_usage_is_said_and_what_was_meant(string arguments, string error)
     {
         SiloRun silo = await SiloRun.RunAsync(arguments);
@@ -49,7 +49,8 @@ public sealed class RefusalTests
         SiloRun silo = await SiloRun.RunAsync($"--world simulated --port {port} --node-ports off");
 
         Assert.Equal(4, silo.ExitCode);
-        Assert.Equal($"127.0.0.1:{port} (the API) is in use; choose another with --port, 0 for a free one", silo.Errors);
+        Assert.Equal(
+            $"error: 127.0.0.1:{port} (the API) is in use.\n  hint: Choose another with --port, or 0 for a free one.", silo.Errors);
     }
 
     [Fact]
@@ -60,7 +61,8 @@ public sealed class RefusalTests
 
         Assert.Equal(4, silo.ExitCode);
         Assert.Equal(
-            $"127.0.0.1:{port} (node default/n1) is in use; choose others with --node-ports, 0 for free ones, or off", silo.Errors);
+            $"error: 127.0.0.1:{port} (node default/n1) is in use.\n  hint: Choose others with --node-ports, 0 for free ones, or off.",
+            silo.Errors);
     }
 
     [Fact]
@@ -74,10 +76,10 @@ public sealed class RefusalTests
         Assert.Equal(4, process.ExitCode);
         Assert.Equal(
             [
-                $"127.0.0.1:{siloPort} (the silo, for other silos) is in use; "
-                + "choose another with --Orleans:Endpoints:SiloPort=..., 0 for a free one",
-                $"127.0.0.1:{gatewayPort} (the silo's gateway, for clients) is in use; "
-                + "choose another with --Orleans:Endpoints:GatewayPort=..., 0 for none",
+                $"error: 127.0.0.1:{siloPort} (the silo, for other silos) is in use.",
+                "  hint: Choose another with --Orleans:Endpoints:SiloPort=..., 0 for a free one.",
+                $"error: 127.0.0.1:{gatewayPort} (the silo's gateway, for clients) is in use.",
+                "  hint: Choose another with --Orleans:Endpoints:GatewayPort=..., 0 for none.",
             ],
             process.Errors.Split('\n'));
     }

@@ -23,7 +23,7 @@ public sealed class DatabaseTests
         await using (TestProcess refused = Programs.StartFree(file: database.Settings()))
         {
             Assert.Equal(ExitCode.Failed, await refused.ExitAsync());
-            Assert.Contains("it holds the tables of another Orleans application", refused.Errors, StringComparison.Ordinal);
+            Assert.Contains("cause: It holds the tables of another Orleans application", refused.Errors, StringComparison.Ordinal);
             Assert.Contains("Search Path=raft_orleans", refused.Errors, StringComparison.Ordinal);
         }
 

@@ -51,7 +51,7 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
 
         Assert.Contains("ok, committed, index", (await silo.RaftAsync(group, "set", "x", "{\"a\": 1}")).Succeeds().Out, StringComparison.Ordinal);
         Assert.Equal(1, (await silo.RaftAsync(group, "get", "x", "--json")).Succeeds().Json.GetProperty("value").GetProperty("a").GetInt32());
-        (await silo.RaftAsync(group, "cas", "x", "2", "3")).EndsWith(1).Says("nothing changed: 'x' holds {\"a\":1}");
+        (await silo.RaftAsync(group, "cas", "x", "2", "3")).EndsWith(1).Says("nothing changed", "cause: 'x' holds {\"a\":1}");
         (await silo.RaftAsync(group, "cas", "y", "null", "3")).Succeeds();
         (await silo.RaftAsync(group, "append", "list", "1")).Succeeds();
         JsonElement state = (await silo.RaftAsync(group, "state", "--json")).Succeeds().Json.GetProperty("state_machine");
@@ -212,7 +212,7 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
             .Says("'subtract' is not a command of counter; expected one of: add <n>");
         (await silo.RaftAsync("sums", "call", "add", "five")).EndsWith(2).Says("n is 'five'");
         (await silo.RaftAsync("sums", "ask", "add", "5")).EndsWith(2).Says("'add' is not a query of counter but a command");
-        const string noKeys = "group 'sums' replicates 'counter', which has no keys; use call and ask with add <n>, read";
+        const string noKeys = "group 'sums' replicates 'counter', which has no keys.\n  hint: Use call and ask with add <n>, read";
         (await silo.RaftAsync("sums", "set", "x", "1")).EndsWith(1).Says(noKeys);
         (await silo.RaftAsync("sums", "get", "x")).EndsWith(1).Says(noKeys);
         (await silo.RaftAsync("sums", "groups", "create", "odd", "--machine", "queue")).EndsWith(2).Says("there is no state machine 'queue'");

@@ -32,7 +32,7 @@ public sealed class GatewaySessionTests(SiloFixture silo) : IClassFixture<SiloFi
 
         (await silo.RaftAsync(group, "cas", "x", "null", "1")).Succeeds();
         (await silo.RaftAsync(group, "cas", "y", "null", "1")).Succeeds();
-        (await silo.RaftAsync(group, "cas", "x", "null", "2")).EndsWith(1).Says("nothing changed: 'x' holds 1");
+        (await silo.RaftAsync(group, "cas", "x", "null", "2")).EndsWith(1).Says("nothing changed", "cause: 'x' holds 1");
         (await silo.RaftAsync(group, "set", "x", "null")).Succeeds();
         (await silo.RaftAsync(group, "cas", "x", "null", "3", "--no-session")).Succeeds();
     }

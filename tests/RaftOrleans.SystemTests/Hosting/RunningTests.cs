@@ -237,10 +237,12 @@ public sealed class RunningTests
         Assert.Equal(2, await silo.ExitAsync());
         Assert.Equal(
             [
-                "RAFT_World: World is 'Mars'; it must be Auto, Orleans or Simulated",
-                "--port: Http:Port is 'eighty'; it must be a number, 0 to 65535",
-                "silo.json: Raft:HeartbeatInterval is '50'; it must be a number with a unit (us, ms, s, m, h), like 150ms, or hh:mm:ss.fff",
-                "silo.json: Raft:ElectonTimeoutMin is not a setting; did you mean Raft:ElectionTimeoutMin?",
+                "error: RAFT_World: World is 'Mars'; it must be Auto, Orleans or Simulated.",
+                "error: --port is 'eighty'; it must be a number, 0 to 65535.",
+                "error: silo.json: Raft:HeartbeatInterval is '50'; "
+                + "it must be a number with a unit (us, ms, s, m, h), like 150ms, or hh:mm:ss.fff.",
+                "error: silo.json: Raft:ElectonTimeoutMin is not a setting.",
+                "  hint: Did you mean Raft:ElectionTimeoutMin?",
             ],
             silo.Errors.Split('\n'));
     }

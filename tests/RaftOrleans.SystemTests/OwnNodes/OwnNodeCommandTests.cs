@@ -80,7 +80,7 @@ public sealed class OwnNodeCommandTests : IDisposable
     [Theory]
     [InlineData("no-such-program x", "--node: 'no-such-program' cannot be started")]
     [InlineData("", "--node: the command of a node is empty")]
-    [InlineData("python3 'node.py", "a single quote is not closed")]
+    [InlineData("python3 'node.py", "A single quote is not closed")]
     public async Task A_command_that_cannot_be_started_is_named(string node, string error) =>
         Assert.Contains(error, (await RunAsync("fuzz", "--node", node)).EndsWith(ExitCode.Usage).Error, StringComparison.Ordinal);
 

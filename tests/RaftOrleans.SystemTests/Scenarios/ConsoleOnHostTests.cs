@@ -97,7 +97,7 @@ public sealed class ConsoleOnHostTests : IDisposable
         }
 
         Assert.Equal(4, await console.ExitAsync());
-        Assert.Contains("steady has no verdict: the machine stalled for", console.Errors, StringComparison.Ordinal);
+        Assert.Contains("steady has no verdict.\n  cause: The machine stalled for", console.Errors, StringComparison.Ordinal);
         Assert.DoesNotContain("does not hold", console.Output, StringComparison.Ordinal);
     }
 

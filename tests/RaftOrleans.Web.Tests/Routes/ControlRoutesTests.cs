@@ -108,7 +108,7 @@ public sealed class ControlRoutesTests : ApiTest
         JsonElement problem = await ApiHost.ReadAsync(response, HttpStatusCode.ServiceUnavailable);
 
         Assert.NotNull(response.Headers.RetryAfter);
-        Assert.Contains("no node for 'leader'", problem.Detail(), StringComparison.Ordinal);
+        Assert.Contains("no node of group 'default' matches 'leader'", problem.Detail(), StringComparison.Ordinal);
     }
 
     [Theory]

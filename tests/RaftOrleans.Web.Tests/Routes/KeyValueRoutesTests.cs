@@ -96,7 +96,7 @@ public sealed class KeyValueRoutesTests : ApiTest
 
         Assert.False(wrong.GetProperty("success").GetBoolean());
         Assert.Equal("mismatch", wrong.GetProperty("status").GetString());
-        Assert.Equal("""nothing changed: 'x' holds {"a":1,"b":2}""", wrong.GetProperty("message").GetString());
+        Assert.Equal("""nothing changed, because 'x' holds {"a":1,"b":2}""", wrong.GetProperty("message").GetString());
         Assert.Equal(2, wrong.GetProperty("value").GetProperty("b").GetInt32());
         Assert.True(right.GetProperty("success").GetBoolean());
         Assert.Equal(5, (await Host.GetAsync("/api/get/x")).GetProperty("value").GetInt32());
@@ -126,7 +126,7 @@ public sealed class KeyValueRoutesTests : ApiTest
 
         Assert.Equal("[1,[2]]", (await Host.GetAsync("/api/get/list")).GetProperty("value").GetRawText());
         Assert.False(refused.GetProperty("success").GetBoolean());
-        Assert.Equal("nothing changed: 'x' holds no array", refused.GetProperty("message").GetString());
+        Assert.Equal("nothing changed, because 'x' holds no array", refused.GetProperty("message").GetString());
     }
 
     [Fact]

@@ -50,7 +50,7 @@ public sealed class MemberRoutesTests : ApiTest
 
     [Theory]
     [InlineData("{}", HttpStatusCode.BadRequest, "there is nothing to change")]
-    [InlineData("""{"voters": ["x1"]}""", HttpStatusCode.BadRequest, "'x1' names no node")]
+    [InlineData("""{"voters": ["x1"]}""", HttpStatusCode.BadRequest, "'x1' is not a node")]
     [InlineData("""{"voters": "n1"}""", HttpStatusCode.BadRequest, "an array of nodes")]
     [InlineData("""{"removed": ["n9"]}""", HttpStatusCode.NotFound, "has no node n9")]
     [InlineData("""{"voters": ["n9"]}""", HttpStatusCode.NotFound, "has no node n9")]

@@ -19,8 +19,8 @@ public sealed class SessionRoutesTests : ApiTest
         Assert.Equal("30s", opened.GetProperty("timeout").GetString());
         Assert.Equal(session, kept.GetProperty("session").GetInt64());
         Assert.Equal("session 1 is closed", closed.GetProperty("message").GetString());
-        Assert.Contains("session 1 is not known: it has expired, was closed, or never existed", gone.Detail(), StringComparison.Ordinal);
-        Assert.Contains("open a new one", gone.Detail(), StringComparison.Ordinal);
+        Assert.Contains("session 1 is not known (it has expired, was closed, or never existed", gone.Detail(), StringComparison.Ordinal);
+        Assert.Contains("open a new session", gone.Detail(), StringComparison.Ordinal);
         Assert.Contains(Lab.Default.Calls, call => call.Contains("Timeout = 00:00:30", StringComparison.Ordinal));
     }
 
@@ -106,7 +106,8 @@ public sealed class SessionRoutesTests : ApiTest
         JsonElement problem = await Host.SendAsync(
             "/api/set", """{"key": "x", "value": 1, "session": 1, "sequence": 4}""", HttpStatusCode.GatewayTimeout);
 
-        Assert.Contains("send it again in session 1 as command 4; it is applied once", problem.Detail(), StringComparison.Ordinal);
+        Assert.Contains(
+            "send it again in session 1 as command 4 to have it applied exactly once", problem.Detail(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -117,7 +118,10 @@ public sealed class SessionRoutesTests : ApiTest
         JsonElement problem = await Host.SendAsync(
             "/api/set", """{"key": "x", "value": 1, "session": 1, "sequence": 4}""", HttpStatusCode.Conflict);
 
-        Assert.Contains("may have been applied, and sending it again will not tell: it is forgotten", problem.Detail(), StringComparison.Ordinal);
+        Assert.Contains(
+            "may have been applied, and sending it again will not tell, because it is forgotten",
+            problem.Detail(),
+            StringComparison.Ordinal);
         Assert.Single(Lab.Default.Calls);
     }
 

@@ -108,7 +108,7 @@ public sealed class StateMachineRoutesTests : ApiTest
     [InlineData("?word=add&word=5", "'add' is not a query of counter but a command")]
     [InlineData("?word=read&word=", "'read' is followed by 1 word; usage: read")]
     [InlineData("?word=read&consistency=odd", "consistency is 'odd'")]
-    [InlineData("?word=read&node=n9x", "'n9x' names no node")]
+    [InlineData("?word=read&node=n9x", "'n9x' is not a node")]
     public async Task A_query_that_is_none_is_refused(string query, string detail)
     {
         await CreateAsync();

@@ -40,7 +40,7 @@ public sealed class TimeoutTests : ApiTest
 
         JsonElement problem = await Host.GetAsync("/api/get/x?timeout_ms=50", HttpStatusCode.GatewayTimeout);
 
-        Assert.StartsWith("no answer within 50ms", problem.Detail(), StringComparison.Ordinal);
+        Assert.StartsWith("there was no answer within 50ms", problem.Detail(), StringComparison.Ordinal);
     }
 
     [Theory]

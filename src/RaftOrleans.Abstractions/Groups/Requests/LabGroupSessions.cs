@@ -91,8 +91,7 @@ public static partial class LabGroupSessions
 
     /// <summary>Explains that a session is not known any more.</summary>
     public static string ExpiredWords(long session) =>
-        $"session {session} is not known: it has expired, was closed, or never existed; it does not reopen automatically, "
-        + "so open a new one";
+        $"session {session} is not known (it has expired, was closed, or never existed); open a new session";
 
     private static async Task<(ProposalAnswer Answer, bool WasUnknown)> AskAsync(
         IRaftGroup group, LeaderRequest request, TimeSpan? within, CancellationToken cancellation)
@@ -126,8 +125,8 @@ public static partial class LabGroupSessions
 
     internal static LabException Failure(IRaftGroup group, ProposalAnswer answer, string otherwise) => answer.Outcome switch
     {
-        ProposalOutcome.Refused => new LabException(LabFailure.Conflict, $"{otherwise}: {answer.Reason}"),
+        ProposalOutcome.Refused => new LabException(LabFailure.Conflict, $"{otherwise}, because {answer.Reason}"),
         ProposalOutcome.Unknown => new LabException(LabFailure.TimedOut, $"no answer in time: perhaps {otherwise}, perhaps it was"),
-        _ => new LabException(LabFailure.Unavailable, $"{otherwise}: group '{group.Name}' had no leader in time"),
+        _ => new LabException(LabFailure.Unavailable, $"{otherwise}, because group '{group.Name}' had no leader in time"),
     };
 }

@@ -38,7 +38,10 @@ internal sealed class ScenarioProblems(string file)
 public sealed record ScenarioError(string File, int Line, int Column, string Key, string Message)
 {
     /// <summary>The error in one line, in the form that editors turn into a link.</summary>
-    public override string ToString() => $"{File}:{Line}:{Column}: {(Key.Length == 0 ? "" : $"{Key}: ")}{Message}";
+    public override string ToString() => $"{File}:{Line}:{Column}: {Statement}";
+
+    /// <summary>The key is the subject of a message that has none.</summary>
+    internal string Statement => Key.Length == 0 ? Message : $"{Key}{(Prose.BeginsWithVerb(Message) ? "" : ":")} {Message}";
 }
 
 /// <summary>A file is not a scenario. Says everything that is wrong with it, not only the first.</summary>

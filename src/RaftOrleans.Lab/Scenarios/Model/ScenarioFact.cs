@@ -32,7 +32,7 @@ public abstract record ScenarioFact
     {
         public override bool IsSeen => true;
 
-        public override string Statement => $"{Of} {(Of.Words.Count == 1 ? "is" : "are")} {ScenarioGrammar.Camel(Role.ToString())}";
+        public override string Statement => $"{(Of.IsSeveral ? "each of " : "")}{Of.InWords} is {Prose.Of(Role)}";
     }
 
     public sealed record HasHealth(NodeSet Of, NodeHealth Health) : ScenarioFact
@@ -46,7 +46,7 @@ public abstract record ScenarioFact
     {
         public override bool IsSeen => true;
 
-        public override string Statement => $"the voters are {Nodes}";
+        public override string Statement => $"the voters are {Nodes.InWords}";
     }
 
     /// <summary>How large something is, or how much it has grown.</summary>
@@ -60,22 +60,16 @@ public abstract record ScenarioFact
         {
             get
             {
-                string what = Quantity switch
+                if (Quantity is ScenarioQuantity.Elections or ScenarioQuantity.Acknowledged)
                 {
-                    ScenarioQuantity.Term => OfNodes("term"),
-                    ScenarioQuantity.Commit => OfNodes("commit index"),
-                    ScenarioQuantity.Applied => OfNodes("lastApplied"),
-                    ScenarioQuantity.NextIndex => OfNodes("nextIndex"),
-                    ScenarioQuantity.MatchIndex => OfNodes("matchIndex"),
-                    ScenarioQuantity.Log => OfNodes("last log index"),
-                    ScenarioQuantity.Snapshot => OfNodes("snapshot index"),
-                    ScenarioQuantity.Inflight => "the number of messages in flight to a follower",
-                    ScenarioQuantity.Elections => "the number of elections won",
-                    _ => "the number of acknowledged writes",
-                };
+                    (string noun, string verb) = Counted;
+                    return $"{(AtMost == 0 ? "no" : Bounds)} {noun}{((AtMost ?? AtLeast) <= 1 ? " is" : "s are")} {verb}{After(Since)}";
+                }
+
+                string what = Quantity == ScenarioQuantity.Inflight ? $"the {Noun} to a follower" : OfNodes(Noun);
                 return Since is null ? $"{what} is {Bounds}"
-                    : AtMost == 0 ? $"{what} does not grow from '{Since}' on"
-                    : $"{what} grows by {Bounds} from '{Since}' on";
+                    : AtMost == 0 ? $"{what} does not grow{After(Since)}"
+                    : $"{what} grows by {Bounds}{After(Since)}";
             }
         }
 
@@ -87,15 +81,31 @@ public abstract record ScenarioFact
 
         internal bool IsOfOne { get; init; }
 
+        internal (string Noun, string Verb) Counted =>
+            Quantity == ScenarioQuantity.Elections ? ("election", "won") : ("write", "acknowledged");
+
+        /// <summary>The quantity as a property of one node.</summary>
+        internal string Noun => Quantity switch
+        {
+            ScenarioQuantity.Term => "term",
+            ScenarioQuantity.Commit => "commit index",
+            ScenarioQuantity.Applied => "lastApplied",
+            ScenarioQuantity.NextIndex => "nextIndex",
+            ScenarioQuantity.MatchIndex => "matchIndex",
+            ScenarioQuantity.Log => "last log index",
+            ScenarioQuantity.Snapshot => "snapshot index",
+            _ => "number of messages in flight",
+        };
+
         private string Bounds => InWords(AtLeast, AtMost, static number => number.ToString());
 
         private string OfNodes(string quantity) => this switch
         {
             { Of: null } => $"the highest {quantity}",
-            { IsOfOne: true } => $"the {quantity} of {Of}",
+            { IsOfOne: true } => $"the {quantity} of {Of.InWords}",
             { IsForEach: true, Of.Words: ["all"] } => $"the {quantity} of each node",
-            { IsForEach: true } => $"the {quantity} of each of {Of}",
-            _ => $"the highest {quantity} of {Of}",
+            { IsForEach: true } => $"the {quantity} of each of {Of.InWords}",
+            _ => $"the highest {quantity} of {Of.InWords}",
         };
     }
 
@@ -104,8 +114,7 @@ public abstract record ScenarioFact
     public sealed record Gap(string? Since, TimeSpan? AtLeast, TimeSpan? AtMost) : ScenarioFact
     {
         public override string Statement =>
-            $"the longest time without an acknowledged write {(Since is null ? "" : $"from '{Since}' on ")}is "
-            + InWords(AtLeast, AtMost, ScenarioDuration.Format);
+            $"the longest pause in writes{After(Since)} is {InWords(AtLeast, AtMost, ScenarioDuration.Format)}";
     }
 
     /// <summary>How many logs hold an entry.</summary>
@@ -130,7 +139,8 @@ public abstract record ScenarioFact
     /// <param name="Of">The nodes whose own state is meant; null for a linearizable read.</param>
     public sealed record HasValue(string Key, string? Json, NodeSet? Of) : ScenarioFact
     {
-        public override string Statement => $"key '{Key}' {(Json is null ? "is absent" : $"holds {Json}")}{(Of is null ? "" : $" on {Of}")}";
+        public override string Statement =>
+            $"key '{Key}' {(Json is null ? "is absent" : $"holds {Json}")}{(Of is null ? "" : $" on {Of.InWords}")}";
     }
 
     /// <summary>Every acknowledged write is committed in the log of every running node, at the index at which it was acknowledged.</summary>
@@ -164,6 +174,8 @@ public abstract record ScenarioFact
 
         public override bool IsSeen => true;
     }
+
+    private static string After(string? mark) => mark is null ? "" : $" after the mark '{mark}'";
 
     private static string InWords<T>(T? least, T? most, Func<T, string> format)
         where T : struct, IEquatable<T> => (least, most) switch
@@ -237,6 +249,16 @@ public sealed record NodeSet(IReadOnlyList<string> Words)
     public const string Others = "others";
 
     public static IReadOnlyList<string> Parts { get; } = ["leader", "follower", "random", "all"];
+
+    internal bool IsSeveral => Words.Count > 1 || Words.Any(MeansSeveral);
+
+    internal string InWords => Prose.List(Words.Select(static word => word switch
+    {
+        "all" => "all nodes",
+        "leader" or "followers" or Others => $"the {word}",
+        "follower" => "a follower",
+        _ => word,
+    }));
 
     internal static bool MeansSeveral(string word) => word == Others || NodeSelector.TryParse(word)?.IsMany == true;
 

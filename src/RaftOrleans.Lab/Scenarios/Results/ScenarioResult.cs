@@ -130,6 +130,9 @@ public sealed record TimelineEntry(
     /// <summary>The place of the check of safety that no step of the file asks for.</summary>
     internal const string SafetyPlace = "safety";
 
+    /// <summary>Stands in <see cref="What"/> between an action and the condition for which it has waited.</summary>
+    internal const string BeforeCondition = ", now that ";
+
     [JsonInclude]
     public double TimeMs { get => Time.TotalMilliseconds; private init => Time = TimeSpan.FromMilliseconds(value); }
 
@@ -147,7 +150,7 @@ public sealed record TimelineEntry(
 
     /// <summary>The lines that every view shows below the step.</summary>
     internal IEnumerable<string> Remarks =>
-        new[] { Ended is null ? null : $"ends: {Ended}", Hint is null ? null : $"hint: {Hint}" }.OfType<string>();
+        new[] { Ended is null ? null : $"this ends an earlier fault ({Ended})", Hint is null ? null : $"hint: {Hint}" }.OfType<string>();
 
     /// <summary>The point at which it began, after its condition had come to hold; null outside the simulated world.</summary>
     [JsonIgnore]

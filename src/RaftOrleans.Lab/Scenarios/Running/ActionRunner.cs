@@ -63,6 +63,9 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
         _ => $"set {write.Key} = {write.Value} if it {(write.From is null ? "is absent" : $"holds {write.From}")}",
     };
 
+    /// <summary>The hint of an answer is meant for the client, not for the reader of a scenario.</summary>
+    private static string Outcome(string answer) => (Diagnostic.Parse(answer) with { Hint = null }).ToString();
+
     private static string InWords(WriteOutcome outcome) => outcome switch
     {
         WriteOutcome.NotLeader => "refused by a node that does not lead",
@@ -75,10 +78,10 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
     private async Task<string> MarkAsync(ScenarioAction.Mark mark)
     {
         Moment moment = await run.MarkAsync(mark.Name);
-        return $"mark '{mark.Name}': term {moment.Status.Nodes.Max(node => node.Term)}, "
+        return $"set the mark '{mark.Name}' in term {moment.Status.Nodes.Max(node => node.Term)}, with "
             + (moment.Status.Leader.IsNone ? "no leader" : $"leader {run.Roles.Describe(moment.Status.Leader)}")
-            + $", committed up to {moment.Status.Nodes.Max(node => node.CommitIndex)}"
-            + $", {Plural.Of(moment.Acknowledged, "write")} acknowledged";
+            + $", commit index {moment.Status.Nodes.Max(node => node.CommitIndex)}"
+            + $" and {Plural.Of(moment.Acknowledged, "acknowledged write")}";
     }
 
     private async Task<string> PickAsync(ScenarioAction.Pick pick)
@@ -110,7 +113,7 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
         string what = $"{Describe(write)}{place}{run.Roles.Via(via)}";
         string wanted = string.Join(" or ", write.Outcomes.Select(InWords));
         bool holds = write.Outcomes.Contains(result.Outcome);
-        string words = result.Words;
+        string words = Outcome(result.Words);
         if (write.Swapped is { } swapped && result.Outcome == WriteOutcome.Applied)
         {
             bool found = result.Answer!.IsDone;
@@ -140,17 +143,17 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
         return new StepReport(
             $"activate {who} a second time",
             $"the first activation of {who} is fenced",
-            new Finding(isFenced, isFenced ? "it could not write and has stopped" : "it keeps running"));
+            new Finding(isFenced, $"the first activation {(isFenced ? "could not write and has stopped" : "keeps running")}"));
     }
 
     private async Task<StepReport> ChangeAsync(ScenarioAction.ChangeOptions change)
     {
-        string what = $"options: {string.Join(", ", change.Changes.Select(option => $"{option.Key} {option.Value}"))}";
+        string what = $"change {Prose.List(change.Changes.Select(option => $"{option.Key} to {option.Value}"))}";
         string statement = $"'{what}' is {(change.IsRefused ? "refused" : "applied")}";
         try
         {
             await GroupOptions.ChangeAsync(run.Group, change.Changes, run.Cancellation);
-            return new StepReport(what, statement, new Finding(!change.IsRefused, "it is in force"));
+            return new StepReport(what, statement, new Finding(!change.IsRefused, "the new options are in force"));
         }
         catch (LabException e) when (e.Reason == LabFailure.Invalid)
         {
@@ -179,7 +182,8 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
             ReadWish.Stale => ("is answered with a stale state", IsStale(result.Answered)),
             _ => ("is answered", result.Answered is not null),
         };
-        return new StepReport(what, $"'{what}' {wanted}", new Finding(holds, result.Words));
+        string found = result.Json is null ? Outcome(result.Words) : $"the client reads {result.Json}";
+        return new StepReport(what, $"'{what}' {wanted}", new Finding(holds, found));
     }
 
     /// <summary>Whether a read is one that no linearizable store could have answered so, given all that was acknowledged before.</summary>
@@ -209,7 +213,7 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
             case ScenarioAction.Campaign campaign:
                 NodeId candidate = run.Roles.Named(run.Roles.ResolveOne(campaign.Node, status), name);
                 await run.Group.CampaignAsync(candidate, campaign.IsForced, run.Cancellation);
-                return $"make {run.Roles.Describe(candidate)} start an election{(campaign.IsForced ? " by force" : "")}";
+                return $"{(campaign.IsForced ? "force" : "ask")} {run.Roles.Describe(candidate)} to start an election";
             case ScenarioAction.TakeSnapshot snapshot:
                 IReadOnlyList<NodeId> writers = run.Roles.Resolve(snapshot.Nodes, status, taken);
                 foreach (NodeId writer in writers)
@@ -217,7 +221,7 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
                     await run.Group.TakeSnapshotAsync(run.Roles.Named(writer, name), run.Cancellation);
                 }
 
-                return $"snapshot of {run.Roles.Describe(writers)}";
+                return $"take a snapshot on {run.Roles.List(writers)}";
             default:
                 throw new ArgumentException($"{action.GetType().Name} is not supported", nameof(action));
         }

@@ -26,7 +26,7 @@ internal class LogComparer(ILabGroup group, Func<NodeId, string> describe, Cance
         return await FindConflictAsync(status) is { } conflict
             ? Finding.Violation(conflict)
             : new Finding(
-                true, $"the logs of {string.Join(", ", running.Select(node => describe(node.Id)))} are equal and committed up to {last}");
+                true, $"the logs of {Prose.List(running.Select(node => describe(node.Id)))} match up to entry {last}");
     }
 
     /// <summary>Two nodes that know different entries to be committed at the same index, in words; null where there are none.</summary>

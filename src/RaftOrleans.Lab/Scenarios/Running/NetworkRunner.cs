@@ -107,7 +107,8 @@ internal sealed class NetworkRunner(ScenarioRun run)
         }
 
         NodeId[] rest = [.. state.Status.Nodes.Select(static node => node.Id).Where(node => SideOf(node) < 0)];
-        return $"partition {string.Join(" | ", sides.Append(rest).Where(static side => side.Count > 0).Select(run.Roles.Describe))}";
+        IEnumerable<string> parts = sides.Append(rest).Where(static side => side.Count > 0).Select(side => $"[{run.Roles.Describe(side)}]");
+        return $"partition the network into {Prose.List(parts)}";
 
         int SideOf(NodeId node) => sides.FindIndex(side => side.Contains(node));
     }
@@ -165,7 +166,9 @@ internal sealed class NetworkRunner(ScenarioRun run)
             await run.Group.SetLinksAsync(ends.From, ends.To, faults, ends.IsOneWay, run.Cancellation);
         }
 
-        return $"links {ends.Words}: {faults.Describe()}";
+        int nodes = state.Status.Nodes.Count;
+        string links = ends.From.Count == nodes && ends.To.Count == nodes ? "all links" : ends.Words;
+        return faults.IsNone ? $"clear the faults of {links}" : $"inject {faults.Describe()} on {links}";
     }
 
     /// <summary>Clogs or releases links, each with some probability, in random order.</summary>
@@ -191,7 +194,8 @@ internal sealed class NetworkRunner(ScenarioRun run)
                 : run.Group.ClogAsync(from, to, oneWay: true, run.Cancellation));
         }
 
-        string what = drawn.Count == 0 ? "no link" : string.Join(", ", drawn.Select(link => $"{link.From} -> {link.To}"));
+        string what = drawn.Count == 0 ? "no link"
+            : $"the link{(drawn.Count == 1 ? "" : "s")} {Prose.List(drawn.Select(link => $"{link.From} -> {link.To}"))}";
         return $"{(clogging.IsRelease ? "release" : "clog")} {what}";
     }
 
@@ -201,7 +205,8 @@ internal sealed class NetworkRunner(ScenarioRun run)
         (IReadOnlyList<NodeId> from, IReadOnlyList<NodeId> to) = (ends[0], ends[1]);
         return from.Union(to).Count() < 2
             ? throw new LabException(LabFailure.Invalid, $"there is no link from {run.Roles.Describe(from)} to {run.Roles.Describe(to)}")
-            : new Ends(from, to, isOneWay, $"{run.Roles.Describe(from)} {(isOneWay ? "->" : "<->")} {run.Roles.Describe(to)}");
+            : new Ends(from, to, isOneWay, $"the link{(from.Count * to.Count == 1 ? "" : "s")} {(isOneWay ? "from" : "between")} "
+                + $"{run.Roles.Describe(from)} {(isOneWay ? "to" : "and")} {run.Roles.Describe(to)}");
     }
 
     /// <summary>The links between two sets of nodes.</summary>

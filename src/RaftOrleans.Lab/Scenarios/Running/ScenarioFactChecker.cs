@@ -51,7 +51,7 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
     {
         NodeId leader = status.Leader;
         string words = leader.IsNone
-            ? $"no running node leads: {Roles(status.Nodes)}"
+            ? Roles(status.Nodes)
             : $"{run.Roles.Describe(leader)} leads in term {status.Node(leader).Term}";
         switch (fact.State)
         {
@@ -80,15 +80,15 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
                 .Select(node => $"{run.Roles.Describe(node.Id)} follows {(node.Leader.IsNone ? "no leader" : node.Leader)} in term {node.Term}"),
         ];
         NodeId[] down = [.. status.Nodes.Where(static node => node.Health != NodeHealth.Running).Select(static node => node.Id)];
-        string skipped = down.Length == 0 ? "" : $"; not running: {run.Roles.Describe(down)}";
-        return astray.Length == 0 ? new Finding(true, words + skipped) : new Finding(false, $"{words}, but {string.Join(", ", astray)}");
+        string skipped = down.Length == 0 ? "" : $"; {run.Roles.List(down)} {(down.Length == 1 ? "is" : "are")} not running";
+        return astray.Length == 0 ? new Finding(true, words + skipped) : new Finding(false, $"{words}, but {Prose.List(astray)}");
     }
 
     private Finding Check(ScenarioFact.HasRole fact, GroupStatus status)
     {
         List<NodeStatus> nodes = [.. Nodes(fact.Of, status)];
         bool holds = nodes.TrueForAll(node => node.Health == NodeHealth.Running && node.Role == fact.Role);
-        return new Finding(holds, Roles(nodes));
+        return new Finding(holds, Roles(nodes) + (nodes is [{ Health: NodeHealth.Running } one] ? $" in term {one.Term}" : ""));
     }
 
     private Finding Check(ScenarioFact.HasHealth fact, GroupStatus status)
@@ -110,7 +110,7 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
         IReadOnlyList<NodeId> wanted = run.Roles.Resolve(fact.Nodes, status, [], static _ => true);
         return new Finding(
             isSettled && membership.Voters.SequenceEqual(wanted.Order()),
-            $"{run.Roles.Describe(leader.Id)} knows {membership}{(isSettled ? "" : ", which is still changing")}");
+            $"{run.Roles.Describe(leader.Id)} has the membership [{membership}]{(isSettled ? "" : ", which is still changing")}");
     }
 
     private Finding Check(ScenarioFact.Measure fact, GroupStatus status)
@@ -142,17 +142,13 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
         (long value, NodeId highest) = Highest(fact, nodes, status);
         if (fact.Since is null)
         {
-            return Judge(fact, value, $"{run.Roles.Describe(highest)} has {value}");
+            return Judge(fact, value, $"the {fact.Noun} is {value} on {run.Roles.Describe(highest)}");
         }
 
         GroupStatus before = run.Moment(fact.Since).Status;
-        (long start, NodeId first) = Highest(fact, NodesOf(fact, before), before);
-        return Judge(
-            fact,
-            value - start,
-            value == start
-                ? $"it is {value} as before, on {run.Roles.Describe(highest)}"
-                : $"it went from {start} on {run.Roles.Describe(first)} to {value} on {run.Roles.Describe(highest)}");
+        long start = Highest(fact, NodesOf(fact, before), before).Value;
+        string subject = fact.IsOfOne ? $"the {fact.Noun} of {run.Roles.Describe(highest)}" : $"the highest {fact.Noun}";
+        return Judge(fact, value - start, value == start ? $"{subject} is still {value}" : $"{subject} went from {start} to {value}");
     }
 
     private Finding CheckEach(ScenarioFact.Measure fact, NodeStatus[] nodes, GroupStatus status)
@@ -183,9 +179,8 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
         long now = isElections ? run.Events.Elections : run.Operations.AcknowledgedCount;
         Moment? before = fact.Since is null ? null : run.Moment(fact.Since);
         long count = now - (before is null ? 0 : isElections ? before.Elections : before.Acknowledged);
-        string noun = isElections ? "election" : "write";
-        string verb = isElections ? "won" : "acknowledged";
-        return Judge(fact, count, $"{count} {noun}{(count == 1 ? " was" : "s were")} {verb}");
+        (string noun, string verb) = fact.Counted;
+        return Judge(fact, count, $"{(count == 0 ? "no" : count)} {noun}{(count <= 1 ? " was" : "s were")} {verb}");
     }
 
     private static Finding Judge(ScenarioFact.Measure fact, long number, string words)
@@ -230,8 +225,8 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
 
         Consider(run.Lab.Now);
         string wrong = InRange(longest, fact.AtLeast, fact.AtMost);
-        return new Finding(
-            wrong.Length == 0, $"it was {ScenarioDuration.Format(longest)}, from {run.Describe(from)} on", wrong == "too much");
+        string words = $"the longest pause in writes lasted {ScenarioDuration.Format(longest)}, starting at {run.Describe(from)}";
+        return new Finding(wrong.Length == 0, words, wrong == "too much");
 
         void Consider(TimeSpan next)
         {
@@ -252,18 +247,27 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
         List<(string Where, ReadResult Result)> results = [];
         if (fact.Of is null)
         {
-            results.Add(("", await run.Operations.ReadAsync(
+            results.Add(("the leader", await run.Operations.ReadAsync(
                 ScenarioRun.StepClient, fact.Key, ReadConsistency.Linearizable, null, TimeSpan.FromSeconds(1), run.Cancellation)));
         }
 
         foreach (NodeId node in nodes)
         {
-            results.Add(($"{run.Roles.Describe(node)}: ", await run.Operations.ReadAsync(
+            results.Add((run.Roles.Describe(node), await run.Operations.ReadAsync(
                 ScenarioRun.StepClient, fact.Key, ReadConsistency.Stale, node, TimeSpan.FromSeconds(1), run.Cancellation)));
         }
 
         bool holds = results.TrueForAll(result => result.Result.Answered is not null && AreEqual(result.Result.Json, fact.Json));
-        return new Finding(holds, string.Join(", ", results.Select(result => result.Where + result.Result.Words)));
+        IEnumerable<string> alike = results.GroupBy(one => InWords(one.Result), static one => one.Where)
+            .Select(static same => $"a read on {Prose.List(same)} {same.Key}");
+        return new Finding(holds, string.Join("; ", alike));
+
+        static string InWords(ReadResult read) => read switch
+        {
+            { Answered: null } => $"fails ({read.Words})",
+            { Json: null } => "finds no such key",
+            _ => $"returns {read.Json}",
+        };
     }
 
     private async Task<Finding> CheckHistoryAsync()
@@ -278,9 +282,10 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
         return result.Verdict switch
         {
             LinearizabilityVerdict.Linearizable =>
-                new Finding(true, $"an order of {Plural.Of(operations.Count, "operation")} explains every answer"),
+                new Finding(
+                    true, $"the answers to {Plural.Of(operations.Count, "operation")} are consistent with a single copy of the data"),
             LinearizabilityVerdict.NotLinearizable => Finding.Violation(result.Violation!.ToString()),
-            _ => new Finding(false, $"it is not known: {result.UnknownReason}"),
+            _ => new Finding(false, $"that is not known, because {result.UnknownReason}"),
         };
     }
 
@@ -310,16 +315,15 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
         }
 
         return run.Events.Lost is { } lost
-            ? new Finding(false, $"it is not known: {lost}")
-            : new Finding(true, $"{Plural.Of(run.Events.Elections, "election")}, one leader in each term, "
-                + $"committed entries agree up to {status.Nodes.Max(node => node.CommitIndex)}");
+            ? new Finding(false, $"that is not known, because {lost}")
+            : new Finding(true, "no term had two leaders, "
+                + $"and the nodes agree on the committed entries up to index {status.Nodes.Max(node => node.CommitIndex)}");
     }
 
     private IEnumerable<NodeStatus> Nodes(NodeSet of, GroupStatus status) =>
         run.Roles.Resolve(of, status, [], static _ => true).Select(status.Node);
 
-    private string Roles(IEnumerable<NodeStatus> nodes) => string.Join(", ", nodes.Select(node =>
-        $"{run.Roles.Describe(node.Id)} is {ScenarioGrammar.Camel(node.Health == NodeHealth.Running ? node.Role.ToString() : node.Health.ToString())}"));
+    private string Roles(IEnumerable<NodeStatus> nodes) => NodeSelector.Describe(nodes, run.Roles.Describe);
 
     private static bool AreEqual(string? json, string? other) =>
         json is null || other is null ? json == other : CanonicalJson.Canonicalize(json) == CanonicalJson.Canonicalize(other);

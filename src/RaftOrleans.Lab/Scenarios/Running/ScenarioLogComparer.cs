@@ -22,7 +22,7 @@ internal sealed class ScenarioLogComparer(ScenarioRun run) : LogComparer(run.Gro
         long term = fact.Term ?? (holders.Count == 0 ? 0 : holders.Max(holder => holder.Line.Term));
         List<NodeId> copies = [.. holders.Where(holder => holder.Line.Term == term).Select(holder => holder.Node)];
         bool holds = !(copies.Count < fact.AtLeast) && !(copies.Count > fact.AtMost);
-        return new Finding(holds, $"entry {index} is in {Plural.Of(copies.Count, "log")}: {run.Roles.Describe(copies)}");
+        return new Finding(holds, $"entry {index} is stored on {(copies.Count == 0 ? "no node" : run.Roles.List(copies))}");
     }
 
     /// <summary>Whether every acknowledged write is committed, at its index, in the log of every running node.</summary>
@@ -71,6 +71,6 @@ internal sealed class ScenarioLogComparer(ScenarioRun run) : LogComparer(run.Gro
         }
 
         string kept = writes.Count == 1 ? "1 acknowledged write is" : $"{writes.Count} acknowledged writes are";
-        return new Finding(true, $"{kept} in the logs of {run.Roles.Describe([.. running.Select(node => node.Id)])}");
+        return new Finding(true, $"{kept} in the logs of {run.Roles.List(running.Select(node => node.Id))}");
     }
 }

@@ -20,17 +20,17 @@ internal sealed class ScenarioMemberRunner(ScenarioRun run)
             Joint = members.IsJoint,
         };
         List<string> words = [];
-        Add("add", voters);
+        Add("add voter", voters);
         Add("add learner", learners);
-        Add("remove", removed);
+        Add("remove member", removed);
         string how = (members.IsAtOnce ? " at once" : "") + (members.IsJoint ? " through a joint membership" : "");
-        return await AskAsync(new MembershipRequest(change), $"members: {string.Join(", ", words)}{how}", members.Call, via);
+        return await AskAsync(new MembershipRequest(change), Prose.List(words) + how, members.Call, via);
 
         void Add(string verb, IReadOnlyList<NodeId> nodes)
         {
             if (nodes.Count > 0)
             {
-                words.Add($"{verb} {run.Roles.Describe(nodes)}");
+                words.Add($"{verb}{(nodes.Count == 1 ? "" : "s")} {run.Roles.Describe(nodes)}");
             }
         }
     }
@@ -40,7 +40,7 @@ internal sealed class ScenarioMemberRunner(ScenarioRun run)
 
     private async Task<StepReport> AskAsync(LeaderRequest request, string what, ScenarioAction.ChangeCall call, NodeId? via)
     {
-        (ChangeOutcome outcome, string reason) = (ChangeOutcome.Unknown, "nothing was answered in time");
+        (ChangeOutcome outcome, string reason) = (ChangeOutcome.Unknown, "");
 
         // A leader that has just been elected refuses changes for a moment.
         await run.Lab.WaitUntilAsync(
@@ -53,7 +53,8 @@ internal sealed class ScenarioMemberRunner(ScenarioRun run)
             run.Cancellation);
         what += run.Roles.Via(via);
         string wanted = string.Join(" or ", call.Outcomes.Select(InWords));
-        return new StepReport(what, $"'{what}' is {wanted}", new Finding(call.Outcomes.Contains(outcome), InWords(outcome) + reason));
+        string found = outcome == ChangeOutcome.Unknown ? "the outcome of the change is unknown" : $"the change was {InWords(outcome)}";
+        return new StepReport(what, $"'{what}' is {wanted}", new Finding(call.Outcomes.Contains(outcome), found + reason));
     }
 
     private async Task<(ChangeOutcome Outcome, string Reason)> TryAsync(LeaderRequest request, NodeId? via, TimeSpan timeout)
@@ -69,11 +70,11 @@ internal sealed class ScenarioMemberRunner(ScenarioRun run)
                 ProposalOutcome.Dropped => ChangeOutcome.Dropped,
                 _ => ChangeOutcome.Unknown,
             };
-            return (outcome, string.IsNullOrEmpty(answer.Reason) ? "" : $": {answer.Reason}");
+            return (outcome, string.IsNullOrEmpty(answer.Reason) ? "" : $", because {answer.Reason}");
         }
         catch (LabException e) when (e.Reason is LabFailure.Unavailable or LabFailure.TimedOut)
         {
-            return (ChangeOutcome.Unknown, $": {e.Message}");
+            return (ChangeOutcome.Unknown, $", because {e.Message}");
         }
     }
 

@@ -75,6 +75,8 @@ internal sealed class ScenarioRoles(Random random)
     }
 
     /// <summary>The node that a step asks, for the end of its description; empty for the leader.</summary>
+    public string List(IEnumerable<NodeId> nodes) => Prose.List(nodes.Select(Describe));
+
     public string Via(NodeId? node) => node is { } asked ? $" via {Describe(asked)}" : "";
 
     public string Describe(IReadOnlyList<NodeId> nodes) => nodes.Count == 0 ? "no node" : string.Join(", ", nodes.Select(Describe));

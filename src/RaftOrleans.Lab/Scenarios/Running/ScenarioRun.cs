@@ -232,7 +232,7 @@ internal sealed class ScenarioRun
                     return Stop(step, place, when.Statement, $"{found.Words}, after {ScenarioDuration.Format(step.Within)}");
                 }
 
-                condition = $"{found.Words}: ";
+                condition = found.Words;
                 hint = found.Hint;
             }
 
@@ -244,13 +244,18 @@ internal sealed class ScenarioRun
         }
         catch (LabException e) when (Watch is not null && e.Reason == LabFailure.Unsupported)
         {
-            throw new LabException(e.Reason, $"these silos cannot do {place} (line {step.Line}) of {Scenario.Name}: {e.Message}", e);
+            throw new LabException(
+                e.Reason, $"these silos cannot do {place} (line {step.Line}) of {Scenario.Name}, because {e.Message}", e);
         }
         catch (LabException e)
         {
             bool isEarly = e.Reason == LabFailure.Unavailable && Events.Elections == 0;
             return Stop(
-                step, place, "the step can be done", e.Message, isEarly ? "wait for a leader first, with when: { leader: agreed }" : null);
+                step,
+                place,
+                "the step can be done",
+                e.Message,
+                isEarly ? "wait for a leader first, with 'when: { leader: agreed }'" : null);
         }
 
         ScenarioVerdict? verdict = null;
@@ -261,7 +266,7 @@ internal sealed class ScenarioRun
         }
 
         string done = report.What.Length == 0 && report.Statement is not null ? report.Statement : report.What;
-        string what = (condition + done).TrimEnd(' ', ':');
+        string what = done.Length > 0 && condition.Length > 0 ? done + TimelineEntry.BeforeCondition + condition : done + condition;
         string? facts = verdict is null ? null : report.Finding.Words;
         Tell(new TimelineEntry(place, step.Line, Elapsed, step.Say, what, verdict, facts)
         {
@@ -292,7 +297,7 @@ internal sealed class ScenarioRun
         bool isDecided = found.Holds || (found.IsViolation && !Scenario.TeachesViolation);
         if (!isDecided)
         {
-            Tell(entry with { Hint = $"the verdict ignores this, because the file does not expect 'safety: holds': {found.Words}" });
+            Tell(entry with { Hint = $"the file does not expect 'safety: holds', so the verdict ignores this finding ({found.Words})" });
         }
         else if (!found.Holds || Scenario.Expectations.Count == 0)
         {

@@ -83,7 +83,7 @@ internal sealed class OperationRecorder(ILab lab, ILabGroup group)
                 _acknowledged.Add(new AcknowledgedWrite(_operations[slot], answer.Answer.Index, command, lab.Now, options.Session));
             }
 
-            words = $"it is applied at index {answer.Answer.Index}{(answer.IsDone ? "" : $"; {words}")}";
+            words = $"the write was applied at index {answer.Answer.Index}{(answer.IsDone ? "" : $"; {words}")}";
         }
 
         // A command that makes no sense for its key is in the log and changes nothing.
