@@ -37,13 +37,19 @@ internal static class Refusals
             message = message with { What = $"{message.What}, {MayHaveBeenApplied}" };
         }
 
+        string? advice = Advice(reason, text, problem?.Leader);
         if (reason is RequestFailure.Unknown or RequestFailure.NoLeader)
         {
             // The advice names the same step in the terms of the console.
+            if (message.Hint?.Contains("consistency=stale", StringComparison.Ordinal) == true)
+            {
+                advice = "try again in a moment, or read the state of one node with --consistency stale and --node";
+            }
+
             message = message with { Hint = null };
         }
 
-        return new RequestException(reason, message.ToString(), Advice(reason, text, problem?.Leader)) { Leader = problem?.Leader };
+        return new RequestException(reason, message.ToString(), advice) { Leader = problem?.Leader };
     }
 
     /// <summary>There is no server, or the connection broke before the answer came.</summary>

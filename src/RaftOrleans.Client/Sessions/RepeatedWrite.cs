@@ -31,14 +31,18 @@ internal static class RepeatedWrite
             bool mayHelp = last is null or { Reason: RequestFailure.NoServer or RequestFailure.NoLeader or RequestFailure.Failed };
             if (!mayHelp || deadline.Left <= Pause)
             {
-                throw new RequestException(
-                    RequestFailure.Unknown,
-                    lost.Message + (last is null ? "" : $". A retry failed too, because {last.Message}"),
-                    advice,
-                    lost);
+                throw new RequestException(RequestFailure.Unknown, last is null ? lost.Message : Describe(lost, last), advice, lost);
             }
 
             await Task.Delay(Pause, time, cancellation);
         }
+    }
+
+    /// <summary>Leaves out that the retry was not applied, and its hint. Both would invite the user to write a second time.</summary>
+    private static string Describe(RequestException lost, RequestException retry)
+    {
+        (Diagnostic first, Diagnostic last) = (Diagnostic.Parse(lost.Message), Diagnostic.Parse(retry.Message));
+        string failed = $"a retry failed too ({last.Cause ?? last.What})";
+        return (first with { Cause = first.Cause is null ? failed : $"{first.Cause}, and {failed}" }).ToString();
     }
 }

@@ -110,6 +110,15 @@ public sealed class SafeWriteTests
     }
 
     [Fact]
+    public async Task A_read_without_a_leader_suggests_a_stale_one()
+    {
+        await using StubServer server = await Canned.ServerAsync();
+        server.On("GET /api/get/x", _ => StubAnswer.Problem(503, "n3 knows no leader; use consistency=stale to read its own state"));
+
+        (await Raft.RunAsync(server, "get", "x", "--node", "n3")).EndsWith(3).Says("--consistency stale");
+    }
+
+    [Fact]
     public async Task An_id_that_is_refused_after_an_unknown_outcome_leaves_it_unknown()
     {
         await using StubServer server = await Canned.ServerAsync();
@@ -161,11 +170,12 @@ public sealed class SafeWriteTests
         int asked = 0;
         await using StubServer server = await ServerThatRefusesIdsAsync(() => ++asked == 1
             ? StubAnswer.Problem(504, NoAnswer)
-            : StubAnswer.Problem(410, "session 17 is not known: it has expired"));
+            : StubAnswer.Problem(410, "this request did not apply the command, because session 17 is not known; open a new session"));
 
-        (await Raft.RunAsync(server, "set", "x", "1")).EndsWith(1)
-            .Says("may have been applied", "A retry failed too", "cause: Session 17 is not known: it has expired");
+        Raft run = await Raft.RunAsync(server, "set", "x", "1");
 
+        run.EndsWith(1).Says("may have been applied", "A retry failed too", "session 17 is not known");
+        Assert.DoesNotMatch("did not apply|a new session", run.Error);
         Assert.Single(server.Requests, request => request.Path == "/api/sessions");
     }
 
