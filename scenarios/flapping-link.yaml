@@ -23,19 +23,19 @@ steps:
     say: F is the one whose link is bad.
   - mark: plain
   - isolate: F
-    say: The link of F goes down, without PreVote (1).
+    say: With PreVote off, F's link goes down.
   - wait: 900ms
   - heal: network
     say: It comes up again.
   - wait: 600ms
   - isolate: F
-    say: The link of F goes down, without PreVote (2).
+    say: With PreVote off, F's link goes down again.
   - wait: 900ms
   - heal: network
     say: It comes up again.
   - wait: 600ms
   - isolate: F
-    say: The link of F goes down, without PreVote (3).
+    say: With PreVote off, F's link goes down a third time.
   - wait: 900ms
   - heal: network
     say: It comes up again.
@@ -55,19 +55,19 @@ steps:
     say: The group is stable.
   - mark: calm
   - isolate: F
-    say: The link of F goes down, with PreVote (1).
+    say: With PreVote on, F's link goes down.
   - wait: 900ms
   - heal: network
     say: It comes up again.
   - wait: 600ms
   - isolate: F
-    say: The link of F goes down, with PreVote (2).
+    say: With PreVote on, F's link goes down again.
   - wait: 900ms
   - heal: network
     say: It comes up again.
   - wait: 600ms
   - isolate: F
-    say: The link of F goes down, with PreVote (3).
+    say: With PreVote on, F's link goes down a third time.
   - wait: 900ms
   - heal: network
     say: It comes up again.

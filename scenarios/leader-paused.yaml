@@ -34,7 +34,7 @@ steps:
   - wait: 150ms
     say: Answers that were in flight have arrived, but L does not read them.
   - isolate: L
-    say: The network of L fails as well, so it cannot hear what comes next.
+    say: L loses its network connection too, so it misses what comes next.
   - expect: { leader: { not: L } }
     say: The others have elected a leader.
   - set: { key: choice, value: milk }

@@ -71,7 +71,7 @@ public sealed class NodeSelectorTests
         LabException failure = Assert.Throws<LabException>(() => NodeSelector.Leader.Resolve(status, new Random(1)));
 
         Assert.Equal(LabFailure.Unavailable, failure.Reason);
-        Assert.Contains("n1 is candidate, n2 is crashed, n3 is follower", failure.Message, StringComparison.Ordinal);
+        Assert.Contains("n1 is a candidate, n2 has crashed and n3 is a follower", failure.Message, StringComparison.Ordinal);
     }
 
     [Fact]

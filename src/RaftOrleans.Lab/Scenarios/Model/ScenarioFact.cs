@@ -125,8 +125,8 @@ public abstract record ScenarioFact
 
         public override string Statement =>
             $"entry {Entry}{(Term is { } term ? $" of term {term}" : "")} is in "
-            + InWords(AtLeast, AtMost, static number => number.ToString())
-            + ((AtMost ?? AtLeast) == 1 ? " log" : " logs");
+            + (AtMost == 0 ? "no" : InWords(AtLeast, AtMost, static number => number.ToString()))
+            + ((AtMost ?? AtLeast) <= 1 ? " log" : " logs");
     }
 
     /// <summary>The logs of all running nodes are equal, entry by entry, and known to be committed to their end.</summary>
