@@ -38,8 +38,7 @@ public class ChaosTests
         await stop.CancelAsync();
         await Task.WhenAll(running);
         await monkey.RepairAsync();
-        await group.ConvergedAsync();
-        await AssertSameLogsAsync(group.Lab);
+        await AssertSameLogsAsync(group.Lab, await group.ConvergedAsync());
 
         OperationHistory history = new(clients.SelectMany(client => client.History));
         Assert.True(history.Operations.Count(operation => operation.Outcome == OperationOutcome.Ok) > 100, "hardly anything was answered");
@@ -49,11 +48,14 @@ public class ChaosTests
             $"{result.Verdict}: {result.Violation} {result.UnknownReason}\n{string.Join('\n', monkey.Deeds)}");
     }
 
-    private static async Task AssertSameLogsAsync(ILabGroup group)
+    /// <remarks>The logs are read one after another, and an election that the last fault has begun may add a no-op meanwhile.</remarks>
+    private static async Task AssertSameLogsAsync(ILabGroup group, GroupStatus converged)
     {
+        int applied = (int)converged.Node(converged.Leader).LastIndex;
+
         // Few enough operations that no log is compacted.
         List<string>? first = null;
-        foreach (NodeStatus node in (await group.GetStatusAsync()).Nodes)
+        foreach (NodeStatus node in converged.Nodes)
         {
             List<string> log = [];
             IReadOnlyList<LogLine> page;
@@ -62,8 +64,8 @@ public class ChaosTests
                 log.AddRange(page.Select(line => $"{line.Index}@{line.Term} {line.Command}"));
             }
 
-            first ??= log;
-            Assert.Equal(first, log);
+            first ??= log[..applied];
+            Assert.Equal(first, log[..applied]);
         }
     }
 }
