@@ -19,8 +19,8 @@ internal sealed class TrialCall(
 
     private async Task<string?> FindRejectionAsync()
     {
-        IEnumerable<object> all = outgoing.Concat<object>(incoming);
-        string[] filters = [.. all.Where(static filter => filter is not LeaseGuard).Select(static filter => filter.GetType().Name)];
+        IEnumerable<object> all = outgoing.Concat<object>(incoming).Where(static filter => filter is not (LeaseGuard or TransactionGuard));
+        string[] filters = [.. all.Select(static filter => filter.GetType().Name)];
         return filters.Length == 0 || await CallAsync() is not { } failure ? null
             : $"a grain call filter of the application ({string.Join(", ", filters)}) stops the calls that Raft groups need: {failure}."
                 + $" Begin the filter with: if (context.{nameof(RaftCallExtensions.IsRaftCall)}()) return context.Invoke();";
@@ -36,9 +36,10 @@ internal sealed class TrialCall(
             {
                 return await grain.IsReached() ? null : "it has changed the answer";
             }
-            catch (Exception failure) when (failure is OrleansException or TimeoutException or OperationCanceledException or ObjectDisposedException)
+            catch (Exception failure) when (failure
+                is OrleansException or TimeoutException or IOException or OperationCanceledException or ObjectDisposedException)
             {
-                // That is the cluster, not a filter.
+                // That is the cluster, not a filter. Orleans passes on the IOException of a list of silos that does not answer.
                 await Task.Delay(RetryAfter, time);
             }
             catch (Exception failure)

@@ -45,6 +45,19 @@ public sealed class MajorityTests
     }
 
     [Fact]
+    public async Task A_start_does_not_blame_a_filter_when_the_founders_answer_late()
+    {
+        int trials = 0;
+        await using RaftTestSilos silos = await RaftTestSilos.StartAsync(1, silo => DirectCalls.AddTo(silo.AddOutgoingGrainCallFilter(
+            call => call.Grain is ITrialGrain && Interlocked.Increment(ref trials) == 1
+                ? throw new IOException("group '@founders' did not answer within 5 s")
+                : call.Invoke())));
+
+        await silos.Hosts.UntilAsync(() => Volatile.Read(ref trials) > 1, "the trial call is repeated");
+        await DirectCalls.WriteAndReadAllAsync(silos);
+    }
+
+    [Fact]
     public async Task Each_group_of_a_storage_learns_their_number_before_any_call()
     {
         await using RaftTestSilos silos = await StartAsync(1);
