@@ -19,17 +19,17 @@ public sealed class KeysPageTests : DashboardTest
     public async Task A_key_is_set_compared_read_and_deleted()
     {
         await OpenDataAsync();
-        await AskAsync("Set", "is applied", ("Value", "1"));
+        await AskAsync("Set", "was applied", ("Value", "1"));
         Assert.Equal("1", await HeldAsync());
 
         await AskAsync("Compare and set", "nothing changed", ("Only if it is", "2"), ("Value", "3"));
         Assert.Equal("1", await HeldAsync());
-        await AskAsync("Compare and set", "is applied", ("Only if it is", "1"), ("Value", "3"));
+        await AskAsync("Compare and set", "was applied", ("Only if it is", "1"), ("Value", "3"));
         Assert.Equal("3", await HeldAsync());
 
         await AskAsync("Get", "it answers 3");
         await AskAsync("Append", "nothing changed, because 'x' holds no array", ("Value", "4"));
-        await AskAsync("Delete", "is applied");
+        await AskAsync("Delete", "was applied");
         Assert.Null(await HeldAsync());
     }
 
@@ -38,11 +38,11 @@ public sealed class KeysPageTests : DashboardTest
     {
         GroupStatus status = await OpenDataAsync();
         NodeId follower = status.Nodes.First(node => node.Id != status.Leader).Id;
-        await AskAsync("Set", "is applied", ("Value", "old"));
+        await AskAsync("Set", "was applied", ("Value", "old"));
         long last = (await Group.GetStatusAsync()).Node(status.Leader).LastIndex;
         await Host.GroupAsync("all to have applied it", now => now.Nodes.All(node => node.LastApplied >= last));
         await Group.PartitionAsync([[follower]]);
-        await AskAsync("Set", "is applied", ("Value", "new"));
+        await AskAsync("Set", "was applied", ("Value", "new"));
 
         await Form.GetByText("Get", new() { Exact = true }).First.ClickAsync();
         await Form.GetByLabel("The answer is").SelectOptionAsync("Stale");
@@ -65,10 +65,10 @@ public sealed class KeysPageTests : DashboardTest
         await ClickAsync("Open a session");
         long session = long.Parse(await Sessions.Locator("strong").InnerTextAsync(), System.Globalization.CultureInfo.InvariantCulture);
         await Form.GetByLabel("In session").SelectOptionAsync($"{session}");
-        await AskAsync("Append", "is applied", ("Value", "1"));
-        await AskAsync("Append", "is applied", ("as number", "1"), ("Value", "1"));
+        await AskAsync("Append", "was applied", ("Value", "1"));
+        await AskAsync("Append", "was applied", ("as number", "1"), ("Value", "1"));
         Assert.Equal("[1]", await HeldAsync());
-        await AskAsync("Append", "is applied", ("as number", "2"), ("Value", "1"));
+        await AskAsync("Append", "was applied", ("as number", "2"), ("Value", "1"));
         Assert.Equal("[1,1]", await HeldAsync());
 
         await ClickAsync($"Close {session}");
@@ -77,7 +77,7 @@ public sealed class KeysPageTests : DashboardTest
         Assert.Equal(LabFailure.SessionExpired, closed.Reason);
 
         // What was chosen is gone, and whoever writes on does so without a session.
-        await AskAsync("Append", "is applied", ("Value", "2"));
+        await AskAsync("Append", "was applied", ("Value", "2"));
         Assert.Equal("[1,1,2]", await HeldAsync());
     }
 
@@ -85,9 +85,9 @@ public sealed class KeysPageTests : DashboardTest
     public async Task A_long_value_is_written_whole()
     {
         await OpenDataAsync();
-        await AskAsync("Set", "is applied", ("Value", "short"));
+        await AskAsync("Set", "was applied", ("Value", "short"));
         string value = string.Concat(Enumerable.Repeat("äbc ", 50_000));
-        await AskAsync("Set", "is applied", ("Value", value));
+        await AskAsync("Set", "was applied", ("Value", value));
         Assert.Equal(value, System.Text.Json.JsonSerializer.Deserialize<string>((await HeldAsync())!));
     }
 
@@ -95,7 +95,7 @@ public sealed class KeysPageTests : DashboardTest
     public async Task What_nobody_can_tell_is_not_called_empty()
     {
         GroupStatus status = await OpenDataAsync();
-        await AskAsync("Set", "is applied", ("Value", "1"));
+        await AskAsync("Set", "was applied", ("Value", "1"));
         foreach (NodeStatus node in status.Nodes)
         {
             await Group.CrashAsync(node.Id);
@@ -112,7 +112,7 @@ public sealed class KeysPageTests : DashboardTest
         await Assertions.Expect(Page.GetByRole(AriaRole.Button, new() { Name = "Let time run" })).ToBeVisibleAsync();
         await AskAsync("Set", "time is stopped or slow", ("Value", "1"));
         await Host.Lab.Clock.ResumeAsync();
-        await Assertions.Expect(Answers.First).ToContainTextAsync("is applied");
+        await Assertions.Expect(Answers.First).ToContainTextAsync("was applied");
         await Assertions.Expect(Answers).ToHaveCountAsync(1);
     }
 
