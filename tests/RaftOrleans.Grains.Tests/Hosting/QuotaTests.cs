@@ -70,17 +70,17 @@ public sealed class QuotaTests
         using TemporaryDirectory directory = new();
         using IHost host = await StartAsync(directory, quota: null, memory: 1_480_000);
         IGrainStorage storage = StorageOf(host);
-        for (int i = 0; i < 15; i++)
+
+        // A quarter of the budget of 499,500 bytes makes the quota due.
+        const int quarter = 7;
+        for (int i = 0; i < quarter; i++)
         {
             await storage.WriteStateAsync("s", Key(i), new GrainState<List<string>>([new string('x', Value)]));
         }
 
-        OrleansLab lab = host.Get<SiloLab>().Lab;
-        Assert.True(await lab.WaitUntilAsync(
-            async () => (await lab.Group("orleans-storage-Default-1").ReadLogAsync(NodeId.Of(1), 1, 1_000)).Any(static line => $"{line}".Contains("set the quota", StringComparison.Ordinal)),
-            TestGroup.Patience));
+        await HasQuotaAsync(host, "orleans-storage-Default-1");
 
-        Assert.InRange(15 + (await FillAsync(storage, 100)).Count, 23, 24);
+        Assert.InRange(quarter + (await FillAsync(storage, 100)).Count, 23, 24);
         await WarnsAsync(host, "its states are near their default quota");
         await host.StopAsync();
     }
@@ -140,14 +140,8 @@ public sealed class QuotaTests
 
         using IHost host = await StartAsync(directory, quota: null, memory: 100_000);
         (IGrainStorage storage, IRaftGroup<Heap> heap) = (StorageOf(host), host.Get<IRaftGroup<Heap>>());
-        OrleansLab lab = host.Get<SiloLab>().Lab;
-        foreach ((string group, string entry) in new[] { ("orleans-storage-Default-1", "set the quota"), ("heap", TypedWords.Quota) })
-        {
-            await host.Get<StartStages>().WhenCreated(group).WaitAsync(TestGroup.Patience);
-            Assert.True(await lab.WaitUntilAsync(
-                async () => !(await lab.Group(group).GetStatusAsync()).Leader.IsNone && (await lab.Group(group).ReadLogAsync(NodeId.Of(1), 1, 1_000)).Any(line => $"{line}".Contains(entry, StringComparison.Ordinal)),
-                TestGroup.Patience));
-        }
+        await HasQuotaAsync(host, "orleans-storage-Default-1");
+        await HasQuotaAsync(host, "heap");
 
         Assert.Equal((0, count), ((await FillAsync(storage, count)).Count, await FillAsync(heap)));
 
@@ -183,6 +177,11 @@ public sealed class QuotaTests
     private static GrainId Key(int number) => GrainId.Create("t", $"{number}");
 
     private static IGrainStorage StorageOf(IHost host) => host.Services.GetRequiredKeyedService<IGrainStorage>("Default");
+
+    /// <summary>Asks the state, because a small heap soon compacts the entry that has set the quota.</summary>
+    private static Task HasQuotaAsync(IHost host, string group) => Providers.ApplicationCluster.UntilAsync(
+        () => host.Get<SiloNodes>().All.Any(node => node.Group == group && node.Core?.StateMachine is IHasQuota { Use.Quota: not null }),
+        $"'{group}' has a quota");
 
     private static Task WarnsAsync(IHost host, string text) => Providers.ApplicationCluster.UntilAsync(
         () => host.Services.GetServices<ISiloWarnings>().SelectMany(static part => part.Warnings).Any(warning => warning.StartsWith(text, StringComparison.Ordinal)), text);
