@@ -34,9 +34,19 @@ internal sealed partial class OrleansConnections(ILogger<OrleansConnections> log
     /// <param name="lines">A direct connection that is silent, and the new one that has just answered.</param>
     public async Task AbortSilentAsync(SiloLink link, (DirectLine Silent, DirectLine Fresh) lines, int slowdown, CancellationToken stop)
     {
-        Call(link);
+        Task trial = CallAsync(link);
+        trial.Ignore();
         TimeSpan timeout = Timeout * slowdown;
-        await Task.Delay(timeout, time, stop);
+        Task late = Task.Delay(timeout, time, stop);
+        await Task.WhenAny(trial, late);
+
+        // Load can replace a direct connection too. Silence then proves nothing: a connection may answer at once, and be idle afterwards.
+        if (trial.IsCompletedSuccessfully)
+        {
+            return;
+        }
+
+        await late;
 
         // If new connections get stuck too, as with a wrong MTU, an abort would only end Orleans' patience with the silo.
         bool newOnesWork = link.IsPresent && lines.Fresh.SilentBeats < SiloLink.MissedBeats * slowdown;
@@ -57,16 +67,11 @@ internal sealed partial class OrleansConnections(ILogger<OrleansConnections> log
 
         // Orleans is patient only with a silo from which an open connection has brought something.
         await Task.Delay(SiloLinks.BeatPeriod, time, stop);
-        Call(link);
+        CallAsync(link).Ignore();
     }
 
-    private static void Call(SiloLink link)
-    {
-        for (int call = 0; call < TrialCalls; call++)
-        {
-            link.Post.GetTraits().Ignore();
-        }
-    }
+    private static async Task CallAsync(SiloLink link) =>
+        await Task.WhenAll(Enumerable.Range(0, TrialCalls).Select(_ => link.Post.GetTraits()));
 
     private static object? Read(object connection, string property) => Connection!.GetProperty(property)?.GetValue(connection);
 

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging.Abstractions;
 using RaftOrleans.Consensus;
 using RaftOrleans.Grains.Tests.Providers;
 using RaftOrleans.Lab;
@@ -139,6 +140,20 @@ public sealed class MajorityTests
             await call.WaitAsync(TimeSpan.FromSeconds(1)).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             return call.IsCompletedSuccessfully;
         }
+    }
+
+    [Fact]
+    public async Task A_connection_that_answers_is_not_judged_by_its_later_silence()
+    {
+        await using RaftTestSilos silos = await StartAsync(3);
+        SiloLink link = silos[0].Services.GetRequiredService<SiloLinks>()
+            .To(silos[1].Services.GetRequiredService<ILocalSiloDetails>().SiloAddress);
+        OrleansConnections connections = new(NullLogger<OrleansConnections>.Instance, new ManualTime());
+
+        Task trial = connections.AbortSilentAsync(link, (new DirectLine(), new DirectLine()), slowdown: 1, CancellationToken.None);
+
+        // The clock stands still, so only the answers can end the trial.
+        await trial.WaitAsync(TestGroup.Patience);
     }
 
     [Fact]
