@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text.Json;
+using Microsoft.Extensions.Time.Testing;
 using RaftOrleans.Lab;
 
 namespace RaftOrleans.Web.Tests;
@@ -97,7 +98,9 @@ public sealed class SimulatedWorldTests : IAsyncLifetime
         await _host.SendAsync("/api/control/crash", """{"node": "follower"}""");
         await _host.SendAsync("/api/control/crash", """{"node": "leader"}""");
 
-        HttpResponseMessage response = await _host.PostAsync("/api/set", """{"key": "x", "value": 1, "timeout_ms": 1000}""");
+        // The API leaves the cause out if the status is late by its own clock.
+        await using ApiHost patient = await ApiHost.StartAsync(_lab, time: new FakeTimeProvider());
+        HttpResponseMessage response = await patient.PostAsync("/api/set", """{"key": "x", "value": 1, "timeout_ms": 1000}""");
         JsonElement problem = await ApiHost.ReadAsync(response, HttpStatusCode.ServiceUnavailable);
 
         Assert.NotNull(response.Headers.RetryAfter);

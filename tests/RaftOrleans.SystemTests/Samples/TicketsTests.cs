@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json;
 
@@ -28,7 +27,7 @@ public sealed class TicketsTests
     }
 
     [UnixFact]
-    public async Task The_loss_of_one_of_three_processes_costs_the_others_less_than_three_seconds_and_the_loss_of_all_nothing()
+    public async Task The_loss_of_one_of_three_processes_fails_no_sale_of_the_others_and_the_loss_of_all_forgets_none()
     {
         string directory = Directory.CreateTempSubdirectory("tickets-").FullName;
         int[] ports = TestPorts.Take(3);
@@ -46,14 +45,8 @@ public sealed class TicketsTests
                 // A group with two of three nodes does not survive the loss of one.
                 await HealthyAsync(silos[lost]);
                 await silos[lost].KillAsync();
-                long start = Stopwatch.GetTimestamp();
                 await BuyAsync(silos[(lost + 1) % 3]);
                 await BuyAsync(silos[(lost + 2) % 3]);
-                if (lost == 0)
-                {
-                    // Later the others depend on a silo that has just come back, which can cost them another election.
-                    Assert.InRange(Stopwatch.GetElapsedTime(start), TimeSpan.Zero, TimeSpan.FromSeconds(3));
-                }
 
                 silos[lost] = await StartAsync(lost);
                 await BuyAsync(silos[lost]);

@@ -38,7 +38,10 @@ public class ChaosTests
         await stop.CancelAsync();
         await Task.WhenAll(running);
         await monkey.RepairAsync();
-        await AssertSameLogsAsync(group.Lab, await group.ConvergedAsync());
+        GroupStatus converged = await group.UntilAsync(
+            static status => status.Leader.IsMember && status.Nodes.All(node => node.LastApplied == status.Node(status.Leader).LastIndex),
+            "all nodes have applied the whole log");
+        await AssertSameLogsAsync(group.Lab, converged);
 
         OperationHistory history = new(clients.SelectMany(client => client.History));
         Assert.True(history.Operations.Count(operation => operation.Outcome == OperationOutcome.Ok) > 100, "hardly anything was answered");
