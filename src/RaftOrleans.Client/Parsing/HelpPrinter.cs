@@ -39,7 +39,6 @@ internal sealed class HelpPrinter(CommandScope scope) : SynchronousCommandLineAc
           raft --help --all            List all commands and options
         """;
 
-    /// <summary>The headings are those of docs/laboratory/console.md.</summary>
     private static readonly (string Title, string Commands)[] Tasks =
     [
         ("See what happens", "status watch events log"),
