@@ -126,7 +126,7 @@ public sealed class FlippedScenarioTests
         "the highest commit index of L and F does not grow",
         "no safety property is violated")]
     [InlineData("no-quorum", "quorum-too-small", "the highest commit index does not grow")]
-    [InlineData("isolated-leader-read", "read-unconfirmed", "'get choice via n2 (L)' is not answered", "the history is linearizable")]
+    [InlineData("isolated-leader-read", "read-unconfirmed", "the read of 'choice' via n2 (L) is not answered", "the history is linearizable")]
     [InlineData("duplicates-and-reordering", "always-truncate", "no safety property is violated")]
     [InlineData("member-added-as-learner", "learners-counted", "at least 20 writes are acknowledged after the mark 'two'")]
     [InlineData("retried-write-once", "no-duplicate-suppression", "key 'safe' holds [1,2] on all", "the history is linearizable")]
@@ -167,7 +167,7 @@ public sealed class FlippedScenarioTests
     [InlineData("flow-control-busy", typeof(ScenarioAction.Disk), "is refused by a busy leader")]
     [InlineData(
         "member-added-as-voter", typeof(ScenarioAction.Link), "the longest pause in writes after the mark 'voter' is at least 700ms")]
-    [InlineData("follower-read", typeof(ScenarioAction.Isolate), "'get choice via n3 (F)' is not answered")]
+    [InlineData("follower-read", typeof(ScenarioAction.Isolate), "the read of 'choice' via n3 (F) is not answered")]
     [InlineData("lease-read-and-drift", typeof(ScenarioAction.Clock), "by lease' is answered with a stale state")]
     [InlineData("slow-follower-needs-snapshot", typeof(ScenarioAction.TakeSnapshot), "the snapshot index of the leader is at least 100")]
     [InlineData("clogged-links", typeof(ScenarioAction.Clogging), "a node other than L leads")]

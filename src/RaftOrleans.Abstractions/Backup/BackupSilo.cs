@@ -170,7 +170,7 @@ internal sealed class BackupSilo(IBackupHost host, BackupRules rules) : IBackupS
             // The state machine of an application may throw anything. A store reports bad bytes in two ways, and else its disk has failed.
             throw new LabException(
                 failure is OutOfMemoryException || (usesDisk && failure is not (InvalidDataException or FormatException)) ? LabFailure.Unavailable : LabFailure.Invalid,
-                $"silo '{host.Name}' cannot load the state of group '{group}': {failure.Message}",
+                Diagnostic.Because($"silo '{host.Name}' cannot load the state of group '{group}'", failure.Message),
                 failure);
         }
     }

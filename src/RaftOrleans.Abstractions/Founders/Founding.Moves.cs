@@ -56,7 +56,7 @@ internal sealed partial class Founding
         cancellationToken);
 
     private static LabException Refusal(NodeId member, string reason) =>
-        new(LabFailure.Conflict, $"the founding silo {member} cannot be replaced: {reason}");
+        new(LabFailure.Conflict, $"the founding silo {member} cannot be replaced, because {reason}");
 
     /// <summary>Repeats a step until it says that it is done.</summary>
     private async Task RetryAsync(Func<Task<bool>> step, CancellationToken cancellationToken)

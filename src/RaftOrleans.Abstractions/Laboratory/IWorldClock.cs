@@ -51,5 +51,5 @@ public sealed class UnsupportedClock(string reason) : IWorldClock
     public Task SetSpeedAsync(double speed, CancellationToken cancellation = default) => Refuse<bool>();
 
     private Task<T> Refuse<T>() => Task.FromException<T>(
-        new LabException(LabFailure.Unsupported, $"time cannot be paused, stepped or sped up here: {reason}"));
+        new LabException(LabFailure.Unsupported, $"time cannot be paused, stepped or sped up here, because {reason}"));
 }

@@ -132,7 +132,7 @@ public sealed class UnsupportedStepping(string reason) : IWorldStepping
     public Task RewindAsync(TimeSpan time, CancellationToken cancellation = default) => Refuse<bool>();
 
     /// <inheritdoc/>
-    public LabException Refusal => new(LabFailure.Unsupported, $"what happens next cannot be chosen or recorded here: {reason}");
+    public LabException Refusal => new(LabFailure.Unsupported, $"what happens next cannot be chosen or recorded here, because {reason}");
 
     private Task<T> Refuse<T>() => Task.FromException<T>(Refusal);
 }

@@ -96,7 +96,7 @@ internal sealed class NodeLifecycle<TAnswer>(string name, INodeSurroundings<TAns
 
         if (Failure is { Verdict: not NodeVerdict.Retry } failure)
         {
-            throw Unavailable($"does not start: {failure.Reason}");
+            throw Unavailable(Diagnostic.Because("does not start", failure.Reason));
         }
     }
 

@@ -95,7 +95,7 @@ internal sealed class StateDonor(Func<Action, Task> beside, Action<TimeSpan, Act
         }
         catch (Exception failure) when (failure is IOException or Storage.StorageDamagedException)
         {
-            throw new LabException(LabFailure.Unavailable, $"the node cannot read its state: {failure.Message}", failure);
+            throw new LabException(LabFailure.Unavailable, Diagnostic.Because("the node cannot read its state", failure.Message), failure);
         }
     }
 

@@ -109,7 +109,8 @@ public sealed class StateMachineCatalog(StateMachineRegistry registry) : IStateM
         }
         catch (Exception error) when (error is not LabException)
         {
-            throw new LabException(LabFailure.Conflict, $"this is not an answer from '{machine}': {error.Message}", error);
+            throw new LabException(
+                LabFailure.Conflict, Diagnostic.Because($"this is not an answer from '{machine}'", error.Message), error);
         }
     }
 }

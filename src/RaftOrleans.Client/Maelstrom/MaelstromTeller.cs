@@ -93,7 +93,7 @@ internal static class MaelstromTeller
         {
             LinearizabilityVerdict.Linearizable => "the answers are linearizable",
             LinearizabilityVerdict.NotLinearizable => "the answers are not linearizable",
-            _ => $"the check of the answers was not finished: {result.Check.UnknownReason}",
+            _ => $"the check of the answers was not finished, because {result.Check.UnknownReason}",
         };
         if (result.Failure is { } failure)
         {

@@ -12,10 +12,11 @@ internal static class StatusTable
         string leader = status.Leader is { } id
             ? $"leader {id} in term {(status.LeaderNode?.Term ?? 0).ToString(CultureInfo.InvariantCulture)}"
             : "no leader";
+        string trouble = status.Trouble is { } why ? $", {(status.Leader is null ? "because" : "but")} {Terminal.Clean(why)}" : "";
         int strangers = status.Nodes.Count(static node => node.Member is "none");
         return $"group {group}: "
             + $"{Words.Count(status.Nodes.Count, "node")}{(strangers == 0 ? "" : $" ({Words.Count(strangers, "non-member")})")}, "
-            + $"{alive} running, {leader}{(status.Trouble is { } trouble ? $": {Terminal.Clean(trouble)}" : "")}";
+            + $"{alive} running, {leader}{trouble}";
     }
 
     public static void Print(Terminal terminal, GroupStatusAnswer status)

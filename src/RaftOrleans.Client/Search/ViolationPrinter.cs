@@ -1,9 +1,7 @@
-using System.Text.RegularExpressions;
-
 namespace RaftOrleans.Client;
 
 /// <summary>Prints which rule is broken and what went wrong, in the same words for <c>fuzz</c>, <c>replay</c> and <c>explore</c>.</summary>
-internal static partial class ViolationPrinter
+internal static class ViolationPrinter
 {
     public static void PrintRule(Terminal terminal, BrokenRule? rule)
     {
@@ -29,11 +27,6 @@ internal static partial class ViolationPrinter
             terminal.Line($"  {Terminal.Clean(line)}");
         }
 
-        // Facts about the operations of clients hold their values, not positions.
-        string InWords(string fact) => Terminal.Clean(
-            isOfTest || violation.Property == SafetyProperty.Linearizability ? fact : Position().Replace(fact, "entry ${index} of term ${term}"));
+        string InWords(string fact) => Terminal.Clean(isOfTest ? fact : ViolationWords.Spell(violation.Property, fact));
     }
-
-    [GeneratedRegex(@"(entry )?\b(?<index>[0-9]+)@(?<term>[0-9]+)\b", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
-    private static partial Regex Position();
 }

@@ -103,7 +103,8 @@ internal sealed class BackupGrain(
             }
             catch (Exception failure)
             {
-                pipe.Writer.Complete(new LabException(LabFailure.Unavailable, $"silo '{Name}' cannot write the state of a group: {failure.Message}"));
+                pipe.Writer.Complete(new LabException(
+                    LabFailure.Unavailable, Diagnostic.Because($"silo '{Name}' cannot write the state of a group", failure.Message)));
             }
         }
     }
@@ -140,7 +141,8 @@ internal sealed class BackupGrain(
         }
         catch (Exception failure) when (failure is IOException or StorageDamagedException)
         {
-            throw new LabException(LabFailure.Unavailable, $"silo '{Name}' cannot use its files: {failure.Message}", failure);
+            throw new LabException(
+                LabFailure.Unavailable, Diagnostic.Because($"silo '{Name}' cannot use its files", failure.Message), failure);
         }
     }
 }

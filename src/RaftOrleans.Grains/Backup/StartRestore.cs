@@ -143,7 +143,7 @@ internal sealed partial class StartRestore(
         }
         catch (LabException failure)
         {
-            return $"the backup '{Archive}' cannot be restored: {failure.Message}";
+            return Diagnostic.Because($"the backup '{Archive}' cannot be restored", failure.Message);
         }
     }
 

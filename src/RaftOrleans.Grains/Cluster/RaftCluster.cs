@@ -47,7 +47,7 @@ internal sealed class SurveyGrain(ClusterWatch watch, SiloGate gate) : Grain, IS
         }
         catch (IOException failure)
         {
-            throw new LabException(LabFailure.Unavailable, $"the version may not have risen: {failure.Message}", failure);
+            throw new LabException(LabFailure.Unavailable, Diagnostic.Because("the version may not have risen", failure.Message), failure);
         }
     }
 }

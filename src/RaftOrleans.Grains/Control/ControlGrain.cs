@@ -123,7 +123,7 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
         Check(node);
         if (!isAllowed)
         {
-            throw new LabException(LabFailure.Conflict, $"{node} cannot be {what}: {whyNot}");
+            throw new LabException(LabFailure.Conflict, $"{node} cannot be {what}, because {whyNot}");
         }
     }
 

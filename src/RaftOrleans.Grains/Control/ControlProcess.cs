@@ -126,7 +126,8 @@ internal sealed partial class ControlProcess : IControlProcess
         }
         catch (Exception failure) when (IsFailedCall(failure))
         {
-            throw new LabException(LabFailure.Unavailable, $"the disk of {former.Node} on silo '{former.Silo}' cannot be deleted now: {failure.Message}", failure);
+            string what = $"the disk of {former.Node} on silo '{former.Silo}' cannot be deleted now";
+            throw new LabException(LabFailure.Unavailable, Diagnostic.Because(what, failure.Message), failure);
         }
     }
 

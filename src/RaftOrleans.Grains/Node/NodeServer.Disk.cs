@@ -162,7 +162,8 @@ internal sealed partial class NodeServer
             if (!IsFence(failure) || opening == MaxOpenings)
             {
                 _outdated = null;
-                throw new LabException(LabFailure.Unavailable, $"a second activation of node {_id} cannot open its disk: {failure.Message}", failure);
+                string what = $"a second activation of node {_id} cannot open its disk";
+                throw new LabException(LabFailure.Unavailable, Diagnostic.Because(what, failure.Message), failure);
             }
         }
     }

@@ -59,7 +59,7 @@ internal sealed partial class RefillSite(NodeEnvironment node, StateDonors donor
         catch (Exception failure) when (failure is not LabException)
         {
             // An earlier program does not know these calls, and fails in its serializer.
-            throw new LabException(LabFailure.Unavailable, $"{peer} gives no state: {failure.Message}", failure);
+            throw new LabException(LabFailure.Unavailable, Diagnostic.Because($"{peer} gives no state", failure.Message), failure);
         }
     }
 }

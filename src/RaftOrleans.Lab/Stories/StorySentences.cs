@@ -20,7 +20,8 @@ public static class StorySentences
         (LabEventKind.Node, nameof(TraceKind.VoteGranted) or nameof(TraceKind.VoteReceived) or nameof(TraceKind.VoteRefused)) => line.Details
             .Replace(": PreVote ", " (pre-vote): ", StringComparison.Ordinal)
             .Replace(": PreVote", " (pre-vote)", StringComparison.Ordinal),
-        (LabEventKind.Node, nameof(TraceKind.RoleChanged) or nameof(TraceKind.TermChanged) or nameof(TraceKind.TransferEnded))
+        (LabEventKind.Node, nameof(TraceKind.RoleChanged) or nameof(TraceKind.TermChanged) or nameof(TraceKind.TransferEnded)
+            or nameof(TraceKind.ElectionStarted) or nameof(TraceKind.AppendRefused))
             when line.Details.Split(": ", 2) is [var what, var why] => WithReason(what, why),
         (LabEventKind.Process, "Started" or "Restarted") => line.Details.Split([": ", ", "], 3, StringSplitOptions.None) switch
         {

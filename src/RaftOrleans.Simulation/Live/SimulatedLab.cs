@@ -383,6 +383,6 @@ public sealed partial class SimulatedLab : ILab, ITracingLab
             _metrics.Happened(group.Settings.Name, failed);
         };
         group.ViolationSeen = violation => feed.Add(new LabEvent(
-            0, violation.Time, "", LabEventKind.Violation, violation.Property.ToString(), NodeId.None, 0, violation.ToString()));
+            0, violation.Time, "", LabEventKind.Violation, violation.Property.ToString(), NodeId.None, 0, ViolationWords.Of(violation)));
     }
 }

@@ -190,7 +190,7 @@ internal sealed partial class SimulatedLabGroup(SimulatedLab lab, string name)
         lab.Do(new WorldCommand.Process(name, node.Number, ProcessAction.Restart));
         if (FindNode(group, node).Failure is { } why)
         {
-            throw new LabException(LabFailure.Unavailable, $"{node} does not start: {why}");
+            throw new LabException(LabFailure.Unavailable, $"{node} does not start, because {why}");
         }
     });
 
@@ -255,7 +255,7 @@ internal sealed partial class SimulatedLabGroup(SimulatedLab lab, string name)
         {
             if (!isAllowed(FindNode(group, node)))
             {
-                throw new LabException(LabFailure.Conflict, $"{node} cannot be {what.ToLowerInvariant()}: {whyNot}");
+                throw new LabException(LabFailure.Conflict, $"{node} cannot be {what.ToLowerInvariant()}, because {whyNot}");
             }
 
             lab.Do(new WorldCommand.Process(name, node.Number, action));

@@ -89,7 +89,7 @@ public sealed class StateMachineRegistryTests
         StateMachineCatalog catalog = new(_registry);
         LabException refusal = await Assert.ThrowsAsync<LabException>(() => catalog.ReadResultAsync("counter", new byte[] { 1, 2 }));
         Assert.Equal(LabFailure.Conflict, refusal.Reason);
-        Assert.StartsWith("this is not an answer from 'counter': ", refusal.Message, StringComparison.Ordinal);
+        Assert.StartsWith("this is not an answer from 'counter', because ", refusal.Message, StringComparison.Ordinal);
         await Assert.ThrowsAsync<LabException>(() => catalog.ReadResultAsync("key-value", new byte[] { 1, 2, 3 }));
     }
 

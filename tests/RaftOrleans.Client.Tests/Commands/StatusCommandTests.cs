@@ -71,7 +71,7 @@ public sealed class StatusCommandTests
         Raft run = (await Raft.RunAsync(server, "status")).Succeeds();
 
         Assert.StartsWith(
-            "group default: 3 nodes (1 non-member), 2 running, no leader: only 1 of 2 voters runs, which is not a majority", run.Out,
+            "group default: 3 nodes (1 non-member), 2 running, no leader, because only 1 of 2 voters runs, which is not a majority", run.Out,
             StringComparison.Ordinal);
         Assert.Matches("n2 +follower +0 +unreachable +- ", run.Out);
         Assert.Matches("n3 +not a member ", run.Out);

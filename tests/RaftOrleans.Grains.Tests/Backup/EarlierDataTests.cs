@@ -141,7 +141,7 @@ public sealed class EarlierDataTests
 
         LabException refusal = await Assert.ThrowsAsync<LabException>(() => small.Backups.RestoreAsync(old.PathOf("large.backup"), new RestoreOptions { Replace = true }));
 
-        Assert.Matches("^the backup is too large for this cluster, and nothing has changed: silo '.*' would need .* MiB of memory", refusal.Message);
+        Assert.Matches("^the backup is too large for this cluster, and nothing has changed, because silo '.*' would need .* MiB of memory", refusal.Message);
         Assert.Equal((7, "7"), await small.ValuesAsync());
         Assert.Equal(4, (await small.Backups.RestoreAsync(old.PathOf("long.backup"), new RestoreOptions { Replace = true })).Restored.Count);
     }

@@ -60,7 +60,7 @@ public sealed class ScenarioRunnerTests
         ScenarioResult result = Run("- crash: n1\n- crash: n1\n- wait: 1s\n- expect: { leader: any }", "- leader: any\n- logs: equal", "model: { crash: covered }\n");
 
         Assert.False(result.Held);
-        Assert.Equal("step 2: n1 cannot be crashed: it has crashed already", result.Stopped);
+        Assert.Equal("step 2: n1 cannot be crashed, because it has crashed already", result.Stopped);
         Assert.Equal(
             [ScenarioVerdict.Broken, ScenarioVerdict.NotReached, ScenarioVerdict.NotReached, ScenarioVerdict.NotReached],
             result.Expectations.Select(expectation => expectation.Verdict));

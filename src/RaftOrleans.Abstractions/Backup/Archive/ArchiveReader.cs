@@ -104,7 +104,7 @@ internal sealed class ArchiveReader : IDisposable
     private static bool IsOfContent(Exception failure) =>
         failure is InvalidDataException or EndOfStreamException or JsonException or ArgumentException or OverflowException or NotSupportedException;
 
-    private static LabException Damaged(string what) => new(LabFailure.Invalid, $"the backup is damaged: {what}");
+    private static LabException Damaged(string what) => new(LabFailure.Invalid, $"the backup is damaged, because {what}");
 
     private static async Task<byte[]> ReadWholeAsync(ZipArchive zip, string name, CancellationToken cancellationToken)
     {

@@ -53,7 +53,8 @@ internal sealed partial class RestoreJob
                 : await WeighAsync(group, _steps.Site.Silos.ContainsKey(best) ? _steps.Silo(best) : _steps.AnySilo(), group.IsBuiltIn ? null : room.Spare - image));
             if (room.FindLack(known) is { } lack)
             {
-                throw new LabException(LabFailure.Invalid, $"the backup is too large for this cluster, and nothing has changed: {lack}");
+                throw new LabException(
+                    LabFailure.Invalid, $"the backup is too large for this cluster, and nothing has changed, because {lack}");
             }
         }
 

@@ -141,7 +141,7 @@ public static class ReplacedNode
 
         if (!membership.All.Any(member => member.Number == node.Number))
         {
-            throw Refusal($"it is not a member; raft members add {node} makes it one");
+            throw Refusal($"it is not a member; add it with `raft members add {node}`");
         }
 
         NodeId fullest = status.Nodes.Where(static other => other.Health == NodeHealth.Running).MaxBy(static other => other.LastApplied)!.Id;
@@ -154,7 +154,8 @@ public static class ReplacedNode
                 + $"If the others are lost for good, keep the files of {fullest}: raft recover continues from them");
         }
 
-        LabException Refusal(string why) => new(LabFailure.Conflict, $"{node} cannot be replaced, and its disk stays as it is: {why}");
+        LabException Refusal(string why) => new(
+            LabFailure.Conflict, $"{node} cannot be replaced, and its disk stays as it is, because {why}");
     }
 
     private static bool HasCaughtUp(GroupStatus status, NodeId node, bool votes)

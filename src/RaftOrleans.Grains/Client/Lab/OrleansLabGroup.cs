@@ -295,7 +295,7 @@ internal sealed class OrleansLabGroup
         }
         catch (ArgumentException error)
         {
-            throw new LabException(LabFailure.Invalid, $"no node would send this message: {error.Message}", error);
+            throw new LabException(LabFailure.Invalid, Diagnostic.Because("no node would send this message", error.Message), error);
         }
     }
 

@@ -108,7 +108,7 @@ internal sealed partial class LocalFounder : IFounderProcess, IFounder
     {
         if (Founding.Member.IsNone && WhyNoSeat() is { } reason)
         {
-            throw new LabException(LabFailure.Conflict, $"this silo cannot take the seat of the founding silo {holder}: {reason}");
+            throw new LabException(LabFailure.Conflict, $"this silo cannot take the seat of the founding silo {holder}, because {reason}");
         }
 
         try

@@ -61,7 +61,8 @@ internal sealed class StoredDocument<T>(IGrainStorage provider, string name, Gra
         catch (Exception error)
         {
             failed();
-            throw new LabException(LabFailure.Unavailable, $"the storage could not write '{name}': {error.Message}", error);
+            throw new LabException(
+                LabFailure.Unavailable, Diagnostic.Because($"the storage could not write '{name}'", error.Message), error);
         }
     }
 }

@@ -172,7 +172,7 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
             ReadConsistency.Lease => " by lease",
             _ => "",
         };
-        string what = $"get {read.Key}{run.Roles.Via(via)}{how}";
+        string what = $"'{read.Key}'{run.Roles.Via(via)}{how}";
         (string wanted, bool holds) = read.Wish switch
         {
             ReadWish.Unanswered => ("is not answered", result.Answered is null),
@@ -183,7 +183,7 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
             _ => ("is answered", result.Answered is not null),
         };
         string found = result.Json is null ? Outcome(result.Words) : $"the client reads {result.Json}";
-        return new StepReport(what, $"'{what}' {wanted}", new Finding(holds, found));
+        return new StepReport($"read {what}", $"the read of {what} {wanted}", new Finding(holds, found));
     }
 
     /// <summary>Whether a read is one that no linearizable store could have answered so, given all that was acknowledged before.</summary>

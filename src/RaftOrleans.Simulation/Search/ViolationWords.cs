@@ -1,0 +1,17 @@
+using System.Text.RegularExpressions;
+
+namespace RaftOrleans.Simulation;
+
+/// <summary>A violation for a reader. Files keep the checker's own words, by which runs are compared.</summary>
+internal static partial class ViolationWords
+{
+    /// <summary>Spells out positions such as <c>3@2</c>. Clients' values in the facts of linearizability stay as they are.</summary>
+    public static string Spell(SafetyProperty property, string fact) =>
+        property == SafetyProperty.Linearizability ? fact : Position().Replace(fact, "entry ${index} of term ${term}");
+
+    public static string Of(Violation violation) =>
+        $"{violation.Property} is violated, because {Spell(violation.Property, $"{violation.Fact}, but {violation.Conflict}")}";
+
+    [GeneratedRegex(@"(entry )?\b(?<index>[0-9]+)@(?<term>[0-9]+)\b", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex Position();
+}
