@@ -82,7 +82,7 @@ public sealed class FlippedScenarioTests
     [InlineData("cloudflare-prevote", "preVote", "false", "the highest term does not grow after the mark 'cut'")]
     [InlineData("leader-with-stuck-disk", "diskStallTimeout", "0s", "a node other than L leads")]
     [InlineData("flow-control-busy", "maxUncommittedBytes", "100000", "is refused by a busy leader")]
-    [InlineData("lease-read-and-drift", "leaseDriftBound", "10", "by lease' is answered with a stale state")]
+    [InlineData("lease-read-and-drift", "leaseDriftBound", "10", "by lease is answered with a stale state")]
     [InlineData("bridge-node", "preVote", "false", "the highest term does not grow after the mark 'bridge'")]
     [InlineData("lossy-wan-pipelining", "maxInflightMessages", "256", "the number of messages in flight to a follower is 2 to 8")]
     [InlineData("slow-follower-needs-snapshot", "snapshotTrailing", "100000", "the snapshot index of F is at least 100")]
@@ -168,7 +168,7 @@ public sealed class FlippedScenarioTests
     [InlineData(
         "member-added-as-voter", typeof(ScenarioAction.Link), "the longest pause in writes after the mark 'voter' is at least 700ms")]
     [InlineData("follower-read", typeof(ScenarioAction.Isolate), "the read of 'choice' via n3 (F) is not answered")]
-    [InlineData("lease-read-and-drift", typeof(ScenarioAction.Clock), "by lease' is answered with a stale state")]
+    [InlineData("lease-read-and-drift", typeof(ScenarioAction.Clock), "by lease is answered with a stale state")]
     [InlineData("slow-follower-needs-snapshot", typeof(ScenarioAction.TakeSnapshot), "the snapshot index of the leader is at least 100")]
     [InlineData("clogged-links", typeof(ScenarioAction.Clogging), "a node other than L leads")]
     [InlineData("lying-fsync", typeof(ScenarioAction.Disk), "is answered with a stale state")]
