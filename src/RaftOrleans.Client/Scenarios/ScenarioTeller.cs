@@ -91,7 +91,11 @@ internal sealed class ScenarioTeller(Invocation run)
         run.Narration.Line();
         if (result.Measures is { } measures)
         {
-            run.Narration.Wrapped(string.Join(", ", measures.Texts().Select(static one => $"{one.Name} {one.Value}")));
+            foreach (string sentence in measures.Sentences(result.Elections))
+            {
+                run.Narration.Wrapped(sentence);
+            }
+
             foreach (string warning in measures.Warnings())
             {
                 run.Narration.Wrapped($"warning: {warning}");
@@ -118,7 +122,8 @@ internal sealed class ScenarioTeller(Invocation run)
 
         if (result.KeptGroup is { } group)
         {
-            run.Narration.Line(Terminal.Clean($"the group stays: use it with --group {group}, and delete it with: raft groups delete {group}"));
+            run.Narration.Line(
+                Terminal.Clean($"the group was kept; use it with --group {group}, or delete it with `raft groups delete {group}`"));
         }
     }
 
