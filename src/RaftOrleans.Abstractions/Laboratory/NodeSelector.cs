@@ -163,12 +163,21 @@ public sealed record NodeSelector
                 .FirstOrDefault(NodeId.None);
     }
 
-    /// <summary><c>n1 has crashed and n2 is a follower</c>.</summary>
-    internal static string Describe(IEnumerable<NodeStatus> nodes, Func<NodeId, string> name) =>
-        Prose.List(nodes.Select(node => node.Health switch
+    /// <summary><c>n1 has crashed, and n2 and n3 are followers</c>.</summary>
+    internal static string Describe(IEnumerable<NodeStatus> nodes, Func<NodeId, string> name)
+    {
+        NodeStatus[][] alike = [.. nodes.GroupBy(static node => State(node, isPlural: false)).Select(static same => same.ToArray())];
+        string[] clauses =
+            [.. alike.Select(same => $"{Prose.List(same.Select(node => name(node.Id)))} {State(same[0], same.Length > 1)}")];
+        return clauses.Length > 1 && Array.Exists(alike, static same => same.Length > 1)
+            ? $"{string.Join(", ", clauses[..^1])}, and {clauses[^1]}"
+            : Prose.List(clauses);
+
+        static string State(NodeStatus node, bool isPlural) => node.Health switch
         {
-            NodeHealth.Running => $"{name(node.Id)} is {Prose.Of(node.Role)}",
-            NodeHealth.Crashed => $"{name(node.Id)} has crashed",
-            _ => $"{name(node.Id)} is {node.Health.ToString().ToLowerInvariant()}",
-        }));
+            NodeHealth.Running => isPlural ? $"are {Prose.Of(node.Role).Split(' ')[^1]}s" : $"is {Prose.Of(node.Role)}",
+            NodeHealth.Crashed => isPlural ? "have crashed" : "has crashed",
+            _ => $"{(isPlural ? "are" : "is")} {node.Health.ToString().ToLowerInvariant()}",
+        };
+    }
 }

@@ -59,6 +59,6 @@ internal sealed class OptionCommands : ICommandGroup
         IEnumerable<string> inForce = answer.Value.Options
             .Where(option => changes.ContainsKey(option.Name))
             .Select(option => $"{option.Name} is {option.Value}");
-        return run.Done(Terminal.Clean($"all nodes: {string.Join(", ", inForce)}"), answer);
+        return run.Done(Terminal.Clean($"{Prose.List(inForce)} on all nodes"), answer);
     }
 }

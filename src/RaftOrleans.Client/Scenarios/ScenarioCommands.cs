@@ -158,10 +158,11 @@ internal sealed class ScenarioCommands : ICommandGroup
 
         List<ExpectationResult> broken = [.. result.Expectations.Where(expectation => expectation.Verdict == ScenarioVerdict.Broken)];
         ExpectationResult first = broken[0];
-        string more = broken.Count == 1 ? "" : $"; {broken.Count - 1} more did not hold";
+        string more = broken.Count == 1 ? "" : $"; {Plural.Of(broken.Count - 1, "other expectation")} did not hold either";
         string found = first.Found.Split('\n')[0].TrimEnd('\r', ':');
         return CommandException.Failed(
-            Diagnostic.Because($"{scenario.Name} does not hold with seed {result.Seed}", $"it expected that {first.Expected}, but {found}"),
+            Diagnostic.Because(
+                $"{scenario.Name} does not hold with seed {result.Seed}", $"the scenario expects that {first.Expected}, but {found}"),
             $"see {first.Place} at {scenario.Source}:{first.Line}{more}");
     }
 

@@ -16,6 +16,7 @@ public static class StorySentences
             line.Details.Replace(" isolated", " is isolated from the other nodes", StringComparison.Ordinal),
         (LabEventKind.Network, "Partitioned") =>
             $"The network is split: {string.Join(" | ", line.Details.Split(" | ").Select(side => Side(side, members)))}",
+        (LabEventKind.Group, "Deleted") => "The group was deleted",
         (LabEventKind.Group, "Created") => $"The group begins with {(line.Details == "1 nodes" ? "1 node" : line.Details)}",
         (LabEventKind.Node, nameof(TraceKind.VoteGranted) or nameof(TraceKind.VoteReceived) or nameof(TraceKind.VoteRefused)) => line.Details
             .Replace(": PreVote ", " (pre-vote): ", StringComparison.Ordinal)

@@ -33,7 +33,7 @@ public sealed partial class SimulatedLab : ILab, ITracingLab
         "simulated",
         VirtualTime: true,
         Silos: false,
-        "simulated disks: what was synced survives every crash of a node, nothing survives the end of the host");
+        "simulated disks, which keep synced data when a node crashes but are lost when the host stops");
 
     /// <inheritdoc/>
     public TimeSpan Now => new(Math.Max(Volatile.Read(ref _now), 0));

@@ -161,7 +161,7 @@ internal static class NetworkRoutes
     {
         await call.BodyAsync<NoRequest>(isOptional: true);
         await call.Group.HealAsync(call.Ended);
-        return Done("healed: all links are restored");
+        return Done("healed the network and restored all links");
     }
 
     private static string Words(IReadOnlyList<NodeId>[] ends, bool isOneWay) =>

@@ -38,7 +38,7 @@ public sealed class OptionCommandTests
 
         Raft run = (await Raft.RunAsync(server, "options", "set", "electiontimeoutmin=300ms", "Leases=true")).Succeeds();
 
-        Assert.Equal("all nodes: ElectionTimeoutMin is 300ms, Leases is true", run.Lines.Single());
+        Assert.Equal("ElectionTimeoutMin is 300ms and Leases is true on all nodes", run.Lines.Single());
         StubRequest request = server.Only("PATCH /api/options");
         Assert.Equal("300ms", request["electiontimeoutmin"].GetString());
         Assert.Equal("true", request["Leases"].GetString());

@@ -98,10 +98,10 @@ public sealed class ScenarioCommandTests
 
         run.EndsWith(1).Says(
             "error: returning-follower-prevote does not hold with seed 1.",
-            "cause: It expected that F is a pre-candidate, but n5 (F) is a candidate",
+            "cause: The scenario expects that F is a pre-candidate, but n5 (F) is a candidate",
             "step 7 at ",
             "returning-follower-prevote.yaml:",
-            "more did not hold");
+            "did not hold either");
         Assert.Contains(run.Lines, line => line.Contains("BROKEN", StringComparison.Ordinal));
         Assert.Contains(run.Lines, line => line.StartsWith("returning-follower-prevote does not hold: ", StringComparison.Ordinal));
 
@@ -118,7 +118,7 @@ public sealed class ScenarioCommandTests
         Raft run = await Raft.RunAsync(Nobody, ["scenario", "run", "figure-8", .. options]);
 
         run.EndsWith(1).Says("error: figure-8 does not hold with seed 1.",
-            "cause: It expected that the commit index of n1 is at most 2");
+            "cause: The scenario expects that the commit index of n1 is at most 2");
         Assert.Equal("simulated world, 5 nodes, seed 1, rule broken: commit-earlier-term", run.Lines[1]);
     }
 

@@ -109,11 +109,11 @@ internal static partial class LessonRules
         // Surroundings, and what nodes with a bug do.
         Rule(@"^All links work again\.$", static (_, facts) => facts.Now.Any(static step => step is { Event: TraceEvents.Network, IsFaulty: false })),
         Rule(@"^(?<all>.+) (is|are) cut off from (?<others>.+)\.$", static (it, facts) => facts.Now.Any(static step => step is { Event: TraceEvents.Network, IsFaulty: true })),
-        Rule(@"^(Messages (from|between) .+ are lost|The network splits into parts: .+|Partition: .+"
+        Rule(@"^(Messages (from|between) .+ are lost|The network splits into parts: .+|Partition the network .+"
             + @"|(Inject|Clear) .+ links?( .+)?|Clog .+|Release .+)\.$", static (_, facts) =>
             facts.Now.Any(static step => step.Event == TraceEvents.Network)),
         Rule($"^The disk of {X} .+\\.$", static (it, facts) => facts.Has(TraceEvents.Disk, Of(it, "x"))),
-        Rule($"^Clock of {X}: .+\\.$", static (it, facts) => facts.Has(TraceEvents.Clock, Of(it, "x"))),
+        Rule($"^The clock of {X} .+\\.$", static (it, facts) => facts.Has(TraceEvents.Clock, Of(it, "x"))),
         Rule($"^Start one more node, {X}\\.$", static (it, facts) => facts.Has(TraceEvents.Start, Of(it, "x"))),
         Rule(@"^A safety property does not hold: .+\.$", static (_, facts) => facts.Now.Any(static step => step.Event == TraceEvents.Violation)),
         .. OfBrokenRuns(),

@@ -83,7 +83,7 @@ public sealed class ScenarioRunnerTests
         ScenarioResult result = Run("- stepDown: leader");
 
         Assert.StartsWith(
-            "step 1: no node of group 'scenario-test' matches 'leader' right now, because n1 is a follower",
+            "step 1: no node of group 'scenario-test' matches 'leader' right now, because n1, n2 and n3 are followers",
             result.Stopped,
             StringComparison.Ordinal);
     }
@@ -101,9 +101,9 @@ public sealed class ScenarioRunnerTests
             "group: { nodes: 5 }\nmodel: { partition: covered }\n");
 
         Assert.True(result.Held, string.Join('\n', result.Expectations));
-        string[] names = result.Timeline[0].What.Split(", now that ")[0].Split("; ");
-        Assert.Equal(["L is n", "A is n", "B is n", "rest is n"], names.Select(name => name[..(name.IndexOf("is n", StringComparison.Ordinal) + 4)]));
-        Assert.Equal(5, names.SelectMany(name => name[(name.IndexOf(" is ", StringComparison.Ordinal) + 4)..].Split(", ")).Distinct().Count());
+        string names = result.Timeline[0].What.Split(", now that ")[0];
+        Assert.Matches(@"^use the name 'L' for n\d, 'A' for n\d, 'B' for n\d and n\d and 'rest' for n\d$", names);
+        Assert.Equal(5, names.Where(char.IsAsciiDigit).Distinct().Count());
     }
 
     [Fact]
@@ -113,8 +113,8 @@ public sealed class ScenarioRunnerTests
             "- { when: { leader: agreed }, crash: n1 }\n- crash: all\n- restart: all\n- pause: all\n- resume: all", head: "model: { crash: covered, pause: covered }\n");
 
         Assert.True(result.Held, result.Stopped);
-        Assert.EndsWith("crash n2, n3", result.Timeline[1].What, StringComparison.Ordinal);
-        Assert.EndsWith("restart n1, n2, n3", result.Timeline[2].What, StringComparison.Ordinal);
+        Assert.EndsWith("crash n2 and n3", result.Timeline[1].What, StringComparison.Ordinal);
+        Assert.EndsWith("restart n1, n2 and n3", result.Timeline[2].What, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -185,7 +185,8 @@ public sealed class ScenarioRunnerTests
 
         Assert.True(result.Held, string.Join('\n', result.Expectations));
         Assert.Contains(" to n", result.Timeline[1].What, StringComparison.Ordinal);
-        Assert.StartsWith("inject drop 0.1, delay 3ms, jitter 2ms on ", result.Timeline[4].What, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "inject 10 % message loss, a delay of 3ms and 2ms of jitter on ", result.Timeline[4].What, StringComparison.Ordinal);
         Assert.StartsWith("clear the faults of ", result.Timeline[6].What, StringComparison.Ordinal);
     }
 

@@ -62,7 +62,7 @@ public sealed class RunningTests
 
         Assert.Contains("World:    simulated, seed 42 (as the settings say)", silo.Output, StringComparison.Ordinal);
         Assert.Matches(@"Group: +default: n1 http://127\.0\.0\.1:\d+, n2 http://127\.0\.0\.1:\d+, n3 http://127\.0\.0\.1:\d+", silo.Output);
-        Assert.Contains("nothing survives the end of the host", silo.Output, StringComparison.Ordinal);
+        Assert.Contains("are lost when the host stops", silo.Output, StringComparison.Ordinal);
         Assert.Contains($"{address}/docs", silo.Output, StringComparison.Ordinal);
         Assert.Contains($"dotnet run --project src/RaftOrleans.Client -- demo --server {address}", silo.Output, StringComparison.Ordinal);
         Assert.Equal(42, (await silo.GetAsync("/api/world")).GetProperty("seed").GetInt64());

@@ -186,7 +186,7 @@ public sealed class OrleansLab : ILab, IBareCall, IBareSync, ITracingLab, IGroup
             {
                 null => "Orleans grain storage, as the silos are configured; the in-memory provider does not survive the end of its silo",
                 RaftGrainsOptions.MemoryProvider =>
-                    "in-memory grain storage: survives the crash of a node, not the end of the silo that holds its records",
+                    "in-memory grain storage, which survives the crash of a node but is lost when its silo stops",
                 string name => $"Orleans grain storage provider '{name}'",
             };
 

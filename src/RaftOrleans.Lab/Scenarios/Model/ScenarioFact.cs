@@ -166,7 +166,7 @@ public abstract record ScenarioFact
     /// <summary>A safety property was violated: what follows where a rule is broken.</summary>
     public sealed record IsViolated(SafetyProperty Property) : ScenarioFact
     {
-        public override string Statement => $"{InWords(Property)} is violated";
+        public override string Statement => $"the property '{InWords(Property)}' is violated";
 
         /// <summary>The property as it is called in texts: <c>election safety</c>.</summary>
         public static string InWords(SafetyProperty property) => string.Concat(property.ToString().Select(

@@ -93,10 +93,10 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
         {
             IReadOnlyList<NodeId> nodes = run.Roles.Resolve(set, status, taken);
             run.Roles.Name(name, nodes);
-            picked.Add($"{name} is {string.Join(", ", nodes)}");
+            picked.Add($"'{name}' for {(nodes.Count == 0 ? "no node" : Prose.List(nodes.Select(static node => node.ToString())))}");
         }
 
-        return string.Join("; ", picked);
+        return $"use the name {Prose.List(picked)}";
     }
 
     private async Task<StepReport> WriteAsync(ScenarioAction.Write write)

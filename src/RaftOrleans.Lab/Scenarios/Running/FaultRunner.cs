@@ -96,15 +96,15 @@ internal sealed class FaultRunner(ScenarioRun run)
                 string clocks = await ForEachAsync(
                     nodes,
                     node => group.SetClockAsync(node.Id, keepsDrift ? faults with { Drift = node.Clock.Drift } : faults, cancellation));
-                return $"clock of {clocks}: {(keepsDrift ? faults.Describe() : faults.DescribeChange())}";
+                return $"the clock of {clocks} {InWords(faults, keepsDrift)}";
             case ScenarioAction.Slow(var nodes, var time):
                 string slowed = await ForEachAsync(nodes, node => group.SlowAsync(node.Id, time, cancellation));
-                return $"process of {slowed}: {FaultsInForce.Speed(time)}";
+                return $"the process of {slowed} {(time == TimeSpan.Zero ? "runs at normal speed" : FaultsInForce.Speed(time))}";
             case ScenarioAction.Wipe wipe:
                 NodeId lost = run.Roles.ResolveOne(wipe.Node, state.Status, static _ => true);
                 string who = run.Roles.Describe(lost);
                 NodeId next = run.Roles.Named(await group.WipeAsync(lost, cancellation), step.As);
-                return $"wipe the disk of {who}, which is {run.Roles.Describe(next)} from now on";
+                return $"wipe the disk of {who}, which is called {run.Roles.Describe(next)} from now on";
             case ScenarioAction.Failures(var nodes, var up, var down):
                 string means = $"after {ScenarioDuration.Format(up)} and for {ScenarioDuration.Format(down)}";
                 return $"let {nodes} fail at random, on average {means}";
@@ -126,8 +126,14 @@ internal sealed class FaultRunner(ScenarioRun run)
                 await change(state.Status.Node(run.Roles.Named(node, step.As)));
             }
 
-            return run.Roles.Describe(nodes);
+            return nodes.Count == 0 ? "no node" : run.Roles.List(nodes);
         }
+    }
+
+    private static string InWords(ClockFaults faults, bool keepsDrift)
+    {
+        string pace = keepsDrift ? "keeps its speed" : new ClockFaults(Drift: faults.Drift).DescribeChange();
+        return faults.Offset > TimeSpan.Zero ? $"jumps forward by {ScenarioDuration.Format(faults.Offset)} and {pace}" : pace;
     }
 
     private static DiskFaults Add(DiskFaults old, DiskFaults added) => new(

@@ -67,6 +67,28 @@ internal sealed class NetworkRunner(ScenarioRun run)
         added.Jitter > TimeSpan.Zero ? added.Jitter : old.Jitter,
         added.Jitter > TimeSpan.Zero ? added.Distribution : old.Distribution);
 
+    private static string InWords(LinkFaults faults)
+    {
+        string jitter = faults.Distribution switch
+        {
+            LatencyDistribution.Exponential => "exponential jitter",
+            LatencyDistribution.HeavyTail => "heavy-tailed jitter",
+            _ => "jitter",
+        };
+        string?[] parts =
+        [
+            Share(faults.Drop, "message loss"),
+            Share(faults.Duplicate, "duplication"),
+            Share(faults.Reorder, "reordering"),
+            faults.Delay > TimeSpan.Zero ? $"a delay of {ScenarioDuration.Format(faults.Delay)}" : null,
+            faults.Jitter > TimeSpan.Zero ? $"{ScenarioDuration.Format(faults.Jitter)} of {jitter}" : null,
+        ];
+        return Prose.List(parts.OfType<string>());
+
+        static string? Share(double share, string fault) =>
+            share > 0 ? FormattableString.Invariant($"{share * 100:0.######} % {fault}") : null;
+    }
+
     private async Task SetAsync(LinkStatus link, LinkStatus wanted)
     {
         if (link.IsCut && !wanted.IsCut)
@@ -130,7 +152,16 @@ internal sealed class NetworkRunner(ScenarioRun run)
             around = await run.Group.PartitionAsync(shaped.Shape, around, run.Cancellation);
         }
 
-        return $"partition: {ShapeNames.Describe(shaped.Shape, around.Value)}";
+        string center = run.Roles.Describe(around.Value);
+        return "partition the network " + shaped.Shape switch
+        {
+            PartitionShape.Halves => $"into two halves, with {center} in the larger one",
+            PartitionShape.Minority => $"so that {center} is in the minority",
+            PartitionShape.Ring => "into a ring, in which each node reaches a different majority",
+            PartitionShape.Bridge => $"into two sides that are connected only through {center}",
+            PartitionShape.Isolated => $"so that {center} reaches no other node",
+            _ => $"partially, by cutting one link of {center}",
+        };
     }
 
     private async Task<string> IsolateAsync(NodeSet set, string? name, FaultState state, bool adds)
@@ -168,7 +199,7 @@ internal sealed class NetworkRunner(ScenarioRun run)
 
         int nodes = state.Status.Nodes.Count;
         string links = ends.From.Count == nodes && ends.To.Count == nodes ? "all links" : ends.Words;
-        return faults.IsNone ? $"clear the faults of {links}" : $"inject {faults.Describe()} on {links}";
+        return faults.IsNone ? $"clear the faults of {links}" : $"inject {InWords(faults)} on {links}";
     }
 
     /// <summary>Clogs or releases links, each with some probability, in random order.</summary>

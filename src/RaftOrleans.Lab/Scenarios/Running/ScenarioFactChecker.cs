@@ -95,7 +95,8 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
     {
         List<NodeStatus> nodes = [.. Nodes(fact.Of, status)];
         return new Finding(nodes.TrueForAll(node => node.Health == fact.Health), string.Join(", ", nodes.Select(node =>
-            $"{run.Roles.Describe(node.Id)} is {ScenarioGrammar.Camel(node.Health.ToString())}"
+            $"{run.Roles.Describe(node.Id)} {(node.Health == NodeHealth.Crashed ? "has" : "is")} "
+            + ScenarioGrammar.Camel(node.Health.ToString())
             + (node.Failure is null ? "" : $", because {node.Failure}"))));
     }
 
@@ -108,9 +109,13 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
 
         bool isSettled = !membership.IsJoint && leader.MembershipIndex <= leader.CommitIndex;
         IReadOnlyList<NodeId> wanted = run.Roles.Resolve(fact.Nodes, status, [], static _ => true);
+        string voters = $"the voter{(membership.Voters.Length == 1 ? " is" : "s are")} {run.Roles.List(membership.Voters)}";
+        NodeId[] learners = [.. membership.Learners.Union(membership.Joining)];
+        string others = learners.Length == 0 ? "" : $", and {run.Roles.List(learners)} cannot vote";
+        string changing = isSettled ? "" : ", but the membership is still changing";
         return new Finding(
             isSettled && membership.Voters.SequenceEqual(wanted.Order()),
-            $"{run.Roles.Describe(leader.Id)} has the membership [{membership}]{(isSettled ? "" : ", which is still changing")}");
+            $"{run.Roles.Describe(leader.Id)} reports that {voters}{others}{changing}");
     }
 
     private Finding Check(ScenarioFact.Measure fact, GroupStatus status)

@@ -22,7 +22,8 @@ internal sealed class ScenarioLogComparer(ScenarioRun run) : LogComparer(run.Gro
         long term = fact.Term ?? (holders.Count == 0 ? 0 : holders.Max(holder => holder.Line.Term));
         List<NodeId> copies = [.. holders.Where(holder => holder.Line.Term == term).Select(holder => holder.Node)];
         bool holds = !(copies.Count < fact.AtLeast) && !(copies.Count > fact.AtMost);
-        return new Finding(holds, $"entry {index} is stored on {(copies.Count == 0 ? "no node" : run.Roles.List(copies))}");
+        return new Finding(
+            holds, copies.Count == 0 ? $"no node stores entry {index}" : $"entry {index} is stored on {run.Roles.List(copies)}");
     }
 
     /// <summary>Whether every acknowledged write is committed, at its index, in the log of every running node.</summary>

@@ -30,7 +30,7 @@ internal sealed class ScenarioMemberRunner(ScenarioRun run)
         {
             if (nodes.Count > 0)
             {
-                words.Add($"{verb}{(nodes.Count == 1 ? "" : "s")} {run.Roles.Describe(nodes)}");
+                words.Add($"{verb}{(nodes.Count == 1 ? "" : "s")} {run.Roles.List(nodes)}");
             }
         }
     }
@@ -94,7 +94,7 @@ internal sealed class ScenarioSessionRunner(ScenarioRun run)
     {
         long number = await run.Group.OpenSessionAsync(session.Lifetime, within: null, run.Cancellation);
         _sessions[session.Name] = number;
-        return $"open session {session.Name}, which is session {number}";
+        return $"open session {session.Name}, which gets the number {number}";
     }
 
     /// <summary>A write's place in its session, or null where it has none.</summary>

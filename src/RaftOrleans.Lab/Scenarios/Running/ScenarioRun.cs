@@ -253,7 +253,7 @@ internal sealed class ScenarioRun
             return Stop(
                 step,
                 place,
-                "the step can be done",
+                "the step can run",
                 e.Message,
                 isEarly ? "wait for a leader first, with 'when: { leader: agreed }'" : null);
         }
