@@ -31,6 +31,15 @@ public sealed class DiagnosticTests
         Assert.Equal("Cannot read the log, because the node has crashed. Restart it.", message.Paragraph());
     }
 
+    [Fact]
+    public void The_cause_of_a_cause_gets_a_sentence_of_its_own()
+    {
+        Diagnostic message = Diagnostic.Parse("the write failed, because n1 has stopped, because its disk is full");
+
+        Assert.Equal(["error: The write failed.", "  cause: n1 has stopped.", "  cause: Its disk is full."], message.Lines());
+        Assert.Equal("The write failed, because n1 has stopped. The reason is that its disk is full.", message.Paragraph());
+    }
+
     [Theory]
     [InlineData("n1 leads")]
     [InlineData("raft get has no such option")]

@@ -30,9 +30,9 @@ internal sealed partial record Diagnostic(string What, string? Cause = null, str
     public IEnumerable<string> Lines(string severity = "error", string? advice = null)
     {
         yield return $"{severity}: {Prose.Sentence(What)}";
-        if (Cause is not null)
+        foreach (string cause in Causes())
         {
-            yield return $"  cause: {Prose.Sentence(Cause)}";
+            yield return $"  cause: {Prose.Sentence(cause)}";
         }
 
         if ((Hint ?? advice) is not null)
@@ -42,9 +42,22 @@ internal sealed partial record Diagnostic(string What, string? Cause = null, str
     }
 
     /// <summary>The sentences for a page.</summary>
-    public string Paragraph() => Prose.Sentences((this with { Hint = null }).ToString(), Hint);
+    public string Paragraph() =>
+        Prose.Sentences(Cause is null ? What : $"{What}, because {string.Join(". The reason is that ", Causes())}", Hint);
 
     public override string ToString() => What + (Cause is null ? "" : $", because {Cause}") + (Hint is null ? "" : $"; {Hint}");
+
+    /// <summary>The cause, then the cause of that, and so on.</summary>
+    private IEnumerable<string> Causes()
+    {
+        string? rest = Cause;
+        while (rest is not null)
+        {
+            Diagnostic inner = Parse(rest);
+            yield return (inner with { Cause = null }).ToString();
+            rest = inner.Cause;
+        }
+    }
 
     /// <summary>Quotations and parentheses match first, so that nothing splits a user's key or value.</summary>
     [GeneratedRegex(
