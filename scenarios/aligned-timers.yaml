@@ -3,11 +3,11 @@ name: aligned-timers
 number: 9
 title: All election timers run out at the same moment
 lesson: |
-  When a leader is gone, the node with the shortest timeout starts an election and wins before any other starts one. That works as long as
-  the timeouts of nodes differ by more than a message takes. Here they do not differ at all: all nodes become candidates at the same moment,
-  each votes for itself, none gets a majority, and all wait for the same time again. Raft stays safe, but never elects a leader. Random
-  timeouts are the whole cure (paper, sections 5.2 and 9.3): with a range that is wide compared with the message delay, an election or two
-  is enough. Wider still would only mean that every node waits longer.
+  When a leader is gone, the node with the shortest timeout starts an election and wins before any other node times out. That works as
+  long as the nodes' timeouts differ by more than the message delay. Here they do not differ at all: all nodes become candidates at the
+  same moment, each votes for itself, none gets a majority, and all wait the same amount of time again. Raft stays safe, but never
+  elects a leader. Random timeouts solve the problem (paper, sections 5.2 and 9.3). With a range that is wide compared with the message
+  delay, an election or two is enough. An even wider range would only make every node wait longer.
 model:
   delay: covered
   crash: covered
@@ -24,7 +24,7 @@ steps:
   - when: { leader: agreed }
     say: n1 leads. All followers hear from it at nearly the same moment, and all of them wait for 300 ms from then on.
   - set: { key: choice, value: juice }
-    say: The group works.
+    say: The group is working normally.
   - mark: before
   - crash: leader
     as: L

@@ -6,7 +6,7 @@ lesson: |
   A node stores currentTerm, votedFor and its log, because it has made promises about them. It need not store commitIndex, which only
   records what it knows about the logs. A committed entry is on a majority of the disks, so every later leader holds it (paper, section
   5.4.1). As soon as that leader commits one entry of its own term, it knows that all earlier entries are committed, and tells the
-  followers. A commitIndex that is too low delays the state machine for a moment, and loses nothing.
+  followers. A commitIndex that is too low delays the state machine briefly, but no data is lost.
 model:
   crash: covered
 group:
@@ -47,7 +47,7 @@ steps:
     ask: n2 is about to be elected. How will it find out what is committed?
     say: n2 will append an entry of its own term and count the copies of that entry.
   - when: { commit: { of: n2, exactly: 3 } }
-    say: A majority holds entry 3, so the commitIndex of n2 jumps from 0 to 3. That includes tea.
+    say: A majority holds entry 3, so n2's commitIndex jumps from 0 to 3. That includes tea.
   - when: { logs: equal }
     say: AppendEntries has carried the new commitIndex to n1 and n3, which apply their logs from the start.
   - stop: answer

@@ -4,11 +4,11 @@ number: 17
 title: Two pairs of nodes reach each other only through a fifth
 lesson: |
   Two pairs of nodes cannot reach each other, and a fifth node, the bridge, reaches both. Each pair has a majority together with the
-  bridge, and the bridge votes once in a term, so there is at most one leader in a term (paper, section 5.2). If the leader is in
-  one of the pairs, the other pair does not hear it. In plain Raft it starts an election, and the bridge, which learns of the higher
-  term, deposes a leader that works: the leadership wanders for as long as the links are down. With PreVote and CheckQuorum the bridge
-  answers that it hears a leader, and the leader stays. The other pair gets nothing new until the links are back, because in Raft a
-  follower passes nothing on.
+  bridge, and the bridge votes once in a term, so there is at most one leader in a term (paper, section 5.2). If the leader is in one of
+  the pairs, the other pair does not hear it. In plain Raft that pair starts an election, and the bridge passes on the higher term,
+  which deposes a healthy leader. Leadership keeps changing hands for as long as the links are down. With PreVote and CheckQuorum the
+  bridge answers that it still has a leader, so the leader stays in place. The other pair gets nothing new until the links are back,
+  because Raft followers do not forward entries.
 model:
   crash: covered
   partition: covered
@@ -20,7 +20,7 @@ workload: { clients: 3, keys: 4, think: 10ms, reads: 0.4 }
 
 steps:
   - when: { leader: agreed }
-    say: Five nodes have a leader.
+    say: Five nodes have elected a leader.
   - pick: { L: leader, B: follower }
     say: The leader is called L. B is the follower that will be the bridge.
   - mark: bridge

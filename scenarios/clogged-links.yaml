@@ -3,11 +3,11 @@ name: clogged-links
 number: 18
 title: Links clog under load and are released in random order
 lesson: |
-  A link that is clogged loses nothing: its messages wait, and all of them come when it is released. So a message may be older than
-  elections, and a whole conversation of a term that is over arrives at once, after the one that came later. Raft asks nothing else of
-  the network: a node rejects a message from an older term, an acknowledgement names the last entry that it covers, and an append
-  that comes late or twice removes nothing that does not conflict (paper, sections 5.1 and 5.3). A clogged link is not dangerous; it is
-  only slow, and while no majority is reached nothing is committed.
+  A clogged link loses nothing. Its messages wait, and all arrive when it is released. A message can therefore be several elections old,
+  and a whole exchange from an earlier term can arrive after newer messages. Raft copes with this because a node rejects any message
+  from an older term, an acknowledgement names the last entry that it covers, and an append that arrives late or twice removes only
+  conflicting entries (paper, sections 5.1 and 5.3). A clogged link is slow but not dangerous, although nothing can be committed while a
+  majority is out of reach.
 model:
   clog: covered
 group:
@@ -17,7 +17,7 @@ workload: { clients: 4, keys: 4, think: 5ms, reads: 0.3, timeout: 1s }
 
 steps:
   - when: { leader: agreed }
-    say: Five nodes have a leader, and four clients read and write.
+    say: Five nodes have elected a leader, and four clients read and write.
   - pick: { L: leader }
     say: The leader is called L.
   - mark: first

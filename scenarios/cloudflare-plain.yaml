@@ -3,12 +3,12 @@ name: cloudflare-plain
 number: 12
 title: One follower is cut off from the leader only (Cloudflare 2020, plain Raft)
 lesson: |
-  In November 2020 a switch at Cloudflare failed in part: two etcd nodes could not reach each other, and a third reached both.
-  Raft's model covers a lost link, so the group stays safe, but plain Raft does not stabilize. The node that does not hear
-  the leader starts an election, in a higher term each time. The node in between adopts the term, the leader learns of it and
-  steps down although nothing is wrong with it, and writes stall until a new leader is elected. If the winner is again at one end of
-  the missing link, the cycle repeats; it ends only if the node in the middle happens to win. Compare with cloudflare-prevote:
-  the same cut, with PreVote and CheckQuorum.
+  In November 2020 a switch at Cloudflare partially failed. Two etcd nodes could not reach each other, but a third could reach both.
+  Raft's model covers a lost link, so the group stays safe, but plain Raft does not stabilize. The node that does not hear the leader
+  starts an election, in a higher term each time. The node in between adopts the term, the leader learns of it and steps down although
+  nothing is wrong with it, and writes stall until a new leader is elected. If the winner is again at one end of the missing link, the
+  cycle repeats; it ends only if the node in the middle happens to win. Compare this with cloudflare-prevote, which cuts the same link
+  but uses PreVote and CheckQuorum.
 model:
   cut: covered
 group:
@@ -19,10 +19,10 @@ workload: { clients: 3, keys: 4, think: 10ms, reads: 0.3, timeout: 500ms }
 
 steps:
   - when: { leader: agreed }
-    say: Three nodes have a leader, and three clients read and write.
+    say: Three nodes have elected a leader, and three clients read and write.
   - mark: start
   - pick: { L: leader, F: follower, M: others }
-    say: L leads. F will lose its link to L, and M will reach both.
+    say: L is the leader. F will lose its link to L, and M will reach both.
   - expect: { acknowledged: { since: start, atLeast: 50 } }
     say: On a healthy network, writes are acknowledged all the time.
   - mark: cut
@@ -32,7 +32,7 @@ steps:
     say: The link between L and F is cut. L and M are still a majority.
   - expect: { term: { since: cut, atLeast: 2 } }
     stop: term
-    ask: F hears no leader any more. What will it do, and what does that mean for L?
+    ask: F no longer hears from a leader. What will it do, and what does that mean for L?
     say: F starts an election, in a higher term each time. L hears of that term through M, and steps down.
     notes: |
       A higher term always wins. That is what keeps Raft safe, and here it costs a good leader.
@@ -50,7 +50,7 @@ steps:
     ask: The link is about to work again. What does it take to stabilize the group?
     say: The link works again.
   - expect: { leader: agreed }
-    say: One leader that all others hear is enough.
+    say: All it takes is one leader that every other node can hear.
   - expect: { acknowledged: { since: healing, atLeast: 50 } }
     say: Writes continue.
 

@@ -3,10 +3,11 @@ name: cloudflare-prevote
 number: 12
 title: One follower is cut off from the leader only (Cloudflare 2020, PreVote and CheckQuorum)
 lesson: |
-  The same cut as in cloudflare-plain, with PreVote and CheckQuorum. The node that does not hear the leader asks whether it could
-  win. The node in between hears the leader and does not listen, so no term is raised and the leader stays. CheckQuorum is the
-  other half: a leader that loses its majority steps down by itself, so that ignoring candidates cannot keep a dead leadership
-  alive. The node that was cut off is behind until the link is back; that is the price, and the clients do not notice.
+  This scenario cuts the same link as cloudflare-plain, but turns on PreVote and CheckQuorum. The node that does not hear the leader
+  asks whether it could win. The node in between still hears from the leader and ignores the request, so neither the term nor the leader
+  changes. CheckQuorum is the other half of the solution. It makes a leader step down when it loses its majority, so ignoring candidates
+  cannot keep a useless leader in place. The price is that the disconnected node lags behind until the link is restored, but clients do
+  not notice.
 model:
   cut: covered
 group:
@@ -17,9 +18,9 @@ workload: { clients: 3, keys: 4, think: 10ms, reads: 0.3, timeout: 500ms }
 
 steps:
   - when: { leader: agreed }
-    say: Three nodes have a leader, and three clients read and write.
+    say: Three nodes have elected a leader, and three clients read and write.
   - pick: { L: leader, F: follower, M: others }
-    say: L leads. F will lose its link to L, and M will reach both.
+    say: L is the leader. F will lose its link to L, and M will reach both.
   - wait: 1s
   - cut: { from: L, to: F }
     stop: cut

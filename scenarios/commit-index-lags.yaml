@@ -3,10 +3,10 @@ name: commit-index-lags
 number: 38
 title: A follower has an entry and does not know that it is committed
 lesson: |
-  An entry is committed when the leader knows that a majority holds it. Followers learn of it afterwards, with the next message, whatever
-  it is for. A follower that misses that message has everything and applies nothing: its state is behind, though its log is not. So
-  every heartbeat carries the leader's commit index (paper, figure 2), and a short disturbance costs a follower no more than a
-  heartbeat once it is over. Without that, the follower would stay behind until the next write.
+  An entry is committed when the leader knows that a majority holds it. Followers find out later, from the leader's next message. A
+  follower that misses that message has the entry but cannot apply it, so its state is behind even though its log is complete. So every
+  heartbeat carries the leader's commit index (paper, figure 2), and a follower catches up within one heartbeat after a short outage.
+  Without that, the follower would stay behind until the next write.
 model:
   delay: covered
   cut: covered
@@ -18,11 +18,11 @@ seed: 1
 
 steps:
   - when: { leader: agreed }
-    say: Three nodes have a leader, which sends a heartbeat every 100 ms.
+    say: Three nodes have elected a leader, which sends a heartbeat every 100 ms.
   - pick: { L: leader, F: follower }
-    say: L leads, F follows.
+    say: L is the leader, and F is a follower.
   - set: { key: choice, value: juice }
-    say: The group works.
+    say: The group is working normally.
   - when: { logs: equal }
     say: Every node knows that juice is committed.
   - link: { from: all, to: all, delay: 10ms }
@@ -33,7 +33,7 @@ steps:
   - when: { copies: { entry: start+1, exactly: 3 } }
     say: Every node has the entry, and no node knows that it is committed.
   - cut: { from: L, to: F, oneWay: true }
-    say: At this very moment F stops hearing L.
+    say: At that moment, F stops hearing L.
   - when: { commit: { of: L, since: start, atLeast: 1 } }
     say: L knows that the entry is committed, and answers the client.
   - wait: 500ms

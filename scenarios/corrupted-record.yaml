@@ -3,12 +3,12 @@ name: corrupted-record
 number: 31
 title: A log record is corrupt, and the node does not start
 lesson: |
-  Bits rot. A node that starts reads its log from the disk, and a checksum shows that a record is corrupt. What should it do?
-  A record that is torn at the very end was never acknowledged and may be cut. One in the middle may have been acknowledged, and others
-  count on it: a node that cuts its log there forgets a promise, and the group may elect a leader without an entry that is committed
-  (Protocol-aware recovery; Alagappan and others, 2018). So the node does not start, and says why. For the group it is a node that is
-  down, which Raft is made for. It comes back when the disk is repaired, or with an empty disk as a new member that gets everything
-  from the leader.
+  Data on a disk can decay. A node reads its log at startup, and a checksum shows that a record is corrupt. What should it do? A torn
+  record at the very end was never acknowledged, so it can be discarded. A record in the middle may have been acknowledged, and other
+  nodes rely on it. If the node truncated its log there, it would break a promise, and the group could elect a leader that lacks a
+  committed entry (Protocol-aware recovery; Alagappan and others, 2018). So the node refuses to start and reports why. To the rest of
+  the group it is simply down, which Raft is designed to handle. It comes back when the disk is repaired, or with an empty disk as a new
+  member that gets everything from the leader.
 model:
   corruption: covered
   diskLoss: covered
@@ -19,14 +19,14 @@ workload: { clients: 3, keys: 4, think: 10ms, reads: 0.3 }
 
 steps:
   - when: { leader: agreed }
-    say: Three nodes have a leader.
+    say: Three nodes have elected a leader.
   - mark: usual
   - expect: { acknowledged: { since: usual, atLeast: 50 } }
-    say: The group works.
+    say: The group is working normally.
   - pick: { L: leader, F: follower, G: follower }
-    say: The leader is called L, the others F and G.
+    say: The leader is called L, and the others are F and G.
   - disk: { node: F, corrupt: true }
-    say: A record of the log of F is corrupt from now on. F has its log in memory and does not notice.
+    say: A record in F's log becomes corrupt. F has its log in memory and does not notice.
   - wait: 500ms
   - expect: { process: { of: F, is: running } }
     say: F keeps running.
@@ -36,7 +36,7 @@ steps:
     say: It is down, and reports why.
   - mark: down
   - expect: { acknowledged: { since: down, atLeast: 50 } }
-    say: The two others are a majority and continue.
+    say: The other two are a majority and continue.
   - wipe: F
     as: N
     say: The damaged disk is replaced by an empty one. The node has a new identity now, N, since it has forgotten what F had promised.

@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: deaf-follower
 number: 16
-title: A follower can send and hears nothing
+title: A follower can send but cannot receive
 lesson: |
-  One direction of a follower's links fails: it sends, and receives nothing. It hears no leader, so it starts an election, and it
-  never hears of the votes that it may get. In plain Raft every node hears of its term, which grows with each try, so it deposes leaders
-  for as long as the fault lasts, although it can never win. With PreVote (dissertation, section 9.6) it only
-  asks, and nothing happens, since it hears no answer.
+  A follower's links fail in one direction, so it can send messages but not receive them. Because it does not hear from the leader, it
+  starts an election, but no votes ever reach it. In plain Raft its term grows with each attempt and spreads to every node, so it
+  deposes leaders for as long as the fault lasts, although it can never win. With PreVote (dissertation, section 9.6) it asks for
+  support first, and because it never gets an answer, it disrupts nothing.
 model:
   cut: covered
 group:
@@ -17,7 +17,7 @@ workload: { clients: 2, keys: 4, think: 20ms, reads: 0.3, timeout: 500ms }
 
 steps:
   - when: { leader: agreed }
-    say: Five nodes have a leader.
+    say: Five nodes have elected a leader.
   - pick: { F: follower, rest: others }
     say: F is the one that goes deaf.
   - mark: start

@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: deaf-leader
 number: 15
-title: A leader can send and hears nothing
+title: A leader can send but cannot receive
 lesson: |
-  One direction of the leader's links fails: it sends, and nothing comes back. Its followers hear heartbeats and have no reason to start an
-  election, and the leader, which gets no acknowledgement, commits nothing. Plain Raft stays stuck forever, because the leader looks
-  healthy. With CheckQuorum (dissertation, section 6.2) a leader that has not heard from a majority for an election timeout steps down, and
-  the others elect one that hears.
+  The leader's links fail in one direction, so its messages go out but no replies come back. Its followers hear heartbeats and have no
+  reason to start an election, and the leader, which gets no acknowledgement, commits nothing. Plain Raft stays stuck forever, because
+  the leader looks healthy. With CheckQuorum (dissertation, section 6.2) a leader that has not heard from a majority for an election
+  timeout steps down, and the others elect a leader that can hear them.
 model:
   cut: covered
 group:
@@ -17,10 +17,10 @@ workload: { clients: 3, keys: 4, think: 10ms, reads: 0.3, timeout: 500ms }
 
 steps:
   - when: { leader: agreed }
-    say: Five nodes have a leader.
+    say: Five nodes have elected a leader.
   - wait: 300ms
   - pick: { L: leader, rest: others }
-    say: L leads.
+    say: L is the leader.
   - cut: { from: rest, to: L, oneWay: true }
     say: From now on L hears nothing. Every node hears L.
   - wait: 200ms

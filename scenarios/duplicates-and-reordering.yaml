@@ -3,10 +3,10 @@ name: duplicates-and-reordering
 number: 26
 title: Messages are duplicated and overtake each other
 lesson: |
-  Raft requires only that the network does not invent messages. Its requests may come twice or late, because answering them
-  twice changes nothing: an append that carries entries the follower has already is acknowledged again, and a follower removes
-  entries only where they conflict with the leader's, never because an old message did not know of them yet (paper, section 5.3
-  and figure 2, AppendEntries 3). A follower that truncates on every append loses acknowledged entries here.
+  Raft requires only that the network does not invent messages. Requests can arrive late or twice, because handling them again changes
+  nothing. A follower that already has the entries simply acknowledges them again. It removes entries only if they conflict with the
+  leader's, never because an old message does not include them (paper, section 5.3 and figure 2, AppendEntries 3). A follower that
+  truncates on every append loses acknowledged entries here.
 model:
   duplication: covered
   reordering: covered
@@ -18,16 +18,16 @@ workload: { clients: 4, keys: 4, think: 5ms, reads: 0.2, timeout: 1s }
 
 steps:
   - when: { leader: agreed }
-    say: Five nodes have a leader, and four clients read and write.
+    say: Five nodes have elected a leader, and four clients read and write.
   - mark: start
   - link: { from: all, to: all, duplicate: 0.3, reorder: 0.3, drop: 0.02 }
-    say: From now on a third of all messages is duplicated, a third is held back for up to 50 ms, and some are lost.
+    say: From now on a third of all messages are duplicated, a third are held back for up to 50 ms, and some are lost.
   - expect: { acknowledged: { since: start, atLeast: 200 } }
     within: 30s
     say: Writes continue.
   - stepDown: leader
     as: L
-    say: The leader steps down, so that messages of the old term meet the new one.
+    say: The leader steps down, so messages from the old term arrive during the new one.
   - when: { leader: any }
     say: There is a leader again, perhaps the same one, in a higher term.
   - mark: second

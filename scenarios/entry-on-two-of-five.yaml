@@ -47,7 +47,7 @@ steps:
     say: "First ending: tea is committed and applied everywhere, although its client never got an answer."
   - partition: [[n1, n2], [n3, n4, n5]]
   - set: { key: choice, value: milk, via: n2, timeout: 1s, outcome: unknown }
-    say: Once more. n2 is cut off from n3, n4 and n5, and sends milk to n1 only.
+    say: This time, n2 is cut off from n3, n4 and n5, and sends milk to n1 only.
   - expect: { copies: { entry: "4", term: 2, exactly: 2 } }
   - crash: n2
   - heal: network

@@ -4,10 +4,10 @@ number: 6
 title: Six followers whose logs differ from the leader's in every way (figure 7 of the paper)
 lesson: |
   After many crashes logs may differ: a follower may lack entries, may have ones that no other node has, or both, over several terms.
-  Figure 7 of the paper shows six such followers. A leader does not care how it came about. It finds for each follower the last
-  entry on which both agree, going back where the follower refuses, and from there on the follower's log becomes its own (paper,
-  section 5.3). Nothing that is committed can be lost by it: entry 9 is on a majority, and every node that can be elected holds it.
-  Not every node votes for the node at the top, but five of seven have logs that are no more up to date than its own.
+  Figure 7 of the paper shows six such followers. The leader does not need to know how the differences arose. For each follower, it
+  steps back through the log until it finds the last entry they agree on, then replaces everything after that with its own entries
+  (paper, section 5.3). This cannot lose a committed entry, because entry 9 is on a majority and every node that can be elected holds
+  it. Not every node votes for the node at the top, but five of seven have logs that are no more up to date than its own.
 worlds: [simulated]
 group:
   nodes: 7
@@ -33,7 +33,7 @@ steps:
       Compare by index and term: two entries are the same only if both are equal.
   - campaign: { node: f, forced: true }
     stop: longest
-    ask: The log of n7 is longer than most. Can n7 win an election?
+    ask: n7's log is longer than most. Can n7 win an election?
     say: n7 starts an election in term 8.
   - wait: 50ms
   - expect: { leader: none }
@@ -62,7 +62,7 @@ expect:
   - leader: agreed
   - logs: equal
   - value: { key: entry10, is: term 6, of: all }
-    say: Entry 10 of n1 is on all nodes. Before, only n4 and n5 had it, too.
+    say: Entry 10 of n1 is on all nodes. Previously, n4 and n5 were the only followers that had it.
   - value: { key: entry11, absent: true, of: all }
     say: The later entries of n4 and n5 are gone. They were not on a majority.
   - value: { key: entry5, is: term 4, of: all }

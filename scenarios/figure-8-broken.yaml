@@ -3,11 +3,11 @@ name: figure-8-broken
 number: 7
 title: A committed entry is overwritten, because the rule of figure 8 is broken
 lesson: |
-  The same as figure-8, with nodes that treat an entry as committed as soon as a majority holds it, whatever its term. It seems
-  harmless: how could an entry on a majority be lost? n5 shows how. Its last entry is from a later term than those of the others, so it
-  may be elected by two nodes of which one holds the entry, and it then makes the logs of the others equal to its own. The entry was
-  committed and applied, and is overwritten. Leader Completeness, from which everything else in Raft follows, does not hold any more
-  (paper, sections 5.4.2 and 5.4.3).
+  This scenario repeats figure-8 with nodes that treat an entry as committed as soon as a majority holds it, whatever its term. It seems
+  harmless: how could an entry on a majority be lost? n5 shows how. Its last entry is from a later term than those of the others, so two
+  nodes can elect it even though one of them holds the entry. It then makes the other logs match its own, overwriting an entry that was
+  already committed and applied. Leader Completeness, from which everything else in Raft follows, does not hold any more (paper,
+  sections 5.4.2 and 5.4.3).
 model:
   partition: covered
   crash: covered
@@ -23,7 +23,7 @@ steps:
   # Timeouts are so long that no node stands for election by itself.
   - campaign: { node: n1, forced: true }
   - when: { leader: agreed }
-    say: Five nodes have elected n1. They have a bug. A leader counts copies of entries of any term.
+    say: Five nodes have elected n1. They have a bug that makes a leader count copies of entries from any term.
   - set: { key: choice, value: juice }
   - when: { logs: equal }
     say: A client has written juice. All five logs are equal, and all entries are committed.
@@ -39,7 +39,7 @@ steps:
   - campaign: { node: n5, forced: true }
     say: (b) n1 crashes, and n5 starts an election in term 2.
   - when: { leader: n5 }
-    say: n5 leads term 2. It has appended an entry of its own, at the same index at which n1 has tea.
+    say: n5 leads term 2. It has appended an entry of its own, at the index where n1 has tea.
   - isolate: n5
     add: false
   - wait: 10ms
@@ -82,8 +82,8 @@ steps:
     say: n5 leads term 4, and does not hold tea.
   - expect: { safety: { violated: leaderCompleteness } }
     stop: promise
-    ask: n5 leads, and lacks an entry that was treated as committed. Which promise of Raft is broken?
-    say: A leader without a committed entry breaks a promise of Raft.
+    ask: n5 leads, and lacks an entry that was treated as committed. Which of Raft's guarantees is broken?
+    say: A leader that lacks a committed entry breaks one of Raft's guarantees.
   - expect: { safety: { violated: committedOnQuorum } }
     say: n5 replaces tea on n3, and commits its own entry there.
   - restart: [n1, n2]

@@ -3,10 +3,10 @@ name: figure-8-unreliable
 number: 8
 title: Leaders crash again and again while messages are lost, duplicated and delayed (figure 8, unreliable)
 lesson: |
-  Figure 8 of the paper needs leaders that crash after they have replicated their entries to some nodes, and others that are elected
-  meanwhile. Here that happens many times over: messages are lost, duplicated, or held back for longer than a short election
-  timeout, so that acknowledgements and votes of one term arrive in the next, and each leader crashes before much is
-  committed. Whatever is committed has to stay, and when the network is healed all logs have to become equal.
+  Figure 8 of the paper shows leaders that crash after replicating their entries to only some nodes, while other leaders are elected in
+  between. Here that happens many times over: messages are lost, duplicated, or held back for longer than a short election timeout, so
+  that acknowledgements and votes of one term arrive in the next, and each leader crashes before much is committed. Every committed
+  entry must survive, and all logs must converge once the network heals.
 model:
   loss: covered
   duplication: covered
@@ -21,7 +21,7 @@ workload: { clients: 5, keys: 4, think: 5ms, reads: 0.2, via: any, timeout: 300m
 
 steps:
   - when: { leader: any }
-    say: Five nodes have a leader, and five clients send requests to any node.
+    say: Five nodes have elected a leader, and five clients send requests to any node.
   - mark: start
   - link: { from: all, to: all, drop: 0.1, duplicate: 0.1, reorder: 0.4, jitter: 10ms }
     say: One message in ten is lost, and four in ten are held back for up to 50 ms, nearly an election timeout.

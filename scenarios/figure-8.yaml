@@ -4,11 +4,11 @@ number: 7
 title: An entry of an earlier term is on a majority and is not committed (figure 8 of the paper)
 lesson: |
   A leader may not treat an entry of an earlier term as committed just because a majority holds it: figure 8 of the paper shows how such
-  an entry can still be overwritten. n1 appends tea and reaches n2 only. n5 is elected without them, appends an entry at the
-  same index, and crashes. n1 comes back, is elected again, and copies tea to a third node. Now tea is on a majority, but n5, if it
-  is elected, will replace it, and it can be elected, because its last entry is from a later term. So a leader commits by counting only
-  entries of its own term, and with one of those all before it (paper, section 5.4.2). Here n1 waits, and no client was told that tea
-  is written. figure-8-broken is the same without this rule. The paper calls the nodes S1 to S5.
+  an entry can still be overwritten. n1 appends tea and reaches n2 only. n5 is elected without them, appends an entry at the same index,
+  and crashes. n1 comes back, is elected again, and copies tea to a third node. Now tea is on a majority, but n5, if it is elected, will
+  replace it, and it can be elected, because its last entry is from a later term. So a leader counts copies only for entries from its
+  own term, and committing one of those also commits everything before it (paper, section 5.4.2). Here n1 waits, and no client is told
+  that tea was written. figure-8-broken shows what happens without this rule. The paper calls the nodes S1 to S5.
 model:
   partition: covered
   crash: covered
@@ -49,7 +49,7 @@ steps:
       Yes. The logs of n3, n4 and n5 are equal, and three votes of five are enough.
       Raft promises nothing for tea, because tea was not on a majority.
   - when: { leader: n5 }
-    say: n5 leads term 2. It has appended an entry of its own, at the same index at which n1 has tea.
+    say: n5 leads term 2. It has appended an entry of its own, at the index where n1 has tea.
   - isolate: n5
     add: false
   - wait: 10ms
@@ -73,7 +73,7 @@ steps:
     within: 0s
     stop: c
     ask: Tea is on n1, n2 and n3, and n1 knows it. Is tea committed?
-    say: (c) No. Tea is from term 1, and n1 leads term 3. A leader counts copies only of entries of its own term.
+    say: (c) No. Tea is from term 1, and n1 leads term 3. A leader counts copies only for entries from its own term.
     notes: |
       This is the point of the figure. Most people say yes, because three of five nodes hold tea.
       Ask what would happen if n1 told the client that tea is written, and crashed. The next stop shows it.
@@ -105,7 +105,7 @@ steps:
   - campaign: { node: n1, forced: true }
   - campaign: { node: n1, forced: true }
     stop: e
-    ask: n1 and n2 run again, and still have tea. Can n1 win once more, and bring tea back?
+    ask: n1 and n2 are running again, and still have tea. Can n1 win once more, and bring tea back?
     say: (e) No. The last entry of n1 is from term 3, and those of n3, n4 and n5 are from term 4. Only n2 will vote for n1.
     notes: |
       In the paper, part (e) shows n1 with an entry of its own term on a majority. Here n5 has one, and the rule is the same.
@@ -120,7 +120,7 @@ steps:
 
 expect:
   - value: { key: choice, is: juice, of: all }
-    say: No client was ever told that tea was written, so no client is deceived.
+    say: No client was ever told that tea was written, so no promise was broken.
   - leader: agreed
   - logs: equal
   - writes: kept

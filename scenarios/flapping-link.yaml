@@ -1,13 +1,13 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: flapping-link
 number: 11
-title: The link of a follower goes up and down
+title: A follower's link goes up and down
 lesson: |
-  A follower whose link is down hears no leader and starts an election, in a term that no other node knows. When the link is up
-  again it refuses the leader's messages, because its own term is higher; the leader learns of the term and steps down, although
-  it has a majority and works. So in plain Raft every flap of one link costs the whole group an election. A node that first asks
-  whether it could win (PreVote, dissertation, section 9.6) raises no term while its link is down, and comes back as the follower that
-  it was.
+  A follower whose link is down stops hearing from the leader and starts an election in a term that no other node has seen. When the
+  link is up again it refuses the leader's messages, because its own term is higher. The leader sees that term and steps down, even
+  though it is healthy and has a majority. So in plain Raft every flap of one link costs the whole group an election. A node that first
+  asks whether it could win (PreVote, dissertation, section 9.6) does not raise its term while its link is down, so it simply returns as
+  a follower.
 model:
   partition: covered
 group:
@@ -18,7 +18,7 @@ workload: { clients: 2, keys: 4, think: 20ms, reads: 0.3, timeout: 500ms }
 
 steps:
   - when: { leader: agreed }
-    say: Five nodes have a leader.
+    say: Five nodes have elected a leader.
   - pick: { F: follower }
     say: F is the one whose link is bad.
   - mark: plain

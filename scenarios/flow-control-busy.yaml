@@ -1,13 +1,13 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: flow-control-busy
 number: 43
-title: A leader that cannot commit says that it is busy, instead of taking more and more
+title: A leader that cannot commit reports that it is busy instead of accepting more writes
 lesson: |
   A leader must keep uncommitted commands in memory, and their clients wait. If nothing is committed for a while, a leader that keeps
-  accepting commands only makes things worse: memory fills up, and the clients give up long before the answer comes. So the leader limits
-  uncommitted data (maxUncommittedBytes) and beyond that limit answers that it is busy: the command was not appended and may be sent again
-  later. One command always fits, however large, or a limit that is too small would stop the group for good. Reads that need no log entry
-  are answered as usual (dissertation, section 6.4).
+  accepting commands only makes things worse: memory fills up, and the clients give up long before the answer comes. So the leader
+  limits uncommitted data (maxUncommittedBytes) and answers that it is busy once the limit is reached. This means that the command was
+  not appended and may be sent again later. A single command always fits, however large it is, because otherwise a limit that is too
+  small would stop the group for good. Reads that need no log entry are answered as usual (dissertation, section 6.4).
 model:
   slowDisk: covered
 group:
@@ -17,15 +17,15 @@ seed: 1
 
 steps:
   - when: { leader: agreed }
-    say: Three nodes have a leader that may hold 100 bytes uncommitted.
+    say: Three nodes have a leader that may hold up to 100 bytes of uncommitted data.
   - pick: { L: leader, F: follower, G: follower }
-    say: L leads, F and G follow.
+    say: L is the leader, and F and G are followers.
   - set: { key: choice, value: juice }
-    say: The group works.
+    say: The group is working normally.
   - disk: { node: F, stall: true }
-    say: The disk of F stalls.
+    say: F's disk stalls.
   - disk: { node: G, stall: true }
-    say: The disk of G stalls too. Both followers still answer the leader but cannot store anything, and L alone is not a majority.
+    say: G's disk stalls too. Both followers still answer the leader but cannot store anything, and L alone is not a majority.
   - set:
       key: first
       value: A text of a good eighty characters, which takes most of the hundred bytes that are allowed.
@@ -43,7 +43,7 @@ steps:
   - get: { key: choice, via: L, value: juice }
     say: A read is answered. It needs no log entry, only a majority that hears the leader.
   - disk: { node: F }
-    say: The disk of F recovers.
+    say: F's disk recovers.
   - expect: { value: { key: first, is: "A text of a good eighty characters, which takes most of the hundred bytes that are allowed." } }
     say: L and F are a majority, and the first write is committed.
   - set:
@@ -51,7 +51,7 @@ steps:
       value: Another text of a good eighty characters, for which there is no room beside the first one.
     say: The client sends the second write again, and now there is room for it.
   - disk: { node: G }
-    say: The disk of G recovers, too.
+    say: G's disk recovers, too.
 
 expect:
   - leader: agreed

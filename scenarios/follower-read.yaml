@@ -3,11 +3,11 @@ name: follower-read
 number: 44
 title: A follower is asked to read, with and without a leader to ask
 lesson: |
-  A follower's state may be behind, slightly or, if it is cut off, by any amount. It can still answer linearizable reads: it
-  asks the leader for the index up to which a read has to see, the leader makes sure that it still leads, and the follower waits
-  until it has applied that index and answers from its own state (dissertation, section 6.4). That spares the leader the work of
-  the answer, though not the round of messages. Without a leader it gives no answer. A client that tolerates an old state asks for a
-  stale read and gets one at once from any node.
+  A follower's state may be slightly behind, or far behind if it is cut off. It can still answer linearizable reads. It asks the leader
+  which index the read must include, the leader makes sure that it still leads, and the follower waits until it has applied that index
+  and answers from its own state (dissertation, section 6.4). That spares the leader the work of answering, though not the round of
+  messages. Without a leader, the follower cannot answer. A client that can tolerate old data can ask any node for a stale read and get
+  an immediate answer.
 model:
   partition: covered
   delay: covered
@@ -17,9 +17,9 @@ seed: 1
 
 steps:
   - when: { leader: agreed }
-    say: Three nodes have a leader.
+    say: Three nodes have elected a leader.
   - pick: { L: leader, F: follower }
-    say: L leads, F follows.
+    say: L is the leader, and F is a follower.
   - set: { key: choice, value: juice }
     say: The key 'choice' holds juice.
   - get: { key: choice, via: F, value: juice }

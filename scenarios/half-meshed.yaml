@@ -3,11 +3,11 @@ name: half-meshed
 number: 13
 title: Two nodes see only one other node each, and not the leader
 lesson: |
-  n1, n2 and n3 see each other; n4 sees only n2, and n5 sees only n3. If n3 leads, four of five nodes are connected with it, and there is no
-  reason why anything should fail. But n4 hears no leader and starts an election again and again. It cannot win, because it reaches one
-  node. In plain Raft its term reaches n2, and through n2 the leader, which steps down, so that no leader lasts. With PreVote n4 asks n2,
-  has two of five, and disturbs no other node. Links that are missing in such ways are more frequent than clean partitions, and they are the
-  reason for PreVote.
+  n1, n2 and n3 see each other; n4 sees only n2, and n5 sees only n3. If n3 leads, four of five nodes are connected with it, and there
+  is no reason why anything should fail. But n4 cannot hear the leader, so it keeps starting elections. It cannot win, because it
+  reaches only one other node. In plain Raft its term reaches n2, and through n2 the leader, which steps down, so that no leader lasts.
+  With PreVote, n4 asks n2 first, cannot get more than two of the five votes, and disrupts nothing. Partial failures like this are more
+  common than clean partitions, and they are the reason PreVote exists.
 model:
   cut: covered
 group:
@@ -20,7 +20,7 @@ steps:
   - campaign: { node: n3, forced: true }
     say: n3 will lead.
   - when: { leader: agreed }
-    say: Five nodes have a leader.
+    say: Five nodes have elected a leader.
   - mark: start
   - cut: { from: n4, to: [n1, n3, n5] }
     say: n4 sees only n2.
@@ -49,7 +49,7 @@ steps:
     say: It has been the leader the whole time.
   - expect: { term: { since: calm, exactly: 0 } }
     within: 0s
-    say: No term has changed, not even that of n4.
+    say: No term has changed, not even n4's.
   - expect: { acknowledged: { since: calm, atLeast: 50 } }
     within: 0s
     say: Writes continue.

@@ -3,11 +3,12 @@ name: isolated-leader-read
 number: 4
 title: An isolated leader is asked to read
 lesson: |
-  A node that believes it leads may be wrong, and then its state is old. If it answers from its own state without asking another node,
-  it returns a value that was overwritten before the read began: the read is stale. With ReadIndex (dissertation, section 6.4)
-  it first has a majority confirm that it still leads; cut off, it gets no confirmation and gives no answer, which is right.
-  CheckQuorum is off here, so that the old leader still believes that it leads; with it the leader would have stepped down. The third way, a
-  lease that lets a leader answer at once as long as clocks can be trusted, is in scenario 5.
+  A node that believes it is the leader may be wrong, in which case its state is out of date. If it answers from its own state without
+  asking another node, it returns a value that was overwritten before the read began. This is called a stale read. With ReadIndex
+  (dissertation, section 6.4) it first asks a majority to confirm that it is still the leader. If it is cut off, it gets no confirmation
+  and correctly gives no answer. CheckQuorum is off here, so that the old leader still believes that it leads. Otherwise it would have
+  stepped down. Scenario 5 shows a third approach, in which a lease lets the leader answer immediately as long as the clocks can be
+  trusted.
 model:
   partition: covered
 group:
@@ -17,14 +18,14 @@ seed: 1
 
 steps:
   - when: { leader: agreed }
-    say: Five nodes have a leader.
+    say: Five nodes have elected a leader.
   - set: { key: choice, value: juice }
     say: The key 'choice' holds juice, and every node will soon have it.
   - isolate: leader
     as: L
     stop: cut
     ask: The leader is about to be cut off from all others. Will it know that it no longer leads?
-    say: No message tells it. L is cut off from all others.
+    say: Nothing tells it so. L is cut off from all others.
     notes: |
       CheckQuorum is off here. With it the leader would step down after an election timeout.
   - expect: { leader: { not: L } }
@@ -37,7 +38,7 @@ steps:
   - get: { key: choice, via: L, consistency: stale, stale: true }
     stop: stale
     ask: A client reads from L, and L asks no other node. What will the client get?
-    say: L answers juice, which is not true any more. That is a stale read.
+    say: L answers juice, which is now out of date. That is a stale read.
   - get: { key: choice, via: L, timeout: 2s, unanswered: true }
     stop: safe
     ask: Now the client asks for a linearizable read. What can L do?

@@ -4,9 +4,10 @@ number: 21
 title: Two of five voters are replaced while the network is split
 lesson: |
   When several voters change at once, a majority of the old ones and a majority of the new ones need not share a node. So the group goes
-  through a joint membership, in which a decision needs both (paper, section 6). Here the leader has the new majority on its side and not
-  the old one: without the joint membership it could continue alone, while the old majority elects a leader of its own, and both would
-  commit. With it the smaller side decides nothing, and its membership is rolled back with its entry when the network is healed.
+  through a joint membership, in which a decision needs both (paper, section 6). Here the leader has the new majority on its side but
+  not the old one. Without the joint membership it could continue alone, while the old majority elects a leader of its own, and both
+  would commit. With joint membership, the smaller side cannot decide anything, and its membership entry is rolled back when the network
+  heals.
 model:
   crash: covered
   partition: covered
@@ -17,9 +18,9 @@ workload: { clients: 3, keys: 4, think: 10ms, reads: 0.3, timeout: 500ms }
 
 steps:
   - when: { leader: agreed }
-    say: Five nodes have a leader.
+    say: Five nodes have elected a leader.
   - pick: { L: leader, B: follower, C: follower, D: follower, E: follower }
-    say: L leads. D and E are to be replaced.
+    say: L is the leader. D and E are to be replaced.
   - addNode: N
     say: A new node starts.
   - addNode: M
@@ -48,9 +49,9 @@ steps:
   - set: { key: choice, value: milk }
     say: They keep committing.
   - expect: { commit: { of: [L, N, M], since: split, atMost: 3 } }
-    say: L's side has committed nothing but perhaps what was in flight, because it has one old voter of five.
+    say: L's side has committed at most what was already in flight, because it has only one of the five old voters.
   - heal: network
-    say: The network is healed. L's entries are replaced, and the membership that one of them brought is rolled back.
+    say: The network is healed. L's entries are replaced, which rolls back the membership change.
   - when: { leader: agreed }
     say: All seven follow the new leader.
   - expect: { voters: [L, B, C, D, E] }

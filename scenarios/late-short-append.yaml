@@ -3,10 +3,10 @@ name: late-short-append
 number: 48
 title: A late AppendEntries ends before the follower's log does
 lesson: |
-  A follower truncates only at a conflict: the leader sends an entry for an index at which the follower holds an entry of another term.
-  Then the follower removes its own entry and all later ones (paper, section 5.3). A message that merely ends before the follower's log
-  does is not a conflict. It may be an old message that others have overtaken, and the leader may have committed the later entries because
-  this follower acknowledged them. This run shows both cases.
+  A follower truncates its log only when there is a conflict, which means that it holds an entry with the same index as the leader's but
+  a different term. Then the follower removes its own entry and all later ones (paper, section 5.3). A message that merely ends before
+  the follower's log does is not a conflict. It may be an old message that others have overtaken, and the leader may have committed the
+  later entries because this follower acknowledged them. This run shows both cases.
 model:
   partition: covered
   delay: covered
@@ -28,7 +28,7 @@ steps:
   - when: { commit: { atLeast: 1 } }
   - when: { logs: equal }
   - when: { leader: agreed }
-    say: n1 leads term 1. Watch the log of n2.
+    say: n1 leads term 1. Watch n2's log.
   - partition: [[n1, n2], [n3]]
     say: n3 is cut off from n1 and n2, so every commit depends on n2.
   - link: { from: n1, to: n2, oneWay: true, delay: 1s, reorder: 1 }
@@ -42,7 +42,7 @@ steps:
     say: n1 and n2 hold tea and milk, and both are committed. The first message is still in flight.
   - wait: 3s
     stop: late
-    ask: The late message is about to arrive. It ends with entry 2, and the log of n2 ends with entry 3. Should n2 truncate?
+    ask: The late message is about to arrive. It ends with entry 2, and n2's log ends with entry 3. Should n2 truncate?
     say: No. Entry 2 has the same term in the message and in the log, so nothing conflicts.
   - expect: { safety: holds }
   - expect: { copies: { entry: "3", term: 1, exactly: 2 } }

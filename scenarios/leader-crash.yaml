@@ -3,10 +3,10 @@ name: leader-crash
 number: 1
 title: The leader of five nodes crashes
 lesson: |
-  A crash is what Raft is made for. The followers notice it only by silence: after an election timeout without a heartbeat one
-  of them starts an election in a new term and wins with the votes of a majority. An entry that was committed is on a majority,
-  and the winner needs votes from a majority, so at least one voter holds it and refuses a candidate that lacks it (paper,
-  section 5.4.1). Clients see a pause of about one election timeout and lose nothing that was acknowledged.
+  Raft is designed to survive crashes. The followers notice a crash only because the leader goes silent. After an election timeout
+  without a heartbeat, one of them starts an election in a new term and wins with the votes of a majority. An entry that was committed
+  is on a majority, and the winner needs votes from a majority, so at least one voter holds it and refuses a candidate that lacks it
+  (paper, section 5.4.1). Clients see a pause of about one election timeout and lose nothing that was acknowledged.
 model:
   crash: covered
 group:
@@ -23,7 +23,7 @@ steps:
     as: L
     stop: crash
     ask: The leader is about to crash. How will the followers notice?
-    say: The leader's process crashes. No message tells the followers.
+    say: The leader's process crashes. The followers are not notified.
     notes: |
       They notice only that it is silent. There is no other sign of a crash in Raft.
       Point at the arcs around the nodes: each is the time that a follower still waits.

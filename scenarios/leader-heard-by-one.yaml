@@ -3,11 +3,12 @@ name: leader-heard-by-one
 number: 14
 title: A leader without a majority is heard by the only node that could replace it
 lesson: |
-  The network breaks so that every node sees B and no other node. B could lead: it reaches all. But the leader L is heard by B, and a node
-  that hears a leader does not start an election and does not listen to candidates (PreVote and leader stickiness; dissertation, sections
-  4.2.3 and 9.6). L reaches one node of five and commits nothing, and its heartbeats silence the only node that could. Safety is not at
-  risk, but the group is stuck for as long as the network stays that way. The other half of the cure is CheckQuorum (section 6.2): a leader
-  that does not hear from a majority steps down by itself. So these options belong together.
+  The network breaks so that every node sees B and no other node. B could lead, because it reaches every node. But B still hears from
+  the leader, L, and a node that hears from a leader neither starts an election nor listens to candidates (PreVote and leader
+  stickiness; dissertation, sections 4.2.3 and 9.6). L reaches only B, so it cannot commit anything, yet its heartbeats hold back the
+  only node that could. Safety is not at risk, but the group is stuck for as long as the network stays that way. The other half of the
+  solution is CheckQuorum (section 6.2), which makes a leader step down if it does not hear from a majority. So these options belong
+  together.
 model:
   cut: covered
 group:
@@ -18,16 +19,16 @@ workload: { clients: 3, keys: 4, think: 10ms, reads: 0.3, timeout: 500ms }
 
 steps:
   - when: { leader: agreed }
-    say: Five nodes have a leader.
+    say: Five nodes have elected a leader.
   - wait: 300ms
   - pick: { L: leader, B: follower, C: follower, D: follower, E: follower }
-    say: L leads.
+    say: L is the leader.
   - cut: { from: [L, C, D, E], to: [C, D, E] }
-    say: Only the links of B are left.
+    say: Only B's links are left.
   - wait: 200ms
   - mark: stuck
   - wait: 3s
-    say: C, D and E ask B whether they could win. B hears L and does not listen.
+    say: C, D and E ask B whether they could win. B still hears from L, so it ignores them.
   - expect: { leader: L }
     within: 0s
     say: L is still the leader.

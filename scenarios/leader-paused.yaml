@@ -3,11 +3,11 @@ name: leader-paused
 number: 33
 title: A leader is frozen, replaced, and continues as if nothing had happened
 lesson: |
-  A process may stall at any moment for any length of time: a garbage collection, a suspended machine. It continues without knowing that
-  time has passed. A leader that does so believes that it leads, and finds answers in its inbox that are long out of date. Its
-  messages are refused, because their term is over (paper, section 5.1). What could go wrong is a read that it answers by its lease: the
-  lease must count from the moment at which the confirmed message was sent, not from that at which the answer was read, or it would be as
-  good as new after any pause (dissertation, section 6.4.1).
+  A process may stall at any moment for any length of time, for example during garbage collection or while its machine is suspended. It
+  then resumes without knowing that time has passed. A leader that resumes still believes that it is the leader, and finds answers in
+  its inbox that are long out of date. Its messages are refused, because their term is over (paper, section 5.1). The danger lies in
+  reads that it answers from its lease. The lease must start when the leader sent its message, not when it read the reply, or any pause
+  would renew the lease (dissertation, section 6.4.1).
 model:
   pause: covered
   delay: covered
@@ -19,11 +19,11 @@ seed: 1
 
 steps:
   - when: { leader: agreed }
-    say: Three nodes have a leader.
+    say: Three nodes have elected a leader.
   - set: { key: choice, value: juice }
     say: The key 'choice' holds juice.
   - pick: { L: leader, rest: others }
-    say: L leads.
+    say: L is the leader.
   - link: { from: rest, to: L, delay: 100ms, oneWay: true }
     say: Messages take 100 ms to reach L, so some answers are always in flight.
   - wait: 500ms
@@ -42,7 +42,7 @@ steps:
   - resume: L
     say: L continues. It reads the answers to what it sent long ago, and believes that it leads.
   - get: { key: choice, via: L, consistency: lease, timeout: 1s, unanswered: true }
-    say: Its lease is over by its own clock, which kept running. It asks the others first, and cannot reach them.
+    say: Its clock kept running, so it knows that its lease has expired. It tries to ask the others, but cannot reach them.
   - heal: network
     say: The network is healed. The first answer to L carries the higher term.
   - when: { leader: agreed }

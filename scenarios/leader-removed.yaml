@@ -3,10 +3,10 @@ name: leader-removed
 number: 22
 title: The leader of five nodes is removed from the group
 lesson: |
-  A leader can be removed like any other node, and does it itself: it appends the membership without it, and keeps leading until that is
-  committed, by a quorum in which it does not count itself (dissertation, section 4.2.2). Then it steps down, and one of the others is
-  elected after an election timeout. A transfer beforehand would have saved even that. Nothing that was acknowledged is lost, because
-  every quorum of the four shares a node with every quorum of the five.
+  A leader can be removed like any other node, and it carries out the removal itself. It appends a membership that excludes it, and
+  keeps leading until a quorum of the other nodes has committed that entry (dissertation, section 4.2.2). Then it steps down, and one of
+  the others is elected after an election timeout. Transferring leadership first would avoid even that delay. Nothing that was
+  acknowledged is lost, because every quorum of the four shares a node with every quorum of the five.
 model:
   crash: covered
 group:
@@ -16,7 +16,7 @@ workload: { clients: 3, keys: 4, think: 10ms, reads: 0.3, timeout: 500ms }
 
 steps:
   - when: { leader: agreed }
-    say: Five nodes have a leader.
+    say: Five nodes have elected a leader.
   - wait: 500ms
   - pick: { L: leader, rest: others }
     say: L leads, and will be removed.

@@ -1,14 +1,14 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: leader-with-stuck-disk
 number: 32
-title: The disk of the leader stalls, and the leader steps down
+title: The leader's disk stalls, and the leader steps down
 lesson: |
-  A leader writes its own log while its followers write theirs (dissertation, section 10.2.1), and an entry is committed when a
-  majority holds it, the leader or not. So a leader whose disk stalls can continue: it sends heartbeats, and with the disks of
-  the others it even commits. But it makes nothing durable itself, so one more fault among the others stops the group, and no node
-  starts an election while the leader is heard. Raft is safe with that, since nothing counts that is not durable, and says
-  nothing about it. Here a leader whose write hangs for too long (diskStallTimeout) steps down, as one does that hears no majority,
-  and starts no election until its disk recovers. It has promised nothing meanwhile: votes and acknowledgements
+  A leader writes its own log while its followers write theirs (dissertation, section 10.2.1), and an entry is committed when a majority
+  holds it, whether or not that majority includes the leader. So a leader whose disk stalls can keep sending heartbeats, and can even
+  commit using the followers' disks. But it makes nothing durable itself, so one more fault among the others stops the group, and no
+  node starts an election while the heartbeats keep coming. Raft does not address this case, but it stays safe because only durable
+  copies count. Here a leader whose write hangs for too long (diskStallTimeout) steps down, just like a leader that has lost its
+  majority, and starts no election until its disk recovers. It makes no promises in the meantime, because votes and acknowledgements
   wait for the disk.
 model:
   slowDisk: covered
@@ -20,10 +20,10 @@ workload: { clients: 3, keys: 4, think: 10ms, reads: 0.3 }
 
 steps:
   - when: { leader: agreed }
-    say: Three nodes have a leader.
+    say: Three nodes have elected a leader.
   - mark: usual
   - expect: { acknowledged: { since: usual, atLeast: 30 } }
-    say: The group works.
+    say: The group is working normally.
   - disk: { node: leader, stall: true }
     as: L
     say: The disk of the leader, L, stalls. L itself keeps running and sends heartbeats.
@@ -31,7 +31,7 @@ steps:
     say: When a write has hung for too long L steps down, and one of the others is elected.
   - mark: led
   - expect: { acknowledged: { since: led, atLeast: 30 } }
-    say: The two others are a majority. The group continues.
+    say: The other two are a majority. The group continues.
   - expect: { role: { of: L, is: follower } }
     say: L hears the new leader. It can acknowledge nothing, because nothing it gets is durable.
   - wait: 2s

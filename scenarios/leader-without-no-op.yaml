@@ -3,10 +3,10 @@ name: leader-without-no-op
 number: 47
 title: A new leader is stuck until its no-op is committed
 lesson: |
-  A new leader holds every committed entry, but does not know which of its entries those are. It may not find out by counting the copies
-  of entries from earlier terms (paper, section 5.4.2). Only an entry of its own term can move its commitIndex, and if no client writes,
-  there is none. So it appends an empty one, the no-op (paper, section 8). Here a stalled disk holds the no-op back, which shows what a
-  leader without it would be like: it can neither apply an acknowledged write nor answer a read.
+  A new leader holds every committed entry, but does not know which of its entries those are. It cannot safely find out by counting the
+  copies of entries from earlier terms (paper, section 5.4.2). Only an entry of its own term can move its commitIndex, and if no client
+  writes, there is none. So it appends an empty one, the no-op (paper, section 8). Here a stalled disk holds the no-op back, which shows
+  what a leader without it would be like: it can neither apply an acknowledged write nor answer a read.
 model:
   cut: covered
   crash: covered
@@ -47,19 +47,19 @@ steps:
     say: No, its commitIndex is 1. It has appended a no-op as entry 3 to find out.
   - when: { matchIndex: { of: n3, exactly: 2 } }
   - disk: { node: n3, stall: true }
-    say: n2 has copied tea to n3. Now the disk of n3 stalls before it stores the no-op, so n2 has to do without one.
+    say: n2 has copied tea to n3. Now n3's disk stalls before it stores the no-op, so n2 has to do without one.
   - wait: 200ms
   - expect: { commit: { of: n2, exactly: 1 } }
     stop: count
     ask: n3 still answers heartbeats, and its matchIndex is 2. So n2 knows that a majority holds tea. May it commit tea?
-    say: No. Tea is from term 1, and a leader counts copies only of entries of its own term. Figure 8 shows why.
+    say: No. Tea is from term 1, and a leader counts copies only for entries from its own term. Figure 8 shows why.
   - expect: { value: { key: choice, absent: true, of: n2 } }
   - get: { key: choice, via: n2, timeout: 500ms, unanswered: true }
     stop: read
     ask: The client wants to read what it has written. Can n2 answer?
     say: No. n2 has not applied tea, so its answer would be wrong. Without a no-op, this would last until some client writes.
   - disk: { node: n3 }
-    say: The disk of n3 recovers and stores the no-op.
+    say: n3's disk recovers and stores the no-op.
   - when: { commit: { of: n2, exactly: 3 } }
     say: Entry 3 is from term 2 and on a majority. commitIndex jumps from 1 to 3, which includes tea.
   - get: { key: choice, via: n2, value: tea }

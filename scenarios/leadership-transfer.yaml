@@ -3,10 +3,11 @@ name: leadership-transfer
 number: 34
 title: A leader hands its leadership over
 lesson: |
-  A leader that is about to be stopped need not leave the group waiting for a timeout. It takes no new work, waits until its successor holds
-  its whole log, and tells it to start an election at once (dissertation, section 3.10). The successor does not wait for an election timeout
-  and does not ask in a PreVote, and the others hear it although they hear a leader. So clients wait for one round of votes. If the
-  successor does not answer, the leader continues after an election timeout: asking is never dangerous.
+  A leader that is about to be stopped need not leave the group waiting for a timeout. It takes no new work, waits until its successor
+  holds its whole log, and tells it to start an election at once (dissertation, section 3.10). The successor skips both the election
+  timeout and PreVote, and the others consider its request even though they still have a leader. Clients therefore wait for only one
+  round of votes. If the successor does not answer, the leader resumes work after an election timeout, so a transfer is always safe to
+  try.
 model:
   crash: covered
 group:
@@ -17,7 +18,7 @@ workload: { clients: 3, keys: 4, think: 10ms, reads: 0.3 }
 
 steps:
   - when: { leader: agreed }
-    say: Five nodes have a leader. Their election timeouts are long, so that an election after a timeout would be noticed.
+    say: Five nodes have elected a leader. Their election timeouts are long, so that an election after a timeout would be noticed.
   - wait: 500ms
   - pick: { L: leader, F: follower, G: follower }
     say: L leads, and F will be its successor.
@@ -29,7 +30,7 @@ steps:
     notes: |
       F skips PreVote, and the others vote for it although they hear a leader.
   - expect: { leader: F }
-    say: F leads.
+    say: F is the leader.
   - expect: { elections: { since: before, exactly: 1 } }
     say: It took one election.
   - expect: { term: { since: before, exactly: 1 } }

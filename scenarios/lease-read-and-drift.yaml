@@ -4,11 +4,11 @@ number: 5
 title: A leader whose clock is too slow trusts its lease for too long
 lesson: |
   A leader that knows that no other node can be elected yet may answer reads from its own state, without asking another node
-  (dissertation, section 6.4.1). It knows that from time alone: a node that acknowledged its last round does not vote for an election
-  timeout. So the lease ends after that timeout by the leader's clock, divided by a bound on how much clocks differ
-  (leaseDriftBound). If a clock is worse than the bound, the promise ends before the lease does: the others elect, acknowledge
-  a new value, and the old leader still answers with the one before. Everything else in Raft is right however wrong clocks are;
-  this is the one thing for which they must be right. A read by ReadIndex asks a majority and does not care. The logs are untouched.
+  (dissertation, section 6.4.1). It relies on timing alone, because a node that acknowledged its last round of messages will not vote
+  until an election timeout has passed. So the lease lasts for that timeout, measured on the leader's clock, divided by a bound on how
+  much clocks differ (leaseDriftBound). If a clock drifts more than that, the promise expires before the lease does. The others then
+  elect a new leader and acknowledge a new value, while the old leader still returns the previous one. Leases are the only part of Raft
+  whose safety depends on clocks. A ReadIndex read asks a majority, so it is not affected, and neither are the logs.
 model:
   partition: covered
   wrongClock: beyond
@@ -19,7 +19,7 @@ seed: 1
 
 steps:
   - when: { leader: agreed }
-    say: Three nodes have a leader.
+    say: Three nodes have elected a leader.
   - set: { key: choice, value: juice }
     say: The key 'choice' holds juice.
   - get: { key: choice, consistency: lease, value: juice }
@@ -41,8 +41,8 @@ steps:
     say: The new leader writes milk. Once it has answered, no client may read juice.
   - get: { key: choice, via: L, consistency: lease, stale: true }
     stop: stale
-    ask: A client reads from L by its lease. What will it get?
-    say: By the clock of L its lease is still good. It answers juice, which is not true any more.
+    ask: A client asks L for a lease read. What will it get?
+    say: According to L's clock, its lease is still valid. It answers juice, which is now out of date.
   - get: { key: choice, via: L, timeout: 1s, unanswered: true }
     stop: safe
     ask: The client asks again, for a linearizable read without a lease. What will it get?

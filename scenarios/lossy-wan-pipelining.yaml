@@ -3,12 +3,12 @@ name: lossy-wan-pipelining
 number: 36
 title: A wide area network loses messages while the leader pipelines
 lesson: |
-  If a message takes 40 ms, a leader that waited for each acknowledgement would replicate 12 times a second. So it pipelines: it sends the
-  next message before the last one is acknowledged (dissertation, section 10.2.1). On a network that loses one message in twenty and delays
-  some for a long time, a follower sees gaps all the time: it refuses what it cannot append and says what it has, and the leader goes back
-  to that and no further. Two things can go wrong. A leader that answers every refusal by sending everything again has ever more in flight
-  (a livelock), and one without a limit uses unbounded memory. Here it may have a limited number of messages in flight to each follower
-  (maxInflightMessages), and progress does not stop.
+  If a message takes 40 ms, a leader that waited for each acknowledgement would replicate 12 times a second. So it pipelines: it sends
+  the next message before the last one is acknowledged (dissertation, section 10.2.1). On a network that loses one message in twenty and
+  delays some for a long time, a follower sees gaps all the time. It rejects entries that it cannot append and reports what it has, and
+  the leader resends from exactly that point. Two things can go wrong. A leader that answers every refusal by sending everything again
+  puts more and more messages in flight (a livelock), and one without a limit uses unbounded memory. Here the leader limits the number
+  of messages in flight to each follower (maxInflightMessages), and progress does not stop.
 model:
   loss: covered
   delay: covered

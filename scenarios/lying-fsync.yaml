@@ -3,11 +3,12 @@ name: lying-fsync
 number: 30
 title: Disks acknowledge what they have not synced, and an acknowledged write is lost
 lesson: |
-  Raft counts on what a disk has acknowledged. A disk that lies acknowledges what is only in its cache, and loses it when the power fails.
-  One such disk is one faulty node: Raft is made for nodes that stop, not for nodes that forget what they have promised, but if the others
-  hold the entry, the loss goes unnoticed. If a majority lies, an entry is committed that is on no disk, and after a crash of these nodes it
-  is gone. The group continues as if nothing had happened: it has a leader, its logs are equal, and a linearizable read answers with the
-  previous value. Nothing within Raft can help; a disk must do what it says. The scenario expects this data loss.
+  Raft counts on what a disk has acknowledged. A disk that lies acknowledges what is only in its cache, and loses it when the power
+  fails. One such disk means one faulty node. Raft is designed for nodes that stop, not for nodes that forget what they have promised,
+  but if the others hold the entry, the loss goes unnoticed. If a majority of the disks lie, an entry can be committed without being on
+  any disk, and it is lost when those nodes crash. The group continues as if nothing had happened: it has a leader, its logs are equal,
+  and a linearizable read answers with the previous value. Raft cannot prevent this, because it has to trust its disks. The scenario
+  expects this data loss.
 model:
   crash: covered
   partition: covered
@@ -20,17 +21,17 @@ seed: 1
 
 steps:
   - when: { leader: agreed }
-    say: Three nodes have a leader.
+    say: Three nodes have elected a leader.
   - set: { key: choice, value: tea }
     say: A write is acknowledged, and honest disks hold it.
   - expect: { value: { key: choice, is: tea, of: all } }
     say: All three nodes have it.
   - pick: { L: leader, F: follower, T: follower }
-    say: The leader is called L, the others F and T.
+    say: The leader is called L, and the others are F and T.
   - disk: { node: L, lie: true, unsynced: everything }
-    say: From now on the disk of L acknowledges what it has not synced.
+    say: From now on L's disk acknowledges what it has not synced.
   - disk: { node: F, lie: true, unsynced: everything }
-    say: The disk of F does the same. Two of three are a majority.
+    say: F's disk does the same. Two of three are a majority.
   - isolate: T
     say: T, whose disk is honest, is cut off.
   - set: { key: choice, value: juice }
@@ -55,4 +56,4 @@ steps:
 expect:
   - leader: agreed
   - logs: equal
-    say: The logs are equal. What is missing is missing everywhere.
+    say: The logs are equal. The write is missing from all of them.

@@ -3,11 +3,11 @@ name: majorities-in-a-ring
 number: 17
 title: Every node reaches a majority, and no two reach the same one
 lesson: |
-  Five nodes form a ring, and each reaches its two neighbours and no other node. So every node reaches a majority, and no two of
-  them reach the same one. Two majorities have a member in common, and that member votes once in a term (paper, section 5.2): there is
-  never more than one leader in a term, and never two that can commit. The leader commits with its two neighbours. The two others
-  do not hear it and time out again and again, but PreVote asks first: each of them has a neighbour that does hear the leader
-  and says so, and no majority without it. So the leader stays, and clients notice nothing (dissertation, section 9.6).
+  Five nodes form a ring, and each reaches its two neighbours and no other node. So every node reaches a majority, and no two of them
+  reach the same one. Two majorities have a member in common, and that member votes once in a term (paper, section 5.2). As a result,
+  there is never more than one leader in a term, and never two that can commit. The leader commits with its two neighbours. The other
+  two do not hear it and time out again and again, but PreVote makes them ask first. Each of them needs the support of a neighbour that
+  still hears from the leader, and that neighbour refuses. So the leader stays, and clients notice nothing (dissertation, section 9.6).
 model:
   partition: covered
 group:
@@ -18,7 +18,7 @@ workload: { clients: 3, keys: 4, think: 10ms, reads: 0.4 }
 
 steps:
   - when: { leader: agreed }
-    say: Five nodes have a leader.
+    say: Five nodes have elected a leader.
   - pick: { L: leader }
     say: The leader is called L.
   - mark: ring

@@ -3,10 +3,10 @@ name: member-added-as-learner
 number: 23
 title: A new node learns first and votes later
 lesson: |
-  A new voter with an empty log would count in every quorum and could acknowledge nothing yet: with it a group of three needs three of
-  four, so one more crash would stop it until the new node has caught up. So a new node joins as a learner, which gets the log and
-  decides nothing, and becomes a voter when it has caught up (dissertation, section 4.2.1). The membership is an entry of the log like
-  any other, and neighbouring memberships share a node in any two quorums, so no moment has two majorities.
+  A new voter with an empty log would count in every quorum before it could acknowledge anything. The enlarged group would then need three
+  of its four nodes, so one more crash would stop it until the new node has caught up. So a new node joins as a learner, which receives
+  the log but does not vote, and becomes a voter when it has caught up (dissertation, section 4.2.1). A membership is a log entry like
+  any other. The quorums of two consecutive memberships always overlap, so there are never two separate majorities.
 model:
   crash: covered
 group:
@@ -16,7 +16,7 @@ workload: { clients: 2, keys: 3, think: 10ms, reads: 0.3, timeout: 500ms }
 
 steps:
   - when: { leader: agreed }
-    say: Three nodes have a leader.
+    say: Three nodes have elected a leader.
   - set: { key: choice, value: juice }
     say: The three commit a write.
   - pick: { G: follower }

@@ -3,10 +3,10 @@ name: member-added-as-voter
 number: 23
 title: A new node votes at once, and all writes wait for it
 lesson: |
-  A voter counts from the moment that it is one, however empty its log. If it is added at once while one of three is down, then three of
-  four have to hold every entry, and the new node is the third: nothing is committed before it has got the whole log, and from
-  then on everything at the pace of its link. The clients see that as a dip. As a learner it gets the same entries over the same link
-  and no client waits (dissertation, section 4.2.1); member-added-as-learner shows how it becomes a voter afterwards.
+  A voter counts toward the quorum as soon as it is added, even if its log is empty. If it is added directly while one of three nodes is
+  down, every entry needs three of the four nodes, including the new one. Nothing is committed until it has received the whole log, and
+  after that its link sets the pace. Clients see a dip in throughput. A learner receives the same entries over the same link without
+  making any client wait (dissertation, section 4.2.1). The member-added-as-learner scenario shows how it becomes a voter afterwards.
 model:
   delay: covered
   crash: covered
@@ -18,9 +18,9 @@ workload: { clients: 3, keys: 4, think: 10ms, reads: 0.3, timeout: 2s }
 
 steps:
   - when: { leader: agreed }
-    say: Three nodes have a leader.
+    say: Three nodes have elected a leader.
   - pick: { L: leader, G: follower, F: others }
-    say: L leads.
+    say: L is the leader.
   - addNode: N
     say: A fourth node starts.
   - link: { from: N, to: all, delay: 400ms }

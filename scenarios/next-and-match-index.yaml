@@ -5,8 +5,9 @@ title: A new leader guesses with nextIndex and counts with matchIndex
 lesson: |
   nextIndex is a guess at what to send a follower next. It starts after the end of the leader's log and goes back when the follower
   rejects a message; a wrong guess costs only a round trip. matchIndex is what the follower has confirmed. It starts at 0 and only
-  grows, and the leader commits by it (paper, section 5.3). One number cannot do both jobs: a hopeful one would commit entries that no
-  follower holds, and a cautious one would send every follower the whole log. figure-7 shows the same repair with six followers.
+  grows, and the leader uses it to decide what is committed (paper, section 5.3). One number cannot do both jobs: an optimistic one
+  would commit entries that no follower holds, and a cautious one would send every follower the whole log. figure-7 shows the same
+  repair with six followers.
 model:
   delay: covered
 worlds: [simulated]
@@ -58,7 +59,7 @@ steps:
     say: Its matchIndex jumps from 0 to 5. With n1 itself, a majority holds entry 5, so commitIndex is 5.
   - when: { matchIndex: { of: n3, exactly: 5 } }
   - expect: { nextIndex: { of: n3, exactly: 6 } }
-    say: n3 has confirmed its repaired log too. Guess and knowledge now agree, and nextIndex is matchIndex + 1.
+    say: n3 has confirmed its repaired log too. The guess is now confirmed, and nextIndex is matchIndex + 1.
   - stop: answer
     ask: So why both nextIndex and matchIndex?
     say: nextIndex decides what to send, and may be wrong. matchIndex decides what is committed, and must never be too high.

@@ -3,10 +3,10 @@ name: no-quorum
 number: 3
 title: The network splits into parts of 2, 2 and 1 nodes, and none is a majority
 lesson: |
-  Raft gives up answering rather than being wrong. With five nodes in parts of two, two and one no part is a majority: nothing is
-  committed, no node can be elected, and a leader that has not heard from a majority for an election timeout steps down
+  Raft would rather give no answer than a wrong one. When five nodes split into parts of two, two and one, no part has a majority.
+  Nothing is committed, no node can be elected, and a leader that has not heard from a majority for an election timeout steps down
   (CheckQuorum; dissertation, section 6.2), so that its clients learn that it cannot serve them. Nothing has to be repaired when the
-  network heals: the first majority elects a leader and continues where it stopped.
+  network heals. The first majority to form elects a leader and picks up where the group left off.
 model:
   partition: covered
 group:
@@ -16,10 +16,10 @@ workload: { clients: 3, keys: 4, think: 10ms, reads: 0.3, via: any, timeout: 500
 
 steps:
   - when: { leader: agreed }
-    say: Five nodes have a leader, and three clients read and write.
+    say: Five nodes have elected a leader, and three clients read and write.
   - wait: 300ms
   - pick: { L: leader, B: follower, C: follower, D: follower, E: follower }
-    say: L leads. The other four are followers.
+    say: L is the leader. The other four are followers.
   - partition: [[L, B], [C, D], E]
     stop: split
     ask: The network is about to split into parts of two, two and one node. Which part can continue?
@@ -36,8 +36,8 @@ steps:
     say: No majority has answered L for an election timeout, so L does not lead any more.
   - wait: 2s
     stop: election
-    ask: Five nodes run, and none of them leads. Why does no node become the leader?
-    say: All nodes ask whether they could win an election. None finds three votes.
+    ask: Five nodes are running, but none of them leads. Why does no node become the leader?
+    say: All nodes ask whether they could win an election. None of them gets three votes.
   - expect: { elections: { since: split, exactly: 0 } }
     say: So no node was elected.
   - expect: { commit: { since: split, exactly: 0 } }
@@ -52,7 +52,7 @@ steps:
   - mark: healing
   - heal: network
     stop: heal
-    ask: The network is about to heal. Does anyone have to start the group again?
+    ask: The network is about to heal. Does the group have to be restarted by hand?
     say: The network is healed.
   - expect: { leader: agreed }
     say: No. The next node that starts an election finds a majority, and wins.

@@ -28,7 +28,7 @@ steps:
   - when: { leader: agreed }
     say: n1 leads term 1. Watch the logs, commitIndex and lastApplied.
   - clog: { from: n1, to: [n2, n3, n4, n5] }
-    say: The messages of n1 to and from n2, n3, n4 and n5 now wait until a step releases them.
+    say: Messages between n1 and n2, n3, n4 and n5 now wait until a step releases them.
   - set: { key: choice, value: tea, via: n1, background: true, timeout: 10m }
   - when: { copies: { entry: "2", exactly: 1 } }
     say: A client writes tea, and n1 appends it to its log as entry 2.
@@ -49,7 +49,7 @@ steps:
     say: Yes, its leader has replicated it on a majority. But no node knows that yet, so commitIndex is still 1 everywhere.
   - expect: { acknowledged: { exactly: 0 } }
   - release: { from: n3, to: n1, oneWay: true }
-    say: The reply of n3 travels to n1.
+    say: n3's reply travels to n1.
   - when: { acknowledged: { exactly: 1 } }
   - expect: { applied: { of: n1, exactly: 2 } }
     say: n1 counts three copies and raises commitIndex to 2. It applies tea, so lastApplied is 2, and answers the client.

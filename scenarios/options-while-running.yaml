@@ -1,14 +1,14 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: options-while-running
 number: 42
-title: Timeouts and snapshots change while the group works, and what is unsafe to change is refused
+title: Timeouts and snapshots change while the group is running, and unsafe changes are refused
 lesson: |
-  Timeouts are a matter of taste and of the network, and Raft is safe with any of them (paper, section 5.6), so they may change while nodes
-  run: running timers continue, and the next ones are drawn from the new range. Each node can also decide for itself when to take a snapshot
-  (paper, section 7). Other options are promises that nodes rely on without asking each other. A leader that answers reads from a lease
-  counts on every voter to ignore candidates for an election timeout (dissertation, section 6.4.1); a voter that stopped doing so while the
-  leader counts on it would allow two answers. Such changes are refused, with the reason. A change survives crashes and restarts, and
-  applies to nodes that join later.
+  The best timeouts depend on your network and preferences, and Raft is safe with any values (paper, section 5.6), so you can change
+  them while the nodes are running. Existing timers continue, and the next ones are drawn from the new range. Each node can also decide
+  for itself when to take a snapshot (paper, section 7). Other options are promises that nodes rely on without asking each other. A
+  leader that answers reads from a lease counts on every voter to ignore candidates for an election timeout (dissertation, section
+  6.4.1). If a voter stopped doing so, clients could get two conflicting answers. Such changes are refused with an explanation. A change
+  survives crashes and restarts, and applies to nodes that join later.
 model:
   crash: covered
 group:
@@ -22,7 +22,7 @@ steps:
     say: Three nodes run with the usual timeouts, and never take a snapshot by themselves.
   - mark: usual
   - expect: { acknowledged: { since: usual, atLeast: 30 } }
-    say: The group works.
+    say: The group is working normally.
   - expect: { snapshot: { exactly: 0 } }
     say: There are no snapshots.
   - crash: follower
@@ -53,7 +53,7 @@ steps:
   - expect: { leader: { not: L } }
     say: Then one node does.
   - options: { electionTimeoutMin: 150ms, electionTimeoutMax: 300ms }
-    say: The usual timeouts come back while the group works.
+    say: The usual timeouts are restored while the group is running.
   - restart: L
     say: The old leader follows.
 

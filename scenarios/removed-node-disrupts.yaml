@@ -1,13 +1,13 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: removed-node-disrupts
 number: 19
-title: A node that was removed and does not know it deposes the leader, in spite of PreVote
+title: A node that is unaware of its removal deposes the leader despite PreVote
 lesson: |
-  A leader that removes a node stops sending to it as soon as the new membership is in its own log, and the node is never told. It hears no
-  leader, and starts an election. One would think that PreVote helps: who votes for a node whose log is behind? But until the new
-  membership has reached them the logs of the others are no newer than its own (dissertation, section 4.2.3, and why section 9.6 is not
-  enough). Here the entry takes its time, and the removed node is elected, although the leader works and every node hears it. What
-  helps is that nodes which hear a leader do not listen to candidates: removed-node-sticky.
+  A leader that removes a node stops sending to it as soon as the new membership is in its own log, and the node is never told. It stops
+  hearing from the leader and starts an election. You might expect PreVote to help, since nodes do not vote for a candidate whose log is
+  behind. But until the new membership reaches the others, their logs are no newer than its own (dissertation, section 4.2.3, which
+  explains why section 9.6 is not enough). Here the entry is delayed, so the removed node is elected even though the leader is healthy
+  and every node can hear it. The fix is for nodes to ignore candidates while they hear from a leader, as removed-node-sticky shows.
 model:
   delay: covered
 group:
@@ -17,9 +17,9 @@ seed: 1
 
 steps:
   - when: { leader: agreed }
-    say: Four nodes have a leader.
+    say: Four nodes have elected a leader.
   - set: { key: choice, value: juice }
-    say: The group works.
+    say: The group is working normally.
   - pick: { L: leader, R: follower, rest: others }
     say: R will be removed.
   - link: { from: L, to: rest, delay: 600ms, oneWay: true }
@@ -47,7 +47,7 @@ steps:
     within: 0s
     stop: elected
     ask: R leads now, although PreVote is on, and although L worked all the time. Why did the others vote for R?
-    say: The others did not have the new entry yet, so the log of R was as good as theirs. They voted for it.
+    say: The others did not have the new entry yet, so R's log was as good as theirs. They voted for it.
   - expect: { elections: { since: before, atLeast: 1 } }
     within: 0s
     say: It was a needless election.

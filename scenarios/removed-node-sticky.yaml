@@ -1,10 +1,10 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: removed-node-sticky
 number: 19
-title: A node that was removed and does not know it is ignored
+title: The group ignores a node that is unaware of its removal
 lesson: |
-  The same as removed-node-disrupts, except for one rule: a node that has heard from a leader within the shortest election timeout
-  does not listen to candidates, not even to their terms (paper, section 6, last paragraph; dissertation, section 4.2.3). The removed
+  This scenario repeats removed-node-disrupts with one extra rule. A node that has heard from a leader within the shortest election
+  timeout ignores candidates and does not adopt their terms (paper, section 6, last paragraph; dissertation, section 4.2.3). The removed
   node asks whether it could win. The nodes that could vote for it hear the leader and do not answer, however their logs compare. The
   membership is committed as soon as its entry has arrived, and the node can be switched off.
 model:
@@ -16,9 +16,9 @@ seed: 1
 
 steps:
   - when: { leader: agreed }
-    say: Four nodes have a leader.
+    say: Four nodes have elected a leader.
   - set: { key: choice, value: juice }
-    say: The group works.
+    say: The group is working normally.
   - pick: { L: leader, R: follower, rest: others }
     say: R will be removed.
   - link: { from: L, to: rest, delay: 600ms, oneWay: true }
@@ -45,7 +45,7 @@ steps:
     say: There was no election.
   - expect: { term: { since: before, exactly: 0 } }
     within: 0s
-    say: No term has changed, not even that of R.
+    say: No term has changed, not even R's.
   - expect: { voters: [L, rest] }
     say: Three voters are left.
   - heal: network

@@ -5,10 +5,10 @@ title: The answer is lost with the leader, and the client sends its write again
 lesson: |
   A client that gets no answer cannot know whether its command was applied: the leader may have crashed before it did anything, or just
   before it answered. If the client gives up, the write may be there all the same; if it sends it again, the write may be there twice. A
-  session settles it (dissertation, section 6.3). The command carries the session and the client's number for it, every replica remembers
-  the answers together with its state, and a command that comes again is not applied but answered as the first time, by the current leader.
-  An idle session expires by the time that leaders stamp into the log. Its later commands are rejected, and it does not reopen
-  automatically: no node remembers which of its commands were applied.
+  session solves this problem (dissertation, section 6.3). The command carries the session and a sequence number, and every replica
+  stores the answers along with its state. When a command is repeated, the current leader returns the original answer instead of
+  applying it again. An idle session expires based on the timestamps that leaders write into the log. Its later commands are rejected,
+  and it does not reopen automatically, because no node remembers which of its commands were applied.
 model:
   crash: covered
   delay: covered
@@ -19,13 +19,13 @@ workload: { clients: 2, keys: 3, think: 20ms, reads: 0.3, sessions: true }
 
 steps:
   - when: { leader: agreed }
-    say: Three nodes have a leader. Two clients read and write in sessions of their own.
+    say: Three nodes have elected a leader. Two clients read and write in sessions of their own.
   - openSession: S
-    say: A third client opens a session. That is an entry of the log, and its index is the session's number.
+    say: A third client opens a session. This creates a log entry, whose index becomes the session's number.
   - openSession: { name: short, lifetime: 1ms }
-    say: A fourth opens one that lives for a millisecond only.
+    say: A fourth opens one that expires after just a millisecond.
   - pick: { L: leader }
-    say: L leads.
+    say: L is the leader.
   - link: { from: all, to: all, delay: 40ms }
     say: Every message takes 40 ms, so committing takes 80 ms, which is still within an election timeout.
   - append: { key: plain, value: 1, via: L, timeout: 20ms, outcome: unknown }
@@ -74,7 +74,7 @@ expect:
   - writes: kept
     stop: answer
     ask: So who answers the client after the leader dies?
-    say: No node does until the client asks again. Then the new leader answers, in a session with the result that it has remembered.
+    say: No node does until the client asks again. Then the new leader answers, using the stored result if the client has a session.
   - safety: holds
   - history: linearizable
     say: No command of a session was applied twice. The checker treats a retried command as one operation.

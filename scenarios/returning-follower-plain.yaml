@@ -3,10 +3,10 @@ name: returning-follower-plain
 number: 10
 title: A follower comes back from a partition with a high term (without PreVote)
 lesson: |
-  A node that hears no leader starts an election, again and again, and every time in a new term. Cut off, it cannot win, but its
-  term climbs. When it comes back, its term is the highest of all, and Raft's first rule about terms does the rest: a node that sees a
-  higher term becomes a follower (paper, section 5.1). So a node that cannot win deposes a leader that works. Nothing is lost,
-  and the clients wait for a needless election. Compare with returning-follower-prevote: the same, with PreVote.
+  A node that does not hear from a leader keeps starting elections, each in a new term. While it is cut off, it cannot win, but its term
+  climbs. When it comes back, its term is the highest of all, and Raft's first rule about terms does the rest: a node that sees a higher
+  term becomes a follower (paper, section 5.1). So a node that cannot win deposes a healthy leader. Nothing is lost, but the clients
+  wait for a needless election. Compare this with returning-follower-prevote, which turns PreVote on.
 model:
   partition: covered
 group:
@@ -17,7 +17,7 @@ workload: { clients: 2, keys: 3, think: 10ms, reads: 0.3 }
 
 steps:
   - when: { leader: agreed }
-    say: Five nodes have a leader, and two clients read and write.
+    say: Five nodes have elected a leader, and two clients read and write.
   - wait: 500ms
   - mark: before
   - isolate: follower
@@ -36,7 +36,7 @@ steps:
     say: F comes back, with a higher term than any other node.
   - expect: { elections: { since: return, atLeast: 1 } }
     stop: return
-    ask: The leader has worked well all along. What will it do when it hears the term of F?
+    ask: The leader has worked well all along. What will it do when it hears F's term?
     say: The leader sees the higher term and steps down. There has to be an election, although nothing was wrong with the leader.
   - expect: { leader: agreed }
     say: A node whose log is complete wins; F, whose log is behind, cannot.

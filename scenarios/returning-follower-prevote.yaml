@@ -3,9 +3,10 @@ name: returning-follower-prevote
 number: 10
 title: A follower comes back from a partition with PreVote, and disrupts nothing
 lesson: |
-  With PreVote (dissertation, section 9.6) a node first asks whether it could win an election, and raises its term only when a
-  majority says yes. Cut off, it gets no answers and its term stays. Back again, it asks nodes that hear from a leader, and they
-  do not even listen; the next heartbeat tells it whom to follow. Compare with returning-follower-plain: the same, without PreVote.
+  With PreVote (dissertation, section 9.6) a node first asks whether it could win an election, and raises its term only when a majority
+  says yes. While it is cut off, it gets no answers, so its term stays the same. When it returns, the other nodes ignore its request
+  because they still have a leader, and the next heartbeat tells it which node to follow. Compare this with returning-follower-plain,
+  which turns PreVote off.
 model:
   partition: covered
 group:
@@ -16,7 +17,7 @@ workload: { clients: 2, keys: 3, think: 10ms, reads: 0.3 }
 
 steps:
   - when: { leader: agreed }
-    say: Five nodes have a leader, and two clients read and write.
+    say: Five nodes have elected a leader, and two clients read and write.
   - wait: 500ms
   - pick: { L: leader }
     say: L leads, and should stay the leader.

@@ -3,10 +3,10 @@ name: rolling-restart
 number: 39
 title: All nodes are restarted one after the other while three clients write
 lesson: |
-  Every upgrade restarts every node. One at a time does no harm: the others are a majority, and what was acknowledged is on the disks of a
-  majority at every moment. The clients wait for an election each time it is the leader's turn. Each node loses all it had in memory,
-  commit index and state included, and gets it back from its log and from the leader. Wait for a node to follow before the next one
-  is stopped, or two of three are away at once.
+  Every upgrade restarts every node. Restarting one at a time does no harm, because the others still form a majority and every
+  acknowledged write is on the disks of a majority at every moment. The clients wait for an election each time it is the leader's turn.
+  Each node loses all it had in memory, commit index and state included, and gets it back from its log and from the leader. Wait for
+  each node to rejoin before you stop the next, or two of the three will be down at once.
 model:
   crash: covered
 group:
@@ -16,12 +16,12 @@ workload: { clients: 3, keys: 4, think: 10ms, reads: 0.3, sessions: true }
 
 steps:
   - when: { leader: agreed }
-    say: Three nodes have a leader. Three clients write in sessions, and retry unanswered writes.
+    say: Three nodes have elected a leader. Three clients write in sessions, and retry unanswered writes.
   - mark: start
   - expect: { acknowledged: { since: start, atLeast: 30 } }
-    say: The group works.
+    say: The group is working normally.
   - crash: n1
-    say: n1 is stopped, for the first time.
+    say: n1 is stopped for the first time.
   - wait: 400ms
   - restart: n1
     say: It restarts from its disk.
@@ -29,7 +29,7 @@ steps:
     say: All nodes agree on the leader again.
   - wait: 200ms
   - crash: n2
-    say: n2 is stopped, for the first time.
+    say: n2 is stopped for the first time.
   - wait: 400ms
   - restart: n2
     say: It restarts from its disk.
@@ -37,7 +37,7 @@ steps:
     say: All nodes agree on the leader again.
   - wait: 200ms
   - crash: n3
-    say: n3 is stopped, for the first time.
+    say: n3 is stopped for the first time.
   - wait: 400ms
   - restart: n3
     say: It restarts from its disk.
@@ -45,7 +45,7 @@ steps:
     say: All nodes agree on the leader again.
   - wait: 200ms
   - crash: n1
-    say: n1 is stopped, for the second time.
+    say: n1 is stopped for the second time.
   - wait: 400ms
   - restart: n1
     say: It restarts from its disk.
@@ -53,7 +53,7 @@ steps:
     say: All nodes agree on the leader again.
   - wait: 200ms
   - crash: n2
-    say: n2 is stopped, for the second time.
+    say: n2 is stopped for the second time.
   - wait: 400ms
   - restart: n2
     say: It restarts from its disk.
@@ -61,7 +61,7 @@ steps:
     say: All nodes agree on the leader again.
   - wait: 200ms
   - crash: n3
-    say: n3 is stopped, for the second time.
+    say: n3 is stopped for the second time.
   - wait: 400ms
   - restart: n3
     say: It restarts from its disk.

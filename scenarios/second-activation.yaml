@@ -3,12 +3,13 @@ name: second-activation
 number: 40
 title: A node's grain is activated a second time, and the first activation is fenced
 lesson: |
-  Orleans has one activation of a grain at a time, but not always: after the loss of a silo the directory may not know an activation that
-  still runs, and creates another. Then one Raft node runs twice, with one disk and one vote, and Raft's model does not allow
-  for that: the two could vote for different nodes. Raft cannot help here, the storage can. Each activation begins by writing a
-  higher incarnation number to its head record, and every write names the ETag of the record that it replaces. So what the older activation
-  writes from then on is rejected, and it stops. A vote counts when it is written, and so does an entry; an activation that cannot write
-  neither votes nor leads. The part of the second activation is played here by a second process over the same records.
+  Orleans normally keeps only one activation of a grain. After a silo is lost, however, the directory may lose track of a running
+  activation and create another. One Raft node then runs twice, with one disk and one vote. Raft's model does not allow for that,
+  because the two copies could vote for different nodes. The storage layer has to solve this problem. Each activation begins by writing
+  a higher incarnation number to its head record, and every write names the ETag of the record that it replaces. Any later write by the
+  older activation is therefore rejected, and that activation stops. Votes and entries count only once they are written, so an
+  activation that cannot write can neither vote nor lead. In this scenario, a second process that uses the same records plays the part
+  of the second activation.
 model:
   secondActivation: beyond
   crash: covered
@@ -23,7 +24,7 @@ steps:
   - when: { leader: agreed }
     say: Three nodes, which are grains, have a leader.
   - set: { key: choice, value: juice }
-    say: The group works.
+    say: The group is working normally.
   - mark: before
   - duplicate: leader
     as: L

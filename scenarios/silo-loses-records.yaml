@@ -3,12 +3,12 @@ name: silo-loses-records
 number: 41
 title: The in-memory storage loses a node's records with a silo
 lesson: |
-  Orleans' in-memory storage keeps records in grains, and these live on silos. It survives the crash of a node, which is a state of the
-  node's grain. It does not survive the silo: the records that were there are gone, and the node is activated elsewhere, under its name and
-  with an empty disk. For Raft that is amnesia, which its model does not allow for: here A and B are the majority that holds a write, B
-  loses its records, and B and C are a majority that knows nothing of it. So this storage is good for one silo and for demonstrations. Use
-  files, or a storage provider that outlives silos, and nothing of the kind happens. A silo that is lost takes arbitrary records with it;
-  here only those of B are lost.
+  Orleans' in-memory storage keeps records in grains, and these live on silos. It survives the crash of a node, because that only
+  changes the state of the node's grain. It does not survive the loss of a silo. The records on that silo are gone, and the node is
+  activated elsewhere with the same name and an empty disk. Raft's model does not allow for this kind of amnesia. Here A and B are the
+  majority that holds a write, B loses its records, and B and C are a majority that knows nothing of it. So this storage is suitable
+  only for a single silo or for demonstrations. To avoid the problem, use files or a storage provider that outlives silos. A silo that
+  is lost takes arbitrary records with it; here only those of B are lost.
 model:
   partition: covered
   diskLoss: beyond
@@ -22,9 +22,9 @@ steps:
   - when: { leader: agreed }
     say: Three nodes, which are grains, have a leader.
   - pick: { A: leader, B: follower, C: follower }
-    say: A leads.
+    say: A is the leader.
   - set: { key: early, value: 1 }
-    say: The group works.
+    say: The group is working normally.
   - isolate: C
     say: C is cut off.
   - set: { key: choice, value: juice }
@@ -32,7 +32,7 @@ steps:
   - isolate: all
     say: All nodes are cut off from each other.
   - loseRecords: B
-    say: The silo that kept the records of B is lost. B is activated elsewhere, with an empty disk.
+    say: The silo that kept B's records is lost. B is activated elsewhere, with an empty disk.
   - expect: { log: { of: B, exactly: 0 } }
     within: 0s
     say: B knows nothing.
@@ -48,4 +48,4 @@ steps:
 expect:
   - leader: C
   - value: { key: choice, absent: true, of: [B, C] }
-    say: No node failed for longer than a restart, and an acknowledged write is gone.
+    say: No node failed for longer than a restart, yet an acknowledged write is gone.

@@ -3,10 +3,10 @@ name: single-change-broken
 number: 20
 title: Two majorities that share no node, because a leader changes the membership too early
 lesson: |
-  The same as single-change, with leaders that change the membership as soon as they are elected. n1 has added n5, which only n1 and n5
-  know; n2 knows nothing of it and removes n1. So n2 needs two of three nodes, and n1 needs three of five. These two majorities need not
-  overlap, and from then on both continue alone and commit (Ongaro, raft-dev, July 2015; the rule that was missing in section 4.1 of the
-  dissertation).
+  This scenario repeats single-change with leaders that change the membership as soon as they are elected. n1 has added n5, but only
+  those two nodes know that. n2 is unaware of the change and removes n1. So n2 needs two of three nodes, and n1 needs three of five.
+  These two majorities need not overlap, and from then on both continue alone and commit (Ongaro, raft-dev, July 2015; the rule that was
+  missing in section 4.1 of the dissertation).
 model:
   partition: covered
   cut: covered
@@ -25,7 +25,7 @@ steps:
   - when: { leader: n1 }
     say: The group has four nodes, so a majority is three.
   - set: { key: choice, value: juice }
-    say: The group works.
+    say: The group is working normally.
   - when: { logs: equal }
     say: Every node has the same log.
   - addNode: N
@@ -43,9 +43,9 @@ steps:
   - when: { leader: n2 }
     say: n2 leads term 2. n3 and n4 have voted for it.
   - cut: { from: n2, to: n4 }
-    say: At this very moment n4 stops hearing n2, so it holds no entry of term 2.
+    say: At that moment, n4 stops hearing n2, so it holds no entry of term 2.
   - members: { remove: n1, via: n2, timeout: 500ms }
-    say: n2 removes n1, although it has committed nothing in its term. That is the mistake. With n3 it is two of three.
+    say: n2 removes n1, although it has committed nothing in its term. That is the mistake. n2 and n3 now form a majority of three voters.
   - set: { key: choice, value: milk, via: n2 }
     say: It commits milk, and tells the client.
   - partition: [[n1, n4, N], [n2, n3]]
@@ -73,7 +73,7 @@ steps:
 
 expect:
   - value: { key: choice, is: tea, of: [n1, n4, N] }
-    say: A client was told that milk is safe, and a majority does not know it.
+    say: A client was told that milk is safe, but a majority of the nodes do not have it.
   - safety: { violated: leaderCompleteness }
   - safety: { violated: committedOnQuorum }
     say: Two different entries were committed at the same index.

@@ -3,12 +3,12 @@ name: single-change
 number: 20
 title: A new leader may not change the membership before it has committed an entry of its own term
 lesson: |
-  Voters may be changed one at a time without a joint membership, because any majority of four shares a node with any majority of
-  five. That holds for neighbouring memberships only. Here the first leader adds a node, and its entry reaches no other existing voter; the
-  next leader does not know of it and removes a node. Five and three are not neighbours: two of the three and three of the five need
-  not share a node. In 2015 Ongaro found this mistake in the algorithm of his dissertation (section 4.1) and added a rule: a leader
-  changes the membership only when it has committed an entry of its own term, so that no membership of an earlier leader can come
-  back. single-change-broken is the same without this rule.
+  Voters may be changed one at a time without a joint membership, because any majority of four shares a node with any majority of five.
+  That holds for neighbouring memberships only. Here the first leader adds a node, and its entry reaches no other existing voter; the
+  next leader does not know of it and removes a node. Memberships of five and three nodes are not neighbours, because two of the three
+  and three of the five need not share a node. In 2015 Ongaro found this mistake in the algorithm of his dissertation (section 4.1) and
+  added a rule: a leader changes the membership only when it has committed an entry of its own term, so that no membership of an earlier
+  leader can come back. single-change-broken shows what happens without this rule.
 model:
   partition: covered
   cut: covered
@@ -26,7 +26,7 @@ steps:
   - when: { leader: n1 }
     say: The group has four nodes, so a majority is three.
   - set: { key: choice, value: juice }
-    say: The group works.
+    say: The group is working normally.
   - when: { logs: equal }
     say: Every node has the same log.
   - addNode: N
@@ -44,7 +44,7 @@ steps:
   - when: { leader: n2 }
     say: n2 leads term 2. n3 and n4 have voted for it.
   - cut: { from: n2, to: n4 }
-    say: At this very moment n4 stops hearing n2, so it holds no entry of term 2.
+    say: At that moment, n4 stops hearing n2, so it holds no entry of term 2.
   - members: { remove: n1, via: n2, timeout: 500ms, outcome: refused }
     say: n2 is asked to remove n1. It has committed nothing in term 2, because only two of four hold its first entry, and refuses.
   - expect: { voters: [n1, n2, n3, n4] }

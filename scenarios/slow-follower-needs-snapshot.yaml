@@ -1,11 +1,12 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: slow-follower-needs-snapshot
 number: 24
-title: A follower was away until the entries it needs are gone
+title: A follower returns after the entries it needs are gone
 lesson: |
-  A log cannot grow forever. Each node saves its state and removes the entries that this snapshot covers (paper,
-  section 7). A follower that was away for long may then need an entry that the leader does not have any more, and gets the snapshot
-  instead: piece by piece, beside heartbeats, and only the whole of it counts. Then it gets the entries that follow.
+  A log cannot grow forever. Each node saves its state and removes the entries that this snapshot covers (paper, section 7). A follower
+  that has been away for a long time may then need an entry that the leader does not have any more, and gets the snapshot instead. The
+  snapshot arrives in pieces, alongside the heartbeats, and takes effect only when it is complete. The follower then receives the later
+  entries.
 model:
   crash: covered
 group:
@@ -16,7 +17,7 @@ workload: { clients: 3, keys: 4, think: 10ms, reads: 0.3 }
 
 steps:
   - when: { leader: agreed }
-    say: Three nodes have a leader. They take snapshots only when they are told to.
+    say: Three nodes have elected a leader. They take snapshots only when they are told to.
   - crash: follower
     as: F
     stop: crash
@@ -32,7 +33,7 @@ steps:
     ask: A log cannot grow forever. What can the two nodes do with old entries?
     say: Both nodes take a snapshot, and drop all entries that they have applied.
   - expect: { snapshot: { of: leader, atLeast: 100 } }
-    say: The snapshot covers all that was applied.
+    say: The snapshot covers everything that was applied.
   - wait: 100ms
   - restart: F
     stop: return

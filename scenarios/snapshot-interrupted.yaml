@@ -3,10 +3,10 @@ name: snapshot-interrupted
 number: 25
 title: The leader crashes while it sends a snapshot
 lesson: |
-  A snapshot is too large for one message, so it goes in pieces (paper, section 7). A follower that has some of the pieces has
-  nothing: only the whole of it counts. When the leader crashes meanwhile, the next leader has a snapshot of its own, perhaps of
-  another index, and starts over; pieces of two snapshots are never put together. The follower's state jumps once, from what it had to
-  the end of the snapshot, and never back.
+  A snapshot is too large for one message, so it is sent in pieces (paper, section 7). A follower cannot use the snapshot until it has
+  every piece. If the leader crashes partway through, the next leader starts over with its own snapshot, which may end at a different
+  index. Pieces of different snapshots are never combined. The follower's state jumps once, from what it had to the end of the snapshot,
+  and never back.
 model:
   crash: covered
 group:
@@ -17,7 +17,7 @@ workload: { clients: 3, keys: 8, think: 10ms, reads: 0.3, timeout: 1s }
 
 steps:
   - when: { leader: agreed }
-    say: Three nodes have a leader. Snapshots are sent slowly, 400 bytes in a second.
+    say: Three nodes have elected a leader. Snapshots are sent slowly, at 400 bytes per second.
   - crash: follower
     as: F
     say: A follower's process crashes.
@@ -29,7 +29,7 @@ steps:
   - snapshot: all
     say: Both take a snapshot, and remove the entries.
   - expect: { snapshot: { of: leader, atLeast: 200 } }
-    say: The leader's snapshot covers all that was applied.
+    say: The leader's snapshot covers everything that was applied.
   - wait: 200ms
     say: The other node has written its snapshot too.
   - restart: F

@@ -3,9 +3,9 @@ name: split-leader-in-minority
 number: 2
 title: The network splits 3/2, with the leader on the smaller side
 lesson: |
-  A majority decides, and there is only one majority. The leader on the smaller side still takes commands and appends them to
-  its log, but it can commit nothing, so it acknowledges nothing. The larger side elects a leader in a higher term and continues.
-  When the network is healed the old leader sees the higher term, becomes a follower, and the entries that only the smaller
+  Every decision needs a majority, and only one side of a split can have one. The leader on the smaller side still takes commands and
+  appends them to its log, but it can commit nothing, so it acknowledges nothing. The larger side elects a leader in a higher term and
+  continues. When the network is healed the old leader sees the higher term, becomes a follower, and the entries that only the smaller
   side had are replaced (paper, section 5.3). No acknowledged write is lost.
 model:
   partition: covered
@@ -16,11 +16,11 @@ workload: { clients: 3, keys: 4, think: 10ms, reads: 0.3, via: any, timeout: 500
 
 steps:
   - when: { leader: agreed }
-    say: Five nodes have a leader, and three clients read and write.
+    say: Five nodes have elected a leader, and three clients read and write.
   - set: { key: choice, value: juice }
     say: On a healthy network, a write is acknowledged at once.
   - pick: { L: leader, F: follower, majority: others }
-    say: L leads. F will be on its side of the network, and the other three on the other side.
+    say: L is the leader. F will be on its side of the network, and the other three on the other side.
   - partition: [[L, F], majority]
     stop: split
     ask: The network is about to split, with L and F on one side. Which side can continue?
@@ -35,15 +35,15 @@ steps:
     ask: A client asks L to write tea. What answer will it get?
     say: L appends tea to its log. It cannot reach a majority, so the client gets no answer.
   - expect: { log: { of: L, since: split, atLeast: 1 } }
-    say: Tea is in the log of L all the same. Being in a log does not mean being committed.
+    say: Tea is in L's log all the same. Being in a log does not mean being committed.
   - expect: { leader: { not: L } }
     stop: election
-    ask: Three nodes hear no leader any more. Can they elect one without L?
+    ask: Three nodes no longer hear from a leader. Can they elect one without L?
     say: Yes. Three of five are a majority, and elect a leader in a higher term.
     notes: |
       For a while two nodes believe that they lead, in different terms. Only one of them can commit anything.
   - set: { key: choice, value: milk }
-    say: A client of the larger side writes milk, and gets its answer.
+    say: A client on the larger side writes milk, and gets its answer.
   - expect: { acknowledged: { since: split, atLeast: 30 } }
     say: Clients that reach the majority keep writing.
   - expect: { commit: { of: [L, F], since: split, exactly: 0 } }
@@ -63,7 +63,7 @@ expect:
   - logs: equal
     say: All logs are equal. The entries that only L and F had are replaced.
   - value: { key: choice, is: milk, of: all }
-    say: Milk was acknowledged and is everywhere. Tea was not, and is nowhere.
+    say: Milk was acknowledged and is on every node. Tea was never acknowledged and is gone.
   - writes: kept
   - safety: holds
   - history: linearizable

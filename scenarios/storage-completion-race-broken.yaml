@@ -3,10 +3,10 @@ name: storage-completion-race-broken
 number: 37
 title: An entry is committed without being on a majority of disks, because a late completion counts for it
 lesson: |
-  The same as storage-completion-race, with a node that credits a completed write to whichever entries are at its indexes by then. F
-  acknowledges an entry that is not on its disk, the leader counts three of five and commits, and one crash is enough to have the entry on a
-  minority only. It happens rarely, needs a change of leaders during a slow write, and leaves no trace but a lost write (etcd's raft has a
-  test for it; RabbitMQ's had the mistake).
+  This scenario repeats storage-completion-race with a node that credits a completed write to whichever entries are at its indexes by
+  then. F acknowledges an entry that is not on its disk, the leader counts three of five and commits, and one crash is enough to leave
+  the entry on only a minority. It happens rarely, needs a change of leaders during a slow write, and leaves no trace but a lost write
+  (etcd's raft has a test for it; RabbitMQ's implementation had this bug).
 model:
   partition: covered
   slowDisk: covered
@@ -25,16 +25,16 @@ steps:
   - when: { leader: agreed }
     say: E leads term 1.
   - pick: { E: n1, F: n2, B: n3, C: n4, D: n5 }
-    say: The group has five nodes. Watch the disk of F.
+    say: The group has five nodes. Watch F's disk.
   - set: { key: choice, value: juice }
-    say: The group works.
+    say: The group is working normally.
   - when: { logs: equal }
     say: Every node has the same log.
   - mark: start
   - partition: [[E, F], [B, C, D]]
     say: E and F are cut off from the others.
   - disk: { node: F, latency: 500ms }
-    say: From now on every write of F takes half a second.
+    say: From now on every disk write on F takes half a second.
   - set: { key: choice, value: coffee, via: E, background: true, timeout: 1s }
     say: A client asks E to write coffee.
   - when: { copies: { entry: start+1, term: 1, exactly: 2 } }
@@ -56,14 +56,14 @@ steps:
   - cut: { from: B, to: D }
     say: D is cut off before it gets anything from B. So B and C are two of five, and F would be the third.
   - wait: 550ms
-    say: The disk of F has stored coffee, and now writes tea and the new term together.
+    say: F's disk has stored coffee, and now writes tea and the new term together.
   - partition: [[E], [F, B, C], [D]]
     say: F hears B.
   - when: { copies: { entry: start+1, term: 2, exactly: 3 } }
     say: F has replaced coffee and tea with the first entry of term 2. It waits for the disk.
   - mark: race
   - wait: 470ms
-    say: The disk of F has stored tea and the term, and has begun to write the new leader's entry.
+    say: F's disk has stored tea and the term, and has begun to write the new leader's entry.
   - expect: { commit: { of: B, since: race, atLeast: 1 } }
     within: 0s
     say: F has credited the completed write to the new entry, and has acknowledged it.

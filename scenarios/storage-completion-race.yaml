@@ -3,11 +3,11 @@ name: storage-completion-race
 number: 37
 title: A write completes after its entries have been replaced
 lesson: |
-  A node that does not wait for its disk must know what a completion means. F writes entries of term 1; before the disk is done, a new
-  leader replaces them; then the disk says that the first writes are done. The index is the same, the entry is another one, and it
-  is on no disk yet. A node that remembers only 'durable up to this index' acknowledges it now, and the leader counts a copy that a crash
-  would take away (an ABA problem; dissertation, section 10.2.1 for writing in parallel). A completion counts only for what it
-  wrote, if that is still in the log. storage-completion-race-broken shows the mistake.
+  A node that does not wait for its disk must track which write has completed. F starts writing entries from term 1, but a new leader
+  replaces them before the disk has finished. The disk then reports that the original writes are done. The same index now holds a
+  different entry, which is not on disk yet. A node that remembers only 'durable up to this index' acknowledges it now, and the leader
+  counts a copy that a crash would take away (an ABA problem; dissertation, section 10.2.1 for writing in parallel). A completed write
+  counts only for the entries it contained, and only if they are still in the log. storage-completion-race-broken shows the mistake.
 model:
   partition: covered
   slowDisk: covered
@@ -24,16 +24,16 @@ steps:
   - when: { leader: agreed }
     say: E leads term 1.
   - pick: { E: n1, F: n2, B: n3, C: n4, D: n5 }
-    say: The group has five nodes. Watch the disk of F.
+    say: The group has five nodes. Watch F's disk.
   - set: { key: choice, value: juice }
-    say: The group works.
+    say: The group is working normally.
   - when: { logs: equal }
     say: Every node has the same log.
   - mark: start
   - partition: [[E, F], [B, C, D]]
     say: E and F are cut off from the others.
   - disk: { node: F, latency: 500ms }
-    say: From now on every write of F takes half a second.
+    say: From now on every disk write on F takes half a second.
   - set: { key: choice, value: coffee, via: E, background: true, timeout: 1s }
     say: A client asks E to write coffee.
   - when: { copies: { entry: start+1, term: 1, exactly: 2 } }
@@ -55,14 +55,14 @@ steps:
   - cut: { from: B, to: D }
     say: D is cut off before it gets anything from B. So B and C are two of five, and F would be the third.
   - wait: 550ms
-    say: The disk of F has stored coffee, and now writes tea and the new term together.
+    say: F's disk has stored coffee, and now writes tea and the new term together.
   - partition: [[E], [F, B, C], [D]]
     say: F hears B.
   - when: { copies: { entry: start+1, term: 2, exactly: 3 } }
     say: F has replaced coffee and tea with the first entry of term 2. It waits for the disk.
   - mark: race
   - wait: 470ms
-    say: The disk of F has stored tea and the term, and has begun to write the new leader's entry.
+    say: F's disk has stored tea and the term, and has begun to write the new leader's entry.
   - expect: { commit: { of: B, since: race, exactly: 0 } }
     within: 0s
     say: F has acknowledged nothing. B and C alone are not a majority.

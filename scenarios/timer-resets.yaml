@@ -33,13 +33,13 @@ steps:
   - crash: n2
   - set: { key: choice, value: tea }
   - crash: n1
-    say: n2 is down and misses tea. Then n1 crashes, and the timer of n3 starts to run down.
+    say: n2 is down and misses tea. Then n1 crashes, and n3's timer starts to run down.
   - wait: 700ms
   - restart: n2
   - campaign: n2
   - when: { term: { of: n3, exactly: 2 } }
     stop: refused
-    ask: After 0.7 s, n2 is back and asks for a vote. n3 adopts term 2 but refuses, because n2 lacks tea. Is the timer of n3 reset?
+    ask: After 0.7 s, n2 is back and asks for a vote. n3 adopts term 2 but refuses, because n2 lacks tea. Is n3's timer reset?
     say: No. A refused vote leaves the timer alone, so it has 0.3 s left.
   - when: { role: { of: n3, is: candidate } }
     within: 350ms
@@ -47,15 +47,15 @@ steps:
   - when: { leader: n3 }
   - restart: n1
   - when: { logs: equal }
-    say: n3 leads term 3, and n1 is back. Now watch the timer of n2.
+    say: n3 leads term 3, and n1 is back. Now watch n2's timer.
   - cut: { from: n3, to: [n1, n2] }
   - cut: { from: n2, to: n1, oneWay: true }
-    say: n3 is cut off, so the timer of n2 runs down. Messages from n2 to n1 are lost too, so no election can succeed.
+    say: n3 is cut off, so n2's timer runs down. Messages from n2 to n1 are lost too, so no election can succeed.
   - wait: 700ms
   - campaign: n1
   - when: { term: { of: n2, exactly: 4 } }
     stop: granted
-    ask: After 0.7 s, n1 asks for a vote, and n2 sets votedFor to n1. Is the timer of n2 reset?
+    ask: After 0.7 s, n1 asks for a vote, and n2 sets votedFor to n1. Is n2's timer reset?
     say: Yes. A node that grants its vote gives the candidate a whole timeout to win.
   - crash: n1
   - wait: 600ms
@@ -66,7 +66,7 @@ steps:
   - cut: { from: n2, to: n3, oneWay: true }
   - expect: { role: { of: n3, is: leader } }
     stop: old-leader
-    ask: n3 still acts as the leader of term 3, and its heartbeats reach n2 again. Do they reset the timer of n2?
+    ask: n3 still acts as the leader of term 3, and its heartbeats reach n2 again. Do they reset n2's timer?
     say: No. n2 is in term 4 and rejects them, so its timer has 0.4 s left.
   - when: { role: { of: n2, is: candidate } }
     within: 450ms

@@ -3,9 +3,10 @@ name: two-against-two
 number: 52
 title: Four nodes split into two against two
 lesson: |
-  Raft is safe with any number of nodes, because a majority is more than half, and any two majorities share a node (paper, section
-  5.2). An even number just buys nothing. Four nodes need three for a majority, so they survive one failure, as three nodes do. If they
-  split into two against two, neither side can commit or elect a leader. Five nodes also need three, so they survive two failures.
+  Raft is safe with any number of nodes, because a majority is more than half, and any two majorities share a node (paper, section 5.2).
+  An even number simply adds no fault tolerance. Four nodes need three for a majority, so they survive one failure, as three nodes do.
+  If they split into two against two, neither side can commit or elect a leader. Five nodes also need three, so they survive two
+  failures.
 model:
   crash: covered
   partition: covered
@@ -48,7 +49,7 @@ steps:
   - when: { term: { of: n4, exactly: 2 } }
   - wait: 300ms
   - expect: { role: { of: n3, is: candidate } }
-    say: n3 remains a candidate. All four nodes run and the group is unavailable, but the halves cannot disagree.
+    say: n3 remains a candidate. All four nodes are running and the group is unavailable, but the halves cannot disagree.
   - heal: network
   - when: { role: { of: n1, is: follower } }
   - campaign: n1
@@ -68,7 +69,7 @@ steps:
     say: The network heals, and n3 and n4 catch up.
   - stop: answer
     ask: So must the number of nodes be odd?
-    say: No. An even number is just as safe, but it survives no more failures than one node fewer.
+    say: No. An even number is just as safe, but it survives no more failures than a group with one node fewer.
 
 expect:
   - value: { key: choice, is: juice, of: all }

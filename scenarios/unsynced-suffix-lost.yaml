@@ -1,14 +1,14 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: unsynced-suffix-lost
 number: 30
-title: A crash loses what disks had not synced, and nothing that was acknowledged
+title: A crash loses unsynced data, but nothing that was acknowledged
 lesson: |
-  A process may crash between writing data and knowing that it is on the disk. Any amount of the unsynced data may survive: all, nothing, or
-  a part that ends in the middle of a record. None of it was acknowledged, because a vote and an acknowledgement leave only when what they
-  promise is durable (paper, figure 2: before responding to RPCs). So a node may cut a torn record at the end of its log when it starts, and
-  forget it. Here the disks of the followers are slow, so that many writes are in flight, and the power of the whole group fails: one of
-  them loses all it had not synced, one finds a torn record. What was acknowledged is there. A node that acknowledges before the sync (known
-  bug 4) loses writes here.
+  A process may crash between writing data and knowing that it is on the disk. Any amount of the unsynced data may survive: all,
+  nothing, or a part that ends in the middle of a record. None of it was acknowledged, because votes and acknowledgements are sent only
+  after the data behind them is durable (paper, figure 2: before responding to RPCs). So a node can safely discard a torn record at the
+  end of its log when it starts. Here the disks of the followers are slow, so that many writes are in flight, and the whole group loses
+  power. One follower loses all its unsynced data, and the other finds a torn record. Every acknowledged write survives. A node that
+  acknowledges before the sync (known bug 4) loses writes here.
 model:
   crash: covered
   slowDisk: covered
@@ -21,11 +21,11 @@ workload: { clients: 4, keys: 4, think: 2ms, reads: 0.1 }
 
 steps:
   - when: { leader: agreed }
-    say: Three nodes have a leader.
+    say: Three nodes have elected a leader.
   - pick: { L: leader, F: follower, T: follower }
-    say: The leader is called L, the others F and T.
+    say: The leader is called L, and the others are F and T.
   - disk: { node: L, latency: 30ms, unsynced: everything }
-    say: Every write of L takes 30 ms longer, and a crash will lose all unsynced writes.
+    say: Every disk write on L takes 30 ms longer, and a crash will lose all unsynced writes.
   - disk: { node: F, latency: 30ms, unsynced: everything }
     say: The same goes for F.
   - disk: { node: T, latency: 30ms, unsynced: torn }
@@ -38,7 +38,7 @@ steps:
   - restart: all
     say: The power is back, and every node starts with what its disk holds.
   - expect: { leader: agreed }
-    say: They elect a leader, and its log holds all that was acknowledged.
+    say: They elect a leader, and its log holds everything that was acknowledged.
   - mark: again
   - expect: { acknowledged: { since: again, atLeast: 40 } }
     say: Writes continue.

@@ -3,10 +3,10 @@ name: vote-kept-in-term-broken
 number: 27
 title: Two leaders in one term, because stepping down clears the vote
 lesson: |
-  The same as vote-kept-in-term, with nodes that forget their vote whenever they become followers. Y has voted for X; it then asks
-  whether it could win itself, hears that X leads, and is a follower again, in the same term and without a vote. So it votes for Z, in
-  the term that X leads. Two leaders in one term may put different entries at the same index and term, and then nothing that Raft
-  builds on holds any more (paper, section 5.2; the mistake was found in CCF in 2023).
+  This scenario repeats vote-kept-in-term with nodes that forget their vote whenever they become followers. Y has voted for X; it then
+  asks whether it could win itself, hears that X leads, and is a follower again, in the same term and without a vote. So it votes for Z,
+  in the term that X leads. Two leaders in one term may put different entries at the same index and term, and then none of Raft's
+  guarantees holds any more (paper, section 5.2; the mistake was found in CCF in 2023).
 model:
   partition: covered
 worlds: [simulated]
@@ -34,7 +34,7 @@ steps:
   - when: { role: { of: Y, is: follower } }
     say: Y hears that X leads its term, and follows in term 2 again. It has refused the first entries, because it lacks the one before them.
   - partition: [[X], [Y, Z]]
-    say: At this very moment X is cut off, and Z is back.
+    say: At that moment, X is cut off, and Z is back.
   - campaign: { node: Z, forced: true }
     say: Z was in term 1 and starts an election in term 2. Its log is as up to date as Y's.
   - expect: { role: { of: Z, is: leader } }

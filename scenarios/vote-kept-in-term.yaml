@@ -3,10 +3,10 @@ name: vote-kept-in-term
 number: 27
 title: A node that steps down within a term keeps its vote
 lesson: |
-  A node has one vote in a term, whatever it becomes meanwhile: candidate, leader, follower, and back. Code that clears the vote whenever
-  the node becomes a follower gives the node a second vote, because a node steps down for two reasons: a higher term, in which it has not
-  voted yet, and a leader of its own term, in which it may have. It takes an unusual sequence to see it; this is one. CCF had the mistake
-  for years. vote-kept-in-term-broken shows what follows.
+  A node has one vote per term, no matter how often its role changes. Code that clears the vote whenever the node becomes a follower
+  gives the node a second vote. A node can step down because it sees a higher term, in which it has not voted yet. But it can also step
+  down for a leader of its current term, in which it may already have voted. The bug appears only in an unusual sequence of events like
+  this one, and CCF had it for years. vote-kept-in-term-broken shows the consequences.
 model:
   partition: covered
 worlds: [simulated]
@@ -33,7 +33,7 @@ steps:
   - when: { role: { of: Y, is: follower } }
     say: Y hears that X leads its term, and follows in term 2 again. It has refused the first entries, because it lacks the one before them.
   - partition: [[X], [Y, Z]]
-    say: At this very moment X is cut off, and Z is back.
+    say: At that moment, X is cut off, and Z is back.
   - campaign: { node: Z, forced: true }
     say: Z was in term 1 and starts an election in term 2. Its log is as up to date as Y's.
   - wait: 100ms
@@ -51,7 +51,7 @@ steps:
   - heal: network
     say: The network is healed, and X learns of it.
   - set: { key: choice, value: juice }
-    say: The group works.
+    say: The group is working normally.
 
 expect:
   - leader: agreed

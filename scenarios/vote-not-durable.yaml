@@ -3,10 +3,10 @@ name: vote-not-durable
 number: 28
 title: Two leaders in one term, because a vote was sent before it was on the disk
 lesson: |
-  A vote is a promise that has to outlive a crash: no second vote in this term (paper, figure 2, 'updated on stable storage before
-  responding'; dissertation, section 3.8). A node that answers first and writes later has promised something that it may not know any
-  more after a restart. Here its disk stalls when it votes for C, it crashes and comes back quickly, and votes for L in the same
-  term. With the rule C would have had no answer as long as the disk was stalled, and so no majority.
+  A vote is a promise not to vote again in the same term, and that promise has to survive a crash (paper, figure 2, 'updated on stable
+  storage before responding'; dissertation, section 3.8). A node that answers first and writes later may forget its promise after a
+  restart. Here its disk stalls when it votes for C, it crashes and comes back quickly, and votes for L in the same term. If the node
+  followed the rule, C would get no answer while the disk was stalled, and so would not win a majority.
 model:
   slowDisk: covered
   crash: covered
@@ -29,24 +29,24 @@ steps:
     say: The group has three nodes.
   - mark: usual
   - expect: { acknowledged: { since: usual, atLeast: 100 } }
-    say: The group works.
+    say: The group is working normally.
   - disk: { node: B, stall: true }
     stop: disk
-    ask: The disk of B is about to stall. May B still vote?
-    say: The disk of B stalls. B continues, and all that it writes has to wait.
+    ask: B's disk is about to stall. May B still vote?
+    say: B's disk stalls. B continues, and all that it writes has to wait.
     notes: |
       It may decide, but it must not tell anyone before its vote is on the disk. These nodes have a bug and tell at once.
   - mark: stall
   - expect: { acknowledged: { since: stall, atLeast: 1000 } }
-    say: L and C are a majority and continue. Writes pile up for the disk of B, and the latest are unlikely to survive a crash.
+    say: L and C are a majority and continue. Writes pile up for B's disk, and the latest are unlikely to survive a crash.
   - cut: { from: L, to: B }
-    say: L and B do not reach each other any more.
+    say: L and B cannot reach each other any more.
   - wait: 50ms
   - cut: { from: L, to: C }
-    say: L and C do not reach each other either. C has all that B has, and more.
+    say: L and C cannot reach each other either. C has all that B has, and more.
   - campaign: { node: C, forced: true }
     stop: vote
-    ask: C is about to ask B for its vote, and the disk of B is still stalled. What should B do?
+    ask: C is about to ask B for its vote, and B's disk is still stalled. What should B do?
     say: C starts an election in term 2.
   - when: { role: { of: C, is: leader } }
     within: 1s
@@ -59,7 +59,7 @@ steps:
     add: false
     say: C is cut off from all others.
   - disk: { node: B }
-    say: The disk of B recovers.
+    say: B's disk recovers.
   - restart: B
     say: B restarts, and knows nothing of term 2.
   - stepDown: L
@@ -75,5 +75,5 @@ steps:
 expect:
   - safety: { violated: electionSafety }
     stop: end
-    ask: L and C both lead term 2. Which promise of Raft is broken?
+    ask: L and C both lead term 2. Which of Raft's guarantees is broken?
     say: Two nodes have led one term.

@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: wiped-node-keeps-its-name
 number: 29
-title: A node loses its disk, comes back as the member it was, and an acknowledged write is lost
+title: A node loses its disk, comes back as the same member, and an acknowledged write is lost
 lesson: |
-  Raft's model does not allow for disks that forget. A node that comes back empty under its old name is still counted for what it held:
-  here Y and X are the majority that holds a write, Y forgets it, and Y and Z are a majority that knows nothing of it. Two of three
-  nodes never failed, and the write is gone although its client was told that it is safe. In wiped-node-rejoins the node
-  comes back as a new member, which has promised nothing, and the write is safe. Jepsen found the mistake in RethinkDB 2.2.3.
+  Raft's model does not allow for disks that forget. A node that comes back empty under its old name is still assumed to have the
+  entries it once held. Here Y and X are the majority that holds a write, Y forgets it, and Y and Z are a majority that knows nothing of
+  it. Two of three nodes never failed, yet the write is gone, even though the client was told that it was safe. In wiped-node-rejoins
+  the node comes back as a new member, which has promised nothing, and the write is safe. Jepsen found the mistake in RethinkDB 2.2.3.
 model:
   partition: covered
   diskLoss: beyond

@@ -3,10 +3,10 @@ name: wiped-node-rejoins
 number: 29
 title: A node loses its disk and comes back as another member
 lesson: |
-  Raft counts on disks: a vote and an acknowledgement are promises that outlive a crash. A node that has lost its disk has forgotten them.
-  If it came back as the member it was, it could vote a second time in a term, and entries that only it and a minority held could be lost
-  although they were acknowledged. So it comes back under another name, its next incarnation, which is not a member. The
-  group removes the one that is gone and lets the new one in, and that one catches up before it votes.
+  Raft relies on disks, because votes and acknowledgements are promises that must survive a crash. A node that has lost its disk has
+  forgotten them. If it came back as the same member, it could vote a second time in a term, and entries that only it and a minority
+  held could be lost although they were acknowledged. So it comes back under another name, its next incarnation, which is not a member.
+  The group removes the old member and adds the new one, which catches up before it votes.
 model:
   crash: covered
   diskLoss: beyond
@@ -17,7 +17,7 @@ workload: { clients: 2, keys: 3, think: 10ms, reads: 0.3, timeout: 500ms }
 
 steps:
   - when: { leader: agreed }
-    say: Three nodes have a leader.
+    say: Three nodes have elected a leader.
   - set: { key: choice, value: juice }
     say: A client writes a value, which F may have promised to keep.
   - pick: { L: leader, F: follower, G: follower }

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 title: The only node that reaches a majority has an old log
 lesson: >
-  One of the three partial partitions of Omni-Paxos (EuroSys 2023).
-  The leader is gone, and the others keep only their link to a follower that has missed entries.
+  This is one of the three partial partitions described in the Omni-Paxos paper (EuroSys 2023). The leader is gone, and the others keep
+  only their link to a follower that has missed entries.
 group: { nodes: 5, options: { leases: false } }
 network: { delay: 5ms }
 workload: { rate: 50, reads: 0 }

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 title: Only a follower still reaches a majority
 lesson: >
-  One of the three partial partitions of Omni-Paxos (EuroSys 2023).
-  All nodes, including the leader, keep only their link to one follower.
+  This is one of the three partial partitions described in the Omni-Paxos paper (EuroSys 2023). All nodes, including the leader, keep
+  only their link to one follower.
 group: { nodes: 5, options: { leases: false } }
 network: { delay: 5ms }
 workload: { rate: 50, reads: 0 }

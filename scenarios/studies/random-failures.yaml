@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 title: Availability when nodes fail at random
 lesson: >
-  Each node runs for 90 % of the time. By the binomial formula, a majority of three then runs for 97.2 %, and of five for 99.1 %.
-  Elections cost a little more.
+  Each node is up 90 % of the time. By the binomial formula, a majority is then up 97.2 % of the time with three nodes, and 99.1 % with
+  five. Elections cost a little more.
 workload: { rate: 5 }
 study: { vary: { nodes: [1, 3, 5] }, runs: 20 }
 steps:

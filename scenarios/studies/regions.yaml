@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=../scenario.schema.json
 title: Latency by the clients' region and the consistency of reads
 lesson: >
-  The leader is in the us. A write or a linearizable read travels to the leader, and from there to the nearest majority.
-  A lease saves the second round trip, and a stale read stays in the client's region.
+  The leader is in the US. A write or a linearizable read travels to the leader, and from there to the nearest majority. A lease saves
+  the second round trip, and a stale read stays in the client's region.
 group: { options: { electionTimeoutMin: 1s, electionTimeoutMax: 2s, heartbeatInterval: 100ms } }
 network:
   delay: 1ms

@@ -9,9 +9,9 @@ public static class ChartsTexts
     public const string ClockFault = "has a wrong clock";
     public const string CutLinks = "links cut";
     public const string BadLinks = "links faulty";
-    public const string NoFaults = "No fault in the time shown.";
-    public const string Shaded = "Shaded, because something was broken:";
-    public const string NoTime = "Time has to pass before there is something to draw.";
+    public const string NoFaults = "There were no faults in this period.";
+    public const string Shaded = "Shaded areas mark these faults:";
+    public const string NoTime = "There is nothing to plot until some time has passed.";
 
     public const string Throughput = "Committed entries";
     public const string Latency = "Client latency";
@@ -30,13 +30,13 @@ public static class ChartsTexts
     public const string LatestWrite = "ms for the latest write, slowest disk";
     public const string NothingWritten = "no node has written entries yet";
     public const string NobodyLeads = "there is no leader to count them";
-    public const string NobodyRuns = "no node runs";
+    public const string NobodyRuns = "no node is running";
     public const string NoClients = "Switch the load on to see how long clients wait.";
     public const string Median = "median";
     public const string P95 = "95th percentile";
     public const string P99 = "99th percentile";
 
-    public static string More(int faults) => $"and {faults} before";
+    public static string More(int faults) => $"and {faults} earlier";
 
     /// <param name="from">Beginning, in seconds from now.</param>
     /// <param name="to">End, in seconds from now; null if it lasts.</param>
@@ -52,7 +52,7 @@ public static class ChartsTexts
     /// <summary>A fault that the first sample shows already, so that its beginning is unknown.</summary>
     /// <param name="to">End, in seconds from now; null if it lasts.</param>
     public static string ShadeFromBefore(string fault, double? to) =>
-        to is { } end ? $"{fault} until {Second(end)} s" : $"{fault} for all the time shown";
+        to is { } end ? $"{fault} until {Second(end)} s" : $"{fault} throughout this period";
 
     /// <summary>Less than half a second ago is 0, not "-0".</summary>
     private static string Second(double fromNow) => $"{Math.Round(fromNow) + 0.0:0}";

@@ -5,15 +5,15 @@ public static class ChecksTexts
 {
     public const string Title = "Checks";
     public const string Strip = "Safety of the group";
-    public const string Exact = "Checked after every step of every node, with all nodes and disks in view.";
+    public const string Exact = "These checks run after every step of every node, and can see all nodes and disks.";
     public const string Observed =
-        "Checked from outside, by what the nodes report: status, events and logs. A light turns green once enough was seen.";
+        "These checks use the status, events and logs that the nodes report. A light turns green once there is enough data.";
     public const string But = "but";
     public const string ShowMoment = "Show that moment";
     public const string GoThere = "Rewind to it";
-    public const string GoThereHint = "Replays the run to just before it and stops time; later commands are discarded";
+    public const string GoThereHint = "Replays the run, stops just before the violation, and discards later commands";
     public const string SaveRun = "Save the run";
-    public const string SaveRunHint = "A file with seed and commands: raft open replays the run to any moment";
+    public const string SaveRunHint = "Saves the seed and commands to a file that raft open can replay up to any moment";
     public const string Waiting = "Looking...";
 
     public static string Name(SafetyProperty property) => property switch
@@ -52,7 +52,8 @@ public static class TimelineTexts
     public const string Window = "Time shown";
     public const string Live = "Back to now";
     public const string Jump = "Jump to the first violation";
-    public const string Nothing = "No client has done anything in this time. Switch the load on: ten clients write and read a few keys.";
+    public const string Nothing =
+        "No clients were active in this period. Switch the load on to have ten clients write and read a few keys.";
     public const string StartLoad = "Ten clients write and read";
     public const string LoadHint = "They use their own keys, delete them afterwards, and stop after 30,000 operations";
     public const string ByHand = "by hand";

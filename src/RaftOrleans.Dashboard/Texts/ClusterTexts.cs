@@ -16,16 +16,16 @@ public static class ClusterTexts
     public const string BringBack = "Restore all links and restart crashed nodes";
     public const string BringBackShort = "Restore all";
     public const string NobodyLeads = "there is no leader right now";
-    public const string NobodyWaits = "no node waits for an election";
+    public const string NobodyWaits = "no node is waiting to start an election";
     public const string NoKeyValue = "this group replicates something other than keys and values";
     public const string Keys = "Keys";
-    public const string KeyWrite = "A client writes: the leader appends one more entry";
-    public const string KeyReplication = "The leader appends three entries and time pauses: watch them being replicated, slowly";
+    public const string KeyWrite = "Send a write, which the leader appends to its log";
+    public const string KeyReplication = "Append three entries and pause time, so that you can watch them replicate slowly";
     public const string KeyCrash = "Crash the selected node, or the leader";
     public const string KeyRestart = "Restart the selected node, or the leader";
-    public const string KeyTimeOut = "Time out: the selected node, or the next follower, starts an election alone";
-    public const string KeyTimeOutAll = "Align the timers: all followers start an election at once, and split the vote";
-    public const string KeyFullScreen = "Show the ring alone on the screen";
+    public const string KeyTimeOut = "Make the selected node, or the next follower, time out and start an election";
+    public const string KeyTimeOutAll = "Align the timers so that all followers start an election at once and split the vote";
+    public const string KeyFullScreen = "Show the ring in full screen";
     public const string KeyNothing = "Clear the selection";
     public const string Legend = "Signs";
     public const string LegendHeartbeat = "heartbeat";
@@ -62,7 +62,7 @@ public static class ClusterTexts
 
     public static string Term(long term) => $"term {term}";
 
-    public static string NotWritten(ProposalOutcome outcome) => $"the write was answered {outcome}";
+    public static string NotWritten(ProposalOutcome outcome) => $"the outcome of the write was {outcome}";
 
     /// <summary>In a split network it describes both sides, because a leader on the smaller one decides nothing.</summary>
     public static string Hint(GroupSample sample, bool isSlow)
@@ -93,10 +93,10 @@ public static class ClusterTexts
         }
 
         NodeId[] candidates = [.. GroupMembers.RunningVoters(status).Where(static node => node.Role == Role.Candidate).Select(static node => node.Id).Order()];
-        return GroupMembers.WhyNoMajority(status) is { } why ? $"{Words.Sentence(why)}: no leader can be elected."
+        return GroupMembers.WhyNoMajority(status) is { } why ? $"{Words.Sentence(why)}, so no leader can be elected."
             : candidates.Length > 0 ? $"{Words.List(candidates)} {(candidates.Length == 1 ? "asks" : "ask")} for votes."
-            : isSlow ? "No leader. Time runs slowly: whose timer runs out first?"
-            : "No leader. Whose timer runs out first?";
+            : isSlow ? "There is no leader, and time is slowed down. Whose timer runs out first?"
+            : "There is no leader. Whose timer runs out first?";
     }
 
     public static string Link(NodeId a, NodeId b, LinkStatus? there, LinkStatus? back) => there is null && back is null

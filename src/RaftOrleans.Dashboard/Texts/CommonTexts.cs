@@ -17,7 +17,7 @@ public static class CommonTexts
     public const string Theme = "Switch between light and dark";
     public const string Help = "Keys and help";
     public const string Refused = "Not done";
-    public const string NoAnswer = "No answer in time. It may still take effect once there is a leader and time runs.";
+    public const string NoAnswer = "The request timed out. It may still take effect once there is a leader and time is running.";
     public const string Unavailable = "Not available here";
     public const string NoGroup = "Nothing to show yet";
     public const string OtherGroups = "Available groups:";
@@ -30,12 +30,12 @@ public static class CommonTexts
     public const string PauseOrResume = "Pause or resume time";
     public const string RealTime = "real time";
     public const string Speed = "Speed of time";
-    public const string ConnectionLost = "The connection to the host is lost. Trying again...";
+    public const string ConnectionLost = "The connection to the host was lost. Trying again...";
     public const string PageFailed = "This page has failed.";
-    public const string ConnectionFailed = "The host does not answer. Is it still running?";
+    public const string ConnectionFailed = "The host is not responding. Is it still running?";
     public const string Reload = "Reload";
     public const string Close = "Close";
-    public const string KeysIntro = "Click a node, a link or a message to see what can be done with it. Keyboard shortcuts:";
+    public const string KeysIntro = "Click a node, a link or a message to see what you can do with it. Keyboard shortcuts:";
 
     internal const string MorePages = "More";
     internal const string FewerPages = "Less";
@@ -43,10 +43,11 @@ public static class CommonTexts
     internal const string Preset = "Preset";
     internal const string StartPreset = "Slow motion";
     internal const string PaperPreset = "Raft as in the paper";
-    internal const string ScenarioEnded = "This scenario run has ended, and its group is deleted.";
+    internal const string ScenarioEnded = "This scenario run has ended, and its group has been deleted.";
 
     internal const string ScenarioAdvice =
-        "To see more of the next run, add --step, which waits at each stop, or --keep, which keeps the group. A run that is just starting appears here by itself.";
+        "To see more of the next run, add --step, which waits at each stop, or --keep, which keeps the group. "
+        + "A new run will appear here automatically.";
 
     /// <summary>The title of the browser's tab.</summary>
     public static string TitleOf(string page) => $"{page} - {Title}";

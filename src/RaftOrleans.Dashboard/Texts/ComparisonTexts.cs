@@ -5,7 +5,8 @@ public static class ComparisonTexts
 {
     public const string Title = "Compare";
     public const string Heading = "Two runs side by side";
-    public const string Hint = "The same commands at the same times, with other options or another seed. The first difference is marked.";
+    public const string Hint =
+        "Replay the same commands at the same times, with different options or a different seed. The first difference is highlighted.";
     public const string Run = "Run";
     public const string ThisRun = "The run of this world";
     public const string Seed = "Other seed";
@@ -21,11 +22,11 @@ public static class ComparisonTexts
     public const string Open = "Open the run at this moment";
     public const string Before = "The same in both runs";
     public const string Nothing = "Nothing more happens.";
-    public const string OfSearch = "a run of the search draws its faults and clients from its seed, so it cannot be compared";
+    public const string OfSearch = "a search run generates its faults and clients from its seed, so it cannot be compared";
 
     public static string TooLong(long events) => $"this run has more than {events:#,0} events; go back to an earlier moment";
 
-    public static string TooMany(int most) => $"{most} other pages compare runs right now; try again in a moment";
+    public static string TooMany(int most) => $"{most} other pages are comparing runs right now; try again in a moment";
 
     /// <summary>What is different in the right run.</summary>
     public static string Describe(RunVariant variant) => string.Join(", ",
@@ -46,9 +47,9 @@ public static class ComparisonTexts
 
     /// <summary>Says when the runs begin to differ.</summary>
     public static string Parting(RunComparison comparison) =>
-        comparison.DiffersAt is not { } time ? $"Both runs are the same: {comparison.SameSteps:#,0} steps."
+        comparison.DiffersAt is not { } time ? $"Both runs are the same for all {comparison.SameSteps:#,0} steps."
         : comparison.SameSteps == 0 ? "The runs differ from the beginning."
-        : $"Up to {Words.Seconds(time)} both runs are the same.";
+        : $"Both runs are the same up to {Words.Seconds(time)}.";
 
     /// <summary>Explains the first difference.</summary>
     public static string Explain(RunComparison comparison)

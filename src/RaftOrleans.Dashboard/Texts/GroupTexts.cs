@@ -11,11 +11,11 @@ public static partial class GroupTexts
     public const string Leader = "Leader";
     public const string Replicates = "Replicates";
     public const string Search = "Find a group";
-    public const string TroubleOnly = "Only those in trouble: no leader, or a node that does not run";
+    public const string TroubleOnly = "Only groups with no leader or with a node that is not running";
     public const string NotFound = "No group matches.";
     public const string Previous = "Previous page";
     public const string Next = "Next page";
-    public const string None = "There is no group.";
+    public const string None = "There are no groups.";
     public const string NoLeader = "none";
     public const string Delete = "Delete";
     public const string New = "New group";
@@ -30,10 +30,10 @@ public static partial class GroupTexts
     public const string Reset = "Discard";
 
     public const string OptionsHint =
-        "Changes apply to all nodes while they run. With CheckQuorum, a leader that is cut off from the majority steps down: turn it off to write on "
-        + "both sides of a split.";
+        "Changes apply to all nodes while they are running. CheckQuorum makes a leader step down when it is cut off "
+        + "from the majority, so turn it off to write on both sides of a split.";
 
-    internal const string FaultyOnly = "Only those in trouble: no leader, or an active fault";
+    internal const string FaultyOnly = "Only groups with no leader or with an active fault";
 
     /// <summary>The number of nodes, and how many of them run if not all do.</summary>
     public static string Running(GroupStatus group) =>
@@ -53,7 +53,7 @@ public static partial class GroupTexts
 
     public static string OptionsOf(string group) => $"Options of {group}";
 
-    public static string DeleteQuestion(string group) => $"The nodes of {group} stop, and everything they stored is lost. Delete it?";
+    public static string DeleteQuestion(string group) => $"The nodes of {group} will stop, and all their data will be lost. Delete it?";
 
     public static string Sums(int groups, IReadOnlyList<LeaderCount> leaders) => Plural.Grouped(groups, "group")
         + (leaders.Count == 0 ? "" : $", {leaders.Sum(static silo => silo.Leaders):#,0} with a leader, {leaders.Sum(static silo => silo.Asleep):#,0} asleep");
@@ -64,8 +64,8 @@ public static partial class GroupTexts
     public static string WhileRunning(GroupOption option) => option.Change switch
     {
         OptionChange.Any => "",
-        OptionChange.Rising => $"Can only rise while nodes run: {option.Reason}.",
-        _ => $"Fixed while nodes run: {option.Reason}.",
+        OptionChange.Rising => $"This can only be increased while nodes are running, because {option.Reason}.",
+        _ => $"This cannot be changed while nodes are running, because {option.Reason}.",
     };
 
     [GeneratedRegex(@"(?<![\w.,])(?<number>[0-9]{4,18})(?![\w.]|,[0-9])( bytes)?", RegexOptions.ExplicitCapture, 1_000)]

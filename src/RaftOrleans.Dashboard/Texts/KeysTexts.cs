@@ -18,20 +18,20 @@ public static class KeysTexts
     public const string Session = "In session";
     public const string NoSession = "none";
     public const string Sequence = "as number";
-    public const string SequenceHint = "The same number again is the same write: it is applied once";
+    public const string SequenceHint = "A write that reuses a number counts as a retry, so it is applied only once";
     public const string Answers = "Answers";
     public const string NoAnswers = "Answers appear here.";
     public const string Sessions = "Client sessions";
-    public const string SessionsHint = "In a session a write is applied once, however often it is sent.";
+    public const string SessionsHint = "Within a session, a write is applied only once, no matter how often it is sent.";
     public const string Lifetime = "Idle timeout, s";
     public const string Open = "Open a session";
     public const string Keep = "Keep alive";
     public const string Close = "Close";
     public const string Next = "next number";
-    public const string Still = "time is stopped or slow: the answer comes when enough time has passed";
-    public const string NobodyTells = "No node runs, so none can be asked. Their data is on their disks.";
+    public const string Still = "time is stopped or slow, so the answer will arrive once enough time has passed";
+    public const string NobodyTells = "No node is running, so there is nothing to show. The data is still on their disks.";
     public const string Empty = "Nothing is stored yet.";
-    public const string HasMore = "There is more than is shown.";
+    public const string HasMore = "Only part of the data is shown.";
     public const string Differs = "nodes differ";
     public const string NoSuchKey = "–";
     public const string Applied = "applied";
@@ -39,12 +39,12 @@ public static class KeysTexts
     public const string Call = "Call";
     public const string Ask = "Ask";
     public const string Words = "Command or query";
-    public const string WordsHint = "What it understands:";
-    public const string Unknown = "no answer in time: it may have been applied";
+    public const string WordsHint = "This state machine accepts these commands:";
+    public const string Unknown = "no answer in time, but it may have been applied";
     public const string NoAnswer = "no answer in time";
     public const string NoWords = "This state machine has no text commands.";
 
-    public static string TooLong(int chars) => $"the value has more than {chars:#,0} characters, which is more than this page takes";
+    public static string TooLong(int chars) => $"the value has more than {chars:#,0} characters, which is the limit on this page";
 
     public static string Waits(string why) => $"{why}; until then it waits";
 

@@ -19,7 +19,7 @@ internal static partial class LessonCheckTexts
             ScenarioAction.Write => Write(First(entry.Found)),
             ScenarioAction.Read => Read(First(entry.Found)),
             ScenarioAction.Members => Answer(First(entry.Found), "The new membership is in force."),
-            ScenarioAction.Transfer => Answer(First(entry.Found), "The leadership is handed over."),
+            ScenarioAction.Transfer => Answer(First(entry.Found), "Leadership has been transferred."),
             ScenarioAction.ChangeOptions { IsRefused: false } => "The options are in force.",
             ScenarioAction.ChangeOptions => $"The options are refused, because {First(entry.Found)}.",
             _ => Prose.Sentence(First(entry.Found)),
@@ -56,7 +56,7 @@ internal static partial class LessonCheckTexts
     private static string Write(string found) => found switch
     {
         _ when found.StartsWith("the write was applied", StringComparison.Ordinal) =>
-            $"The client is told that its write is applied, as entry {Number().Match(found).Value}.",
+            $"The client is told that its write was applied as entry {Number().Match(found).Value}.",
         _ when found.Contains("no answer in time", StringComparison.Ordinal) =>
             "The client gets no answer in time. It cannot know whether its write was applied.",
         _ => Prose.Sentence(found),
@@ -64,7 +64,7 @@ internal static partial class LessonCheckTexts
 
     // A client only guesses why its read has timed out.
     private static string Read(string found) => found.Contains("could not confirm in time", StringComparison.Ordinal)
-        ? "The client reads no value: it gets no answer in time."
+        ? "The read times out, so the client gets no value."
         : Prose.Sentence(found);
 
     private static string Answer(string found, string applied) => found == "the change was applied" ? applied : Prose.Sentence(found);

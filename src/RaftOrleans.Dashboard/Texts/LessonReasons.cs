@@ -16,7 +16,7 @@ internal static partial class LessonReasons
         string leads = step.State?.Role == Role.Leader ? $"{step.Node} is a leader itself" : $"{step.Node} hears from a leader";
         return why switch
         {
-            "no leader was heard from for an election timeout" => $"{step.Node} has heard from no leader for an election timeout",
+            "no leader was heard from for an election timeout" => $"{step.Node} has not heard from a leader in time",
             "this node does not lead" => $"{step.Node} does not lead",
             "this node does not lead any more" => $"{step.Node} does not lead any more",
             "no quorum has answered for an election timeout" => $"no majority has answered {step.Node} for an election timeout",
@@ -26,20 +26,20 @@ internal static partial class LessonReasons
             _ when why.Split(' ') is [var leader, "leads", "term", var term] => $"{leader} was elected in term {term}",
             _ when Over().Match(why) is { Success: true } over =>
                 $"{step.Peer} {(step.Event == nameof(TraceKind.AppendRefused) ? "sent the message in" : "asks for")} term {over.Groups["old"]}, "
-                + $"and {step.Node} is in term {over.Groups["own"]} already",
+                + $"and {step.Node} is already in term {over.Groups["own"]}",
             _ when Logs().Match(why) is { Success: true } logs =>
-                $"{Log(step.Peer, logs.Groups["asked"].Value)}, {Log(step.Node, logs.Groups["own"].Value)}",
+                $"{Log(step.Peer, logs.Groups["asked"].Value)}, while {Log(step.Node, logs.Groups["own"].Value)}",
             _ when Given().Match(why) is { Success: true } given =>
                 $"{step.Node} has voted for {(given.Groups["node"].Value == $"{step.Node}" ? "itself" : given.Groups["node"])} in term {given.Groups["term"]}",
             _ when Asked().Match(why) is { Success: true } asked =>
-                $"{step.Node} ignores {asked.Groups["node"]}'s request for votes: "
+                $"{step.Node} ignores {asked.Groups["node"]}'s request for votes because "
                 + $"{(why.EndsWith("heard", StringComparison.Ordinal) ? leads : $"{step.Node} may have promised a leader to wait")}",
             _ => Words.Entries(why),
         };
     }
 
     private static string Log(NodeId node, string last) =>
-        last.StartsWith("0@", StringComparison.Ordinal) ? $"the log of {node} is empty" : $"the log of {node} ends with entry {Words.Entries(last)}";
+        last.StartsWith("0@", StringComparison.Ordinal) ? $"{node}'s log is empty" : $"{node}'s log ends with entry {Words.Entries(last)}";
 
     [GeneratedRegex(
         @"^(its|the sender's) term (?<old>\d+) is over[,;] this node is in (term )?(?<own>\d+)$", RegexOptions.ExplicitCapture, PatienceMs)]

@@ -21,7 +21,7 @@ public static partial class LessonTexts
     public const string Stops = "Stops of the lesson";
     public const string WhatHappens = "What happens";
     public const string Notes = "Speaker's notes";
-    public const string NoNotes = "This lesson has no notes for its speaker.";
+    public const string NoNotes = "This lesson has no speaker's notes.";
 
     public const string Terms = "paper 5.1";
     public const string Elections = "paper 5.2";
@@ -36,7 +36,7 @@ public static partial class LessonTexts
     public const string Reads = "dissertation 6.4";
     public const string PreVote = "dissertation 9.6";
 
-    private const string FirstElection = "A node that hears from no leader for a random time starts an election.";
+    private const string FirstElection = "A node starts an election if it does not hear from a leader within a random timeout.";
 
     public static string Broken(BrokenRule rule) => $"What is broken: {rule.Broken}.";
 
@@ -46,18 +46,18 @@ public static partial class LessonTexts
     public static string Question(string stop) => stop switch
     {
         "crash" => "Now a node crashes. What will the others do?",
-        "pause" => "Now a process is frozen, and does not notice. What will the others do?",
-        "wipe" => "Now a node loses its disk. What may it still do in the group?",
+        "pause" => "Now a process freezes without noticing. What will the others do?",
+        "wipe" => "Now a node loses its disk. What role can it still play in the group?",
         "network" => "Now the network has a fault. Which nodes can still reach a majority?",
-        "disk" => "Now a disk has a fault. What may the node still promise to others?",
+        "disk" => "Now a disk has a fault. What can the node still promise the others?",
         "clock" => "Now a clock goes wrong. Which of the rules depend on time?",
-        "members" => "Now the members of the group change. Whose votes count while they do?",
+        "members" => "Now the members of the group change. Whose votes count during the change?",
         "election" => "Now a node starts an election. Who will vote for it?",
         "commit" => "The leader has new entries. How many nodes must hold one before it is committed?",
         "snapshot" => "A follower needs entries that the leader no longer has. What can the leader send?",
-        "repair" => "Now a fault is repaired. What must a node learn after it was away?",
+        "repair" => "Now a fault is repaired. What does a returning node need to catch up on?",
         "conflict" => "Two logs differ. Whose entries will be replaced?",
-        "violation" => "Nodes with this bug break a promise of Raft now. Which one?",
+        "violation" => "This bug is about to break one of Raft's guarantees. Which one?",
         _ => "Was any acknowledged write lost?",
     };
 
@@ -86,7 +86,7 @@ public static partial class LessonTexts
     }
 
     public static string PreCandidate(TraceStep step, bool isTimer) =>
-        $"{Wants(step, isTimer)} First it only asks whether the others would vote for it in term {step.State?.Term + 1}.";
+        $"{Wants(step, isTimer)} It first asks whether the others would vote for it in term {step.State?.Term + 1}.";
 
     public static string Candidate(TraceStep step, bool isTimer) =>
         $"{Wants(step, isTimer)} It enters term {step.State?.Term}, votes for itself, and asks the others for their votes.";
@@ -94,9 +94,10 @@ public static partial class LessonTexts
     public static string Welcome(TraceStep step) =>
         $"A majority would vote for {step.Node}. It enters term {step.State?.Term}, votes for itself, and asks the others for their votes.";
 
-    public static string Follower(TraceStep step) => $"{step.Node} is a follower in term {step.State?.Term}: {LessonReasons.Of(step)}.";
+    public static string Follower(TraceStep step) =>
+        $"{step.Node} is a follower in term {step.State?.Term} because {LessonReasons.Of(step)}.";
 
-    public static string Leader(TraceStep step) => $"{step.Node} leads term {step.State?.Term}: {step.Why}.";
+    public static string Leader(TraceStep step) => $"{step.Node} leads term {step.State?.Term} because {step.Why}.";
 
     public static string Follows(TraceStep step) => $"{step.Node} hears from {step.Peer}, which was elected in term {step.State?.Term}, and follows it.";
 
@@ -113,18 +114,19 @@ public static partial class LessonTexts
         }
 
         return (index, term) == (own.Length, own.LastTerm)
-            ? $"{vote}: {(index == 0 ? "both logs are empty" : $"both logs end with entry {Entry(index, term)}")}."
-            : $"{vote}: the log of {step.Peer} ends with entry {Entry(index, term)}, the log of {step.Node} {(own.Length == 0 ? "is empty" : $"with entry {Entry(own.Length, own.LastTerm)}")}.";
+            ? $"{vote} because {(index == 0 ? "both logs are empty" : $"both logs end with entry {Entry(index, term)}")}."
+            : $"{vote} because {step.Peer}'s log ends with entry {Entry(index, term)}, "
+                + $"while {step.Node}'s log {(own.Length == 0 ? "is empty" : $"ends with entry {Entry(own.Length, own.LastTerm)}")}.";
     }
 
     public static string NoVote(TraceStep step, bool isPreVote)
     {
         // The other reasons name a term themselves.
         string term = !isPreVote && step.Why?.StartsWith("its log", StringComparison.Ordinal) == true ? $" in term {step.State?.Term}" : "";
-        return $"{step.Node} {(isPreVote ? "would not vote" : "does not vote")} for {step.Peer}{term}: {LessonReasons.Of(step)}.";
+        return $"{step.Node} {(isPreVote ? "would not vote" : "does not vote")} for {step.Peer}{term} because {LessonReasons.Of(step)}.";
     }
 
-    public static string VoteArrived(TraceStep step) => $"The vote of {step.Peer} reaches {step.Node}, which is still a candidate.";
+    public static string VoteArrived(TraceStep step) => $"{step.Peer}'s vote reaches {step.Node}, which is still a candidate.";
 
     public static string Entries(TraceMessage message, IReadOnlyList<NodeId> receivers) =>
         $"{message.From} sends {(message.Count == 1 ? "entry" : "entries from")} {message.Previous + 1}{(message.Count == 1 ? "" : " on")} to {Words.List(receivers)}.";
@@ -144,11 +146,11 @@ public static partial class LessonTexts
         // A leader goes back in its log only if the follower's does not match; a leader of an old term stops leading.
         string next = step.Why switch
         {
-            "the previous entry does not match" => $" {step.Peer} has to try with earlier entries.",
+            "the previous entry does not match" => $" {step.Peer} has to retry with earlier entries.",
             { } why when isLeading && why.Contains(" is over", StringComparison.Ordinal) => $" When {step.Peer} hears of the newer term, it stops leading.",
             _ => "",
         };
-        return $"{step.Node} refuses {(isHeartbeat ? "a heartbeat" : "entries")} from {step.Peer}: {LessonReasons.Of(step)}.{next}";
+        return $"{step.Node} refuses {(isHeartbeat ? "a heartbeat" : "entries")} from {step.Peer} because {LessonReasons.Of(step)}.{next}";
     }
 
     public static string Truncated(TraceStep step) => $"{RunWitness.Removal(step)}.";
@@ -159,7 +161,7 @@ public static partial class LessonTexts
             $"{step.Node} takes a snapshot up to entry {step.Index}, and no longer needs the entries before it.",
         nameof(TraceKind.SnapshotSent) =>
             $"{step.Node} no longer has the entries that {step.Peer} needs. It sends its snapshot up to entry {step.Index}.",
-        _ => $"{step.Node} has installed the snapshot of {step.Peer} up to entry {step.Index}.",
+        _ => $"{step.Node} has installed {step.Peer}'s snapshot up to entry {step.Index}.",
     };
 
     public static string Membership(TraceStep step) =>
@@ -180,7 +182,7 @@ public static partial class LessonTexts
         : $"{step.Node} ignores {step.Peer}: {LessonReasons.Of(step)}.";
 
     public static string Refused(TraceStep step) =>
-        $"{step.Node} refuses a {(step.Event == nameof(TraceKind.ReadRefused) ? "read" : "write")}: {LessonReasons.Of(step)}.";
+        $"{step.Node} refuses a {(step.Event == nameof(TraceKind.ReadRefused) ? "read" : "write")} because {LessonReasons.Of(step)}.";
 
     public static string ReadConfirmed(TraceStep step) => $"{step.Node} considers its leadership confirmed, so the read can be answered.";
 
@@ -190,7 +192,7 @@ public static partial class LessonTexts
         "propose" => $"A client sends {step.Node} a write.",
         "OpenSessionRequest" => $"A client opens a session at {step.Node}.",
         "NamedCommandRequest" => $"A client sends {step.Node} a write with an id.",
-        "SessionCommandRequest" => $"A client sends {step.Node} a write of its session.",
+        "SessionCommandRequest" => $"A client sends {step.Node} a write within its session.",
         "MembershipRequest" => $"{step.Node} is asked to change the members of the group.",
         "TransferRequest" => $"{step.Node} is asked to hand over its leadership.",
         _ => $"A client asks {step.Node}: {step.Why}.",
@@ -198,7 +200,7 @@ public static partial class LessonTexts
 
     public static string Fault(TraceStep step) => step.Event switch
     {
-        TraceEvents.Crash => $"{step.Node} crashes and loses what it had only in memory.",
+        TraceEvents.Crash => $"{step.Node} crashes and loses everything that was not on disk.",
         TraceEvents.Restart => $"{step.Node} restarts from its disk, as a follower.",
         TraceEvents.Pause => $"{step.Node} is paused and does not notice.",
         TraceEvents.Resume => $"{step.Node} continues as if no time had passed.",
@@ -240,7 +242,7 @@ public static partial class LessonTexts
     public static string Of(TimelineEntry entry) => LessonCheckTexts.Of(null, entry);
 
     private static string Wants(TraceStep step, bool isTimer) => isTimer
-        ? $"The election timer of {step.Node} runs out: {LessonReasons.Of(step)}."
+        ? $"{step.Node}'s election timer runs out because {LessonReasons.Of(step)}."
         : $"{step.Node} starts an election because {LessonReasons.Of(step)}.";
 
     private static string Entry(long index, long term) => $"{index} of term {term}";

@@ -7,7 +7,7 @@ public static class LogTexts
     private const int LongestWord = 6;
 
     public const string Title = "Logs";
-    public const string Grid = "The logs of all nodes, an entry per column";
+    public const string Grid = "The logs of all nodes, with one column per entry";
     public const string Caption = "one row per node; the bold number is the term";
     public const string LegendTitle = "Legend of the logs";
     public const string Node = "Node";
@@ -18,10 +18,11 @@ public static class LogTexts
     public const string NextDifference = "First difference";
     public const string GoTo = "Go to entry";
     public const string Commands = "Show commands";
-    public const string NothingChosen = "Click an entry to read what it is and who has it.";
-    public const string Marks = "C committed, A applied, as the node knows it. M match, N next, as the leader knows it.";
+    public const string NothingChosen = "Click an entry to see what it contains and which nodes have it.";
+    public const string Marks =
+        "C and A mark what each node has committed and applied. M and N mark the leader's match index and next index for that node.";
     public const string Entry = "The chosen entry";
-    public const string KeyFullScreen = "Show the picture alone on the screen";
+    public const string KeyFullScreen = "Show the picture in full screen";
     public const string MoveKeys = "Go from entry to entry in the logs";
     public static IReadOnlyList<(string Class, string Sign, string Words)> Legend { get; } =
     [
@@ -40,7 +41,8 @@ public static class LogTexts
 
     public static string Applied(NodeId node, long index) => $"{node} has applied the log up to entry {index}";
 
-    public static string Match(NodeId leader, NodeId node, long index) => $"{leader} knows that the log of {node} equals its own up to entry {index}";
+    public static string Match(NodeId leader, NodeId node, long index) =>
+        $"{leader} knows that {node}'s log matches its own up to entry {index}";
 
     public static string Next(NodeId leader, NodeId node, long index) => $"{leader} will send {node} entry {index} next";
 
@@ -91,10 +93,11 @@ public static class LogTexts
 
     public static string Explain(EntryKind kind) => kind switch
     {
-        EntryKind.NoOp => "A no-op is a leader's first entry of its term. With it, entries of earlier terms become committed.",
-        EntryKind.Membership => "The group's membership. A node uses it as soon as it holds it, committed or not.",
-        EntryKind.OpenSession or EntryKind.KeepSessionAlive or EntryKind.CloseSession => "A client's session, in which a command is applied once however often it is sent.",
-        _ => "A command of a client. It is applied when it is committed.",
+        EntryKind.NoOp => "A no-op is a leader's first entry of its term. Committing it also commits entries from earlier terms.",
+        EntryKind.Membership => "This entry sets the group's membership. A node uses it at once, even before it is committed.",
+        EntryKind.OpenSession or EntryKind.KeepSessionAlive or EntryKind.CloseSession =>
+            "This entry manages a client session, which ensures that a retried command is applied only once.",
+        _ => "This entry is a client's command. It is applied once it is committed.",
     };
 
     public static string Term(long term, TimeSpan time) => $"Term {term}, appended by its leader at {Words.Seconds(time)}";
@@ -108,9 +111,9 @@ public static class LogTexts
 
     public static string Snapshot(IReadOnlyList<NodeId> nodes) => $"In the snapshot of {Names(nodes)}";
 
-    public static string Other(NodeId node, LogLine line) => $"{node} has another entry there, of term {line.Term}: {line.Command}";
+    public static string Other(NodeId node, LogLine line) => $"{node} has a different entry there, from term {line.Term}: {line.Command}";
 
-    public static string Nowhere(long index) => $"No node holds an entry {index} now.";
+    public static string Nowhere(long index) => $"No node currently holds entry {index}.";
 
     private static string Names(IReadOnlyList<NodeId> nodes) => string.Join(", ", nodes);
 

@@ -3,15 +3,16 @@ namespace RaftOrleans.Web.Dashboard;
 /// <summary>Words about runs that are opened from an address.</summary>
 public static class RunTexts
 {
-    public const string NoRun = "the address holds no complete run: part of the link may be missing";
+    public const string NoRun = "the address holds no complete run, so part of the link may be missing";
     public const string NotKept = "this run was too long for a link, and it is no longer kept";
     public const string Opening = "Opening the run...";
-    public const string Failed = "The run of this link cannot be opened";
-    public const string OnlyHere = "This run is too long for a link: the link works only here, as long as this program runs.";
+    public const string Failed = "The run in this link cannot be opened";
+    public const string OnlyHere =
+        "This run is too long for a link, so this address works only here, and only while this program is running.";
     public const string CopyLink = "Copy a link to this moment";
-    public const string Copied = "Copied. The link shows this moment, and what you do after it does not change that.";
-    public const string InAddressBar = "The address bar holds the link to this moment.";
-    public const string Private = "This is a world of your own. What you do here changes nothing for others.";
+    public const string Copied = "Copied. The link will show this moment, whatever you do next.";
+    public const string InAddressBar = "The link to this moment is in the address bar.";
+    public const string Private = "This is a world of your own. Nothing you do here affects anyone else.";
     public const string BackToLive = "Back to the live world";
     public const string Watch = "Watch a scenario";
     internal const string ScenarioNotKept = "this scenario was too long for a link; open its file again on the Scenarios page";
@@ -37,5 +38,5 @@ public static class RunTexts
 public static class FileTexts
 {
     public const string Gone =
-        "this file is not kept any more: only the latest are, as long as this program runs; create it again on its page";
+        "this file is not kept any more, because only recent files are kept, and only until the program exits; create it again on its page";
 }

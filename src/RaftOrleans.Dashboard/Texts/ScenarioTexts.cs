@@ -10,9 +10,9 @@ public static class ScenarioTexts
     public const string None = "No scenario matches.";
     public const string World = "World";
     public const string Simulated = "simulated";
-    public const string SimulatedHint = "virtual time: over in a moment, and the same seed gives the same run";
+    public const string SimulatedHint = "runs in virtual time and finishes in moments; the same seed always gives the same run";
     public const string Orleans = "Orleans";
-    public const string OrleansHint = "a group of its own on this host, in real time";
+    public const string OrleansHint = "runs in real time, in a separate group on this host";
     public const string Seed = "Seed";
     public const string Run = "Run";
     public const string Stop = "Stop";
@@ -21,14 +21,15 @@ public static class ScenarioTexts
     public const string Report = "Report with plots";
     public const string Reading = "Loading...";
     public const string Running = "Running";
-    public const string Stopped = "It was stopped.";
+    public const string Stopped = "The run was stopped.";
     public const string NotRun = "There is no result";
-    public const string GoThere = "Open the world of this run at this moment";
+    public const string GoThere = "Open this run at this moment";
     public const string WhatHappened = "What happened";
-    public const string NoSilo = "this is the simulated world; a host that was started with --world orleans has silos";
-    public const string NeedsSilo = "it is about silos, and needs one";
-    public const string NeedsSimulation = "it needs what only the simulated world can do: choose what a disk or the network does at one moment";
-    public const string NeedsBrokenRule = "a rule is broken in it, and nodes can be broken in the simulated world only";
+    public const string NoSilo = "this host is simulated; start it with --world orleans to use silos";
+    public const string NeedsSilo = "this scenario needs a real silo";
+    public const string NeedsSimulation =
+        "this scenario needs exact control over a disk or the network, which only the simulated world offers";
+    public const string NeedsBrokenRule = "this scenario deliberately breaks a rule, which is possible only in the simulated world";
     internal const string OwnFile = "Open your own scenario file as a lesson or study";
 
     internal static string Problem(ScenarioError error) =>
@@ -36,7 +37,7 @@ public static class ScenarioTexts
 
     internal static string MoreProblems(int count) => $"and {count} more";
 
-    public static string TooMany(int most) => $"{most} scenarios run here already; try again when one of them is over";
+    public static string TooMany(int most) => $"{most} scenarios are already running; try again when one of them has finished";
 
     public static string Found(int count, int all) => count == all ? Plural.Of(all, "scenario") : $"{count} of {all}";
 
@@ -67,5 +68,6 @@ public static class ScenarioTexts
 
     public static string Name(ScenarioFault fault) => fault == ScenarioFault.DiskLoss ? "lost disk" : Words.Of(fault);
 
-    public static string Coverage(bool isBeyond) => isBeyond ? "beyond what Raft promises to survive" : "Raft promises to survive it";
+    public static string Coverage(bool isBeyond) =>
+        isBeyond ? "Raft is not designed to tolerate this fault" : "Raft is designed to tolerate this fault";
 }

@@ -10,35 +10,35 @@ public static partial class SearchTexts
     public const string RealNode = "The real node";
     public const string RealNodeHint = "nothing is broken";
     public const string File = "A run from a file";
-    public const string FileHint = "of a search, a test or a host";
+    public const string FileHint = "saved by a search, a test or a host";
     public const string FileTitle = "Open a run from a file";
     public const string FileIntro =
-        "A failing run that raft fuzz or a test of your own class has written is replayed and explained, "
-        + "up to the two facts that conflict. "
-        + "A run that raft record save has written opens on the ring.";
+        "Open a failing run saved by raft fuzz or by a test of your own class to see it replayed and explained, "
+        + "ending with the two facts that conflict. "
+        + "A run saved with raft record save opens on the ring.";
     public const string Unreadable = "the browser cannot read the file; choose it again";
-    public const string FileNotFailing = "this run violates nothing any more: it was made by another version, or edited";
+    public const string FileNotFailing = "this run no longer violates any property, so it was either edited or saved by another version";
     public const string Real = "Search for a run that violates a property";
     public const string RealIntro =
-        "Each seed is a world of its own: a group, its clients and what goes wrong are drawn from it, and every property is checked after every event. "
+        "Each seed generates its own group, clients and faults, and every property is checked after every event. "
         + "At the end all faults are healed, and the group must recover. If you find a run that breaks this node, you have found a bug.";
     public const string BrokenIntro =
-        "The nodes follow every rule except this one. Below is the smallest run known that shows the consequence. "
-        + "Let the search find one by itself: it tries one "
-        + "seed after the other, and makes the first run that fails as small as it can.";
+        "The nodes follow every rule except this one. Below is the smallest known run that shows what goes wrong. "
+        + "You can also let the search find one. It tries one "
+        + "seed after another, then shrinks the first failing run as far as it can.";
     public const string FirstSeed = "First seed";
-    public const string SeedHint = "The others follow: the same seeds give the same runs";
+    public const string SeedHint = "The search counts up from this seed. The same seed always gives the same run.";
     public const string Runs = "Runs";
     public const string Seconds = "Seconds";
     public const string NoLimit = "no limit";
     public const string Faults = "Faults";
     public const string Beyond = "beyond Raft's model";
-    public const string DrawnToo = "and what is drawn from each seed";
+    public const string DrawnToo = "plus the faults drawn from each seed";
     public const string Start = "Search";
     public const string Find = "Find it";
     public const string Enough = "Small enough";
-    public const string EnoughHint = "Shows the smallest run that was found so far";
-    public const string CommandHint = "The same in a terminal";
+    public const string EnoughHint = "Shows the smallest run found so far";
+    public const string CommandHint = "The equivalent terminal command";
     public const string Searching = "Searching";
     public const string Failed = "The search has failed";
     public const string OnRing = "See it on the ring";
@@ -48,7 +48,7 @@ public static partial class SearchTexts
 
     public static string Found(int count, int all) => count == all ? $"{all} known bugs" : $"{count} of {all}";
 
-    public static string TooMany(int most) => $"{most} searches run here already; try again when one of them is over";
+    public static string TooMany(int most) => $"{most} searches are already running; try again when one of them has finished";
 
     public static string Chosen(FaultKinds faults) => faults == FaultKinds.None
         ? "drawn from each seed"
@@ -61,9 +61,9 @@ public static partial class SearchTexts
 
     public static string Nothing(SearchPlay play) => play switch
     {
-        { Options.Broken: not null, IsStopped: true } => "Stopped before it was found",
+        { Options.Broken: not null, IsStopped: true } => "Stopped before the bug was found",
         { Options.Broken: not null } => "Not found in these runs",
-        { IsStopped: true } => "Stopped; no property was violated until then",
+        { IsStopped: true } => "Stopped with no violations so far",
         _ => "No property was violated",
     };
 

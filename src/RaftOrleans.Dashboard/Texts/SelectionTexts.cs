@@ -4,7 +4,9 @@ namespace RaftOrleans.Web.Dashboard;
 public static class SelectionTexts
 {
     public const string Title = "Selected";
-    public const string Nothing = "Click a node, a link between two nodes, or a message. Drag a node away from the others to cut it off, and back to let it in.";
+    public const string Nothing =
+        "Click a node, a link between two nodes, or a message. "
+        + "Drag a node away from the others to cut it off, and drag it back to reconnect it.";
     public const string Close = "Clear the selection";
     public const string Gone = "It no longer exists.";
 
@@ -43,16 +45,17 @@ public static class SelectionTexts
     public const string Lead = "Make it lead";
     public const string TakeSnapshot = "Take a snapshot";
     public const string Wipe = "Wipe";
-    public const string WipeQuestion = "The node loses its disk and everything on it, and returns as a new member. Wipe it?";
+    public const string WipeQuestion = "The node will lose everything on its disk and return as a new member. Wipe it?";
     public const string Remove = "Remove";
-    public const string RemoveQuestion = "The leader removes the node from the group. Remove it?";
+    public const string RemoveQuestion = "The leader will remove the node from the group. Remove it?";
     public const string NotMember =
-        "It does not belong to the group. A removed node may not have heard of its removal, so it keeps asking for votes; the members ignore it.";
+        "It does not belong to the group. A removed node may not know that it was removed, so it keeps asking for votes. "
+        + "The members ignore it.";
 
     public const string Join = "Make it a member";
     public const string Replace = "Replace it";
     public const string ReplaceQuestion =
-        "For a node that has lost its disk: it gets an empty disk and returns as a new member that copies the others' data. Replace it?";
+        "Use this if a node has lost its disk. It will rejoin as a new member with an empty disk and copy the others' data. Replace it?";
     public const string Yes = "Yes";
     public const string No = "No";
     public const string Alone = "no other node";
@@ -77,8 +80,8 @@ public static class SelectionTexts
     public const string HoldHint = "It waits until you deliver it";
     public const string DuplicateIt = "Duplicate it";
     public const string Said = "This message said";
-    public const string SaidHint = "It has arrived. Stop time to catch messages before they do.";
-    public const string Arrived = "It has arrived, or was lost. Stop time to catch messages.";
+    public const string SaidHint = "It has already arrived. Stop time to catch messages in flight.";
+    public const string Arrived = "It has already arrived or been lost. Stop time to catch messages in flight.";
 
     public static IReadOnlyList<(string Name, DiskFaults Faults)> Disks { get; } =
     [

@@ -6,7 +6,7 @@ public static class SpaceTimeTexts
     public const string Title = "Messages";
     public const string Picture = "Messages between the nodes over time";
     public const string Lost = "lost";
-    public const string NoSteps = "only a silo can show the steps of its nodes: open its dashboard";
+    public const string NoSteps = "only a silo can show the steps of its nodes, so open the silo's dashboard";
     public const string Live = "Now";
     public const string Back = "Back in time";
     public const string Forward = "Forward in time";
@@ -14,7 +14,7 @@ public static class SpaceTimeTexts
     public const string ZoomOut = "Zoom out";
     public const string Filter = "Only";
     public const string Hint =
-        "Drag the picture, or scroll over it. Click an arrow or a mark: the ring and the logs show what it is about.";
+        "Drag the picture, or scroll over it. Click an arrow or a mark to see it on the ring and in the logs.";
     public const string GoThere = "Go to this moment";
     public const string Waiting = "Nothing has happened yet. Let time run.";
 
@@ -60,15 +60,16 @@ public static class SpaceTimeTexts
             { Type: "PV" } => $"{message.From} asks {message.To} whether it would vote for it in term {message.Term}",
             { Type: "RVR" } => $"{message.From} {(message.Ok == true ? "votes" : "does not vote")} for {message.To} in term {message.Term}",
             { Type: "PVR" } => $"{message.From} {(message.Ok == true ? "would vote" : "would not vote")} for {message.To}",
-            { Type: "AE", Count: 0 } => $"{message.From} tells {message.To} that it leads term {message.Term}, and that {message.Commit} is committed",
+            { Type: "AE", Count: 0 } =>
+                $"{message.From} tells {message.To} that it leads term {message.Term}, and that its commit index is {message.Commit}",
             { Type: "AE" } => $"{message.From} sends {message.To} {Label(message)}",
             { Type: "AER", Ok: true } => $"{message.From} tells {message.To} that its log is the same up to entry {message.Match}",
-            { Type: "AER" } => $"{message.From} refuses entries from {message.To}: entry {message.Previous} does not match",
+            { Type: "AER" } => $"{message.From} refuses entries from {message.To} because entry {message.Previous} does not match",
             { Type: "IS" } => $"{message.From} sends {message.To} its snapshot up to entry {message.LastLogIndex}",
             { Type: "ISR" } =>
                 $"{message.From} has {(message.Ok == true ? "installed the snapshot" : "received a part of the snapshot")} of {message.To}",
             { Type: "TN" } => $"{message.From} hands its leadership to {message.To}",
-            _ => $"{message.From} and {message.To} confirm who leads, for a read",
+            _ => $"{message.From} and {message.To} confirm who the leader is before a read",
         };
         string end = flight switch
         {
@@ -105,7 +106,7 @@ public static class SpaceTimeTexts
         string what = step.Event switch
         {
             TraceEvents.Commit => $"knows that entry {step.Index} is committed",
-            TraceEvents.Timeout => "has heard from no leader for too long and starts an election",
+            TraceEvents.Timeout => "times out waiting for a leader and starts an election",
             _ => Label(happening),
         };
         return $"{Words.Seconds(step.Time)}: {who}{what}{(step.Why is { } why && !what.StartsWith(why, StringComparison.Ordinal) ? $": {why}" : "")}";

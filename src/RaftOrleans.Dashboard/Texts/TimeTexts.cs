@@ -17,14 +17,15 @@ public static class TimeTexts
     public const string Deliver = "Deliver";
     public const string Drop = "Drop";
     public const string Fire = "Fire";
-    public const string Again = "Commands given after this moment replay until you do something else.";
+    public const string Again = "The commands you gave after this moment will be replayed until you do something different.";
 
-    public const string Fork = "Start a new run here: later commands are discarded";
+    public const string Fork = "Start a new run here and discard later commands";
     public const string Faster = "Time runs faster";
     public const string Slower = "Time runs slower";
     public const string RealTime = "Time runs as fast as real time";
 
-    public const string Unavailable = "it cannot be stopped here, nodes run in real time; start the host with --world simulated to stop, slow or rewind it";
+    public const string Unavailable =
+        "it cannot be stopped here because the nodes run in real time; start the host with --world simulated to stop, slow or rewind it";
     internal const string OfScenario = "real; with --step, the nodes' timers wait at each stop until you press Enter in the console";
 
     internal const string LastStep = "Last step";
@@ -46,8 +47,8 @@ public static class TimeTexts
     {
         "message" => $"{step.What}{(step.IsLost ? " (will be lost)" : "")}",
         "timer" when node?.Role == Role.Leader => $"{step.Node} sends its next heartbeat, or checks whether it still has a majority",
-        "timer" => $"{step.Node} has heard from no leader for too long and starts an election",
-        "disk_sync" => $"{step.Node}: its disk finishes a write",
+        "timer" => $"{step.Node} times out waiting for a leader and starts an election",
+        "disk_sync" => $"{step.Node}'s disk finishes a write",
         _ => "a client, a fault, or the end of a disk's stall",
     };
 

@@ -3,7 +3,7 @@ namespace RaftOrleans.Web.Dashboard;
 /// <summary>Words of the table of the nodes' variables.</summary>
 internal static class VariableTexts
 {
-    public const string Title = "The variables of figure 2 of the Raft paper";
+    public const string Title = "The variables from figure 2 of the Raft paper";
     public const string Persistent = "persistent";
     public const string Volatile = "volatile";
 
@@ -13,8 +13,8 @@ internal static class VariableTexts
     /// <summary>The columns, in order.</summary>
     public static IReadOnlyList<(string Variable, string Meaning)> Meanings { get; } =
     [
-        (PaperVariables.CurrentTerm, "The highest term that the node knows"),
-        (PaperVariables.VotedFor, "The node that has its vote in this term"),
+        (PaperVariables.CurrentTerm, "The highest term that the node has seen"),
+        (PaperVariables.VotedFor, "The candidate that this node voted for in the current term"),
         (PaperVariables.Log, "The newest entries, each with its term in bold"),
         (PaperVariables.CommitIndex, "The node knows that entries up to this index are committed"),
         (PaperVariables.LastApplied, "Its state machine has applied the entries up to this index"),

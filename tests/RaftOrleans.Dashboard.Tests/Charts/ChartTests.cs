@@ -24,7 +24,7 @@ public sealed class ChartTests : DashboardTest
             (await Card("Client latency").Locator("strong").InnerTextAsync()).Split(" / ") is [var median, var p95, var p99]
             && Number(median) <= Number(p95) && Number(p95) <= Number(p99));
         await Assertions.Expect(Card("Client latency").Locator(".names span:not(.axis)")).ToHaveCountAsync(3);
-        await Assertions.Expect(Page.Locator(".charts")).ToContainTextAsync("No fault in the time shown.");
+        await Assertions.Expect(Page.Locator(".charts")).ToContainTextAsync("There were no faults in this period.");
         await Assertions.Expect(Bands).ToHaveCountAsync(0);
     }
 
@@ -33,7 +33,7 @@ public sealed class ChartTests : DashboardTest
     {
         await Group.CrashAsync(NodeId.Of(1));
         await OpenChartsAsync();
-        await Assertions.Expect(Faults).ToHaveTextAsync("n1 crashed for all the time shown");
+        await Assertions.Expect(Faults).ToHaveTextAsync("n1 crashed throughout this period");
     }
 
     [BrowserFact]

@@ -28,7 +28,7 @@ public sealed class MessageByHandTests : DashboardTest
         PendingStep message = await ChooseAsync();
         await ClickAsync("Drop it");
         await DashboardHost.UntilAsync("it to be lost", async () => await FindAsync(message.Id) is null);
-        await Assertions.Expect(Page.Locator(".selection")).ToContainTextAsync("It has arrived, or was lost");
+        await Assertions.Expect(Page.Locator(".selection")).ToContainTextAsync("It has already arrived or been lost");
         Assert.IsType<WorldCommand.Drop>((await Stepping.GetRecordingAsync()).Commands[^1].Command);
     }
 

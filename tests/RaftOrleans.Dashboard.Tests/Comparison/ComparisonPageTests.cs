@@ -14,7 +14,7 @@ public sealed class ComparisonPageTests : DashboardTest
         await Page.GetByLabel("Other option").SelectOptionAsync("PreVote");
         await Page.GetByLabel("Value").FillAsync("false");
         await ClickAsync("Compare");
-        await Assertions.Expect(Page.Locator(".difference")).ToContainTextAsync("both runs are the same.");
+        await Assertions.Expect(Page.Locator(".difference")).ToContainTextAsync("Both runs are the same up to ");
         await Assertions.Expect(Page.Locator(".time-strip")).ToBeHiddenAsync();
         await Assertions.Expect(Page.Locator(".figures dt", new() { HasText = "elections" })).ToHaveCountAsync(2);
         Assert.Empty(await Page.Locator(".result").EvaluateAsync<string[]>(PageScripts.Hidden, ".figures, .steered"));

@@ -52,7 +52,9 @@ public sealed class EmbedTests : DashboardTest
         await using WebApplication slides = await FrameAsync("?embed=words+ring&scenario=leader-crash");
         IFrameLocator frame = Page.FrameLocator("iframe");
         await DashboardHost.UntilAsync(
-            "words about a timer", () => frame.Locator(".telling").EvaluateAsync<bool>("() => [...told].some(words => words.includes('election timer of'))"));
+            "words about a timer",
+            () => frame.Locator(".telling")
+                .EvaluateAsync<bool>("() => [...told].some(words => words.includes('election timer runs out'))"));
         await Assertions.Expect(frame.Locator("g.node")).ToHaveCountAsync(5);
     }
 

@@ -101,7 +101,7 @@ public sealed class KeysPageTests : DashboardTest
             await Group.CrashAsync(node.Id);
         }
 
-        await Assertions.Expect(Page.Locator(".states")).ToContainTextAsync("No node runs, so none can be asked");
+        await Assertions.Expect(Page.Locator(".states")).ToContainTextAsync("No node is running, so there is nothing to show");
     }
 
     [BrowserFact]

@@ -99,7 +99,8 @@ public sealed class LessonPageTests : DashboardTest
         // The first election is skipped, and can be seen all the same.
         await Assertions.Expect(Told).ToContainTextAsync("Five nodes have elected a leader");
         await Assertions.Expect(Page.Locator("g.node.leader")).ToHaveAttributeAsync("data-id", "n2");
-        for (string words = "n2 leads term 1: 3 of 5 voted for it."; !(await Told.InnerTextAsync()).Contains(words, StringComparison.Ordinal);)
+        for (string words = "n2 leads term 1 because 3 of 5 voted for it.";
+            !(await Told.InnerTextAsync()).Contains(words, StringComparison.Ordinal);)
         {
             await GoAsync("ArrowLeft");
         }
@@ -135,7 +136,7 @@ public sealed class LessonPageTests : DashboardTest
         await Assertions.Expect(Place).ToContainTextAsync("9 of");
         string place = await Place.InnerTextAsync();
         await ClickAsync("What comes next");
-        await Page.Locator(".pending li.timer").Filter(new() { HasText = "n1 has heard" }).GetByText("Fire").ClickAsync();
+        await Page.Locator(".pending li.timer").Filter(new() { HasText = "n1 times out" }).GetByText("Fire").ClickAsync();
         await Assertions.Expect(Page.Locator(".lesson .chapter")).ToContainTextAsync("You have left the lesson");
         await Page.GetByText("Back to the lesson").ClickAsync();
         await Assertions.Expect(Place).ToHaveTextAsync(place);
@@ -146,7 +147,7 @@ public sealed class LessonPageTests : DashboardTest
     {
         await OpenAsync();
         await Page.GetByLabel("Watch a scenario").SelectOptionAsync("split-leader-in-minority");
-        await Assertions.Expect(Told).ToContainTextAsync("Five nodes have a leader");
+        await Assertions.Expect(Told).ToContainTextAsync("Five nodes have elected a leader");
         await Assertions.Expect(Page.Locator(".lesson .stops button").First).ToBeVisibleAsync();
     }
 

@@ -16,7 +16,7 @@ internal static partial class LessonRules
         Rule($"^{X}'s disk (?<how>[a-z0-9 .]+)\\.$", static (it, facts) => facts.Has(TraceEvents.Disk, Of(it, "x"), step =>
             Of(it, "how").Contains("fails", StringComparison.Ordinal) == step.Why!.Contains("Fails = True", StringComparison.Ordinal))),
         Rule($"^{X}'s (?<why>clock .+)\\.$", static (it, facts) => facts.Has(TraceEvents.Clock, Of(it, "x"), step => step.Why == Of(it, "why"))),
-        Rule($"^The vote of {Y} reaches {X}, which is still a candidate\\.$", static (it, facts) =>
+        Rule($"^{Y}'s vote reaches {X}, which is still a candidate\\.$", static (it, facts) =>
             facts.Has(TraceEvents.Recv, Of(it, "x"), step => step is { Message: { Type: "RVR", Ok: true } vote, State.Role: Role.Candidate } && $"{vote.From}" == Of(it, "y"))),
         Rule($"^{X} has a new membership in its log: (?<why>.+)\\.$", static (it, facts) =>
             facts.Has(nameof(TraceKind.MembershipChanged), Of(it, "x"), step => step.Why == Of(it, "why"))),

@@ -20,7 +20,8 @@ internal static partial class LessonRules
         Rule(@"^(?<all>[^:]+) begins? as (a follower|followers) with the logs? that (is|are) on (its disk|their disks)(, (?<empty>.+) with (an )?empty disks?)?\.", static (it, facts) =>
             Nodes(it["all"]).All(node => facts.Has(TraceEvents.Start, node, static step => step.State is { Length: > 0, Role: Role.Follower }))
             && Nodes(it["empty"]).All(node => facts.Has(TraceEvents.Start, node, static step => step.State is { Length: 0 }))),
-        Rule($"^{X} crashes and loses what it had only in memory\\.$", static (it, facts) => facts.Has(TraceEvents.Crash, Of(it, "x"))),
+        Rule($"^{X} crashes and loses everything that was not on disk\\.$", static (it, facts) =>
+            facts.Has(TraceEvents.Crash, Of(it, "x"))),
         Rule($"^{X} restarts from its disk, as a follower\\.$", static (it, facts) =>
             facts.Has(TraceEvents.Restart, Of(it, "x"), static step => step.State is { Role: Role.Follower })),
         Rule($"^{X} is paused and does not notice\\.$", static (it, facts) => facts.Has(TraceEvents.Pause, Of(it, "x"))),
@@ -30,32 +31,34 @@ internal static partial class LessonRules
                 && $"{facts.Before(step).First(earlier => earlier.State is not null && earlier.Node.Number == step.Node.Number).Node}" == Of(it, "x"))),
 
         // Elections.
-        Rule($"^The election timer of {X} runs out: \\k<x> has heard from no leader for an election timeout\\. First it only asks whether the others would vote for it in {Term}\\.$", static (it, facts) =>
+        Rule($"^{X}'s election timer runs out because \\k<x> has not heard from a leader in time\\. "
+            + $"It first asks whether the others would vote for it in {Term}\\.$", static (it, facts) =>
             facts.Has(TraceEvents.Timeout, Of(it, "x")) && Asks(it, facts, "PV")),
         Rule(
-            $"^{X} starts an election because .+\\. First it only asks whether the others would vote for it in {Term}\\.$",
+            $"^{X} starts an election because .+\\. It first asks whether the others would vote for it in {Term}\\.$",
             static (it, facts) => Asks(it, facts, "PV")),
-        Rule($"^The election timer of {X} runs out: \\k<x> has heard from no leader for an election timeout\\. It enters {Term}, votes for itself, and asks the others for their votes\\.$", static (it, facts) =>
+        Rule($"^{X}'s election timer runs out because \\k<x> has not heard from a leader in time\\. "
+            + $"It enters {Term}, votes for itself, and asks the others for their votes\\.$", static (it, facts) =>
             facts.Has(TraceEvents.Timeout, Of(it, "x")) && Stands(it, facts)),
         Rule($"^{X} starts an election because .+\\. It enters {Term}, votes for itself, and asks the others for their votes\\.$", Stands),
         Rule($"^A majority would vote for {X}\\. It enters {Term}, votes for itself, and asks the others for their votes\\.$", static (it, facts) =>
             facts.Has(nameof(TraceKind.VoteReceived), Of(it, "x"), static step => step.Why == "PreVote") && Stands(it, facts)),
         Rule($"^{X} would vote for {Y}\\.$", static (it, facts) =>
             facts.Has(nameof(TraceKind.VoteGranted), Of(it, "x"), step => step.Why == "PreVote" && $"{step.Peer}" == Of(it, "y"))),
-        Rule($"^{X} gives {Y} its vote in {Term}: (?<logs>.+)\\.$", static (it, facts) =>
+        Rule($"^{X} gives {Y} its vote in {Term} because (?<logs>.+)\\.$", static (it, facts) =>
             facts.Has(nameof(TraceKind.VoteGranted), Of(it, "x"), step => step.Why is null && $"{step.Peer}" == Of(it, "y") && step.State?.Term == Number(it, "term")
                 && step.State?.Vote == step.Peer && it["logs"].Value == Logs(step, facts.LogAsked(step)))),
-        Rule($"^{X} (?<how>does|would) not vote for {Y}( in {Term})?: (?<why>.+)\\.$", static (it, facts) =>
+        Rule($"^{X} (?<how>does|would) not vote for {Y}( in {Term})? because (?<why>.+)\\.$", static (it, facts) =>
             facts.Has(nameof(TraceKind.VoteRefused), Of(it, "x"), step => $"{step.Peer}" == Of(it, "y")
                 && step.Why!.StartsWith("PreVote", StringComparison.Ordinal) == (it["how"].Value == "would") && IsReason(it["why"].Value, step, facts))),
-        Rule($"^{X} leads {Term}: (?<votes>\\d+) of \\d+ voted for it\\.$", static (it, facts) =>
+        Rule($"^{X} leads {Term} because (?<votes>\\d+) of \\d+ voted for it\\.$", static (it, facts) =>
             facts.Has(TraceEvents.Leader, Of(it, "x"), step => step.State?.Term == Number(it, "term") && Votes(it, step, facts).Contains(Number(it, "votes")))),
         Rule($"^{X} hears from {Y}, which was elected in {Term}, and follows it\\.$", static (it, facts) =>
             facts.StateOf(Of(it, "x")).Term >= Number(it, "term") && HasLed(Of(it, "y"), Number(it, "term"), facts)),
-        Rule($"^{X} is a follower in {Term}: (?<why>.+)\\.$", static (it, facts) =>
+        Rule($"^{X} is a follower in {Term} because (?<why>.+)\\.$", static (it, facts) =>
             facts.Has(TraceEvents.Role, Of(it, "x"), step => step.State is { Role: Role.Follower } state && state.Term == Number(it, "term")
                 && IsReasonToFollow(Of(it, "why"), step, facts))),
-        Rule($"^{X} ignores {Y}'s request for votes: \\k<x> (?<why>.+)\\.$", static (it, facts) =>
+        Rule($"^{X} ignores {Y}'s request for votes because \\k<x> (?<why>.+)\\.$", static (it, facts) =>
             facts.Has(nameof(TraceKind.MessageIgnored), Of(it, "x"), step => $"{step.Peer}" == Of(it, "y")
                 && (it["why"].Value == "is a leader itself") == (step.State?.Role == Role.Leader))),
         Rule($"^{X} ignores {Y}: it is for \\S+\\.$", static (it, facts) => facts.Has(nameof(TraceKind.MessageIgnored), Of(it, "x"))),
@@ -71,7 +74,7 @@ internal static partial class LessonRules
         Rule($"^{X} learns from the leader that {Entry} is committed\\.$", static (it, facts) =>
             facts.Has(TraceEvents.Commit, Of(it, "x"), step => step.Index == Number(it, "index"))
             && facts.Past.Any(step => step.Event == TraceEvents.Commit && step.State?.Role == Role.Leader && step.Index >= Number(it, "index"))),
-        Rule($"^{X} refuses (?<what>entries|a heartbeat) from {Y}: (?<why>.+?)\\.( (?<next>.+)\\.)?$", static (it, facts) =>
+        Rule($"^{X} refuses (?<what>entries|a heartbeat) from {Y} because (?<why>.+?)\\.( (?<next>.+)\\.)?$", static (it, facts) =>
             facts.Has(nameof(TraceKind.AppendRefused), Of(it, "x"), step => $"{step.Peer}" == Of(it, "y") && IsReason(it["why"].Value, step, facts)) && IsNext(it, facts)),
         Rule($"^{X} removes its entries from (?<index>\\d+) on: they conflict with those of the leader\\.$", static (it, facts) =>
             facts.Has(nameof(TraceKind.LogTruncated), Of(it, "x"), step => step.Index == Number(it, "index") && facts.HasChangedLog(step))),
@@ -83,7 +86,7 @@ internal static partial class LessonRules
         Rule($"^{X} no longer has the entries that {Y} needs\\. It sends its snapshot up to {Entry}\\.$", static (it, facts) =>
             facts.Has(nameof(TraceKind.SnapshotSent), Of(it, "x"), step => $"{step.Peer}" == Of(it, "y"))
             && facts.Past.Any(step => step.Event is nameof(TraceKind.SnapshotTaken) or nameof(TraceKind.SnapshotInstalled) && $"{step.Node}" == Of(it, "x") && step.Index == Number(it, "index"))),
-        Rule($"^{X} has installed the snapshot of {Y} up to {Entry}\\.$", static (it, facts) =>
+        Rule($"^{X} has installed {Y}'s snapshot up to {Entry}\\.$", static (it, facts) =>
             facts.Has(nameof(TraceKind.SnapshotInstalled), Of(it, "x"), step => $"{step.Peer}" == Of(it, "y") && step.Index == Number(it, "index"))),
 
         // Members and leadership.
@@ -103,8 +106,8 @@ internal static partial class LessonRules
         Rule($"^{X} is asked to (change the members of the group|hand over its leadership)\\.$", static (it, facts) => facts.Has(TraceEvents.Client, Of(it, "x"))),
         Rule($"^{X} considers its leadership confirmed, so the read can be answered\\.$", static (it, facts) =>
             facts.Has(nameof(TraceKind.ReadConfirmed), Of(it, "x"), static step => step.State?.Role == Role.Leader)),
-        Rule($"^{X} refuses a read: .+\\.$", static (it, facts) => facts.Has(nameof(TraceKind.ReadRefused), Of(it, "x"))),
-        Rule($"^{X} refuses a write: .+\\.$", static (it, facts) => facts.Has(nameof(TraceKind.ProposalRefused), Of(it, "x"))),
+        Rule($"^{X} refuses a read because .+\\.$", static (it, facts) => facts.Has(nameof(TraceKind.ReadRefused), Of(it, "x"))),
+        Rule($"^{X} refuses a write because .+\\.$", static (it, facts) => facts.Has(nameof(TraceKind.ProposalRefused), Of(it, "x"))),
 
         // Surroundings, and what nodes with a bug do.
         Rule(@"^All links work again\.$", static (_, facts) => facts.Now.Any(static step => step is { Event: TraceEvents.Network, IsFaulty: false })),
@@ -151,10 +154,11 @@ internal static partial class LessonRules
     private static string Logs(TraceStep vote, (long Index, long Term) asked)
     {
         TraceState own = vote.State!.Value;
-        string candidate = $"the log of {vote.Peer} ends with entry {asked.Index} of term {asked.Term}";
+        string candidate = $"{vote.Peer}'s log ends with entry {asked.Index} of term {asked.Term}";
         return asked == (own.Length, own.LastTerm)
             ? asked.Index == 0 ? "both logs are empty" : $"both logs end with entry {asked.Index} of term {asked.Term}"
-            : $"{candidate}, the log of {vote.Node} {(own.Length == 0 ? "is empty" : $"with entry {own.Length} of term {own.LastTerm}")}";
+            : $"{candidate}, while {vote.Node}'s log "
+                + (own.Length == 0 ? "is empty" : $"ends with entry {own.Length} of term {own.LastTerm}");
     }
 
     /// <summary>A reason that names another node needs a message of that node.</summary>
@@ -174,7 +178,8 @@ internal static partial class LessonRules
             return own.Term == Number(voted.Groups, "term") && $"{own.Vote}" == (voted.Groups["who"].Value == "itself" ? $"{step.Node}" : voted.Groups["who"].Value);
         }
 
-        if (Regex.Match(why, $"^{step.Peer} (asks for|sent the message in) term (?<old>\\d+), and {step.Node} is in term (?<own>\\d+) already$") is { Success: true } old)
+        if (Regex.Match(why, $"^{step.Peer} (asks for|sent the message in) term (?<old>\\d+), "
+            + $"and {step.Node} is already in term (?<own>\\d+)$") is { Success: true } old)
         {
             return own.Term == Number(old.Groups, "own") && Number(old.Groups, "old") <= own.Term;
         }
@@ -191,9 +196,10 @@ internal static partial class LessonRules
         }
 
         (long index, long term) = facts.LogAsked(step);
-        return why == $"{Log(step.Peer, index, term)}, {Log(step.Node, own.Length, own.LastTerm)}";
+        return why == $"{Log(step.Peer, index, term)}, while {Log(step.Node, own.Length, own.LastTerm)}";
 
-        static string Log(NodeId node, long index, long term) => $"the log of {node} {(index == 0 ? "is empty" : $"ends with entry {index} of term {term}")}";
+        static string Log(NodeId node, long index, long term) =>
+            $"{node}'s log {(index == 0 ? "is empty" : $"ends with entry {index} of term {term}")}";
     }
 
     /// <summary>Whether what a refusal means for the sender fits what the sender is.</summary>
@@ -204,7 +210,7 @@ internal static partial class LessonRules
         return it["next"].Value switch
         {
             "" => true,
-            { } next when next == $"{it["y"]} has to try with earlier entries" => true,
+            { } next when next == $"{it["y"]} has to retry with earlier entries" => true,
             { } next => next == $"When {it["y"]} hears of the newer term, it stops leading" && sender.Role == Role.Leader && sender.Term < refusal.State?.Term,
         };
     }

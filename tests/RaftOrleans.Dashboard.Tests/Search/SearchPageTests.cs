@@ -86,7 +86,7 @@ public sealed class SearchPageTests : DashboardTest
         await Assertions.Expect(Facts).ToContainTextAsync("per second", new() { Timeout = 60_000 });
         Assert.Equal(1, plays.Running);
         await ClickAsync("Stop");
-        await Assertions.Expect(Page.GetByText("Stopped; no property was violated until then")).ToBeVisibleAsync(new() { Timeout = 60_000 });
+        await Assertions.Expect(Page.GetByText("Stopped with no violations so far")).ToBeVisibleAsync(new() { Timeout = 60_000 });
         await DashboardHost.UntilAsync("room for others", () => Task.FromResult(plays.Running == 0));
 
         await Page.GetByRole(AriaRole.Button, new() { Name = "Search", Exact = true }).ClickAsync();

@@ -18,7 +18,7 @@ public sealed class ReplayPageTests : DashboardTest
         GroupStatus before = await OpenAsync("");
         await ClickAsync($"Crash {before.Leader}");
         await Assertions.Expect(Sentence).ToContainTextAsync("Whose timer runs out first?");
-        await Assertions.Expect(Page.Locator(".telling")).ToContainTextAsync("played back slowly");
+        await Assertions.Expect(Page.Locator(".telling")).ToContainTextAsync("slow-motion replay");
 
         // The group is far ahead of the picture.
         GroupStatus after = await Group.GetStatusAsync();
@@ -28,9 +28,10 @@ public sealed class ReplayPageTests : DashboardTest
 
         // The moment of the click decides whether both nodes ask at once, which costs another term.
         await Assertions.Expect(Sentence).ToContainTextAsync(new Regex("for votes.* needs 2 of 3", default, TimeSpan.FromSeconds(1)));
-        await Assertions.Expect(Sentence).ToContainTextAsync($"{after.Leader} leads term {after.Node(after.Leader).Term}: it got 2 of 3 votes.");
+        await Assertions.Expect(Sentence).ToContainTextAsync(
+            $"{after.Leader} leads term {after.Node(after.Leader).Term} after winning 2 of 3 votes.");
         await Assertions.Expect(Sentence).ToContainTextAsync("ran out first");
-        await Assertions.Expect(Page.Locator(".telling")).Not.ToContainTextAsync("played back slowly");
+        await Assertions.Expect(Page.Locator(".telling")).Not.ToContainTextAsync("slow-motion replay");
     }
 
     /// <summary>The default host has three nodes in real time, with CheckQuorum.</summary>
@@ -46,7 +47,7 @@ public sealed class ReplayPageTests : DashboardTest
         await Assertions.Expect(Sentence).ToContainTextAsync("has sent it what it missed");
         GroupStatus before = await Group.GetStatusAsync();
         await ClickAsync("Cut the network, and write x = 2");
-        await Assertions.Expect(Page.Locator(".aside")).ToContainTextAsync("played back slowly");
+        await Assertions.Expect(Page.Locator(".aside")).ToContainTextAsync("slow-motion replay");
         await Assertions.Expect(button).ToHaveCountAsync(0);
         await ClickAsync(StartTexts.Skip);
 
@@ -67,7 +68,7 @@ public sealed class ReplayPageTests : DashboardTest
         await Assertions.Expect(offer).ToHaveCountAsync(0);
         await ClickAsync("Crash the leader");
         await offer.ClickAsync();
-        await Assertions.Expect(Sentence).ToContainTextAsync("has crashed: no more heartbeats.");
+        await Assertions.Expect(Sentence).ToContainTextAsync("has crashed, so its heartbeats stop.");
         await ClickAsync(StartTexts.Skip);
         GroupStatus after = await Group.GetStatusAsync();
         await Assertions.Expect(Sentence).ToContainTextAsync($"{after.Leader} leads term {after.Node(after.Leader).Term}");

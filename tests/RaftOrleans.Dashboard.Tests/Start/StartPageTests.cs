@@ -59,7 +59,7 @@ public sealed class StartPageTests : DashboardTest
         await Assertions.Expect(Buttons).ToHaveCountAsync(4);
         string guess = await Buttons.First.InnerTextAsync();
         await Node(guess).Locator(".body").ClickAsync();
-        await Assertions.Expect(Sentence).ToContainTextAsync($"You guess {guess}");
+        await Assertions.Expect(Sentence).ToContainTextAsync($"You picked {guess}");
         await Assertions.Expect(Node(guess)).ToHaveAttributeAsync("aria-pressed", "false");
         await Host.Lab.Clock.ResumeAsync();
         await Assertions.Expect(Sentence).ToContainTextAsync("3 of 5");
@@ -67,7 +67,7 @@ public sealed class StartPageTests : DashboardTest
         await Assertions.Expect(Sentence).ToContainTextAsync("ran out first");
         await DashboardHost.UntilAsync("time to run as before", async () => (await Host.Lab.Clock.GetStatusAsync()).Speed == 1);
         await ClickAsync("Write x = 1");
-        await Assertions.Expect(Sentence).ToContainTextAsync("nodes: committed.");
+        await Assertions.Expect(Sentence).ToContainTextAsync("nodes, so it is committed.");
         await Assertions.Expect(Page.Locator(".entry.committed.named", new() { HasText = "x = 1" }).First).ToBeVisibleAsync();
     }
 

@@ -28,7 +28,7 @@ public sealed class StartStoryTests
         foreach ((string sentence, GroupSample sample, LogWindow logs) in Tell(StartWorld.Group, seed: 1, []).Told)
         {
             Spotlight spotlight = Spotlight.Of([sentence], sample.Status, logs);
-            string[] words = sentence.Split(' ', ',', '.', ':');
+            string[] words = sentence.Split(' ', ',', '.', ':', '\'');
             Assert.All(logs.Rows, row =>
             {
                 Assert.Equal(words.Contains($"{row.Node.Id}"), spotlight.Has(row.Node.Id));
@@ -84,7 +84,8 @@ public sealed class StartStoryTests
     {
         StoryReader reader = Tell(StartWorld.Group, seed: 1, []);
         (_, GroupSample sample, LogWindow logs) = reader.Told[^1];
-        foreach (string wrong in (string[])["n1 leads term 9: it got 3 of 5 votes.", "x = 2 is on 3 of 5 nodes: committed.", "n3 has crashed: no more heartbeats.", "All is well."])
+        foreach (string wrong in (string[])["n1 leads term 9 after winning 3 of 5 votes.", "x = 2 is on 3 of 5 nodes, so it is committed.",
+            "n3 has crashed, so its heartbeats stop.", "All is well."])
         {
             reader.Told.Add((wrong, sample, logs));
             Assert.ThrowsAny<Xunit.Sdk.XunitException>(() => StoryTruth.Check(reader));

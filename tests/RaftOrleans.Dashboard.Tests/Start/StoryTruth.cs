@@ -35,8 +35,9 @@ internal static partial class StoryTruth
     /// <summary>Questions, and announcements of what the pictures show.</summary>
     private static readonly string[] Others =
     [
-        "No node leads. Whose timer", "You guess ", "Each side has a write", "asks whether it could win", "ask for votes. A leader needs",
-        "asks for votes and needs", "The network works again.", "No side of the network", "Only ", "No node runs.", "on the side with the majority",
+        "No node leads. Whose timer", "You picked ", "Each side has a write", "asks whether it could win", "ask for votes. A leader needs",
+        "asks for votes and needs", "The network works again.", "No side of the network", "Only ", "No node is running.",
+        "on the side with the majority",
     ];
 
     /// <summary>Fails for a sentence that is not so, and for one that nothing is known about.</summary>
@@ -59,13 +60,13 @@ internal static partial class StoryTruth
 
     private static long Number(Match match, string group) => long.Parse(match.Groups[group].Value, CultureInfo.InvariantCulture);
 
-    [GeneratedRegex(@"^(?<a>n\d+) leads\. Its")]
+    [GeneratedRegex(@"^(?<a>n\d+) leads the group\. Its")]
     private static partial Regex Leads();
 
-    [GeneratedRegex(@"^(?<a>n\d+) leads term (?<t>\d+)(?:: it got| with) (?<n>\d+) of (?<m>\d+) votes")]
+    [GeneratedRegex(@"^(?<a>n\d+) leads term (?<t>\d+)(?: after winning| with) (?<n>\d+) of (?<m>\d+) votes")]
     private static partial Regex LeadsTerm();
 
-    [GeneratedRegex(@"[Tt]he timer of (?<a>n\d+) ran out first")]
+    [GeneratedRegex(@"(?<a>n\d+)'s timer ran out first")]
     private static partial Regex First();
 
     [GeneratedRegex(@"^(?:(?<a>n\d+)(?:, | and )?)+ (?:has|have) crashed")]
@@ -77,7 +78,7 @@ internal static partial class StoryTruth
     [GeneratedRegex(@"^The votes are split")]
     private static partial Regex Split();
 
-    [GeneratedRegex(@"^(?<w>x = \d+) is on (?<n>\d+) of \d+ nodes: committed")]
+    [GeneratedRegex(@"^(?<w>x = \d+) is on (?<n>\d+) of \d+ nodes, so it is committed")]
     private static partial Regex Committed();
 
     [GeneratedRegex(@"^(?<w>x = \d+) is on (?<n>\d+) of \d+ nodes\.")]
@@ -86,10 +87,10 @@ internal static partial class StoryTruth
     [GeneratedRegex(@"^(?<w>x = \d+) is only on n")]
     private static partial Regex OnlyOn();
 
-    [GeneratedRegex(@"\. (?<b>n\d+) has not heard, and still leads term (?<t>\d+)")]
+    [GeneratedRegex(@"\. (?<b>n\d+) does not know that, and still leads term (?<t>\d+)")]
     private static partial Regex StillLeads();
 
-    [GeneratedRegex(@"^The network is cut\. (?:(?<a>n\d+)(?:, | and )?)+ hear no leader")]
+    [GeneratedRegex(@"^The network is cut\. (?:(?<a>n\d+)(?:, | and )?)+ cannot hear a leader")]
     private static partial Regex NoLeader();
 
     [GeneratedRegex(@"\. (?<b>n\d+) reached fewer than \d+ nodes, so it stepped down")]
@@ -101,13 +102,13 @@ internal static partial class StoryTruth
     [GeneratedRegex(@"^(?<w>x = \d+) was never committed\. .* replaced it")]
     private static partial Regex Replaced();
 
-    [GeneratedRegex(@"committed\. (?<w>x = \d+) cannot get there")]
+    [GeneratedRegex(@"committed\. (?<w>x = \d+) cannot reach a majority")]
     private static partial Regex Cannot();
 
     [GeneratedRegex(@"all nodes have the same log")]
     private static partial Regex Same();
 
-    [GeneratedRegex(@"^(?:(?<a>n\d+)(?:, | and )?)+ runs? again")]
+    [GeneratedRegex(@"^(?:(?<a>n\d+)(?:, | and )?)+ (?:is|are) running again")]
     private static partial Regex Back();
 
     /// <summary>The group at a moment, and all that had happened.</summary>

@@ -38,7 +38,8 @@ public sealed class TimeTests : DashboardTest
         NodeId follower = status.Nodes.First(node => node.Id != status.Leader).Id;
         await ClickAsync("What comes next");
         await UntilAsync("time to stand still", clock => clock.IsPaused);
-        await Page.Locator(".pending li.timer", new() { HasText = $"{follower} has heard from no leader" }).GetByText("Fire").ClickAsync();
+        await Page.Locator(".pending li.timer", new() { HasText = $"{follower} times out waiting for a leader" })
+            .GetByText("Fire").ClickAsync();
 
         // It asks the others whether they would vote for it. One of these messages is lost, the other one arrives.
         ILocator questions = Page.Locator(".pending li.message", new() { HasText = $"PreVote {follower}->" });

@@ -31,7 +31,7 @@ public sealed class GroupMembersTests
 
         await group.RestartAsync(status.Nodes.Single(static node => node.Health == NodeHealth.Crashed).Id);
         status = await group.GetStatusAsync();
-        Assert.Equal("No leader. Whose timer runs out first?", ClusterTexts.Hint(status, isSlow: false));
+        Assert.Equal("There is no leader. Whose timer runs out first?", ClusterTexts.Hint(status, isSlow: false));
         Assert.True(GroupMembers.CanElect(status, await group.GetNetworkAsync()), "two of two are not taken for a majority");
     });
 
@@ -40,7 +40,7 @@ public sealed class GroupMembersTests
     {
         await lab.CreateGroupAsync(new GroupSpecification { Name = "default" });
         ILabGroup group = lab.Group("default");
-        Assert.Equal("No leader. Whose timer runs out first?", ClusterTexts.Hint(await group.GetStatusAsync(), isSlow: false));
+        Assert.Equal("There is no leader. Whose timer runs out first?", ClusterTexts.Hint(await group.GetStatusAsync(), isSlow: false));
         await group.CampaignAsync(NodeId.Of(2), forced: true);
         Assert.Equal("n2 asks for votes.", ClusterTexts.Hint(await group.GetStatusAsync(), isSlow: false));
     });

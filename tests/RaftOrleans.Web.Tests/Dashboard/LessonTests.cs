@@ -26,10 +26,11 @@ public sealed class LessonTests
             {
                 string? expected = step.Event switch
                 {
-                    TraceEvents.Leader => $"{step.Node} leads term {step.State?.Term}: {step.Why}.",
-                    nameof(TraceKind.VoteGranted) when step.Why is null => $"{step.Node} gives {step.Peer} its vote in term {step.State?.Term}:",
+                    TraceEvents.Leader => $"{step.Node} leads term {step.State?.Term} because {step.Why}.",
+                    nameof(TraceKind.VoteGranted) when step.Why is null =>
+                        $"{step.Node} gives {step.Peer} its vote in term {step.State?.Term} because ",
                     nameof(TraceKind.LogTruncated) => $"{step.Node} removes its entries from {step.Index} on",
-                    nameof(TraceKind.SnapshotInstalled) => $"{step.Node} has installed the snapshot of {step.Peer}",
+                    nameof(TraceKind.SnapshotInstalled) => $"{step.Node} has installed {step.Peer}'s snapshot",
                     _ => null,
                 };
                 if (expected is not null)
@@ -49,7 +50,8 @@ public sealed class LessonTests
     {
         LessonNarrator narrator = new(isBusy: false);
         Assert.Contains(AtOnce(Make("figure-8", 1).Result).SelectMany(narrator.Tell), static line => line.Section == "paper 5.4.1"
-            && line.Words == "n3 gives n5 its vote in term 4: the log of n5 ends with entry 3 of term 2, the log of n3 with entry 3 of term 1.");
+            && line.Words == "n3 gives n5 its vote in term 4 because n5's log ends with entry 3 of term 2, "
+                + "while n3's log ends with entry 3 of term 1.");
     }
 
     [Fact]
@@ -82,10 +84,10 @@ public sealed class LessonTests
     }
 
     [Theory]
-    [InlineData("the previous entry does not match", "n1 has to try with earlier entries.")]
+    [InlineData("the previous entry does not match", "n1 has to retry with earlier entries.")]
     [InlineData("the sender's term 1 is over; this node is in term 2", "When n1 hears of the newer term, it stops leading.")]
     [InlineData("its term 1 is over, this node is in 2", "When n1 hears of the newer term, it stops leading.")]
-    [InlineData("it conflicts with a committed entry", "n2 refuses entries from n1: it conflicts with a committed entry.")]
+    [InlineData("it conflicts with a committed entry", "n2 refuses entries from n1 because it conflicts with a committed entry.")]
     public void Only_a_log_that_does_not_match_makes_a_leader_go_back(string why, string expected) =>
         Assert.EndsWith(
             expected,
@@ -96,7 +98,8 @@ public sealed class LessonTests
     public void Nothing_is_shown_of_what_comes_later()
     {
         (Lesson lesson, _) = Make("leader-crash", 1);
-        LessonMoment asked = lesson.Moments.First(static moment => moment.Lines.Any(static line => line.Words.Contains("election timer of", StringComparison.Ordinal)));
+        LessonMoment asked = lesson.Moments.First(static moment =>
+            moment.Lines.Any(static line => line.Words.Contains("election timer runs out", StringComparison.Ordinal)));
         SpaceTimeWindow window = lesson.Show(TimeSpan.Zero, asked);
         Assert.Equal(4, window.Flights.Count(flight => flight is { Message.Type: "PV", Ended: null }));
         Assert.All(window.Flights, flight => Assert.True(flight.Sent <= asked.Time && (flight.Ended ?? asked.Time) <= asked.Time));

@@ -19,7 +19,8 @@ public sealed class RunComparisonTests
         TimeSpan timeout = comparison.Left.Steps.First(static step => step.Event == TraceEvents.Timeout).Time;
         Assert.Equal(timeout, comparison.DiffersAt);
         string words = ComparisonTexts.Explain(comparison);
-        Assert.StartsWith($"Up to {Words.Seconds(timeout)} both runs are the same. Then in the left run, at ", words, StringComparison.Ordinal);
+        Assert.StartsWith(
+            $"Both runs are the same up to {Words.Seconds(timeout)}. Then in the left run, at ", words, StringComparison.Ordinal);
         Assert.Contains(" asks whether the others would vote for it", words, StringComparison.Ordinal);
         Assert.Contains("In the right one, at ", words, StringComparison.Ordinal);
         Assert.Contains(" enters term 1, votes for itself", words, StringComparison.Ordinal);
