@@ -28,7 +28,7 @@ internal static class ClusterPage
         Table("Groups in trouble", ["Group", "Survives", "Reason"], (report.GroupsInTrouble - report.Troubles.Count, "in trouble"), report.Troubles.Select(static group =>
             new[] { group.Name, group.HasMajority ? Plural.Of(group.LossesSurvived, "lost silo") : "no majority", group.Reason })));
 
-    public static string OfFailure(string reason) => Page("Unknown", Text("p", $"The cluster does not answer: {reason}"));
+    public static string OfFailure(string reason) => Page("Unknown", Text("p", $"The cluster does not answer. {Prose.Sentence(reason)}"));
 
     /// <param name="health">A word that is also a class of the style.</param>
     private static string Page(string health, params string[] parts) =>

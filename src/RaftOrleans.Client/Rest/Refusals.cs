@@ -125,7 +125,8 @@ internal static class Refusals
     {
         { InnerException: SocketException { SocketErrorCode: SocketError.ConnectionRefused } } => "the connection was refused",
         HttpRequestException { HttpRequestError: HttpRequestError.NameResolutionError } => "its name is not known",
-        HttpRequestException { HttpRequestError: HttpRequestError.SecureConnectionError } => $"no secure connection: {Innermost(error)}",
+        HttpRequestException { HttpRequestError: HttpRequestError.SecureConnectionError } =>
+            Diagnostic.Because("the TLS handshake failed", Innermost(error)),
         _ => Innermost(error),
     };
 

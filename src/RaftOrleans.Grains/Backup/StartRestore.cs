@@ -157,7 +157,7 @@ internal sealed partial class StartRestore(
     [LoggerMessage(Message = "The restore continues after a failure: {Reason}")]
     private partial void LogRetries(LogLevel level, string reason);
 
-    [LoggerMessage(Level = LogLevel.Error, Message = "The backup {Archive} is not restored: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Error, Message = "The backup {Archive} is not restored, because {Reason}")]
     private partial void LogRefused(string archive, string reason);
 
     [LoggerMessage(Level = LogLevel.Error, Message =

@@ -61,7 +61,7 @@ internal static class ClusterChecks
                 : null;
             return reason is null
                 ? HealthCheckResult.Healthy("this silo may get traffic")
-                : new HealthCheckResult(context.Registration.FailureStatus, $"this silo cannot serve: {reason}");
+                : new HealthCheckResult(context.Registration.FailureStatus, $"this silo cannot serve, because {reason}");
         }
     }
 }

@@ -29,7 +29,8 @@ internal sealed record GroupCondition(HealthStatus Status, string Reason)
         catch (Exception failure) when (failure is LabException or TimeoutException)
         {
             return new GroupCondition(
-                serves ? HealthStatus.Degraded : HealthStatus.Unhealthy, $"its nodes do not report their status: {failure.Message}");
+                serves ? HealthStatus.Degraded : HealthStatus.Unhealthy,
+                Diagnostic.Because("its nodes do not report their status", failure.Message));
         }
     }
 

@@ -23,7 +23,8 @@ internal static class RuntimeNeeds
         if (FindLack(isTrimmed) is var (cause, remedy))
         {
             throw new OrleansConfigurationException(
-                $"the {host} cannot start: {cause}. Set {remedy} in the project, or with '#:property' in a file-based application");
+                $"the {host} cannot start, because {cause}."
+                + $" Set {remedy} in the project, or with '#:property' in a file-based application");
         }
     }
 

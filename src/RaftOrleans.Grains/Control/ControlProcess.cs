@@ -199,7 +199,8 @@ internal sealed partial class ControlProcess : IControlProcess
         {
             throw new LabException(
                 LabFailure.Unavailable,
-                $"node {node} of group '{_group}' does not answer; the request takes effect as soon as it does: {failure.Message}",
+                $"node {node} of group '{_group}' does not answer; the request takes effect as soon as it does. "
+                    + Prose.Sentence(failure.Message),
                 failure);
         }
     }

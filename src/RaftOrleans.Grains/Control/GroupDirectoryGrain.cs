@@ -116,7 +116,10 @@ internal sealed class GroupDirectoryGrain : Grain, IGroupDirectoryGrain
             {
                 _halfDeleted.Add(group);
                 throw new LabException(
-                    LabFailure.Unavailable, $"group '{group}' has stopped, but not all its disks are deleted; repeat the deletion when all its silos run: {error.Message}", error);
+                    LabFailure.Unavailable,
+                    Diagnostic.Because($"group '{group}' has stopped, but not all its disks are deleted", error.Message)
+                        + "; repeat the deletion when all its silos run",
+                    error);
             }
 
             throw;

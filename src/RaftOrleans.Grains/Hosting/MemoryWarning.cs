@@ -28,6 +28,6 @@ internal sealed partial class MemoryWarning(SiloStart start, IOptions<RaftGrains
         }
     }
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = $"This silo is degraded: {Text}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = $"This silo is degraded, because {Text}")]
     private partial void LogMemory();
 }

@@ -172,7 +172,10 @@ public sealed class BackupTests
 
         await cluster.StartAsync(("Raft:Backup:Restore", file));
 
-        Assert.StartsWith($"Error: The backup {file} is not restored: the cluster has data", await log.UntilAsync("is not restored"), StringComparison.Ordinal);
+        Assert.StartsWith(
+            $"Error: The backup {file} is not restored, because the cluster has data",
+            await log.UntilAsync("is not restored"),
+            StringComparison.Ordinal);
         Assert.Equal((2, "2"), await cluster.ValuesAsync());
     }
 

@@ -83,25 +83,25 @@ public static class ForcedLeader
         string within = $"{node} does not lead after {MaxCampaigns} elections";
         if (candidate.Health != NodeHealth.Running)
         {
-            return $"{within}: it is {candidate.Health.ToString().ToLowerInvariant()}";
+            return $"{within}, because it is {candidate.Health.ToString().ToLowerInvariant()}";
         }
 
         NodeId[] cutOff = [.. status.Nodes.Select(static other => other.Id).Where(other => IsCut(node, other) || IsCut(other, node))];
         if (cutOff.Length > 0 && !GroupMembers.IsMajority(GroupMembers.Of(status.Nodes), status.Nodes.Select(static other => other.Id).Except(cutOff)))
         {
-            return $"{within}: it got no majority; its links to {string.Join(", ", cutOff)} are cut";
+            return $"{within}, because it got no majority; its links to {string.Join(", ", cutOff)} are cut";
         }
 
         if (!status.Leader.IsNone)
         {
             NodeStatus leader = status.Node(status.Leader);
             return candidate.LastIndex < leader.LastIndex
-                ? $"{within}: its log ends at {candidate.LastIndex}, behind {leader.Id}, "
+                ? $"{within}, because its log ends at {candidate.LastIndex}, behind {leader.Id}, "
                     + $"which leads and has {Plural.Of(leader.LastIndex, "entry")}"
-                : $"{within}: {leader.Id} leads";
+                : $"{within}, because {leader.Id} leads";
         }
 
-        return $"{within}: {GroupMembers.WhyNoMajority(status) ?? "it got no majority; links may be cut"}";
+        return $"{within}, because {GroupMembers.WhyNoMajority(status) ?? "it got no majority; links may be cut"}";
 
         bool IsCut(NodeId from, NodeId to) => network.Links.Any(link => link.IsCut && (link.From.Number, link.To.Number) == (from.Number, to.Number));
     }

@@ -46,7 +46,10 @@ internal sealed class RunWatch : IRunWatch
             await (watch?.DisposeAsync() ?? default);
             if (failure is LabException { Reason: LabFailure.Unavailable } or ArgumentException)
             {
-                throw new LabException(LabFailure.Unavailable, $"a scenario needs all silos running, in the version of this program: {failure.Message}", failure);
+                throw new LabException(
+                    LabFailure.Unavailable,
+                    $"a scenario needs all silos running, in the version of this program, but {Prose.Clause(failure.Message)}",
+                    failure);
             }
 
             throw;

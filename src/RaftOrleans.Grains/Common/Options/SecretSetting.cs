@@ -26,7 +26,7 @@ internal static class SecretSetting
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {
-            return Refuse($"which cannot be read: {failure.Message}");
+            return Refuse($"which cannot be read ({Prose.Clause(failure.Message)})");
         }
 
         string? Refuse(string reason)

@@ -49,6 +49,6 @@ internal sealed partial class LoneWarning(SiloStart start, IServiceProvider serv
 
     private bool HasKey(string name) => start.Keys.Any(setting => setting.Key.Equals($"{SettingNames.Section}:{name}", StringComparison.OrdinalIgnoreCase));
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "This silo is degraded: {Reason}")]
+    [LoggerMessage(Level = LogLevel.Warning, Message = "This silo is degraded, because {Reason}")]
     private partial void LogAlone(string reason);
 }

@@ -80,7 +80,8 @@ internal sealed class SiloStart
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or StorageDamagedException)
         {
-            throw LateRefusal.AtStart($"{SettingNames.Section}:{nameof(RaftSiloOptions.Data)} is '{data}', which cannot be used: {failure.Message}");
+            throw LateRefusal.AtStart(Diagnostic.Because(
+                $"{SettingNames.Section}:{nameof(RaftSiloOptions.Data)} is '{data}', which cannot be used", failure.Message));
         }
     }
 

@@ -91,7 +91,7 @@ internal sealed partial class ConfigurationWatcher(
             {
                 if (!stop.IsCancellationRequested)
                 {
-                    _problem = $"the shared values cannot be read: {failure.Message}";
+                    _problem = Diagnostic.Because("the shared values cannot be read", failure.Message);
                     LogNotRead(failure);
                 }
 
