@@ -29,7 +29,7 @@ public sealed record StoryPart(LabEvent Headline, IReadOnlyList<LabEvent> Steps,
         List<LabEvent> election = [];
         foreach (LabEvent line in story)
         {
-            bool isStep = line.Kind == LabEventKind.Node && ElectionSteps.Contains(line.Name);
+            bool isStep = line.Kind == LabEventKind.Node && (ElectionSteps.Contains(line.Name) || IsRefusalDuringVote(line));
             if (!isStep || (line.Name == nameof(TraceKind.ElectionStarted) && election.Exists(LabEvents.IsElection)))
             {
                 End(isOver: true);
@@ -47,6 +47,10 @@ public sealed record StoryPart(LabEvent Headline, IReadOnlyList<LabEvent> Steps,
 
         End(isOver: election.Exists(LabEvents.IsElection));
         return parts;
+
+        // A heartbeat of the old leader often crosses the candidate's requests.
+        bool IsRefusalDuringVote(LabEvent line) => line.Name == nameof(TraceKind.AppendRefused)
+            && election.Exists(static step => step.Name == nameof(TraceKind.ElectionStarted)) && !election.Exists(LabEvents.IsElection);
 
         void End(bool isOver)
         {

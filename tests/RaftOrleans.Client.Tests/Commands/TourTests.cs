@@ -65,7 +65,7 @@ public sealed class TourTests
         Assert.Matches(
             $"(?s)n{leader} crashed.* is the leader .*n{leader} restarted.*n1 is isolated.* is the leader .*healed.*n1 removes its entries",
             story.Out);
-        Assert.InRange(story.Lines.Count, 8, 30);
+        Assert.True(story.Lines.Count is >= 8 and <= 30, story.Out);
         double[] times = [.. story.Lines.Select(static line => double.Parse(line.TrimStart().Split(' ')[0], CultureInfo.InvariantCulture))];
         Assert.Equal(times.Order(), times);
 

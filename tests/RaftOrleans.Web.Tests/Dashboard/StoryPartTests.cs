@@ -35,6 +35,18 @@ public sealed class StoryPartTests
         Assert.Equal("n2 wants an election again", parts[1].Headline.Details);
     }
 
+    [Fact]
+    public void Refused_entries_split_no_election_but_have_their_own_line_before_and_after_it()
+    {
+        Add(TraceKind.AppendRefused, "n2 refuses entries at 1");
+        Add(TraceKind.ElectionStarted, "n2 wants an election");
+        Add(TraceKind.AppendRefused, "n2 refuses entries at 2");
+        Add(TraceKind.RoleChanged, "n2 is the leader in term 2: 2 of 3 voted for it");
+        Add(TraceKind.AppendRefused, "n3 refuses entries at 3");
+
+        Assert.Equal([_story[0], _story[3], _story[4]], StoryPart.Of(_story).Select(static part => part.Headline));
+    }
+
     private void Add(TraceKind kind, string details) =>
         _story.Add(new LabEvent(_story.Count, TimeSpan.FromSeconds(_story.Count), "default", LabEventKind.Node, $"{kind}", NodeId.Of(2), 2, details));
 }
