@@ -71,17 +71,19 @@ internal static class StepSentences
 
     private static string? Decision(TraceStep remark) => remark.Event switch
     {
-        nameof(TraceKind.VoteRefused) => $"denies {remark.Peer} its vote: {remark.Why}",
+        nameof(TraceKind.VoteRefused) when remark.Why?.Split(' ', 2) is ["PreVote", var why] =>
+            $"denies {remark.Peer} its pre-vote, because {why}",
+        nameof(TraceKind.VoteRefused) => $"denies {remark.Peer} its vote, because {remark.Why}",
         nameof(TraceKind.VoteReceived) => $"counts the {remark.Why ?? "vote"} of {remark.Peer}",
-        nameof(TraceKind.AppendRefused) => $"rejects the request of {remark.Peer}: {remark.Why}",
+        nameof(TraceKind.AppendRefused) => $"rejects the request of {remark.Peer}, because {remark.Why}",
         nameof(TraceKind.LogTruncated) => $"deletes its entries from index {remark.Index} on",
-        nameof(TraceKind.MessageIgnored) => $"ignores the message: {remark.Why}",
-        nameof(TraceKind.ProposalRefused) or nameof(TraceKind.ReadRefused) => $"rejects the client's request: {remark.Why}",
+        nameof(TraceKind.MessageIgnored) => $"ignores the message, because {remark.Why}",
+        nameof(TraceKind.ProposalRefused) or nameof(TraceKind.ReadRefused) => $"rejects the client's request, because {remark.Why}",
         nameof(TraceKind.SnapshotTaken) => $"takes a snapshot up to index {remark.Index}",
         nameof(TraceKind.SnapshotInstalled) => $"installs a snapshot up to index {remark.Index}",
         nameof(TraceKind.MembershipChanged) => $"uses a new membership: {remark.Why}",
-        TraceEvents.Leader => $"wins the election: {remark.Why}",
-        TraceEvents.Role when remark.State?.Role == Role.Follower => $"becomes a follower: {remark.Why}",
+        TraceEvents.Leader => $"wins the election, because {remark.Why}",
+        TraceEvents.Role when remark.State?.Role == Role.Follower => $"becomes a follower, because {remark.Why}",
         _ => null,
     };
 

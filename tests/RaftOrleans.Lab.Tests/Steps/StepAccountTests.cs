@@ -58,6 +58,17 @@ public sealed class StepAccountTests : IAsyncLifetime
         Assert.Equal([PaperRule.OldCandidate], (await DeliverAsync(2, 3)).Rules);
     }
 
+    [Theory]
+    [InlineData(false, "vote")]
+    [InlineData(true, "pre-vote")]
+    public async Task A_denial_names_the_kind_of_vote_and_its_cause(bool preVote, string kind)
+    {
+        await _lab.CreateGroupAsync(Paper with { Logs = Logs([1], [1], [1, 1]), Options = Paper.Options with { PreVote = preVote } });
+        await FireAsync(1);
+
+        Assert.Matches($"^denies n1 its {kind}, because (?!PreVote).*log", (await DeliverAsync(1, 3)).Reactions[0]);
+    }
+
     [Fact]
     public async Task A_conflicting_log_is_repaired_and_an_old_entry_on_a_majority_is_not_committed()
     {
