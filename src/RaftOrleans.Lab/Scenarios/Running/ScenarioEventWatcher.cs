@@ -74,6 +74,9 @@ internal sealed class ScenarioEventWatcher(ILab lab, ILabGroup group)
         }
     }
 
+    /// <summary>In the simulator, our own nodes report an election at once, so the status cannot show an unknown leader.</summary>
+    private bool IsUpToDate => lab is SimulatedLab { HasGuestNodes: false } && _feed?.Last == Volatile.Read(ref _last);
+
     public async Task StartAsync()
     {
         // In a live world others create and delete groups meanwhile.
@@ -121,7 +124,10 @@ internal sealed class ScenarioEventWatcher(ILab lab, ILabGroup group)
         {
             try
             {
-                await CatchUpAsync(CancellationToken.None);
+                if (!IsUpToDate)
+                {
+                    await CatchUpAsync(CancellationToken.None);
+                }
             }
             catch (LabException)
             {
