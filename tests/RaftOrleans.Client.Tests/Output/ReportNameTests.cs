@@ -9,20 +9,20 @@ public sealed class ReportNameTests : IDisposable
     public void Dispose() => _directory.Dispose();
 
     [Theory]
-    [InlineData("--set", "preVote=false")]
+    [InlineData("--set", "heartbeatInterval=40ms")]
     [InlineData("--break", "12")]
     [InlineData("--off")]
     public async Task Another_variant_gets_another_name_and_a_repeated_one_keeps_its_name(params string[] variant)
     {
-        await ReportAsync("scenario", "run", "no-quorum");
-        string first = await File.ReadAllTextAsync(PathOf("no-quorum-1.html"));
+        await ReportAsync("scenario", "run", "timer-resets");
+        string first = await File.ReadAllTextAsync(PathOf("timer-resets-1.html"));
 
-        Raft run = await ReportAsync(["scenario", "run", "no-quorum", .. variant]);
-        Raft repeated = await ReportAsync(["scenario", "run", "no-quorum", "--json", .. variant]);
+        Raft run = await ReportAsync(["scenario", "run", "timer-resets", .. variant]);
+        Raft repeated = await ReportAsync(["scenario", "run", "timer-resets", "--json", .. variant]);
 
-        Assert.Equal(first, await File.ReadAllTextAsync(PathOf("no-quorum-1.html")));
-        await ReportAsync("scenario", "run", "no-quorum");
-        string other = Assert.Single(Pages, page => page != PathOf("no-quorum-1.html"));
+        Assert.Equal(first, await File.ReadAllTextAsync(PathOf("timer-resets-1.html")));
+        await ReportAsync("scenario", "run", "timer-resets");
+        string other = Assert.Single(Pages, page => page != PathOf("timer-resets-1.html"));
         Assert.Contains($"report: {other}", run.Lines);
         repeated.Says($"report: {other}");
         string trace = $"{Path.GetFileNameWithoutExtension(other)}.trace.ndjson";

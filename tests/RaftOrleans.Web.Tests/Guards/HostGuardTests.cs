@@ -3,7 +3,7 @@ using System.Text.Json;
 
 namespace RaftOrleans.Web.Tests;
 
-public sealed class HostGuardTests : ApiTest
+public sealed class HostGuardTests(HostGuardTests.NamedApi api) : SharedApiTest<HostGuardTests.NamedApi>(api)
 {
     private int Port => Host.Client.BaseAddress!.Port;
 
@@ -109,8 +109,6 @@ public sealed class HostGuardTests : ApiTest
         Assert.Equal("same-origin", Assert.Single(response.Headers.GetValues("Cross-Origin-Resource-Policy")));
     }
 
-    private protected override void Configure(RaftApiOptions options) => options.AllowedHosts = ["lab.example", "forwarded.example:9000", "secure.example:443"];
-
     private async Task<HttpResponseMessage> AskAsync(string host, string? origin)
     {
         using HttpRequestMessage request = new(HttpMethod.Get, "/api/status");
@@ -121,5 +119,11 @@ public sealed class HostGuardTests : ApiTest
         }
 
         return await Host.Client.SendAsync(request);
+    }
+
+    public sealed class NamedApi : SharedApi
+    {
+        private protected override void Configure(RaftApiOptions options) =>
+            options.AllowedHosts = ["lab.example", "forwarded.example:9000", "secure.example:443"];
     }
 }

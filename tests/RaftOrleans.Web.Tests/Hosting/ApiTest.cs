@@ -3,9 +3,9 @@ namespace RaftOrleans.Web.Tests;
 /// <summary>A test of the API over a fake lab.</summary>
 public abstract class ApiTest : IAsyncLifetime
 {
-    private protected FakeLab Lab { get; private set; } = null!;
+    internal FakeLab Lab { get; private set; } = null!;
 
-    private protected ApiHost Host { get; private set; } = null!;
+    internal ApiHost Host { get; private set; } = null!;
 
     public async Task InitializeAsync()
     {

@@ -4,7 +4,7 @@ using System.Text.Json;
 namespace RaftOrleans.Web.Tests;
 
 /// <summary>A field or query parameter that a route does not know is refused before anything happens.</summary>
-public sealed class UnknownNamesTests : ApiTest
+public sealed class UnknownNamesTests(SharedApi api) : SharedApiTest<SharedApi>(api)
 {
     [Theory]
     [InlineData("/api/set", """{"group": "mine", "key": "k", "value": 1}""", "group", "the path names the group, as in /api/groups/NAME/status")]

@@ -1,0 +1,66 @@
+using System.Net;
+using System.Text.Json;
+using RaftOrleans.Consensus;
+
+namespace RaftOrleans.Web.Tests;
+
+/// <summary>Any key or value within the limits is stored, and a larger one is refused.</summary>
+public sealed class InputLimitTests : ApiTest
+{
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_body_beyond_the_limit_gets_413_with_and_without_a_content_length(bool isChunked)
+    {
+        string body = $$"""{"key": "x", "value": "{{new string('a', 1 << 20)}}"}""";
+        using HttpRequestMessage request = new(HttpMethod.Post, "/api/set") { Content = ApiHost.Json(body) };
+        request.Headers.TransferEncodingChunked = isChunked;
+
+        JsonElement problem = await ApiHost.ReadAsync(await Host.Client.SendAsync(request), HttpStatusCode.RequestEntityTooLarge);
+
+        Assert.Equal("body", problem.GetProperty("field").GetString());
+        Assert.Contains("larger than 1048576 bytes", problem.Detail(), StringComparison.Ordinal);
+        Assert.Empty(Lab.Default.Calls);
+    }
+
+    /// <summary>Many senders escape every letter beyond ASCII, which takes three times as many bytes.</summary>
+    [Fact]
+    public async Task The_limit_of_a_body_counts_letters_and_not_their_escapes()
+    {
+        string text = string.Concat(Enumerable.Repeat("\\u00e9", 250_000));
+        string more = string.Concat(Enumerable.Repeat("\\u00e9", 300_000));
+
+        await Host.SendAsync("/api/set", $$"""{"key": "x", "value": "{{text}}"}""");
+        JsonElement value = await Host.SendAsync("/api/set", $$"""{"key": "x", "value": "{{more}}"}""", HttpStatusCode.RequestEntityTooLarge);
+
+        Assert.Equal("value", value.GetProperty("field").GetString());
+        Assert.Equal(250_000, (await Host.GetAsync("/api/get/x")).GetProperty("value").GetString()!.Length);
+    }
+
+    [Fact]
+    public async Task A_key_may_hold_any_letter()
+    {
+        await Host.SendAsync("/api/set", """{"key": "100%\ud83d\ude00é", "value": "\ud83d\ude00"}""");
+
+        HttpResponseMessage got = await Host.Client.GetAsync("/api/get/" + Uri.EscapeDataString("100%😀é"));
+        Assert.Equal("""{"key":"100%😀é","value":"😀","found":true,"index":1}""", await got.Content.ReadAsStringAsync());
+    }
+
+    [Fact]
+    public async Task A_key_or_value_beyond_its_limit_gets_413_that_names_it()
+    {
+        string longKey = new('k', KeyValueCommand.MaxKeyBytes + 1);
+        string largeValue = new('v', KeyValueCommand.MaxValueBytes);
+
+        JsonElement key = await Host.SendAsync(
+            "/api/set", $$"""{"key": "{{longKey}}", "value": 1}""", HttpStatusCode.RequestEntityTooLarge);
+        JsonElement got = await Host.GetAsync($"/api/get/{longKey}", HttpStatusCode.RequestEntityTooLarge);
+        JsonElement value = await Host.SendAsync(
+            "/api/set", $$"""{"key": "x", "value": "{{largeValue}}"}""", HttpStatusCode.RequestEntityTooLarge);
+
+        Assert.Equal("key", key.GetProperty("field").GetString());
+        Assert.Contains("1025 bytes; it must have 1 to 1024", got.Detail(), StringComparison.Ordinal);
+        Assert.Equal("value", value.GetProperty("field").GetString());
+        Assert.Empty(Lab.Default.Calls);
+    }
+}
