@@ -161,7 +161,10 @@ public sealed class FlippedScenarioTests
     [InlineData("leadership-transfer", typeof(ScenarioAction.Transfer), "F leads")]
     [InlineData("leader-removed", typeof(ScenarioAction.Members), "a node other than L leads")]
     [InlineData("joint-change-under-partition", typeof(ScenarioAction.Partition), "a node other than L leads")]
-    [InlineData("retried-write-once", typeof(ScenarioAction.Link), "'append 1 to safe as command 1 of session S via n2 (L)' is of unknown outcome")]
+    [InlineData(
+        "retried-write-once",
+        typeof(ScenarioAction.Link),
+        "'append 1 to key 'safe' as command 1 of session 'S' via n2 (L)' is of unknown outcome")]
     [InlineData("options-while-running", typeof(ScenarioAction.ChangeOptions), "the snapshot index of the leader is at least 20")]
     [InlineData("leader-with-stuck-disk", typeof(ScenarioAction.Disk), "a node other than L leads")]
     [InlineData("flow-control-busy", typeof(ScenarioAction.Disk), "is refused by a busy leader")]
@@ -172,7 +175,7 @@ public sealed class FlippedScenarioTests
     [InlineData("slow-follower-needs-snapshot", typeof(ScenarioAction.TakeSnapshot), "the snapshot index of the leader is at least 100")]
     [InlineData("clogged-links", typeof(ScenarioAction.Clogging), "a node other than L leads")]
     [InlineData("lying-fsync", typeof(ScenarioAction.Disk), "is answered with a stale state")]
-    [InlineData("corrupted-record", typeof(ScenarioAction.Disk), "the process of F is crashed")]
+    [InlineData("corrupted-record", typeof(ScenarioAction.Disk), "the process of F has crashed")]
     [InlineData("wiped-node-rejoins", typeof(ScenarioAction.Wipe), "the last log index of R is exactly 0")]
     public void Without_the_fault_the_verdict_turns(string name, Type fault, string broken)
     {

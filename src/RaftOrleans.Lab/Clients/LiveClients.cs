@@ -7,7 +7,7 @@ public sealed class LiveClients(ILab lab, ILabGroup group)
     public const long ByHand = 0;
 
     internal const string NothingDone =
-        "no operation is recorded yet: only the Data page and the load record theirs, not the Write button or the key C";
+        "no operations have been recorded yet; use the Data page or the load, because the Write button and the C key record none";
 
     private readonly Lock _lock = new();
     private ManualHistory _hand = new(lab, group);

@@ -11,7 +11,7 @@ public sealed class StepReportTests
     {
         TimelineEntry entry = Last($"{FollowerBehind}, expect: {{ applied: {{ of: all, exactly: 3 }} }}");
 
-        Assert.Equal((ScenarioVerdict.Held, "the highest lastApplied of all nodes is exactly 3"), (entry.Verdict, entry.What));
+        Assert.Equal((ScenarioVerdict.Held, "the highest applied index of all nodes is exactly 3"), (entry.Verdict, entry.What));
         Assert.Matches(@"\(F\) has 1.*'each'", entry.Hint);
     }
 

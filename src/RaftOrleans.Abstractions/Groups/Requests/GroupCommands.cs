@@ -62,7 +62,7 @@ public static class GroupCommands
     {
         ReadOutcome.Answered => FormattableString.Invariant($"answered from the state at index {answer.Index}"),
         ReadOutcome.NotLeader when via is { } node =>
-            $"{node} knows no leader that could confirm the read; use consistency=stale to read its own state",
+            $"{node} knows of no leader that could confirm the read; use consistency=stale to read its own state",
         ReadOutcome.NotLeader =>
             $"the read was not answered, because group '{group}' {NoLeaderInTime}; use consistency=stale with node= to read without one",
         _ => "the read was not answered, because the leader could not confirm in time that it still leads; try again",

@@ -111,7 +111,7 @@ public sealed record BrokenRule(int Number, string Name, string Broken, IReadOnl
             [Liveness]) { Section = "dissertation 5.1.1", Host = new WorksOnStateInTurns() },
         new(45, "time-from-own-clock", "a new leader stamps entries with its own clock, so sessions end early or late",
             [Monotonicity]) { Section = "dissertation 6.3", Rules = new StampsOwnClock() },
-        new(46, "read-confirmed-by-two", "a follower and its leader confirm a read alone, even where they are no quorum",
+        new(46, "read-confirmed-by-two", "a follower and its leader confirm a read alone, even if they are not a quorum",
             [Linearizability]) { Section = "dissertation 6.4", Rules = new ConfirmsReadsInPairs() },
     ];
 

@@ -37,8 +37,13 @@ public abstract record ScenarioFact
 
     public sealed record HasHealth(NodeSet Of, NodeHealth Health) : ScenarioFact
     {
-        public override string Statement =>
-            $"{(Of.Words.Count == 1 ? "the process" : "the processes")} of {Of} {(Of.Words.Count == 1 ? "is" : "are")} {ScenarioGrammar.Camel(Health.ToString())}";
+        public override string Statement => (Of.Words.Count, Health) switch
+        {
+            (1, NodeHealth.Crashed) => $"the process of {Of} has crashed",
+            (_, NodeHealth.Crashed) => $"the processes of {Of} have crashed",
+            (1, _) => $"the process of {Of} is {ScenarioGrammar.Camel(Health.ToString())}",
+            _ => $"the processes of {Of} are {ScenarioGrammar.Camel(Health.ToString())}",
+        };
     }
 
     /// <summary>The voters of the group, as its leader knows them: committed, and not on the way to others.</summary>
@@ -89,9 +94,9 @@ public abstract record ScenarioFact
         {
             ScenarioQuantity.Term => "term",
             ScenarioQuantity.Commit => "commit index",
-            ScenarioQuantity.Applied => "lastApplied",
-            ScenarioQuantity.NextIndex => "nextIndex",
-            ScenarioQuantity.MatchIndex => "matchIndex",
+            ScenarioQuantity.Applied => "applied index",
+            ScenarioQuantity.NextIndex => "next index",
+            ScenarioQuantity.MatchIndex => "match index",
             ScenarioQuantity.Log => "last log index",
             ScenarioQuantity.Snapshot => "snapshot index",
             _ => "number of messages in flight",

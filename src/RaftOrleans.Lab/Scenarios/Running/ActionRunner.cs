@@ -59,7 +59,7 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
     {
         OperationFunction.Write => $"set {write.Key} = {write.Value}",
         OperationFunction.Delete => $"delete {write.Key}",
-        OperationFunction.Append => $"append {write.Value} to {write.Key}",
+        OperationFunction.Append => $"append {write.Value} to key '{write.Key}'",
         _ => $"set {write.Key} = {write.Value} if it {(write.From is null ? "is absent" : $"holds {write.From}")}",
     };
 
@@ -109,7 +109,7 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
 
         Operation call = OperationRecorder.Call(ScenarioRun.StepClient, write.Function, write.Key, write.Value, write.From);
         WriteResult result = await run.Operations.WriteAsync(call, OptionsOf(write, via), run.Cancellation);
-        string place = write.Session is null ? "" : $" as command {write.Sequence} of session {write.Session}";
+        string place = write.Session is null ? "" : $" as command {write.Sequence} of session '{write.Session}'";
         string what = $"{Describe(write)}{place}{run.Roles.Via(via)}";
         string wanted = string.Join(" or ", write.Outcomes.Select(InWords));
         bool holds = write.Outcomes.Contains(result.Outcome);

@@ -90,7 +90,7 @@ internal sealed class FaultRunner(ScenarioRun run)
             case ScenarioAction.Disk(var nodes, var faults):
                 string disks =
                     await ForEachAsync(nodes, node => group.SetDiskAsync(node.Id, adds ? Add(node.Disk, faults) : faults, cancellation));
-                return $"the disk of {disks} {(faults == DiskFaults.None ? "works normally" : faults.Describe())}";
+                return $"the disk of {disks} {(faults == DiskFaults.None ? "works normally" : Prose.List(faults.Describe().Split(", ")))}";
             case ScenarioAction.Clock(var nodes, var faults):
                 bool keepsDrift = adds && faults.Drift == 0;
                 string clocks = await ForEachAsync(

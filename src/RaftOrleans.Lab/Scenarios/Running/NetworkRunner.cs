@@ -236,8 +236,19 @@ internal sealed class NetworkRunner(ScenarioRun run)
         (IReadOnlyList<NodeId> from, IReadOnlyList<NodeId> to) = (ends[0], ends[1]);
         return from.Union(to).Count() < 2
             ? throw new LabException(LabFailure.Invalid, $"there is no link from {run.Roles.Describe(from)} to {run.Roles.Describe(to)}")
-            : new Ends(from, to, isOneWay, $"the link{(from.Count * to.Count == 1 ? "" : "s")} {(isOneWay ? "from" : "between")} "
-                + $"{run.Roles.Describe(from)} {(isOneWay ? "to" : "and")} {run.Roles.Describe(to)}");
+            : new Ends(from, to, isOneWay, $"the link{(from.Count * to.Count == 1 ? "" : "s")} {Direction()}");
+
+        string Direction()
+        {
+            if (isOneWay)
+            {
+                return $"from {run.Roles.List(from)} to {run.Roles.List(to)}";
+            }
+
+            return from.Count * to.Count == 1
+                ? $"between {run.Roles.List(from)} and {run.Roles.List(to)}"
+                : $"from {run.Roles.List(from)} to {run.Roles.List(to)} in both directions";
+        }
     }
 
     /// <summary>The links between two sets of nodes.</summary>

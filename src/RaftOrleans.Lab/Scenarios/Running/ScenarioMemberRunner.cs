@@ -94,7 +94,7 @@ internal sealed class ScenarioSessionRunner(ScenarioRun run)
     {
         long number = await run.Group.OpenSessionAsync(session.Lifetime, within: null, run.Cancellation);
         _sessions[session.Name] = number;
-        return $"open session {session.Name}, which gets the number {number}";
+        return $"open session '{session.Name}', which is assigned ID {number}";
     }
 
     /// <summary>A write's place in its session, or null where it has none.</summary>
