@@ -20,7 +20,7 @@ steps:
   - link: { from: all, to: all, delay: 40ms }
     say: Every message takes a little over 40 ms.
   - campaign: { node: n1, forced: true }
-    say: The first leader is chosen by hand, before timers run out.
+    say: The first leader is chosen by hand, before any timer runs out.
   - when: { leader: agreed }
     say: n1 leads. All followers hear from it at nearly the same moment, and all of them wait for 300 ms from then on.
   - set: { key: choice, value: juice }
@@ -44,7 +44,7 @@ steps:
     say: Every vote was split.
   - options: { electionTimeoutMax: 600ms }
     stop: random
-    ask: Every vote was split for four seconds. What change would end it?
+    ask: Every vote was split for four seconds. What change would break the tie?
     say: From now on each node draws a random timeout, from 300 to 600 ms.
     notes: |
       Section 5.2 of the paper: random timeouts. One node times out first, and wins before the others wake up.
@@ -57,7 +57,7 @@ steps:
   - restart: L
     stop: return
     ask: The old leader is about to restart. Will there be another election?
-    say: The old leader restarts, and follows.
+    say: The old leader restarts as a follower.
 
 expect:
   - leader: agreed

@@ -27,7 +27,7 @@ steps:
   - set: { key: choice, value: tea }
   - when: { logs: equal }
   - expect: { commit: { exactly: 2 } }
-    say: A client has written tea as entry 2. commitIndex is 2 on all three nodes.
+    say: A client has written "tea" as entry 2. commitIndex is 2 on all three nodes.
   - crash: all
     stop: crash
     ask: The power is about to fail on all three nodes. What will they remember?
@@ -40,14 +40,14 @@ steps:
   - expect: { value: { key: choice, absent: true, of: all } }
   - expect: { copies: { entry: "2", term: 1, exactly: 3 } }
     stop: forgotten
-    ask: No node knows that tea was committed. Can tea be lost now?
-    say: No. Tea is still in the logs, and a node votes only for a log that is at least as up to date as its own.
+    ask: No node knows that "tea" was committed. Can "tea" be lost now?
+    say: No. The "tea" entry is still in the logs, and a node votes only for a log that is at least as up to date as its own.
   - campaign: n2
     stop: election
     ask: n2 is about to be elected. How will it find out what is committed?
     say: n2 will append an entry of its own term and count the copies of that entry.
   - when: { commit: { of: n2, exactly: 3 } }
-    say: A majority holds entry 3, so n2's commitIndex jumps from 0 to 3. That includes tea.
+    say: A majority holds entry 3, so n2's commitIndex jumps from 0 to 3. That includes the "tea" entry.
   - when: { logs: equal }
     say: AppendEntries has carried the new commitIndex to n1 and n3, which apply their logs from the start.
   - stop: answer

@@ -28,7 +28,7 @@ steps:
     say: Two pairs reach each other only through B. L is in one of them.
   - wait: 3s
   - expect: { leader: L }
-    say: L leads its pair and the bridge, which are a majority.
+    say: L still leads, because its pair and the bridge form a majority.
   - expect: { term: { since: bridge, exactly: 0 } }
     say: No node has entered a new term, although the other pair has not heard from L for a long time.
   - expect: { acknowledged: { since: bridge, atLeast: 100 } }
@@ -44,7 +44,7 @@ steps:
   - restart: B
     say: The bridge is back.
   - expect: { leader: any }
-    say: One of the pairs elects a leader with it.
+    say: One of the pairs elects a leader with the bridge's help.
   - mark: with
   - expect: { acknowledged: { since: with, atLeast: 50 } }
     say: Writes continue.

@@ -24,14 +24,14 @@ steps:
   - clog: { from: L, to: all, oneWay: true }
     say: From now on the network holds back everything that L sends. L still hears the others.
   - expect: { leader: { not: L } }
-    say: No node hears L, so another is elected.
+    say: No node hears from L, so another node is elected.
   - mark: led
   - expect: { acknowledged: { since: led, atLeast: 50 } }
     say: The others work without L. The messages that L sent in its term are still held back.
   - release: { from: all, to: all, oneWay: true }
     say: All links are released in random order, and the messages of the old term arrive.
   - expect: { leader: agreed }
-    say: They change nothing. L follows.
+    say: The old messages change nothing, and L is now a follower.
   - clog: { from: all, to: all, share: 0.4 }
     say: Four in ten links clog, in one direction each, in random order.
   - wait: 400ms

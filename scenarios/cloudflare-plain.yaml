@@ -22,9 +22,9 @@ steps:
     say: Three nodes have elected a leader, and three clients read and write.
   - mark: start
   - pick: { L: leader, F: follower, M: others }
-    say: L is the leader. F will lose its link to L, and M will reach both.
+    say: L is the leader. F will lose its link to L, but M will still reach both.
   - expect: { acknowledged: { since: start, atLeast: 50 } }
-    say: On a healthy network, writes are acknowledged all the time.
+    say: On a healthy network, writes are acknowledged steadily.
   - mark: cut
   - cut: { from: L, to: F }
     stop: cut
@@ -33,22 +33,22 @@ steps:
   - expect: { term: { since: cut, atLeast: 2 } }
     stop: term
     ask: F no longer hears from a leader. What will it do, and what does that mean for L?
-    say: F starts an election, in a higher term each time. L hears of that term through M, and steps down.
+    say: F keeps starting elections, each in a higher term. L learns the new term from M and steps down.
     notes: |
       A higher term always wins. That is what keeps Raft safe, and here it costs a good leader.
   - expect: { elections: { since: cut, atLeast: 1 } }
-    say: So there has to be an election, although L and M heard each other all the time.
+    say: So there has to be an election, although L and M never lost contact.
   - wait: 4s
     stop: again
     ask: There will be a new leader, and the link is still cut. Is that the end of it?
-    say: It depends on the winner. If M wins, both others hear it. If L or F wins, the other one hears no leader again.
+    say: It depends on the winner. If M wins, it can reach both L and F. If L or F wins, the other is cut off from the leader again.
   - expect: { gap: { since: cut, atLeast: 200ms } }
     say: For a while there was no leader, and writes had to wait.
   - mark: healing
   - heal: network
     stop: heal
-    ask: The link is about to work again. What does it take to stabilize the group?
-    say: The link works again.
+    ask: The link is about to be restored. What does it take to stabilize the group?
+    say: The link is restored.
   - expect: { leader: agreed }
     say: All it takes is one leader that every other node can hear.
   - expect: { acknowledged: { since: healing, atLeast: 50 } }

@@ -20,16 +20,16 @@ steps:
   - when: { leader: agreed }
     say: Three nodes have elected a leader, and three clients read and write.
   - pick: { L: leader, F: follower, M: others }
-    say: L is the leader. F will lose its link to L, and M will reach both.
+    say: L is the leader. F will lose its link to L, but M will still reach both.
   - wait: 1s
   - cut: { from: L, to: F }
     stop: cut
-    ask: The link between L and F is about to fail, as in cloudflare-plain. Now PreVote is on. Will L lose its place?
+    ask: The link between L and F is about to fail, as in cloudflare-plain. Now PreVote is on. Will L lose its leadership?
     say: The link between L and F is cut. Both still reach M.
   - wait: 100ms
   - mark: cut
   - wait: 6s
-    say: F asks M again and again whether it could win an election. M hears L, and ignores F.
+    say: F asks M again and again whether it could win an election. M still hears from L, so it ignores F.
   - expect: { leader: L }
     within: 0s
     stop: leader
@@ -46,14 +46,14 @@ steps:
   - mark: healing
   - heal: network
     stop: heal
-    ask: The link is about to work again. What will F do when it comes back?
-    say: The link works again, and F will get the next heartbeat.
+    ask: The link is about to be restored. What will F do when it comes back?
+    say: The link is restored, and F will get the next heartbeat.
   - wait: 1s
   - expect: { leader: L }
     within: 0s
-    say: L leads as before.
+    say: L is still the leader.
   - expect: { term: { since: cut, exactly: 0 } }
-    say: F follows again, without an election.
+    say: F rejoins as a follower, without an election.
 
 expect:
   - leader: agreed

@@ -24,16 +24,16 @@ steps:
   - set: { key: choice, value: juice }
     say: The group is working normally.
   - when: { logs: equal }
-    say: Every node knows that juice is committed.
+    say: Every node knows that "juice" is committed.
   - link: { from: all, to: all, delay: 10ms }
-    say: Every message takes 10 ms, so that there is time to look.
+    say: Every message takes 10 ms, which leaves time to watch each step.
   - mark: start
   - set: { key: choice, value: milk, background: true }
-    say: A client writes milk.
+    say: A client writes "milk".
   - when: { copies: { entry: start+1, exactly: 3 } }
     say: Every node has the entry, and no node knows that it is committed.
   - cut: { from: L, to: F, oneWay: true }
-    say: At that moment, F stops hearing L.
+    say: At that moment, F stops hearing from L.
   - when: { commit: { of: L, since: start, atLeast: 1 } }
     say: L knows that the entry is committed, and answers the client.
   - wait: 500ms
@@ -42,16 +42,16 @@ steps:
     say: F has the entry, but does not know that it is committed.
   - expect: { value: { key: choice, is: juice, of: F } }
     within: 0s
-    say: In its own state the key still holds juice.
+    say: In F's state machine, the key still holds "juice".
   - mark: blip
   - heal: network
-    say: F hears L again. No client writes anything.
+    say: F hears from L again. No client writes anything.
   - expect: { commit: { of: F, since: blip, atLeast: 1 } }
     within: 110ms
     say: The next heartbeat has told F that the entry is committed.
   - expect: { value: { key: choice, is: milk, of: F } }
     within: 0s
-    say: F has applied milk.
+    say: F has applied "milk".
 
 expect:
   - leader: L

@@ -31,19 +31,19 @@ steps:
   - expect: { process: { of: F, is: running } }
     say: F keeps running.
   - restart: { nodes: F, outcome: refused }
-    say: After a restart it reads its disk, finds that a checksum does not match, and does not start.
+    say: On restart, F reads its disk, finds that a checksum does not match, and does not start.
   - expect: { process: { of: F, is: crashed } }
-    say: It is down, and reports why.
+    say: F stays down and reports why.
   - mark: down
   - expect: { acknowledged: { since: down, atLeast: 50 } }
-    say: The other two are a majority and continue.
+    say: The other two form a majority and keep working.
   - wipe: F
     as: N
     say: The damaged disk is replaced by an empty one. The node has a new identity now, N, since it has forgotten what F had promised.
   - restart: N
     say: N starts.
   - members: { remove: F, add: N }
-    say: The group replaces F with N. It catches up as a learner first.
+    say: The group replaces F with N, which catches up as a learner first.
   - expect: { voters: [L, G, N] }
     say: There are three voters again.
   - expect: { commit: { of: N, atLeast: 100 } }

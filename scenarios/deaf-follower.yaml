@@ -19,12 +19,12 @@ steps:
   - when: { leader: agreed }
     say: Five nodes have elected a leader.
   - pick: { F: follower, rest: others }
-    say: F is the one that goes deaf.
+    say: F is the follower that will stop receiving messages.
   - mark: start
   - cut: { from: rest, to: F, oneWay: true }
-    say: From now on F hears nothing. Every node hears F.
+    say: From now on F receives nothing, but its own messages still get through.
   - wait: 5s
-    say: F starts an election in one term after another.
+    say: F starts one election after another.
   - expect: { term: { since: start, atLeast: 5 } }
     within: 0s
     say: The terms keep rising.
@@ -37,13 +37,13 @@ steps:
     say: Elections in progress finish.
   - mark: calm
   - wait: 3s
-    say: F asks, and hears no answer.
+    say: F asks for pre-votes but receives no replies.
   - expect: { elections: { since: calm, exactly: 0 } }
     within: 0s
     say: The leader has not changed.
   - expect: { term: { since: calm, exactly: 0 } }
     within: 0s
-    say: No term has changed.
+    say: No node's term has changed.
   - expect: { acknowledged: { since: calm, atLeast: 100 } }
     within: 0s
     say: Clients notice nothing.

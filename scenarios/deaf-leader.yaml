@@ -22,7 +22,7 @@ steps:
   - pick: { L: leader, rest: others }
     say: L is the leader.
   - cut: { from: rest, to: L, oneWay: true }
-    say: From now on L hears nothing. Every node hears L.
+    say: From now on L receives nothing, but its own messages still get through.
   - wait: 200ms
   - mark: deaf
   - wait: 3s

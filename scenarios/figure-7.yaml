@@ -23,11 +23,11 @@ seed: 1
 
 steps:
   - pick: { top: n1, a: n2, b: n3, c: n4, d: n5, e: n6, f: n7 }
-    say: n1 is the node at the top of the figure, and n2 to n7 are the followers (a) to (f). All begin with the logs that it shows.
+    say: n1 is the node at the top of the figure, and n2 to n7 are the followers (a) to (f). All start with the logs shown there.
   - expect: { copies: { entry: "9", term: 6, exactly: 4 } }
     within: 0s
     stop: logs
-    ask: Compare the logs. Up to which entry can anything be committed?
+    ask: Compare the logs. What is the last entry that could have been committed?
     say: Entry 9 of term 6 is on four of seven nodes, and so are the entries before it. The others cannot be committed.
     notes: |
       Compare by index and term: two entries are the same only if both are equal.
@@ -50,19 +50,19 @@ steps:
     say: The figure shows term 8, because it leaves out the election that n7 has just lost.
   - expect: { logs: equal }
     stop: repair
-    ask: n1 leads. How can it make six different logs like its own?
+    ask: n1 leads. How can it make six different logs match its own?
     say: For each follower n1 finds the last entry that both have, and sends what comes after it.
     notes: |
       Watch the refusals: each one makes n1 try with earlier entries.
       A leader never changes its own log.
   - set: { key: choice, value: juice }
-    say: A client writes juice. From now on all logs grow together.
+    say: A client writes "juice". From now on all logs grow together.
 
 expect:
   - leader: agreed
   - logs: equal
   - value: { key: entry10, is: term 6, of: all }
-    say: Entry 10 of n1 is on all nodes. Previously, n4 and n5 were the only followers that had it.
+    say: n1's entry 10 is on all nodes. Previously, n4 and n5 were the only followers that had it.
   - value: { key: entry11, absent: true, of: all }
     say: The later entries of n4 and n5 are gone. They were not on a majority.
   - value: { key: entry5, is: term 4, of: all }

@@ -26,20 +26,20 @@ steps:
     say: Five nodes have elected n1. They have a bug that makes a leader count copies of entries from any term.
   - set: { key: choice, value: juice }
   - when: { logs: equal }
-    say: A client has written juice. All five logs are equal, and all entries are committed.
+    say: A client has written "juice". All five logs are equal, and all entries are committed.
   - mark: a
   - partition: [[n1, n2], [n3, n4, n5]]
     say: n1 and n2 are cut off from n3, n4 and n5.
   - set: { key: choice, value: tea, via: n1, background: true, timeout: 1s }
-    say: (a) A client asks n1 to write tea.
+    say: (a) A client asks n1 to write "tea".
   - when: { copies: { entry: a+1, term: 1, exactly: 2 } }
-    say: Tea is on n1 and n2.
+    say: The "tea" entry is on n1 and n2.
   - wait: 10ms
   - crash: n1
   - campaign: { node: n5, forced: true }
     say: (b) n1 crashes, and n5 starts an election in term 2.
   - when: { leader: n5 }
-    say: n5 leads term 2. It has appended an entry of its own, at the index where n1 has tea.
+    say: n5 leads term 2. It has appended an entry of its own, at the index where n1 has "tea".
   - isolate: n5
     add: false
   - wait: 10ms
@@ -47,25 +47,25 @@ steps:
     say: n5 is cut off and crashes, before any other node gets that entry.
   - heal: network
   - restart: n1
-    say: n1 restarts, with tea on its disk.
+    say: n1 restarts, with "tea" on its disk.
   # In term 2 n3 and n4 have voted already, so the second election is the one that counts.
   - campaign: { node: n1, forced: true }
   - campaign: { node: n1, forced: true }
   - when: { leader: n1 }
-    say: n1 is elected in term 3, and continues to copy tea to the others.
+    say: n1 is elected in term 3, and continues to copy "tea" to the others.
   - cut: { from: n1, to: n4 }
   - when: { copies: { entry: a+1, term: 1, exactly: 3 } }
-    say: Tea is on n1, n2 and n3. Three of five are a majority.
+    say: The "tea" entry is on n1, n2 and n3. Three of five are a majority.
   # n3 does not get the next entry, which is of term 3. What n3 says about tea still reaches n1.
   - cut: { from: n1, to: n3, oneWay: true }
   - wait: 20ms
   - expect: { commit: { of: n1, exactly: 3 } }
     within: 0s
     stop: c
-    ask: Tea is on n1, n2 and n3. These nodes have a bug, and count any entry. What will n1 tell the client?
-    say: n1 counts three copies, and treats tea as committed, although tea is from an earlier term. That is the mistake.
+    ask: The "tea" entry is on n1, n2 and n3. A bug makes the nodes count copies from any term. What will n1 tell the client?
+    say: n1 counts three copies, and treats "tea" as committed, although "tea" is from an earlier term. That is the mistake.
   - get: { key: choice, via: n1, consistency: stale, value: tea }
-    say: n1 has applied tea, and a client reads it.
+    say: n1 has applied the "tea" entry, and a client reads that value.
   - isolate: n1
   - crash: n1
   - crash: n2
@@ -76,22 +76,22 @@ steps:
   - campaign: { node: n5, forced: true }
   - campaign: { node: n5, forced: true }
     stop: d
-    ask: n1 and n2 are down, and a client has read tea. Can n5, which lacks tea, still win an election?
-    say: (d) Yes. The last entry of n5 is from term 2, and those of n3 and n4 are from term 1. So they vote for n5 in term 4.
+    ask: n1 and n2 are down, and a client has read "tea". Can n5, which lacks "tea", still win an election?
+    say: (d) Yes. The last entry on n5 is from term 2, and those on n3 and n4 are from term 1. So they vote for n5 in term 4.
   - when: { leader: n5 }
-    say: n5 leads term 4, and does not hold tea.
+    say: n5 leads term 4, and does not hold "tea".
   - expect: { safety: { violated: leaderCompleteness } }
     stop: promise
     ask: n5 leads, and lacks an entry that was treated as committed. Which of Raft's guarantees is broken?
     say: A leader that lacks a committed entry breaks one of Raft's guarantees.
   - expect: { safety: { violated: committedOnQuorum } }
-    say: n5 replaces tea on n3, and commits its own entry there.
+    say: n5 replaces "tea" on n3, and commits its own entry there.
   - restart: [n1, n2]
     say: n1 and n2 come back and follow n5.
 
 expect:
   - logs: equal
   - value: { key: choice, is: juice, of: all }
-    say: The tea that n1 had committed and applied is gone from every log.
+    say: The "tea" entry that n1 had committed and applied is gone from every log.
   - safety: { violated: leaderCompleteness }
   - safety: { violated: committedOnQuorum }

@@ -29,88 +29,88 @@ steps:
     within: 30s
     say: A leader is elected.
   - wait: 30ms
-    say: It replicates its entries to some of the others.
+    say: The leader replicates its entries to some of the others.
   - when: { leader: any }
     within: 30s
     crash: leader
     as: L1
-    say: It crashes.
+    say: The leader crashes.
   - when: { leader: any }
     within: 30s
     say: A leader is elected.
   - wait: 40ms
-    say: It replicates its entries to some of the others.
+    say: The leader replicates its entries to some of the others.
   - when: { leader: any }
     within: 30s
     crash: leader
     as: L2
-    say: It crashes.
+    say: The leader crashes.
   - restart: L1
-    say: The previous leader comes back, with the entries that it had.
+    say: The previous leader comes back with its log intact.
   - when: { leader: any }
     within: 30s
     say: A leader is elected.
   - wait: 50ms
-    say: It replicates its entries to some of the others.
+    say: The leader replicates its entries to some of the others.
   - when: { leader: any }
     within: 30s
     crash: leader
     as: L3
-    say: It crashes.
+    say: The leader crashes.
   - restart: L2
-    say: The previous leader comes back, with the entries that it had.
+    say: The previous leader comes back with its log intact.
   - when: { leader: any }
     within: 30s
     say: A leader is elected.
   - wait: 60ms
-    say: It replicates its entries to some of the others.
+    say: The leader replicates its entries to some of the others.
   - when: { leader: any }
     within: 30s
     crash: leader
     as: L4
-    say: It crashes.
+    say: The leader crashes.
   - restart: L3
-    say: The previous leader comes back, with the entries that it had.
+    say: The previous leader comes back with its log intact.
   - when: { leader: any }
     within: 30s
     say: A leader is elected.
   - wait: 70ms
-    say: It replicates its entries to some of the others.
+    say: The leader replicates its entries to some of the others.
   - when: { leader: any }
     within: 30s
     crash: leader
     as: L5
-    say: It crashes.
+    say: The leader crashes.
   - restart: L4
-    say: The previous leader comes back, with the entries that it had.
+    say: The previous leader comes back with its log intact.
   - when: { leader: any }
     within: 30s
     say: A leader is elected.
   - wait: 80ms
-    say: It replicates its entries to some of the others.
+    say: The leader replicates its entries to some of the others.
   - when: { leader: any }
     within: 30s
     crash: leader
     as: L6
-    say: It crashes.
+    say: The leader crashes.
   - restart: L5
-    say: The previous leader comes back, with the entries that it had.
+    say: The previous leader comes back with its log intact.
   - restart: L6
     say: All five nodes are running.
   - heal: network
     say: From now on every message arrives once, in order.
   - when: { leader: agreed }
-    say: One of them leads.
+    say: The nodes agree on a leader.
   - mark: whole
   - expect: { acknowledged: { since: whole, atLeast: 50 } }
     say: Writes continue.
   - expect: { term: { since: start, atLeast: 3 } }
-    say: It took many terms.
+    say: The group has gone through many terms.
 
 expect:
   - leader: agreed
   - logs: equal
-    say: They agree at last.
+    say: The logs finally match.
   - writes: kept
   - safety: holds
   - history: linearizable

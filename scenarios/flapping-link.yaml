@@ -20,36 +20,36 @@ steps:
   - when: { leader: agreed }
     say: Five nodes have elected a leader.
   - pick: { F: follower }
-    say: F is the one whose link is bad.
+    say: F is the follower with the unreliable link.
   - mark: plain
   - isolate: F
     say: With PreVote off, F's link goes down.
   - wait: 900ms
   - heal: network
-    say: It comes up again.
+    say: The link comes back up.
   - wait: 600ms
   - isolate: F
     say: With PreVote off, F's link goes down again.
   - wait: 900ms
   - heal: network
-    say: It comes up again.
+    say: The link comes back up.
   - wait: 600ms
   - isolate: F
     say: With PreVote off, F's link goes down a third time.
   - wait: 900ms
   - heal: network
-    say: It comes up again.
+    say: The link comes back up.
   - wait: 600ms
   - expect: { term: { since: plain, atLeast: 3 } }
     within: 0s
-    say: Each time F was in a higher term when it came back.
+    say: F came back with a higher term each time.
   - expect: { elections: { since: plain, atLeast: 2 } }
     within: 0s
     say: Healthy leaders were deposed.
   - options: { preVote: true }
     say: From now on nodes ask for a pre-vote before they start an election.
   - when: { leader: agreed }
-    say: There is a leader, and F follows.
+    say: There is a leader, and F is a follower.
   - wait: 1s
   - when: { leader: agreed }
     say: The group is stable.
@@ -58,23 +58,23 @@ steps:
     say: With PreVote on, F's link goes down.
   - wait: 900ms
   - heal: network
-    say: It comes up again.
+    say: The link comes back up.
   - wait: 600ms
   - isolate: F
     say: With PreVote on, F's link goes down again.
   - wait: 900ms
   - heal: network
-    say: It comes up again.
+    say: The link comes back up.
   - wait: 600ms
   - isolate: F
     say: With PreVote on, F's link goes down a third time.
   - wait: 900ms
   - heal: network
-    say: It comes up again.
+    say: The link comes back up.
   - wait: 600ms
   - expect: { term: { since: calm, exactly: 0 } }
     within: 0s
-    say: No term has changed.
+    say: No node's term has changed.
   - expect: { elections: { since: calm, exactly: 0 } }
     within: 0s
     say: The leader has not changed.

@@ -41,7 +41,7 @@ steps:
       outcome: busy
     say: The second one is refused at once. It was certainly not applied.
   - get: { key: choice, via: L, value: juice }
-    say: A read is answered. It needs no log entry, only a majority that hears the leader.
+    say: A read is answered. It needs no log entry, only a majority that confirms the leader.
   - disk: { node: F }
     say: F's disk recovers.
   - expect: { value: { key: first, is: "A text of a good eighty characters, which takes most of the hundred bytes that are allowed." } }

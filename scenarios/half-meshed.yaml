@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: half-meshed
 number: 13
-title: Two nodes see only one other node each, and not the leader
+title: Two nodes can each reach only one other node
 lesson: |
   n1, n2 and n3 see each other; n4 sees only n2, and n5 sees only n3. If n3 leads, four of five nodes are connected with it, and there
   is no reason why anything should fail. But n4 cannot hear the leader, so it keeps starting elections. It cannot win, because it
@@ -23,9 +23,9 @@ steps:
     say: Five nodes have elected a leader.
   - mark: start
   - cut: { from: n4, to: [n1, n3, n5] }
-    say: n4 sees only n2.
+    say: n4 can reach only n2.
   - cut: { from: n5, to: [n1, n2] }
-    say: n5 sees only n3.
+    say: n5 can reach only n3.
   - wait: 5s
     say: n4 starts an election, and its new term spreads.
   - expect: { term: { since: start, atLeast: 5 } }
@@ -46,10 +46,10 @@ steps:
     say: There is a leader.
   - expect: { elections: { since: calm, exactly: 0 } }
     within: 0s
-    say: It has been the leader the whole time.
+    say: The same node has been the leader the whole time.
   - expect: { term: { since: calm, exactly: 0 } }
     within: 0s
-    say: No term has changed, not even n4's.
+    say: No node's term has changed, not even n4's.
   - expect: { acknowledged: { since: calm, atLeast: 50 } }
     within: 0s
     say: Writes continue.

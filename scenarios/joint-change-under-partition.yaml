@@ -32,7 +32,7 @@ steps:
   - when: { leader: agreed }
     say: All seven follow L.
   - partition: [[L, N, M], [B, C, D, E]]
-    say: The network splits. L has both new nodes with it, and none of the other four.
+    say: The network splits. L can reach both new nodes, but none of the other four.
   - mark: split
   - members:
       add: [N, M]
@@ -55,7 +55,7 @@ steps:
   - when: { leader: agreed }
     say: All seven follow the new leader.
   - expect: { voters: [L, B, C, D, E] }
-    say: The voters are the old five.
+    say: The original five nodes are still the voters.
   - members: { add: [N, M], remove: [D, E], atOnce: true }
     say: The same change is requested again, on a healthy network.
   - expect: { voters: [L, B, C, N, M] }

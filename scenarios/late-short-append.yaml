@@ -33,13 +33,13 @@ steps:
     say: n3 is cut off from n1 and n2, so every commit depends on n2.
   - link: { from: n1, to: n2, oneWay: true, delay: 1s, reorder: 1 }
   - set: { key: choice, value: tea, background: true }
-    say: n1 sends tea to n2, and the network holds this one message back.
+    say: n1 sends "tea" to n2, and the network holds this one message back.
   - wait: 1ms
   - link: { from: n1, to: n2, oneWay: true }
   - set: { key: choice, value: milk, timeout: 500ms }
-    say: A client writes milk. n2 will report the gap in its log, and n1 will send both entries again.
+    say: A client writes "milk". n2 will report the gap in its log, and n1 will send both entries again.
   - expect: { copies: { entry: "3", term: 1, exactly: 2 } }
-    say: n1 and n2 hold tea and milk, and both are committed. The first message is still in flight.
+    say: n1 and n2 hold "tea" and "milk", and both are committed. The first message is still in flight.
   - wait: 3s
     stop: late
     ask: The late message is about to arrive. It ends with entry 2, and n2's log ends with entry 3. Should n2 truncate?
@@ -47,24 +47,24 @@ steps:
   - expect: { safety: holds }
   - expect: { copies: { entry: "3", term: 1, exactly: 2 } }
     within: 0s
-    say: n2 has kept milk. Otherwise a committed entry would be left on one node of three.
+    say: n2 has kept "milk". Otherwise a committed entry would be left on one node of three.
   - partition: [[n1], [n2, n3]]
   - set: { key: choice, value: juice, via: n1, timeout: 100ms, outcome: unknown }
-    say: Now n1 is cut off from n2 and n3. It appends juice as entry 4 of term 1.
+    say: Now n1 is cut off from n2 and n3. It appends "juice" as entry 4 of term 1.
   - campaign: n2
   - when: { commit: { of: n2, exactly: 4 } }
   - expect: { copies: { entry: "4", term: 1, exactly: 1 } }
-    say: n2 is elected and commits its own entry 4 of term 2. n1 still holds juice.
+    say: n2 is elected and commits its own entry 4 of term 2. n1 still holds "juice".
   - heal: network
     stop: conflict
     ask: The network is about to heal, and n2 will send entry 4 of term 2 to n1. Should n1 truncate?
     say: Yes. The index is the same and the terms differ. That is a conflict, and the leader's entry wins.
   - expect: { copies: { entry: "4", term: 1, exactly: 0 } }
   - when: { logs: equal }
-    say: Juice is gone. It was never committed.
+    say: The "juice" entry is gone. It was never committed.
   - stop: answer
     ask: So when may a follower truncate?
-    say: Only from an entry whose term differs from that of the leader's entry at the same index.
+    say: Only when it holds an entry whose term differs from that of the leader's entry at the same index.
 
 expect:
   - value: { key: choice, is: milk, of: all }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: leader-heard-by-one
 number: 14
-title: A leader without a majority is heard by the only node that could replace it
+title: A leader without a majority can still reach the only node that could replace it
 lesson: |
   The network breaks so that every node sees B and no other node. B could lead, because it reaches every node. But B still hears from
   the leader, L, and a node that hears from a leader neither starts an election nor listens to candidates (PreVote and leader
@@ -37,11 +37,11 @@ steps:
     say: Nothing is committed.
   - expect: { elections: { since: stuck, exactly: 0 } }
     within: 0s
-    say: There was no election, and there would never be one.
+    say: There was no election, and as things stand there never will be.
   - options: { checkQuorum: true }
     say: From now on a leader steps down if it does not hear from a majority.
   - expect: { leader: B }
-    say: L has stepped down. B no longer hears a leader, starts an election, and is elected by all others.
+    say: L has stepped down. B stops receiving heartbeats, starts an election, and is elected by all the others.
   - mark: free
   - expect: { acknowledged: { since: free, atLeast: 30 } }
     say: Writes continue, through B.

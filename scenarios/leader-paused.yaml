@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: leader-paused
 number: 33
-title: A leader is frozen, replaced, and continues as if nothing had happened
+title: A leader is frozen and replaced, then resumes as if nothing had happened
 lesson: |
   A process may stall at any moment for any length of time, for example during garbage collection or while its machine is suspended. It
   then resumes without knowing that time has passed. A leader that resumes still believes that it is the leader, and finds answers in
@@ -21,7 +21,7 @@ steps:
   - when: { leader: agreed }
     say: Three nodes have elected a leader.
   - set: { key: choice, value: juice }
-    say: The key 'choice' holds juice.
+    say: The key 'choice' holds "juice".
   - pick: { L: leader, rest: others }
     say: L is the leader.
   - link: { from: rest, to: L, delay: 100ms, oneWay: true }
@@ -38,17 +38,17 @@ steps:
   - expect: { leader: { not: L } }
     say: The others have elected a leader.
   - set: { key: choice, value: milk }
-    say: It acknowledges milk. From now on no client may read juice.
+    say: The new leader acknowledges the write of "milk". From now on no client may read "juice".
   - resume: L
-    say: L continues. It reads the answers to what it sent long ago, and believes that it leads.
+    say: L resumes. It reads the answers to what it sent long ago, and believes that it leads.
   - get: { key: choice, via: L, consistency: lease, timeout: 1s, unanswered: true }
     say: Its clock kept running, so it knows that its lease has expired. It tries to ask the others, but cannot reach them.
   - heal: network
     say: The network is healed. The first answer to L carries the higher term.
   - when: { leader: agreed }
-    say: L follows.
+    say: L is now a follower.
   - get: { key: choice, via: L, value: milk }
-    say: A read on L returns milk.
+    say: A read on L returns "milk".
 
 expect:
   - logs: equal

@@ -22,9 +22,9 @@ steps:
     say: L leads, and will be removed.
   - mark: before
   - members: { remove: L }
-    say: L appends a membership that has only the other four. It answers the request when they have committed that entry.
+    say: L appends a membership entry that lists only the other four. It answers the request when they have committed that entry.
   - expect: { leader: { not: L } }
-    say: L has stepped down, and one of the others was elected.
+    say: L has stepped down, and one of the others has been elected.
   - expect: { voters: rest }
     say: The group has four voters.
   - expect: { role: { of: L, is: follower } }
@@ -44,9 +44,9 @@ steps:
     as: M
     say: The new leader crashes, too.
   - expect: { leader: { not: M } }
-    say: Three of four voters elect another.
+    say: Three of four voters elect another leader.
   - restart: M
-    say: It comes back and follows.
+    say: The crashed node comes back as a follower.
 
 expect:
   - leader: agreed

@@ -28,15 +28,15 @@ steps:
     as: L
     say: The disk of the leader, L, stalls. L itself keeps running and sends heartbeats.
   - expect: { leader: { not: L } }
-    say: When a write has hung for too long L steps down, and one of the others is elected.
+    say: When a write has hung for too long, L steps down, and one of the others is elected.
   - mark: led
   - expect: { acknowledged: { since: led, atLeast: 30 } }
-    say: The other two are a majority. The group continues.
+    say: The other two are a majority. The group keeps working.
   - expect: { role: { of: L, is: follower } }
-    say: L hears the new leader. It can acknowledge nothing, because nothing it gets is durable.
+    say: L hears from the new leader but cannot acknowledge anything, because nothing it gets is durable.
   - wait: 2s
   - expect: { leader: { not: L } }
-    say: It does not start an election either while its disk is stalled.
+    say: Nor does L start an election while its disk is stalled.
   - disk: { node: L, latency: 20ms }
     add: false
     say: The disk recovers, but every write now takes 20 ms longer.

@@ -34,34 +34,34 @@ steps:
   - set: { key: choice, value: tea, background: true }
   - when: { copies: { entry: "2", exactly: 2 } }
   - cut: { from: n1, to: n2, oneWay: true }
-    say: A client writes tea. It reaches n2 but not n3, and after that n2 hears nothing more from n1.
+    say: A client writes "tea". The entry reaches n2 but not n3, and after that n2 hears nothing more from n1.
   - when: { acknowledged: { exactly: 1 } }
-    say: n1 has committed tea, and has told the client that it is written.
+    say: n1 has committed "tea", and has told the client that the write succeeded.
   - crash: n1
   - campaign: n2
     say: n1 crashes, and n2 starts an election.
   - when: { leader: n2 }
   - expect: { commit: { of: n2, exactly: 1 } }
     stop: elected
-    ask: n2 leads term 2 and holds tea. Does it know that tea is committed?
+    ask: n2 leads term 2 and holds "tea". Does it know that "tea" is committed?
     say: No, its commitIndex is 1. It has appended a no-op as entry 3 to find out.
   - when: { matchIndex: { of: n3, exactly: 2 } }
   - disk: { node: n3, stall: true }
-    say: n2 has copied tea to n3. Now n3's disk stalls before it stores the no-op, so n2 has to do without one.
+    say: n2 has copied "tea" to n3. Now n3's disk stalls before it stores the no-op, so n2 has to do without one.
   - wait: 200ms
   - expect: { commit: { of: n2, exactly: 1 } }
     stop: count
-    ask: n3 still answers heartbeats, and its matchIndex is 2. So n2 knows that a majority holds tea. May it commit tea?
-    say: No. Tea is from term 1, and a leader counts copies only for entries from its own term. Figure 8 shows why.
+    ask: n3 still answers heartbeats, and its matchIndex is 2. So n2 knows that a majority holds "tea". May it commit "tea"?
+    say: No. The "tea" entry is from term 1, and a leader counts copies only for entries from its own term. Figure 8 shows why.
   - expect: { value: { key: choice, absent: true, of: n2 } }
   - get: { key: choice, via: n2, timeout: 500ms, unanswered: true }
     stop: read
     ask: The client wants to read what it has written. Can n2 answer?
-    say: No. n2 has not applied tea, so its answer would be wrong. Without a no-op, this would last until some client writes.
+    say: No. n2 has not applied "tea", so its answer would be wrong. Without a no-op, this would last until some client writes.
   - disk: { node: n3 }
     say: n3's disk recovers and stores the no-op.
   - when: { commit: { of: n2, exactly: 3 } }
-    say: Entry 3 is from term 2 and on a majority. commitIndex jumps from 1 to 3, which includes tea.
+    say: Entry 3 is from term 2 and on a majority. commitIndex jumps from 1 to 3, which includes the "tea" entry.
   - get: { key: choice, via: n2, value: tea }
     say: Now n2 answers the read.
   - stop: answer

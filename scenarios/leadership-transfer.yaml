@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: leadership-transfer
 number: 34
-title: A leader hands its leadership over
+title: A leader hands over leadership
 lesson: |
   A leader that is about to be stopped need not leave the group waiting for a timeout. It takes no new work, waits until its successor
   holds its whole log, and tells it to start an election at once (dissertation, section 3.10). The successor skips both the election
@@ -34,7 +34,7 @@ steps:
   - expect: { elections: { since: before, exactly: 1 } }
     say: It took one election.
   - expect: { term: { since: before, exactly: 1 } }
-    say: The term has grown by one.
+    say: The term has increased by one.
   - wait: 500ms
   - expect: { gap: { since: before, atMost: 900ms } }
     stop: pause

@@ -21,16 +21,16 @@ steps:
   - when: { leader: agreed }
     say: Three nodes have elected a leader.
   - set: { key: choice, value: juice }
-    say: The key 'choice' holds juice.
+    say: The key 'choice' holds "juice".
   - get: { key: choice, consistency: lease, value: juice }
     say: The leader has a lease and answers at once, which is correct.
   - clock: { node: leader, drift: -0.9 }
     as: L
     stop: clock
-    ask: The clock of the leader is about to run too slowly. Which reads depend on that clock?
-    say: From now on the clock of the leader, L, runs at a tenth of its speed. Leases allow for a drift of only 10 %.
+    ask: The leader's clock is about to run too slowly. Which reads depend on that clock?
+    say: From now on the clock of the leader, L, runs at a tenth of normal speed. Leases allow for a drift of only 10 %.
   - wait: 2s
-    say: L still leads. Its heartbeats are rare, but not too rare for the others, and renew the lease.
+    say: L still leads. Its heartbeats are infrequent, but still arrive in time to prevent an election and renew the lease.
   - isolate: L
     stop: cut
     ask: L is about to be cut off. How long will it believe that its lease is good?
@@ -38,11 +38,11 @@ steps:
   - expect: { leader: { not: L } }
     say: The lease expires on the other nodes, and they elect a leader.
   - set: { key: choice, value: milk }
-    say: The new leader writes milk. Once it has answered, no client may read juice.
+    say: The new leader writes "milk". Once it has answered, no client may read "juice".
   - get: { key: choice, via: L, consistency: lease, stale: true }
     stop: stale
     ask: A client asks L for a lease read. What will it get?
-    say: According to L's clock, its lease is still valid. It answers juice, which is now out of date.
+    say: According to L's clock, its lease is still valid. It returns "juice", which is now out of date.
   - get: { key: choice, via: L, timeout: 1s, unanswered: true }
     stop: safe
     ask: The client asks again, for a linearizable read without a lease. What will it get?
@@ -52,9 +52,9 @@ steps:
   - heal: network
     say: The network is healed.
   - when: { leader: agreed }
-    say: L follows.
+    say: L is now a follower.
   - get: { key: choice, via: L, value: milk }
-    say: A read on L returns milk.
+    say: A read on L returns "milk".
 
 expect:
   - logs: equal

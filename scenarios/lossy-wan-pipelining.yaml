@@ -34,7 +34,7 @@ steps:
     within: 60s
     say: Writes continue.
   - expect: { inflight: { atLeast: 2, atMost: 8 } }
-    say: The leader does not wait for one message before it sends the next, and keeps to its limit.
+    say: The leader does not wait for a reply before sending the next message, but stays within its in-flight limit.
   - link: { from: all, to: all, drop: 0.05, delay: 40ms, jitter: 20ms, distribution: heavyTail }
     say: From now on one message in twenty is lost.
   - mark: lossy
@@ -42,7 +42,7 @@ steps:
     within: 60s
     say: Replication is slower, but it continues. A rejected message does not cause a flood of retries.
   - expect: { inflight: { atMost: 8 } }
-    say: The limit holds.
+    say: The leader is still within its in-flight limit.
   - heal: network
     say: The network is fast and reliable again.
 

@@ -41,15 +41,15 @@ steps:
   - crash: [L, F]
     say: Both nodes lose power.
   - restart: [L, F]
-    say: The power is back. Their disks hold only what was synced, which does not include juice.
+    say: The power is back. Their disks hold only what was synced, which does not include "juice".
   - heal: network
-    say: T is reachable again. It has never heard of juice.
+    say: T is reachable again. It never received the "juice" entry.
   - expect: { leader: agreed }
-    say: They elect a leader, as always.
+    say: The nodes elect a leader as usual.
   - set: { key: size, value: 1 }
-    say: The group commits, as always.
+    say: The group commits entries as usual.
   - get: { key: choice, stale: true }
-    say: A linearizable read answers with tea. The acknowledged write is lost, and no node knows that there was one.
+    say: A linearizable read returns "tea". The acknowledged write is lost, and no node knows that it ever existed.
   - expect: { value: { key: choice, is: tea } }
     say: The write stays lost.
 

@@ -26,15 +26,15 @@ steps:
     say: From now on every node reaches two neighbours and no other node.
   - wait: 3s
   - expect: { leader: L }
-    say: L still leads, with its two neighbours.
+    say: L still leads, supported by its two neighbours.
   - expect: { elections: { since: ring, exactly: 0 } }
-    say: The nodes that do not hear it found no majority to replace it.
+    say: The nodes that cannot reach L could not form a majority to replace it.
   - expect: { acknowledged: { since: ring, atLeast: 100 } }
     say: Writes continue.
   - stepDown: L
     say: Now L gives up its leadership, and the ring has to elect a new leader.
   - expect: { leader: any }
-    say: One node finds a majority among itself and its neighbours.
+    say: One node can form a majority with its neighbours.
   - mark: second
   - expect: { acknowledged: { since: second, atLeast: 50 } }
     say: Writes continue under the new leader.

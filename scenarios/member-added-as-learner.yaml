@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: member-added-as-learner
 number: 23
-title: A new node learns first and votes later
+title: A new node joins as a learner and becomes a voter later
 lesson: |
   A new voter with an empty log would count in every quorum before it could acknowledge anything. The enlarged group would then need three
   of its four nodes, so one more crash would stop it until the new node has caught up. So a new node joins as a learner, which receives
@@ -18,9 +18,9 @@ steps:
   - when: { leader: agreed }
     say: Three nodes have elected a leader.
   - set: { key: choice, value: juice }
-    say: The three commit a write.
+    say: The three nodes commit a write.
   - pick: { G: follower }
-    say: G is one of the three.
+    say: G is one of the three voters.
   - addNode: N
     say: A fourth node, N, starts with an empty disk. It is not a member of the group yet.
   - wait: 500ms
@@ -49,7 +49,7 @@ steps:
     say: All four follow one leader.
   - members: { add: N }
     stop: vote
-    ask: N is about to become a voter. How many of four voters are a majority?
+    ask: N is about to become a voter. With four voters, how many make a majority?
     say: N becomes a voter as soon as it has caught up.
   - expect: { voters: [n1, n2, n3, N] }
     say: All four vote now, and three of them are a majority.
@@ -57,9 +57,9 @@ steps:
     say: One of the four crashes.
   - mark: less
   - expect: { acknowledged: { since: less, atLeast: 20 } }
-    say: The other three continue.
+    say: The other three nodes keep working.
   - restart: G
-    say: It comes back.
+    say: The crashed node comes back.
 
 expect:
   - leader: agreed

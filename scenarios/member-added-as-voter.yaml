@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: member-added-as-voter
 number: 23
-title: A new node votes at once, and all writes wait for it
+title: A new node joins directly as a voter, and all writes wait for it
 lesson: |
   A voter counts toward the quorum as soon as it is added, even if its log is empty. If it is added directly while one of three nodes is
   down, every entry needs three of the four nodes, including the new one. Nothing is committed until it has received the whole log, and
@@ -35,7 +35,7 @@ steps:
     within: 0s
     say: No client got an answer until N had caught up.
   - restart: G
-    say: The one that was down comes back.
+    say: The node that was down comes back.
   - members: { remove: N }
     say: N leaves again.
   - when: { leader: agreed }
@@ -54,13 +54,13 @@ steps:
     say: It receives the log in the background.
   - expect: { gap: { since: learner, atMost: 500ms } }
     within: 0s
-    say: No client has waited for it.
+    say: No client had to wait for the new node.
   - heal: network
     say: The links to the new nodes are fast now.
   - restart: G
     say: All nodes are running.
   - crash: N
-    say: The one that left is switched off.
+    say: The node that left is switched off.
 
 expect:
   - leader: agreed

@@ -32,7 +32,7 @@ steps:
   - link: { from: n1, to: n3, delay: 15ms }
   - campaign: n1
   - when: { leader: n1 }
-    say: n1 is elected with four entries and appends a no-op. The log of n2 is too short, and that of n3 ends with other entries.
+    say: n1 is elected with four entries and appends a no-op. n2's log is too short, and n3's ends with conflicting entries.
   - expect: { nextIndex: { of: n2, exactly: 5 } }
   - expect: { nextIndex: { of: n3, exactly: 5 } }
   - expect: { matchIndex: { of: [n2, n3], exactly: 0 } }
@@ -42,7 +42,7 @@ steps:
   - expect: { copies: { entry: "4", term: 3, exactly: 1 } }
     stop: count
     ask: Could n1 count copies by nextIndex, and do without matchIndex?
-    say: No. By nextIndex, all three nodes would hold entry 4 of term 3. In fact only n1 does.
+    say: No. According to nextIndex, all three nodes would hold entry 4 of term 3. In fact only n1 does.
   - when: { nextIndex: { of: n2, exactly: 2 } }
   - when: { nextIndex: { of: n3, exactly: 3 } }
   - expect: { matchIndex: { of: [n2, n3], exactly: 0 } }
@@ -61,7 +61,7 @@ steps:
   - expect: { nextIndex: { of: n3, exactly: 6 } }
     say: n3 has confirmed its repaired log too. The guess is now confirmed, and nextIndex is matchIndex + 1.
   - stop: answer
-    ask: So why both nextIndex and matchIndex?
+    ask: So why does a leader need both nextIndex and matchIndex?
     say: nextIndex decides what to send, and may be wrong. matchIndex decides what is committed, and must never be too high.
 
 expect:

@@ -30,8 +30,8 @@ steps:
   - mark: split
   - set: { key: choice, value: tea, via: L, timeout: 1s, outcome: [unknown, dropped, notLeader] }
     stop: write
-    ask: L still leads. A client asks it to write tea. What will happen?
-    say: L appends the write, and cannot commit it.
+    ask: L still leads. A client asks it to write "tea". What will happen?
+    say: L appends the write but cannot commit it.
   - expect: { leader: none }
     say: No majority has answered L for an election timeout, so L does not lead any more.
   - wait: 2s
@@ -55,9 +55,9 @@ steps:
     ask: The network is about to heal. Does the group have to be restarted by hand?
     say: The network is healed.
   - expect: { leader: agreed }
-    say: No. The next node that starts an election finds a majority, and wins.
+    say: No. The next node that starts an election gets a majority of the votes and wins.
   - expect: { acknowledged: { since: healing, atLeast: 30 } }
-    say: Clients write again.
+    say: Clients can write again.
 
 expect:
   - leader: agreed

@@ -31,13 +31,13 @@ steps:
     say: Messages between n1 and n2, n3, n4 and n5 now wait until a step releases them.
   - set: { key: choice, value: tea, via: n1, background: true, timeout: 10m }
   - when: { copies: { entry: "2", exactly: 1 } }
-    say: A client writes tea, and n1 appends it to its log as entry 2.
+    say: A client writes "tea", and n1 appends it to its log as entry 2.
   - release: { from: n1, to: n2 }
   - when: { matchIndex: { of: n2, exactly: 2 } }
   - clog: { from: n1, to: n2 }
   - expect: { commit: { exactly: 1 } }
     stop: replicated
-    ask: n2 has stored tea and has told n1. Is tea committed?
+    ask: n2 has stored "tea" and has told n1. Is "tea" committed?
     say: No, it is only replicated. Two of five nodes are not a majority, so commitIndex stays 1.
   - release: { from: n1, to: n3, oneWay: true }
   - when: { copies: { entry: "2", exactly: 3 } }
@@ -45,23 +45,23 @@ steps:
   - wait: 100ms
   - expect: { commit: { exactly: 1 } }
     stop: committed
-    ask: n3 has stored tea too, but its reply has not reached n1. Is tea committed?
+    ask: n3 has stored "tea" too, but its reply has not reached n1. Is "tea" committed?
     say: Yes, its leader has replicated it on a majority. But no node knows that yet, so commitIndex is still 1 everywhere.
   - expect: { acknowledged: { exactly: 0 } }
   - release: { from: n3, to: n1, oneWay: true }
     say: n3's reply travels to n1.
   - when: { acknowledged: { exactly: 1 } }
   - expect: { applied: { of: n1, exactly: 2 } }
-    say: n1 counts three copies and raises commitIndex to 2. It applies tea, so lastApplied is 2, and answers the client.
+    say: n1 counts three copies and raises commitIndex to 2. It applies "tea", so lastApplied is 2, and answers the client.
   - expect: { applied: { of: [n2, n3, n4, n5], exactly: 1 } }
   - expect: { value: { key: choice, absent: true, of: [n2, n3] } }
     stop: applied
-    ask: Tea is committed, and n2 and n3 have it in their logs. Do their state machines have it?
+    ask: The "tea" entry is committed, and n2 and n3 have it in their logs. Do their state machines have it?
     say: No. A node applies entries only up to its own commitIndex, and theirs is still 1.
   - heal: network
     say: All messages flow again. AppendEntries carries the leader's commitIndex to the followers.
   - when: { logs: equal }
-    say: Every node knows that tea is committed, and applies it.
+    say: Every node knows that "tea" is committed, and applies it.
   - stop: answer
     ask: So how do replicated, committed and applied differ?
     say: Replicated means in a node's log. Committed means permanent for the whole group. Applied means executed by a node's state machine.

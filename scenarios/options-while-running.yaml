@@ -27,13 +27,13 @@ steps:
     say: There are no snapshots.
   - crash: follower
     as: F
-    say: A follower crashes, so it does not hear of what comes next.
+    say: A follower crashes, so it misses the changes that follow.
   - options: { electionTimeoutMin: 1500ms, electionTimeoutMax: 3s, snapshotEntries: 20, snapshotTrailing: 5 }
     say: Election timeouts become ten times as long, and snapshots are due every 20 entries, while clients write.
   - expect: { snapshot: { of: leader, atLeast: 20 } }
     say: The leader has taken a snapshot.
   - options: { leases: false, outcome: refused }
-    say: Leases cannot be switched off while nodes run, because they depend on what voters have promised.
+    say: Leases cannot be switched off while nodes are running, because they depend on what voters have promised.
   - options: { heartbeatInterval: 2s, outcome: refused }
     say: A heartbeat interval longer than the election timeout is refused as well, whenever it is asked for.
   - restart: F
@@ -51,11 +51,11 @@ steps:
   - expect: { elections: { since: patient, exactly: 0 } }
     say: No node starts an election yet. The new timeouts are in force.
   - expect: { leader: { not: L } }
-    say: Then one node does.
+    say: Eventually one node starts an election.
   - options: { electionTimeoutMin: 150ms, electionTimeoutMax: 300ms }
     say: The usual timeouts are restored while the group is running.
   - restart: L
-    say: The old leader follows.
+    say: The old leader rejoins as a follower.
 
 expect:
   - leader: agreed

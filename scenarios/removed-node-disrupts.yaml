@@ -35,18 +35,18 @@ steps:
     say: Messages from L to the other two take 2400 ms now.
   - wait: 2500ms
   - when: { logs: equal }
-    say: All four nodes hear L, and have the same log.
+    say: All four nodes are in contact with L and have the same log.
   - mark: before
   - members: { remove: R, via: L, timeout: 8s, outcome: [unknown, dropped, notLeader] }
     stop: remove
-    ask: L is about to remove R. R gets no message that says so. What will R do?
-    say: L appends the membership without R, and sends R nothing from now on. The entry is still in flight to the other two.
+    ask: L is about to remove R. R will not be told. What will R do?
+    say: L appends a membership entry without R, and sends R nothing from now on. The entry is still in flight to the other two.
     notes: |
       R hears no leader any more, and its timer runs out like that of any follower.
   - expect: { leader: R }
     within: 0s
     stop: elected
-    ask: R leads now, although PreVote is on, and although L worked all the time. Why did the others vote for R?
+    ask: R leads now, although PreVote is on and L never failed. Why did the others vote for R?
     say: The others did not have the new entry yet, so R's log was as good as theirs. They voted for it.
   - expect: { elections: { since: before, atLeast: 1 } }
     within: 0s
@@ -54,7 +54,7 @@ steps:
   - expect: { voters: [n1, n2, n3, n4] }
     stop: members
     ask: L had removed R, and R leads now. Is R a member?
-    say: It is a member again. The entry that removed R was on L only, and R replaces it.
+    say: R is a member again. The entry that removed R was on L only, and R replaces it.
     notes: |
       What helps is that nodes which hear a leader ignore candidates. The lesson removed-node-sticky shows it.
   - heal: network

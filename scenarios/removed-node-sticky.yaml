@@ -34,10 +34,10 @@ steps:
     say: Messages from L to the other two take 2400 ms, but arrive regularly.
   - wait: 2500ms
   - when: { logs: equal }
-    say: All four hear L and have the same log.
+    say: All four nodes are in contact with L and have the same log.
   - mark: before
   - members: { remove: R, timeout: 8s }
-    say: L appends the membership without R, and does not send R anything from here on. It arrives at the other two, and is committed.
+    say: L appends a membership entry without R, and stops sending to R. The entry reaches the other two and is committed.
   - wait: 3s
     say: R asks whether it could win, and no node answers.
   - expect: { elections: { since: before, exactly: 0 } }
@@ -45,13 +45,13 @@ steps:
     say: There was no election.
   - expect: { term: { since: before, exactly: 0 } }
     within: 0s
-    say: No term has changed, not even R's.
+    say: No node's term has changed, not even R's.
   - expect: { voters: [L, rest] }
     say: Three voters are left.
   - heal: network
     say: The network is fast again.
   - set: { key: choice, value: milk }
-    say: The three continue.
+    say: The three nodes keep working.
 
 expect:
   - leader: L

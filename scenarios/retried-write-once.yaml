@@ -23,7 +23,7 @@ steps:
   - openSession: S
     say: A third client opens a session. This creates a log entry, whose index becomes the session's number.
   - openSession: { name: short, lifetime: 1ms }
-    say: A fourth opens one that expires after just a millisecond.
+    say: A fourth client opens a session that expires after just a millisecond.
   - pick: { L: leader }
     say: L is the leader.
   - link: { from: all, to: all, delay: 40ms }
@@ -46,30 +46,30 @@ steps:
     say: Another node leads, and has both writes in its log.
   - append: { key: plain, value: 1 }
     stop: retry
-    ask: Both clients send their writes again. How often will each write be applied?
+    ask: Both clients send their writes again. How many times will each write be applied?
     say: The client without a session appends 1 again. No node can know that it is the same write.
   - append: { key: safe, value: 1, session: S, sequence: 1 }
     say: The client with the session sends command 1 again. It gets the original answer, and the list stays as it is.
   - append: { key: safe, value: 1, session: S, sequence: 1 }
-    say: Command 1 comes a third time, and the list still stays as it is.
+    say: Command 1 arrives a third time, and the list still stays as it is.
   - append: { key: safe, value: 2, session: S, sequence: 2 }
     say: Command 2 is a new command, so it is applied.
   - append: { key: safe, value: 3, session: short, sequence: 1, outcome: sessionExpired }
     stop: expired
-    ask: A session that lived for a millisecond only sends a command. What should the leader do?
+    ask: The client whose session lasted only a millisecond sends a command. What should the leader do?
     say: The session has expired on all nodes at the same entry, so its command is refused.
     notes: |
       If it applied the command, it could apply it twice: no node remembers the session any more.
   - restart: L
-    say: L comes back from its disk and applies the log again, with the sessions and all they remember.
+    say: L restarts from its disk and replays the log, which restores the sessions and their stored results.
 
 expect:
   - value: { key: plain, is: [1, 1], of: all }
     stop: end
     ask: What do the two lists hold now?
-    say: Without a session the write is there twice.
+    say: Without a session the write was applied twice.
   - value: { key: safe, is: [1, 2], of: all }
-    say: In the session the first command counts once, although it came three times.
+    say: With a session, the first command was applied once, although it was sent three times.
   - logs: equal
   - writes: kept
     stop: answer
@@ -77,5 +77,5 @@ expect:
     say: No node does until the client asks again. Then the new leader answers, using the stored result if the client has a session.
   - safety: holds
   - history: linearizable
-    say: No command of a session was applied twice. The checker treats a retried command as one operation.
+    say: No command sent in a session was applied twice. The checker treats a retried command as one operation.
 off: { broken: no-duplicate-suppression }

@@ -23,12 +23,12 @@ steps:
   - isolate: follower
     as: F
     stop: cut
-    ask: A follower is about to be cut off from all others. What will it do?
-    say: F is cut off. It hears no heartbeats and starts an election, again and again.
+    ask: A follower is about to be cut off from all the other nodes. What will it do?
+    say: F is cut off. It receives no heartbeats and keeps starting elections.
   - expect: { term: { of: F, since: before, atLeast: 4 } }
     stop: term
     ask: F cannot win, because no vote reaches it. What happens to its term?
-    say: Its term climbs with every attempt. The others know nothing of it.
+    say: Its term climbs with every attempt. The others are unaware of this.
   - expect: { elections: { since: before, exactly: 0 } }
     say: So far nothing has changed for the others; they still follow their leader.
   - mark: return
@@ -36,7 +36,7 @@ steps:
     say: F comes back, with a higher term than any other node.
   - expect: { elections: { since: return, atLeast: 1 } }
     stop: return
-    ask: The leader has worked well all along. What will it do when it hears F's term?
+    ask: The leader has worked well all along. What will it do when it sees F's term?
     say: The leader sees the higher term and steps down. There has to be an election, although nothing was wrong with the leader.
   - expect: { leader: agreed }
     say: A node whose log is complete wins; F, whose log is behind, cannot.

@@ -24,21 +24,21 @@ steps:
   - mark: before
   - isolate: follower
     as: F
-    say: F is cut off and hears no heartbeats.
+    say: F is cut off and receives no heartbeats.
   - wait: 4s
     say: It asks again and again whether it could win an election, and no node answers.
   - expect: { role: { of: F, is: preCandidate } }
     say: It has not become a candidate.
   - expect: { term: { of: F, since: before, exactly: 0 } }
-    say: Its term has not moved.
+    say: F's term has not changed.
   - mark: return
   - heal: network
     say: F comes back.
   - expect: { leader: agreed }
-    say: It hears L's heartbeat and follows.
+    say: F receives a heartbeat and follows L again.
   - wait: 2s
   - expect: { leader: L }
-    say: L leads as before.
+    say: L is still the leader.
   - expect: { elections: { since: before, exactly: 0 } }
     say: There was no election.
   - expect: { term: { since: before, exactly: 0 } }

@@ -28,7 +28,7 @@ steps:
   - mark: before
   - duplicate: leader
     as: L
-    say: A second activation of the leader's grain opens its disk. The first continues, and to start an election it has to write its vote.
+    say: A second activation of the leader's grain opens its disk. The first keeps running, but must write its vote to start an election.
   - expect: { leader: agreed }
     say: All three nodes agree on one leader. From now on the second activation is the node L.
   - set: { key: choice, value: milk }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: silo-loses-records
 number: 41
-title: The in-memory storage loses a node's records with a silo
+title: The in-memory storage loses a node's records when a silo fails
 lesson: |
   Orleans' in-memory storage keeps records in grains, and these live on silos. It survives the crash of a node, because that only
   changes the state of the node's grain. It does not survive the loss of a silo. The records on that silo are gone, and the node is
@@ -35,9 +35,9 @@ steps:
     say: The silo that kept B's records is lost. B is activated elsewhere, with an empty disk.
   - expect: { log: { of: B, exactly: 0 } }
     within: 0s
-    say: B knows nothing.
+    say: B has lost all its state.
   - partition: [[A], [B, C]]
-    say: B and C see each other.
+    say: B and C can reach each other again.
   - expect: { leader: C }
     say: B has voted for C, which does not hold the write. Before, it would have refused.
   - expect: { value: { key: choice, absent: true } }

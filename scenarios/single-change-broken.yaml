@@ -31,7 +31,7 @@ steps:
   - addNode: N
     say: A fifth node starts.
   - partition: [[n1, N], [n2, n3, n4]]
-    say: n1 is cut off with the new node.
+    say: n1 and the new node are cut off from the others.
   - mark: before
   - members: { add: N, atOnce: true, via: n1, timeout: 100ms, outcome: unknown }
     say: n1 adds n5. Both use the new membership of five nodes because it is in their logs, but it is not committed.
@@ -39,30 +39,30 @@ steps:
     within: 0s
     say: n5 has the whole log, and the entry with the new membership.
   - campaign: { node: n2, forced: true }
-    say: The other three of four elect a leader in term 2.
+    say: The other three of the four voters elect a leader in term 2.
   - when: { leader: n2 }
     say: n2 leads term 2. n3 and n4 have voted for it.
   - cut: { from: n2, to: n4 }
-    say: At that moment, n4 stops hearing n2, so it holds no entry of term 2.
+    say: At that moment, n4 stops hearing from n2, so it holds no entry of term 2.
   - members: { remove: n1, via: n2, timeout: 500ms }
     say: n2 removes n1, although it has committed nothing in its term. That is the mistake. n2 and n3 now form a majority of three voters.
   - set: { key: choice, value: milk, via: n2 }
-    say: It commits milk, and tells the client.
+    say: n2 commits "milk", and tells the client.
   - partition: [[n1, n4, N], [n2, n3]]
-    say: Now n4 is with n1 and n5.
+    say: Now n4 is on the same side of the partition as n1 and n5.
   - stepDown: n1
     say: n1, which still leads term 1, becomes a follower.
   - campaign: { node: n1, forced: true }
-    say: In term 2 n4 has voted for n2.
+    say: n4 has already voted for n2 in term 2.
   - campaign: { node: n1, forced: true }
-    say: In term 3 it votes for n1, whose log is longer than its own.
+    say: In term 3, n4 votes for n1, whose log is longer than its own.
   - when: { role: { of: n1, is: leader } }
-    say: n1, n4 and n5 are three of five, by the membership that n1 had appended. Two of the three and three of the five share no node.
+    say: n1, n4 and n5 are a majority of the five voters in n1's membership. That majority does not overlap with n2's.
   - expect: { safety: { violated: leaderCompleteness } }
     within: 0s
     say: n1 leads and does not hold what n2 has committed.
   - set: { key: choice, value: tea, via: n1 }
-    say: It commits tea, and tells the client.
+    say: n1 commits "tea", and tells the client.
   - expect: { role: { of: n2, is: leader } }
     within: 0s
     say: There are two leaders, and both commit entries.
@@ -73,7 +73,7 @@ steps:
 
 expect:
   - value: { key: choice, is: tea, of: [n1, n4, N] }
-    say: A client was told that milk is safe, but a majority of the nodes do not have it.
+    say: A client was told that the write of "milk" was safe, but a majority of the nodes do not have it.
   - safety: { violated: leaderCompleteness }
   - safety: { violated: committedOnQuorum }
     say: Two different entries were committed at the same index.

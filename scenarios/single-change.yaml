@@ -32,7 +32,7 @@ steps:
   - addNode: N
     say: A fifth node starts.
   - partition: [[n1, N], [n2, n3, n4]]
-    say: n1 is cut off with the new node.
+    say: n1 and the new node are cut off from the others.
   - mark: before
   - members: { add: N, atOnce: true, via: n1, timeout: 100ms, outcome: unknown }
     say: n1 adds n5. Both use the new membership of five nodes because it is in their logs, but it is not committed.
@@ -40,32 +40,32 @@ steps:
     within: 0s
     say: n5 has the whole log, and the entry with the new membership.
   - campaign: { node: n2, forced: true }
-    say: The other three of four elect a leader in term 2.
+    say: The other three of the four voters elect a leader in term 2.
   - when: { leader: n2 }
     say: n2 leads term 2. n3 and n4 have voted for it.
   - cut: { from: n2, to: n4 }
-    say: At that moment, n4 stops hearing n2, so it holds no entry of term 2.
+    say: At that moment, n4 stops hearing from n2, so it holds no entry of term 2.
   - members: { remove: n1, via: n2, timeout: 500ms, outcome: refused }
-    say: n2 is asked to remove n1. It has committed nothing in term 2, because only two of four hold its first entry, and refuses.
+    say: n2 is asked to remove n1, but refuses. It has committed nothing in term 2, because only two of four nodes hold its first entry.
   - expect: { voters: [n1, n2, n3, n4] }
     within: 0s
-    say: So its membership is the old one.
+    say: So n2 keeps the old membership.
   - partition: [[n1, n4, N], [n2, n3]]
-    say: Now n4 is with n1 and n5.
+    say: Now n4 is on the same side of the partition as n1 and n5.
   - stepDown: n1
     say: n1, which still leads term 1, becomes a follower.
   - campaign: { node: n1, forced: true }
-    say: In term 2 n4 has voted for n2.
+    say: n4 has already voted for n2 in term 2.
   - campaign: { node: n1, forced: true }
-    say: In term 3 it votes for n1, whose log is longer than its own.
+    say: In term 3, n4 votes for n1, whose log is longer than its own.
   - when: { leader: n1 }
-    say: n1, n4 and n5 are three of five.
+    say: n1, n4 and n5 are a majority of the five voters.
   - set: { key: choice, value: tea, via: n1 }
-    say: They commit.
+    say: These three nodes commit a write.
   - set: { key: choice, value: milk, via: n2, timeout: 200ms, outcome: unknown }
-    say: n2 and n3 are two of four and commit nothing.
+    say: n2 and n3 are only two of four voters, so they cannot commit anything.
   - heal: network
-    say: The network is healed. n2 and n3 follow.
+    say: The network is healed. n2 and n3 follow the new leader.
 
 expect:
   - leader: agreed

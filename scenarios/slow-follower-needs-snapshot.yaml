@@ -25,7 +25,7 @@ steps:
     say: F, a follower, crashes.
   - mark: away
   - expect: { acknowledged: { since: away, atLeast: 100 } }
-    say: The other two are a majority, and continue.
+    say: The other two form a majority and keep working.
   - set: { key: choice, value: juice }
     say: F misses one more write.
   - snapshot: all

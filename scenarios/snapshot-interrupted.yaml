@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: snapshot-interrupted
 number: 25
-title: The leader crashes while it sends a snapshot
+title: The leader crashes while sending a snapshot
 lesson: |
   A snapshot is too large for one message, so it is sent in pieces (paper, section 7). A follower cannot use the snapshot until it has
   every piece. If the leader crashes partway through, the next leader starts over with its own snapshot, which may end at a different
@@ -23,7 +23,7 @@ steps:
     say: A follower's process crashes.
   - mark: away
   - expect: { acknowledged: { since: away, atLeast: 200 } }
-    say: The other two continue.
+    say: The other two nodes keep working.
   - set: { key: choice, value: juice }
     say: F misses one more write.
   - snapshot: all
@@ -41,9 +41,9 @@ steps:
   - mark: half
   - crash: leader
     as: L
-    say: The leader crashes in the middle of it.
+    say: The leader crashes in the middle of the transfer.
   - expect: { leader: { not: L } }
-    say: The other one is elected; F votes for it.
+    say: The remaining node is elected with F's vote.
   - expect: { snapshot: { of: F, exactly: 0 } }
     within: 0s
     say: F has nothing yet. The new leader begins with the first piece of its own snapshot.
@@ -53,7 +53,7 @@ steps:
   - expect: { value: { key: choice, is: juice, of: F } }
     say: The snapshot includes the writes that F missed.
   - restart: L
-    say: The old leader follows.
+    say: The old leader rejoins as a follower.
 
 expect:
   - leader: agreed

@@ -24,7 +24,7 @@ steps:
   - partition: [[L, F], majority]
     stop: split
     ask: The network is about to split, with L and F on one side. Which side can continue?
-    say: The network splits. L does not know it yet, and still takes commands.
+    say: The network splits. L does not know it yet, and still accepts commands.
     notes: |
       Count: two of five here, three of five there. Only one side can be a majority.
   - wait: 100ms
@@ -32,10 +32,10 @@ steps:
     say: The messages that were in flight when the network split have arrived by now, or never will.
   - set: { key: choice, value: tea, via: L, timeout: 50ms, outcome: [unknown, dropped, notLeader] }
     stop: tea
-    ask: A client asks L to write tea. What answer will it get?
-    say: L appends tea to its log. It cannot reach a majority, so the client gets no answer.
+    ask: A client asks L to write "tea". What answer will it get?
+    say: L appends "tea" to its log. It cannot reach a majority, so the client gets no answer.
   - expect: { log: { of: L, since: split, atLeast: 1 } }
-    say: Tea is in L's log all the same. Being in a log does not mean being committed.
+    say: The "tea" entry is in L's log all the same. Being in a log does not mean being committed.
   - expect: { leader: { not: L } }
     stop: election
     ask: Three nodes no longer hear from a leader. Can they elect one without L?
@@ -43,15 +43,15 @@ steps:
     notes: |
       For a while two nodes believe that they lead, in different terms. Only one of them can commit anything.
   - set: { key: choice, value: milk }
-    say: A client on the larger side writes milk, and gets its answer.
+    say: A client on the larger side writes "milk", and gets its answer.
   - expect: { acknowledged: { since: split, atLeast: 30 } }
     say: Clients that reach the majority keep writing.
   - expect: { commit: { of: [L, F], since: split, exactly: 0 } }
     say: The smaller side has committed nothing since the split.
   - heal: network
     stop: heal
-    ask: The network is about to heal. L has tea in its log, the others have milk. Which one stays?
-    say: The network is healed. L and F hear of the higher term, and take the log of the new leader.
+    ask: The network is about to heal. L has "tea" in its log, and the majority has "milk". Which entry survives?
+    say: The network is healed. L and F see the higher term and adopt the new leader's log.
     notes: |
       No client was told that tea is written, so Raft may replace it.
   - when: { leader: agreed }
@@ -63,7 +63,7 @@ expect:
   - logs: equal
     say: All logs are equal. The entries that only L and F had are replaced.
   - value: { key: choice, is: milk, of: all }
-    say: Milk was acknowledged and is on every node. Tea was never acknowledged and is gone.
+    say: The "milk" entry was acknowledged and is on every node. The "tea" entry was never acknowledged and is gone.
   - writes: kept
   - safety: holds
   - history: linearizable

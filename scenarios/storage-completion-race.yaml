@@ -35,34 +35,34 @@ steps:
   - disk: { node: F, latency: 500ms }
     say: From now on every disk write on F takes half a second.
   - set: { key: choice, value: coffee, via: E, background: true, timeout: 1s }
-    say: A client asks E to write coffee.
+    say: A client asks E to write "coffee".
   - when: { copies: { entry: start+1, term: 1, exactly: 2 } }
     say: F has received the entry and has begun to write it to disk.
   - set: { key: choice, value: tea, via: E, background: true, timeout: 1s }
-    say: Another client asks E to write tea.
+    say: Another client asks E to write "tea".
   - when: { copies: { entry: start+2, term: 1, exactly: 2 } }
-    say: F has received this entry too, and waits for the disk.
+    say: F has received this entry too, and is waiting for the disk.
   - partition: [[E], [F, B, C, D]]
     say: F is back with the others, and E is alone.
   - campaign: { node: B, forced: true }
     say: B starts an election in term 2.
   - when: { term: { of: F, atLeast: 2 } }
-    say: F has heard of the term, and will write it to disk together with tea.
+    say: F has seen the new term, and will write it to disk together with "tea".
   - cut: { from: F, to: B }
-    say: F and B do not see each other for a while.
+    say: F and B cannot reach each other for a while.
   - when: { leader: B }
     say: C and D have voted for B.
   - cut: { from: B, to: D }
-    say: D is cut off before it gets anything from B. So B and C are two of five, and F would be the third.
+    say: D is cut off before it gets anything from B. So B and C are only two of five nodes, and need F for a majority.
   - wait: 550ms
-    say: F's disk has stored coffee, and now writes tea and the new term together.
+    say: F's disk has stored "coffee", and is now writing "tea" and the new term together.
   - partition: [[E], [F, B, C], [D]]
-    say: F hears B.
+    say: F hears from B again.
   - when: { copies: { entry: start+1, term: 2, exactly: 3 } }
-    say: F has replaced coffee and tea with the first entry of term 2. It waits for the disk.
+    say: F has replaced "coffee" and "tea" with the first entry of term 2. It is waiting for the disk.
   - mark: race
   - wait: 470ms
-    say: F's disk has stored tea and the term, and has begun to write the new leader's entry.
+    say: F's disk has stored "tea" and the term, and has begun to write the new leader's entry.
   - expect: { commit: { of: B, since: race, exactly: 0 } }
     within: 0s
     say: F has acknowledged nothing. B and C alone are not a majority.
@@ -70,15 +70,15 @@ steps:
     within: 2s
     say: The second write is done, F acknowledges, and the entry is committed.
   - disk: { node: F }
-    say: The disk is as quick as before.
+    say: The disk is back to normal speed.
   - heal: network
-    say: The network is healed. E and D follow.
+    say: The network is healed. E and D follow the new leader.
 
 expect:
   - leader: agreed
   - logs: equal
   - value: { key: choice, is: juice, of: all }
-    say: Neither coffee nor tea was ever committed.
+    say: Neither "coffee" nor "tea" was ever committed.
   - writes: kept
   - safety: holds
   - history: linearizable

@@ -33,13 +33,13 @@ steps:
   - crash: n2
   - set: { key: choice, value: tea }
   - crash: n1
-    say: n2 is down and misses tea. Then n1 crashes, and n3's timer starts to run down.
+    say: n2 is down and misses the write of "tea". Then n1 crashes, and n3's timer starts to run down.
   - wait: 700ms
   - restart: n2
   - campaign: n2
   - when: { term: { of: n3, exactly: 2 } }
     stop: refused
-    ask: After 0.7 s, n2 is back and asks for a vote. n3 adopts term 2 but refuses, because n2 lacks tea. Is n3's timer reset?
+    ask: After 0.7 s, n2 is back and asks for a vote. n3 adopts term 2 but refuses, because n2 lacks "tea". Is n3's timer reset?
     say: No. A refused vote leaves the timer alone, so it has 0.3 s left.
   - when: { role: { of: n3, is: candidate } }
     within: 350ms
@@ -61,7 +61,7 @@ steps:
   - wait: 600ms
   - expect: { role: { of: n2, is: follower } }
     within: 0s
-    say: n1 has crashed. n2 has heard from no leader for 1.3 s and still waits, because it voted 0.6 s ago.
+    say: n1 has crashed. n2 has not heard from a leader for 1.3 s but is still waiting, because it voted 0.6 s ago.
   - heal: network
   - cut: { from: n2, to: n3, oneWay: true }
   - expect: { role: { of: n3, is: leader } }

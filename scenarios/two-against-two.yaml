@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: two-against-two
 number: 52
-title: Four nodes split into two against two
+title: Four nodes split into two pairs
 lesson: |
   Raft is safe with any number of nodes, because a majority is more than half, and any two majorities share a node (paper, section 5.2).
   An even number simply adds no fault tolerance. Four nodes need three for a majority, so they survive one failure, as three nodes do.
@@ -30,7 +30,7 @@ steps:
   - crash: n4
   - set: { key: choice, value: tea }
     stop: one-down
-    ask: n4 has crashed. Can the other three commit tea?
+    ask: n4 has crashed. Can the other three commit "tea"?
     say: Yes. Four nodes survive one failure, but so do three.
   - restart: n4
   - when: { logs: equal }
@@ -38,7 +38,7 @@ steps:
     say: n4 is back and has caught up. Now n1 and n2 are cut off from n3 and n4.
   - set: { key: choice, value: milk, via: n1, timeout: 1s, outcome: unknown }
     stop: commit
-    ask: n1 reaches exactly half of the group. Can it commit milk?
+    ask: n1 reaches exactly half of the group. Can it commit "milk"?
     say: No. Half is not a majority, so the client gets no answer.
   - expect: { copies: { entry: "3", exactly: 2 } }
   - expect: { commit: { exactly: 2 } }
@@ -62,7 +62,7 @@ steps:
   - partition: [[n1, n2, N], [n3, n4]]
   - set: { key: choice, value: juice, via: n1 }
     stop: five
-    ask: n3 and n4 are cut off again, this time from n1, n2 and N. Can n1 commit juice?
+    ask: n3 and n4 are cut off again, this time from n1, n2 and N. Can n1 commit "juice"?
     say: Yes. Five nodes survive the loss of two.
   - heal: network
   - when: { logs: equal }

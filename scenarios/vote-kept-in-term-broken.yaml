@@ -30,18 +30,18 @@ steps:
   - when: { leader: X }
     say: Y has voted for X, and X leads term 2.
   - campaign: Y
-    say: Before it hears from X, Y asks whether it could win an election itself. It does not enter another term for that.
+    say: Before it hears from X, Y asks whether it could win an election itself. Asking does not change its term.
   - when: { role: { of: Y, is: follower } }
-    say: Y hears that X leads its term, and follows in term 2 again. It has refused the first entries, because it lacks the one before them.
+    say: Y learns that X leads term 2 and becomes a follower again. It rejected the first entries, because it lacks the one before them.
   - partition: [[X], [Y, Z]]
     say: At that moment, X is cut off, and Z is back.
   - campaign: { node: Z, forced: true }
     say: Z was in term 1 and starts an election in term 2. Its log is as up to date as Y's.
   - expect: { role: { of: Z, is: leader } }
-    say: Y has forgotten its vote for X and gives it to Z. Z leads term 2, too.
+    say: Y has forgotten its vote for X and votes for Z. Z leads term 2, too.
   - expect: { role: { of: X, is: leader } }
     within: 0s
-    say: X still leads term 2, and knows nothing of Z.
+    say: X still leads term 2, and does not know that Z was elected.
 
 expect:
   - safety: { violated: electionSafety }

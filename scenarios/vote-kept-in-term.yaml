@@ -29,9 +29,9 @@ steps:
   - when: { leader: X }
     say: Y has voted for X, and X leads term 2.
   - campaign: Y
-    say: Before it hears from X, Y asks whether it could win an election itself. It does not enter another term for that.
+    say: Before it hears from X, Y asks whether it could win an election itself. Asking does not change its term.
   - when: { role: { of: Y, is: follower } }
-    say: Y hears that X leads its term, and follows in term 2 again. It has refused the first entries, because it lacks the one before them.
+    say: Y learns that X leads term 2 and becomes a follower again. It rejected the first entries, because it lacks the one before them.
   - partition: [[X], [Y, Z]]
     say: At that moment, X is cut off, and Z is back.
   - campaign: { node: Z, forced: true }
@@ -49,7 +49,7 @@ steps:
   - expect: { leader: Z }
     say: Z leads term 3.
   - heal: network
-    say: The network is healed, and X learns of it.
+    say: The network is healed, and X learns that Z is the new leader.
   - set: { key: choice, value: juice }
     say: The group is working normally.
 

@@ -33,35 +33,35 @@ steps:
   - disk: { node: B, stall: true }
     stop: disk
     ask: B's disk is about to stall. May B still vote?
-    say: B's disk stalls. B continues, and all that it writes has to wait.
+    say: B's disk stalls. B keeps running, but all its disk writes have to wait.
     notes: |
       It may decide, but it must not tell anyone before its vote is on the disk. These nodes have a bug and tell at once.
   - mark: stall
   - expect: { acknowledged: { since: stall, atLeast: 1000 } }
-    say: L and C are a majority and continue. Writes pile up for B's disk, and the latest are unlikely to survive a crash.
+    say: L and C form a majority and keep working. Writes pile up for B's disk, and the latest are unlikely to survive a crash.
   - cut: { from: L, to: B }
     say: L and B cannot reach each other any more.
   - wait: 50ms
   - cut: { from: L, to: C }
-    say: L and C cannot reach each other either. C has all that B has, and more.
+    say: L and C cannot reach each other either. C has every entry that B has, and more.
   - campaign: { node: C, forced: true }
     stop: vote
     ask: C is about to ask B for its vote, and B's disk is still stalled. What should B do?
     say: C starts an election in term 2.
   - when: { role: { of: C, is: leader } }
     within: 1s
-    say: B has told C that it votes for it, although its disk is stalled. That is the mistake. C leads term 2.
+    say: B has granted C its vote, although its disk is stalled. That is the mistake. C leads term 2.
   - crash: B
     stop: crash
-    ask: B has told C of its vote, and is about to crash. What will B remember?
+    ask: B has sent C its vote, and is about to crash. What will B remember?
     say: B crashes at this very moment. Its vote is not on its disk.
   - isolate: C
     add: false
-    say: C is cut off from all others.
+    say: C is cut off from all the other nodes.
   - disk: { node: B }
     say: B's disk recovers.
   - restart: B
-    say: B restarts, and knows nothing of term 2.
+    say: B restarts with no record of term 2.
   - stepDown: L
     say: L has not heard of term 2 either. It steps down in term 1.
   - campaign: { node: L, forced: true }
@@ -76,4 +76,4 @@ expect:
   - safety: { violated: electionSafety }
     stop: end
     ask: L and C both lead term 2. Which of Raft's guarantees is broken?
-    say: Two nodes have led one term.
+    say: Two nodes have been leader in the same term.

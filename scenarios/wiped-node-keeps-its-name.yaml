@@ -31,7 +31,7 @@ steps:
   - wipe: Y
     say: Y crashes, and its disk is lost.
   - restart: Y
-    say: Y comes back with an empty disk under the name it had.
+    say: Y comes back with an empty disk under its old name.
   - partition: [[X], [Y, Z]]
     say: X is cut off, and Z is back.
   - campaign: { node: Z, forced: true }
@@ -43,7 +43,7 @@ steps:
   - heal: network
     say: X comes back, in a lower term than Z.
   - expect: { role: { of: X, is: follower } }
-    say: It follows Z. It knows that its entry is committed and does not remove it, so the two can never agree again.
+    say: X follows Z. It knows that its entry is committed and does not remove it, so the two can never agree again.
 
 expect:
   - value: { key: choice, absent: true, of: [Y, Z] }

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: wiped-node-rejoins
 number: 29
-title: A node loses its disk and comes back as another member
+title: A node loses its disk and comes back as a new member
 lesson: |
   Raft relies on disks, because votes and acknowledgements are promises that must survive a crash. A node that has lost its disk has
   forgotten them. If it came back as the same member, it could vote a second time in a term, and entries that only it and a minority
@@ -21,7 +21,7 @@ steps:
   - set: { key: choice, value: juice }
     say: A client writes a value, which F may have promised to keep.
   - pick: { L: leader, F: follower, G: follower }
-    say: F is the one that will lose its disk.
+    say: F is the node that will lose its disk.
   - wipe: F
     as: R
     say: F's process crashes, and its disk is empty. Its next incarnation is called R.
@@ -42,7 +42,7 @@ steps:
     say: Another node crashes, but keeps its disk.
   - mark: less
   - expect: { acknowledged: { since: less, atLeast: 20 } }
-    say: L and R are a majority, and R keeps what it promises.
+    say: L and R are a majority, and R keeps its promises.
   - restart: G
     say: G comes back as the same member.
 

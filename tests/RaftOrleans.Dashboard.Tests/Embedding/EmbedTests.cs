@@ -64,7 +64,7 @@ public sealed class EmbedTests : DashboardTest
     {
         await using WebApplication slides = await FrameAsync("?embed=words+ring+logs&scenario=figure-8&stop=c", 640, 480);
         IFrameLocator frame = Page.FrameLocator("iframe");
-        await Assertions.Expect(frame.Locator(".telling")).ToContainTextAsync("Is tea committed?");
+        await Assertions.Expect(frame.Locator(".telling")).ToContainTextAsync("Is \"tea\" committed?");
         await Assertions.Expect(frame.Locator("g.node.leader")).ToHaveAttributeAsync("data-id", "n1");
         await Assertions.Expect(frame.Locator("g.node.crashed")).ToHaveAttributeAsync("data-id", "n5");
         await Assertions.Expect(frame.Locator(".entry").Filter(new() { HasText = "tea" })).ToHaveCountAsync(3);

@@ -26,14 +26,14 @@ public sealed class LessonPageTests : DashboardTest
         await Page.SetViewportSizeAsync(1024, 768);
         await VisitAsync(Figure8 + "c");
         await Assertions.Expect(Page.Locator(".lesson.ready")).ToBeVisibleAsync();
-        await Assertions.Expect(Told).ToContainTextAsync("Is tea committed?");
+        await Assertions.Expect(Told).ToContainTextAsync("Is \"tea\" committed?");
         await Assertions.Expect(Page.Locator(".lesson .entry").Filter(new() { HasText = "tea" })).ToHaveCountAsync(3);
         await Assertions.Expect(Page.Locator(".lesson .log-grid .entry.different")).ToHaveCountAsync(1);
 
         await Page.Keyboard.PressAsync("z");
         await Assertions.Expect(Page.Locator(".lesson.alone")).ToBeVisibleAsync();
         IPage notes = await Page.Context.RunAndWaitForPageAsync(() => Page.Keyboard.PressAsync("s"));
-        await Assertions.Expect(notes.GetByRole(AriaRole.Heading)).ToContainTextAsync("Is tea committed?");
+        await Assertions.Expect(notes.GetByRole(AriaRole.Heading)).ToContainTextAsync("Is \"tea\" committed?");
         await Assertions.Expect(notes.Locator(".note").First).ToContainTextAsync("the point of the figure");
 
         // The remote works in both windows.
@@ -81,7 +81,7 @@ public sealed class LessonPageTests : DashboardTest
     {
         await Page.Context.GrantPermissionsAsync(["clipboard-read", "clipboard-write"]);
         await VisitAsync(Figure8 + "c");
-        await Assertions.Expect(Told).ToContainTextAsync("Is tea committed?");
+        await Assertions.Expect(Told).ToContainTextAsync("Is \"tea\" committed?");
         await ClickAsync("Copy a frame");
         await Assertions.Expect(Page.Locator(".toast")).ToBeVisibleAsync();
         string html = await Page.EvaluateAsync<string>("() => navigator.clipboard.readText()");
@@ -160,7 +160,7 @@ public sealed class LessonPageTests : DashboardTest
             await Page.SetViewportSizeAsync(width, height);
             await VisitAsync(Figure8 + "a");
             await Assertions.Expect(Page.Locator(".lesson.ready")).ToBeVisibleAsync();
-            await Assertions.Expect(Told).ToContainTextAsync("Can tea be committed?");
+            await Assertions.Expect(Told).ToContainTextAsync("Can \"tea\" be committed?");
             if (isAlone)
             {
                 await Page.Keyboard.PressAsync("z");
