@@ -64,7 +64,7 @@ public sealed class ScenarioCommandTests
     {
         Raft run = (await Raft.RunAsync(Nobody, "scenario", "run", "isolated-leader-read")).Succeeds();
 
-        Assert.Equal("4 isolated-leader-read: An isolated leader is asked to read", run.Lines[0]);
+        Assert.Equal("4 isolated-leader-read: A client reads from an isolated leader", run.Lines[0]);
         Assert.Equal("simulated world, 5 nodes, seed 1", run.Lines[1]);
         Assert.Contains(run.Lines, line => line.EndsWith("L is cut off from all others.", StringComparison.Ordinal));
         Assert.Contains(run.Lines, line => line.EndsWith(" s  isolate n2 (L)", StringComparison.Ordinal));

@@ -81,7 +81,7 @@ public sealed class ClusterPageTests
             (string[])["<td>&lt;img src=x&gt;</td><td>n4</td>", "its disk is empty or damaged", "12 more waiting", "9,999 more in trouble"],
             text => Assert.Contains(text, page, StringComparison.Ordinal));
         Assert.Equal(HttpStatusCode.ServiceUnavailable, failure.StatusCode);
-        Assert.Contains("no &lt;silo&gt; answers", await failure.Content.ReadAsStringAsync(), StringComparison.Ordinal);
+        Assert.Contains("No &lt;silo&gt; answers", await failure.Content.ReadAsStringAsync(), StringComparison.Ordinal);
     }
 
     [Fact]

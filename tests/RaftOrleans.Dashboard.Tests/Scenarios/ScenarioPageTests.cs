@@ -22,7 +22,7 @@ public sealed class ScenarioPageTests : DashboardTest
         await Assertions.Expect(Book).ToHaveCountAsync(1);
         await Book.GetByRole(AriaRole.Link).ClickAsync();
         await Assertions.Expect(Page.GetByRole(AriaRole.Heading, new() { Name = "A leader is frozen" })).ToBeVisibleAsync();
-        await search.FillAsync("nothing like this");
+        await search.FillAsync("xylophone");
         await Assertions.Expect(Page.GetByText("No scenario matches.")).ToBeVisibleAsync();
     }
 
