@@ -11,6 +11,7 @@ public sealed class DiagnosticTests
     [InlineData("the leader's write failed", "the follower's disk is full, because it is small", null)]
     [InlineData("nodes is 7; it must be 1 to 5; name is empty", null, null)]
     [InlineData("there is no key 'a, because b; try c'", null, null)]
+    [InlineData("there is no key 'it's late, because b; try c'", null, null)]
     [InlineData("nothing changed", "'x' holds \"a\\\"; try b\"", null)]
     [InlineData("n1 is down (crashed; restart it)", null, null)]
     public void A_message_keeps_its_parts_when_it_travels_as_one_string(string what, string? cause, string? hint)
@@ -30,6 +31,13 @@ public sealed class DiagnosticTests
             message.Lines(advice: "see `raft status`"));
         Assert.Equal("Cannot read the log, because the node has crashed. Restart it.", message.Paragraph());
     }
+
+    [Fact]
+    public void What_the_user_typed_stays_whole_and_hides_no_other_joint() => Assert.Equal(
+        ["error: old; use v2.yaml is unreadable.", "  cause: The folder a, because b is locked.", "  hint: Try again."],
+        Diagnostic.Parse(
+            "old; use v2.yaml is unreadable, because the folder a, because b is locked; try again",
+            ["old; use v2.yaml", "a, because b", "because", "try", ""]).Lines());
 
     [Fact]
     public void The_cause_of_a_cause_gets_a_sentence_of_its_own()

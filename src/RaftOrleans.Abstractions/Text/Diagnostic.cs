@@ -10,16 +10,28 @@ namespace RaftOrleans.Lab;
 /// </remarks>
 internal sealed partial record Diagnostic(string What, string? Cause = null, string? Hint = null)
 {
-    public static Diagnostic Parse(string message)
+    private IReadOnlyList<string>? Typed { get; init; }
+
+    /// <param name="typed">Texts of the user, such as keys and file names. They are not split wherever the message repeats them.</param>
+    public static Diagnostic Parse(string message, IReadOnlyList<string>? typed = null)
     {
-        MatchCollection joints = Joints().Matches(message);
+        string masked = message;
+        foreach (string text in (typed ?? []).Where(static text => Joints().IsMatch(text)))
+        {
+            masked = masked.Replace(text, new string('_', text.Length), StringComparison.Ordinal);
+        }
+
+        MatchCollection joints = Joints().Matches(masked);
         Match? hint = joints.FirstOrDefault(static joint => joint.Groups["hint"].Success);
         int end = hint?.Index ?? message.Length;
         Match? cause = joints.FirstOrDefault(joint => joint.Groups["cause"].Success && joint.Index < end);
         return new Diagnostic(
             message[..(cause?.Index ?? end)],
             cause is null ? null : message[(cause.Index + cause.Length)..end],
-            hint is null ? null : message[(end + hint.Length)..]);
+            hint is null ? null : message[(end + hint.Length)..])
+        {
+            Typed = typed,
+        };
     }
 
     /// <summary>The message of a failure that another has caused. The hint of the inner message remains the hint.</summary>
@@ -29,10 +41,10 @@ internal sealed partial record Diagnostic(string What, string? Cause = null, str
     /// <param name="advice">A further hint that only the view can give, such as a command of the console.</param>
     public IEnumerable<string> Lines(string severity = "error", string? advice = null)
     {
-        yield return $"{severity}: {Prose.Sentence(What)}";
+        yield return $"{severity}: {Sentence(What)}";
         foreach (string cause in Causes())
         {
-            yield return $"  cause: {Prose.Sentence(cause)}";
+            yield return $"  cause: {Sentence(cause)}";
         }
 
         if ((Hint ?? advice) is not null)
@@ -47,13 +59,21 @@ internal sealed partial record Diagnostic(string What, string? Cause = null, str
 
     public override string ToString() => What + (Cause is null ? "" : $", because {Cause}") + (Hint is null ? "" : $"; {Hint}");
 
+    /// <summary>A file name with a space looks like prose, but must not get a capital.</summary>
+    private string Sentence(string clause)
+    {
+        bool beginsAsTyped = (Typed ?? []).Any(text =>
+            text.Contains(' ', StringComparison.Ordinal) && clause.StartsWith(text, StringComparison.Ordinal));
+        return beginsAsTyped ? clause[0] + Prose.Sentence(clause)[1..] : Prose.Sentence(clause);
+    }
+
     /// <summary>The cause, then the cause of that, and so on.</summary>
     private IEnumerable<string> Causes()
     {
         string? rest = Cause;
         while (rest is not null)
         {
-            Diagnostic inner = Parse(rest);
+            Diagnostic inner = Parse(rest, Typed);
             yield return (inner with { Cause = null }).ToString();
             rest = inner.Cause;
         }
@@ -61,8 +81,8 @@ internal sealed partial record Diagnostic(string What, string? Cause = null, str
 
     /// <summary>Quotations and parentheses match first, so that nothing splits a user's key or value.</summary>
     [GeneratedRegex(
-        """(?<!\w)'[^']*'|"(\\.|[^"\\])*"|\([^()]*\)|(?<cause>, because )|(?<hint>; )(?=(did you mean|add|ask|check|choose|close|give"""
-        + "|leave|make|name|open|put|read|remove|repeat|restart|resume|run|save|see|send|start|try|use|wait) (?!is ))",
+        """(?<!\w)'([^']|\b'\b)*'|"(\\.|[^"\\])*"|\([^()]*\)|(?<cause>, because )|(?<hint>; )(?=(did you mean|add|ask|check|choose"""
+        + "|close|give|leave|make|name|open|put|read|remove|repeat|restart|resume|run|save|see|send|start|try|use|wait) (?!is ))",
         RegexOptions.ExplicitCapture,
         Timeout.Infinite)]
     private static partial Regex Joints();

@@ -34,6 +34,7 @@ internal static class Script
             if (exitCode != ExitCode.Done || cancellation.IsCancellationRequested)
             {
                 string shown = LineHistory.IsConfidential(line) ? "" : $": {Excerpt.Of(line, 100, "...")}";
+                run.Terminal.Typed = [shown];
                 throw new CommandException(Math.Max(exitCode, ExitCode.Failed), $"the script stopped at line {number}{shown}");
             }
         }

@@ -22,6 +22,9 @@ internal sealed class Terminal
 
     public bool HasColours { get; }
 
+    /// <summary>What the user has typed for the current command. A complaint that repeats it keeps it whole.</summary>
+    public IReadOnlyList<string> Typed { get; set; } = [];
+
     /// <summary>A screen that can be redrawn, or null.</summary>
     public IAnsiConsole? Screen => _canRedraw ? Make(ansi: true, isRedrawn: true) : null;
 
@@ -112,7 +115,7 @@ internal sealed class Terminal
     /// <summary>Prints what is wrong, its cause and what to do, a line each.</summary>
     public void Complain(string message, string? advice = null, string severity = "error")
     {
-        foreach (string line in Diagnostic.Parse(message).Lines(severity, advice))
+        foreach (string line in Diagnostic.Parse(message, Typed).Lines(severity, advice))
         {
             ErrorLine(Clean(line));
         }

@@ -61,6 +61,7 @@ internal sealed class CommandLine
     /// <returns>The exit code.</returns>
     public async Task<int> RunAsync(ParseResult parsed, CancellationToken cancellation)
     {
+        _scope.Terminal.Typed = [.. parsed.Tokens.Select(static token => token.Value)];
         if (parsed.Action is null or ParseErrorAction)
         {
             return ComplainOfUsage(parsed);

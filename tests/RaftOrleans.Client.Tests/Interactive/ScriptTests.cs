@@ -32,6 +32,7 @@ public sealed class ScriptTests
 
     [Theory]
     [InlineData("get missing", 1)]
+    [InlineData("get missing # fails, because it is not set; see above", 1)]
     [InlineData("crash n9", 2)]
     [InlineData("nonsense", 2)]
     [InlineData("set x 'open", 2)]
