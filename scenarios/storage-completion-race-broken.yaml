@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: storage-completion-race-broken
 number: 37
-title: An entry is committed without being on a majority of disks, because a late completion is credited to it
+title: An entry is committed too early, because a late disk write is counted for it
 lesson: |
   This scenario repeats storage-completion-race with a node that credits a completed write to whichever entries are at its indexes by
   then. F acknowledges an entry that is not on its disk, the leader counts three of five and commits, and one crash is enough to leave

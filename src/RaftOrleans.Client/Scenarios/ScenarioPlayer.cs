@@ -33,7 +33,7 @@ internal sealed class ScenarioPlayer(Invocation run, ScenarioPlaces places)
             result = ScenarioRunner.RunSimulated(scenario, options with { AtStop = steps ? Block : null }, cancellation);
         }
 
-        teller.End(result);
+        teller.End(scenario, result);
         return result;
 
         string? Hint() => places.Chosen(run) is null && guests is null && LiveScenario.WhyNotLive(scenario) is null

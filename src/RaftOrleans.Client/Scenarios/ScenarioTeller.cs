@@ -84,14 +84,14 @@ internal sealed class ScenarioTeller(Invocation run)
         }
     }
 
-    public void End(ScenarioResult result)
+    public void End(Scenario scenario, ScenarioResult result)
     {
         int held = result.Expectations.Count(expectation => expectation.Verdict == ScenarioVerdict.Held);
         string verdict = $"[bold {(result.Held ? "green" : result.Undecided is null ? "red" : "yellow")}]{result.Verdict}[/]";
         run.Narration.Line();
         if (result.Measures is { } measures)
         {
-            foreach (string sentence in measures.Sentences(result.Elections))
+            foreach (string sentence in measures.Sentences(result.Elections, isByTime: scenario.Workload is { Rate: null }))
             {
                 run.Narration.Wrapped(sentence);
             }

@@ -77,7 +77,7 @@ internal static class StepSentences
         nameof(TraceKind.VoteReceived) => $"counts the {remark.Why ?? "vote"} of {remark.Peer}",
         nameof(TraceKind.AppendRefused) => $"rejects the request of {remark.Peer}, because {remark.Why}",
         nameof(TraceKind.LogTruncated) => $"deletes its entries from index {remark.Index} on",
-        nameof(TraceKind.MessageIgnored) => $"ignores the message, because {remark.Why}",
+        nameof(TraceKind.MessageIgnored) => $"ignores the message ({remark.Why})",
         nameof(TraceKind.ProposalRefused) or nameof(TraceKind.ReadRefused) => $"rejects the client's request, because {remark.Why}",
         nameof(TraceKind.SnapshotTaken) => $"takes a snapshot up to index {remark.Index}",
         nameof(TraceKind.SnapshotInstalled) => $"installs a snapshot up to index {remark.Index}",

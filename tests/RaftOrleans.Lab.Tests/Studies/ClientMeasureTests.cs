@@ -41,7 +41,8 @@ public sealed class ClientMeasureTests
         Assert.Equal(50, run.OpsPerS!.Value, tolerance: 10);
         Assert.Contains(("write_p99_ms", "failed"), run.Texts());
         Assert.Contains(("read_p99_ms", "failed"), run.Texts());
-        Assert.Matches("of the writes failed.*of the reads failed", string.Join(' ', run.Sentences(run.Elections)));
+        Assert.Matches(
+            "may be longer.*of the writes failed.*of the reads failed", string.Join(' ', run.Sentences(run.Elections, isByTime: false)));
     }
 
     [Fact]

@@ -66,8 +66,14 @@ internal sealed record RunMeasures
 
     /// <summary>The measures that the run has, as the console prints them.</summary>
     /// <param name="allElections">Those of the whole run, which the console prints anyway.</param>
-    public IEnumerable<string> Sentences(long allElections)
+    /// <param name="isByTime">Whether the requests are weighted by <see cref="RequestSample.ByTime"/>.</param>
+    public IEnumerable<string> Sentences(long allElections, bool isByTime)
     {
+        if (NoLeader || EndsInOutage)
+        {
+            yield return "the group had no leader when the measurement ended, so its outage may be longer";
+        }
+
         if (ElectionMs is { } election)
         {
             yield return $"the longest change of leader took {FigureText.Number(election)} ms";
@@ -86,8 +92,12 @@ internal sealed record RunMeasures
         if (Availability is { } answered)
         {
             string deadline = DeadlineMs is { } ms ? $"within {ms:0.###} ms" : "in time";
-            string failures = Failed is { } failed ? $", and {Percent(failed)} failed" : "";
-            yield return $"{Percent(answered)} of the requests were answered {deadline}{failures}";
+            if (isByTime)
+            {
+                yield return "the following shares and percentiles weight each request by how long it kept its client busy";
+            }
+
+            yield return $"{Percent(answered)} of the requests were answered {deadline}, and {Percent(Failed ?? 0)} failed";
         }
 
         if (WriteP50Ms is not null || HasFailedWrites)
