@@ -69,7 +69,7 @@ internal sealed class ClusterWithPast : IAsyncDisposable
         int order = ++_counter;
         await Silos.WriteAsync(order);
         Assert.Equal(Expected.Orders, await ReadOrdersAsync());
-        await Orders.AppendAsync("orders", $"{order}");
+        await Silos.UntilAsync(() => TryAppendAsync(order), $"order {order} is committed");
         Expected = ($"{Expected.Orders},{order}".TrimStart(','), order);
         Assert.Equal(Expected.Orders, await ReadOrdersAsync());
     }
@@ -165,6 +165,14 @@ internal sealed class ClusterWithPast : IAsyncDisposable
     {
         Backup = (NewPath(), Expected);
         await Silos.Backups.SaveAsync(Backup.Path);
+    }
+
+    /// <summary>A change of leaders leaves the outcome unknown, and a read on the new leader then tells it.</summary>
+    private async Task<bool> TryAppendAsync(int order)
+    {
+        KeyValueAnswer answer = await Orders.AppendAsync("orders", $"{order}", new() { Within = TimeSpan.FromMinutes(1) });
+        _note($"order {order}: {answer.Describe()}");
+        return answer.Answer.Outcome != Consensus.ProposalOutcome.Unknown || await ReadOrdersAsync() != Expected.Orders;
     }
 
     private async Task<string> ReadOrdersAsync() =>

@@ -33,7 +33,12 @@ public sealed class CopiesInGrainStorageTests(OneSilo silo)
 
         NodeId next = leader.NextIncarnation();
         await group.UntilAsync(status => !status.Leader.IsNone && GroupMembers.Of(status.Nodes).IsVoter(next), $"{next} votes");
-        Assert.Equal(8, Tally.SumIn((await group.Lab.ReadAsync(ReadOnlyMemory<byte>.Empty, via: next, within: TestGroup.Patience)).Result));
+
+        // The node answers from its own copy. A linearizable read on one node would be refused during any election.
+        await group.UntilAsync(status => status.Node(next).LastApplied >= drifted.Index, $"{next} has caught up");
+        ReadAnswer read = await group.Lab.ReadAsync(ReadOnlyMemory<byte>.Empty, ReadConsistency.Stale, next, TestGroup.Patience);
+        Assert.Equal(ReadOutcome.Answered, read.Outcome);
+        Assert.Equal(8, Tally.SumIn(read.Result));
         Assert.Equal(drifted.Index, (await EvidenceAsync("state")).Snapshot?.Last.Index);
         Assert.Equal(drifted.Index, (await EvidenceAsync("files")).LastIndex);
 
