@@ -66,7 +66,7 @@ public sealed class ScenarioCommandTests
 
         Assert.Equal("4 isolated-leader-read: A client reads from an isolated leader", run.Lines[0]);
         Assert.Equal("simulated world, 5 nodes, seed 1", run.Lines[1]);
-        Assert.Contains(run.Lines, line => line.EndsWith("L is cut off from all others.", StringComparison.Ordinal));
+        Assert.Contains(run.Lines, line => line.EndsWith("and is not notified.", StringComparison.Ordinal));
         Assert.Contains(run.Lines, line => line.EndsWith(" s  isolate n2 (L)", StringComparison.Ordinal));
         Assert.Contains(run.Lines, line => line.Contains(" s  held    'set", StringComparison.Ordinal) || line.Contains(" s  held    set", StringComparison.Ordinal));
         Assert.Equal("isolated-leader-read holds: 12 of 12 expectations met", run.Lines[^2]);
