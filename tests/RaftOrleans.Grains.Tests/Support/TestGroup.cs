@@ -42,8 +42,14 @@ internal sealed class TestGroup : IAsyncDisposable
     }
 
     /// <summary>Creates enough groups for a single silo to count as crowded.</summary>
-    public static Task<TestGroup[]> CrowdAsync(OrleansLab lab) =>
-        Task.WhenAll(Enumerable.Range(0, (SiloNodes.Many / 3) + 1).Select(_ => CreateAsync(lab)));
+    /// <remarks>A creation has a timeout, so it must not wait behind all the others on a slow machine.</remarks>
+    public static async Task<TestGroup[]> CrowdAsync(OrleansLab lab)
+    {
+        TestGroup[] groups = new TestGroup[(SiloNodes.Many / 3) + 1];
+        ParallelOptions few = new() { MaxDegreeOfParallelism = 8 };
+        await Parallel.ForAsync(0, groups.Length, few, async (place, _) => groups[place] = await CreateAsync(lab));
+        return groups;
+    }
 
     /// <summary>A client of a group, as an application has one.</summary>
     public static GroupClient ClientOf(IRaftGroup group, TimeSpan? timeout = null) =>
