@@ -53,7 +53,7 @@ public sealed class LessonPageTests : DashboardTest
     public async Task The_picture_marks_the_nodes_and_the_entry_that_the_question_names()
     {
         await VisitAsync(Figure8 + "c");
-        await Assertions.Expect(Told.Locator("mark")).ToHaveTextAsync(["Tea", "n1", "n2", "n3", "n1", "tea"]);
+        await Assertions.Expect(Told.Locator("mark")).ToHaveTextAsync(["tea", "n1", "n2", "n3", "n1", "tea"]);
         await Assertions.Expect(Page.Locator("g.node.named .name")).ToHaveTextAsync(["n1", "n2", "n3"]);
         await Assertions.Expect(Page.Locator(".entry.named span")).ToHaveTextAsync(["tea", "tea", "tea"]);
         await Assertions.Expect(Page.Locator(".logs-beside h2")).ToContainTextAsync("Logs");
