@@ -39,6 +39,7 @@ public static class DashboardExtensions
         services.AddRazorComponents().AddInteractiveServerComponents()
             .AddHubOptions(static hub => hub.MaximumReceiveMessageSize = MaxMessageBytes);
         services.AddScoped<CircuitHandler, BrowserPresence>();
+        services.AddScoped<CircuitHandler, BrowserMessageOrder>();
 
         // The pages themselves say who may show them in a frame.
         services.Configure<AntiforgeryOptions>(static antiforgery => antiforgery.SuppressXFrameOptionsHeader = true);

@@ -35,7 +35,9 @@ internal sealed class DashboardHost : IAsyncDisposable
 
     /// <summary>Starts a host with the group <c>default</c>.</summary>
     /// <remarks>The dashboard does not call the API, whose routes each host would compile at its first request, so tests must ask for them.</remarks>
-    public static async Task<DashboardHost> StartAsync(int nodes = 3, string? token = null, string basePath = "", bool isRealTime = false, bool hasApi = false)
+    public static async Task<DashboardHost> StartAsync(
+        int nodes = 3, string? token = null, string basePath = "", bool isRealTime = false, bool hasApi = false,
+        Action<IServiceCollection>? addServices = null)
     {
         // The group begins at time 0 however slow the machine is, so that a test that seeks a moment always finds the same run.
         SimulatedLab world = SimulatedLab.Start();
@@ -51,6 +53,7 @@ internal sealed class DashboardHost : IAsyncDisposable
         builder.Services.AddSingleton(lab);
         builder.Services.AddRaftApi(options => (options.Token, options.BasePath) = (token, basePath));
         builder.Services.AddRaftDashboard();
+        addServices?.Invoke(builder.Services);
         WebApplication app = builder.Build();
         app.UseRaftApi();
         if (hasApi)

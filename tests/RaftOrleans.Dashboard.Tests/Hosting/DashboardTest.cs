@@ -1,3 +1,4 @@
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Playwright;
 using RaftOrleans.Lab;
 
@@ -29,7 +30,7 @@ public abstract class DashboardTest : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        Host = await DashboardHost.StartAsync(Nodes, Token, BasePath, IsRealTime, HasApi);
+        Host = await DashboardHost.StartAsync(Nodes, Token, BasePath, IsRealTime, HasApi, AddServices);
         _context = await SharedBrowser.NewContextAsync(IsPainted);
         Page = await _context.NewPageAsync();
         Page.PageError += (_, error) => _complaints.Add(error);
@@ -47,6 +48,10 @@ public abstract class DashboardTest : IAsyncLifetime
         }
 
         Assert.Empty(_complaints);
+    }
+
+    private protected virtual void AddServices(IServiceCollection services)
+    {
     }
 
     /// <summary>Opens a page and waits until it says no more that it is connecting: clicks and keys before that come to nobody.</summary>
