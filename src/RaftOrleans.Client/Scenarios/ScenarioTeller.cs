@@ -91,7 +91,7 @@ internal sealed class ScenarioTeller(Invocation run)
         run.Narration.Line();
         if (result.Measures is { } measures)
         {
-            foreach (string sentence in measures.Sentences(result.Elections, isByTime: scenario.Workload is { Rate: null }))
+            foreach (string sentence in MeasureSentences.Of(measures, result.Elections, isByTime: scenario.Workload is { Rate: null }))
             {
                 run.Narration.Wrapped(sentence);
             }

@@ -42,7 +42,8 @@ public sealed class ClientMeasureTests
         Assert.Contains(("write_p99_ms", "failed"), run.Texts());
         Assert.Contains(("read_p99_ms", "failed"), run.Texts());
         Assert.Matches(
-            "may be longer.*of the writes failed.*of the reads failed", string.Join(' ', run.Sentences(run.Elections, isByTime: false)));
+            "may be longer.*of the writes failed.*of the reads failed",
+            string.Join(' ', MeasureSentences.Of(run, run.Elections, isByTime: false)));
     }
 
     [Fact]

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace RaftOrleans.Lab;
 
 /// <summary>The numbers of one run; null where it has nothing to measure. docs/laboratory/experiments.md defines them.</summary>
@@ -64,56 +62,6 @@ internal sealed record RunMeasures
         }
     }
 
-    /// <summary>The measures that the run has, as the console prints them.</summary>
-    /// <param name="allElections">Those of the whole run, which the console prints anyway.</param>
-    /// <param name="isByTime">Whether the requests are weighted by <see cref="RequestSample.ByTime"/>.</param>
-    public IEnumerable<string> Sentences(long allElections, bool isByTime)
-    {
-        if (NoLeader || EndsInOutage)
-        {
-            yield return "the group had no leader when the measurement ended, so its outage may be longer";
-        }
-
-        if (ElectionMs is { } election)
-        {
-            yield return $"the longest change of leader took {FigureText.Number(election)} ms";
-        }
-
-        if (OutageMs is { } outage)
-        {
-            yield return $"the longest wait for a commit was {FigureText.Number(outage)} ms";
-        }
-
-        if (OpsPerS is { } rate)
-        {
-            yield return $"the group answered {FigureText.Number(rate)} requests per second";
-        }
-
-        if (Availability is { } answered)
-        {
-            string deadline = DeadlineMs is { } ms ? $"within {ms:0.###} ms" : "in time";
-            if (isByTime)
-            {
-                yield return "the following shares and percentiles weight each request by how long it kept its client busy";
-            }
-
-            yield return $"{Percent(answered)} of the requests were answered {deadline}, and {Percent(Failed ?? 0)} failed";
-        }
-
-        if (WriteP50Ms is not null || HasFailedWrites)
-        {
-            yield return Latency("write", WriteP50Ms, WriteP99Ms);
-        }
-
-        if (ReadP50Ms is not null || HasFailedReads)
-        {
-            yield return Latency("read", ReadP50Ms, ReadP99Ms);
-        }
-
-        string elections = Elections == allElections ? "" : $" and completed {Plural.Of(Elections, "election")}";
-        yield return $"the nodes sent {Plural.Grouped(Messages, "message")}{elections} during the measurement";
-    }
-
     /// <summary>How the machine has distorted the measures.</summary>
     public IEnumerable<string> Warnings()
     {
@@ -126,25 +74,5 @@ internal sealed record RunMeasures
         {
             yield return $"10 % of the machine's timers were {TimerLagMs:0.0} ms late or more, which lengthens all latencies";
         }
-    }
-
-    /// <summary>Has the digits of the share in tables, so that a rare failure is not rounded away.</summary>
-    private static string Percent(double share)
-    {
-        decimal rounded = decimal.Parse(RunMeasure.Availability.Format(share), CultureInfo.InvariantCulture);
-        return rounded == 0 ? "none" : FormattableString.Invariant($"{rounded * 100:0.#############} %");
-    }
-
-    private static string Latency(string request, double? medianMs, double? p99Ms)
-    {
-        if (medianMs is not { } median)
-        {
-            return $"at least half of the {request}s failed";
-        }
-
-        string tail = p99Ms is { } p99
-            ? $"and the 99th percentile was {FigureText.Number(p99)} ms"
-            : $"but at least 1 % of the {request}s failed";
-        return $"the median {request} took {FigureText.Number(median)} ms, {tail}";
     }
 }
