@@ -13,6 +13,9 @@ public sealed class DiagnosticTests
     [InlineData("there is no key 'a, because b; try c'", null, null)]
     [InlineData("there is no key 'it's late, because b; try c'", null, null)]
     [InlineData("nothing changed", "'x' holds \"a\\\"; try b\"", null)]
+    [InlineData("the file is compressed", null, "unpack it first")]
+    [InlineData("this silo refuses to crash", "that is a fault", "to allow faults, change a setting")]
+    [InlineData("from is empty; to is empty; load is 0", null, null)]
     [InlineData("n1 is down (crashed; restart it)", null, null)]
     public void A_message_keeps_its_parts_when_it_travels_as_one_string(string what, string? cause, string? hint)
     {

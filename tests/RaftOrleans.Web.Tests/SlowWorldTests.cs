@@ -19,8 +19,7 @@ public sealed class SlowWorldTests : ApiTest
         JsonElement problem = await Host.SendAsync("/api/set", """{"key": "x", "value": 1}""", HttpStatusCode.GatewayTimeout);
 
         Assert.Contains("may have been applied", problem.Detail(), StringComparison.Ordinal);
-        Assert.Contains(
-            "because the world's time is paused (POST /api/world/resume lets it run)", problem.Detail(), StringComparison.Ordinal);
+        Assert.Matches("time is paused.*raft resume-world.*POST /api/world/resume", problem.Detail());
     }
 
     [Fact]

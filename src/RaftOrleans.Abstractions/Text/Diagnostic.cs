@@ -5,7 +5,7 @@ namespace RaftOrleans.Lab;
 /// <summary>A message for users: what happened, its cause, and the next step.</summary>
 /// <remarks>
 /// Exceptions, grain calls and REST problems carry one string, so a message travels as the English sentence
-/// <c>what, because cause; hint</c>. Only the view that shows it takes it apart. A hint begins with one of the verbs in
+/// <c>what, because cause; hint</c>. Only the view that shows it takes it apart. A hint begins with one of the words in
 /// <see cref="Joints"/>; any other clause stays where it is.
 /// </remarks>
 internal sealed partial record Diagnostic(string What, string? Cause = null, string? Hint = null)
@@ -82,7 +82,8 @@ internal sealed partial record Diagnostic(string What, string? Cause = null, str
     /// <summary>Quotations and parentheses match first, so that nothing splits a user's key or value.</summary>
     [GeneratedRegex(
         """(?<!\w)'([^']|\b'\b)*'|"(\\.|[^"\\])*"|\([^()]*\)|(?<cause>, because )|(?<hint>; )(?=(did you mean|add|ask|check|choose"""
-        + "|close|give|leave|make|name|open|put|read|remove|repeat|restart|resume|run|save|see|send|start|try|use|wait) (?!is ))",
+        + "|close|continue|copy|create|delete|divide|give|go|keep|leave|let|list|load|look|make|name|open|put|raise|read|recover|remove"
+        + "|repeat|restart|resume|run|save|see|send|shorten|split|start|to|try|unpack|update|use|wait|write) (?!is ))",
         RegexOptions.ExplicitCapture,
         Timeout.Infinite)]
     private static partial Regex Joints();

@@ -67,9 +67,9 @@ internal static class StatusTable
         "; ",
         new[]
         {
-            node.Failure is { } failure ? $"does not run: {failure}" : null,
+            node.Failure is { } failure ? Diagnostic.Because("does not run", failure) : null,
             node.Warning,
-            node.Disk is { } disk ? $"disk {disk}" : null,
+            node.Disk is { } disk && node.Failure != $"its disk {disk}" ? $"disk {disk}" : null,
             node.Clock is { } clock ? $"clock {clock}" : null,
             node.StepMs > 0 ? $"takes {DurationArgument.Format(TimeSpan.FromMilliseconds(node.StepMs))} for every input" : null,
         }.OfType<string>());

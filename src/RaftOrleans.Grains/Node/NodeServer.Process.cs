@@ -129,8 +129,11 @@ internal sealed partial class NodeServer
 
     private LabException NotRunning() => new(
         State == NodeState.Absent ? LabFailure.NotFound : LabFailure.Unavailable,
-        $"node {_id} of group '{_group}' does not run: it is {State.ToString().ToLowerInvariant()}"
-            + (_life.Failure is { } failure ? $", {failure.Reason}" : ""));
+        Diagnostic.Because($"node {_id} of group '{_group}' does not run", State switch
+        {
+            NodeState.Crashed => "it has crashed",
+            _ => _life.Failure?.Reason ?? $"it is {State.ToString().ToLowerInvariant()}",
+        }));
 
     private NodeStatus LastStatus()
     {

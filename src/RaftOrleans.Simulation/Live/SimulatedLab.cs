@@ -91,7 +91,7 @@ public sealed partial class SimulatedLab : ILab, ITracingLab
     /// <inheritdoc/>
     public Task<IReadOnlyList<LabSilo>> GetSilosAsync(CancellationToken cancellation = default) =>
         Task.FromException<IReadOnlyList<LabSilo>>(new LabException(
-            LabFailure.Unsupported, "the simulated world has no silos: all its nodes live in one process; the Orleans world has them"));
+            LabFailure.Unsupported, "the simulated world has no silos; start the host with --world orleans to get some"));
 
     /// <inheritdoc/>
     public Task CreateGroupAsync(GroupSpecification specification, CancellationToken cancellation = default) => InTurnAsync(() =>

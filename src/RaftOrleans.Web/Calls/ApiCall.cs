@@ -112,7 +112,7 @@ internal sealed class ApiCall : IDisposable
         ClockStatus clock = await Lab.Clock.GetStatusAsync(Http.RequestAborted);
         return clock switch
         {
-            { IsPaused: true } => "the world's time is paused (POST /api/world/resume lets it run)",
+            { IsPaused: true } => "the world's time is paused (`raft resume-world` or POST /api/world/resume lets it run)",
             { Speed: < 1 } => FormattableString.Invariant($"the world's time runs at {clock.Speed} of real time"),
             _ => null,
         };

@@ -67,5 +67,5 @@ internal static class ClusterRoutes
         StatusCodes.Status501NotImplemented,
         call.Lab.Capabilities.Silos
             ? $"this host has registered no {nameof(IRaftCluster)}"
-            : $"the {call.Lab.Capabilities.World} world has no silos: all its nodes live in one process; the Orleans world has them");
+            : $"the {call.Lab.Capabilities.World} world has no silos; start the host with --world orleans to get some");
 }

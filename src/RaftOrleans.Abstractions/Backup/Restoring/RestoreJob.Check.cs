@@ -86,7 +86,8 @@ internal sealed partial class RestoreJob
         {
             throw new LabException(
                 LabFailure.Conflict,
-                $"the cluster has data in {ClusterCut.NameSome(used)}, and nothing was restored. Save a backup if you may need that data, and then restore with --replace");
+                $"nothing was restored, because the cluster has data in {ClusterCut.NameSome(used)}; "
+                + "save a backup if you may need that data, and then restore with --replace");
         }
     }
 

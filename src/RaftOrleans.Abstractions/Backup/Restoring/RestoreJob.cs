@@ -89,9 +89,10 @@ internal sealed partial class RestoreJob(IBackupCluster cluster, Guid run, TimeP
         {
             string remedy = source.Id == NoBackup ? ""
                 : ". If a silo or a disk is lost for good, repeat it with --replace, which starts over"
-                + (KnowsLimits ? ". raft backup undo puts the earlier data back" : "");
+                + (KnowsLimits ? ". To put the earlier data back, run `raft backup undo`" : "");
+            string what = $"the {(source.Id == NoBackup ? "undo" : "restore")} is incomplete";
             throw new LabException(
-                failure.Reason, $"the {(source.Id == NoBackup ? "undo" : "restore")} is incomplete: {failure.Message}. Repeat it when the silos run{remedy}", failure);
+                failure.Reason, $"{Diagnostic.Because(what, failure.Message)}; repeat it when the silos run{remedy}", failure);
         }
 
         Task<RestoreMark> BeginAsync(Work group) =>

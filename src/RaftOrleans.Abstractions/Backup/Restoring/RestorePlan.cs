@@ -54,7 +54,9 @@ internal sealed record RestorePlan(RestoreTarget[] Targets, string[] Skipped)
 
         if (wanted.Except(targets.Select(static target => target.Name), StringComparer.Ordinal).ToArray() is [_, ..] missing)
         {
-            throw new LabException(LabFailure.Invalid, $"the backup has nothing for {ClusterCut.NameSome(missing)}; raft backup inspect lists its groups");
+            throw new LabException(
+                LabFailure.Invalid,
+                $"the backup has nothing for {ClusterCut.NameSome(missing)}; list its groups with `raft backup inspect`");
         }
 
         targets.RemoveAll(target => wanted.Count > 0 && !wanted.Contains(target.Name));

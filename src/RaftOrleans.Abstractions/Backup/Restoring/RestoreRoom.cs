@@ -49,14 +49,15 @@ internal sealed class RestoreRoom(IReadOnlyList<(string Name, SiloRoom Room)> si
             long disk = Sum(group => room.KeepsOnDisk(group) ? InStore(states[group].Disk) : states[group].Disk) + InStore(scratch);
             if (memory > Math.Max(0, room.Memory))
             {
-                return $"silo '{name}' would need {Text(memory)} of memory or more for its states, and has room for {Text(room.Memory)}. Give the silos more memory,"
-                    + " keep grain states on disk with Raft:Engine, or raise the quotas if you know that the memory suffices";
+                return $"silo '{name}' would need {Text(memory)} of memory or more for its states, and has room for {Text(room.Memory)};"
+                    + " give the silos more memory, keep grain states on disk with Raft:Engine,"
+                    + " or raise the quotas if you know that the memory suffices";
             }
 
             if (disk > Math.Max(0, room.Disk))
             {
-                return $"silo '{name}' would need {Text(disk)} of its disk or more, and has {Text(room.Disk)} free. The present data stays until the restore has ended,"
-                    + " so the disk must hold both";
+                return $"silo '{name}' would need {Text(disk)} of its disk or more, and has {Text(room.Disk)} free;"
+                    + " make room for the backup beside the present data, which stays until the restore has ended";
             }
 
             double NodesOf(int group) => room.Nodes[group] + (room.TakesNodes ? unplaced[group] : 0);

@@ -20,7 +20,7 @@ internal static class ClusterCut
         string[]?[] led = await Task.WhenAll(all.Select(silo => OrNullAsync(silo.PrepareAsync(request.Attempt, request.Groups), PrepareWithin, time)));
         if (Missing(request, led.SelectMany(static groups => groups ?? [])) is { } leaderless)
         {
-            return new CutResult([], $"no leader answers for {leaderless}; raft cluster shows why", HasHeld: false);
+            return new CutResult([], $"no leader answers for {leaderless}", HasHeld: false);
         }
 
         IBackupSilo[] leading = [.. all.Where((_, place) => led[place] is [_, ..])];
