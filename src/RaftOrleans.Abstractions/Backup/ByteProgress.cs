@@ -1,6 +1,6 @@
 namespace RaftOrleans.Lab;
 
-/// <summary>Reports in words how far a backup, restore or recovery is. A phase with few bytes reports nothing.</summary>
+/// <summary>Reports in words how far a backup, restore or recovery is. A phase with few bytes reports only obstacles.</summary>
 internal sealed class ByteProgress(IProgress<string>? lines)
 {
     private const long BytesPerReport = 16 << 20;
@@ -8,6 +8,7 @@ internal sealed class ByteProgress(IProgress<string>? lines)
     private string _verb = "";
     private long _done;
     private long _total;
+    private bool _isWaiting;
 
     /// <param name="total">An estimate; 0 if there is none.</param>
     public static string Text(long done, long total) =>
@@ -25,6 +26,22 @@ internal sealed class ByteProgress(IProgress<string>? lines)
         }
 
         _done += bytes;
+    }
+
+    /// <summary>Reports why the job cannot go on.</summary>
+    public void Wait(string obstacle)
+    {
+        _isWaiting = true;
+        lines?.Report(Diagnostic.Because("still waiting", obstacle));
+    }
+
+    /// <summary>Views repeat the latest report, so an obstacle that has gone needs one too.</summary>
+    public void EndWait()
+    {
+        if (Interlocked.Exchange(ref _isWaiting, false))
+        {
+            lines?.Report("continuing");
+        }
     }
 
     /// <summary>Says what the phase waits for.</summary>

@@ -15,10 +15,15 @@ internal sealed class JobSteps(IBackupCluster cluster, TimeProvider time, Backup
     private static readonly TimeSpan MaxHold = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(250);
 
+    /// <summary>An election is over before this, and is not worth a report.</summary>
+    private static readonly TimeSpan ReportAfter = TimeSpan.FromSeconds(10);
+
     private readonly SortedSet<string> _used = new(StringComparer.Ordinal);
     private int _attempts;
     private int _choices;
     private int _holds;
+
+    public ByteProgress Progress { get; set; } = new(null);
 
     /// <summary>The latest description of the cluster.</summary>
     public BackupSite Site { get; private set; } = null!;
@@ -36,12 +41,18 @@ internal sealed class JobSteps(IBackupCluster cluster, TimeProvider time, Backup
                 cancellationToken.ThrowIfCancellationRequested();
                 await (Site is null ? RequireVersionAsync() : Task.CompletedTask);
                 Site = Site is null || failingSince is not null ? await cluster.DescribeAsync() : Site;
-                return await step();
+                T result = await step();
+                Progress.EndWait();
+                return result;
             }
             catch (LabException failure)
                 when (failure.Reason is LabFailure.Unavailable or LabFailure.TimedOut && time.GetElapsedTime(failingSince ??= time.GetTimestamp()) < RetryFor)
             {
                 // The next attempt may find other silos and leaders.
+                if (time.GetElapsedTime(failingSince.Value) >= ReportAfter)
+                {
+                    Progress.Wait(failure.Message);
+                }
             }
         }
     }

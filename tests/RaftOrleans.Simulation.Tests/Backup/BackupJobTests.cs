@@ -6,6 +6,7 @@ namespace RaftOrleans.Simulation.Tests;
 public sealed class BackupJobTests : IDisposable
 {
     private readonly MemoryStream _file = new();
+    private readonly Reports _reports = [];
 
     public void Dispose() => _file.Dispose();
 
@@ -29,6 +30,17 @@ public sealed class BackupJobTests : IDisposable
 
         Assert.Equal("no leader", failure.Message);
         Assert.InRange(cluster.Time.GetElapsedTime(0).TotalSeconds, 60, 62);
+    }
+
+    [Fact]
+    public async Task A_backup_reports_a_long_wait_and_its_end_but_no_short_one()
+    {
+        const int attemptsPerSecond = 4;
+        await SaveAsync(new ScriptedCluster { Leaderless = 9 * attemptsPerSecond }, isFile: true);
+        Assert.Empty(_reports);
+
+        await SaveAsync(new ScriptedCluster { Leaderless = 11 * attemptsPerSecond }, isFile: true);
+        Assert.Collection(_reports.Distinct(), report => Assert.Matches("no leader", report), report => Assert.Equal("continuing", report));
     }
 
     [Theory]
@@ -66,7 +78,13 @@ public sealed class BackupJobTests : IDisposable
     }
 
     private Task<BackupInfo> SaveAsync(ScriptedCluster cluster, bool isFile) =>
-        new BackupJob(cluster, cluster.Time, BackupRules.Correct, CancellationToken.None).SaveAsync(Guid.NewGuid(), _file, isFile ? () => _file.SetLength(0) : null);
+        new BackupJob(cluster, cluster.Time, BackupRules.Correct, CancellationToken.None) { Progress = new(_reports) }
+            .SaveAsync(Guid.NewGuid(), _file, isFile ? () => _file.SetLength(0) : null);
+
+    private sealed class Reports : List<string>, IProgress<string>
+    {
+        public void Report(string value) => Add(value);
+    }
 
     /// <summary>Two silos and one group, which the first silo that lives leads. The index of an image is the number of its cut.</summary>
     private sealed class ScriptedCluster : IBackupCluster, IBackupSilo

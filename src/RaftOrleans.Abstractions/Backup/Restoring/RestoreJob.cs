@@ -20,7 +20,7 @@ internal sealed partial class RestoreJob(IBackupCluster cluster, Guid run, TimeP
     private readonly JobSteps _steps = new(cluster, time, rules, cancellationToken);
     private int _builds;
 
-    public ByteProgress Progress { get; init; } = new(null);
+    public ByteProgress Progress { get => _steps.Progress; init => _steps.Progress = value; }
 
     private bool KnowsLimits => _steps.Site.Version >= ClusterVersions.Limits;
 

@@ -8,7 +8,7 @@ internal sealed class BackupJob(IBackupCluster cluster, TimeProvider time, Backu
     private readonly JobSteps _steps = new(cluster, time, rules, cancellationToken);
     private long _keptAt;
 
-    public ByteProgress Progress { get; init; } = new(null);
+    public ByteProgress Progress { get => _steps.Progress; init => _steps.Progress = value; }
 
     /// <param name="restart">Empties the output for another attempt; null if that is impossible.</param>
     public async Task<BackupInfo> SaveAsync(Guid id, Stream output, Action? restart)
