@@ -144,7 +144,7 @@ public abstract partial class GroupContract
             () => ReplacedNode.ReplaceAsync(group.Lab, group.Group, nodes[1], GroupUnderTest.Patience));
 
         Assert.Equal(LabFailure.Conflict, refusal.Reason);
-        Assert.Contains("only 1 of the other voters run, and 2 of 3 have to", refusal.Message, StringComparison.Ordinal);
+        Assert.Matches("2 of 3 voters.*only 1", refusal.Message);
         await group.SetAsync("x", 2);
         Assert.Equal(nodes, await group.NodesAsync());
     });

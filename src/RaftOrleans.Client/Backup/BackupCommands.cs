@@ -36,7 +36,9 @@ internal sealed class BackupCommands : ICommandGroup
         }
         catch (LabException failure) when (failure.Reason is LabFailure.Unavailable or LabFailure.TimedOut)
         {
-            throw CommandException.Unavailable(failure.Message, "run `raft cluster` to see the silos and the groups in trouble");
+            bool hasHint = Diagnostic.Parse(failure.Message).Hint is not null;
+            throw CommandException.Unavailable(
+                failure.Message, hasHint ? null : "run `raft cluster` to see the silos and the groups in trouble");
         }
     }
 

@@ -81,7 +81,7 @@ internal static class NodeArgument
         return twice is null
             ? sides
             : throw CommandException.Usage(
-                $"{twice} is named twice: a node can be on only one side",
+                $"{twice} is named twice, but a node can be on only one side",
                 "try `raft partition n1,n2 n3,n4,n5`");
     }
 }

@@ -35,7 +35,7 @@ internal sealed class ScenarioRoutes
 
         if (call.Lab.Capabilities.VirtualTime && (await call.Lab.Clock.GetStatusAsync(call.Ended)).IsPaused)
         {
-            throw new LabException(LabFailure.Conflict, "the host's world is paused; continue it with: raft resume-world");
+            throw new LabException(LabFailure.Conflict, "the host's world is paused; continue it with `raft resume-world`");
         }
 
         ScenarioStream run = new(call.Lab, scenario, request);

@@ -194,7 +194,7 @@ public sealed class SafeWriteTests
     public async Task Without_a_session_nothing_was_written()
     {
         await using StubServer server = await ServerThatRefusesIdsAsync();
-        server.On("POST /api/sessions", StubAnswer.Problem(504, "no answer in time: perhaps no session was opened, perhaps it was"));
+        server.On("POST /api/sessions", StubAnswer.Problem(504, "there was no answer in time, so perhaps no session was opened"));
 
         (await Raft.RunAsync(server, "set", "x", "1")).EndsWith(3)
             .Says("no session could be opened in time, so nothing was written");

@@ -19,7 +19,8 @@ internal sealed partial class RestoreJob
             {
                 return begun.Length > 0
                     ? Array.ConvertAll(begun, static group => group.Target.Name)
-                    : throw new LabException(LabFailure.Conflict, "no restore that has kept earlier data is incomplete, so there is nothing to undo");
+                    : throw new LabException(
+                        LabFailure.Conflict, "there is nothing to undo, because no unfinished restore holds earlier data");
             }
 
             Guid own = begun.FirstOrDefault()?.Standing!.Mark!.Run ?? run;

@@ -92,7 +92,7 @@ internal sealed partial class RestoreJob(IBackupCluster cluster, Guid run, TimeP
                 + (KnowsLimits ? ". To put the earlier data back, run `raft backup undo`" : "");
             string what = $"the {(source.Id == NoBackup ? "undo" : "restore")} is incomplete";
             throw new LabException(
-                failure.Reason, $"{Diagnostic.Because(what, failure.Message)}; repeat it when the silos run{remedy}", failure);
+                failure.Reason, $"{Diagnostic.Because(what, failure.Message)}; repeat it when all nodes run{remedy}", failure);
         }
 
         Task<RestoreMark> BeginAsync(Work group) =>

@@ -126,7 +126,7 @@ public static partial class LabGroupSessions
     internal static LabException Failure(IRaftGroup group, ProposalAnswer answer, string otherwise) => answer.Outcome switch
     {
         ProposalOutcome.Refused => new LabException(LabFailure.Conflict, $"{otherwise}, because {answer.Reason}"),
-        ProposalOutcome.Unknown => new LabException(LabFailure.TimedOut, $"no answer in time: perhaps {otherwise}, perhaps it was"),
+        ProposalOutcome.Unknown => new LabException(LabFailure.TimedOut, $"there was no answer in time, so perhaps {otherwise}"),
         _ => new LabException(LabFailure.Unavailable, $"{otherwise}, because group '{group.Name}' had no leader in time"),
     };
 }

@@ -150,8 +150,9 @@ public static class ReplacedNode
         if (others <= membership.Voters.Length / 2)
         {
             throw Refusal(
-                $"only {others} of the other voters run, and {(membership.Voters.Length / 2) + 1} of {membership.Voters.Length} have to. "
-                + $"If the others are lost for good, keep the files of {fullest}: raft recover continues from them");
+                $"the change needs {(membership.Voters.Length / 2) + 1} of {membership.Voters.Length} voters, "
+                + $"and would have only {others}; "
+                + $"keep the files of {fullest} for `raft recover` if the others are lost for good");
         }
 
         LabException Refusal(string why) => new(

@@ -27,7 +27,7 @@ internal static class ForeignFiles
     {
         _ when head.TrimStart(BeforeText) is [(byte)'{', ..] => null,
         [(byte)'P', (byte)'K', 3, 4, ..] when Has(head, NameInZip, "groups/"u8) || Has(head, NameInZip, "manifest.json"u8) =>
-            "a backup, not of an export; load it with: raft backup restore",
+            "a backup, not of an export; load it with `raft backup restore`",
         [(byte)'P', (byte)'K', 3, 4, ..] => Packed("zip"),
         [0x1F, 0x8B, ..] => Packed("gzip"),
         [0xFD, (byte)'7', (byte)'z', (byte)'X', (byte)'Z', ..] => Packed("xz"),

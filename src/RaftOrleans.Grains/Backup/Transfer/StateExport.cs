@@ -22,13 +22,14 @@ internal sealed class StateExport(ProviderGroups providers, RaftExportOptions op
 
         if (sources.Count == 0)
         {
-            throw new LabException(LabFailure.NotFound, "there is nothing to export: " + (options.Storages, options.Reminders) switch
+            string cause = (options.Storages, options.Reminders) switch
             {
                 (null, true) => "the cluster keeps neither grain states nor reminders in Raft",
                 (null, false) => "the cluster has no Raft grain storage",
                 (_, true) => "the cluster does not keep its reminders in Raft",
                 _ => "the options choose no storage and no reminders",
-            });
+            };
+            throw new LabException(LabFailure.NotFound, $"there is nothing to export, because {cause}");
         }
 
         TransferTally tally = new(options.Progress);
