@@ -1,5 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
+using Orleans.Configuration;
 
 namespace RaftOrleans.Testing;
 
@@ -10,6 +11,9 @@ internal sealed class TestSetup : IDisposable
 
     /// <summary>A test may have chosen a short timeout in order to see it elapse.</summary>
     public static readonly TimeSpan DisposalTimeout = TimeSpan.FromMinutes(3);
+
+    /// <summary>Orleans would allocate a million slots for each silo, and every start of a silo collects the whole heap.</summary>
+    private const int CachedLocations = 10_000;
 
     private static readonly TimeSpan Century = TimeSpan.FromDays(36_500);
 
@@ -51,6 +55,7 @@ internal sealed class TestSetup : IDisposable
 
         services.TryAdd(ServiceDescriptor.KeyedSingleton(Clock.Key, _clock ?? TimeProvider.System));
         services.SetDefaults<ReminderOptions>(LoadAllOnFakeClock);
+        services.SetDefaults<GrainDirectoryOptions>(static directory => directory.CacheSize = CachedLocations);
         if (Options.Raft is { } change)
         {
             services.PostConfigure<RaftGrainsOptions>(grains => grains.GroupKeys = grains.GroupKeys.Then(change));

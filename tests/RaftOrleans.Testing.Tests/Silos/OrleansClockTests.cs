@@ -19,9 +19,7 @@ public sealed class OrleansClockTests
     [Fact]
     public async Task Of_all_services_of_Orleans_only_timers_and_reminders_have_the_fake_clock()
     {
-        // The search would visit each of the million empty slots of the directory's cache.
-        await using RaftTestSilos silos = await StartAsync(1, static silo => AddStreams(
-            silo.UseRaftReminders().UseTransactions().Configure<GrainDirectoryOptions>(static directory => directory.CacheSize = 100)));
+        await using RaftTestSilos silos = await StartAsync(1, static silo => AddStreams(silo.UseRaftReminders().UseTransactions()));
         IServiceProvider services = silos[0].Services;
 
         SortedSet<string> holders = FindHolders(

@@ -1,7 +1,9 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Hosting.Internal;
+using Microsoft.Extensions.Options;
 using Microsoft.Extensions.Time.Testing;
+using Orleans.Configuration;
 using RaftOrleans.Consensus;
 using RaftOrleans.Grains;
 using RaftOrleans.Lab;
@@ -62,6 +64,20 @@ public sealed class SetupTests
     {
         await using RaftTestCluster cluster = await RaftTestCluster.StartAsync(Changed, configureSilo: AddProviders);
         await RequireChangedAsync(cluster.GetService<IRaftGroups>());
+    }
+
+    [Theory]
+    [InlineData(null, 10_000)]
+    [InlineData(1_000_000, 1_000_000)]
+    public void The_cache_of_locations_is_small_unless_the_application_sets_its_size(int? chosen, int expected)
+    {
+        using TestSetup setup = new(silos: 1, new RaftTestOptions());
+        ServiceCollection services = [];
+        setup.AddTo(services.Configure<GrainDirectoryOptions>(directory => directory.CacheSize = chosen ?? directory.CacheSize));
+
+        using ServiceProvider silo = services.BuildServiceProvider();
+
+        Assert.Equal(expected, silo.GetRequiredService<IOptions<GrainDirectoryOptions>>().Value.CacheSize);
     }
 
     [Fact]
