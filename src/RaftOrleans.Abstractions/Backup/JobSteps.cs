@@ -42,7 +42,11 @@ internal sealed class JobSteps(IBackupCluster cluster, TimeProvider time, Backup
                 await (Site is null ? RequireVersionAsync() : Task.CompletedTask);
                 Site = Site is null || failingSince is not null ? await cluster.DescribeAsync() : Site;
                 T result = await step();
-                Progress.EndWait();
+                if (failingSince is not null)
+                {
+                    Progress.EndWait();
+                }
+
                 return result;
             }
             catch (LabException failure)

@@ -6,7 +6,7 @@ namespace RaftOrleans.Simulation.Tests;
 public sealed class BackupJobTests : IDisposable
 {
     private readonly MemoryStream _file = new();
-    private readonly Reports _reports = [];
+    private readonly ProgressLines _reports = [];
 
     public void Dispose() => _file.Dispose();
 
@@ -80,11 +80,6 @@ public sealed class BackupJobTests : IDisposable
     private Task<BackupInfo> SaveAsync(ScriptedCluster cluster, bool isFile) =>
         new BackupJob(cluster, cluster.Time, BackupRules.Correct, CancellationToken.None) { Progress = new(_reports) }
             .SaveAsync(Guid.NewGuid(), _file, isFile ? () => _file.SetLength(0) : null);
-
-    private sealed class Reports : List<string>, IProgress<string>
-    {
-        public void Report(string value) => Add(value);
-    }
 
     /// <summary>Two silos and one group, which the first silo that lives leads. The index of an image is the number of its cut.</summary>
     private sealed class ScriptedCluster : IBackupCluster, IBackupSilo

@@ -42,11 +42,13 @@ public sealed class LongRestoreTests
         }
 
         SlowFollowers cluster = new(restartsAt);
-        RestoreJob job = new(cluster, Guid.NewGuid(), cluster.Time, BackupRules.Correct, CancellationToken.None);
+        ProgressLines lines = [];
+        RestoreJob job = new(cluster, Guid.NewGuid(), cluster.Time, BackupRules.Correct, CancellationToken.None) { Progress = new(lines) };
 
         Exception? thrown = await Record.ExceptionAsync(() => job.RunAsync(file, new RestoreOptions()));
 
         Assert.Equal(failure, thrown is null ? null : (thrown.InnerException ?? thrown).Message);
+        Assert.Equal(failure is not null, lines.Exists(static line => line.Contains("no majority", StringComparison.Ordinal)));
     }
 
     [Fact]

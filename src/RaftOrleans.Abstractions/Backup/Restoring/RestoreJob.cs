@@ -15,6 +15,7 @@ internal sealed partial class RestoreJob(IBackupCluster cluster, Guid run, TimeP
 
     /// <summary>The followers of a seed get the whole state before they count. The time begins anew whenever they have more of it than ever before.</summary>
     private static readonly TimeSpan MajorityWithin = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan StalledAfter = TimeSpan.FromSeconds(30);
     private static readonly TimeSpan LookAgainAfter = TimeSpan.FromMilliseconds(100);
 
     private readonly JobSteps _steps = new(cluster, time, rules, cancellationToken);
@@ -113,9 +114,15 @@ internal sealed partial class RestoreJob(IBackupCluster cluster, Guid run, TimeP
             {
                 throw new LabException(LabFailure.TimedOut, $"no majority of group '{group.Target.Name}' has stored its state");
             }
+            else if (time.GetElapsedTime(movedAt) > StalledAfter)
+            {
+                Progress.Wait($"no majority of group '{group.Target.Name}' has stored its state yet");
+            }
 
             await Task.Delay(LookAgainAfter, time, cancellationToken);
         }
+
+        Progress.EndWait();
     }
 
     /// <summary>Seeds a group if it needs that.</summary>
