@@ -22,7 +22,11 @@ internal static class SiloSettingsReader
         reader.Pass(SettingKeys.Orleans, SettingKeys.Logging, SettingKeys.ConnectionStrings);
         CheckHttp(reader, settings.Http);
         CheckPorts(reader, settings);
-        if (settings is { World: WorldKind.Simulated, Storage.Provider: not StorageSettings.Memory })
+        if (settings.World == WorldKind.Simulated && raw.Find(SettingKeys.StorageProvider) is { Subject: "--data" })
+        {
+            reader.Errors.Add("the simulated world keeps no files; leave out --data, or use --world orleans");
+        }
+        else if (settings is { World: WorldKind.Simulated, Storage.Provider: not StorageSettings.Memory })
         {
             string others = settings.Storage.IsFile ? "files are" : "grain storage is";
             reader.Refuse(SettingKeys.StorageProvider, $"Memory in the simulated world, whose disks are simulated; {others} for the Orleans world");

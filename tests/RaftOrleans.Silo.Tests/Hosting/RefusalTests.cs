@@ -29,6 +29,7 @@ public sealed class RefusalTests
     [Theory]
     [InlineData("--prot 80", "'--prot'.\n  hint: Did you mean --port?")]
     [InlineData("start", "'start'")]
+    [InlineData("--world simulated --data d", "hint: Leave out --data")]
     [InlineData("--port", "--port")]
     [InlineData("--Http:Port", "--Http:Port has no value.\n  hint: Give it as --Http:Port=value")]
     [InlineData("--Http:Prot=80", "--Http:Prot is not a setting.\n  hint: Did you mean Http:Port?")]

@@ -97,7 +97,8 @@ internal sealed class ProviderGroups : IAsyncDisposable
     {
         if (!_groups.Contains(group))
         {
-            throw new LabException(LabFailure.Conflict, $"the cluster lacks the group '{group}': it is not created yet, or was deleted");
+            throw new LabException(
+                LabFailure.Conflict, $"the cluster lacks the group '{group}', which was deleted or is not created yet");
         }
 
         if (!_opened.TryGetValue(group, out GroupDocuments? documents))
