@@ -86,7 +86,7 @@ internal sealed partial class RestoreJob
         {
             throw new LabException(
                 LabFailure.Conflict,
-                $"nothing was restored, because the cluster has data in {ClusterCut.NameSome(used)}; "
+                $"the cluster has data in {ClusterCut.NameSome(used)}, so nothing was restored; "
                 + "save a backup if you may need that data, and then restore with --replace");
         }
     }

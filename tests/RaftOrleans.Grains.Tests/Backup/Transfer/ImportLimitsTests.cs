@@ -40,7 +40,7 @@ public sealed class ImportLimitsTests
             await writer.WriteEntryAsync(new UstarTarEntry(TarEntryType.RegularFile, "all.jsonl"));
         }
 
-        Assert.EndsWith("raft backup restore", Problem(backup.ToArray()), StringComparison.Ordinal);
+        Assert.EndsWith("`raft backup restore`", Problem(backup.ToArray()), StringComparison.Ordinal);
         Assert.EndsWith("zip; unpack it first", Problem(zip.ToArray()), StringComparison.Ordinal);
         Assert.EndsWith("a tar archive; unpack it first", Problem(tar.ToArray()), StringComparison.Ordinal);
     }
