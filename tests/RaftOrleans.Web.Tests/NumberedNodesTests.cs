@@ -13,7 +13,6 @@ public sealed class NumberedNodesTests : IAsyncLifetime
     public async Task InitializeAsync()
     {
         _lab = SimulatedLab.Start(new SimulatedLabOptions { Seed = 1 });
-        await _lab.Clock.SetSpeedAsync(10);
         _host = await ApiHost.StartAsync(_lab);
         JsonElement created = await _host.SendAsync("/api/groups", """{"name": "default", "numbered_nodes": true}""", HttpStatusCode.Created);
         Assert.Equal(1, created.GetProperty("nodes")[0].GetProperty("node_id").GetInt32());
