@@ -6,6 +6,8 @@ public sealed class ConsoleHost
     /// <summary>Width of tables that go into a pipe or a file: wide enough that nothing wraps.</summary>
     public const int UnlimitedWidth = 10_000;
 
+    private const int UsualWidth = 80;
+
     /// <summary>Standard output: data and nothing else.</summary>
     public required TextWriter Out { get; init; }
 
@@ -22,7 +24,10 @@ public sealed class ConsoleHost
     /// <summary>The keyboard, or null where standard input is no terminal: the interactive mode needs one.</summary>
     public IKeyReader? Keyboard { get; init; }
 
-    public Func<int> Width { get; init; } = static () => 80;
+    public Func<int> Width { get; init; } = static () => UsualWidth;
+
+    /// <summary>The width to fill. A terminal without a size, as in some containers and build servers, reports 0.</summary>
+    internal int Columns => Width() is > 0 and int width ? width : UsualWidth;
 
     /// <summary>The clock that waits and measurements use.</summary>
     public TimeProvider Time { get; init; } = TimeProvider.System;

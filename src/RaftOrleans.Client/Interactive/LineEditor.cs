@@ -206,7 +206,7 @@ internal sealed class LineEditor(ConsoleHost host, LineHistory history, Func<str
     private void Draw()
     {
         int prompt = TextWidth.Of(_prompt);
-        int room = Math.Max(10, host.Width() - prompt - 1);
+        int room = Math.Max(10, host.Columns - prompt - 1);
 
         // Counted in columns: a row that overflows would wrap, and the next redraw would repeat the prompt below it.
         int start = _cursor;

@@ -78,7 +78,7 @@ internal sealed class Terminal
     public void Wrapped(string text, string label = "")
     {
         string indent = new(' ', label.Length);
-        foreach (string line in _host.OutputIsTerminal ? TextWidth.Wrap(text, _host.Width() - label.Length) : [text])
+        foreach (string line in _host.OutputIsTerminal ? TextWidth.Wrap(text, _host.Columns - label.Length) : [text])
         {
             Line(label + line);
             label = indent;
@@ -149,7 +149,7 @@ internal sealed class Terminal
 
         public bool IsTerminal => host.OutputIsTerminal;
 
-        public int Width => host.OutputIsTerminal ? Math.Max(20, host.Width()) : ConsoleHost.UnlimitedWidth;
+        public int Width => host.OutputIsTerminal ? Math.Max(20, host.Columns) : ConsoleHost.UnlimitedWidth;
 
         public int Height => 50;
 

@@ -24,6 +24,7 @@ internal sealed class CommandLine
         ["kill"] = "crash",
         ["stop"] = "crash",
         ["start"] = "restart",
+        ["restore"] = "backup restore",
     };
 
     private readonly CommandScope _scope;

@@ -82,7 +82,7 @@ internal sealed class HelpPrinter(CommandScope scope) : SynchronousCommandLineAc
         Array.ForEach(unused, static option => option.Hidden = true);
         try
         {
-            return new HelpAction { MaxWidth = scope.Host.OutputIsTerminal ? Math.Max(40, scope.Host.Width()) : int.MaxValue }.Invoke(parseResult);
+            return new HelpAction { MaxWidth = scope.Host.OutputIsTerminal ? Math.Max(40, scope.Host.Columns) : int.MaxValue }.Invoke(parseResult);
         }
         finally
         {

@@ -27,6 +27,7 @@ internal static class ReplayStory
         HashSet<(NodeId Node, long Term)> leaders = [];
         (long First, long Last, int Line) commits = (0, 0, -1);
         (TimeSpan Time, int Lines)? network = null;
+        List<TraceStep> links = [];
 
         // Votes are many, and only those of the last leader can have caused the violation just now.
         long lastTerm = trace.Max(static step => step.State is { Role: Role.Leader } state ? state.Term : (long?)null) ?? 0;
@@ -37,12 +38,14 @@ internal static class ReplayStory
             if (step.Event == TraceEvents.Network && network == (step.Time, lines.Count))
             {
                 // One fault changes several links, each in a step of its own.
-                lines[^1] = (step.Time, $"{lines[^1].Text}; {step.Why}");
+                links.Add(step);
+                lines[^1] = (step.Time, string.Join("; ", NetworkChanges.Describe(links)));
             }
             else if (Describe(step, lastTerm, witness) is { } text)
             {
                 lines.Add((step.Time, text));
                 network = step.Event == TraceEvents.Network ? (step.Time, lines.Count) : null;
+                links = [step];
             }
 
             if (step.State is not { Role: Role.Leader } state)
@@ -81,7 +84,7 @@ internal static class ReplayStory
         TraceEvents.Resume => $"{step.Node} continues",
         TraceEvents.Wipe => $"{witness.Wiped(step)} loses its disk",
         TraceEvents.Network when witness.HealsNothing(step) => null,
-        TraceEvents.Network => step.Why == "heal" ? "the network is healed" : $"the network changes: {step.Why}",
+        TraceEvents.Network => NetworkChanges.Describe(step),
         TraceEvents.Disk or TraceEvents.Clock => RunFaults.Describe(step),
         nameof(TraceKind.LogTruncated) => witness.ExplainRemoval(step),
         nameof(TraceKind.VoteGranted) when step is { Why: null or "", State: { } voter } && voter.Term == lastTerm =>

@@ -179,7 +179,7 @@ public static partial class LessonTexts
 
     public static string Ignored(TraceStep step) => step.Why?.Contains("Vote of ", StringComparison.Ordinal) == true
         ? $"{LessonReasons.Of(step)}."
-        : $"{step.Node} ignores {step.Peer}: {LessonReasons.Of(step)}.";
+        : $"{step.Node} ignores {step.Peer} because {LessonReasons.Of(step)}.";
 
     public static string Refused(TraceStep step) =>
         $"{step.Node} refuses a {(step.Event == nameof(TraceKind.ReadRefused) ? "read" : "write")} because {LessonReasons.Of(step)}.";
@@ -216,9 +216,13 @@ public static partial class LessonTexts
         }
 
         TraceStep[] links = [.. atOnce.Where(static other => other.Event == TraceEvents.Network)];
-        return links[0] != step ? null
-            : step.Why == "heal" ? "All links are restored."
-            : $"The network changes: {step.Why}{(links.Length > 1 ? $", and {links.Length - 1} more" : "")}.";
+        if (links[0] != step)
+        {
+            return null;
+        }
+
+        IReadOnlyList<string> changes = NetworkChanges.Describe(links);
+        return Prose.Sentence(changes.Count == 1 || step.Why == "heal" ? changes[0] : $"{changes[0]}, and other links change too");
     }
 
     /// <summary>An operation of a history that no order explains.</summary>

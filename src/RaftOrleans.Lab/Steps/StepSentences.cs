@@ -23,7 +23,7 @@ internal static class StepSentences
     private static string Of(TraceStep cause, NodeStatus? before) => cause.Event switch
     {
         TraceEvents.Recv => $"{cause.Node} receives {Of(cause.Message!)} from {cause.Message!.From}",
-        TraceEvents.Drop => $"{Travelling(cause.Message!)} is lost: {(cause.State is null ? $"{cause.Node} has crashed" : cause.Why)}",
+        TraceEvents.Drop => $"{Travelling(cause.Message!)} is lost, because {(cause.State is null ? $"{cause.Node} has crashed" : cause.Why)}",
         TraceEvents.Timeout => $"The election timer of {cause.Node} expires",
         TraceEvents.Tick => before?.Role == Role.Leader ? $"The timer of leader {cause.Node} fires" : $"The timer of {cause.Node} fires",
         TraceEvents.Synced => $"The disk of {cause.Node} finishes a write",
@@ -34,9 +34,8 @@ internal static class StepSentences
         TraceEvents.Pause => $"{cause.Node} is paused",
         TraceEvents.Resume => $"{cause.Node} continues",
         TraceEvents.Wipe => $"{cause.Node} loses its disk",
-        TraceEvents.Network => $"The network changes: {cause.Why}",
-        TraceEvents.Disk => $"The disk of {cause.Node} changes: {cause.Why}",
-        TraceEvents.Clock => $"The clock of {cause.Node} changes: {cause.Why}",
+        TraceEvents.Network => Prose.Sentence(NetworkChanges.Describe(cause)).TrimEnd('.'),
+        TraceEvents.Disk or TraceEvents.Clock => RunFaults.Describe(cause),
         TraceEvents.Speed => $"{cause.Node} {cause.Why}",
         TraceEvents.Violation => $"Violation of {cause.Why}",
         _ => $"{cause.Node} receives an order from its host ({cause.Why})",

@@ -19,15 +19,16 @@ internal sealed class StudyNotes(StudySummary summary)
         foreach (IGrouping<string, StudyRow> alike in Rows.Where(row => row.Result != StudyRow.Held).GroupBy(static row => row.Result))
         {
             StudyRow first = alike.MinBy(static row => row.Holds == true)!;
-            string use = alike.Key == StudyRow.Error ? "without measures" : "included in the medians";
-            yield return $"{alike.Key}: {Plural.Of(alike.Count(), "run")}, {use}; the first ({Which(first)}): {first.Reason}";
+            string use = alike.Key == StudyRow.Error ? "leave out" : "include";
+            string runs = $"{Plural.Of(alike.Count(), "run")} with the result '{alike.Key}'";
+            yield return $"the medians {use} {runs}; in the first ({Which(first)}), {first.Reason}";
         }
 
         StudyRow[] late = [.. Rows.Where(static row => row.IsLate)];
         if (late.MaxBy(static row => Math.Max(row.Measures!.SendLagMs ?? 0, row.Measures.TimerLagMs ?? 0)) is { } worst)
         {
             string warnings = string.Join("; ", worst.Measures!.Warnings());
-            yield return $"late: {Plural.Of(late.Length, "run")}, included in the medians; in the worst ({Which(worst)}), {warnings}";
+            yield return $"the medians include {Plural.Of(late.Length, "late run")}; in the worst ({Which(worst)}), {warnings}";
         }
     }
 
@@ -35,29 +36,29 @@ internal sealed class StudyNotes(StudySummary summary)
     {
         if (summary.Deadline is { } deadline)
         {
-            yield return $"availability: the deadline for an answer is {ScenarioDuration.Format(deadline)}; 'deadline' sets another";
+            yield return $"the deadline for availability is {ScenarioDuration.Format(deadline)}; set the key 'deadline' to change it";
         }
 
         if (Count(static run => run.Failed > 0) is { } failing)
         {
-            yield return $"failed: {failing} had requests that failed or timed out; they count as slower than any answer ('failed')";
+            yield return $"{failing} had requests that failed or timed out; these count as the slowest, and appear as 'failed'";
         }
 
         if (Count(static run => run.NoLeader) is { } unelected)
         {
-            yield return $"election_ms: {unelected} ended without a leader, which counts as longer than any election ('never')";
+            yield return $"{unelected} ended without a leader; that counts as the longest election, and appears as 'never'";
         }
 
         if (Count(static run => run.EndsInOutage) is { } cut)
         {
             string advice = First.Steps is [.., { Action: ScenarioAction.Wait }] ? "" : "; end with a wait";
-            yield return $"outage_ms: {cut} had no leader at the last step, so the outage may be longer{advice}";
+            yield return $"{cut} had no leader at the last step, so the outage may be longer than outage_ms says{advice}";
         }
 
         if (Rows.Count > 0 && RunMeasure.All.Except(summary.Measures).Select(static one => one.Name).ToArray() is [_, ..] missing)
         {
             string why = First.Workload is null ? "; the measures of clients need a workload" : "";
-            yield return $"nothing to measure for {string.Join(", ", missing)}{why}";
+            yield return $"there is nothing to measure for {string.Join(", ", missing)}{why}";
         }
 
         if (Plan.Runs < ConfidenceIntervals.FewestForMedian)

@@ -27,12 +27,13 @@ internal sealed record StudyRow(
     public static StudyRow Of(string place, StudyVariant variant, ScenarioResult run)
     {
         ExpectationResult? failed = run.Expectations.FirstOrDefault(static one => one.Verdict == ScenarioVerdict.Broken);
+        string? failure = failed is null ? null : $"line {failed.Line} expects that {failed.Expected}, but {failed.Found}";
         bool isSafe = run.Violation is null && !run.Expectations.Any(static one => one.IsViolation);
         (string result, string? reason) = run switch
         {
             { Undecided: { } excuse } => (Stalled, excuse),
-            { Measures.NoLeader: true, Held: false } when isSafe => (NoLeader, failed?.ToString()),
-            { Held: false } => (Broken, failed?.ToString()),
+            { Measures.NoLeader: true, Held: false } when isSafe => (NoLeader, failure),
+            { Held: false } => (Broken, failure),
             { Measures: null } => (Error, "a silo did not report its nodes; it was lost, or runs an earlier version"),
             { Measures.NoLeader: true } => (NoLeader, "the run ended without a leader"),
             { StallMs: { } stall } => (Stalled, $"the machine stalled for {stall:0} ms"),

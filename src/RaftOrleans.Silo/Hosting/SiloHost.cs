@@ -223,7 +223,7 @@ internal sealed class SiloHost(SiloSettings settings, TextWriter output, TextWri
         string Explain()
         {
             string reason = status is null ? "no silo answers for it" : StartupAdvice.Explain(status);
-            return $"no leader for {Duration.Format(Patience)} in group '{group.Name}': {reason}";
+            return Prose.Sentences($"group '{group.Name}' has had no leader for {Duration.Format(Patience)}", reason);
         }
     }
 

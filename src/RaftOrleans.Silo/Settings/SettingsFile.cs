@@ -70,7 +70,8 @@ internal static class SettingsFile
         catch (JsonException exception)
         {
             string place = JsonProblem.Place(exception, text);
-            throw new SettingsException($"{path}{(place.Length == 0 ? "" : $", {place}")}: this is not JSON: {JsonProblem.Reason(exception)}");
+            string reason = Prose.Clause(JsonProblem.Reason(exception));
+            throw new SettingsException($"{path}{(place.Length == 0 ? "" : $", {place}")}: this is not JSON, because {reason}");
         }
     }
 

@@ -157,11 +157,15 @@ internal static class RunFiles
         {
             JsonUnicode.Check(json);
             T run = JsonSerializer.Deserialize<T>(json, options) ?? throw new JsonException("it is empty");
-            return whyNot(run) is { } problem ? throw new LabException(LabFailure.Invalid, $"not a {what}: {problem}") : run;
+            return whyNot(run) is { } problem
+                ? throw new LabException(LabFailure.Invalid, $"this is not a {what}, because {problem}")
+                : run;
         }
         catch (JsonException error)
         {
-            throw new LabException(LabFailure.Invalid, $"not a {what}: {JsonProblem.Describe(error, json)}", error);
+            string place = JsonProblem.Place(error, json);
+            string reason = JsonProblem.Reason(error) + (place.Length == 0 ? "" : $" ({place})");
+            throw new LabException(LabFailure.Invalid, $"this is not a {what}, because {reason}", error);
         }
         catch (NotSupportedException error)
         {

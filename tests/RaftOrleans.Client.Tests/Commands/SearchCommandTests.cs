@@ -46,7 +46,9 @@ public sealed class SearchCommandTests : IDisposable
         Assert.Contains("a voter compares logs by last index only", verdict[0], StringComparison.Ordinal);
         Assert.Matches(@"happened: entry \d+ of term \d+ was committed", verdict[3]);
         Assert.All(verdict, line => Assert.Contains(line, shown.Lines));
-        Assert.Matches(@"(?s) commits entr.* votes for .* is elected leader of term ", (await RunAsync("replay", file)).Out);
+        string story = (await RunAsync("replay", file)).Out;
+        Assert.Matches(@"(?s) commits entr.* votes for .* is elected leader of term ", story);
+        Assert.Matches(@"the links from n\d to n\d.* and n\d are cut", story);
         Assert.Contains(shown.Lines, line => line.StartsWith("seed 39 violates LeaderCompleteness at ", StringComparison.Ordinal));
         Assert.Contains(shown.Lines, line => line.EndsWith(", as recorded", StringComparison.Ordinal));
 
@@ -57,7 +59,7 @@ public sealed class SearchCommandTests : IDisposable
 
     [Theory]
     [InlineData("10-always-truncate", "n3 receives entries 2 to 5 from n1 once more", "they conflict")]
-    [InlineData("29-deposed-leader-appends", "n2 appends entry 6 for a client although it does not lead", "healed")]
+    [InlineData("29-deposed-leader-appends", "n2 appends entry 6 for a client although it does not lead", "all links are restored")]
     [InlineData("43-copy-differs", "differ after entry 1", "probably")]
     public async Task A_replay_gives_only_reasons_that_the_run_shows(string file, string shown, string invented)
     {

@@ -96,6 +96,16 @@ public sealed class WordingTests
     }
 
     [Fact]
+    public async Task A_terminal_without_a_size_gets_the_usual_width()
+    {
+        RunOptions usual = NoHost with { IsTerminal = true, Width = 80 };
+
+        Raft sizeless = (await Raft.RunAsync(usual with { Width = 0 }, "scenario", "run", "leader-crash")).Succeeds();
+
+        Assert.Equal((await Raft.RunAsync(usual, "scenario", "run", "leader-crash")).Out, sizeless.Out);
+    }
+
+    [Fact]
     public async Task The_help_fits_one_screen_and_leads_to_the_rest()
     {
         Raft help = (await Raft.RunAsync(NoHost with { IsTerminal = true, Width = 80 }, "--help")).Succeeds();

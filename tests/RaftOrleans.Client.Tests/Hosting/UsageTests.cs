@@ -9,6 +9,7 @@ public sealed class UsageTests
     [InlineData("there is no command 'stauts'.\n  hint: Did you mean 'status'?", "stauts")]
     [InlineData("there is no command 'frobnicate'", "frobnicate")]
     [InlineData("there is no command 'put'.\n  hint: Did you mean 'set'?", "put", "x", "1")]
+    [InlineData("there is no command 'restore'.\n  hint: Did you mean 'backup restore'?", "restore", "shop.backup")]
     [InlineData("there is no command 'groups creat'.\n  hint: Did you mean 'groups create'?", "groups", "creat", "x")]
     [InlineData("raft status has no option '--jsn'.\n  hint: Did you mean '--json'?", "status", "--jsn")]
     [InlineData("raft set has no option '--nod'.\n  hint: Did you mean '--node'?", "set", "x", "1", "--nod", "n1")]

@@ -44,7 +44,7 @@ public sealed class MutatedInputTests
     [InlineData("histories", """{"process":0,"type":"invoke","f":"read","f":"write"}""", "the field 'f' appears twice")]
     [InlineData("traces", """{"t":0,"n":"n1","e":"Start","why":"\udc00"}""", @"line 1: \udc00 is half a character")]
     [InlineData("scenarios", "steps:\n  - cut: { from: n4, to: [n1] majority.\n    say: n4 sees n2.\n", "not YAML")]
-    [InlineData("scenarios", "steps:\n  - when: { leader: agreed }\n    :\n say: Three node", "not YAML: a key or a value is missing")]
+    [InlineData("scenarios", "steps:\n  - when: { leader: agreed }\n    :\n say: Three node", "cause: A key or a value is missing")]
     [InlineData("recordings", """{"\ud800":1}""", @"line 1, column 3: \ud800 is half a character")]
     [InlineData("answers", """{"send":[null]}""", "an element of send is null")]
     [InlineData("answers", """{"commit":-1}""", "commit is -1; it must be 0 or more")]

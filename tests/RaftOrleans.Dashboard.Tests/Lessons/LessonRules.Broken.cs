@@ -7,12 +7,24 @@ namespace RaftOrleans.Dashboard.Tests;
 /// <content>The sentences about runs of the search and about nodes with a bug.</content>
 internal static partial class LessonRules
 {
+    private const string OtherLinks = @"(, and other links change too)?\.$";
+
+    private static bool HasNetworkStep(TraceFacts facts, string recorded) =>
+        facts.Now.Any(step => step.Event == TraceEvents.Network && step.Why == recorded);
+
     private static (Regex, Func<GroupCollection, TraceFacts, bool>)[] OfBrokenRuns() =>
     [
         Rule(@"^All links are restored\.$", static (_, facts) =>
             facts.Now.Any(step => step is { Event: TraceEvents.Network, IsFaulty: false }
             && facts.Before(step).Skip(1).FirstOrDefault(static earlier => earlier.Event == TraceEvents.Network)?.IsFaulty == true)),
-        Rule(@"^The network changes: (?<why>.+?)(, and \d+ more)?\.$", static (it, facts) => facts.Now.Any(step => step.Event == TraceEvents.Network && step.Why == Of(it, "why"))),
+        Rule($"^The links? from {X} to (?<all>.+?) (is|are) (?<how>cut|restored|clogged|released){OtherLinks}", static (it, facts) =>
+            Nodes(it["all"]).All(node => HasNetworkStep(facts, $"{it["x"]}: link to {node} {it["how"]}"))),
+        Rule($@"^The links? from {X} to (?<all>.+?) (is|are) disturbed \((?<how>.+)\){OtherLinks}", static (it, facts) =>
+            Nodes(it["all"]).All(node => HasNetworkStep(facts, $"{it["x"]}: link to {node}: {it["how"]}"))),
+        Rule($"^The links? from {X} to (?<all>.+?) (is|are) no longer disturbed{OtherLinks}", static (it, facts) =>
+            Nodes(it["all"]).All(node => HasNetworkStep(facts, $"{it["x"]}: link to {node}: no faults"))),
+        Rule($@"^The network is partitioned \((?<sides>.+)\){OtherLinks}", static (it, facts) =>
+            HasNetworkStep(facts, $"partition {it["sides"]}")),
         Rule($"^{X}'s disk (?<how>[a-z0-9 .]+)\\.$", static (it, facts) => facts.Has(TraceEvents.Disk, Of(it, "x"), step =>
             Of(it, "how").Contains("fails", StringComparison.Ordinal) == step.Why!.Contains("Fails = True", StringComparison.Ordinal))),
         Rule($"^{X}'s (?<why>clock .+)\\.$", static (it, facts) => facts.Has(TraceEvents.Clock, Of(it, "x"), step => step.Why == Of(it, "why"))),

@@ -61,7 +61,7 @@ internal static partial class LessonRules
         Rule($"^{X} ignores {Y}'s request for votes because \\k<x> (?<why>.+)\\.$", static (it, facts) =>
             facts.Has(nameof(TraceKind.MessageIgnored), Of(it, "x"), step => $"{step.Peer}" == Of(it, "y")
                 && (it["why"].Value == "is a leader itself") == (step.State?.Role == Role.Leader))),
-        Rule($"^{X} ignores {Y}: it is for \\S+\\.$", static (it, facts) => facts.Has(nameof(TraceKind.MessageIgnored), Of(it, "x"))),
+        Rule($"^{X} ignores {Y} because it is for \\S+\\.$", static (it, facts) => facts.Has(nameof(TraceKind.MessageIgnored), Of(it, "x"))),
 
         // Logs.
         Rule($"^{X} sends (?<how>entry|entries from) (?<index>\\d+)( on)? to (?<all>.+)\\.$", static (it, facts) => Nodes(it["all"]).All(node =>
@@ -76,7 +76,7 @@ internal static partial class LessonRules
             && facts.Past.Any(step => step.Event == TraceEvents.Commit && step.State?.Role == Role.Leader && step.Index >= Number(it, "index"))),
         Rule($"^{X} refuses (?<what>entries|a heartbeat) from {Y} because (?<why>.+?)\\.( (?<next>.+)\\.)?$", static (it, facts) =>
             facts.Has(nameof(TraceKind.AppendRefused), Of(it, "x"), step => $"{step.Peer}" == Of(it, "y") && IsReason(it["why"].Value, step, facts)) && IsNext(it, facts)),
-        Rule($"^{X} removes its entries from (?<index>\\d+) on: they conflict with those of the leader\\.$", static (it, facts) =>
+        Rule($"^{X} removes its entries from (?<index>\\d+) on, because they conflict with those of the leader\\.$", static (it, facts) =>
             facts.Has(nameof(TraceKind.LogTruncated), Of(it, "x"), step => step.Index == Number(it, "index") && facts.HasChangedLog(step))),
         Rule($"^A late message of {Y} with entr(y|ies \\d+ to) (?<last>\\d+) reaches {X}, which keeps its log up to {Entry}\\.$", static (it, facts) =>
             facts.Has(TraceEvents.Recv, Of(it, "x"), step => step.Message!.Previous + step.Message.Count == Number(it, "last") && step.State?.Length == Number(it, "index")
@@ -111,6 +111,8 @@ internal static partial class LessonRules
 
         // Surroundings, and what nodes with a bug do.
         Rule(@"^All links work again\.$", static (_, facts) => facts.Now.Any(static step => step is { Event: TraceEvents.Network, IsFaulty: false })),
+        Rule($"^(?<all>.+) (is|are) cut off from the other nodes{OtherLinks}", static (it, facts) =>
+            HasNetworkStep(facts, $"partition {string.Join(',', Nodes(it["all"]))}") || HasNetworkStep(facts, $"isolate {it["all"]}")),
         Rule(@"^(?<all>.+) (is|are) cut off from (?<others>.+)\.$", static (it, facts) => facts.Now.Any(static step => step is { Event: TraceEvents.Network, IsFaulty: true })),
         Rule(@"^(Messages (from|between) .+ are lost|The network splits into parts: .+|Partition the network .+"
             + @"|(Inject|Clear) .+ links?( .+)?|Clog .+|Release .+)\.$", static (_, facts) =>

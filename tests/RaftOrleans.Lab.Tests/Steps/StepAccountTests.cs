@@ -94,7 +94,7 @@ public sealed class StepAccountTests : IAsyncLifetime
         Expect((await StepAccount.CurrentAsync(_lab, Name))!.Events.Single(), "state follower -> crashed, commitIndex is lost, lastApplied is lost", PaperRule.Volatile);
 
         Assert.EndsWith("from n1 to n2 arrives and waits, because n2 is paused", (await DeliverAsync(1, 2)).What, StringComparison.Ordinal);
-        Assert.EndsWith("from n1 to n3 is lost: n3 has crashed", (await DeliverAsync(1, 3)).What, StringComparison.Ordinal);
+        Assert.EndsWith("from n1 to n3 is lost, because n3 has crashed", (await DeliverAsync(1, 3)).What, StringComparison.Ordinal);
     }
 
     [Fact]

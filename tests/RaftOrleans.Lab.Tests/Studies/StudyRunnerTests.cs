@@ -40,7 +40,8 @@ public sealed class StudyRunnerTests
         Assert.Equal("6 runs: 2 held, 2 stalled, 2 error", summary.Verdict);
         Assert.Equal([true, true, null, null, null, true], _rows.Select(static row => row.Holds));
         Assert.EndsWith(" in 4 of 6 runs", summary.Table().First()[1], StringComparison.Ordinal);
-        Assert.Contains("error: 2 runs, without measures; the first (host, seed 4): the group is gone", summary.Notes());
+        Assert.Contains(
+            "the medians leave out 2 runs with the result 'error'; in the first (host, seed 4), the group is gone", summary.Notes());
 
         async Task<ScenarioResult> RunAsync(StudyVariant variant, long seed, CancellationToken token)
         {

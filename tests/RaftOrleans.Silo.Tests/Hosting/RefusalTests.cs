@@ -12,7 +12,7 @@ public sealed class RefusalTests
         SiloRun silo = await SiloRun.RunAsync(file: "{\n  \"Http\": { \"Port\": 80x }\n}");
 
         Assert.Equal(2, silo.ExitCode);
-        Assert.Contains("silo.json, line 2, column 23: this is not JSON:", silo.Errors, StringComparison.Ordinal);
+        Assert.Contains("silo.json, line 2, column 23: this is not JSON.", silo.Errors, StringComparison.Ordinal);
         AssertShort(silo);
     }
 

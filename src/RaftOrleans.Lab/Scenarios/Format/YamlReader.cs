@@ -55,7 +55,7 @@ internal sealed partial class YamlReader
         {
             // The library's scanner fails in this way for some malformed text, such as an open bracket before a key on the next line.
             (int line, int column) = reader._parser.Current is { } last ? PlaceOf(last) : (1, 1);
-            problems.Add(line, column, "", "not YAML: the text after this place is malformed; look for an open bracket or quote");
+            problems.Add(line, column, "", "the text after this place is not YAML; look for an open bracket or quote");
             return null;
         }
         catch (YamlException e) when (repairs > 0 && WithQuotedSentence(text, (int)e.Start.Line) is { } repaired)
@@ -69,7 +69,7 @@ internal sealed partial class YamlReader
                 ? tab
                 : ((int)e.Start.Line, (int)e.Start.Column);
             string remedy = text.TrimStart().StartsWith("```", StringComparison.Ordinal) ? "remove the lines with ```" : RemedyOf(e);
-            problems.Add(line, column, "", $"not YAML: {ReasonOf(e)}; {remedy}");
+            problems.Add(line, column, "", $"{Diagnostic.Because("this is not YAML", ReasonOf(e))}; {remedy}");
             return null;
         }
     }
@@ -94,7 +94,7 @@ internal sealed partial class YamlReader
 
     private static string RemedyOf(YamlException e) => e.Message switch
     {
-        var reason when reason.Contains(" tab", StringComparison.Ordinal) => "indent with spaces",
+        var reason when reason.Contains(" tab", StringComparison.Ordinal) => "use spaces to indent",
         var reason when reason.Contains("invalid mapping", StringComparison.Ordinal) =>
             "put text with a colon in quotes, and an inner mapping in braces, as in when: { leader: agreed }",
         _ => "check the indentation, brackets and quotes",
