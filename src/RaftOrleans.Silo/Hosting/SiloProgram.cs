@@ -9,6 +9,7 @@ internal static class SiloProgram
         {
             if (new SiloCommandLine().Read(args, output) is { } arguments)
             {
+                await PrintAsync("warning", SettingsProvider.Warnings(Environment.GetEnvironmentVariables()));
                 await new SiloHost(Load(arguments), output, error).RunAsync();
             }
 
@@ -31,8 +32,15 @@ internal static class SiloProgram
             return ExitCode.Failed;
         }
 
-        Task ComplainAsync(params string[] messages) =>
-            error.WriteLineAsync(string.Join(Environment.NewLine, messages.SelectMany(static one => Diagnostic.Parse(one).Lines())));
+        Task ComplainAsync(params string[] messages) => PrintAsync("error", messages);
+
+        async Task PrintAsync(string severity, IEnumerable<string> messages)
+        {
+            foreach (string line in messages.SelectMany(one => Diagnostic.Parse(one).Lines(severity)))
+            {
+                await error.WriteLineAsync(line);
+            }
+        }
     }
 
     internal static SiloSettings Load(SiloArguments arguments)

@@ -61,6 +61,17 @@ internal sealed class SettingsProvider : ConfigurationProvider, IConfigurationSo
         let key = variable[Prefix.Length..].Replace("__", ":", StringComparison.Ordinal)
         where key.Contains(':', StringComparison.Ordinal) || Spelling.Nearest(key, SettingKeys.TopLevel) is not null
         select new RawSetting(key, (string?)environment[variable] ?? "", variable));
+
+    /// <summary>Names the variables that only an application reads, such as <c>Raft__Secret</c>, unless the host has its own.</summary>
+    /// <remarks>The host must not take them: they may be meant for an application that starts from the same shell.</remarks>
+    public static IEnumerable<string> Warnings(IDictionary environment)
+    {
+        string[] variables = [.. environment.Keys.Cast<string>().Order(StringComparer.Ordinal)];
+        return variables
+            .Where(static variable => variable.StartsWith("Raft__", StringComparison.OrdinalIgnoreCase))
+            .Where(variable => !variables.Contains(Prefix + variable, StringComparer.OrdinalIgnoreCase))
+            .Select(static variable => $"the host ignores the variable {variable}; name it {Prefix}{variable} if it is meant for the host");
+    }
 }
 
 internal static class ConfigurationExtensions

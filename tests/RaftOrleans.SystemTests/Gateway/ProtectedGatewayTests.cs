@@ -26,6 +26,24 @@ public sealed class ProtectedGatewayTests : IDisposable
         });
 
     [GatewayFact]
+    public async Task The_host_is_protected_by_its_own_variables_and_warns_of_those_of_an_application()
+    {
+        int gateway = TestPorts.Take(1)[0];
+        await using TestProcess host = Programs.StartHost(
+            $"--port 0 --node-ports off --Orleans:Endpoints:SiloPort=0 --Orleans:Endpoints:GatewayPort={gateway}",
+            environment:
+            [("RAFT_Raft__Secret", Secret), ("RAFT_Raft__ProtectPorts", "true"), ("Raft__Secret", Secret), ("Raft__Data", "data")]);
+        await host.ReadyAsync();
+        string[] groups = ["groups", "--gateway", $"127.0.0.1:{gateway}", "--timeout", "1m"];
+
+        (await Raft.RunAsync(new RunOptions(null), groups)).EndsWith(1).Says("the silo requires the secret");
+        (await Raft.RunAsync(new RunOptions(null), [.. groups, "--secret", Secret])).Succeeds();
+
+        await host.UntilAsync(() => host.Errors.Contains("RAFT_Raft__Data", StringComparison.Ordinal), "the warning");
+        Assert.DoesNotContain("Raft__Secret", host.Printed, StringComparison.Ordinal);
+    }
+
+    [GatewayFact]
     public async Task The_console_works_with_the_certificates_of_a_private_authority()
     {
         using X509Certificate2 authority = Issue("authority", null), stranger = Issue("stranger", null);
