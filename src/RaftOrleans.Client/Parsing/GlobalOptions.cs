@@ -115,7 +115,11 @@ internal sealed class GlobalOptions
             (null, { } given) => ("RAFT_SERVER", given),
             _ => ("", ConnectionSettings.DefaultServer),
         };
-        string url = text.Contains("://", StringComparison.Ordinal) ? text : "http://" + text;
+
+        // A URL would take a number for an IPv4 address, and send the token there.
+        string port = text.StartsWith(':') ? text[1..] : text;
+        string address = port.Length > 0 && port.All(char.IsAsciiDigit) ? $"127.0.0.1:{port}" : text;
+        string url = address.Contains("://", StringComparison.Ordinal) ? address : "http://" + address;
         if (Uri.TryCreate(url.TrimEnd('/') + "/", UriKind.Absolute, out Uri? server)
             && server.Scheme is "http" or "https" && server.Host.Length > 0 && server.UserInfo.Length == 0 && server.Query.Length + server.Fragment.Length == 0)
         {

@@ -14,6 +14,16 @@ public sealed class ConnectionTests
     }
 
     [Theory]
+    [InlineData("")]
+    [InlineData(":")]
+    public async Task A_port_alone_means_this_machine(string before)
+    {
+        await using StubServer server = await Canned.ServerAsync();
+
+        (await Raft.RunAsync(new RunOptions("http://127.0.0.1:1"), "status", "--server", $"{before}{new Uri(server.Url).Port}")).Succeeds();
+    }
+
+    [Theory]
     [InlineData(true)]
     [InlineData(false)]
     public async Task The_token_is_sent_and_never_printed(bool byOption)
