@@ -127,7 +127,7 @@ internal sealed class NetworkCommands : ICommandGroup
         return sides.Length == 0 || run.IsGiven(_around)
             ? throw CommandException.Usage(
                 run.IsGiven(_around) ? "--around requires --shape" : "a partition needs its sides or --shape",
-                "try `raft partition n1,n2 n3,n4,n5` or `raft partition --shape ring`")
+                "try `raft partition n1 n2,n3` or `raft partition --shape halves`")
             : run.ControlAsync("partition", new PartitionRequest(NodeArgument.ParseSides(sides)), cancellation);
     }
 

@@ -50,16 +50,7 @@ internal sealed class ProcessCommands : ICommandGroup
                     names = [string.Join(',', names)];
                 }
 
-                RaftConnection connection = await run.ConnectAsync(cancellation);
-                List<Answer<ControlAnswer>> answers = [];
-                foreach (string name in names)
-                {
-                    answers.Add(await connection.PostAsync<ControlAnswer>($"control/{action}", new NodeRequest(name), cancellation));
-
-                    // At once: a later node may fail.
-                    run.Narration.Line(Terminal.Clean(answers[^1].Value.Message));
-                }
-
+                List<Answer<ControlAnswer>> answers = await ChangeEachAsync(run, action, names, cancellation);
                 if (run.Json)
                 {
                     // From the documents, where numbered nodes are numbers.
@@ -69,4 +60,38 @@ internal sealed class ProcessCommands : ICommandGroup
 
                 return ExitCode.Done;
             });
+
+    /// <summary>A node that refuses does not keep the command from the later ones. The last refusal ends the command.</summary>
+    private static async Task<List<Answer<ControlAnswer>>> ChangeEachAsync(
+        Invocation run, string action, IReadOnlyList<string> names, CancellationToken cancellation)
+    {
+        RaftConnection connection = await run.ConnectAsync(cancellation);
+        List<Answer<ControlAnswer>> answers = [];
+        RequestException? refusal = null;
+        foreach (string name in names)
+        {
+            try
+            {
+                answers.Add(await connection.PostAsync<ControlAnswer>($"control/{action}", new NodeRequest(name), cancellation));
+
+                // At once: a later node may fail.
+                run.Narration.Line(Terminal.Clean(answers[^1].Value.Message));
+            }
+            catch (RequestException failure)
+            {
+                if (refusal is not null)
+                {
+                    run.Terminal.Complain(refusal.Message, refusal.Advice);
+                }
+
+                refusal = failure;
+                if (failure.Reason is not (RequestFailure.Conflict or RequestFailure.Unavailable))
+                {
+                    throw;
+                }
+            }
+        }
+
+        return refusal is null ? answers : throw refusal;
+    }
 }

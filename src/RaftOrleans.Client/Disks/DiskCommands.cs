@@ -83,8 +83,9 @@ internal sealed class DiskCommands : ICommandGroup
             || run.Get(_fail) || run.Get(_full) || run.Get(_lie) || run.Get(_corrupt);
         if (run.Get(_diskOk) == isFault)
         {
-            throw CommandException.Usage(
-                "name a disk fault: --stall, --latency, --fail, --full, --lie, --corrupt, --unsynced, or --ok for none");
+            throw CommandException.Usage(isFault
+                ? "--ok clears all faults of the disk, so it cannot be combined with a fault"
+                : "name a disk fault: --stall, --latency, --fail, --full, --lie, --corrupt, --unsynced, or --ok for none");
         }
 
         TimeSpan stall = isStalled && run.Get(_stall) is null ? DiskFaults.UntilMended : Time(run, _stall, "1h");

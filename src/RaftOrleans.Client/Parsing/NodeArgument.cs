@@ -82,6 +82,6 @@ internal static class NodeArgument
             ? sides
             : throw CommandException.Usage(
                 $"{twice} is named twice, but a node can be on only one side",
-                "try `raft partition n1,n2 n3,n4,n5`");
+                "try `raft partition n1 n2,n3`");
     }
 }

@@ -23,7 +23,8 @@ internal static class StepSentences
     private static string Of(TraceStep cause, NodeStatus? before) => cause.Event switch
     {
         TraceEvents.Recv => $"{cause.Node} receives {Of(cause.Message!)} from {cause.Message!.From}",
-        TraceEvents.Drop => $"{Travelling(cause.Message!)} is lost, because {(cause.State is null ? $"{cause.Node} has crashed" : cause.Why)}",
+        TraceEvents.Drop when cause.State is null => $"{Travelling(cause.Message!)} is lost, because {cause.Node} has crashed",
+        TraceEvents.Drop => $"{Travelling(cause.Message!)} is lost, because {cause.Why}",
         TraceEvents.Timeout => $"The election timer of {cause.Node} expires",
         TraceEvents.Tick => before?.Role == Role.Leader ? $"The timer of leader {cause.Node} fires" : $"The timer of {cause.Node} fires",
         TraceEvents.Synced => $"The disk of {cause.Node} finishes a write",

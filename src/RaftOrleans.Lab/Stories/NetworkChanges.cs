@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace RaftOrleans.Lab;
 
-/// <summary>Clauses about changes of the simulated network. Traces are stored with the simulator's notation, so it is translated here.</summary>
+/// <summary>Clauses about changes of the simulated network. Stored traces have the simulator's notation, so it is translated here.</summary>
 internal static partial class NetworkChanges
 {
     public static string Describe(TraceStep step) => Describe([step])[0];
@@ -49,7 +49,8 @@ internal static partial class NetworkChanges
         _ => $"the network changes ({recorded})",
     };
 
-    private static string CutOff(string[] nodes) => $"{Prose.List(nodes)} {(nodes.Length == 1 ? "is" : "are")} cut off from the other nodes";
+    private static string CutOff(string[] nodes) =>
+        $"{Prose.List(nodes)} {(nodes.Length == 1 ? "is" : "are")} cut off from the other nodes";
 
     private static string OfLinks(string from, List<string> targets, string change)
     {

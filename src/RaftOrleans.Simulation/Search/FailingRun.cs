@@ -163,9 +163,7 @@ internal static class RunFiles
         }
         catch (JsonException error)
         {
-            string place = JsonProblem.Place(error, json);
-            string reason = JsonProblem.Reason(error) + (place.Length == 0 ? "" : $" ({place})");
-            throw new LabException(LabFailure.Invalid, $"this is not a {what}, because {reason}", error);
+            throw new LabException(LabFailure.Invalid, $"this is not a {what}, because {JsonProblem.Describe(error, json)}", error);
         }
         catch (NotSupportedException error)
         {

@@ -77,11 +77,7 @@ internal static class ControlRoutes
             IReadOnlyList<NodeSelector> selectors = Selection.ParseList("node", request.Node);
             T change = read(request);
             IReadOnlyList<NodeId> nodes = selectors.Resolve(await call.StatusAsync(), call.Random, fits);
-            foreach (NodeId node in nodes)
-            {
-                await act(call.Group, node, change, call.Ended);
-            }
-
+            await SeveralNodes.ChangeAsync(nodes, node => act(call.Group, node, change, call.Ended));
             return Done(words(string.Join(", ", nodes), change), nodes);
         }).Takes<TRequest>();
 
@@ -90,10 +86,7 @@ internal static class ControlRoutes
         IReadOnlyList<NodeSelector> selectors = Selection.ParseList("node", (await call.BodyAsync<NodeRequest>()).Node);
         GroupStatus before = await call.StatusAsync();
         IReadOnlyList<NodeId> nodes = selectors.Resolve(before, call.Random);
-        foreach (NodeId node in nodes)
-        {
-            await call.Group.RestartAsync(node, call.Ended);
-        }
+        await SeveralNodes.ChangeAsync(nodes, node => call.Group.RestartAsync(node, call.Ended));
 
         // The user may have meant another node.
         NodeId[] running = [.. nodes.Where(node => before.Node(node).Health == NodeHealth.Running)];

@@ -35,7 +35,12 @@ internal static class KeyValueReadRoutes
     /// <exception cref="ApiException">It was not answered; the client may always try again.</exception>
     public static ReadAnswer Answered(ApiCall call, ReadAnswer answer, NodeId? via) => answer.Outcome == ReadOutcome.Answered
         ? answer
-        : throw ApiException.Unavailable(answer.Describe(call.GroupName, via)).With("leader", Names.NodeOrNull(answer.Leader));
+        : throw ApiException.Unavailable(WhyUnanswered(call, answer, via)).With("leader", Names.NodeOrNull(answer.Leader));
+
+    private static string WhyUnanswered(ApiCall call, ReadAnswer answer, NodeId? via) =>
+        answer.Outcome == ReadOutcome.TimedOut && via is { } node && Consistency(call).Consistency == ReadConsistency.Stale
+            ? $"the read was not answered, because {node} did not respond in time; try again"
+            : answer.Describe(call.GroupName, via);
 
     /// <summary>Reads a key.</summary>
     /// <param name="rests">What the answer may rest on.</param>

@@ -61,7 +61,8 @@ internal static partial class LessonRules
         Rule($"^{X} ignores {Y}'s request for votes because \\k<x> (?<why>.+)\\.$", static (it, facts) =>
             facts.Has(nameof(TraceKind.MessageIgnored), Of(it, "x"), step => $"{step.Peer}" == Of(it, "y")
                 && (it["why"].Value == "is a leader itself") == (step.State?.Role == Role.Leader))),
-        Rule($"^{X} ignores {Y} because it is for \\S+\\.$", static (it, facts) => facts.Has(nameof(TraceKind.MessageIgnored), Of(it, "x"))),
+        Rule($"^{X} ignores {Y} because it is for \\S+\\.$", static (it, facts) =>
+            facts.Has(nameof(TraceKind.MessageIgnored), Of(it, "x"))),
 
         // Logs.
         Rule($"^{X} sends (?<how>entry|entries from) (?<index>\\d+)( on)? to (?<all>.+)\\.$", static (it, facts) => Nodes(it["all"]).All(node =>

@@ -152,7 +152,7 @@ public static class ReplacedNode
             throw Refusal(
                 $"the change needs {(membership.Voters.Length / 2) + 1} of {membership.Voters.Length} voters, "
                 + $"and would have only {others}; "
-                + $"keep the files of {fullest} for `raft recover` if the others are lost for good");
+                + $"restart the missing voters, or keep the files of {fullest} for `raft recover` if they are lost for good");
         }
 
         LabException Refusal(string why) => new(
