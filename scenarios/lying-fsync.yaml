@@ -23,7 +23,7 @@ steps:
   - when: { leader: agreed }
     say: Three nodes have elected a leader.
   - set: { key: choice, value: tea }
-    say: A write is acknowledged, and honest disks hold it.
+    say: A write is acknowledged, and the disks have really stored it.
   - expect: { value: { key: choice, is: tea, of: all } }
     say: All three nodes have it.
   - pick: { L: leader, F: follower, T: follower }

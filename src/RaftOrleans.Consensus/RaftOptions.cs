@@ -158,7 +158,7 @@ public sealed record RaftOptions
         {
             if (isRefused)
             {
-                refusals.Add($"{name} cannot {what} while the node runs: {reason}");
+                refusals.Add($"{name} cannot {what} while the node runs, because {reason}");
             }
         }
     }
@@ -184,7 +184,7 @@ public sealed record RaftOptions
             HeartbeatInterval,
             TimeSpan.FromMicroseconds(100),
             ElectionTimeoutMin - TimeSpan.FromTicks(1),
-            $"0.1 ms to less than {nameof(ElectionTimeoutMin)} ({shortest})");
+            $"at least 0.1 ms and less than {nameof(ElectionTimeoutMin)} ({shortest})");
         CheckRange(MaxEntriesPerMessage, CodecLimits.MaxEntriesPerMessage, "");
         CheckRange(MaxBytesPerMessage, 64 * megabyte, " bytes");
         CheckRange(MaxInflightMessages, 64 * kilobyte, "");

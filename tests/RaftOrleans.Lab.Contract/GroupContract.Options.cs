@@ -93,9 +93,9 @@ public abstract partial class GroupContract
             () => group.Group.ChangeOptionsAsync(Options with { HeartbeatInterval = Options.ElectionTimeoutMin }));
 
         Assert.Equal((LabFailure.Invalid, LabFailure.Invalid), (unsafeChange.Reason, outOfRange.Reason));
-        Assert.Contains("Leases cannot change while the node runs: ", unsafeChange.Message, StringComparison.Ordinal);
+        Assert.Contains("Leases cannot change while the node runs, because ", unsafeChange.Message, StringComparison.Ordinal);
         Assert.Contains("HeartbeatInterval is ", outOfRange.Message, StringComparison.Ordinal);
-        Assert.Contains("it must be 0.1 ms to less than ElectionTimeoutMin", outOfRange.Message, StringComparison.Ordinal);
+        Assert.Contains("it must be at least 0.1 ms and less than ElectionTimeoutMin", outOfRange.Message, StringComparison.Ordinal);
         Assert.Equal(Options, await group.Group.GetOptionsAsync());
     });
 }

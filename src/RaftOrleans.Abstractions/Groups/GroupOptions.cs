@@ -121,7 +121,7 @@ public static class GroupOptions
     /// <summary>Why an option cannot have a value while nodes run, whatever its range; null where it can.</summary>
     private static string? Refusal(PropertyInfo property, RaftOptions options, object value)
     {
-        const string marker = " while the node runs: ";
+        const string marker = " while the node runs, because ";
         return options.WhyNotChangeTo(Set(options, property, value))
             .Where(line => line.StartsWith(property.Name + " cannot ", StringComparison.Ordinal))
             .Select(line => line[(line.IndexOf(marker, StringComparison.Ordinal) + marker.Length)..])

@@ -67,7 +67,8 @@ public sealed record GroupSpecification
         if (!IsName(Name))
         {
             errors.Add(
-                $"group name is '{Name}'; it must be 1 to {MaxNameLength} letters, digits, '-', '_' or '.', a letter or digit first");
+                $"group name is '{Name}'; it must be 1 to {MaxNameLength} letters, digits, '-', '_' or '.', "
+                + "and begin with a letter or digit");
         }
 
         if (Nodes is < 1 or > MaxNodes)

@@ -8,7 +8,7 @@ internal static class CounterDefinition
     public static StateMachineDefinition Instance { get; } = new()
     {
         Name = StateMachineRegistry.Counter,
-        Summary = "A whole number that commands add to.",
+        Summary = "A counter that clients can add to.",
         Create = static () => new CounterMachine(),
         Operations =
         [

@@ -44,7 +44,7 @@ internal sealed class OptionCommands : ICommandGroup
             if (equals <= 0 || equals == text.Length - 1)
             {
                 throw CommandException.Usage(
-                    $"'{text}' is not a change; it must be Name=value, for example PreVote=false", "run `raft options` to see them all");
+                    $"'{text}' must have the form Name=value, for example PreVote=false", "run `raft options` to see all options");
             }
 
             string name = text[..equals];

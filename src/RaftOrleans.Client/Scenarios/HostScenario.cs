@@ -19,7 +19,7 @@ internal static class HostScenario
                     case { Started: { } start }:
                         route = $"{ScenarioRoutes.Path}/{start.Group}";
                         teller?.Begin(
-                            scenario, $"on the host at {host.Target}, {start.World}", request.Seed!.Value, Watch(run.Settings, start));
+                            scenario, start.World, request.Seed!.Value, Watch(run.Settings, start), $"{host.Target}");
                         break;
                     case { Step: { } step }:
                         teller?.Tell(step);

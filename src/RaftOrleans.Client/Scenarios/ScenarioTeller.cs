@@ -17,12 +17,20 @@ internal sealed class ScenarioTeller(Invocation run)
         scenario.Worlds.Count == Scenario.AllWorlds.Count ? "any" : string.Join(", ", scenario.Worlds);
 
     /// <param name="hint">One more line, or null.</param>
-    public void Begin(Scenario scenario, string world, long seed, string? hint)
+    /// <param name="host">The address of the host that runs the scenario, or null for this process.</param>
+    public void Begin(Scenario scenario, string world, long seed, string? hint, string? host = null)
     {
         run.Narration.MarkupLine($"[bold]{Markup.Escape(Heading(scenario))}[/]");
-        string network = scenario.NetworkText is { } text ? $", {text}" : "";
-        string broken = scenario.Group.BrokenRule is { } rule ? $", rule broken: {rule}" : "";
-        run.Narration.Line($"{world} world, {Words.Count(scenario.Group.Nodes, "node")}, seed {seed}{broken}{network}");
+        string network = scenario.NetworkText is { } text ? $" ({text})" : "";
+        string broken = scenario.Group.BrokenRule is { } rule ? $" and the planted bug '{rule}'" : "";
+        string place = (IsOrleans: world == "orleans", host) switch
+        {
+            (true, null) => "on Orleans",
+            (true, _) => $"on the host at {host}",
+            (false, null) => "in the simulator",
+            (false, _) => $"in the simulator of the host at {host}",
+        };
+        run.Narration.Line($"running {Words.Count(scenario.Group.Nodes, "node")} {place}, with seed {seed}{broken}{network}");
         if (hint is not null)
         {
             run.Narration.Line(Terminal.Clean(hint));

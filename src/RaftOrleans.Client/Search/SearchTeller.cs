@@ -55,7 +55,7 @@ internal static class SearchTeller
             // The shrunk run is the one that the user can replay; its nodes and terms differ from those of the run that was found.
             Tell(terminal, result.Plan.Seed, RunFaults.Fit(small.Violation ?? result.Violations[0], small));
             TellBeyond(terminal, result);
-            terminal.Line($"  {Terminal.Clean(file)}; show it with: raft replay {Terminal.Clean(FileOutput.Quoted(file))}");
+            terminal.Line($"  to see the saved run, use raft replay {Terminal.Clean(FileOutput.Quoted(file))}");
         }
 
         if (saved.Count == 0)
@@ -110,8 +110,8 @@ internal static class SearchTeller
         }
 
         SearchPlan plan = recorded.Plan;
-        terminal.Line($"seed {plan.Seed}: {Words.Count(plan.Nodes, "node")}, {Words.Count(plan.Clients, "client")}, "
-            + $"faults for {plan.FaultTime.TotalSeconds:0.###} s");
+        terminal.Line($"seed {plan.Seed} runs {Words.Count(plan.Nodes, "node")} and {Words.Count(plan.Clients, "client")}, "
+            + $"and injects faults for {plan.FaultTime.TotalSeconds:0.###} s");
         ViolationPrinter.PrintRule(terminal, recorded.Rule);
 
         // The run of a test is about the messages of its class, which only the events show.
@@ -140,8 +140,8 @@ internal static class SearchTeller
         }
 
         terminal.Line(hash == recorded.EventHash
-            ? $"event log hash {hash}, as recorded"
-            : $"event log hash {hash}; {recorded.EventHash} was recorded: the file or the program has changed since");
+            ? $"the event log hash is {hash}, as recorded"
+            : $"the event log hash is {hash}, but {recorded.EventHash} was recorded; the file or the program has changed since");
     }
 
     private static object Document(Violation violation) => new

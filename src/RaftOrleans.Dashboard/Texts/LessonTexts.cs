@@ -15,7 +15,8 @@ public static partial class LessonTexts
     public const string NotBegun = "Nothing has happened yet.";
     public const string OtherWay = "You have left the lesson. What happens now is up to you.";
     public const string ToLesson = "Back to the lesson";
-    public const string Keys = "Keys: N, → or Page Down next, B, ← or Page Up back, P play, Z full screen, S speaker's notes";
+    public const string Keys =
+        "Press N, → or Page Down to continue, and B, ← or Page Up to go back. P plays, Z fills the screen, and S opens the notes.";
     public const string KeyNotes = "Open the speaker's notes in a second window";
     public const string KeyScreen = "Fill the screen with the lesson, for a projector";
     public const string Stops = "Stops of the lesson";

@@ -8,7 +8,7 @@ public static class LogTexts
 
     public const string Title = "Logs";
     public const string Grid = "The logs of all nodes, with one column per entry";
-    public const string Caption = "one row per node; the bold number is the term";
+    public const string Caption = "Each row is one node, and the bold number is the term.";
     public const string LegendTitle = "Legend of the logs";
     public const string Node = "Node";
     public const string Overview = "Where you are in the logs";

@@ -10,9 +10,9 @@ public static class ScenarioTexts
     public const string None = "No scenario matches.";
     public const string World = "World";
     public const string Simulated = "simulated";
-    public const string SimulatedHint = "runs in virtual time and finishes in moments; the same seed always gives the same run";
+    public const string SimulatedHint = "The scenario runs quickly in virtual time, and the same seed always gives the same run.";
     public const string Orleans = "Orleans";
-    public const string OrleansHint = "runs in real time, in a separate group on this host";
+    public const string OrleansHint = "The scenario runs in real time, in a separate group on this host.";
     public const string Seed = "Seed";
     public const string Run = "Run";
     public const string Stop = "Stop";

@@ -44,6 +44,10 @@ public static partial class SearchTexts
     public const string OnRing = "See it on the ring";
     public const string InMessages = "See its messages";
 
+    internal static string Explain(FaultDescription fault) => Prose.Sentences(
+        fault.Meaning,
+        fault.Coverage == FaultCoverage.Covered ? $"Raft tolerates this because {fault.Reason}" : $"as a result, {fault.Reason}");
+
     public static string TooLarge(long most) => $"the file is larger than {most / 1_000_000} MB, so it is not a run";
 
     public static string Found(int count, int all) => count == all ? $"{all} known bugs" : $"{count} of {all}";

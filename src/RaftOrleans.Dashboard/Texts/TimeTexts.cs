@@ -6,7 +6,7 @@ public static class TimeTexts
     public const string Title = "Time";
     public const string Pause = "Stop time";
     public const string Resume = "Let time run";
-    public const string Back = "Back to what happened before";
+    public const string Back = "Go back to the previous event";
     public const string NextEvent = "Next event";
     public const string NextMessage = "Next message";
     public const string Moment = "Moment";
@@ -25,7 +25,7 @@ public static class TimeTexts
     public const string RealTime = "Time runs as fast as real time";
 
     public const string Unavailable =
-        "it cannot be stopped here because the nodes run in real time; start the host with --world simulated to stop, slow or rewind it";
+        "The nodes run in real time. To stop, slow or rewind time, start the host with --world simulated.";
     internal const string OfScenario = "real; with --step, the nodes' timers wait at each stop until you press Enter in the console";
 
     internal const string LastStep = "Last step";

@@ -141,7 +141,7 @@ internal sealed partial class NodeServer : INodeSurroundings<NodeConfiguration?>
         await _reporter.ReportStartAsync(
             process.Incarnation == 1 ? "Started" : "Restarted",
             _id,
-            $"{restarts}with {Plural.Of(core.Log.LastIndex, "entry")} on silo {_silo.Name}");
+            $"{restarts}on silo '{_silo.Name}' with {Plural.Of(core.Log.LastIndex, "entry")} in its log");
     }
 
     public void OnFailed(NodeFailure failure)

@@ -7,7 +7,7 @@ public sealed class LiveClients(ILab lab, ILabGroup group)
     public const long ByHand = 0;
 
     internal const string NothingDone =
-        "no operations have been recorded yet; use the Data page or the load, because the Write button and the C key record none";
+        "no operations have been recorded yet; use the Data page or switch the load on (the Write button and the C key are not recorded)";
 
     private readonly Lock _lock = new();
     private ManualHistory _hand = new(lab, group);

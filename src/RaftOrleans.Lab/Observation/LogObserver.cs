@@ -58,8 +58,8 @@ internal sealed class LogObserver(Findings findings)
         yield return findings.Check(SafetyProperty.LogMatching, Compared(_compared, "entry"), few ?? Nothing(_compared));
         yield return findings.Check(
             SafetyProperty.LeaderCompleteness,
-            $"{Plural.Of(_judgedLeaders, "leader")} seen with all previously committed entries",
-            skipped ?? (_judgedLeaders == 0 ? "no leader has followed another yet" : null));
+            $"{Plural.Of(_judgedLeaders, "leader")} had all previously committed entries",
+            skipped ?? (_judgedLeaders == 0 ? "the leader has not changed yet" : null));
         yield return findings.Check(
             SafetyProperty.StateMachineSafety, Compared(_comparedApplied, "applied entry"), few ?? Nothing(_comparedApplied));
         yield return findings.Check(
@@ -68,7 +68,8 @@ internal sealed class LogObserver(Findings findings)
             few ?? Nothing(_comparedCommitted));
     }
 
-    private static string Compared(long count, string what) => $"{Plural.Of(count, what)} compared with those of other logs";
+    private static string Compared(long count, string what) =>
+        $"{Plural.Of(count, what)} {(count == 1 ? "was" : "were")} compared with the other logs";
 
     private static string? Nothing(long compared) => compared == 0 ? "no entry was seen in two logs yet" : null;
 

@@ -119,11 +119,11 @@ internal sealed class ElectionObserver(Findings findings)
     public IEnumerable<PropertyCheck> Checks()
     {
         string? unsure = _hasGap ? "events were lost, so an election may have gone unseen"
-            : _elections == 0 ? "no election was seen yet"
+            : _elections == 0 ? "no election has been seen yet"
             : null;
-        string seen = _elections == 1 ? "1 election" : $"{_elections} elections";
-        yield return findings.Check(SafetyProperty.ElectionSafety, $"{seen} seen, one leader in each term", unsure);
-        yield return findings.Check(SafetyProperty.LeaderAppendOnly, $"{seen} seen, no leader removed an entry", unsure);
+        string seen = _elections == 1 ? "1 election was seen" : $"{_elections} elections were seen";
+        yield return findings.Check(SafetyProperty.ElectionSafety, $"{seen}, and each term had one leader", unsure);
+        yield return findings.Check(SafetyProperty.LeaderAppendOnly, $"{seen}, and no leader removed an entry", unsure);
     }
 
     private void Lead(NodeId node, long term, TimeSpan time)

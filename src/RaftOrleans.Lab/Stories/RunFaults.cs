@@ -69,7 +69,6 @@ internal static class RunFaults
         };
     }
 
-    private static string Reword(string recorded) => recorded.Split(' ') is [var node, "takes", .., var entry, "for", "committed"]
-        ? $"{node} treats entry {entry} as committed"
-        : RecordedPhrases.Aggregate(recorded, static (text, one) => text.Replace(one.Recorded, one.Meaning, StringComparison.Ordinal));
+    private static string Reword(string recorded) => RecordedPhrases.Aggregate(
+        ViolationWords.Plain(recorded), static (text, one) => text.Replace(one.Recorded, one.Meaning, StringComparison.Ordinal));
 }

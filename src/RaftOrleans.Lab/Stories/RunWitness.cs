@@ -44,7 +44,7 @@ internal sealed class RunWitness
     public NodeId Wiped(TraceStep step) => _incarnations.GetValueOrDefault(step.Node.WithoutIncarnation(), step.Node);
 
     /// <summary>A removal of entries. The node gives a reason only where it is not a conflict.</summary>
-    public static string Removal(TraceStep step) => $"{step.Node} removes its entries from {step.Index} on, "
+    public static string Removal(TraceStep step) => $"{step.Node} removes its entries from index {step.Index} on, "
         + (step.Why is null ? "because they conflict with those of the leader" : $"although {step.Why}");
 
     /// <summary>A removal of entries; without a conflict also the message that caused it, and what is left.</summary>

@@ -26,6 +26,9 @@ public static class StorySentences
             when line.Details.Split(": ", 2) is [var what, var why] => WithReason(what, why),
         (LabEventKind.Process, "Started" or "Restarted") => line.Details.Split([": ", ", "], 3, StringSplitOptions.None) switch
         {
+            [var what, "restart 1", var how] => $"{what} {how}",
+            [var what, var count, var how] when count.Split(' ') is ["restart", var times] =>
+                $"{what} {how}; it has now restarted {times} times",
             [var what, var count, var how] => $"{what} {how} ({count})",
             var parts => string.Join(' ', parts),
         },

@@ -9,8 +9,16 @@ internal static partial class ViolationWords
     public static string Spell(SafetyProperty property, string fact) =>
         property == SafetyProperty.Linearizability ? fact : Position().Replace(fact, "entry ${index} of term ${term}");
 
-    public static string Of(Violation violation) =>
-        $"{violation.Property} is violated, because {Spell(violation.Property, $"{violation.Fact}, but {violation.Conflict}")}";
+    public static string Of(Violation violation)
+    {
+        string facts = $"{Plain(violation.Fact)}, but {Plain(violation.Conflict)}";
+        return $"{violation.Property} is violated, because {Spell(violation.Property, facts)}";
+    }
+
+    /// <summary>Rewords the checker's <c>n1 takes 3@2 for committed</c>.</summary>
+    public static string Plain(string recorded) => recorded.Split(' ') is [var node, "takes", .., var entry, "for", "committed"]
+        ? $"{node} treats entry {entry} as committed"
+        : recorded;
 
     [GeneratedRegex(@"(entry )?\b(?<index>[0-9]+)@(?<term>[0-9]+)\b", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
     private static partial Regex Position();

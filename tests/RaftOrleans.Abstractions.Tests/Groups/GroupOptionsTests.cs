@@ -7,7 +7,7 @@ public sealed class GroupOptionsTests
     [Theory]
     [InlineData("ElectionTimeoutMin", "150ms", "1 ms to 1 h", OptionChange.Any)]
     [InlineData("ElectionTimeoutMax", "300ms", "ElectionTimeoutMin (150 ms) to 1 h", OptionChange.Any)]
-    [InlineData("HeartbeatInterval", "50ms", "0.1 ms to less than ElectionTimeoutMin (150 ms)", OptionChange.Any)]
+    [InlineData("HeartbeatInterval", "50ms", "at least 0.1 ms and less than ElectionTimeoutMin (150 ms)", OptionChange.Any)]
     [InlineData("PreVote", "true", "true or false", OptionChange.Any)]
     [InlineData("CheckQuorum", "true", "true or false", OptionChange.Any)]
     [InlineData("LeaderStickiness", "true", "true or false", OptionChange.None)]

@@ -43,9 +43,14 @@ public sealed class HostScenarioTests : IAsyncLifetime, IDisposable
     {
         string url = _host.Options.Url!;
 
-        Assert.Equal(["mine: [b]Größe[/]", $"on the host at {url}, simulated world, 3 nodes, seed 1"], (await RunAsync("--server", url)).Succeeds().Lines.Take(2));
+        Assert.Equal(
+            ["mine: [b]Größe[/]", $"running 3 nodes in the simulator of the host at {url}, with seed 1"],
+            (await RunAsync("--server", url)).Succeeds().Lines.Take(2));
         Assert.Equal(["default"], await _host.Lab.GetGroupsAsync());
-        Assert.StartsWith("simulated world", (await RunAsync("--server", url, "--on", "simulated")).EndsWith(0).Says("--server").Lines[1], StringComparison.Ordinal);
+        Assert.StartsWith(
+            "running 3 nodes in the simulator,",
+            (await RunAsync("--server", url, "--on", "simulated")).EndsWith(0).Says("--server").Lines[1],
+            StringComparison.Ordinal);
         Assert.Contains("to run it on the silo host, add --on host", (await RunAsync("--keep")).EndsWith(0).Says("--keep").Lines);
     }
 
@@ -72,7 +77,7 @@ public sealed class HostScenarioTests : IAsyncLifetime, IDisposable
     {
         Raft raft = (await RunAsync("--on", place, "--step")).Succeeds();
 
-        Assert.Matches(@"mark 'before'.*\nstop 1 of 1: Will its term rise\? \[Enter\]\n +It will not\.\n.* isolate ", raft.Out);
+        Assert.Matches(@"as 'before'.*\nstop 1 of 1: Will its term rise\? \[Enter\]\n +It will not\.\n.* isolate ", raft.Out);
     }
 
     [Fact]

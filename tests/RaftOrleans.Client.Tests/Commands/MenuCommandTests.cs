@@ -56,8 +56,9 @@ public sealed class MenuCommandTests
             Verdicts(run)[..3]);
         Assert.StartsWith("isolated-leader-read does not hold: ", Verdicts(run)[3], StringComparison.Ordinal);
         Assert.Equal(
-            ["seed 1", "seed 1", "seed 2", "seed 2, rule broken: read-unconfirmed"],
-            run.Lines.Where(line => line.StartsWith("simulated world, ", StringComparison.Ordinal)).Select(line => line[line.IndexOf("seed", StringComparison.Ordinal)..]));
+            ["seed 1", "seed 1", "seed 2", "seed 2 and the planted bug 'read-unconfirmed'"],
+            run.Lines.Where(line => line.StartsWith("running ", StringComparison.Ordinal))
+                .Select(line => line[line.IndexOf("seed", StringComparison.Ordinal)..]));
         Assert.Contains(run.Lines, line => line.Contains("o without what makes it hold (rule broken: read-unconfirmed)", StringComparison.Ordinal));
     }
 

@@ -65,7 +65,7 @@ public sealed class ScenarioCommandTests
         Raft run = (await Raft.RunAsync(Nobody, "scenario", "run", "isolated-leader-read")).Succeeds();
 
         Assert.Equal("4 isolated-leader-read: A client reads from an isolated leader", run.Lines[0]);
-        Assert.Equal("simulated world, 5 nodes, seed 1", run.Lines[1]);
+        Assert.Equal("running 5 nodes in the simulator, with seed 1", run.Lines[1]);
         Assert.Contains(run.Lines, line => line.EndsWith("and is not notified.", StringComparison.Ordinal));
         Assert.Contains(run.Lines, line => line.EndsWith(" s  isolate n2 (L)", StringComparison.Ordinal));
         Assert.Contains(run.Lines, line => line.Contains(" s  held    'set", StringComparison.Ordinal) || line.Contains(" s  held    set", StringComparison.Ordinal));
@@ -119,7 +119,7 @@ public sealed class ScenarioCommandTests
 
         run.EndsWith(1).Says("error: figure-8 does not hold with seed 1.",
             "cause: The scenario expects that the commit index of n1 is at most 2");
-        Assert.Equal("simulated world, 5 nodes, seed 1, rule broken: commit-earlier-term", run.Lines[1]);
+        Assert.Equal("running 5 nodes in the simulator, with seed 1 and the planted bug 'commit-earlier-term'", run.Lines[1]);
     }
 
     [Fact]
@@ -160,7 +160,8 @@ public sealed class ScenarioCommandTests
         string[] lines = run.Error.Replace("\n  hint:", "", StringComparison.Ordinal).Split('\n', StringSplitOptions.RemoveEmptyEntries);
         Assert.All(lines, line => Assert.StartsWith($"error: {file}:", line, StringComparison.Ordinal));
         Assert.Equal(3, lines.Length);
-        Assert.StartsWith($"error: {file}:4:1: sede is not known here.\n  hint: Did you mean seed?", run.Error, StringComparison.Ordinal);
+        Assert.StartsWith(
+            $"error: {file}:4:1: sede is not a valid key here.\n  hint: Did you mean seed?", run.Error, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -26,7 +26,7 @@ public sealed class TourTests
         await host.RaftAsync("force n2 leader");
         await host.RaftAsync("isolate n1");
 
-        (await Raft.RunAsync(host.Options, "force", "n1", "leader")).EndsWith(1).Says("its links to n2, n3 are cut");
+        (await Raft.RunAsync(host.Options, "force", "n1", "leader")).EndsWith(1).Says("is cut off from n2 and n3");
     }
 
     [Theory]

@@ -15,7 +15,7 @@ public class ScriptErrorTests
     [InlineData("nodes 3 PreVote=yes", "line 1: 'yes' is no value of PreVote, which is on or off")]
     [InlineData("nodes 3 HeartbeatInterval=50", "line 1: '50' is no value of HeartbeatInterval, which is a time like 150ms")]
     [InlineData("nodes 3 MaxInflightMessages=9999999999", "line 1: '9999999999' is no value of MaxInflightMessages, which is a whole number")]
-    [InlineData("nodes 3 HeartbeatInterval=200ms", "line 1: HeartbeatInterval is 200 ms; it must be 0.1 ms to less than")]
+    [InlineData("nodes 3 HeartbeatInterval=200ms", "line 1: HeartbeatInterval is 200 ms; it must be at least 0.1 ms and less than")]
     [InlineData("nodes 3 broken=MayCommit", "line 1: 'MayCommit' is no broken rule; there is commits-earlier-terms")]
     [InlineData("nodes 2\n  n3 1", "line 2: n3 is none of the 2 nodes")]
     [InlineData("nodes 2\n  n1 2 1", "line 2: the terms of a log are 1 or more, never fall")]

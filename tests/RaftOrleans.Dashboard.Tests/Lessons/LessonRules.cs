@@ -77,7 +77,8 @@ internal static partial class LessonRules
             && facts.Past.Any(step => step.Event == TraceEvents.Commit && step.State?.Role == Role.Leader && step.Index >= Number(it, "index"))),
         Rule($"^{X} refuses (?<what>entries|a heartbeat) from {Y} because (?<why>.+?)\\.( (?<next>.+)\\.)?$", static (it, facts) =>
             facts.Has(nameof(TraceKind.AppendRefused), Of(it, "x"), step => $"{step.Peer}" == Of(it, "y") && IsReason(it["why"].Value, step, facts)) && IsNext(it, facts)),
-        Rule($"^{X} removes its entries from (?<index>\\d+) on, because they conflict with those of the leader\\.$", static (it, facts) =>
+        Rule($"^{X} removes its entries from index (?<index>\\d+) on, because they conflict with those of the leader\\.$",
+            static (it, facts) =>
             facts.Has(nameof(TraceKind.LogTruncated), Of(it, "x"), step => step.Index == Number(it, "index") && facts.HasChangedLog(step))),
         Rule($"^A late message of {Y} with entr(y|ies \\d+ to) (?<last>\\d+) reaches {X}, which keeps its log up to {Entry}\\.$", static (it, facts) =>
             facts.Has(TraceEvents.Recv, Of(it, "x"), step => step.Message!.Previous + step.Message.Count == Number(it, "last") && step.State?.Length == Number(it, "index")

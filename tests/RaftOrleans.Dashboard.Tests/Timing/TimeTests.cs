@@ -75,9 +75,9 @@ public sealed class TimeTests : DashboardTest
 
         // To the election that followed from the crash, and to the crash: two elections and the crash have marks, which come with the events.
         await Assertions.Expect(Page.Locator(".past .marks i")).ToHaveCountAsync(3);
-        await ClickAsync("Back to what happened before");
+        await ClickAsync("Go back to the previous event");
         await UntilAsync("the election", clock => clock.Now > crash && clock.Now < crash * 2);
-        await ClickAsync("Back to what happened before");
+        await ClickAsync("Go back to the previous event");
         await UntilAsync("the crash", clock => clock.Now == crash);
     }
 

@@ -27,7 +27,7 @@ public sealed class ScenarioErrorTests
         Assert.Equal(
             [
                 "1:7: name is 'A Name'; it must be 1 to 48 lowercase letters, digits or '-'",
-                "2:1: sede is not known here; did you mean seed?",
+                "2:1: sede is not a valid key here; did you mean seed?",
                 "4:12: steps[1].wait is '10'; did you mean 10ms or 10s?",
                 "5:16: steps[2].expect needs one of " + Facts,
                 "6:9: expect has 0 expectations; it must have 1 to 500",
@@ -52,7 +52,7 @@ public sealed class ScenarioErrorTests
         "4:19: group.options.electionTimeoutMax is 300 ms; it must be ElectionTimeoutMin (400 ms) to 1 h")]
     [InlineData(
         "group: { options: { heartbeatInterval: 1s } }",
-        "4:40: group.options.heartbeatInterval is 1000 ms; it must be 0.1 ms to less than ElectionTimeoutMin")]
+        "4:40: group.options.heartbeatInterval is 1000 ms; it must be at least 0.1 ms and less than ElectionTimeoutMin")]
     [InlineData("workload: { clients: 513 }", "4:22: workload.clients is '513'; it must be a whole number from 1 to 512")]
     [InlineData(
         "workload: { timeout: 0ms }", "4:22: workload.timeout is '0ms'; it must be a time from 1ms to 1h with its unit (us, ms, s,")]
@@ -67,7 +67,8 @@ public sealed class ScenarioErrorTests
 
     [Theory]
     [InlineData("- wait", "5:5: steps[1] is 'wait'; did you mean { wait: ... }?")]
-    [InlineData("- { explode: n1 }", "5:7: steps[1].explode is not known here; use one of at, when, within, say, stop, ask, notes, as,")]
+    [InlineData(
+        "- { explode: n1 }", "5:7: steps[1].explode is not a valid key here; use one of at, when, within, say, stop, ask, notes, as,")]
     [InlineData("- { wait: 1ms, crash: n1 }", "5:18: steps[1].crash cannot be combined with 'wait'; put it in an item of its own")]
     [InlineData("- {}", "5:5: steps[1] does nothing; it needs when, at, say, steps or an action (mark, pick, set, delete, append, cas,")]
     [InlineData("- { wait: 1ms, within: 1s }", "5:26: steps[1].within needs a 'when' or 'expect' beside it; operations have a")]
@@ -93,7 +94,7 @@ public sealed class ScenarioErrorTests
         "- set: { key: x, value: 1, sequence: 1 }", "5:40: steps[1].set.sequence is the number in a session, and there is no session here")]
     [InlineData("- options: {}", "5:14: steps[1].options: changes nothing; it takes the options of 'group.options'")]
     [InlineData("- options: { preVote: 1 }", "5:25: steps[1].options.preVote is '1'; it must be true or false")]
-    [InlineData("- options: { speed: 1 }", "5:16: steps[1].options.speed is not known here; use one of electionTimeoutMin,")]
+    [InlineData("- options: { speed: 1 }", "5:16: steps[1].options.speed is not a valid key here; use one of electionTimeoutMin,")]
     [InlineData("- options: { preVote: true, outcome: unknown }", "5:40: steps[1].options.outcome is 'unknown'; it must be applied or")]
     [InlineData("- { wait: 2h }", "5:13: steps[1].wait is '2h'; it must be a time from 0s to 1h with its unit (us, ms, s, m, h), such")]
     [InlineData("- { wait: -1s }", "5:13: steps[1].wait is '-1s'; it must be a time from 0s to 1h with its unit (us, ms, s, m, h),")]
@@ -149,9 +150,10 @@ public sealed class ScenarioErrorTests
     [InlineData("- { set: { key: x, value: 1, outcome: won } }", "5:41: steps[1].set.outcome is 'won'; it must be applied, notLeader,")]
     [InlineData("- { set: { key: x, value: 1, outcome: [] } }", "5:41: steps[1].set.outcome has 0 outcomes; it must have 1 to 7")]
     [InlineData("- { set: { key: x, value: 1, timeout: 0s } }", "5:41: steps[1].set.timeout is '0s'; it must be a time from 1ms to 24h")]
-    [InlineData("- { set: { key: x, value: 1, within: 1s } }", "5:32: steps[1].set.within is not known here; it belongs one level up,")]
+    [InlineData(
+        "- { set: { key: x, value: 1, within: 1s } }", "5:32: steps[1].set.within is not a valid key here; it belongs one level up,")]
     [InlineData("- { set: { key: \"\\uD800\", value: 1 } }", "5:19: this is not YAML")]
-    [InlineData("- { delete: { key: x, value: 1 } }", "5:25: steps[1].delete.value is not known here; use one of key, via, timeout,")]
+    [InlineData("- { delete: { key: x, value: 1 } }", "5:25: steps[1].delete.value is not a valid key here; use one of key, via, timeout,")]
     [InlineData(
         "- { get: { key: x, value: 1, stale: true } }",
         "5:32: steps[1].get.stale cannot be combined with 'value'; put it in an item of its")]
@@ -173,7 +175,7 @@ public sealed class ScenarioErrorTests
     [Theory]
     [InlineData("{ leader: [n1] }", "5:25: steps[1].expect.leader is a list; it must be any, none, agreed, a node, or a mapping with")]
     [InlineData("{ leader: somebody }", "5:25: steps[1].expect.leader is 'somebody', which names no node")]
-    [InlineData("{ leader: { not: n1, is: n1 } }", "5:36: steps[1].expect.leader.is is not known here; use one of not")]
+    [InlineData("{ leader: { not: n1, is: n1 } }", "5:36: steps[1].expect.leader.is is not a valid key here; use one of not")]
     [InlineData("{ role: { of: n1, is: king } }", "5:37: steps[1].expect.role.is is 'king'; it must be follower, preCandidate,")]
     [InlineData("{ term: 5 }", "5:23: steps[1].expect.term is '5'; did you mean { exactly: 5 }?")]
     [InlineData("{ term: {} }", "5:23: steps[1].expect.term needs atLeast, atMost or both, or exactly")]
@@ -185,7 +187,7 @@ public sealed class ScenarioErrorTests
         "5:32: steps[1].expect.term.since is 'm', which no earlier step marks; add the step mark: m")]
     [InlineData(
         "{ elections: { of: n1, exactly: 1 } }",
-        "5:30: steps[1].expect.elections.of is not known here; use one of since, atLeast,")]
+        "5:30: steps[1].expect.elections.of is not a valid key here; use one of since, atLeast,")]
     [InlineData("{ gap: { atMost: 3 } }", "5:32: steps[1].expect.gap.atMost is '3'; did you mean 3ms or 3s?")]
     [InlineData("{ copies: { entry: 0, exactly: 1 } }", "5:34: steps[1].expect.copies.entry is '0'; it must be an index, or mark+1,")]
     [InlineData("{ copies: { entry: m+1, exactly: 1 } }", "5:34: steps[1].expect.copies.entry is 'm', which no earlier step marks")]
@@ -198,14 +200,14 @@ public sealed class ScenarioErrorTests
     public void Errors_of_syntax_form_and_meaning_come_in_one_round_and_cause_no_others() =>
         Assert.Equal(
             [
-                "2:1: clients is not known here; it belongs inside workload",
-                "3:31: group.options.preVot is not known here; did you mean preVote?",
+                "2:1: clients is not a valid key here; it belongs inside 'workload'",
+                "3:31: group.options.preVot is not a valid key here; did you mean preVote?",
                 "5:5: steps[1] is 'crash leader'; did you mean { crash: leader }?",
-                "6:5: steps[2].mrak is not known here; did you mean mark?",
+                "6:5: steps[2].mrak is not a valid key here; did you mean mark?",
                 "7:14: steps[3].isolate is 'n7', but the group has only 5 nodes",
-                "9:29: steps[4].cut.for is not known here; it belongs one level up, to the step",
+                "9:29: steps[4].cut.for is not a valid key here; it belongs one level up, to the step",
                 "10:49: steps[5].expect.term.atLeast is 'one'; it must be a whole number from 0",
-                "11:13: steps[6].when.leader:agreed is not known here; put a space after the colon",
+                "11:13: steps[6].when.leader:agreed is not a valid key here; put a space after the colon",
             ],
             ScenarioTexts.ErrorsOf("""
                 title: Lab 2: a leader rejoins

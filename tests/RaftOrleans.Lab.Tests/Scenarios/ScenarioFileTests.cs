@@ -261,8 +261,8 @@ public sealed class ScenarioFileTests
     [Theory]
     [InlineData("prevot", "false", "there is no option 'prevot'; did you mean PreVote?")]
     [InlineData("preVote", "never", "PreVote is 'never'; it must be true or false")]
-    [InlineData("heartbeatInterval", "10", "HeartbeatInterval is '10'; it must be 0.1 ms to less than")]
-    [InlineData("heartbeatInterval", "10s", "HeartbeatInterval is 10000 ms; it must be 0.1 ms to less than ElectionTimeoutMin")]
+    [InlineData("heartbeatInterval", "10", "HeartbeatInterval is '10'; it must be at least 0.1 ms and less than")]
+    [InlineData("heartbeatInterval", "10s", "HeartbeatInterval is 10000 ms; it must be at least 0.1 ms and less than ElectionTimeoutMin")]
     public void A_wrong_option_from_outside_is_refused(string key, string value, string message)
     {
         LabException failure = Assert.Throws<LabException>(() => ScenarioFile.WithOption(ScenarioTexts.Read("- wait: 1ms"), key, value));

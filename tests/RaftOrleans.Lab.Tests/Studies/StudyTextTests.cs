@@ -66,7 +66,7 @@ public sealed class StudyTextTests
             new(exact.Plan, [exact.Rows[0], row with { Measures = row.Measures! with { SendLagMs = 80, TimerLagMs = 15 } }]);
 
         Assert.Equal((true, false, "2 runs: 2 held (1 late)"), (exact.IsClean, late.IsClean, late.Verdict));
-        Assert.Matches("could not keep the rate.*80 ms.*timers were 15.0 ms late", late.Notes().First());
+        Assert.Matches("could not keep the rate.*80 ms.*timers fired at least 15.0 ms late", late.Notes().First());
     }
 
     [Fact]

@@ -157,9 +157,11 @@ public sealed class ControlRoutesTests : ApiTest
 
     [Theory]
     [InlineData(
-        3, NodeHealth.Running, "n2 does not lead after 3 elections, because its log ends at 3, behind n1, which leads and has 9 entries")]
-    [InlineData(9, NodeHealth.Running, "n2 does not lead after 3 elections, because n1 leads")]
-    [InlineData(9, NodeHealth.Crashed, "n2 does not lead after 3 elections, because it got no majority; links may be cut")]
+        3,
+        NodeHealth.Running,
+        "n2 is still not the leader after 3 elections, because its log ends at 3, behind n1, which leads and has 9 entries")]
+    [InlineData(9, NodeHealth.Running, "n2 is still not the leader after 3 elections, because n1 leads")]
+    [InlineData(9, NodeHealth.Crashed, "n2 is still not the leader after 3 elections, because it got no majority; links may be cut")]
     public async Task A_node_that_cannot_lead_gets_409_with_the_reason(long lastIndex, NodeHealth leader, string reason)
     {
         Lab.Default.Change(1, node => node with { LastIndex = 9, Health = leader });

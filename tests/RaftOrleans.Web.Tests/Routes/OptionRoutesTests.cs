@@ -51,7 +51,8 @@ public sealed class OptionRoutesTests : ApiTest
     [InlineData("""{"ElectionTimeoutMin": 300}""", "ElectionTimeoutMin is '300'; it must be 1 ms to 1 h, written like 150ms or 2s")]
     [InlineData("""{"ElectionTimeoutMin": "400ms"}""", "ElectionTimeoutMax is 300 ms; it must be ElectionTimeoutMin (400 ms) to 1 h")]
     [InlineData(
-        """{"HeartbeatInterval": "150ms"}""", "HeartbeatInterval is 150 ms; it must be 0.1 ms to less than ElectionTimeoutMin (150 ms)")]
+        """{"HeartbeatInterval": "150ms"}""",
+        "HeartbeatInterval is 150 ms; it must be at least 0.1 ms and less than ElectionTimeoutMin (150 ms)")]
     [InlineData("""{"PreVote": "maybe"}""", "PreVote is 'maybe'; it must be true or false")]
     [InlineData("""{"PreVote": null}""", "PreVote is null; it must be a string, a number, true or false")]
     [InlineData("""{"SnapshotEntries": -1}""", "SnapshotEntries is -1; it must be 0 or more")]
@@ -59,8 +60,8 @@ public sealed class OptionRoutesTests : ApiTest
     [InlineData("""{"MaxEntriesPerMessage": 5000000000}""", "MaxEntriesPerMessage is '5000000000'; it must be 1 to 100000")]
     [InlineData("""{"PreVote": true, "prevote": false}""", "prevote is given twice")]
     [InlineData("""{"LeaderStickiness": false}""",
-        "LeaderStickiness cannot change while the node runs: leases depend on what voters have promised")]
-    [InlineData("""{"MaxCommandBytes": 10}""", "MaxCommandBytes cannot fall while the node runs: larger commands may be in flight")]
+        "LeaderStickiness cannot change while the node runs, because leases depend on what voters have promised")]
+    [InlineData("""{"MaxCommandBytes": 10}""", "MaxCommandBytes cannot fall while the node runs, because larger commands may be in flight")]
     [InlineData("{}", "there is nothing to change")]
     public async Task A_change_that_cannot_be_is_refused_and_changes_nothing(string body, string detail)
     {

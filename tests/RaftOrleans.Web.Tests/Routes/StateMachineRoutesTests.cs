@@ -16,7 +16,7 @@ public sealed class StateMachineRoutesTests : ApiTest
         Assert.Equal(["counter", "key-value", "locks", "raft-documents"], all.EnumerateArray().Select(machine => machine.GetProperty("name").GetString()));
         Assert.Equal(
             """
-            {"name":"counter","summary":"A whole number that commands add to.","commands":[{"form":"add <n>","meaning":"Adds a whole number, which may be negative"}],"queries":[{"form":"read","meaning":"The number"}],"state_query":"read"}
+            {"name":"counter","summary":"A counter that clients can add to.","commands":[{"form":"add <n>","meaning":"Adds a whole number, which may be negative"}],"queries":[{"form":"read","meaning":"The number"}],"state_query":"read"}
             """,
             all[0].GetRawText());
     }

@@ -80,7 +80,7 @@ public static class ForcedLeader
     private static string WhyNot(GroupStatus status, NetworkStatus network, NodeId node)
     {
         NodeStatus candidate = status.Node(node);
-        string within = $"{node} does not lead after {MaxCampaigns} elections";
+        string within = $"{node} is still not the leader after {MaxCampaigns} elections";
         if (candidate.Health != NodeHealth.Running)
         {
             return $"{within}, because it is {candidate.Health.ToString().ToLowerInvariant()}";
@@ -89,7 +89,7 @@ public static class ForcedLeader
         NodeId[] cutOff = [.. status.Nodes.Select(static other => other.Id).Where(other => IsCut(node, other) || IsCut(other, node))];
         if (cutOff.Length > 0 && !GroupMembers.IsMajority(GroupMembers.Of(status.Nodes), status.Nodes.Select(static other => other.Id).Except(cutOff)))
         {
-            return $"{within}, because it got no majority; its links to {string.Join(", ", cutOff)} are cut";
+            return $"{within}, because it is cut off from {Prose.List(cutOff.Select(static other => $"{other}"))}, and got no majority";
         }
 
         if (!status.Leader.IsNone)

@@ -116,7 +116,7 @@ internal sealed class YamlMapShape : Shape
     {
         string[] names = [.. _fields.Select(field => field.Name)];
         string? misplaced = WhereItBelongs(key.Text, place.Outer);
-        place.Key(key.Text).Report(key, $"is not known here; {misplaced ?? Spelling.Advice(key.Text, names)}");
+        place.Key(key.Text).Report(key, $"is not a valid key here; {misplaced ?? Spelling.Advice(key.Text, names)}");
         YamlMapField? meant = misplaced is null ? Find(Spelling.Nearest(key.Text, names) ?? "") : null;
         return meant is not null && map[meant.Name] is null && meant.Shape.Fits(map[key.Text]!) ? meant : null;
     }
@@ -134,7 +134,7 @@ internal sealed class YamlMapShape : Shape
         }
 
         string[] homes = [.. HomesOf(key).Take(3)];
-        return homes.Length == 0 ? null : $"it belongs inside {string.Join(" or ", homes)}";
+        return homes.Length == 0 ? null : $"it belongs inside '{string.Join("' or '", homes)}'";
     }
 
     private IEnumerable<string> HomesOf(string key) => _fields.SelectMany(field => field.Shape switch

@@ -23,7 +23,8 @@ internal sealed class LiveScenario(ILab lab, Scenario scenario, ScenarioRunOptio
 
     /// <summary>Says why a scenario needs the simulator, or returns null.</summary>
     public static string? WhyNotLive(Scenario scenario) => scenario.Worlds.Contains("orleans") ? null
-        : $"{scenario.Name} needs the simulator, {(scenario.Group.SimulatedOnly is { } what ? $"because only that can {what}" : "as its key 'worlds' says")}";
+        : $"{scenario.Name} needs the simulator, because "
+            + (scenario.Group.SimulatedOnly is { } what ? $"only that can {what}" : "its 'worlds' setting does not include Orleans");
 
     /// <exception cref="LabException">The scenario cannot run on this lab.</exception>
     public async Task<ScenarioResult> RunAsync(CancellationToken cancellation)

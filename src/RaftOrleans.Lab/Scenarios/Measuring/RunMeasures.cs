@@ -67,12 +67,12 @@ internal sealed record RunMeasures
     {
         if (SendLagMs > MaxSendLagMs)
         {
-            yield return $"the machine could not keep the rate, and sent 1 % of the requests {SendLagMs:0} ms late or more";
+            yield return $"the machine could not keep the rate, and sent 1 % of the requests at least {SendLagMs:0} ms late";
         }
 
         if (TimerLagMs > MaxTimerLagMs)
         {
-            yield return $"10 % of the machine's timers were {TimerLagMs:0.0} ms late or more, which lengthens all latencies";
+            yield return $"10 % of the machine's timers fired at least {TimerLagMs:0.0} ms late, which lengthens all latencies";
         }
     }
 }

@@ -262,6 +262,9 @@ public sealed record NodeSet(IReadOnlyList<string> Words)
         "all" => "all nodes",
         "leader" or "followers" or Others => $"the {word}",
         "follower" => "a follower",
+
+        // A name such as rest or top would read as a part of the sentence.
+        [>= 'a' and <= 'z', >= 'a' and <= 'z', ..] => $"'{word}'",
         _ => word,
     }));
 

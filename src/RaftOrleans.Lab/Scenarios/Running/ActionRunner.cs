@@ -78,10 +78,10 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
     private async Task<string> MarkAsync(ScenarioAction.Mark mark)
     {
         Moment moment = await run.MarkAsync(mark.Name);
-        return $"set the mark '{mark.Name}' in term {moment.Status.Nodes.Max(node => node.Term)}, with "
-            + (moment.Status.Leader.IsNone ? "no leader" : $"leader {run.Roles.Describe(moment.Status.Leader)}")
-            + $", commit index {moment.Status.Nodes.Max(node => node.CommitIndex)}"
-            + $" and {Plural.Of(moment.Acknowledged, "acknowledged write")}";
+        string leader = moment.Status.Leader.IsNone ? "no node" : run.Roles.Describe(moment.Status.Leader);
+        return $"mark this moment as '{mark.Name}' ({leader} leads in term {moment.Status.Nodes.Max(node => node.Term)}, "
+            + $"the commit index is {moment.Status.Nodes.Max(node => node.CommitIndex)}, "
+            + $"and {Plural.Of(moment.Acknowledged, "write")} {(moment.Acknowledged == 1 ? "has" : "have")} been acknowledged)";
     }
 
     private async Task<string> PickAsync(ScenarioAction.Pick pick)

@@ -104,7 +104,7 @@ internal sealed class FaultRunner(ScenarioRun run)
                 NodeId lost = run.Roles.ResolveOne(wipe.Node, state.Status, static _ => true);
                 string who = run.Roles.Describe(lost);
                 NodeId next = run.Roles.Named(await group.WipeAsync(lost, cancellation), step.As);
-                return $"wipe the disk of {who}, which is called {run.Roles.Describe(next)} from now on";
+                return $"wipe the disk of {who}, which {(next == lost ? "keeps its name" : $"returns as {run.Roles.Describe(next)}")}";
             case ScenarioAction.Failures(var nodes, var up, var down):
                 string means = $"after {ScenarioDuration.Format(up)} and for {ScenarioDuration.Format(down)}";
                 return $"let {nodes} fail at random, on average {means}";

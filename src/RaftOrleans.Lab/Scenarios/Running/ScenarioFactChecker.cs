@@ -147,7 +147,8 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
         (long value, NodeId highest) = Highest(fact, nodes, status);
         if (fact.Since is null)
         {
-            return Judge(fact, value, $"the {fact.Noun} is {value} on {run.Roles.Describe(highest)}");
+            string relation = fact.Quantity == ScenarioQuantity.Inflight ? "to" : "of";
+            return Judge(fact, value, $"the {fact.Noun} {relation} {run.Roles.Describe(highest)} is {value}");
         }
 
         GroupStatus before = run.Moment(fact.Since).Status;
