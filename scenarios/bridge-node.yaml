@@ -37,16 +37,16 @@ steps:
     say: The bridge crashes. Now there are two pairs and no majority.
   - expect: { leader: none }
     say: L no longer hears from a majority, and steps down.
-  - mark: without
+  - mark: bridge-down
   - wait: 1s
-  - expect: { commit: { since: without, exactly: 0 } }
+  - expect: { commit: { since: bridge-down, exactly: 0 } }
     say: Nothing is committed.
   - restart: B
     say: The bridge is back.
   - expect: { leader: any }
     say: One of the pairs elects a leader with the bridge's help.
-  - mark: with
-  - expect: { acknowledged: { since: with, atLeast: 50 } }
+  - mark: bridge-up
+  - expect: { acknowledged: { since: bridge-up, atLeast: 50 } }
     say: Writes continue.
   - heal: network
     say: All links are back.

@@ -62,8 +62,8 @@ steps:
     say: Both majorities have committed the joint membership, and the group has moved on to the new one.
   - crash: [D, E]
     say: The two that were removed are switched off.
-  - mark: after
-  - expect: { acknowledged: { since: after, atLeast: 30 } }
+  - mark: changed
+  - expect: { acknowledged: { since: changed, atLeast: 30 } }
     say: The group no longer needs them.
 
 expect:

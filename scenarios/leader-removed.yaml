@@ -31,10 +31,10 @@ steps:
     say: L follows no leader, and starts no election.
   - expect: { elections: { since: before, exactly: 1 } }
     say: One election was enough.
-  - mark: after
-  - expect: { acknowledged: { since: after, atLeast: 50 } }
+  - mark: removal
+  - expect: { acknowledged: { since: removal, atLeast: 50 } }
     say: Writes continue.
-  - expect: { log: { of: L, since: after, exactly: 0 } }
+  - expect: { log: { of: L, since: removal, exactly: 0 } }
     say: L no longer receives any entries.
   - expect: { gap: { since: before, atMost: 5s } }
     say: Clients waited for about one election timeout.

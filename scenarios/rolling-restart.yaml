@@ -68,8 +68,8 @@ steps:
   - when: { leader: agreed }
     say: All nodes agree on the leader again.
   - wait: 200ms
-  - mark: after
-  - expect: { acknowledged: { since: after, atLeast: 30 } }
+  - mark: restarts
+  - expect: { acknowledged: { since: restarts, atLeast: 30 } }
     say: The group works as before.
 
 expect:

@@ -104,7 +104,7 @@ public sealed class SimulatedWorldTests : IAsyncLifetime
         JsonElement problem = await ApiHost.ReadAsync(response, HttpStatusCode.ServiceUnavailable);
 
         Assert.NotNull(response.Headers.RetryAfter);
-        Assert.Contains("had no leader in time; only 1 of 3 voters runs", problem.Detail(), StringComparison.Ordinal);
+        Assert.Contains("had no leader in time; only 1 of 3 voters is running", problem.Detail(), StringComparison.Ordinal);
     }
 
     [Fact]

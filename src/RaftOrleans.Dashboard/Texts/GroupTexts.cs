@@ -64,7 +64,7 @@ public static partial class GroupTexts
     public static string WhileRunning(GroupOption option) => option.Change switch
     {
         OptionChange.Any => "",
-        OptionChange.Rising => $"This can only be increased while nodes are running, because {option.Reason}.",
+        OptionChange.Rising => $"This cannot be lowered while nodes are running, because {option.Reason}.",
         _ => $"This cannot be changed while nodes are running, because {option.Reason}.",
     };
 

@@ -63,7 +63,7 @@ public sealed class StatusCommandTests
             {"nodes":[{"node_id":"n1","state":"pre_candidate","role":"pre_candidate","is_alive":true,"member":"voter"},
             {"node_id":"n2","state":"unreachable","role":"follower","health":"unreachable","is_alive":false,"last_seen_ms":null,"member":"voter"},
             {"node_id":"n3","state":"follower","role":"follower","is_alive":true,"member":"none"}],
-            "leader":null,"trouble":"only 1 of 2 voters runs, which is not a majority"}
+            "leader":null,"trouble":"only 1 of 2 voters is running, which is not a majority"}
             """;
         await using StubServer server = await StubServer.StartAsync();
         server.On("GET /api/status", StubAnswer.Json(status));
@@ -71,7 +71,8 @@ public sealed class StatusCommandTests
         Raft run = (await Raft.RunAsync(server, "status")).Succeeds();
 
         Assert.StartsWith(
-            "group default: 3 nodes (1 non-member), 2 running, no leader, because only 1 of 2 voters runs, which is not a majority", run.Out,
+            "group default: 3 nodes (1 non-member), 2 running, no leader, because only 1 of 2 voters is running, which is not a majority",
+            run.Out,
             StringComparison.Ordinal);
         Assert.Matches("n2 +follower +0 +unreachable +- ", run.Out);
         Assert.Matches("n3 +not a member ", run.Out);

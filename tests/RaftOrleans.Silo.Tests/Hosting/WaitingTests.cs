@@ -33,7 +33,7 @@ public sealed class WaitingTests
             node => node with { Health = NodeHealth.Unreachable, Silo = "silo-2" }, node => node with { Health = NodeHealth.Crashed, Failure = "its disk is damaged" });
 
         Assert.Equal(
-            "only 1 of 3 voters runs, which is not a majority. Missing: n2 (silo 'silo-2' does not answer), n3 (its disk is damaged)",
+            "only 1 of 3 voters is running, which is not a majority. Missing: n2 (silo 'silo-2' does not answer), n3 (its disk is damaged)",
             StartupAdvice.Explain(status));
     }
 

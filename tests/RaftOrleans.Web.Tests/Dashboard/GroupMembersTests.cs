@@ -26,7 +26,7 @@ public sealed class GroupMembersTests
         await lab.DelayAsync(Enough);
         status = await group.GetStatusAsync();
         Assert.Equal(members, GroupMembers.Of(status.Nodes));
-        Assert.StartsWith("Only 1 of 2 voters runs", ClusterTexts.Hint(status, isSlow: false), StringComparison.Ordinal);
+        Assert.StartsWith("Only 1 of 2 voters is running", ClusterTexts.Hint(status, isSlow: false), StringComparison.Ordinal);
         Assert.False(GroupMembers.CanElect(status, await group.GetNetworkAsync()), "one of two is taken for a majority");
 
         await group.RestartAsync(status.Nodes.Single(static node => node.Health == NodeHealth.Crashed).Id);

@@ -180,6 +180,6 @@ public sealed class ControlRoutesTests : ApiTest
 
         JsonElement problem = await Host.SendAsync("/api/control/force", """{"node": "n2", "state": "leader"}""", HttpStatusCode.Conflict);
 
-        Assert.EndsWith("only 1 of 3 voters runs, which is not a majority", problem.Detail(), StringComparison.Ordinal);
+        Assert.EndsWith("only 1 of 3 voters is running, which is not a majority", problem.Detail(), StringComparison.Ordinal);
     }
 }

@@ -32,7 +32,7 @@ public sealed class HealthRoutesTests : ApiTest
         JsonElement problem = await ApiHost.ReadAsync(ready, HttpStatusCode.ServiceUnavailable);
 
         Assert.Equal(TimeSpan.FromSeconds(1), ready.Headers.RetryAfter?.Delta);
-        Assert.Equal("group 'default' has no leader, because only 1 of 3 voters runs, which is not a majority", problem.Detail());
+        Assert.Equal("group 'default' has no leader, because only 1 of 3 voters is running, which is not a majority", problem.Detail());
         Assert.Equal("degraded", (await Host.GetAsync("/health")).GetProperty("status").GetString());
         Assert.Equal("healthy", (await Host.GetAsync("/health/live")).GetProperty("status").GetString());
     }

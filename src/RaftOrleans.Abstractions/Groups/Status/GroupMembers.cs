@@ -29,14 +29,14 @@ public static class GroupMembers
         return status.Nodes.Where(node => node.Health == NodeHealth.Running && members.IsVoter(node.Id));
     }
 
-    /// <summary>Why no node can be elected, as <c>only 1 of 3 voters runs, which is no majority</c>; null where a majority runs.</summary>
+    /// <summary>Why no node can be elected, such as <c>only 1 of 3 voters is running</c>; null where a majority runs.</summary>
     public static string? WhyNoMajority(GroupStatus status)
     {
         Membership members = Of(status.Nodes);
         NodeId[] running = [.. RunningVoters(status).Select(static node => node.Id)];
         return IsMajority(members, running)
             ? null
-            : $"only {running.Length} of {members.All.Count(members.IsVoter)} voters {(running.Length == 1 ? "runs" : "run")}, "
+            : $"only {running.Length} of {members.All.Count(members.IsVoter)} voters {(running.Length == 1 ? "is" : "are")} running, "
                 + "which is not a majority";
     }
 

@@ -87,7 +87,8 @@ public sealed class TypedGroupTests(SiloOfApplication silo)
         await Repeated.UntilFailsAsync<TimeoutException>(
             () => hall.SendAsync(new Return("A1")),
             static message => message ==
-                "group 'health' did not answer within 1 s: only 1 of 3 voters runs, which is not a majority; the command was not applied");
+                "group 'health' did not answer within 1 s: only 1 of 3 voters is running, which is not a majority; "
+                + "the command was not applied");
         Assert.Equal(HealthStatus.Unhealthy, (await CheckAsync()).Status);
         using CancellationTokenSource stop = new();
         Task<Sale?> asked = hall.AskAsync(new Find("A1"), stop.Token);
