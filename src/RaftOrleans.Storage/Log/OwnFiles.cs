@@ -9,8 +9,10 @@ internal sealed class OwnFiles(IStorageFiles files) : IStorageFiles
 {
     /// <summary>The end that the last opening has left. It counts until <see cref="Claim"/>.</summary>
     private SegmentStart? _earlierEnd = StartOf(files, LogEnd.Name, isRetried: true);
+    private readonly Lock _gate = new();
     private Guid? _log;
     private DirectoryFiles? _retaken;
+    private bool _isClosed;
     private volatile bool _isMissing;
     private volatile string? _refusal;
 
@@ -39,8 +41,11 @@ internal sealed class OwnFiles(IStorageFiles files) : IStorageFiles
     /// <summary>Creates the directory and its lock again if they were deleted, so that the log can be written anew and no other process takes its place.</summary>
     /// <returns>Whether the lock was gone, as it is in a copy that has replaced the directory.</returns>
     /// <exception cref="DirectoryNotFoundException">The directory is missing for the first time. An operator may be about to put another one there.</exception>
+    /// <exception cref="ObjectDisposedException">The log is closed, so nothing would release a new lock.</exception>
     public bool Retake()
     {
+        using Lock.Scope held = _gate.EnterScope();
+        ObjectDisposedException.ThrowIf(_isClosed, this);
         bool wasMissing = _isMissing;
         _isMissing = !Directory.Exists(Checked().Path);
         if (_isMissing && !wasMissing)
@@ -80,6 +85,8 @@ internal sealed class OwnFiles(IStorageFiles files) : IStorageFiles
 
     public void Dispose()
     {
+        using Lock.Scope held = _gate.EnterScope();
+        _isClosed = true;
         _retaken?.Dispose();
         files.Dispose();
     }

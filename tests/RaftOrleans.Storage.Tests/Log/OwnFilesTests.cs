@@ -94,6 +94,19 @@ public sealed class OwnFilesTests : IDisposable
     [UnixFact("the deletion of a held lock")]
     public Task A_deleted_directory_is_created_and_locked_again_at_the_second_look() => LoseAndRepairAsync("deleted");
 
+    [Fact]
+    public async Task A_closed_log_does_not_lock_its_directory_again()
+    {
+        WriteAheadLog log = WriteAheadLog.Open(_path.Path, Small);
+        LogVerifier verifier = new(log, log.Files, static _ => ValueTask.CompletedTask);
+        log.Dispose();
+        File.Delete(_path.At(DirectoryFiles.LockName));
+
+        await Assert.ThrowsAsync<ObjectDisposedException>(verifier.FindSuspectsAsync);
+
+        Assert.False(File.Exists(_path.At(DirectoryFiles.LockName)));
+    }
+
     private async Task LoseAndRepairAsync(string kind)
     {
         using WriteAheadLog log = WriteAheadLog.Open(_path.Path, Small);

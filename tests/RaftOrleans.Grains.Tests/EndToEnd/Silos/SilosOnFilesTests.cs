@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Storage;
 using RaftOrleans.Lab;
@@ -11,9 +12,19 @@ public sealed class SilosOnFilesTests : IDisposable
     private const string Shared = "shared";
 
     private readonly TemporaryDirectory _directory = new();
+    private readonly ConcurrentBag<WriteAheadLog> _logs = [];
     private int _silos;
 
-    public void Dispose() => _directory.Dispose();
+    public void Dispose()
+    {
+        // Orleans' test host does not dispose a silo whose start has failed, so its log is still open and watched.
+        foreach (WriteAheadLog log in _logs)
+        {
+            log.Dispose();
+        }
+
+        _directory.Dispose();
+    }
 
     [Fact]
     public async Task A_group_that_was_made_before_its_silos_were_there_spreads_over_them_and_forgets_nothing()
@@ -51,5 +62,10 @@ public sealed class SilosOnFilesTests : IDisposable
     private static Task<RaftCluster> StartAsync(Action<ISiloBuilder> configure) =>
         RaftCluster.StartAsync(1, options => options.WakeInterval = TimeSpan.FromMilliseconds(500), configure);
 
-    private WriteAheadLog NewLog() => WriteAheadLog.Open(_directory.At($"silo-{Interlocked.Increment(ref _silos)}"));
+    private WriteAheadLog NewLog()
+    {
+        WriteAheadLog log = WriteAheadLog.Open(_directory.At($"silo-{Interlocked.Increment(ref _silos)}"));
+        _logs.Add(log);
+        return log;
+    }
 }
