@@ -69,17 +69,34 @@ public sealed class FileWatchTests
         Assert.Equal(await File.ReadAllBytesAsync(volume.At("log.end")), await File.ReadAllBytesAsync(directory.At("log.end")));
     }
 
-    [Fact]
-    public async Task An_emptied_directory_is_written_again_within_seconds_even_without_verification()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task An_emptied_directory_is_written_again_within_seconds_even_without_verification(bool looksBetweenDeletions)
     {
         using TemporaryDirectory directory = new();
         WatchedLog log = new();
         using IHost silo = await StartAsync(directory, log, verifyInterval: "0s");
         await silo.Get<IRaftGroup<Hall>>().SendAsync(new Reserve("A1", "eve"));
 
-        Array.ForEach([.. Directory.GetFiles(directory.Path).Where(static file => !file.EndsWith(DirectoryFiles.LockName, StringComparison.Ordinal))], File.Delete);
+        string end = directory.At("log.end");
+        string[] others = [.. Directory.GetFiles(directory.Path).Except([end, directory.At(DirectoryFiles.LockName)])];
+        List<string> unrepaired = [end, directory.At("00000001.log")];
 
-        await log.UntilAsync($"{directory.At("log.end")} is missing");
+        File.Delete(end);
+        if (looksBetweenDeletions)
+        {
+            await log.UntilAsync($"{end} is missing");
+            unrepaired.Remove(end);
+        }
+
+        Array.ForEach(others, File.Delete);
+        while (unrepaired.Count > 0)
+        {
+            string line = await log.UntilAsync("A damaged file was written anew");
+            unrepaired.RemoveAll(file => line.Contains(file, StringComparison.Ordinal));
+        }
+
         LogInspection files = LogInspection.Of(directory.Path);
         Assert.Null(files.Damage);
         Assert.Contains(files.Nodes, static node => node.Name == "opera/n1");
