@@ -35,7 +35,7 @@ internal static class TeachersFile
     {
         ILocator problems = page.Locator(".file-problems");
         await ChooseAsync(page, With("- leader:", "- <i>leeder</i>:"));
-        await Assertions.Expect(problems).ToContainTextAsync("mine (1).yml, line 7, column 5: expect[1].<i>leeder</i> is not known");
+        await Assertions.Expect(problems).ToContainTextAsync("mine (1).yml, line 7, column 5: expect[1].<i>leeder</i> is not a valid key");
         await ChooseAsync(page, new byte[4_000_001]);
         await Assertions.Expect(problems).ToContainTextAsync("more than 1000000 characters");
 

@@ -44,7 +44,7 @@ public sealed class GatewaySessionTests(SiloFixture silo) : IClassFixture<SiloFi
 
         Raft changed = (await silo.RaftAsync(group, "options", "set", "SnapshotEntries=500", "PreVote=false")).Succeeds();
         (await silo.RaftAsync(group, "options", "set", "Leases=false")).EndsWith(2)
-            .Says("Leases cannot change while the node runs, because leases depend on what voters have promised");
+            .Says("Leases cannot change while the node runs", "cause: Leases depend on what voters have promised");
         (await silo.RaftAsync(group, "options", "set", "HeartbeatInterval=1h")).EndsWith(2)
             .Says("HeartbeatInterval is 3600000 ms; it must be at least 0.1 ms and less than ElectionTimeoutMin");
 

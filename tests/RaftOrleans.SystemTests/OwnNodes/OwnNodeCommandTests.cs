@@ -26,7 +26,7 @@ public sealed class OwnNodeCommandTests : IDisposable
 
         Assert.Contains("violates", found.EndsWith(1).Out, StringComparison.Ordinal);
         Assert.Contains("as recorded", replayed.EndsWith(1).Out, StringComparison.Ordinal);
-        Assert.Contains("was recorded: the file or the program has changed", (await RunAsync("replay", file, "--node", Sample)).Out, StringComparison.Ordinal);
+        Assert.Contains("was recorded; the file or the program has changed", (await RunAsync("replay", file, "--node", Sample)).Out, StringComparison.Ordinal);
         Assert.Contains("</svg>", drawn.Succeeds().Out, StringComparison.Ordinal);
     }
 
