@@ -30,7 +30,10 @@ public sealed record StoryPart(LabEvent Headline, IReadOnlyList<LabEvent> Steps,
         foreach (LabEvent line in story)
         {
             bool isStep = line.Kind == LabEventKind.Node && (ElectionSteps.Contains(line.Name) || IsRefusalDuringVote(line));
-            if (!isStep || (line.Name == nameof(TraceKind.ElectionStarted) && election.Exists(LabEvents.IsElection)))
+
+            // Elections can overlap, and each winner needs a line.
+            bool startsOrWins = line.Name == nameof(TraceKind.ElectionStarted) || LabEvents.IsElection(line);
+            if (!isStep || (startsOrWins && election.Exists(LabEvents.IsElection)))
             {
                 End(isOver: true);
             }

@@ -47,6 +47,17 @@ public sealed class StoryPartTests
         Assert.Equal([_story[0], _story[3], _story[4]], StoryPart.Of(_story).Select(static part => part.Headline));
     }
 
+    [Fact]
+    public void Both_winners_of_overlapping_elections_have_a_line()
+    {
+        Add(TraceKind.ElectionStarted, "n3 starts an election");
+        Add(TraceKind.ElectionStarted, "n2 starts an election");
+        Add(TraceKind.RoleChanged, "n2 is the leader in term 2: 2 of 3 voted for it");
+        Add(TraceKind.RoleChanged, "n3 is the leader in term 1: 2 of 3 voted for it");
+
+        Assert.Equal([_story[2], _story[3]], StoryPart.Of(_story).Select(static part => part.Headline));
+    }
+
     private void Add(TraceKind kind, string details) =>
         _story.Add(new LabEvent(_story.Count, TimeSpan.FromSeconds(_story.Count), "default", LabEventKind.Node, $"{kind}", NodeId.Of(2), 2, details));
 }
