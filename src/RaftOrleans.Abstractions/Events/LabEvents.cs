@@ -81,7 +81,7 @@ public static class LabEvents
             TraceKind.VoteGranted => $"{trace.Node} votes for {trace.Peer}{because}",
             TraceKind.VoteRefused => $"{trace.Node} does not vote for {trace.Peer}{because}",
             TraceKind.VoteReceived => $"{trace.Node} has the vote of {trace.Peer}{because}",
-            TraceKind.AppendRefused => $"{trace.Node} rejects the entries at index {trace.Index}{because}",
+            TraceKind.AppendRefused => $"{trace.Node} rejects the entries after index {trace.Index}{because}",
             TraceKind.LogTruncated when because.Length > 0 => $"{trace.Node} removes its entries from index {trace.Index} on{because}",
             TraceKind.LogTruncated => $"{trace.Node} removes its entries from index {trace.Index} on, as they conflict with the leader's",
             TraceKind.Committed => $"{trace.Node} knows that entry {trace.Index} is committed",

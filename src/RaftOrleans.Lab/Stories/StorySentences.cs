@@ -18,26 +18,43 @@ public static class StorySentences
             $"The network is split: {string.Join(" | ", line.Details.Split(" | ").Select(side => Side(side, members)))}",
         (LabEventKind.Group, "Deleted") => "The group was deleted",
         (LabEventKind.Group, "Created") => $"The group begins with {(line.Details == "1 nodes" ? "1 node" : line.Details)}",
-        (LabEventKind.Node, nameof(TraceKind.VoteGranted) or nameof(TraceKind.VoteReceived) or nameof(TraceKind.VoteRefused)) => line.Details
-            .Replace(": PreVote ", " (pre-vote): ", StringComparison.Ordinal)
-            .Replace(": PreVote", " (pre-vote)", StringComparison.Ordinal),
+        (LabEventKind.Node, nameof(TraceKind.VoteGranted) or nameof(TraceKind.VoteReceived)) =>
+            line.Details.Replace(": PreVote", " (pre-vote)", StringComparison.Ordinal),
         (LabEventKind.Node, nameof(TraceKind.RoleChanged) or nameof(TraceKind.TermChanged) or nameof(TraceKind.TransferEnded)
-            or nameof(TraceKind.ElectionStarted) or nameof(TraceKind.AppendRefused))
-            when line.Details.Split(": ", 2) is [var what, var why] => WithReason(what, why),
+            or nameof(TraceKind.ElectionStarted) or nameof(TraceKind.AppendRefused) or nameof(TraceKind.VoteRefused))
+            when line.Details.Split(": ", 2) is [var what, var why] => WithReason(line.Name, what, why),
         (LabEventKind.Process, "Started" or "Restarted") => line.Details.Split([": ", ", "], 3, StringSplitOptions.None) switch
         {
             [var what, "restart 1", var how] => $"{what} {how}",
             [var what, var count, var how] when count.Split(' ') is ["restart", var times] =>
-                $"{what} {how}; it has now restarted {times} times",
+                $"{what} {how}; it has now restarted {(times == "2" ? "twice" : $"{times} times")}",
             [var what, var count, var how] => $"{what} {how} ({count})",
             var parts => string.Join(' ', parts),
         },
         _ => line.Details,
     };
 
-    /// <summary>A candidate gives what it does next as its reason, which is no cause.</summary>
-    private static string WithReason(string what, string why) =>
-        why.Split(' ', 3) is ["it", "starts" or "asks", _] ? $"{what} and {why["it ".Length..]}" : $"{what}, because {why}";
+    private static string WithReason(string eventName, string what, string why)
+    {
+        // A candidate gives what it does next as its reason, which is no cause.
+        if (why.Split(' ', 3) is ["it", "starts" or "asks", _])
+        {
+            return $"{what} and {why["it ".Length..]}";
+        }
+
+        // The names come from the text, because a numbered node is written "node 1" there.
+        string node = what.Split(' ') is ["node", var number, ..] ? $"node {number}" : what.Split(' ')[0];
+        string peer = what.Split(" vote for ") is [_, var candidate] ? candidate : "an old leader";
+        if (why.Split(' ', 2) is ["PreVote", var reason])
+        {
+            (what, why) = ($"{what} (pre-vote)", reason);
+        }
+
+        string cause = NodeReasons.Reword(why, eventName, node, peer) ?? why;
+        return cause.StartsWith($"{node} ", StringComparison.Ordinal)
+            ? $"{what}, because it{cause[node.Length..]}"
+            : $"{what}, because {cause}";
+    }
 
     /// <summary>A side of the network, marked if it is a majority, which can elect a leader and commit.</summary>
     private static string Side(string side, Membership members)
