@@ -121,7 +121,8 @@ internal sealed class BackupCommands : ICommandGroup
             ? ExitCode.Done
             : throw CommandException.Failed(
                 $"the state machines of these groups are unknown, so they were not restored: {string.Join(", ", result.Skipped)}",
-                "register them in the application, and repeat the command");
+                "register them in the application, and repeat the command. If the old cluster had a shared directory,"
+                + " recover its files again with --shared");
     }
 
     private string PathOf(Invocation run) => run.Get(_file) is not ("" or "-") and var path

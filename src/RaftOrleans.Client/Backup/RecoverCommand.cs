@@ -15,7 +15,12 @@ internal sealed class RecoverCommand : ICommandGroup
         Arity = ArgumentArity.OneOrMore,
     };
 
-    private readonly Option<string?> _cluster = new("--shared") { Description = "The directory of Raft:Cluster, if the silos have used one", HelpName = "directory" };
+    private readonly Option<string?> _cluster = new("--shared")
+    {
+        Description = "The directory of Raft:Cluster or Orleans:Clustering:Path, if the silos have used one",
+        HelpName = "directory",
+    };
+
     private readonly Option<string?> _to = new("--to") { Description = "Only write a backup to this file, and leave the directories as they are", HelpName = "file" };
     private readonly Option<bool> _yes = new("--yes") { Description = "Do not ask for a confirmation" };
 

@@ -50,8 +50,9 @@ internal static class RecoveryDialog
         string aside = await WriteAsync(() => recovery.ApplyAsync(cancellation));
         return run.Done(
             Terminal.Clean($"{(hasLosses ? "Recovered WITH THE LOSSES above. " : "")}The old files are in {aside}. Now start this silo,")
-                + " and the others with new directories. If you use Raft:Cluster, give it a new directory too. Otherwise, this silo can"
-                + " run alone if Raft:Members names only itself. Keep all old directories: they may have data that this recovery lacks.",
+                + " and the others with new directories. If the silos share a directory, move that away first."
+                + " Otherwise, this silo can run alone if Raft:Members names only itself."
+                + " Keep all old directories: they may have data that this recovery lacks.",
             new
             {
                 Directory = directory,
@@ -93,12 +94,13 @@ internal static class RecoveryDialog
         say("  - All sessions and locks.");
         if (!recovery.KnowsAllGroups)
         {
-            say("  - Groups without a node in these files, which lack the list of groups.");
+            say("  - Any group that had no node in these directories.");
         }
 
         if (Array.Exists(found, static group => group.StateMachine is null))
         {
-            say("  - Groups that the application does not register, because these files lack their state machines. With Raft:Cluster, add --shared.");
+            say("  - Groups that the application does not register, because these files lack their state machines.");
+            say("    raft-silo registers none. If the silos used Raft:Cluster or Orleans:Clustering:Path, add --shared <directory>.");
         }
 
         PrintList(say, "What is not used:", recovery.Unused);

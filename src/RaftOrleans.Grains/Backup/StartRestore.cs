@@ -161,7 +161,8 @@ internal sealed partial class StartRestore(
     private partial void LogRefused(string archive, string reason);
 
     [LoggerMessage(Level = LogLevel.Error, Message =
-        "The groups {Groups} were not restored, because their state machines are unknown. Register them, and restore them from {Archive}")]
+        "The groups {Groups} were not restored, because their state machines are unknown. Register them, and restore them from {Archive}."
+        + " If the old cluster had a shared directory, recover its files again with --shared")]
     private partial void LogSkipped(string groups, string archive);
 
     [LoggerMessage(Level = LogLevel.Warning, Message =

@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json;
+using Microsoft.Extensions.DependencyInjection;
 using RaftOrleans.Consensus;
 using RaftOrleans.Grains.Tests.Founders;
 using RaftOrleans.Lab;
@@ -103,6 +104,33 @@ public sealed class RecoveryTests : IDisposable
         Assert.Equal((1, "1"), await cluster.ValuesAsync());
 
         async Task<string> RefusalAsync() => (await Assert.ThrowsAsync<OrleansConfigurationException>(() => cluster.StartAsync(0, []))).Message;
+    }
+
+    [Fact]
+    public async Task A_group_that_was_skipped_without_the_shared_directory_is_recovered_from_the_old_files()
+    {
+        (string, string)[] shared = [("Raft:Cluster", _directory.At("shared")), ("Raft:Silos", "1")];
+        await using BackedUpCluster cluster = new(1, shared) { Application = static host => host.Services.AddSingleton<OrleansLab>() };
+        await cluster.StartAsync();
+        await Lab().CreateGroupAsync(new GroupSpecification { Name = "own", Nodes = 1 });
+        TimeSpan timeout = TimeSpan.FromMinutes(1);
+        ProposalAnswer written = await Lab().Group("own").ProposeAsync(KeyValueCommand.Set("x", "42"), within: timeout);
+        Assert.Equal(ProposalOutcome.Applied, written.Outcome);
+        await cluster.StopAsync();
+        string oldFiles = await (await RaftRecovery.PlanAsync([cluster.DataOf(0)])).ApplyAsync();
+        Directory.Move(_directory.At("shared"), _directory.At("old"));
+        await cluster.StartAsync();
+        await cluster.WriteAsync(2);
+        await Assert.ThrowsAsync<LabException>(() => Lab().Group("own").GetStatusAsync());
+
+        string rest = _directory.At("rest.backup");
+        await (await RaftRecovery.PlanAsync([oldFiles], _directory.At("old"))).SaveAsync(rest);
+        await cluster.Backups.RestoreAsync(rest, new() { Groups = ["own"], Replace = true });
+
+        Assert.Equal("42", (await new KeyValueClient(Lab(), Lab().Group("own")).GetAsync("x", within: timeout)).Value);
+        Assert.Equal((2, "2"), await cluster.ValuesAsync());
+
+        OrleansLab Lab() => cluster.Any.Get<OrleansLab>();
     }
 
     [Fact]
