@@ -29,7 +29,7 @@ internal static class OwnedDirectory
         }
         catch (StorageDamagedException damage)
         {
-            throw new InvalidDataException($"{damage.Message}\n{Programs.Page("library/storage.md")} lists the remedies.", damage);
+            throw new InvalidDataException($"{damage.Message}. {Programs.Page("library/storage.md")} lists the remedies.", damage);
         }
     }
 

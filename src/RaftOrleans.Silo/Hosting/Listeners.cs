@@ -32,9 +32,11 @@ internal sealed class Listeners
     /// <summary>All ports on which the API will listen.</summary>
     public IEnumerable<HostPort> Ports =>
     [
-        new HostPort(Address(_http.Port), "the API", "choose another with --port, or 0 for a free one"),
+        new HostPort(Address(_http.Port), "the API", "choose another port with --port (0 picks a free one)"),
         .. _nodes.Select(node => new HostPort(
-            Address(node.Port), $"node {node.Group}/{node.Node}", "choose others with --node-ports, 0 for free ones, or off")),
+            Address(node.Port),
+            $"node {node.Group}/{node.Node}",
+            "choose other ports with --node-ports, or disable them with --node-ports off")),
     ];
 
     /// <summary>The main address; known once the server has started.</summary>
@@ -63,7 +65,7 @@ internal sealed class Listeners
             limit.Apply(listener);
             if (_http.Certificate.Loaded is { } certificate)
             {
-                listener.UseHttps(certificate);
+                listener.UseHttps(certificate, https => https.ServerCertificateChain = _http.Certificate.Chain);
             }
 
             add(listener);

@@ -122,6 +122,9 @@ internal sealed record CertificateSettings
     public string? Password { get; init; }
 
     public X509Certificate2? Loaded { get; internal set; }
+
+    /// <summary>All certificates of the file. A client needs the intermediate ones to reach its authority.</summary>
+    public X509Certificate2Collection? Chain { get; internal set; }
 }
 
 internal sealed record TelemetrySettings
@@ -182,7 +185,10 @@ internal sealed record LogSettings
 
 internal sealed record GroupSettings
 {
-    [Setting("The name of a group that the host creates.", Allowed = "letters, digits, '-', '_' or '.'", Default = "`default` for the first group")]
+    [Setting(
+        "The name of a group that the host creates. It begins with a letter or digit.",
+        Allowed = "letters, digits, '-', '_' or '.'",
+        Default = "`default` for the first group")]
     public string? Name { get; init; }
 
     [Setting("The number of its nodes.", Range = "1 to 99")]

@@ -142,10 +142,7 @@ internal static class SiloSettingsReader
 
         try
         {
-            X509Certificate2 certificate = X509Certificate2.GetCertContentType(path) == X509ContentType.Pkcs12
-                ? X509CertificateLoader.LoadPkcs12FromFile(path, settings.Password)
-                : settings.Password is { } password ? X509Certificate2.CreateFromEncryptedPemFile(path, password, settings.KeyPath)
-                : X509Certificate2.CreateFromPemFile(path, settings.KeyPath);
+            X509Certificate2 certificate = LoadWithChain(path, settings);
             if (certificate.HasPrivateKey)
             {
                 return certificate;
@@ -161,5 +158,22 @@ internal static class SiloSettingsReader
         }
 
         return null;
+    }
+
+    private static X509Certificate2 LoadWithChain(string path, CertificateSettings settings)
+    {
+        // A missing file gets a plain message here, but an error code from OpenSSL.
+        byte[] content = File.ReadAllBytes(path);
+        if (X509Certificate2.GetCertContentType(path) == X509ContentType.Pkcs12)
+        {
+            settings.Chain = X509CertificateLoader.LoadPkcs12Collection(content, settings.Password);
+            return X509CertificateLoader.LoadPkcs12(content, settings.Password);
+        }
+
+        settings.Chain = [];
+        settings.Chain.ImportFromPemFile(path);
+        return settings.Password is { } password
+            ? X509Certificate2.CreateFromEncryptedPemFile(path, password, settings.KeyPath)
+            : X509Certificate2.CreateFromPemFile(path, settings.KeyPath);
     }
 }

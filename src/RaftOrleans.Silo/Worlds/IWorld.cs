@@ -19,6 +19,6 @@ internal static class WorldChooser
     {
         WorldKind.Simulated => (new SimulatedWorld(settings), "as the settings say"),
         WorldKind.Orleans => (new SiloWorld(settings), "as the settings say"),
-        _ => (new SiloWorld(settings), "the default; --world simulated chooses the other one"),
+        _ => (new SiloWorld(settings), "the default; use --world simulated for the simulator"),
     };
 }

@@ -28,11 +28,11 @@ internal sealed class SiloWorld(SiloSettings settings) : IWorld
             HostPort silo = new(
                 new IPEndPoint(address, own.SiloPort),
                 "the silo, for other silos",
-                $"choose another with --{settings.WrittenKey(SettingKeys.SiloPort)}=..., 0 for a free one");
+                $"choose another port with --{settings.WrittenKey(SettingKeys.SiloPort)} (0 picks a free one)");
             HostPort gateway = new(
                 new IPEndPoint(address, own.GatewayPort),
                 "the silo's gateway, for clients",
-                $"choose another with --{settings.WrittenKey(SettingKeys.GatewayPort)}=..., 0 for none");
+                $"choose another port with --{settings.WrittenKey(SettingKeys.GatewayPort)} (0 disables the gateway)");
             return own.GatewayPort == 0 ? [silo] : [silo, gateway];
         }
     }

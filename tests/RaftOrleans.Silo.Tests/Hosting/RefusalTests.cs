@@ -51,7 +51,7 @@ public sealed class RefusalTests
 
         Assert.Equal(4, silo.ExitCode);
         Assert.Equal(
-            $"error: 127.0.0.1:{port} (the API) is in use.\n  hint: Choose another with --port, or 0 for a free one.", silo.Errors);
+            $"error: 127.0.0.1:{port} (the API) is in use.\n  hint: Choose another port with --port (0 picks a free one).", silo.Errors);
     }
 
     [Fact]
@@ -62,7 +62,8 @@ public sealed class RefusalTests
 
         Assert.Equal(4, silo.ExitCode);
         Assert.Equal(
-            $"error: 127.0.0.1:{port} (node default/n1) is in use.\n  hint: Choose others with --node-ports, 0 for free ones, or off.",
+            $"error: 127.0.0.1:{port} (node default/n1) is in use.\n"
+            + "  hint: Choose other ports with --node-ports, or disable them with --node-ports off.",
             silo.Errors);
     }
 
@@ -78,9 +79,9 @@ public sealed class RefusalTests
         Assert.Equal(
             [
                 $"error: 127.0.0.1:{siloPort} (the silo, for other silos) is in use.",
-                "  hint: Choose another with --Orleans:Endpoints:SiloPort=..., 0 for a free one.",
+                "  hint: Choose another port with --Orleans:Endpoints:SiloPort (0 picks a free one).",
                 $"error: 127.0.0.1:{gatewayPort} (the silo's gateway, for clients) is in use.",
-                "  hint: Choose another with --Orleans:Endpoints:GatewayPort=..., 0 for none.",
+                "  hint: Choose another port with --Orleans:Endpoints:GatewayPort (0 disables the gateway).",
             ],
             process.Errors.Split('\n'));
     }

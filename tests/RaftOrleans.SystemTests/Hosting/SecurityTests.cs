@@ -29,9 +29,7 @@ public sealed class SecurityTests : IDisposable
             WriteCertificate(certificate, isPfx),
             environment: [("RAFT_Http__Certificate__Password", Password), ("RAFT_Http__Token", Token)]);
         string address = await silo.ReadyAsync();
-        X509ChainPolicy trust = new() { TrustMode = X509ChainTrustMode.CustomRootTrust, RevocationMode = X509RevocationMode.NoCheck };
-        trust.CustomTrustStore.Add(certificate);
-        using SocketsHttpHandler handler = new() { SslOptions = new SslClientAuthenticationOptions { CertificateChainPolicy = trust } };
+        using SocketsHttpHandler handler = Trusting(certificate);
         using HttpClient client = new(handler) { BaseAddress = new Uri(address), Timeout = TestProcess.Deadline };
         client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", Token);
 
@@ -52,6 +50,23 @@ public sealed class SecurityTests : IDisposable
         Assert.Equal(HttpStatusCode.Unauthorized, refused.StatusCode);
         Assert.DoesNotContain(Token, told.ToString(), StringComparison.Ordinal);
         Assert.DoesNotContain(Password, told.ToString(), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_client_that_knows_only_the_root_gets_the_intermediate_certificate(bool isPfx)
+    {
+        using X509Certificate2 root = MakeCertificate("root", isAuthority: true);
+        using X509Certificate2 intermediate = MakeCertificate("intermediate", root, isAuthority: true);
+        using X509Certificate2 certificate = MakeCertificate(issuer: intermediate);
+        using X509Certificate2 withoutKey = X509CertificateLoader.LoadCertificate(intermediate.RawData);
+        await using TestProcess silo = Programs.StartSimulated(
+            WriteCertificate(certificate, isPfx, withoutKey), environment: [("RAFT_Http__Certificate__Password", Password)]);
+        using SocketsHttpHandler handler = Trusting(root);
+        using HttpClient client = new(handler) { BaseAddress = new Uri(await silo.ReadyAsync()), Timeout = TestProcess.Deadline };
+
+        Assert.Equal(HttpStatusCode.OK, (await client.GetAsync("/health/live")).StatusCode);
     }
 
     [Fact]
@@ -94,31 +109,51 @@ public sealed class SecurityTests : IDisposable
             "there are too many connections; the maximum is 1 at a time (Http:MaxConnections)", problem.GetProperty("detail").GetString());
     }
 
-    private static X509Certificate2 MakeCertificate()
+    private static SocketsHttpHandler Trusting(X509Certificate2 root)
+    {
+        X509ChainPolicy trust = new() { TrustMode = X509ChainTrustMode.CustomRootTrust, RevocationMode = X509RevocationMode.NoCheck };
+        trust.CustomTrustStore.Add(root);
+        return new SocketsHttpHandler { SslOptions = new SslClientAuthenticationOptions { CertificateChainPolicy = trust } };
+    }
+
+    private static X509Certificate2 MakeCertificate(string name = "localhost", X509Certificate2? issuer = null, bool isAuthority = false)
     {
         using RSA key = RSA.Create(2048);
-        CertificateRequest request = new("CN=localhost", key, HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1);
+        CertificateRequest request = new($"CN={name}", key, HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1);
         SubjectAlternativeNameBuilder names = new();
         names.AddIpAddress(IPAddress.Loopback);
         request.CertificateExtensions.Add(names.Build());
-        return request.CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddDays(1));
+        if (isAuthority)
+        {
+            request.CertificateExtensions.Add(X509BasicConstraintsExtension.CreateForCertificateAuthority());
+        }
+
+        if (issuer is null)
+        {
+            return request.CreateSelfSigned(DateTimeOffset.UtcNow.AddDays(-1), DateTimeOffset.UtcNow.AddDays(1));
+        }
+
+        using X509Certificate2 signed =
+            request.Create(issuer, new DateTimeOffset(issuer.NotBefore), new DateTimeOffset(issuer.NotAfter), [1]);
+        return signed.CopyWithPrivateKey(key);
     }
 
     /// <summary>Writes it to files.</summary>
     /// <returns>The settings that name them.</returns>
-    private string WriteCertificate(X509Certificate2 certificate, bool isPfx)
+    private string WriteCertificate(X509Certificate2 certificate, bool isPfx, params X509Certificate2[] intermediates)
     {
+        X509Certificate2Collection chain = [certificate, .. intermediates];
         string path = Path.Combine(_directory, isPfx ? "c.pfx" : "c.pem");
         if (isPfx)
         {
-            File.WriteAllBytes(path, certificate.Export(X509ContentType.Pfx, Password));
+            File.WriteAllBytes(path, chain.Export(X509ContentType.Pfx, Password)!);
             return $"--Http:Certificate:Path={path}";
         }
 
         string keyPath = Path.Combine(_directory, "key.pem");
         using RSA key = certificate.GetRSAPrivateKey()!;
         PbeParameters encryption = new(PbeEncryptionAlgorithm.Aes256Cbc, HashAlgorithmName.SHA256, 1_000);
-        File.WriteAllText(path, certificate.ExportCertificatePem());
+        File.WriteAllText(path, chain.ExportCertificatePems());
         File.WriteAllText(keyPath, key.ExportEncryptedPkcs8PrivateKeyPem(Password, encryption));
         return $"--Http:Certificate:Path={path} --Http:Certificate:KeyPath={keyPath}";
     }
