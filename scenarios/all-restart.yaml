@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: all-restart
 number: 46
-title: All nodes restart and find out again what is committed
+title: All nodes restart and rediscover what is committed
 lesson: |
   A node stores currentTerm, votedFor and its log, because it has made promises about them. It need not store commitIndex, which only
   records what it knows about the logs. A committed entry is on a majority of the disks, so every later leader holds it (paper, section

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: late-short-append
 number: 48
-title: A late AppendEntries ends before the follower's log does
+title: A delayed AppendEntries stops short of the end of the follower's log
 lesson: |
   A follower truncates its log only when there is a conflict, which means that it holds an entry with the same index as the leader's but
   a different term. Then the follower removes its own entry and all later ones (paper, section 5.3). A message that merely ends before

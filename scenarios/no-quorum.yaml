@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=scenario.schema.json
 name: no-quorum
 number: 3
-title: The network splits into parts of 2, 2 and 1 nodes, and none is a majority
+title: The network splits 2/2/1, and no side has a majority
 lesson: |
   Raft would rather give no answer than a wrong one. When five nodes split into parts of two, two and one, no part has a majority.
   Nothing is committed, no node can be elected, and a leader that has not heard from a majority for an election timeout steps down

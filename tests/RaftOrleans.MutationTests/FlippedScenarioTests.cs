@@ -63,8 +63,8 @@ public sealed class FlippedScenarioTests
     }
 
     [Theory]
-    [InlineData("leader-crash", "electionTimeoutMax", "1h", "a node other than L leads")]
-    [InlineData("split-leader-in-minority", "electionTimeoutMax", "1h", "a node other than L leads")]
+    [InlineData("leader-crash", "electionTimeoutMax", "1h", "a node other than L is the leader")]
+    [InlineData("split-leader-in-minority", "electionTimeoutMax", "1h", "a node other than L is the leader")]
     [InlineData("isolated-leader-read", "checkQuorum", "true", "L is the leader")]
     [InlineData(
         "returning-follower-plain",
@@ -80,7 +80,7 @@ public sealed class FlippedScenarioTests
         "no election is won after the mark 'before'")]
     [InlineData("cloudflare-plain", "leaderStickiness", "true", "at least 1 election is won after the mark 'cut'")]
     [InlineData("cloudflare-prevote", "preVote", "false", "the highest term does not grow after the mark 'cut'")]
-    [InlineData("leader-with-stuck-disk", "diskStallTimeout", "0s", "a node other than L leads")]
+    [InlineData("leader-with-stuck-disk", "diskStallTimeout", "0s", "a node other than L is the leader")]
     [InlineData("flow-control-busy", "maxUncommittedBytes", "100000", "is refused by a busy leader")]
     [InlineData("lease-read-and-drift", "leaseDriftBound", "10", "by lease is answered with a stale state")]
     [InlineData("bridge-node", "preVote", "false", "the highest term does not grow after the mark 'bridge'")]
@@ -153,29 +153,29 @@ public sealed class FlippedScenarioTests
 
     [Theory]
     [InlineData("all-restart", typeof(ScenarioAction.Process), "the highest commit index is exactly 0")]
-    [InlineData("leader-crash", typeof(ScenarioAction.Process), "a node other than L leads")]
+    [InlineData("leader-crash", typeof(ScenarioAction.Process), "a node other than L is the leader")]
     [InlineData("split-leader-in-minority", typeof(ScenarioAction.Partition), "'set choice = \"tea\" via n2 (L)' is of unknown outcome")]
     [InlineData("no-quorum", typeof(ScenarioAction.Partition), "no write is acknowledged after the mark 'split'")]
     [InlineData("cloudflare-plain", typeof(ScenarioAction.Cut), "at least 1 election is won after the mark 'cut'")]
     [InlineData("cloudflare-prevote", typeof(ScenarioAction.Cut), "the commit index of F does not grow after the mark 'cut'")]
-    [InlineData("leadership-transfer", typeof(ScenarioAction.Transfer), "F leads")]
-    [InlineData("leader-removed", typeof(ScenarioAction.Members), "a node other than L leads")]
-    [InlineData("joint-change-under-partition", typeof(ScenarioAction.Partition), "a node other than L leads")]
+    [InlineData("leadership-transfer", typeof(ScenarioAction.Transfer), "F is the leader")]
+    [InlineData("leader-removed", typeof(ScenarioAction.Members), "a node other than L is the leader")]
+    [InlineData("joint-change-under-partition", typeof(ScenarioAction.Partition), "a node other than L is the leader")]
     [InlineData(
         "retried-write-once",
         typeof(ScenarioAction.Link),
         "'append 1 to key 'safe' as command 1 of session 'S' via n2 (L)' is of unknown outcome")]
     [InlineData("options-while-running", typeof(ScenarioAction.ChangeOptions), "the snapshot index of the leader is at least 20")]
-    [InlineData("leader-with-stuck-disk", typeof(ScenarioAction.Disk), "a node other than L leads")]
+    [InlineData("leader-with-stuck-disk", typeof(ScenarioAction.Disk), "a node other than L is the leader")]
     [InlineData("flow-control-busy", typeof(ScenarioAction.Disk), "is refused by a busy leader")]
     [InlineData(
         "member-added-as-voter", typeof(ScenarioAction.Link), "the longest pause in writes after the mark 'voter' is at least 700ms")]
     [InlineData("follower-read", typeof(ScenarioAction.Isolate), "the read of 'choice' via n3 (F) is not answered")]
     [InlineData("lease-read-and-drift", typeof(ScenarioAction.Clock), "by lease is answered with a stale state")]
     [InlineData("slow-follower-needs-snapshot", typeof(ScenarioAction.TakeSnapshot), "the snapshot index of the leader is at least 100")]
-    [InlineData("clogged-links", typeof(ScenarioAction.Clogging), "a node other than L leads")]
+    [InlineData("clogged-links", typeof(ScenarioAction.Clogging), "a node other than L is the leader")]
     [InlineData("lying-fsync", typeof(ScenarioAction.Disk), "is answered with a stale state")]
-    [InlineData("corrupted-record", typeof(ScenarioAction.Disk), "the process of F has crashed")]
+    [InlineData("corrupted-record", typeof(ScenarioAction.Disk), "F has crashed")]
     [InlineData("wiped-node-rejoins", typeof(ScenarioAction.Wipe), "the last log index of R is exactly 0")]
     public void Without_the_fault_the_verdict_turns(string name, Type fault, string broken)
     {

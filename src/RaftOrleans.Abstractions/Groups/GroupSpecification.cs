@@ -73,7 +73,7 @@ public sealed record GroupSpecification
 
         if (Nodes is < 1 or > MaxNodes)
         {
-            errors.Add($"nodes is {Nodes}; it must be 1 to {MaxNodes}");
+            errors.Add($"the number of nodes is {Nodes}; it must be 1 to {MaxNodes}");
         }
 
         errors.AddRange(Options.Validate());

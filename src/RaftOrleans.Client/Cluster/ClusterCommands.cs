@@ -83,7 +83,7 @@ internal sealed class ClusterCommands : ICommandGroup
             TimeSpan giveUpAfter = DefaultGiveUpAfter;
             if (run.Get(_giveUpAfter) is { } text && !DurationArgument.TryParse(text, "s", out giveUpAfter))
             {
-                throw CommandException.Usage($"--give-up-after is '{text}'; it must be 0 to 24h, for example 30 or 5m");
+                throw CommandException.Usage($"--give-up-after is '{text}'; it must be a duration from 0 to 24h, for example 30 or 5m");
             }
 
             return new SiloDrain(run, verb, run.Get(_silo), giveUpAfter).RunAsync(waits: !run.Get(_noWait), cancellation);

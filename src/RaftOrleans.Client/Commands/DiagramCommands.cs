@@ -94,7 +94,7 @@ internal sealed class DiagramCommands : ICommandGroup
     {
         int messages = run.InRange(_messages, 1, DiagramOptions.LargestMaxMessages);
 
-        const string allowed = "a time of 0 or more, for example 1.2s or 350ms";
+        const string allowed = "of 0 or more, for example 1.2s or 350ms";
         var options = new DiagramOptions
         {
             From = run.Duration(_from, "s", allowed),

@@ -38,7 +38,7 @@ internal sealed class StatusCommands : ICommandGroup
 
     private async Task<int> WatchAsync(Invocation run, CancellationToken cancellation)
     {
-        TimeSpan interval = run.Duration(_interval, "s", "0 to 24h, for example 1, 0.5s or 200ms") ?? DefaultInterval;
+        TimeSpan interval = run.Duration(_interval, "s", "from 0 to 24h, for example 1, 0.5s or 200ms") ?? DefaultInterval;
         int? count = run.InRange(_count, 1, int.MaxValue);
 
         RaftConnection connection = await run.ConnectAsync(cancellation);

@@ -95,7 +95,7 @@ internal sealed class SteppingCommands : ICommandGroup
 
     private Task<int> GoAsync(Invocation run, string step, CancellationToken cancellation)
     {
-        TimeSpan time = DurationArgument.Parse("the time", run.Get(_time), "s", "0 to 24h, for example 1.2s or 350ms");
+        TimeSpan time = DurationArgument.Parse("the time", run.Get(_time), "s", "from 0 to 24h, for example 1.2s or 350ms");
         return StepAsync(run, step, new SeekRequest(time.TotalMilliseconds), "", cancellation);
     }
 

@@ -132,7 +132,7 @@ internal sealed class DiskCommands : ICommandGroup
     }
 
     public static TimeSpan Time(Invocation run, Option<string?> option, string most) =>
-        run.Duration(option, "ms", $"0 to {most}, for example 50ms or 1.5s") ?? TimeSpan.Zero;
+        run.Duration(option, "ms", $"from 0 to {most}, for example 50ms or 1.5s") ?? TimeSpan.Zero;
 
     private double Drift(Invocation run)
     {

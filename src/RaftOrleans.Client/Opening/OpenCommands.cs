@@ -67,7 +67,7 @@ internal sealed class OpenCommands : ICommandGroup
     private OpenedRun Open(Invocation run, TraceTail events)
     {
         string path = run.Get(_file);
-        TimeSpan? until = run.Duration(_until, "s", "0 to 24h, for example 1.2s or 350ms");
+        TimeSpan? until = run.Duration(_until, "s", "from 0 to 24h, for example 1.2s or 350ms");
         return CommandException.AsUsage(() => OpenedRun.Open(FileInput.ReadText(path), until, events), path);
     }
 

@@ -74,10 +74,13 @@ internal sealed class GatewayApi : IAsyncDisposable
                     error);
             }
 
-            string why = limit.IsCancellationRequested ? $"no answer within {DurationArgument.Format(settings.Timeout)}" : Why(error, credentials);
+            string why = limit.IsCancellationRequested
+                ? $"there was no answer within {DurationArgument.Format(settings.Timeout)}"
+                : Why(error, credentials);
             throw new RequestException(
                 RequestFailure.NoServer,
-                $"no silo of cluster '{settings.ClusterId}', service '{settings.ServiceId}' answers at gateway {settings.Gateway} ({why})",
+                $"no silo of cluster '{settings.ClusterId}', service '{settings.ServiceId}' answers at gateway {settings.Gateway},"
+                    + $" because {why}",
                 $"start one with `{Programs.Host}`, or give its --gateway, --cluster-id and --service-id",
                 error);
         }
@@ -201,8 +204,8 @@ internal sealed class GatewayApi : IAsyncDisposable
         // which of several errors that gives is a matter of timing.
         string words = error.GetBaseException().Message.Split('\n', 2)[0].Trim();
         return words.Contains(nameof(SocketError.ConnectionRefused), StringComparison.Ordinal)
-            ? "connection refused"
-            : $"another cluster, {credentials.Suspicion}, or no silo: {words}";
+            ? "the connection was refused"
+            : $"the port may belong to another cluster, {credentials.Suspicion}, or another program ({Prose.Clause(words)})";
     }
 
     // Disposing may take as long as the attempt that hangs, so nothing waits for it.

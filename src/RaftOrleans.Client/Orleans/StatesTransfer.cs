@@ -25,7 +25,7 @@ internal static class StatesTransfer
         }
         catch (Exception failure) when (failure is RaftException or TimeoutException)
         {
-            throw new CommandException(ExitCodeOf(failure), failure.Message, "no file was written");
+            throw new CommandException(ExitCodeOf(failure), Diagnostic.Because("no file was written", failure.Message));
         }
     }
 

@@ -141,7 +141,8 @@ internal sealed class GlobalOptions
     private static TimeSpan? ReadTimeout(string? text) => text is null
         ? null
         : DurationArgument.Parse(
-            "--timeout", text, "s", "1ms to 24h, for example 5, 5s or 500ms", static timeout => timeout >= TimeSpan.FromMilliseconds(1));
+            "--timeout", text, "s", "from 1ms to 24h, for example 5, 5s or 500ms",
+            static timeout => timeout >= TimeSpan.FromMilliseconds(1));
 
     private static void CheckGateway(string text)
     {

@@ -15,13 +15,13 @@ internal static class DurationArgument
 
     /// <param name="name">What the message calls the text.</param>
     /// <param name="unit">The unit of a bare number.</param>
-    /// <param name="allowed">The allowed durations in words.</param>
+    /// <param name="allowed">The range, in words that follow "a duration".</param>
     /// <param name="isAllowed">Narrows the range of zero to a day.</param>
     /// <exception cref="CommandException">The text is no allowed duration.</exception>
     public static TimeSpan Parse(string name, string text, string unit, string allowed, Predicate<TimeSpan>? isAllowed = null) =>
         TryParse(text, unit, out TimeSpan duration) && isAllowed?.Invoke(duration) != false
             ? duration
-            : throw CommandException.Usage($"{name} is '{text}'; it must be {allowed}");
+            : throw CommandException.Usage($"{name} is '{text}'; it must be a duration {allowed}");
 
     /// <summary>Allows durations above zero, up to a maximum.</summary>
     public static Predicate<TimeSpan> UpTo(TimeSpan maximum) => duration => duration > TimeSpan.Zero && duration <= maximum;

@@ -37,13 +37,19 @@ internal static class Refusals
             message = message with { What = $"{message.What}, {MayHaveBeenApplied}" };
         }
 
+        // REST clients recognize a follower by the first words of its refusal, which a reader does not need.
+        if (reason == RequestFailure.NotLeader && text.Split([": ", " does not lead"], StringSplitOptions.None) is [_, var node, ..])
+        {
+            message = new Diagnostic($"{node} is not the leader");
+        }
+
         string? advice = Advice(reason, text, problem?.Leader);
         if (reason is RequestFailure.Unknown or RequestFailure.NoLeader)
         {
             // The advice names the same step in the terms of the console.
             if (message.Hint?.Contains("consistency=stale", StringComparison.Ordinal) == true)
             {
-                advice = "try again in a moment, or read the state of one node with --consistency stale and --node";
+                advice = "run `raft status` to see which nodes are down, or read from a running one with --consistency stale and --node";
             }
 
             message = message with { Hint = null };
@@ -61,14 +67,22 @@ internal static class Refusals
                 or HttpRequestError.SecureConnectionError or HttpRequestError.ProxyTunnelError,
         };
         string broke = $"the connection to {settings.Target} broke before the answer came";
-        return changes && !isNotSent
-            ? new RequestException(RequestFailure.Unknown, $"{broke}, {MayHaveBeenApplied}", "check the group with `raft status`", error)
-            : settings.Gateway is not null ? new RequestException(RequestFailure.NoServer, $"{broke} ({Why(error)})", "try again in a moment", error)
-            : new RequestException(
-                RequestFailure.NoServer,
-                Diagnostic.Because($"there is no server at {settings.Target}", Why(error)),
-                $"start one with `{Programs.Host}`, or name another with --server",
-                error);
+        if (changes && !isNotSent)
+        {
+            return new RequestException(
+                RequestFailure.Unknown, $"{broke}, {MayHaveBeenApplied}", "check the group with `raft status`", error);
+        }
+
+        (string what, string advice) = error switch
+        {
+            _ when settings.Gateway is not null => (broke, "try again in a moment"),
+            HttpRequestException { HttpRequestError: HttpRequestError.SecureConnectionError } =>
+                ($"the TLS handshake with {settings.Target} failed", "check the host's certificate, or use http:// if it has none"),
+            _ when isNotSent =>
+                ($"there is no server at {settings.Target}", $"start one with `{Programs.Host}`, or name another with --server"),
+            _ => (broke, "check that the host runs on this port, and use https:// if it has a certificate"),
+        };
+        return new RequestException(RequestFailure.NoServer, Diagnostic.Because(what, Why(error)), advice, error);
     }
 
     public static RequestException TimedOut(string target, TimeSpan after, bool changes)
@@ -126,8 +140,7 @@ internal static class Refusals
     {
         { InnerException: SocketException { SocketErrorCode: SocketError.ConnectionRefused } } => "the connection was refused",
         HttpRequestException { HttpRequestError: HttpRequestError.NameResolutionError } => "its name is not known",
-        HttpRequestException { HttpRequestError: HttpRequestError.SecureConnectionError } =>
-            Diagnostic.Because("the TLS handshake failed", Innermost(error)),
+        HttpRequestException { HttpRequestError: HttpRequestError.ResponseEnded } => "the other side closed it",
         _ => Innermost(error),
     };
 

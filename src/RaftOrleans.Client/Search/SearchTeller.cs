@@ -55,7 +55,7 @@ internal static class SearchTeller
             // The shrunk run is the one that the user can replay; its nodes and terms differ from those of the run that was found.
             Tell(terminal, result.Plan.Seed, RunFaults.Fit(small.Violation ?? result.Violations[0], small));
             TellBeyond(terminal, result);
-            terminal.Line($"  to see the saved run, use raft replay {Terminal.Clean(FileOutput.Quoted(file))}");
+            terminal.Line($"  replay the saved run with: raft replay {Terminal.Clean(FileOutput.Quoted(file))}");
         }
 
         if (saved.Count == 0)

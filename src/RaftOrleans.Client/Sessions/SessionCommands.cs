@@ -25,7 +25,8 @@ internal sealed class SessionCommands : ICommandGroup
 
     private async Task<int> OpenAsync(Invocation run, CancellationToken cancellation)
     {
-        TimeSpan lifetime = run.Duration(_lifetime, "s", "1ms to 24h, for example 30s or 5m", static time => new SessionOptions(time).IsValid)
+        TimeSpan lifetime = run.Duration(
+            _lifetime, "s", "from 1ms to 24h, for example 30s or 5m", static time => new SessionOptions(time).IsValid)
             ?? SessionOptions.Default.Timeout;
         RaftConnection connection = await run.ConnectAsync(cancellation);
         Answer<SessionAnswer> answer = await connection.OpenSessionAsync(lifetime, connection.Timeout, cancellation);

@@ -14,7 +14,7 @@ internal sealed class DamagedDisk(INodeStorage inner) : INodeStorage
     public Task<(HardState HardState, long LastIndex)> PeekAsync() => inner.PeekAsync();
 
     public Task<PersistentState> ReadAsync() => Task.FromException<PersistentState>(
-        new StorageDamagedException("a record is corrupt: its checksum does not match"));
+        new StorageDamagedException("a record does not match its checksum"));
 
     public Task ClearAsync() => inner.ClearAsync();
 }

@@ -59,7 +59,7 @@ internal sealed class LogObserver(Findings findings)
         yield return findings.Check(
             SafetyProperty.LeaderCompleteness,
             $"{Plural.Of(_judgedLeaders, "leader")} had all previously committed entries",
-            skipped ?? (_judgedLeaders == 0 ? "the leader has not changed yet" : null));
+            skipped ?? (_judgedLeaders == 0 ? "the leader has not changed since this check began" : null));
         yield return findings.Check(
             SafetyProperty.StateMachineSafety, Compared(_comparedApplied, "applied entry"), few ?? Nothing(_comparedApplied));
         yield return findings.Check(

@@ -27,7 +27,7 @@ internal sealed class TokenGuard(RequestDelegate next, AccessToken access)
         context.Response.Headers.WWWAuthenticate = "Bearer";
         throw new ApiException(
             StatusCodes.Status401Unauthorized,
-            "this server requires its access token (Http:Token) as 'Authorization: Bearer <token>'",
+            "the access token (Http:Token) is missing or wrong; send it as 'Authorization: Bearer <token>'",
             HeaderNames.Authorization);
     }
 

@@ -29,7 +29,7 @@ internal static class WorldRoutes
             {
                 throw new ApiException(
                     StatusCodes.Status501NotImplemented,
-                    $"the {call.Lab.Capabilities.World} world runs in real time, which cannot be stopped, stepped or sped up; "
+                    $"the {call.Lab.Capabilities.World} world runs in real time, so it cannot be stopped, stepped or sped up; "
                     + "start the host with --world simulated");
             }
 

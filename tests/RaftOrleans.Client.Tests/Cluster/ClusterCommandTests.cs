@@ -100,7 +100,7 @@ public sealed class ClusterCommandTests(ScriptedClusterHost host) : IClassFixtur
     [Theory]
     [InlineData("cluster maintenance maybe", "it must be one of on, off")]
     [InlineData("silos drain \"\"", "silo is empty")]
-    [InlineData("silos drain s4 --give-up-after soon", "it must be 0 to 24h")]
+    [InlineData("silos drain s4 --give-up-after soon", "it must be a duration from 0 to 24h")]
     public async Task Wrong_usage_changes_nothing(string line, string complaint)
     {
         Cluster.Script(Healthy);

@@ -88,9 +88,9 @@ public sealed class CheckCommandTests : IDisposable
         (await CheckAsync(text)).EndsWith(2).Says(["history.ndjson: ", .. words]);
 
     [Theory]
-    [InlineData("--timeout is 'soon'; it must be above 0 and at most 24h", "--timeout", "soon")]
-    [InlineData("--timeout is '0'; it must be above 0 and at most 24h", "--timeout", "0")]
-    [InlineData("--timeout is '-5'; it must be above 0 and at most 24h", "--timeout=-5")]
+    [InlineData("--timeout is 'soon'; it must be a duration above 0 and at most 24h", "--timeout", "soon")]
+    [InlineData("--timeout is '0'; it must be a duration above 0 and at most 24h", "--timeout", "0")]
+    [InlineData("--timeout is '-5'; it must be a duration above 0 and at most 24h", "--timeout=-5")]
     public async Task A_wrong_time_ends_with_2(string reason, params string[] options) => (await CheckAsync(Good, options)).EndsWith(2).Says(reason);
 
     [Theory]

@@ -82,8 +82,8 @@ public sealed class ReportCommandTests : IDisposable
 
     [Theory]
     [InlineData("--format is 'png'; it must be one of svg, mermaid", "--format", "png")]
-    [InlineData("--from is 'later'; it must be a time of 0 or more", "--from", "later")]
-    [InlineData("--to is '-1s'; it must be a time of 0 or more", "--to=-1s")]
+    [InlineData("--from is 'later'; it must be a duration of 0 or more", "--from", "later")]
+    [InlineData("--to is '-1s'; it must be a duration of 0 or more", "--to=-1s")]
     [InlineData("--from 2s is after --to 1s", "--from", "2s", "--to", "1s")]
     [InlineData("--messages is 0; it must be 1 to 10000", "--messages", "0")]
     public async Task Wrong_usage_of_diagram_ends_with_2(string reason, params string[] options)

@@ -185,7 +185,7 @@ public sealed class StatusCommandTests
 
         Raft run = await Raft.RunAsync(server, "watch", "--interval", "0", "--count", "3");
 
-        run.EndsWith(0).Says("no server at");
+        run.EndsWith(0).Says("broke before the answer came");
         Assert.Equal(2, run.Lines.Count(line => line.StartsWith("group default:", StringComparison.Ordinal)));
     }
 

@@ -34,6 +34,31 @@ public sealed class FailureTests
     }
 
     [Fact]
+    public async Task A_host_without_TLS_is_not_reported_as_missing()
+    {
+        await using StubServer server = await StubServer.StartAsync();
+        string address = $"{server.Url}".Replace("http:", "https:", StringComparison.Ordinal);
+
+        Raft run = await Raft.RunAsync(new RunOptions(address), "status");
+
+        run.EndsWith(3).Says("TLS handshake", "use http://");
+        Assert.DoesNotContain("no server", run.Error, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_host_that_closes_the_connection_is_not_reported_as_missing()
+    {
+        await using StubServer server = await StubServer.StartAsync();
+        server.OnRaw("GET /api/status", static context =>
+        {
+            context.Abort();
+            return Task.CompletedTask;
+        });
+
+        (await Raft.RunAsync(server, "status")).EndsWith(3).Says("broke before the answer came", "use https://");
+    }
+
+    [Fact]
     public async Task Below_a_path_every_request_says_how_long_it_may_take()
     {
         await using StubServer server = await StubServer.StartAsync();
@@ -158,7 +183,7 @@ public sealed class FailureTests
         server.On("POST /api/nodes/n1/set", StubAnswer.Problem(400, "Not the leader: n1 does not lead", "\"leader\":\"n2\""));
 
         (await Raft.RunAsync(server, "set", "x", "1", "--node", "n1"))
-            .EndsWith(1).Says("Not the leader: n1 does not lead", "ask n2, or leave --node out");
+            .EndsWith(1).Says("n1 is not the leader", "ask n2, or leave --node out");
     }
 
     [Fact]

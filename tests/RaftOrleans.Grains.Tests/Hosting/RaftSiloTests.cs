@@ -113,7 +113,7 @@ public sealed class RaftSiloTests
         OrleansConfigurationException refusal = await Assert.ThrowsAsync<OrleansConfigurationException>(() => host.StartAsync());
 
         Assert.Equal(
-            $"the silo cannot start: another process uses 127.0.0.1:{PortOf(silo)}; choose another port with Raft:Port;"
+            $"the silo cannot start, because another process uses 127.0.0.1:{PortOf(silo)}; choose another port with Raft:Port;"
             + $" another process uses 127.0.0.1:{PortOf(gateway)}; choose another port with Raft:GatewayPort",
             refusal.Message);
 

@@ -11,12 +11,12 @@ public sealed class ScenarioErrorTests
     [InlineData("# nothing\n", "1:1: the file is empty")]
     [InlineData("just words", "1:1: is 'just words'; did you mean { steps: ... }?")]
     [InlineData("- a", "1:1: is a list; it must be a mapping with name, number, title, lesson, model, worlds, rules, off, group, seed,")]
-    [InlineData("name: [", "2:1: this is not YAML, because while parsing a node")]
-    [InlineData("name: \"a", "1:7: this is not YAML")]
+    [InlineData("name: [", "2:1: this is not valid YAML, because the parser did not find")]
+    [InlineData("name: \"a", "1:7: this is not valid YAML")]
     [InlineData("a: &x 1\nb: *x", "1:4: '&x': anchors are not allowed")]
     [InlineData("a: &x 1\nb: *x", "2:4: '*x' stands for something elsewhere: write it out")]
     [InlineData("a: !!int 1", "1:4: 'tag:yaml.org,2002:int': tags are not allowed")]
-    [InlineData("? [a]\n: 1", ": this is not YAML, because a key is not a word")]
+    [InlineData("? [a]\n: 1", ": this is not valid YAML, because a key is not a word")]
     [InlineData("name: a\n---\nname: b", "2:1: a second document begins here; a file holds one scenario")]
     [InlineData("name: a\ntitle: b\nname: c", "3:1: name: appears twice, first in line 1")]
     public void A_file_that_is_no_plain_YAML_mapping_is_refused(string text, string error) =>
@@ -152,7 +152,7 @@ public sealed class ScenarioErrorTests
     [InlineData("- { set: { key: x, value: 1, timeout: 0s } }", "5:41: steps[1].set.timeout is '0s'; it must be a time from 1ms to 24h")]
     [InlineData(
         "- { set: { key: x, value: 1, within: 1s } }", "5:32: steps[1].set.within is not a valid key here; it belongs one level up,")]
-    [InlineData("- { set: { key: \"\\uD800\", value: 1 } }", "5:19: this is not YAML")]
+    [InlineData("- { set: { key: \"\\uD800\", value: 1 } }", "5:19: this is not valid YAML")]
     [InlineData("- { delete: { key: x, value: 1 } }", "5:25: steps[1].delete.value is not a valid key here; use one of key, via, timeout,")]
     [InlineData(
         "- { get: { key: x, value: 1, stale: true } }",

@@ -87,7 +87,7 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
         GroupStatus status = await silo.Lab.Group(group).GetStatusAsync();
         string follower = status.Nodes.First(node => node.Id != status.Leader).Id.ToString();
 
-        (await silo.RaftAsync(group, "set", "x", "1", "--node", follower)).EndsWith(1).Says($"Not the leader: {follower} does not lead");
+        (await silo.RaftAsync(group, "set", "x", "1", "--node", follower)).EndsWith(1).Says($"{follower} is not the leader");
     }
 
     [GatewayFact]
@@ -274,7 +274,7 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
         int port = TestPorts.Take(1)[0];
 
         (await Raft.RunAsync(new RunOptions(null), "status", "--gateway", $"127.0.0.1:{port}"))
-            .EndsWith(3).Says($"no silo of cluster 'raft', service 'RaftOrleans' answers at gateway 127.0.0.1:{port} (connection refused)");
+            .EndsWith(3).Says($"no silo of cluster 'raft', service 'RaftOrleans' answers at gateway 127.0.0.1:{port}", "was refused");
     }
 
     [GatewayFact]

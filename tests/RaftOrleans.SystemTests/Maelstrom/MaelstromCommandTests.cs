@@ -54,7 +54,7 @@ public sealed class MaelstromCommandTests : IDisposable
     [InlineData(
         "--faults names 'disks'; it must be one of crashes, partitions, cuts, loss, duplication, reordering, pauses, delays, all or none",
         "--faults", "disks")]
-    [InlineData("--time is '2h'; it must be above 0 and at most 60 min", "--time", "2h")]
+    [InlineData("--time is '2h'; it must be a duration above 0 and at most 60 min", "--time", "2h")]
     [InlineData("--nodes is 0; it must be 1 to 25", "--nodes", "0")]
     [InlineData("'no-such-program' cannot be started")]
     public async Task Wrong_usage_is_explained(string error, params string[] arguments) =>

@@ -46,7 +46,7 @@ internal sealed class ArchiveReader : IDisposable
         catch (Exception failure) when (IsOfContent(failure))
         {
             throw new LabException(
-                LabFailure.Invalid, $"the file is not a backup, or it is cut off or damaged ({failure.Message.TrimEnd('.')})", failure);
+                LabFailure.Invalid, $"the file is not a backup, or it is truncated or damaged ({failure.Message.TrimEnd('.')})", failure);
         }
         finally
         {

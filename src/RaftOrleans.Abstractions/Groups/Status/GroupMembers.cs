@@ -34,9 +34,10 @@ public static class GroupMembers
     {
         Membership members = Of(status.Nodes);
         NodeId[] running = [.. RunningVoters(status).Select(static node => node.Id)];
+        string count = running.Length == 0 ? "0" : $"only {running.Length}";
         return IsMajority(members, running)
             ? null
-            : $"only {running.Length} of {members.All.Count(members.IsVoter)} voters {(running.Length == 1 ? "is" : "are")} running, "
+            : $"{count} of {members.All.Count(members.IsVoter)} voters {(running.Length == 1 ? "is" : "are")} running, "
                 + "which is not a majority";
     }
 

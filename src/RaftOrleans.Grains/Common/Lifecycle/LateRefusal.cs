@@ -9,7 +9,7 @@ internal sealed partial class LateRefusal(ILogger<LateRefusal> logger, [Clock] T
 {
     private readonly ILogger _logger = new GuardedLogger(logger);
 
-    public static OrleansConfigurationException AtStart(string reason) => new($"the silo cannot start: {reason}");
+    public static OrleansConfigurationException AtStart(string reason) => new($"the silo cannot start, because {reason}");
 
     /// <param name="check">Gives the reason why the silo must not run, or null.</param>
     /// <exception cref="OrleansConfigurationException">It has given one in time.</exception>

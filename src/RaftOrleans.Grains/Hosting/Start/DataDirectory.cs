@@ -25,8 +25,8 @@ internal sealed partial class DataDirectory(WriteAheadLog log, ILogger<DataDirec
         catch (StorageDamagedException damage)
         {
             throw new StorageDamagedException(
-                $"{damage.Message}. No other silo is known to have the data, so no node starts. raft recover saves what is"
-                + " readable. To restore a backup instead, move all its files away",
+                $"no node starts, because {damage.Message}. No other silo is known to have the data; run raft recover to save what is"
+                + " readable, or move all files of the directory away and restore a backup",
                 damage);
         }
     }

@@ -21,7 +21,7 @@ internal sealed class SiloPorts(IOptions<EndpointOptions> endpoints) : IConfigur
 
         if (errors.Count > 0)
         {
-            throw new OrleansConfigurationException($"the silo cannot start: {string.Join("; ", errors)}");
+            throw new OrleansConfigurationException($"the silo cannot start, because {string.Join("; ", errors)}");
         }
 
         void Try(IPEndPoint? listening, int port, string setting)

@@ -69,7 +69,7 @@ internal sealed partial class YamlReader
                 ? tab
                 : ((int)e.Start.Line, (int)e.Start.Column);
             string remedy = text.TrimStart().StartsWith("```", StringComparison.Ordinal) ? "remove the lines with ```" : RemedyOf(e);
-            problems.Add(line, column, "", $"{Diagnostic.Because("this is not YAML", ReasonOf(e))}; {remedy}");
+            problems.Add(line, column, "", $"{Diagnostic.Because("this is not valid YAML", ReasonOf(e))}; {remedy}");
             return null;
         }
     }
@@ -117,7 +117,19 @@ internal sealed partial class YamlReader
     }
 
     /// <summary>The library's sentence, with the inner one where the outer says nothing.</summary>
-    private static string ReasonOf(YamlException e) => (e.InnerException ?? e).Message.ReplaceLineEndings(" ").TrimEnd('.');
+    private static string ReasonOf(YamlException e)
+    {
+        string reason = (e.InnerException ?? e).Message.ReplaceLineEndings(" ").TrimEnd('.');
+        if (reason.Contains(" tab", StringComparison.Ordinal))
+        {
+            return "the line is indented with a tab";
+        }
+
+        // The library's sentences have no subject: "While parsing a node, did not find expected node content".
+        return reason.Split(", ", 2) is [var during, var finding] && finding.Split(' ')[0] is "found" or "did" or "could"
+            ? $"the parser {finding} {Prose.Clause(during)}"
+            : reason;
+    }
 
     private static (int Line, int Column) PlaceOf(ParsingEvent at) => ((int)at.Start.Line, (int)at.Start.Column);
 

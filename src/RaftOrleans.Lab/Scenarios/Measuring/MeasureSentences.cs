@@ -34,7 +34,7 @@ internal static class MeasureSentences
             string deadline = run.DeadlineMs is { } ms ? $"within {ms:0.###} ms" : "in time";
             if (isByTime)
             {
-                yield return "the following shares and percentiles weight each request by how long it kept its client busy";
+                yield return "in the figures below, each request is weighted by how long its client was busy with it";
             }
 
             yield return $"{Percent(answered)} of the requests were answered {deadline}, and {Percent(run.Failed ?? 0)} failed";

@@ -23,8 +23,8 @@ public abstract record ScenarioFact
             LeaderState.Any => "there is a leader",
             LeaderState.None => "there is no leader",
             LeaderState.Agreed => "all running nodes follow one leader",
-            LeaderState.Is => $"{Node} leads",
-            _ => $"a node other than {Node} leads",
+            LeaderState.Is => $"{Node} is the leader",
+            _ => $"a node other than {Node} is the leader",
         };
     }
 
@@ -39,9 +39,9 @@ public abstract record ScenarioFact
     {
         public override string Statement => (Of.Words.Count, Health) switch
         {
-            (1, NodeHealth.Crashed) => $"the process of {Of} has crashed",
+            (1, NodeHealth.Crashed) => $"{Of} has crashed",
             (_, NodeHealth.Crashed) => $"the processes of {Of} have crashed",
-            (1, _) => $"the process of {Of} is {ScenarioGrammar.Camel(Health.ToString())}",
+            (1, _) => $"{Of} is {ScenarioGrammar.Camel(Health.ToString())}",
             _ => $"the processes of {Of} are {ScenarioGrammar.Camel(Health.ToString())}",
         };
     }

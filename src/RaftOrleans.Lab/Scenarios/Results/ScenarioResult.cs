@@ -150,7 +150,7 @@ public sealed record TimelineEntry(
 
     /// <summary>The lines that every view shows below the step.</summary>
     internal IEnumerable<string> Remarks =>
-        new[] { Ended is null ? null : $"this ends an earlier fault ({Ended})", Hint is null ? null : $"hint: {Hint}" }.OfType<string>();
+        new[] { Ended is null ? null : $"this clears an earlier fault ({Ended})", Hint is null ? null : $"hint: {Hint}" }.OfType<string>();
 
     /// <summary>The point at which it began, after its condition had come to hold; null outside the simulated world.</summary>
     [JsonIgnore]
