@@ -46,7 +46,7 @@ public sealed class GatewayBackupTests : IDisposable
             Assert.Equal(["3"], (await silo.RaftAsync("a", "get", "k")).Succeeds().Lines);
 
             await File.WriteAllBytesAsync(file, (await File.ReadAllBytesAsync(file))[..^1]);
-            (await RaftAsync("backup", "inspect", file)).EndsWith(1).Says("cut off");
+            (await RaftAsync("backup", "inspect", file)).EndsWith(1).Says("truncated");
         }
         finally
         {
