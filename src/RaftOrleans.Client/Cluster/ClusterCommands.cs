@@ -80,12 +80,9 @@ internal sealed class ClusterCommands : ICommandGroup
         scope.Handle(new Command(verb, description) { _silo, _noWait, _giveUpAfter }, (run, cancellation) =>
         {
             run.Use.WarnIf(run.Get(_noWait), "with --no-wait", _giveUpAfter);
-            TimeSpan giveUpAfter = DefaultGiveUpAfter;
-            if (run.Get(_giveUpAfter) is { } text && !DurationArgument.TryParse(text, "s", out giveUpAfter))
-            {
-                throw CommandException.Usage($"--give-up-after is '{text}'; it must be a duration from 0 to 24h, for example 30 or 5m");
-            }
-
+            TimeSpan giveUpAfter = run.Get(_giveUpAfter) is { } text
+                ? DurationArgument.Parse(_giveUpAfter.Name, text, "s", "from 0 to 24h, for example 30 or 5m")
+                : DefaultGiveUpAfter;
             return new SiloDrain(run, verb, run.Get(_silo), giveUpAfter).RunAsync(waits: !run.Get(_noWait), cancellation);
         });
 }

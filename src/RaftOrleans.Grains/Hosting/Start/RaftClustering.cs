@@ -116,9 +116,8 @@ internal sealed class NodesRequired(IServiceProviderIsService services) : IConfi
     {
         if (!services.IsService(typeof(SiloNodes)))
         {
-            throw new OrleansConfigurationException(
-                $"the silo cannot start, because {SettingNames.Section}:{nameof(RaftSiloOptions.Data)} is not set,"
-                + " and each silo with Raft clustering needs"
+            throw LateRefusal.AtStart(
+                $"{SettingNames.Section}:{nameof(RaftSiloOptions.Data)} is not set, and each silo with Raft clustering needs"
                 + " a directory for the disks of its nodes; with UseRaftClustering, call AddRaftGrains and AddRaftFiles");
         }
     }

@@ -19,10 +19,7 @@ internal sealed class SiloPorts(IOptions<EndpointOptions> endpoints) : IConfigur
             Try(options.GatewayListeningEndpoint, options.GatewayPort, nameof(RaftSiloOptions.GatewayPort));
         }
 
-        if (errors.Count > 0)
-        {
-            throw new OrleansConfigurationException($"the silo cannot start, because {string.Join("; ", errors)}");
-        }
+        StartCheck.RequireNone(errors);
 
         void Try(IPEndPoint? listening, int port, string setting)
         {

@@ -65,7 +65,7 @@ internal sealed partial class YamlReader
         catch (YamlException e)
         {
             // The library reports a tab at the beginning of the mapping around it.
-            (int line, int column) = e.Message.Contains(" tab", StringComparison.Ordinal) && FirstTab(text) is { } tab
+            (int line, int column) = IsAboutTab(e) && FirstTab(text) is { } tab
                 ? tab
                 : ((int)e.Start.Line, (int)e.Start.Column);
             string remedy = text.TrimStart().StartsWith("```", StringComparison.Ordinal) ? "remove the lines with ```" : RemedyOf(e);
@@ -94,11 +94,14 @@ internal sealed partial class YamlReader
 
     private static string RemedyOf(YamlException e) => e.Message switch
     {
-        var reason when reason.Contains(" tab", StringComparison.Ordinal) => "use spaces to indent",
+        _ when IsAboutTab(e) => "use spaces to indent",
         var reason when reason.Contains("invalid mapping", StringComparison.Ordinal) =>
             "put text with a colon in quotes, and an inner mapping in braces, as in when: { leader: agreed }",
         _ => "check the indentation, brackets and quotes",
     };
+
+    /// <summary>The library's errors have no codes. This only chooses the words and the position of a refusal.</summary>
+    private static bool IsAboutTab(Exception e) => e.Message.Contains(" tab", StringComparison.Ordinal);
 
     /// <summary>The first tab that indents a line.</summary>
     private static (int Line, int Column)? FirstTab(string text)
@@ -120,7 +123,7 @@ internal sealed partial class YamlReader
     private static string ReasonOf(YamlException e)
     {
         string reason = (e.InnerException ?? e).Message.ReplaceLineEndings(" ").TrimEnd('.');
-        if (reason.Contains(" tab", StringComparison.Ordinal))
+        if (IsAboutTab(e.InnerException ?? e))
         {
             return "the line is indented with a tab";
         }
