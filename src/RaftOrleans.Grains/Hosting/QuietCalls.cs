@@ -2,6 +2,7 @@ using System.Collections.Frozen;
 using System.Diagnostics;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
+using Orleans.Diagnostics;
 
 namespace RaftOrleans.Grains;
 
@@ -18,7 +19,11 @@ internal sealed class QuietCalls(IGrainContextAccessor? running = null)
         .SelectMany(static type => type.GetMethods(), static (type, method) => $"{type.Name}/{method.Name}")
         .ToFrozenSet(StringComparer.Ordinal);
 
-    private readonly ActivityListener _listener = new() { ShouldListenTo = static source => source.Name is "Microsoft.Orleans.Application" or "Microsoft.Orleans.Runtime" };
+    private readonly ActivityListener _listener = new()
+    {
+        ShouldListenTo = static source =>
+            source.Name is ActivitySources.ApplicationGrainActivitySourceName or ActivitySources.RuntimeActivitySourceName,
+    };
 
     public static void AddTo(IServiceCollection services) => services.TryAddEnumerable(
     [

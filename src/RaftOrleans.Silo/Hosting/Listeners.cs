@@ -80,10 +80,19 @@ internal sealed class Listeners
 }
 
 /// <summary>Other programs use the ports that the host wants.</summary>
-internal sealed class AddressInUseError(IReadOnlyList<HostPort> ports) : HostException(
-    Silo.ExitCode.AddressInUse,
-    string.Join(Environment.NewLine, ports.Select(port => $"{port.EndPoint} ({port.Purpose}) is in use; {port.Remedy}")))
+internal sealed class AddressInUseError(string message) : HostException(Silo.ExitCode.AddressInUse, message)
 {
+    public AddressInUseError(IReadOnlyList<HostPort> ports)
+        : this(string.Join(Environment.NewLine, ports.Select(port => $"{port.EndPoint} ({port.Purpose}) is in use; {port.Remedy}")))
+    {
+    }
+
+    /// <summary>For a port that was still free when the host looked.</summary>
+    public AddressInUseError(Exception failure)
+        : this($"a port was taken during the start ({failure.Message.TrimEnd('.')}); give each port of the host a number of its own")
+    {
+    }
+
     /// <summary>Whether an exception of the server or of a silo says that an address is in use.</summary>
     public static bool IsBehind(Exception? exception) => exception switch
     {

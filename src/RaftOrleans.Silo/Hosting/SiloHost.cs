@@ -16,8 +16,7 @@ internal sealed class SiloHost(SiloSettings settings, TextWriter output, TextWri
     {
         (IWorld world, string why) = WorldChooser.Choose(settings);
         Listeners listeners = new(settings);
-        List<HostPort> ports = [.. listeners.Ports, .. world.Ports];
-        if (AddressInUseError.Find(ports) is { Count: > 0 } taken)
+        if (AddressInUseError.Find([.. listeners.Ports, .. world.Ports]) is { Count: > 0 } taken)
         {
             throw new AddressInUseError(taken);
         }
@@ -26,7 +25,7 @@ internal sealed class SiloHost(SiloSettings settings, TextWriter output, TextWri
         try
         {
             CancellationToken stopping = app.Lifetime.ApplicationStopping;
-            if (!await StartAsync(app, ports))
+            if (!await StartAsync(app))
             {
                 return;
             }
@@ -125,7 +124,7 @@ internal sealed class SiloHost(SiloSettings settings, TextWriter output, TextWri
     }
 
     /// <returns>False if the user has stopped the host while it waited for the founding silos.</returns>
-    private static async Task<bool> StartAsync(WebApplication app, List<HostPort> ports)
+    private static async Task<bool> StartAsync(WebApplication app)
     {
         try
         {
@@ -138,10 +137,7 @@ internal sealed class SiloHost(SiloSettings settings, TextWriter output, TextWri
         }
         catch (Exception exception) when (AddressInUseError.IsBehind(exception))
         {
-            // Another program took a port after the check. Only the text of the exception tells which one.
-            List<HostPort> named =
-                [.. ports.Where(port => exception.Message.Contains($":{port.EndPoint.Port}:", StringComparison.Ordinal))];
-            throw new AddressInUseError(named.Count > 0 ? named : ports);
+            throw new AddressInUseError(exception);
         }
     }
 

@@ -3,13 +3,15 @@ using System.Reflection.Emit;
 using System.Text;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Orleans.GrainDirectory;
 using Orleans.Storage;
+using Orleans.Transactions;
 using RaftOrleans.Grains.Tests.Hosting;
-using RaftOrleans.Values;
+using RaftOrleans.Testing;
 
 namespace RaftOrleans.Grains.Tests.Silos;
 
@@ -48,8 +50,32 @@ public sealed class OrleansInternalsTests
         Assert.DoesNotContain(application.Log.Take(), static line => line.Contains("pgrade RaftOrleans", StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData("the fields of a comparer", HealthStatus.Degraded, "cannot keep guarantee 1")]
+    [InlineData("the protocol of transactions", HealthStatus.Degraded, "cannot keep guarantee 2")]
+    [InlineData("the socket of a connection", HealthStatus.Healthy, "")]
+    public async Task A_change_degrades_health_only_if_a_guarantee_rests_on_it(string changed, HealthStatus status, string text)
+    {
+        await using FoundedCluster cluster = new(founders: 1, TestPorts.Take);
+        cluster.Application = builder => builder.Services.AddSingleton(silo =>
+        {
+            ILogger<OrleansCheck> logger = silo.GetRequiredService<ILogger<OrleansCheck>>();
+            OrleansCheck.Probe probe = new OrleansCheck(silo, logger).Probes.Single(one => one.Subject == changed);
+            return new OrleansCheck(silo, logger) { Probes = [probe with { Holds = static _ => false }] };
+        });
+
+        await cluster.StartAsync(0);
+
+        await cluster.UntilHealthAsync(0, RaftHealthChecks.Cluster, status, text);
+        Assert.Contains(cluster.Logged, line => line.Contains(changed, StringComparison.Ordinal));
+    }
+
     [Fact]
-    public void This_version_of_the_runtime_can_clear_its_caches_of_reflection() => Assert.True(ReloadWatch.CanClearCache);
+    public void Random_faults_count_an_aborted_transaction_as_a_conflict_but_not_one_in_doubt()
+    {
+        Assert.True(CallFailures.IsConflict(new OrleansBrokenTransactionLockException("id", "in a test")));
+        Assert.False(CallFailures.IsConflict(new OrleansTransactionInDoubtException("id")));
+    }
 
     [Fact]
     public async Task A_start_warns_of_a_later_Orleans_and_of_each_change_and_continues()

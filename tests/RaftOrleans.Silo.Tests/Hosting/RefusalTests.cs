@@ -55,6 +55,17 @@ public sealed class RefusalTests
     }
 
     [Fact]
+    public async Task A_port_that_is_taken_during_the_start_is_named()
+    {
+        int port = TestPorts.Take(1)[0];
+        SiloRun silo = await SiloRun.RunAsync(
+            $"--port {port} --node-ports off --Orleans:Endpoints:SiloPort={port} --Orleans:Endpoints:GatewayPort=0");
+
+        Assert.Equal(4, silo.ExitCode);
+        Assert.Matches($@"^error: .*127\.0\.0\.1:{port}.*\n  hint: ", silo.Errors);
+    }
+
+    [Fact]
     public async Task All_ports_in_use_are_named()
     {
         using Socket taken = Listen(out int port);

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Reflection;
 using System.Reflection.Metadata;
@@ -14,27 +15,20 @@ internal sealed class ReloadWatch
     private const BindingFlags OfInstance =
         BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
 
-    /// <summary>What a hot reload calls, some time after the edited code has begun to run. Null if the runtime has renamed it.</summary>
-    private static readonly MethodInfo? ClearReflectionCache =
-        Type.GetType("System.Reflection.Metadata.RuntimeTypeMetadataUpdateHandler")?.GetMethod("ClearCache", [typeof(Type[])]);
-
     private static volatile int _reloads;
 
     private readonly Lock _lock = new();
     private readonly Dictionary<Type, HashSet<string>> _declarations = [];
     private readonly HashSet<Type> _seen = [];
-    private Type? _changed;
-
-    /// <summary>False if this process can be edited, and an edit would show only when the runtime reports it.</summary>
-    public static bool SeesEditsAtOnce => !MetadataUpdater.IsSupported || CanClearCache;
-
-    public static bool CanClearCache => ClearReflectionCache is { IsStatic: true };
+    private readonly ConcurrentDictionary<Type, FieldInfo[]> _partsByType = new();
+    private volatile Type? _changed;
+    private volatile int _comparedReloads;
 
     /// <summary>Ends the message about a type that is not found; empty unless this process was edited.</summary>
     public static string Hint => _reloads == 0 ? "" : "; if a hot reload has added it, restart the application";
 
     /// <summary>Why values must no longer be written or read, with the remedy; null if they may.</summary>
-    public string? Refusal => MetadataUpdater.IsSupported && FindChanged() is { } type
+    public string? Refusal => FindChanged() is { } type
         ? $"a hot reload has changed {TypeText.Of(type)}, whose values are stored or sent; restart the application"
         : null;
 
@@ -79,10 +73,22 @@ internal sealed class ReloadWatch
         HashSet<object> visited = new(ReferenceEqualityComparer.Instance);
         for (Stack<object?> open = new([root]); open.TryPop(out object? value);)
         {
-            if (value is not (null or string or Delegate) && !value.GetType().IsPrimitive && visited.Add(value))
+            if (value is null or Delegate || IsPlain(value.GetType()) || (value is not ValueType && !visited.Add(value)))
             {
-                Add(value.GetType());
-                PartsOf(value).ForEach(open.Push);
+                continue;
+            }
+
+            foreach (FieldInfo field in _partsByType.GetOrAdd(value.GetType(), static (type, watch) => watch.Meet(type), this))
+            {
+                open.Push(field.GetValue(value));
+            }
+
+            if (value is Array array && !IsPlain(array.GetType().GetElementType()!))
+            {
+                foreach (object? element in array)
+                {
+                    open.Push(element);
+                }
             }
         }
     }
@@ -91,17 +97,12 @@ internal sealed class ReloadWatch
     private static bool IsEditable(Type type) =>
         type.Assembly.GetCustomAttribute<DebuggableAttribute>() is { IsJITOptimizerDisabled: true };
 
-    /// <summary>Of other libraries, only generic classes are containers. A grain reference would lead into the whole silo.</summary>
-    private static List<object?> PartsOf(object value)
-    {
-        List<object?> parts = value is Array array && !array.GetType().GetElementType()!.IsPrimitive ? [.. array.Cast<object?>()] : [];
-        for (Type? level = value.GetType(); level is not null && (level.IsGenericType || IsEditable(level)); level = level.BaseType)
-        {
-            parts.AddRange(level.GetFields(OfInstance).Select(field => field.GetValue(value)));
-        }
+    private static bool IsPlain(Type type) => type.IsPrimitive || type == typeof(string);
 
-        return parts;
-    }
+    /// <summary>Of other libraries, only generic classes are containers. A grain reference would lead into the whole silo.</summary>
+    private static bool HasParts(Type type) => type.IsGenericType || IsEditable(type);
+
+    private static bool CanHoldClasses(Type type) => !IsPlain(type) && !type.IsEnum && (!type.IsValueType || HasParts(type));
 
     private static HashSet<string> DeclarationsOf(Type type)
     {
@@ -118,16 +119,32 @@ internal sealed class ReloadWatch
         .Where(static one => one.AttributeType.Namespace != typeof(CompilerGeneratedAttribute).Namespace)
         .Select(static one => one.ToString()).Distinct().Order(StringComparer.Ordinal));
 
+    /// <summary>Watches a type, and returns the fields in which its values can hold other classes.</summary>
+    private FieldInfo[] Meet(Type type)
+    {
+        Add(type);
+        List<FieldInfo> fields = [];
+        for (Type? level = type; level is not null && HasParts(level); level = level.BaseType)
+        {
+            fields.AddRange(level.GetFields(OfInstance).Where(static field => CanHoldClasses(field.FieldType)));
+        }
+
+        return [.. fields];
+    }
+
+    /// <summary>Every step of a node asks, so this compares only once after each reload.</summary>
     private Type? FindChanged()
     {
+        if (_comparedReloads == _reloads)
+        {
+            return _changed;
+        }
+
         lock (_lock)
         {
-            if (_changed is null && _declarations.Count > 0)
-            {
-                ClearReflectionCache?.Invoke(null, [_declarations.Keys.ToArray()]);
-                _changed = _declarations.FirstOrDefault(static one => !one.Value.SetEquals(DeclarationsOf(one.Key))).Key;
-            }
-
+            int reloads = _reloads;
+            _changed ??= _declarations.FirstOrDefault(static one => !one.Value.SetEquals(DeclarationsOf(one.Key))).Key;
+            _comparedReloads = reloads;
             return _changed;
         }
     }

@@ -38,10 +38,13 @@ internal abstract class CollectionShape(Type type) : Shape(type)
     public object? UsualComparer => Compared is null ? null : field ??= Comparers.Usual(Compared, IsSorted);
 
     /// <summary>How many handlers an <see cref="ObservableCollection{T}"/> calls when it changes.</summary>
-    public int CountSubscribers(object? collection) => Type.IsInstanceOfType(collection)
-        ? Type.GetEvents(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
-            .Sum(one => (Type.GetField(one.Name, BindingFlags.Instance | BindingFlags.NonPublic)?.GetValue(collection) as Delegate)?.GetInvocationList().Length ?? 0)
-        : 0;
+    public int CountSubscribers(object? collection) => Type.IsInstanceOfType(collection) ? CountSubscribers(Type, collection) : 0;
+
+    /// <inheritdoc cref="CountSubscribers(object?)"/>
+    public static int CountSubscribers(Type type, object collection) => type
+        .GetEvents(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
+        .Select(one => type.GetField(one.Name, BindingFlags.Instance | BindingFlags.NonPublic)?.GetValue(collection))
+        .OfType<Delegate>().Sum(static handlers => handlers.GetInvocationList().Length);
 
     /// <summary>A collection of this shape with the elements of another one.</summary>
     public abstract object Copy(IEnumerable elements);

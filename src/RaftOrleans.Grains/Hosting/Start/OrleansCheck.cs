@@ -1,3 +1,5 @@
+using System.Collections.ObjectModel;
+using System.ComponentModel;
 using System.Reflection;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.Extensions.DependencyInjection;
@@ -7,25 +9,28 @@ using RaftOrleans.Values;
 
 namespace RaftOrleans.Grains;
 
-/// <summary>Warns at the start if Orleans or .NET has changed an internal whose loss would be silent.</summary>
+/// <summary>Warns at the start if Orleans or .NET has changed an internal, and degrades health if a guarantee needs it.</summary>
 /// <remarks>docs/internals/orleans.md lists all reliances. Some only a test can check, so an untested version is a warning too.</remarks>
-internal sealed partial class OrleansCheck(IServiceProvider services, ILogger<OrleansCheck> logger) : ISiloPart
+internal sealed partial class OrleansCheck(IServiceProvider services, ILogger<OrleansCheck> logger) : ISiloPart, ISiloWarnings
 {
     private readonly ILogger _logger = new GuardedLogger(logger);
 
     public IReadOnlyList<Probe> Probes { get; init; } =
     [
-        new("the socket of a connection", "connections recover more slowly after a cut", HasSocket),
-        new("its transport", "links between nodes are slower, and only probes find an ended silo", HasOwnTransport),
-        new("the fields of a connection", "grain calls keep failing on a dead one", static _ => OrleansConnections.CanWatch),
+        new("the socket of a connection", "links are slower, and connections recover more slowly after a cut", HasSocket),
+        new("its transport", "links cannot replace a silent connection, and only probes find an ended silo", HasOwnTransport, Guarantee: 8),
+        new("the fields of a connection", "grain calls keep failing on a dead one", static _ => OrleansConnections.CanWatch, Guarantee: 8),
         new("the cache of grain addresses", "calls can fail while a silo stops", HasCache),
         new("the services of its distributed directory", "the groups of a lost silo wait 30 s", static _ => NodeDirectory.CanCopy),
         new("the registration of startup tasks", "they can run before the groups exist", static _ => StartOrder.RecognizesTasks),
         new("the handler of fatal errors", "a silo that is declared dead aborts its process", HasDeadSiloStop),
-        new("the records of transactions or journals", "a split can halve a transaction or lose an event", HasRecords),
-        new("the protocol of transactions", "a second activation can halve a transaction", static _ => TransactionGuard.KnowsProtocol),
-        new("the caches of reflection", "a call during a hot reload can lose a new member", static _ => ReloadWatch.SeesEditsAtOnce),
+        new("the records of transactions or journals", "a split can halve a transaction or lose an event", HasRecords, Guarantee: 2),
+        new("the protocol of transactions", "a second activation can halve a transaction", KnowsTransactions, Guarantee: 2),
+        new("the fields of a comparer", "a snapshot can lose a collection's comparer", static _ => SeesComparers(), Guarantee: 1),
+        new("the events of a collection", "a snapshot can lose their handlers", static _ => SeesSubscribers(), Guarantee: 1),
     ];
+
+    public IEnumerable<string> Warnings { get; private set; } = [];
 
     /// <summary>The version with which this library was built and tested.</summary>
     public Version Tested { get; init; } = VersionOf(
@@ -35,7 +40,9 @@ internal sealed partial class OrleansCheck(IServiceProvider services, ILogger<Or
     private static Version? Running =>
         VersionOf(typeof(Silo).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion);
 
-    public static void AddTo(IServiceCollection services) => services.AddSingleton<ISiloPart, OrleansCheck>();
+    public static void AddTo(IServiceCollection services) => services.AddSingleton<OrleansCheck>()
+        .AddSingleton<ISiloPart>(static silo => silo.GetRequiredService<OrleansCheck>())
+        .AddSingleton<ISiloWarnings>(static silo => silo.GetRequiredService<OrleansCheck>());
 
     public void Join(SiloLifecycle lifecycle) => lifecycle.On(SiloSteps.Runtime, _ => CheckAsync());
 
@@ -49,6 +56,10 @@ internal sealed partial class OrleansCheck(IServiceProvider services, ILogger<Or
         foreach (Probe changed in Probes.Where(probe => !Holds(probe)))
         {
             LogChanged(_logger, changed.Subject, changed.Consequence);
+            if (changed.Guarantee is { } number)
+            {
+                Warnings = [.. Warnings, $"it cannot keep guarantee {number}, because Orleans or .NET has changed {changed.Subject}"];
+            }
         }
 
         return Task.CompletedTask;
@@ -67,7 +78,22 @@ internal sealed partial class OrleansCheck(IServiceProvider services, ILogger<Or
 
     private static bool HasCache(IServiceProvider silo) => silo.GetService<LeavingSilos>() is not { Cache: null };
 
-    private static bool HasRecords(IServiceProvider silo) => ActivationFence.Records.All(Exists);
+    private static bool HasRecords(IServiceProvider silo) => !StoresGrains(silo) || ActivationFence.Records.All(Exists);
+
+    private static bool KnowsTransactions(IServiceProvider silo) => !StoresGrains(silo) || TransactionGuard.KnowsProtocol;
+
+    private static bool StoresGrains(IServiceProvider silo) => silo.GetService<StorageLayout>() is not null;
+
+    private static bool SeesComparers() => Comparers.DelegateOf(Comparer<string>.Create(string.CompareOrdinal)) is not null
+        && Comparers.DelegateOf(EqualityComparer<string>.Create(string.Equals)) is not null;
+
+    private static bool SeesSubscribers()
+    {
+        ObservableCollection<string> watched = [];
+        watched.CollectionChanged += static (_, _) => { };
+        ((INotifyPropertyChanged)watched).PropertyChanged += static (_, _) => { };
+        return CollectionShape.CountSubscribers(watched.GetType(), watched) == 2;
+    }
 
     private static bool HasDeadSiloStop(IServiceProvider silo) =>
         silo.GetService<ClosedPorts>() is null || !OrleansCode.Declares(silo.GetRequiredService<IFatalErrorHandler>().GetType());
@@ -102,5 +128,6 @@ internal sealed partial class OrleansCheck(IServiceProvider services, ILogger<Or
     }
 
     /// <param name="Subject">Completes "Orleans or .NET has changed".</param>
-    internal sealed record Probe(string Subject, string Consequence, Func<IServiceProvider, bool> Holds);
+    /// <param name="Guarantee">The number of the manual's guarantee that rests on it, if any.</param>
+    internal sealed record Probe(string Subject, string Consequence, Func<IServiceProvider, bool> Holds, int? Guarantee = null);
 }

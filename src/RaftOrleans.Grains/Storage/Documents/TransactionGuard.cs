@@ -1,3 +1,4 @@
+using System.Reflection;
 using Microsoft.Extensions.Options;
 using Orleans.Configuration;
 using Orleans.Serialization.Invocation;
@@ -18,13 +19,16 @@ internal sealed class TransactionGuard(IOptions<SiloMessagingOptions> messaging,
     // The library does not depend on the package of these interfaces.
     private static readonly Type? Manager = Find("ITransactionManagerExtension");
     private static readonly Type? Participant = Find("ITransactionalResourceExtension");
+    private static readonly MethodInfo? Abort = Participant?.GetMethod("Abort", [typeof(string), typeof(Guid)]);
+    private static readonly Type? Status = Type.GetType("Orleans.Transactions.TransactionalStatus, Orleans.Transactions");
+    private static readonly object? Aborted = Status?.GetField("BrokenLock")?.GetValue(null);
 
     /// <summary>An application without that package gets no filter.</summary>
     public static bool IsNeeded => Manager is not null;
 
     /// <summary>False if the application has a package whose methods this filter would not recognize.</summary>
-    public static bool KnowsProtocol => Type.GetType("Orleans.Transactions.TransactionalStatus, Orleans.Transactions") is null
-        || (Has(Manager, Commit) && Has(Manager, Question) && Has(Participant, Confirmation));
+    public static bool KnowsProtocol => (Status is null && Manager is null)
+        || (Has(Manager, Commit) && Has(Manager, Question) && Has(Participant, Confirmation) && Abort is not null && Aborted is not null);
 
     public Task Invoke(IIncomingGrainCallContext context)
     {
@@ -58,8 +62,11 @@ internal sealed class TransactionGuard(IOptions<SiloMessagingOptions> messaging,
     {
         if (record.Asked.Remove(transaction))
         {
-            // Orleans aborts a request whose counts of reads and writes are wrong, frees its lock, and tells the caller.
-            call.Request.SetArgument(2, Activator.CreateInstance(call.Request.GetArgument(2)!.GetType())!);
+            // The manager never sees the request, so it cannot commit. The abort only frees its lock before the timeout does.
+            object self = call.TargetContext.GrainReference.AsReference(Participant!);
+            await (Task)Abort!.Invoke(self, [call.Request.GetArgument(0), transaction])!;
+            call.Result = Aborted;
+            return;
         }
 
         record.Committing.Add(transaction);
