@@ -138,11 +138,14 @@ public sealed partial class SimulatedLab : ILab, ITracingLab
 
     /// <summary>Waits for a condition and checks it after every event, so that nothing happens between. Live worlds poll.</summary>
     /// <param name="condition">Only looks: it must neither change the world nor take virtual time.</param>
-    internal async Task<bool> WatchUntilAsync(Func<Task<bool>> condition, TimeSpan within, CancellationToken cancellation)
+    /// <param name="hasChanged">Says in the turn after each event whether the condition needs another check.</param>
+    internal async Task<bool> WatchUntilAsync(
+        Func<Task<bool>> condition, Func<bool> hasChanged, TimeSpan within, CancellationToken cancellation)
     {
         TimeSpan end = Now + within;
         bool isTimeSet = false;
-        while (!await condition())
+        bool needsCheck = true;
+        while (!needsCheck || !await condition())
         {
             cancellation.ThrowIfCancellationRequested();
             if (Now >= end)
@@ -163,6 +166,7 @@ public sealed partial class SimulatedLab : ILab, ITracingLab
 
             await _turn.NextStepAsync();
             NoteTime();
+            needsCheck = hasChanged();
         }
 
         return true;

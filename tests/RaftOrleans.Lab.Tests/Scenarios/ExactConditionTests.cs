@@ -31,6 +31,27 @@ public sealed class ExactConditionTests
         });
     }
 
+    /// <summary>The hash is that of version 0.3.0, which checked every condition after every event.</summary>
+    [Fact]
+    public void Conditions_that_draw_a_node_keep_the_run_of_their_seed()
+    {
+        Scenario scenario = ScenarioFile.Parse(
+            """
+            group: { nodes: 5 }
+            steps:
+              - when: { commit: { of: random, atLeast: 1 } }
+              - when: { leader: agreed }
+              - isolate: leader
+              - when: { role: { of: follower, is: candidate } }
+              - crash: random
+              - crash: random
+              - wait: 100ms
+            """,
+            "drawn.yaml");
+
+        Assert.Equal("2a75564599261031", ScenarioRunner.RunSimulated(scenario).EventHash);
+    }
+
     [Fact]
     public void A_leader_is_cut_off_before_anything_that_it_has_sent_arrives()
     {

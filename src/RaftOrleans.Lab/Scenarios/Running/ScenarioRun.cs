@@ -116,7 +116,7 @@ internal sealed class ScenarioRun
 
         if (Lab is SimulatedLab simulated && fact.IsSeen)
         {
-            await simulated.WatchUntilAsync(CheckAsync, within, Cancellation);
+            await simulated.WatchUntilAsync(CheckAsync, new FactInputs(this, simulated, fact).HaveChanged, within, Cancellation);
         }
         else
         {
