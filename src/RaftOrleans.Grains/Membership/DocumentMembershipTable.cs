@@ -64,8 +64,16 @@ internal sealed class DocumentMembershipTable(IDocuments documents, IOptions<Clu
 
     public async Task<MembershipTableData> ReadAll() => await ReadAsync(null);
 
-    public Task<bool> InsertRow(MembershipEntry entry, TableVersion tableVersion) =>
-        ChangeAsync(entry, tableVersion, static found => found is null);
+    public Task<bool> InsertRow(MembershipEntry entry, TableVersion tableVersion)
+    {
+        // Orleans declares a joining silo dead five minutes after its start. The wait for the founding silos must not count.
+        if (entry.Status == SiloStatus.Joining && entry.IAmAliveTime > entry.StartTime)
+        {
+            entry.StartTime = entry.IAmAliveTime;
+        }
+
+        return ChangeAsync(entry, tableVersion, static found => found is null);
+    }
 
     public Task<bool> UpdateRow(MembershipEntry entry, string etag, TableVersion tableVersion) =>
         ChangeAsync(entry, tableVersion, found => found?.Tag == etag);

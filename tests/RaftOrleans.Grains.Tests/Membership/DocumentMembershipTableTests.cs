@@ -30,6 +30,17 @@ public sealed class DocumentMembershipTableTests : IDisposable
     }
 
     [Fact]
+    public async Task The_time_that_a_silo_has_for_joining_begins_after_its_wait_for_the_list()
+    {
+        MembershipEntry late = Silo(1);
+        late.IAmAliveTime = Start.AddMinutes(6);
+
+        Assert.True(await Open().InsertRow(late, (await Open().ReadAll()).Version.Next()));
+
+        Assert.Equal(Start.AddMinutes(6), Assert.Single((await Open().ReadAll()).Members).Item1.StartTime);
+    }
+
+    [Fact]
     public async Task A_change_that_rests_on_an_old_list_or_an_old_record_is_refused()
     {
         TableVersion first = (await Open().ReadAll()).Version;
