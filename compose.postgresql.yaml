@@ -5,7 +5,6 @@
 
 x-silo: &silo
   build: .
-  image: raft-orleans
   restart: unless-stopped
   stop_grace_period: 20s
   depends_on:
@@ -20,7 +19,8 @@ x-settings: &settings
   RAFT_Raft__ProtectPorts: "true"
   RAFT_Cluster__Silos: "3"
   RAFT_Storage__Provider: Grain:disks
-  RAFT_ConnectionStrings__raft: Host=postgres;Database=raft;Username=raft;Password=${POSTGRES_PASSWORD:?see the first lines of compose.postgresql.yaml}
+  # .NET's images have no Kerberos library, whose absence Npgsql would report as an error.
+  RAFT_ConnectionStrings__raft: Host=postgres;GSS Encryption Mode=Disable;Database=raft;Username=raft;Password=${POSTGRES_PASSWORD:?see the first lines of compose.postgresql.yaml}
   RAFT_Orleans__Clustering__ProviderType: AdoNet
   RAFT_Orleans__Clustering__ConnectionName: raft
   RAFT_Orleans__GrainStorage__disks__ProviderType: AdoNet

@@ -5,7 +5,6 @@
 
 x-silo: &silo
   build: .
-  image: raft-orleans
   restart: unless-stopped
   stop_grace_period: 20s
 

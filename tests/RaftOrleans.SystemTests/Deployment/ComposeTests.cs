@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Npgsql;
 
 namespace RaftOrleans.SystemTests.Deployment;
 
@@ -25,6 +26,27 @@ public sealed partial class ComposeTests
         {
             File.Delete(variables);
         }
+    }
+
+    /// <summary>Compose builds them at the same time, and fails if two write the same tag.</summary>
+    [Theory]
+    [InlineData("compose.yaml")]
+    [InlineData("compose.postgresql.yaml")]
+    public void Each_silo_builds_an_image_of_its_own(string file)
+    {
+        IEnumerable<string> tags = Manifest.Read(file).Single().At("services").AsObject()
+            .Where(static service => service.Value!["build"] is not null)
+            .Select(static service => service.Value!["image"]?.GetValue<string>() ?? service.Key);
+
+        Assert.Equal(3, tags.Distinct().Count());
+    }
+
+    [Fact]
+    public void The_connection_to_PostgreSQL_needs_no_Kerberos_library()
+    {
+        string text = Manifest.Read("compose.postgresql.yaml").Single().Text("services.silo-1.environment.RAFT_ConnectionStrings__raft");
+
+        Assert.Equal(GssEncryptionMode.Disable, new NpgsqlConnectionStringBuilder(Variable().Replace(text, Value)).GssEncryptionMode);
     }
 
     [NetworkNamespaceFact]

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-using System.Security.Cryptography;
 using System.Text.Json.Nodes;
 
 namespace RaftOrleans.SystemTests.Deployment;
@@ -34,71 +32,66 @@ public sealed class ManifestTests
     }
 
     [ApiServerFact]
-    public async Task The_API_server_of_Kubernetes_accepts_the_manifests()
+    public async Task Kubernetes_accepts_the_manifests_and_places_the_pods_on_three_machines_or_by_the_stated_step_on_one()
     {
-        string directory = Directory.CreateTempSubdirectory("kubernetes-").FullName;
-        string token = Guid.NewGuid().ToString("N");
-        int[] ports = TestPorts.Take(3);
-        (string store, string peer) = ($"http://127.0.0.1:{ports[0]}", $"http://127.0.0.1:{ports[1]}");
-        using RSA accounts = RSA.Create(2048);
-        string key = Write("accounts.key", accounts.ExportRSAPrivateKeyPem());
-        string[] connection =
-        [
-            $"--kubeconfig={Write("config", "")}", $"--cache-dir={directory}/cache", $"--server=https://127.0.0.1:{ports[2]}", $"--token={token}",
-            $"--certificate-authority={directory}/apiserver.crt",
-        ];
-        try
-        {
-            await using TestProcess etcd = new(
-            [
-                "etcd", $"--data-dir={directory}/etcd", $"--listen-client-urls={store}", $"--advertise-client-urls={store}", $"--listen-peer-urls={peer}",
-                $"--initial-advertise-peer-urls={peer}", $"--initial-cluster=default={peer}",
-            ]);
-            await using TestProcess server = new(
-            [
-                "kube-apiserver", $"--etcd-servers={store}", "--bind-address=127.0.0.1", "--advertise-address=127.0.0.1", $"--secure-port={ports[2]}",
-                "--endpoint-reconciler-type=none", $"--cert-dir={directory}", "--service-cluster-ip-range=10.78.0.0/24", "--anonymous-auth=false",
-                $"--token-auth-file={Write("tokens", $"{token},test,1,system:masters")}", "--service-account-issuer=test",
-                $"--service-account-key-file={key}", $"--service-account-signing-key-file={key}",
-            ]);
-            long start = Stopwatch.GetTimestamp();
-            while (await KubectlAsync("label", "namespace", "default", "pod-security.kubernetes.io/warn=restricted") is (not 0, var printed))
-            {
-                Assert.False(etcd.HasExited, etcd.Printed);
-                Assert.False(server.HasExited, server.Printed);
-                Assert.True(Stopwatch.GetElapsedTime(start) < TestProcess.Deadline * 5, printed);
-                await Task.Delay(TimeSpan.FromSeconds(1));
-            }
+        await using ControlPlane cluster = new();
+        await cluster.StartAsync();
+        string shop = Manifest.PathOf(Manifest.Shop);
+        string step = File.ReadLines(Manifest.PathOf("samples/Kubernetes/README.md"))
+            .Single(static line => line.EndsWith("| kubectl apply -f -", StringComparison.Ordinal)).Split('|')[0];
+        string small = cluster.Write("small.yaml", await TestProcess.SucceedAsync(["sh", "-c", step], RepositoryTop.Find()));
+        string misspelled = cluster.Write(
+            "misspelled.yaml", (await File.ReadAllTextAsync(shop)).Replace("startupProbe", "startProbe", StringComparison.Ordinal));
 
-            foreach (string file in (string[])[Manifest.Secret, Manifest.Shop])
-            {
-                (int exitCode, string printed) = await ApplyAsync(Manifest.PathOf(file));
-                Assert.True(exitCode == 0, printed);
-            }
-
-            string misspelled = (await File.ReadAllTextAsync(Manifest.PathOf(Manifest.Shop))).Replace("startupProbe", "startProbe", StringComparison.Ordinal);
-            Assert.Contains("unknown field", (await ApplyAsync(Write("misspelled.yaml", misspelled))).Printed, StringComparison.Ordinal);
-        }
-        finally
+        foreach (string file in (string[])[Manifest.PathOf(Manifest.Secret), shop, small])
         {
-            Directory.Delete(directory, recursive: true);
+            await TestProcess.SucceedAsync(Validate(file));
         }
 
-        Task<(int ExitCode, string Printed)> ApplyAsync(string file) =>
-            KubectlAsync("create", "--dry-run=server", "--validate=strict", "--warnings-as-errors", "-f", file);
+        Assert.Contains("unknown field", (await TestProcess.RunAsync(Validate(misspelled))).Printed, StringComparison.Ordinal);
 
-        Task<(int ExitCode, string Printed)> KubectlAsync(params string[] arguments) => TestProcess.RunAsync(["kubectl", .. connection, .. arguments]);
+        // What the system's own pods leave of a machine with two cores and 2 GiB.
+        await AddMachineAsync(cluster, "a", "{ cpu: 1, memory: 1500Mi, pods: 100 }");
+        Assert.Equal("a a a", await PlaceAsync(cluster, small));
+        await AddMachineAsync(cluster, "b", "{ cpu: 8, memory: 16Gi, pods: 100 }");
+        Assert.Equal("Unschedulable a b", await PlaceAsync(cluster, shop));
+        await AddMachineAsync(cluster, "c", "{ cpu: 8, memory: 16Gi, pods: 100 }");
+        Assert.Equal("a b c", await PlaceAsync(cluster, shop));
 
-        string Write(string name, string text)
-        {
-            File.WriteAllText(Path.Combine(directory, name), text);
-            return Path.Combine(directory, name);
-        }
+        string[] Validate(string file) =>
+            cluster.Kubectl("create", "--dry-run=server", "--validate=strict", "--warnings-as-errors", "-f", file);
     }
+
+    private static Task<string> AddMachineAsync(ControlPlane cluster, string name, string room) => CreateAsync(cluster, $$"""
+        apiVersion: v1
+        kind: Node
+        metadata: { name: {{name}}, labels: { kubernetes.io/hostname: {{name}} } }
+        status: { capacity: {{room}} }
+        """);
+
+    /// <summary>Creates the pods of a StatefulSet as its controller would, and deletes them when the scheduler has judged each.</summary>
+    /// <returns>Their machines, or the reason why they have none.</returns>
+    private static async Task<string> PlaceAsync(ControlPlane cluster, string file)
+    {
+        JsonNode pod = JsonNode.Parse(await TestProcess.SucceedAsync(
+            cluster.Kubectl("create", "--dry-run=server", "-f", file, "-o", "jsonpath={.spec.template}")))!;
+        (pod["apiVersion"], pod["kind"], pod["metadata"]!["generateName"]) = ("v1", "Pod", "shop-");
+        pod.At("spec.volumes").AsArray().Add(new JsonObject { ["name"] = "data", ["emptyDir"] = new JsonObject() });
+        await CreateAsync(cluster, $"{pod}{pod}{pod}");
+
+        string places = await cluster.UntilAsync(
+            static printed => printed.Split(' ', StringSplitOptions.RemoveEmptyEntries).Length == 3,
+            "get", "pods", "-o", "jsonpath={range .items[*]}{.spec.nodeName}{.status.conditions[*].reason} {end}");
+        await TestProcess.SucceedAsync(cluster.Kubectl("delete", "pods", "--all", "--force"));
+        return string.Join(' ', places.Trim().Split(' ').Order(StringComparer.Ordinal));
+    }
+
+    private static Task<string> CreateAsync(ControlPlane cluster, string objects) =>
+        TestProcess.SucceedAsync(cluster.Kubectl("create", "-f", cluster.Write("objects", objects)));
 
     [AttributeUsage(AttributeTargets.Method)]
     private sealed class ApiServerFactAttribute : FactAttribute
     {
-        public ApiServerFactAttribute() => Skip = Tools.WhyNot("kube-apiserver") ?? Tools.WhyNot("etcd") ?? Tools.WhyNot("kubectl");
+        public ApiServerFactAttribute() => Skip = ControlPlane.WhyNot;
     }
 }
