@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Takes three silos under load from one commit to another, back, and forward again, and then raises the version of the cluster.
 #   eng/upgrade.sh <old commit> <new commit> [options of the rehearsal, such as --logs <directory>]
+#   eng/upgrade.sh <old commit> <new commit> --only-build    builds the programs, which stay in artifacts/upgrade for later runs
 # It exits with 1 if a typed command fails, a write is lost or doubled, or the history is not linearizable. The driver is that of the new commit.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
@@ -12,12 +13,22 @@ fi
 
 export DOTNET_NOLOGO=1 DOTNET_CLI_TELEMETRY_OPTOUT=1
 
-# Builds the rehearsals of a tree into its folder 'program'. Older commits have a project of their own for them.
+program_of() { echo "$root/artifacts/upgrade/$(git -C "$root" rev-parse "$1^{commit}")"; }
+
+# Builds the rehearsals of a commit, unless an earlier run has. Older commits have a project of their own for them.
 build() {
-  local project=RaftOrleans.SideBySide
-  if [ -d "$1/bench/RaftOrleans.Rehearsal" ]; then project=RaftOrleans.Rehearsal; fi
-  dotnet build "$1/bench/$project" -c Release -v quiet -p:RunAnalyzers=false </dev/null >&2
-  mv "$1/artifacts/bin/$project/release" "$1/program"
+  local project=RaftOrleans.SideBySide program tree
+  program=$(program_of "$1")
+  [ ! -d "$program" ] || return 0
+  tree=$(mktemp -d --tmpdir="$work")
+  git -C "$root" archive "$1" | tar -x -C "$tree"
+  if [ -d "$tree/bench/RaftOrleans.Rehearsal" ]; then project=RaftOrleans.Rehearsal; fi
+  dotnet build "$tree/bench/$project" -c Release -v quiet -p:RunAnalyzers=false </dev/null >&2
+
+  # An interrupted copy must not count as built.
+  mkdir -p "$program.part"
+  cp -R "$tree/artifacts/bin/$project/release/." "$program.part"
+  mv "$program.part" "$program"
 }
 
 for commit in "$1" "$2"; do
@@ -32,9 +43,7 @@ done
 
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-mkdir "$work/old" "$work/new"
-git -C "$root" archive "$1" | tar -x -C "$work/old"
-git -C "$root" archive "$2" | tar -x -C "$work/new"
-build "$work/old"
-build "$work/new"
-"$work/new/program/RaftOrleans.Rehearsal" upgrade --old "$work/old/program" "${@:3}"
+build "$1"
+build "$2"
+[ "${3:-}" != --only-build ] || exit 0
+"$(program_of "$2")/RaftOrleans.Rehearsal" upgrade --old "$(program_of "$1")" "${@:3}"

@@ -77,4 +77,7 @@ jobs:
         with:
           dotnet-version: 10.0.x
       # An advisory is a warning, and warnings are errors.
-      - run: dotnet restore -p:NuGetAudit=true -p:NuGetAuditMode=all
+      - run: |
+          for project in . tests/RaftOrleans.Dashboard.Tests bench/RaftOrleans.*; do
+            dotnet restore "$project" -p:NuGetAudit=true -p:NuGetAuditMode=all
+          done

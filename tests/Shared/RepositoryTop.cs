@@ -4,10 +4,13 @@ namespace RaftOrleans.Tests;
 internal static class RepositoryTop
 {
     /// <summary>The build output of another project, which has that project's own dependencies and settings.</summary>
+    /// <remarks><c>eng/compile-ahead.sh</c> makes copies that start faster, and <c>RAFT_TEST_PROGRAMS</c> chooses them.</remarks>
     public static string OutputOf(string project)
     {
         DirectoryInfo tests = new(Path.TrimEndingDirectorySeparator(AppContext.BaseDirectory));
-        return Path.Combine(tests.Parent!.Parent!.FullName, project, tests.Name);
+        return Environment.GetEnvironmentVariable("RAFT_TEST_PROGRAMS") is { Length: > 0 } programs
+            ? Path.Combine(programs, project)
+            : Path.Combine(tests.Parent!.Parent!.FullName, project, tests.Name);
     }
 
     /// <summary>The directory that holds RaftOrleans.sln, above the built tests.</summary>
