@@ -183,7 +183,7 @@ public sealed class RaftTestCluster : RaftTestGroup, IAsyncDisposable
         builder.ConfigureHost(static host => host.Logging.ClearProviders());
         builder.ConfigureSiloHost((_, host) => options.ConfigureHost?.Invoke(host));
         configure?.Invoke(builder);
-        builder.ConfigureClient(client => options.ConfigureClient?.Invoke(client));
+        builder.ConfigureClient(setup.Configure);
         builder.ConfigureSilo((own, silo) =>
         {
             configureSilo?.Invoke(silo);

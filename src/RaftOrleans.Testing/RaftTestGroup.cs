@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
@@ -148,7 +147,8 @@ public class RaftTestGroup
         {
             // The control itself may be behind a cut.
             Task<NetworkStatus> asking = Control.Group.GetNetworkAsync(cancellation);
-            await ((Task)asking).WaitAsync(AttemptTimeout, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await ((Task)asking).WaitAsync(AttemptTimeout, RunningClock.OfProcess, cancellation)
+                .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             asking.Ignore();
             return await StatusPastCuts.FindLeaderAsync(Cluster, Name, asking.IsCompletedSuccessfully ? await asking : new([]));
         }
@@ -162,12 +162,14 @@ public class RaftTestGroup
     {
         T? found = null;
         string reason = ": the group does not answer";
-        Stopwatch waited = Stopwatch.StartNew();
-        for (TimeSpan left = Timeout > FirstLookTimeout ? Timeout : FirstLookTimeout; left > TimeSpan.Zero; left = Timeout - waited.Elapsed)
+        TimeProvider clock = RunningClock.OfProcess;
+        long start = clock.GetTimestamp();
+        TimeSpan firstLook = Timeout > FirstLookTimeout ? Timeout : FirstLookTimeout;
+        for (TimeSpan left = firstLook; left > TimeSpan.Zero; left = Timeout - clock.GetElapsedTime(start))
         {
             // Raft's own timeouts may be longer than the test's, or follow a clock that stands still.
             Task<bool> look = IsFoundAsync();
-            Task limited = look.WaitAsync(TimeSpan.FromMilliseconds(Math.Min(left.TotalMilliseconds, int.MaxValue)), cancellation);
+            Task limited = look.WaitAsync(TimeSpan.FromMilliseconds(Math.Min(left.TotalMilliseconds, int.MaxValue)), clock, cancellation);
             await limited.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             if (look.IsCompleted && await look)
             {

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using Microsoft.Extensions.Hosting;
 
 namespace RaftOrleans.Testing;
@@ -17,6 +18,7 @@ public sealed class RaftTestOptions
     public bool TimeDrivesRaft { get; init; }
 
     /// <summary>The real time that the start and each later wait may take; 1 ms to 1 day, default 3 min.</summary>
+    /// <remarks>A halt at a breakpoint does not count.</remarks>
     public TimeSpan Timeout { get; init; } = TimeSpan.FromMinutes(3);
 
     /// <summary>The application's startup code, which runs at each start of a silo. It may set configuration and add logging.</summary>
@@ -32,5 +34,8 @@ public sealed class RaftTestOptions
     public Action<IClientBuilder>? ConfigureClient { get; init; }
 
     /// <summary>Measures the cluster's <see cref="Timeout"/>, so that a test of that timeout can choose when it elapses.</summary>
-    internal TimeProvider TimeoutClock { get; init; } = TimeProvider.System;
+    internal TimeProvider TimeoutClock { get; init; } = RunningClock.OfProcess;
+
+    /// <summary>Whether Raft's time leaves out the halts of the process. That is safe, because all silos halt together.</summary>
+    internal Func<bool> IsDebugged { get; init; } = static () => Debugger.IsAttached;
 }

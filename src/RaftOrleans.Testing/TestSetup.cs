@@ -15,6 +15,9 @@ internal sealed class TestSetup : IDisposable
     /// <summary>Orleans would allocate a million slots for each silo, and every start of a silo collects the whole heap.</summary>
     private const int CachedLocations = 10_000;
 
+    /// <summary>As long as Orleans lets a call wait under a debugger. A breakpoint in Raft is first hit while the silos join.</summary>
+    private static readonly TimeSpan DebuggedJoinTimeout = TimeSpan.FromMinutes(30);
+
     private static readonly TimeSpan Century = TimeSpan.FromDays(36_500);
 
     /// <summary>The timeouts of typed groups and providers.</summary>
@@ -25,6 +28,7 @@ internal sealed class TestSetup : IDisposable
     };
 
     private readonly DrivenClock? _clock;
+    private readonly TimeProvider _realTime;
 
     /// <exception cref="ArgumentException">An option or the number of silos is not allowed.</exception>
     public TestSetup(int silos, RaftTestOptions options)
@@ -33,6 +37,7 @@ internal sealed class TestSetup : IDisposable
         ArgumentOutOfRangeException.ThrowIfGreaterThan(silos, MaxSilos);
         RequireTimeout(options.Timeout);
         Options = options;
+        _realTime = options.IsDebugged() ? RunningClock.OfProcess : TimeProvider.System;
         if (options.TimeDrivesRaft)
         {
             _clock = new DrivenClock(options.Time ?? throw new ArgumentException("TimeDrivesRaft needs a clock in Time", nameof(options)));
@@ -45,6 +50,19 @@ internal sealed class TestSetup : IDisposable
         ? timeout
         : throw new ArgumentOutOfRangeException(nameof(timeout), $"Timeout is {timeout}; it must be 1 ms to 1 day");
 
+    public static void UseSmallCache(IServiceCollection services) =>
+        services.SetDefaults<GrainDirectoryOptions>(static directory => directory.CacheSize = CachedLocations);
+
+    /// <summary>Runs the application's set-up of a client.</summary>
+    public void Configure(IClientBuilder client)
+    {
+        Options.ConfigureClient?.Invoke(client);
+        if (_realTime is RunningClock)
+        {
+            client.Services.TryAdd(ServiceDescriptor.KeyedSingleton(Clock.Key, _realTime));
+        }
+    }
+
     /// <summary>Follows the application's set-up of a silo.</summary>
     public void AddTo(IServiceCollection services)
     {
@@ -53,9 +71,14 @@ internal sealed class TestSetup : IDisposable
             OrleansClocks.KeepInRealTime(services.AddSingleton(time));
         }
 
-        services.TryAdd(ServiceDescriptor.KeyedSingleton(Clock.Key, _clock ?? TimeProvider.System));
+        services.TryAdd(ServiceDescriptor.KeyedSingleton(Clock.Key, _clock ?? _realTime));
         services.SetDefaults<ReminderOptions>(LoadAllOnFakeClock);
-        services.SetDefaults<GrainDirectoryOptions>(static directory => directory.CacheSize = CachedLocations);
+        UseSmallCache(services);
+        if (_realTime is RunningClock)
+        {
+            services.SetDefaults<ClusterMembershipOptions>(static silos => silos.MaxJoinAttemptTime = DebuggedJoinTimeout);
+        }
+
         if (Options.Raft is { } change)
         {
             services.PostConfigure<RaftGrainsOptions>(grains => grains.GroupKeys = grains.GroupKeys.Then(change));

@@ -1,9 +1,10 @@
 using RaftOrleans.SystemTests;
+using RaftOrleans.SystemTests.Debugging;
 
 // A cluster often waits for its timeouts, so one test for each core would leave the cores idle.
 [assembly: CollectionBehavior(MaxParallelThreads = 5)]
 [assembly: TestCollectionOrderer(LongestFirst.TypeName, "RaftOrleans.SystemTests")]
-[assembly: LongCollections(Clusters.OnLoopback, Clusters.OnHosts, Clusters.InContainers)]
+[assembly: LongCollections(Clusters.OnLoopback, Clusters.OnHosts, Clusters.InContainers, nameof(HaltTests))]
 
 namespace RaftOrleans.SystemTests;
 

@@ -1,3 +1,4 @@
+using System.Diagnostics;
 using System.Globalization;
 using System.Net;
 using Orleans.Configuration;
@@ -11,6 +12,8 @@ internal sealed class SiloWorld(SiloSettings settings) : IWorld
     private static readonly TimeSpan LeavingTimeout = TimeSpan.FromSeconds(15);
 
     private readonly OrleansSettings _orleans = OrleansSettings.Read(settings);
+
+    public bool IsDebugged { get; init; } = Debugger.IsAttached;
 
     public string Name => $"Orleans, {(_orleans.IsClustered ? "a silo of cluster" : "one silo, cluster")} '{_orleans.ClusterId}'";
 
@@ -67,6 +70,11 @@ internal sealed class SiloWorld(SiloSettings settings) : IWorld
         {
             // Time for the silo to tell the others that it leaves.
             builder.Services.PostConfigure<HostOptions>(static host => host.ShutdownTimeout = LeavingTimeout);
+        }
+        else if (IsDebugged)
+        {
+            // All nodes halt together, so their time can halt too. Each breakpoint would otherwise start an election, and end a scenario.
+            builder.Services.AddKeyedSingleton<TimeProvider>(Clock.Key, RunningClock.OfProcess);
         }
 
         // A record that is written after its removal starts anew, as with the in-memory provider.

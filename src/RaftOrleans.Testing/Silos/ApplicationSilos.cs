@@ -34,7 +34,7 @@ internal sealed class ApplicationSilos : FoundedCluster
         {
             client.Configure<ClientConnectionOptions>(own => own.ConfigureConnection(new CutMiddleware(Network, NetworkEnd.Outside).AddTo));
             client.AddRaftGrains().Configure<PortProtection>(own => (own.IsOn, own.Secret) = (protection.IsOn, protection.Secret));
-            _setup.Options.ConfigureClient?.Invoke(client);
+            _setup.Configure(client);
             client.AddOutgoingGrainCallFilter(new MajorityHint(Membership));
             if (gateways.Length > 0)
             {

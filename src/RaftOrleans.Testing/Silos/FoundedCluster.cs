@@ -125,7 +125,7 @@ internal class FoundedCluster(int founders, Func<int, int[]> takePorts, params (
     public Task UntilGroupsExistAsync() => Task.WhenAll(
         from host in Running.Select(silo => this[silo])
         from specification in host.Services.GetServices<GroupSpecification>()
-        select host.Services.GetRequiredService<StartStages>().WhenCreated(specification.Name)).WaitAsync(Timeout);
+        select host.Services.GetRequiredService<StartStages>().WhenCreated(specification.Name)).WaitAsync(Timeout, RunningClock.OfProcess);
 
     public Task<ClusterReport> UntilAsync(Func<ClusterReport, bool> condition, string what) => UntilAsync(
         () => Cluster.GetReportAsync(), condition, report => $"{what}: {report.Summary}; {string.Join("; ", report.Silos)}; {string.Join("; ", report.Repairs)}");
@@ -159,7 +159,7 @@ internal class FoundedCluster(int founders, Func<int, int[]> takePorts, params (
     protected int[] PortsOf(int silo) => _ports.GetOrAdd(silo, _ => takePorts(3));
 
     private Task LimitAsync(int silo, Task start) => Wait.RunAsync(
-        Timeout, TimeProvider.System, wait => wait.ForAsync($"the start of {NameOf(silo)}", start), Describe, CancellationToken.None);
+        Timeout, RunningClock.OfProcess, wait => wait.ForAsync($"the start of {NameOf(silo)}", start), Describe, CancellationToken.None);
 
     /// <remarks>A start that has timed out may still be building its silo when the cluster is disposed.</remarks>
     private Task LaunchAsync(int silo, SiloProcess process, Func<IHost> build)
@@ -191,6 +191,7 @@ internal class FoundedCluster(int founders, Func<int, int[]> takePorts, params (
         // The cuts are closest to the socket, below the application's TLS.
         builder.Services.SetDefaults<SiloConnectionOptions>(
             connections => connections.ConfigureSiloOutboundConnection(new CutMiddleware(Network, self).AddTo));
+        TestSetup.UseSmallCache(builder.Services);
         Log.AddTo(builder.Services, NameOf(silo));
         process.AddTo(builder.Services);
         IHost host = builder.Build();
@@ -200,7 +201,7 @@ internal class FoundedCluster(int founders, Func<int, int[]> takePorts, params (
 
     private async Task<T> UntilAsync<T>(Func<Task<T>> look, Func<T, bool> condition, Func<T, string> what)
     {
-        using CancellationTokenSource late = new(Timeout);
+        using CancellationTokenSource late = new(Timeout, RunningClock.OfProcess);
         T seen;
         while (!condition(seen = await look()))
         {

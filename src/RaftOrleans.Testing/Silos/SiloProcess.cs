@@ -130,7 +130,7 @@ internal sealed class SiloProcess : IFatalErrorHandler
         Kill($"has crashed: {context} {exception?.Message}");
 
     private static async Task AllowAsync(Func<Task> step) =>
-        await Task.Run(step).WaitAsync(Grace).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await Task.Run(step).WaitAsync(Grace, RunningClock.OfProcess).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
     private async Task RunAsync()
     {
@@ -194,7 +194,7 @@ internal sealed class SiloProcess : IFatalErrorHandler
         services.GetService<StopStages>()?.CutOff();
 
         // The stop fails all open calls, so no grain may be left that could catch that.
-        using CancellationTokenSource late = new(Grace);
+        using CancellationTokenSource late = new(Grace, RunningClock.OfProcess);
         await HostClock.UntilAsync(_grains!.TryHoldAll, late.Token);
 
         await DisposeGrainsAsync();

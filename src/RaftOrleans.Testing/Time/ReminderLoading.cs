@@ -22,7 +22,7 @@ internal static partial class ReminderLoading
         }
 
         ILogger logger = silo.GetRequiredService<ILoggerFactory>().CreateLogger(typeof(ReminderLoading));
-        using TimeLimit limit = new(MaxWait, TimeProvider.System, cancellation);
+        using TimeLimit limit = new(MaxWait, RunningClock.OfProcess, cancellation);
         try
         {
             await LoadAsync(service, limit.Token);

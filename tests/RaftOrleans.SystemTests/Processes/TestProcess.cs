@@ -110,9 +110,9 @@ internal sealed partial class TestProcess : IAsyncDisposable
     }
 
     /// <summary>Waits for a line that begins like this.</summary>
-    public async Task<string> LineAsync(string beginning)
+    public async Task<string> LineAsync(string beginning, TimeSpan? within = null)
     {
-        using CancellationTokenSource deadline = new(Deadline);
+        using CancellationTokenSource deadline = new(within ?? Deadline);
         try
         {
             await foreach (string line in _lines.Reader.ReadAllAsync(deadline.Token))
@@ -125,7 +125,7 @@ internal sealed partial class TestProcess : IAsyncDisposable
         }
         catch (OperationCanceledException exception)
         {
-            throw new TimeoutException($"waited {Deadline.TotalSeconds} s for '{beginning}'\n{Printed}", exception);
+            throw new TimeoutException($"waited {(within ?? Deadline).TotalSeconds} s for '{beginning}'\n{Printed}", exception);
         }
 
         throw new InvalidOperationException($"the process ended without '{beginning}'\n{Printed}");
