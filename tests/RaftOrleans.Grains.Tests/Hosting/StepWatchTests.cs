@@ -37,6 +37,11 @@ public sealed class StepWatchTests : IDisposable
 
         await abort.CancelAsync();
         await Assert.ThrowsAnyAsync<Exception>(() => starting);
+
+        // Orleans stops no silo that has not become active. Its directory would keep a core busy during all later tests.
+        ISiloLifecycleSubject steps = host.Get<ISiloLifecycleSubject>();
+        host.Dispose();
+        await steps.OnStop(abort.Token).WaitAsync(TestGroup.Patience);
     }
 
     [Fact]

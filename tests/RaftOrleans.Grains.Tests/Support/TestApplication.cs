@@ -1,5 +1,6 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using RaftOrleans.Testing;
 
 namespace RaftOrleans.Grains.Tests;
 
@@ -10,6 +11,7 @@ internal static class TestApplication
     {
         HostApplicationBuilder builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings());
         Array.ForEach(settings, setting => builder.Configuration[setting.Key] = setting.Value);
+        TestSetup.UseSmallCache(builder.Services);
         return builder;
     }
 

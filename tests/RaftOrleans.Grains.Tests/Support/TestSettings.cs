@@ -2,6 +2,7 @@ using RaftOrleans.Grains.Tests;
 using RaftOrleans.Grains.Tests.Backup;
 using RaftOrleans.Grains.Tests.Cluster;
 using RaftOrleans.Grains.Tests.Founders;
+using RaftOrleans.Grains.Tests.Storage;
 using RaftOrleans.Grains.Tests.Typed;
 
 // Groups elect leaders in real time, so most tests wait most of the time: one after the other uses a fifth of a core. Tests that start
@@ -13,4 +14,4 @@ using RaftOrleans.Grains.Tests.Typed;
 [assembly: LongCollections(
     nameof(SelfRepairTests), nameof(SiloOnFiles), nameof(ContractSilos), nameof(SilosFromOutside), nameof(BackupTests), nameof(UpgradeTests),
     nameof(ThreeSilos), nameof(SeatTests), nameof(FoundingGroupTests), nameof(RolloutTests), nameof(GroupContractSilo), nameof(FaultContractSilo),
-    LastFolder = "Hosting")]
+    nameof(PastTests), nameof(EngineTests), LastFolder = "Hosting")]

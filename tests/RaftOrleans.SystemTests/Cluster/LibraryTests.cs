@@ -15,6 +15,7 @@ public sealed class LibraryTests
         await using (SiloCluster cluster = await SiloCluster.StartFirstAsync(directory))
         {
             using HttpClient http = new() { BaseAddress = cluster.Addresses[0], Timeout = TestProcess.Deadline };
+            await cluster.ReadAsync(0, "/health/ready");
             Assert.Equal(HttpStatusCode.OK, await SetAsync(http, 1));
 
             // The group was made on the first silo alone, and its nodes go to the others, which have never seen them.

@@ -4,7 +4,7 @@ using System.Text.Json;
 namespace RaftOrleans.SystemTests.Samples;
 
 /// <summary>The sample with a replicated object.</summary>
-[Collection(nameof(Alone))]
+[Collection(Clusters.OnLoopback)]
 public sealed class TicketsTests
 {
     [Fact]
