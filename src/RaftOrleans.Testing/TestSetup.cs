@@ -15,8 +15,8 @@ internal sealed class TestSetup : IDisposable
     /// <summary>Orleans would allocate a million slots for each silo, and every start of a silo collects the whole heap.</summary>
     private const int CachedLocations = 10_000;
 
-    /// <summary>As long as Orleans lets a call wait under a debugger. A breakpoint in Raft is first hit while the silos join.</summary>
-    private static readonly TimeSpan DebuggedJoinTimeout = TimeSpan.FromMinutes(30);
+    /// <summary>As long as Orleans lets a call wait under a debugger.</summary>
+    private static readonly TimeSpan DebuggedTimeout = TimeSpan.FromMinutes(30);
 
     private static readonly TimeSpan Century = TimeSpan.FromDays(36_500);
 
@@ -76,7 +76,9 @@ internal sealed class TestSetup : IDisposable
         UseSmallCache(services);
         if (_realTime is RunningClock)
         {
-            services.SetDefaults<ClusterMembershipOptions>(static silos => silos.MaxJoinAttemptTime = DebuggedJoinTimeout);
+            // Orleans measures these in real time. A breakpoint in Raft is first hit while the silos join.
+            services.SetDefaults<ClusterMembershipOptions>(static silos => silos.MaxJoinAttemptTime = DebuggedTimeout);
+            services.SetDefaults<GrainCollectionOptions>(static grains => grains.ActivationTimeout = DebuggedTimeout);
         }
 
         if (Options.Raft is { } change)

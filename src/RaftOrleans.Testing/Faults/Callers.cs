@@ -1,3 +1,5 @@
+using System.Diagnostics;
+
 namespace RaftOrleans.Testing;
 
 internal enum Pace
@@ -22,6 +24,9 @@ internal sealed class Callers(RaftTestSilos silos, Func<RaftTestSilo, Random, Ta
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(1);
 
     private static readonly TimeSpan Rest = TimeSpan.FromMilliseconds(200);
+
+    /// <summary>A debugger stops the process for each exception, so a stream of failed calls would starve the silos.</summary>
+    private static readonly TimeSpan DebuggedRest = TimeSpan.FromSeconds(5);
 
     private readonly Random _seeds = new(seed);
     private readonly int[] _open = new int[silos.Count + FaultPlan.MaxJoins];
@@ -54,6 +59,7 @@ internal sealed class Callers(RaftTestSilos silos, Func<RaftTestSilo, Random, Ta
     {
         while (!stop.IsCancellationRequested)
         {
+            TimeSpan rest = Rest;
             bool hasSucceeded = false;
             RaftTestSilo[] running = [.. silos.Where(silo => silo.IsRunning && silo != Avoided)];
             if (Pace != Pace.Waiting && OpenCalls < MaxOpenCalls && running.Length > 0)
@@ -63,9 +69,10 @@ internal sealed class Callers(RaftTestSilos silos, Func<RaftTestSilo, Random, Ta
                 Task<bool> call = Task.Run(() => CallAsync(silo, own), CancellationToken.None);
                 await ((Task)call).WaitAsync(MaxWait, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 hasSucceeded = call.IsCompleted && await call;
+                rest = !hasSucceeded && Debugger.IsAttached ? DebuggedRest : Rest;
             }
 
-            await Task.Delay(hasSucceeded && Pace == Pace.Busy ? TimeSpan.Zero : Rest * random.NextDouble(), CancellationToken.None);
+            await Task.Delay(hasSucceeded && Pace == Pace.Busy ? TimeSpan.Zero : rest * random.NextDouble(), CancellationToken.None);
         }
     }
 

@@ -80,6 +80,21 @@ public sealed class SetupTests
         Assert.Equal(expected, silo.GetRequiredService<IOptions<GrainDirectoryOptions>>().Value.CacheSize);
     }
 
+    [Theory]
+    [InlineData(true, 30, 30)]
+    [InlineData(false, 5, 0.5)]
+    public void Only_under_a_debugger_a_join_and_an_activation_get_half_an_hour(bool isDebugged, double join, double activation)
+    {
+        using TestSetup setup = new(1, new RaftTestOptions { IsDebugged = () => isDebugged });
+        ServiceCollection services = new();
+
+        setup.AddTo(services.AddOptions());
+
+        using ServiceProvider silo = services.BuildServiceProvider();
+        Assert.Equal(join, silo.GetRequiredService<IOptions<ClusterMembershipOptions>>().Value.MaxJoinAttemptTime.TotalMinutes);
+        Assert.Equal(activation, silo.GetRequiredService<IOptions<GrainCollectionOptions>>().Value.ActivationTimeout.TotalMinutes);
+    }
+
     [Fact]
     public async Task Invalid_options_stop_the_start()
     {
