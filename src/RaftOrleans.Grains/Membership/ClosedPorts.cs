@@ -12,6 +12,7 @@ namespace RaftOrleans.Grains;
 /// </remarks>
 internal sealed partial class ClosedPorts(
     IClusterMembershipService membership,
+    IMembershipTable table,
     ILocalSiloDetails self,
     IOptions<ClusterMembershipOptions> options,
     ILogger<ClosedPorts> logger,
@@ -98,6 +99,10 @@ internal sealed partial class ClosedPorts(
             {
                 _requested.Clear();
             }
+            else if (refresh.IsCompleted && Array.Find(silent, HasBegunToStop) is { } leaving)
+            {
+                (refresh = LearnEndAsync(leaving, stop)).Ignore();
+            }
             else if (pause == Period && refresh.IsCompleted && silent.Intersect(others).Any())
             {
                 // No gossip tells that a silo was declared dead by its successor, or that this one is dead.
@@ -108,6 +113,25 @@ internal sealed partial class ClosedPorts(
             await changed.WaitAsync(silent.Length > 0 ? pause : Timeout.InfiniteTimeSpan, Time, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             pause = changed.IsCompleted ? SiloLinks.BeatPeriod : pause * 4 < Period ? pause * 2 : Period;
         }
+    }
+
+    private bool HasBegunToStop(SiloAddress silo) =>
+        membership.CurrentSnapshot.GetSiloStatus(silo) is SiloStatus.ShuttingDown or SiloStatus.Stopping;
+
+    /// <summary>
+    /// A silo that stops without the founders gossips a version of the list that it never stored (<see cref="LeavingDocuments"/>). Its
+    /// death can get the same number, and Orleans would then never read it. So this raises the version once more.
+    /// </summary>
+    private async Task LearnEndAsync(SiloAddress silo, CancellationToken stop)
+    {
+        MembershipTableData list = await table.ReadAllAsync(stop);
+        if (list.TryGet(silo) is ({ Status: SiloStatus.Dead } dead, var tag)
+            && list.Version.Version <= membership.CurrentSnapshot.Version.Value && HasBegunToStop(silo))
+        {
+            await table.UpdateRowAsync(dead, tag, list.Version.Next(), stop);
+        }
+
+        await membership.Refresh(default, stop);
     }
 
     private async Task JudgeAsync(SiloAddress silo, SiloAddress[] others, CancellationToken stop)

@@ -66,7 +66,14 @@ internal sealed class SiloMembership(FoundedCluster cluster)
     {
         await wait.UntilAsync(
             "the majority to declare the lost silos dead", async () => !HasMajority || await TryDeclareAsync(isLost, wait.Token));
-        await SpreadAsync(wait);
+        await wait.UntilAsync(
+            "the silos to learn the list of silos",
+            async () => await TrySpreadAsync(wait) && !(HasMajority && MainSide.Any(SeesOneLeave)));
+
+        // The version of a silo's list does not rule this out; see ClosedPorts.
+        bool SeesOneLeave(int silo) => Get<IClusterMembershipService>(silo).CurrentSnapshot.Members.Values.Any(
+            member => member.Status is SiloStatus.ShuttingDown or SiloStatus.Stopping
+                && cluster.Silos.Where(isLost).Select(FoundedCluster.NameOf).Contains(member.Name));
     }
 
     /// <returns>Whether no lost silo is left.</returns>

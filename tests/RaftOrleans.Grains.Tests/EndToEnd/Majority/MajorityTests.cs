@@ -175,6 +175,22 @@ public sealed class MajorityTests
     }
 
     [Fact]
+    public async Task A_silo_that_stops_without_the_founders_is_soon_dead_for_all_others()
+    {
+        await using RaftTestSilos silos = await StartAsync(3);
+        await (await silos[1].PlaceAsync<IFaultLedger>("ledger")).Enter(1);
+        SiloAddress leaving = silos[1].Services.GetRequiredService<ILocalSiloDetails>().SiloAddress;
+        await silos[1].Services.GetRequiredService<IMembershipTable>().ReadAllAsync(CancellationToken.None);
+        silos[1].Services.GetRequiredService<StopStages>().CutOff();
+
+        await silos.StopAsync(silos[1]);
+
+        Assert.All([silos[0], silos[2]], silo => Assert.Equal(
+            SiloStatus.Dead, silo.Services.GetRequiredService<IClusterMembershipService>().CurrentSnapshot.GetSiloStatus(leaving)));
+        Assert.Single(await silos[0].Grains.GetGrain<IFaultLedger>("ledger").Read());
+    }
+
+    [Fact]
     public async Task A_wiped_node_that_gets_another_home_ends_on_its_old_one()
     {
         await using RaftTestSilos silos = await StartAsync(1);
