@@ -36,6 +36,8 @@ public sealed class RaftTestSilos : IReadOnlyList<RaftTestSilo>, IAsyncDisposabl
 
     internal ApplicationSilos Hosts { get; }
 
+    internal bool IsDebugged => _setup.Options.IsDebugged();
+
     private IEnumerable<IServiceProvider> MainSide => _membership.MainSide.Select(silo => this[silo].Services);
 
     /// <summary>A silo by its number, from 0.</summary>

@@ -1,5 +1,3 @@
-using System.Diagnostics;
-
 namespace RaftOrleans.Testing;
 
 internal enum Pace
@@ -69,7 +67,7 @@ internal sealed class Callers(RaftTestSilos silos, Func<RaftTestSilo, Random, Ta
                 Task<bool> call = Task.Run(() => CallAsync(silo, own), CancellationToken.None);
                 await ((Task)call).WaitAsync(MaxWait, stop).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 hasSucceeded = call.IsCompleted && await call;
-                rest = !hasSucceeded && Debugger.IsAttached ? DebuggedRest : Rest;
+                rest = !hasSucceeded && silos.IsDebugged ? DebuggedRest : Rest;
             }
 
             await Task.Delay(hasSucceeded && Pace == Pace.Busy ? TimeSpan.Zero : rest * random.NextDouble(), CancellationToken.None);

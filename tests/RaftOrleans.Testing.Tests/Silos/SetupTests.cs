@@ -125,10 +125,10 @@ public sealed class SetupTests
 
             async Task HangAsync(IServiceProvider services, CancellationToken cancellation)
             {
-                // The silo's own checks begin in this turn too, and the message would name them while they run.
-                await Task.Yield();
+                // The silo's own checks belong to this stage too, and the message would name them while they run.
                 SiloLifecycle lifecycle = services.GetServices<ILifecycleParticipant<ISiloLifecycle>>().OfType<SiloLifecycle>().Single();
                 await lifecycle.BeginEarlyAsync(SiloSteps.Checks, cancellation);
+                await HostClock.UntilAsync(() => lifecycle.StartWaits == SiloSteps.Work.Waits, cancellation);
                 await Task.Run(() => clock.Advance(timeout), CancellationToken.None);
                 await new TaskCompletionSource().Task;
             }

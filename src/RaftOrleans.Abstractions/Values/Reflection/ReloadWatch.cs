@@ -71,23 +71,25 @@ internal sealed class ReloadWatch
         }
 
         HashSet<object> visited = new(ReferenceEqualityComparer.Instance);
-        for (Stack<object?> open = new([root]); open.TryPop(out object? value);)
+        for (Stack<(object?, Type)> open = new([(root, typeof(object))]); open.TryPop(out (object? Value, Type Declared) next);)
         {
-            if (value is null or Delegate || IsPlain(value.GetType()) || (value is not ValueType && !visited.Add(value)))
+            // A struct in a field of its own type is boxed anew, so it cannot come again.
+            object? value = next.Value;
+            if (value is null or Delegate || IsPlain(value.GetType()) || (!next.Declared.IsValueType && !visited.Add(value)))
             {
                 continue;
             }
 
             foreach (FieldInfo field in _partsByType.GetOrAdd(value.GetType(), static (type, watch) => watch.Meet(type), this))
             {
-                open.Push(field.GetValue(value));
+                open.Push((field.GetValue(value), field.FieldType));
             }
 
-            if (value is Array array && !IsPlain(array.GetType().GetElementType()!))
+            if (value is Array array && array.GetType().GetElementType() is { } declared && !IsPlain(declared))
             {
                 foreach (object? element in array)
                 {
-                    open.Push(element);
+                    open.Push((element, declared));
                 }
             }
         }

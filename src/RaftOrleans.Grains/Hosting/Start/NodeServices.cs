@@ -165,7 +165,7 @@ internal static class NodeServices
                 || services.GetRequiredService<IServiceProviderIsService>().IsService(typeof(OrleansLab)))));
     }
 
-    private static void AddFromExisting<TService, TImplementation>(this IServiceCollection services)
+    public static void AddFromExisting<TService, TImplementation>(this IServiceCollection services)
         where TService : class
         where TImplementation : TService =>
         services.AddSingleton<TService>(static provider => provider.GetRequiredService<TImplementation>());

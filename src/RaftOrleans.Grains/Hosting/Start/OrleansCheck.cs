@@ -40,9 +40,11 @@ internal sealed partial class OrleansCheck(IServiceProvider services, ILogger<Or
     private static Version? Running =>
         VersionOf(typeof(Silo).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion);
 
-    public static void AddTo(IServiceCollection services) => services.AddSingleton<OrleansCheck>()
-        .AddSingleton<ISiloPart>(static silo => silo.GetRequiredService<OrleansCheck>())
-        .AddSingleton<ISiloWarnings>(static silo => silo.GetRequiredService<OrleansCheck>());
+    public static void AddTo(IServiceCollection services)
+    {
+        services.AddSingleton<OrleansCheck>().AddFromExisting<ISiloPart, OrleansCheck>();
+        services.AddFromExisting<ISiloWarnings, OrleansCheck>();
+    }
 
     public void Join(SiloLifecycle lifecycle) => lifecycle.On(SiloSteps.Runtime, _ => CheckAsync());
 

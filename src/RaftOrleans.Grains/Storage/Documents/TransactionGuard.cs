@@ -65,7 +65,7 @@ internal sealed class TransactionGuard(IOptions<SiloMessagingOptions> messaging,
             // The manager never sees the request, so it cannot commit. The abort only frees its lock before the timeout does.
             object self = call.TargetContext.GrainReference.AsReference(Participant!);
             await (Task)Abort!.Invoke(self, [call.Request.GetArgument(0), transaction])!;
-            call.Result = Aborted;
+            call.Result = Aborted ?? throw new NotSupportedException("this version of Orleans has no known status for an aborted commit");
             return;
         }
 
