@@ -11,16 +11,16 @@ internal sealed record Leadership(NodeStatus Leader, IReadOnlyList<NodeStatus> F
             return null;
         }
 
+        LinkTable links = new([], network.Links);
         NodeStatus[] reached = [.. status.Nodes.Where(node => node != leader && node.Health == NodeHealth.Running && members.Contains(node.Id) && IsLinked(node))];
         return reached.All(node => node.Leader == leader.Id && node.Term == leader.Term)
             && GroupMembers.IsMajority(members, [leader.Id, .. reached.Select(static node => node.Id)])
             ? new Leadership(leader, reached)
             : null;
 
-        bool IsLinked(NodeStatus node) =>
-            !IsBlocked(leader, node) && !IsBlocked(node, leader) && areSilosLinked?.Invoke(leader, node) != false;
-
-        bool IsBlocked(NodeStatus from, NodeStatus to) => network.Links.Any(
-            link => link.From.Number == from.Id.Number && link.To.Number == to.Id.Number && (link.IsCut || link.IsClogged || link.Faults.Drop >= 1));
+        // Heartbeats alone keep a follower, and so do entries alone.
+        bool IsLinked(NodeStatus node) => !links[leader.Id, node.Id].Blocked.HasFlag(MessageTypes.AppendEntries)
+            && !links[node.Id, leader.Id].Blocked.HasFlag(MessageTypes.AppendEntriesReply)
+            && areSilosLinked?.Invoke(leader, node) != false;
     }
 }

@@ -135,7 +135,8 @@ public sealed class RaftTestCluster : RaftTestGroup, IAsyncDisposable
             ILookup<bool, NodeId> isThere = (await group.WaitForWholeStatusAsync(cancellationToken)).Nodes.ToLookup(node => node.Silo == silo, static node => node.Id);
             if (isThere.Count == 2)
             {
-                await group.Control.Group.CutLinksAsync([.. isThere[true]], [.. isThere[false]], oneWay: false, cancellationToken);
+                IEnumerable<LinkTarget> links = NetworkActions.Between([.. isThere[true]], [.. isThere[false]], oneWay: false);
+                await group.Control.Group.InjectAsync(links.Select(static link => new LinkFault.Cut(link)), cancellationToken);
                 hasCut = true;
             }
         }

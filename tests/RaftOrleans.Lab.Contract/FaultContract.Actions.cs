@@ -49,7 +49,8 @@ public abstract partial class FaultContract
         NodeId[] nodes = await group.NodesAsync();
         Assert.Empty(await FaultsAsync(group));
 
-        await group.Group.SetLinksAsync(nodes, nodes, new LinkFaults(Drop: 0.25), oneWay: false);
+        await group.Group.InjectAsync(
+            NetworkActions.Between(nodes, nodes, oneWay: false).Select(link => new LinkFault.Disturb(link, new LinkFaults(Drop: 0.25))));
         await group.Group.ClogAsync(nodes[2], nodes[0]);
         await group.Group.CrashAsync(nodes[0]);
         await group.Group.SlowAsync(nodes[0], TimeSpan.FromMilliseconds(2));

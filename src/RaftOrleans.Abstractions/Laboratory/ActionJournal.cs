@@ -60,53 +60,28 @@ internal sealed record GroupAction(ActionKind Kind, params NodeId[][] Nodes)
 
     public ProposalOutcome Outcome { get; init; } = ProposalOutcome.Applied;
 
-    /// <summary>The switches of its scenario step that are on, such as <c>oneWay</c>.</summary>
+    /// <summary>The switches of its scenario step that are on, such as <c>joint</c>.</summary>
     public string[] Flags { get; init; } = [];
 
     public ReadOnlyMemory<byte> Command { get; init; }
 
-    public LinkFaults? Link { get; init; }
-
-    public DiskFaults? Disk { get; init; }
-
-    public ClockFaults? Clock { get; init; }
-
-    public TimeSpan? StepTime { get; init; }
-
-    public PartitionShape? Shape { get; init; }
+    public Fault? Fault { get; init; }
 
     public RaftOptions? OldOptions { get; init; }
 
     public RaftOptions? Options { get; init; }
 }
 
-/// <summary>Named as the steps of a scenario, except for the first three. Consoles send the numbers, so add kinds at the end.</summary>
+/// <summary>Consoles send the numbers. Earlier releases used those from 3 to 20 for their faults.</summary>
 internal enum ActionKind
 {
     Write,
     RawMessage,
     Replace,
-    Crash,
-    Restart,
-    Pause,
-    Resume,
-    Wipe,
-    Disk,
-    Clock,
-    Slow,
-    Partition,
-    Isolate,
-    Cut,
-    Link,
-    Clog,
-    Release,
-    Mend,
-    Heal,
-    StepDown,
-    Campaign,
-    Transfer,
+    Transfer = 21,
     Snapshot,
     AddNode,
     Members,
     Options,
+    Fault,
 }

@@ -6,7 +6,7 @@ namespace RaftOrleans.Lab;
 public sealed record VersionRange(int Min, int Max)
 {
     /// <summary>The versions of this program.</summary>
-    public static VersionRange Current { get; } = new(ClusterVersions.First, ClusterVersions.Routes);
+    public static VersionRange Current { get; } = new(ClusterVersions.First, ClusterVersions.Experiments);
 
     /// <summary>The range as <c>1 to 2</c>, or one number.</summary>
     public override string ToString() => Min == Max ? FormattableString.Invariant($"{Min}") : FormattableString.Invariant($"{Min} to {Max}");
@@ -32,6 +32,9 @@ internal static class ClusterVersions
 
     /// <summary>Handshakes, probes, requests and relays on the links between silos.</summary>
     public const int Routes = 6;
+
+    /// <summary>Faults for some messages, and the calls and records of a held group.</summary>
+    public const int Experiments = 7;
 }
 
 /// <summary>The shared document that names a cluster and its active version. Each silo keeps a copy in its files.</summary>

@@ -31,6 +31,12 @@ internal sealed class NetworkCommands : ICommandGroup
     private readonly Argument<string> _from = new("from") { Description = $"One end: {NodeArgument.Several}", HelpName = "from" };
     private readonly Argument<string> _to = new("to") { Description = "The other end", HelpName = "to" };
     private readonly Option<bool> _oneWay = new("--one-way") { Description = "Only messages from the first end to the second" };
+    private readonly Option<string[]> _messages = new("--messages")
+    {
+        Description = $"Only these kinds, separated by commas: {string.Join(", ", MessageFilter.Names)}",
+        HelpName = "kinds",
+    };
+
     private readonly Option<string?> _drop = new("--drop")
     {
         Description = "Share of messages that are lost: 0.3 or 30%",
@@ -80,6 +86,7 @@ internal sealed class NetworkCommands : ICommandGroup
         }
 
         _around.CompletionSources.Add(_ => [.. scope.KnownNodes, .. NodeArgument.Words]);
+        _messages.CompletionSources.Add([.. MessageFilter.Names]);
         _shape.AcceptOnly([.. ShapeNames.All]);
         _distribution.AcceptOnly("uniform", "exponential", "heavy-tail");
         yield return scope.Handle(
@@ -89,25 +96,31 @@ internal sealed class NetworkCommands : ICommandGroup
             new Command("isolate", "Cut all links of nodes") { _nodes },
             (run, cancellation) => run.ControlAsync("isolate", new NodeRequest(NodeArgument.ParseSeveral(run.Get(_nodes))), cancellation));
         yield return scope.Handle(
-            new Command("cut", "Cut the links between nodes") { _from, _to, _oneWay },
+            new Command("cut", "Cut the links between nodes") { _from, _to, _oneWay, _messages },
             (run, cancellation) => run.ControlAsync("cut", Link(run), cancellation));
         yield return scope.Handle(
-            new Command("mend", "Remove all faults from the links between nodes") { _from, _to, _oneWay },
+            new Command("mend", "Remove all faults from the links between nodes") { _from, _to, _oneWay, _messages },
             (run, cancellation) => run.ControlAsync("mend", Link(run), cancellation));
         yield return scope.Handle(
             new Command("link", "Set the faults of links; without options, clear them. For example: raft link all all --delay 10ms")
             {
-                _from, _to, _drop, _delay, _jitter, _distribution, _duplicate, _reorder, _oneWay,
+                _from, _to, _drop, _delay, _jitter, _distribution, _duplicate, _reorder, _oneWay, _messages,
             },
             SetLinkAsync);
         yield return scope.Handle(
             new Command("heal", "Remove all cuts and link faults, and release clogged links"),
             static (run, cancellation) => run.ControlAsync("heal", new { }, cancellation));
         yield return scope.Handle(
-            new Command("clog", "Hold messages on links until the links are released") { _oneEnd, _otherEnd, _oneWay, _random },
+            new Command("clog", "Hold messages on links until the links are released")
+            {
+                _oneEnd, _otherEnd, _oneWay, _messages, _random,
+            },
             (run, cancellation) => ClogAsync(run, "clog", cancellation));
         yield return scope.Handle(
-            new Command("release", "Release clogged links and deliver their messages") { _oneEnd, _otherEnd, _oneWay, _random, _all },
+            new Command("release", "Release clogged links and deliver their messages")
+            {
+                _oneEnd, _otherEnd, _oneWay, _messages, _random, _all,
+            },
             (run, cancellation) => ClogAsync(run, "release", cancellation));
     }
 
@@ -149,7 +162,8 @@ internal sealed class NetworkCommands : ICommandGroup
         }
 
         CutRequest link = Link(run);
-        return run.ControlAsync("link", LinkRequest.Of(link.From, link.To, faults, link.OneWay), cancellation);
+        LinkRequest request = LinkRequest.Of(link.From, link.To, faults, link.OneWay) with { Messages = link.Messages };
+        return run.ControlAsync("link", request, cancellation);
     }
 
     private Task<int> ClogAsync(Invocation run, string name, CancellationToken cancellation)
@@ -166,11 +180,29 @@ internal sealed class NetworkCommands : ICommandGroup
                 $"try `raft {name} n1 n2 --one-way` or `raft {name} --random 4`");
         }
 
+        if (from is null && run.IsGiven(_messages))
+        {
+            throw CommandException.Usage("--messages needs the two ends", $"try `raft {name} all all --messages {Messages(run)}`");
+        }
+
         CutRequest? link = from is null ? null : Link(from, to!, run.Get(_oneWay));
-        return run.ControlAsync(name, new ReleaseRequest(link?.From, link?.To, link?.OneWay, count, isAll), cancellation);
+        return run.ControlAsync(name, new ReleaseRequest(link?.From, link?.To, link?.OneWay, count, isAll, Messages(run)), cancellation);
     }
 
-    private CutRequest Link(Invocation run) => Link(run.Get(_from), run.Get(_to), run.Get(_oneWay));
+    private CutRequest Link(Invocation run) => Link(run.Get(_from), run.Get(_to), run.Get(_oneWay)) with { Messages = Messages(run) };
+
+    private string? Messages(Invocation run)
+    {
+        if (!run.IsGiven(_messages))
+        {
+            return null;
+        }
+
+        string text = string.Join(',', run.Get(_messages)!);
+        return MessageFilter.TryParse(text) is null
+            ? throw CommandException.Usage($"--messages is '{text}'; it must be {MessageFilter.Allowed}")
+            : text;
+    }
 
     private static CutRequest Link(string one, string other, bool isOneWay)
     {

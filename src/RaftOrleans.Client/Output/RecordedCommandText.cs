@@ -9,6 +9,11 @@ internal static partial class RecordedCommandText
 
     public static string Of(WorldCommand command, RunRecording recording)
     {
+        if (command is WorldCommand.Inject inject)
+        {
+            return $"Inject {{ Group = {inject.Group}, Fault = {inject.Fault.Step.Key} {inject.Fault.EventAt(default)?.Details} }}";
+        }
+
         string? content = command switch
         {
             WorldCommand.Propose propose => Describe(propose.Command),

@@ -101,6 +101,12 @@ internal sealed class HelpPrinter(CommandScope scope) : SynchronousCommandLineAc
         var parent => (parent.Name, command.Name) is not (("record", "show") or ("backup", "inspect")) && NeedsHost(parent),
     };
 
+    /// <summary>A command, and those behind it that no task names. So a new command appears beside its neighbour.</summary>
+    private static IEnumerable<Command> WithUnlisted(RootCommand root, string name) => root.Subcommands
+        .SkipWhile(command => command.Name != name)
+        .TakeWhile(command => command.Name == name
+            || !(command.Hidden || Tasks.Any(task => task.Commands.Split(' ').Contains(command.Name))));
+
     private static string UsageOf(Command command)
     {
         IEnumerable<string> arguments = command.Arguments.Select(static argument =>
@@ -143,7 +149,7 @@ internal sealed class HelpPrinter(CommandScope scope) : SynchronousCommandLineAc
         {
             terminal.Line();
             terminal.Line($"{title}:");
-            foreach (Command command in names.Split(' ').SelectMany(name => root.Subcommands.Where(command => command.Name == name)))
+            foreach (Command command in names.Split(' ').SelectMany(name => WithUnlisted(root, name)))
             {
                 Row(UsageOf(command), SummaryOf(command));
             }

@@ -107,7 +107,7 @@ public static class ClusterTexts
     {
         null => "healthy",
         { IsCut: true } => "cut",
-        { IsClogged: true } => "clogged",
-        _ => link.Faults.Describe(),
+        { IsClogged: true, CutFor: MessageTypes.None } => "clogged",
+        _ => string.Join("; ", link.Describe()),
     };
 }

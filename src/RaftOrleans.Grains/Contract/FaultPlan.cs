@@ -36,14 +36,28 @@ internal sealed record NodeFaults(
     [property: Id(8)] bool Corrupt = false,
     [property: Id(9)] TimeSpan Step = default)
 {
-    public ClockFaults Clock() => new(Ahead, Drift / 1_000_000.0);
+    /// <summary>The faults that a status shows.</summary>
+    /// <param name="now">The time from which its stall counts.</param>
+    public static NodeFaults Of(NodeStatus node, TimeSpan now) => new(
+        node.Id.Number,
+        node.Disk.Stall == TimeSpan.Zero || node.Disk.Stall == DiskFaults.UntilMended ? node.Disk.Stall : now + node.Disk.Stall,
+        node.Disk.Latency,
+        node.Clock.Offset,
+        node.Clock.DriftMillionths,
+        node.Disk.Fail,
+        node.Disk.Full,
+        node.Disk.Lie,
+        node.Disk.Corrupt,
+        node.StepTime);
 
-    /// <param name="now">The time, from which on the stall counts.</param>
-    public DiskFaults Disk(TimeSpan now) => new(
-        StalledUntil == TimeSpan.MaxValue ? DiskFaults.UntilMended : StalledUntil > now ? StalledUntil - now : TimeSpan.Zero,
-        Latency,
-        Fail,
-        Full,
-        Lie,
-        Corrupt);
+    /// <summary>The reverse of <see cref="Of"/>.</summary>
+    public NodeStatus ShowIn(NodeStatus node, TimeSpan now) => node with
+    {
+        Disk = new DiskFaults(StallLeft(now), Latency, Fail, Full, Lie, Corrupt),
+        Clock = new ClockFaults(Ahead, Drift / 1_000_000.0),
+        StepTime = Step,
+    };
+
+    private TimeSpan StallLeft(TimeSpan now) =>
+        StalledUntil == TimeSpan.MaxValue ? DiskFaults.UntilMended : TimeSpan.FromTicks(Math.Max(0, (StalledUntil - now).Ticks));
 }

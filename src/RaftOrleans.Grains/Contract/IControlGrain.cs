@@ -67,6 +67,12 @@ internal interface IControlGrain : IGrainWithStringKey
     [Alias("GetStatus")]
     Task<GroupStatus> GetStatus();
 
+    /// <inheritdoc cref="IFaultGroup.InjectAsync"/>
+    /// <remarks>The methods for single faults serve earlier releases; see <see cref="NodePlaces.TakesFaultOrders"/>.</remarks>
+    [ResponseTimeout(LongTimeout.Text)]
+    [Alias("Inject")]
+    Task<FaultOrder> Inject(FaultOrder order);
+
     [Alias("Crash")]
     Task Crash(NodeId node);
 
@@ -182,7 +188,12 @@ internal sealed record NodeConfiguration(
 [GenerateSerializer]
 [Immutable]
 [Alias("RaftOrleans.NodePlaces")]
-internal sealed record NodePlaces([property: Id(0)] string?[] Homes, [property: Id(1)] int[] Vacant);
+internal sealed record NodePlaces([property: Id(0)] string?[] Homes, [property: Id(1)] int[] Vacant)
+{
+    /// <summary>False from the control of an earlier release, which has no <see cref="IControlGrain.Inject"/>.</summary>
+    [Id(2)]
+    public bool TakesFaultOrders { get; init; }
+}
 
 /// <summary>A <see cref="RepairResult"/> in a grain call, which names its type. Earlier versions know it under this name only.</summary>
 internal enum RepairOutcome

@@ -14,8 +14,21 @@ internal sealed partial class ControlGrain
         return new EventBatch([.. events.OrderBy(static happened => happened.Time)]);
     }
 
-    private void TraceLinks(string why, IReadOnlyList<LinkStatus> before, List<LinkStatus> after) =>
-        Steps?.Changed(_clock.Now, NodeId.None, TraceEvents.Network, why, after.Count > 0, TracedFaults.OfChange(before, after));
+    /// <summary>Changes links, and adds that to the trace.</summary>
+    private void Apply(NetworkFault fault, LinkTable links)
+    {
+        if (Steps is not { } trace)
+        {
+            links.Apply(fault);
+            return;
+        }
+
+        LinkStatus[] before = [.. links.Faulty];
+        links.Apply(fault);
+        LinkStatus[] after = [.. links.Faulty];
+        string why = fault is NetworkFault.Heal ? "heal" : $"{fault.EventName}: {fault.Details}";
+        trace.Changed(_clock.Now, NodeId.None, TraceEvents.Network, why, after.Length > 0, TracedFaults.OfChange(before, after));
+    }
 
     private LabEvent[] TakeHeld() => Interlocked.Exchange(ref _held, null) is { } held ? [held] : [];
 

@@ -118,7 +118,8 @@ internal sealed partial class ControlGrain
         return Task.FromResult(_nodes.Specification);
     }
 
-    public async Task<(GroupSpecification? Group, NodePlaces Places)> Describe() => (await GetSpecification(), _nodes.Places);
+    public async Task<(GroupSpecification? Group, NodePlaces Places)> Describe() =>
+        (await GetSpecification(), _nodes.Places with { TakesFaultOrders = true });
 
     public async Task<NodeConfiguration?> GetConfiguration(NodeId node)
     {

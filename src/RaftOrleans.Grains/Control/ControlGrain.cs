@@ -9,45 +9,21 @@ namespace RaftOrleans.Grains;
 [GrainType("raft.control")]
 internal sealed partial class ControlGrain : Grain, IControlGrain
 {
-    public Task Crash(NodeId node)
+    /// <summary>Every fault arrives here, after <see cref="Inject"/> has checked it.</summary>
+    private Task CarryOutAsync(Fault fault) => fault switch
     {
-        Require(node, ConditionOf(node) != NodeCondition.Crashed, "crashed", "it has crashed already");
-        return SetConditionAsync(node, NodeCondition.Crashed, grain => grain.Crash());
-    }
-
-    public Task Partition(IReadOnlyList<IReadOnlyList<NodeId>> sides)
-    {
-        NodeId[][] servers = ServersOf(sides);
-        return ChangeLinksAsync("Partitioned", ShapeNames.Describe(sides), links => links.Partition(servers));
-    }
-
-    public async Task Heal()
-    {
-        CheckExists();
-        TraceLinks("heal", State.Links, []);
-        await PutIntoForceAsync(
-            static state => state with { Links = [] }, LabEvents.Network(_clock.Now, "Healed", "all links are restored"));
-    }
-
-    public Task Restart(NodeId node)
-    {
-        Check(node);
-        return SetConditionAsync(node, NodeCondition.Running, grain => grain.Restart());
-    }
-
-    public Task Pause(NodeId node)
-    {
-        Require(node, ConditionOf(node) == NodeCondition.Running, "paused", "it does not run");
-        return SetConditionAsync(node, NodeCondition.Paused, grain => grain.Pause());
-    }
-
-    public Task Resume(NodeId node)
-    {
-        Require(node, ConditionOf(node) == NodeCondition.Paused, "resumed", "it is not paused");
-        return SetConditionAsync(node, NodeCondition.Running, grain => grain.Resume());
-    }
-
-    public Task<NodeId> Wipe(NodeId node) => WipeAsync(node, isReplaced: false);
+        ProcessFault.Crash(var node) => SetConditionAsync(node, NodeCondition.Crashed, grain => grain.Crash()),
+        NetworkFault partitionOrLink => ChangeLinksAsync(partitionOrLink),
+        MachineFault diskOrClock => ChangeMachineAsync(diskOrClock),
+        ProcessFault.Restart(var node) => SetConditionAsync(node, NodeCondition.Running, grain => grain.Restart()),
+        ProcessFault.Pause(var node) => SetConditionAsync(node, NodeCondition.Paused, grain => grain.Pause()),
+        ProcessFault.Resume(var node) => SetConditionAsync(node, NodeCondition.Running, grain => grain.Resume()),
+        ProcessFault.Wipe wipe => WipeAsync(wipe.Node, isReplaced: false),
+        ProcessFault.StepDown(var node) => CallAsync(node, grain => grain.StepDown()),
+        ProcessFault.Campaign(var node, var isForced) => CallAsync(node, grain => grain.Campaign(isForced)),
+        ProcessFault.LoseRecords(var node) => CallAsync(node, grain => grain.LoseRecords(), LongTimeout.Time),
+        _ => throw new LabException(LabFailure.Unsupported, $"the Orleans world cannot {fault.Deed}"),
+    };
 
     private async Task SetConditionAsync(NodeId node, NodeCondition condition, Func<IRaftNodeGrain, Task> command)
     {
@@ -55,15 +31,26 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
         await _nodes.AskAsync(node, command);
     }
 
-    private Task ChangeLinksAsync(string what, string details, Action<LinkTable> change) => PutIntoForceAsync(
+    private Task ChangeLinksAsync(params NetworkFault[] faults) => PutIntoForceAsync(
         state =>
         {
             LinkTable links = new(Members, state.Links);
-            change(links);
-            TraceLinks($"{what}: {details}", state.Links, links.Links);
-            return state with { Links = [.. links.Links] };
+            Array.ForEach(faults, fault => Apply(fault, links));
+            return state with { Links = [.. links.Faulty] };
         },
-        LabEvents.Network(_clock.Now, what, details));
+        [.. faults.Select(fault => fault.EventAt(_clock.Now))]);
+
+    private Task ChangeMachineAsync(MachineFault fault)
+    {
+        TimeSpan now = _clock.Now;
+        NodeStatus changed = fault.ApplyTo(State.StatusOf(fault.Node, now));
+        if (Steps is { } trace)
+        {
+            fault.Trace(trace, now, changed);
+        }
+
+        return PutIntoForceAsync(state => state.With(NodeFaults.Of(changed, now)), fault.EventAt(now));
+    }
 
     /// <summary>Completes when all nodes that can be reached know the faults; the others ask when they wake.</summary>
     /// <param name="events">Their time is taken before the nodes hear of the change, so that they precede its effects.</param>
@@ -83,7 +70,7 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
         Check(node);
 
         // The node stays crashed until its disk is cleared. The new disk is well; the clock and the speed are the same.
-        NodeFaults kept = new(node.Number) { Ahead = State.FaultsOf(node).Ahead, Drift = State.FaultsOf(node).Drift, Step = State.FaultsOf(node).Step };
+        NodeFaults kept = NodeFaults.Of(State.StatusOf(node, _clock.Now) with { Disk = DiskFaults.None }, _clock.Now);
         (NodeId old, string? home) = (State.Current(node.Number), State.Homes.GetValueOrDefault(node.Number));
         (NodeId next, bool isMoved) = await Control.RenewAsync(node, isReplaced, record =>
             ((ControlState)record).With(node, NodeCondition.Crashed).With(kept) with { PlanVersion = State.PlanVersion + 1 });
@@ -102,30 +89,7 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
         return next;
     }
 
-    private NodeId[][] ServersOf(IReadOnlyList<IReadOnlyList<NodeId>> sides)
-    {
-        CheckExists();
-        HashSet<NodeId> named = [];
-        foreach (NodeId node in sides.SelectMany(side => side))
-        {
-            Check(node);
-            if (!named.Add(node.WithoutIncarnation()))
-            {
-                throw new LabException(LabFailure.Invalid, $"node {node} is on more than one side");
-            }
-        }
-
-        return [.. sides.Select(static side => side.Select(static node => node.WithoutIncarnation()).ToArray())];
-    }
-
-    private void Require(NodeId node, bool isAllowed, string what, string whyNot)
-    {
-        Check(node);
-        if (!isAllowed)
-        {
-            throw new LabException(LabFailure.Conflict, $"{node} cannot be {what}, because {whyNot}");
-        }
-    }
-
-    private NodeCondition ConditionOf(NodeId node) => State.Conditions.GetValueOrDefault(node.Number);
+    /// <summary>For an order that is not stored, and so has no effect on a node that does not answer.</summary>
+    private Task CallAsync(NodeId node, Func<IRaftNodeGrain, Task> call, TimeSpan? within = null) => GrainCall.Run(
+        call(GrainFactory.GetNode(_name, node)), $"node {node} of group '{_name}'", _clock.Provider, CancellationToken.None, within);
 }

@@ -21,6 +21,18 @@ internal sealed record ControlState : GroupRecord
 
     public NodeFaults FaultsOf(NodeId node) => Faults.GetValueOrDefault(node.Number, new NodeFaults(node.Number));
 
+    /// <summary>A status that has only the faults of a node.</summary>
+    public NodeStatus StatusOf(NodeId node, TimeSpan now)
+    {
+        NodeHealth health = Conditions.GetValueOrDefault(node.Number) switch
+        {
+            NodeCondition.Crashed => NodeHealth.Crashed,
+            NodeCondition.Paused => NodeHealth.Paused,
+            _ => NodeHealth.Running,
+        };
+        return FaultsOf(node).ShowIn(new NodeStatus { Id = node, Health = health }, now);
+    }
+
     public ControlState With(NodeFaults faults) =>
         this with { Faults = faults == new NodeFaults(faults.Number) ? Faults.Remove(faults.Number) : Faults.SetItem(faults.Number, faults) };
 

@@ -6,6 +6,15 @@ internal sealed class FaultGate(bool isOpen)
 {
     public const string Setting = $"{SettingNames.Section}:{nameof(RaftSiloOptions.AllowFaults)}";
 
+    /// <exception cref="LabException">The silo accepts no faults, and this one does not declare itself harmless.</exception>
+    public void Require(Fault fault)
+    {
+        if (!fault.IsHarmless)
+        {
+            Require(fault.Deed);
+        }
+    }
+
     /// <param name="fault">Completes "this silo refuses to".</param>
     /// <exception cref="LabException">The silo accepts no faults.</exception>
     public void Require(string fault)

@@ -130,17 +130,17 @@ internal sealed partial class NodeServer
         }
 
         WatchSilos();
-        bool isAdmitted = _environment is { } environment && environment.Network.Admits(envelope.From);
-        if (_process is { } process && isAdmitted)
+        foreach (Message message in envelope.Messages)
         {
-            process.Receive(envelope.Messages);
-        }
-        else if (_trace.Recorder is { } steps)
-        {
-            foreach (Message message in envelope.Messages)
+            bool isAdmitted = _environment?.Network.Admits(message) == true;
+            if (_process is { Core: not null } process && isAdmitted)
+            {
+                process.Receive(message);
+            }
+            else
             {
                 string why = isAdmitted ? "the receiver is down" : "its link was cut meanwhile";
-                steps.Disturbed(_clock.Now, _id, _process?.Core, TraceEvents.Drop, message, why);
+                _trace.Recorder?.Disturbed(_clock.Now, _id, _process?.Core, TraceEvents.Drop, message, why);
             }
         }
     }

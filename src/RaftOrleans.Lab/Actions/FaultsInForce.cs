@@ -21,34 +21,25 @@ internal static class FaultsInForce
         // Links belong to servers, and one may still name a server that has left.
         Dictionary<int, int> sideOf = sides.SelectMany(static (side, place) => side.Select(node => (node.Number, place))).ToDictionary();
         LinkStatus[] links = [.. network.Links.Where(link => sideOf.ContainsKey(link.From.Number) && sideOf.ContainsKey(link.To.Number))];
-        if (Name(links.Where(link => link.IsCut && sideOf[link.From.Number] == sideOf[link.To.Number]), status, maxLinks) is { } cut)
+        IEnumerable<LinkStatus> withinSides = links.Where(link => sideOf[link.From.Number] == sideOf[link.To.Number]);
+        foreach (string line in Lines("cut", withinSides, link => link.Cut).Concat(Lines("clogged", links, link => link.Clogged)))
         {
-            yield return $"cut {cut}";
-        }
-
-        if (Name(links.Where(static link => link.IsClogged), status, maxLinks) is { } clogged)
-        {
-            yield return $"clogged {clogged}";
+            yield return line;
         }
 
         foreach (IGrouping<LinkFaults, LinkStatus> alike in links.Where(static link => !link.Faults.IsNone).GroupBy(static link => link.Faults))
         {
             yield return $"{alike.Key.Describe()} on {Name(alike, status, maxLinks)}";
         }
+
+        IEnumerable<string> Lines(string fault, IEnumerable<LinkStatus> all, Func<LinkStatus, MessageTypes> messages) => all
+            .GroupBy(messages).Where(static alike => alike.Key != MessageTypes.None)
+            .Select(alike => $"{fault} {Name(alike, status, maxLinks)}{alike.Key.Suffix()}");
     }
 
     /// <summary>The faults of a node's process, disk and clock.</summary>
-    public static IEnumerable<string> OfNode(NodeStatus node) => new[]
-    {
-        node.Health == NodeHealth.Running ? null : $"{node.Id} is {node.Health.ToString().ToLowerInvariant()}",
-        node.StepTime == TimeSpan.Zero ? null : $"{node.Id} {Speed(node.StepTime)}",
-        node.Disk == DiskFaults.None ? null : $"disk of {node.Id}: {node.Disk.Describe()}",
-        node.Clock == ClockFaults.None ? null : $"clock of {node.Id}: {node.Clock.Describe()}",
-    }.OfType<string>();
-
-    /// <summary>The speed of a process that takes this time for an input.</summary>
-    public static string Speed(TimeSpan step) =>
-        step == TimeSpan.Zero ? "normal speed" : $"takes {ScenarioDuration.Format(step)} for every input";
+    public static IEnumerable<string> OfNode(NodeStatus node) => MachineFault.InForce(node).Select(static fault => fault.Line)
+        .Prepend(node.Health == NodeHealth.Running ? null : $"{node.Id} is {node.Health.ToString().ToLowerInvariant()}").OfType<string>();
 
     /// <summary>The sets of nodes that reach each other, directly or over others. A link separates two nodes if both its directions are cut.</summary>
     public static IReadOnlyList<IReadOnlyList<NodeId>> Sides(GroupStatus status, NetworkStatus network)

@@ -1,12 +1,10 @@
-using System.Runtime.CompilerServices;
-
 namespace RaftOrleans.Lab;
 
 /// <summary>
-/// A group as one command of the REST API or the dashboard uses it: each change also goes to the group's <see cref="ActionJournal"/>.
-/// Applications, scenarios and load generators use the group itself.
+/// A group as one command of the REST API or the dashboard uses it: its writes and changes also go to the group's
+/// <see cref="ActionJournal"/>. The world itself records all faults.
 /// </summary>
-internal class JournaledGroup : ILabGroup, IIsolatingGroup, IRepairableGroup, INodeNaming
+internal class JournaledGroup : IFaultGroup, IRepairableGroup, INodeNaming
 {
     private readonly ILab _lab;
     private readonly ILabGroup _group;
@@ -24,69 +22,17 @@ internal class JournaledGroup : ILabGroup, IIsolatingGroup, IRepairableGroup, IN
         _ => group,
     };
 
-    public Task CrashAsync(NodeId node, CancellationToken cancellation = default) =>
-        DoAsync(new(ActionKind.Crash, [node]), () => _group.CrashAsync(node, cancellation));
-
-    public Task PauseAsync(NodeId node, CancellationToken cancellation = default) =>
-        DoAsync(new(ActionKind.Pause, [node]), () => _group.PauseAsync(node, cancellation));
-
-    public Task ResumeAsync(NodeId node, CancellationToken cancellation = default) =>
-        DoAsync(new(ActionKind.Resume, [node]), () => _group.ResumeAsync(node, cancellation));
-
-    public Task StepDownAsync(NodeId node, CancellationToken cancellation = default) =>
-        DoAsync(new(ActionKind.StepDown, [node]), () => _group.StepDownAsync(node, cancellation));
+    public async Task<FaultOrder> InjectAsync(FaultOrder order, CancellationToken cancellation)
+    {
+        (_, NodeId leader) = await BeginAsync();
+        return await ((IFaultGroup)_group).InjectAsync(order with { Leader = leader, Request = _request! }, cancellation);
+    }
 
     public Task TakeSnapshotAsync(NodeId node, CancellationToken cancellation = default) =>
         DoAsync(new(ActionKind.Snapshot, [node]), () => _group.TakeSnapshotAsync(node, cancellation));
 
-    public Task RestartAsync(NodeId node, CancellationToken cancellation = default) =>
-        DoAsync(new(ActionKind.Restart, [node]), () => _group.RestartAsync(node, cancellation));
-
-    public Task CampaignAsync(NodeId node, bool forced = false, CancellationToken cancellation = default) =>
-        DoAsync(new(ActionKind.Campaign, [node]) { Flags = Flag(forced) }, () => _group.CampaignAsync(node, forced, cancellation));
-
-    public Task SlowAsync(NodeId node, TimeSpan step, CancellationToken cancellation = default) =>
-        DoAsync(new(ActionKind.Slow, [node]) { StepTime = step }, () => _group.SlowAsync(node, step, cancellation));
-
-    public Task SetDiskAsync(NodeId node, DiskFaults faults, CancellationToken cancellation = default) =>
-        DoAsync(new(ActionKind.Disk, [node]) { Disk = faults }, () => _group.SetDiskAsync(node, faults, cancellation));
-
-    public Task SetClockAsync(NodeId node, ClockFaults faults, CancellationToken cancellation = default) =>
-        DoAsync(new(ActionKind.Clock, [node]) { Clock = faults }, () => _group.SetClockAsync(node, faults, cancellation));
-
-    public Task<NodeId> WipeAsync(NodeId node, CancellationToken cancellation = default) =>
-        DoAsync(() => _group.WipeAsync(node, cancellation), _ => new(ActionKind.Wipe, [node]));
-
     public Task<NodeId> AddNodeAsync(CancellationToken cancellation = default) =>
         DoAsync(() => _group.AddNodeAsync(cancellation), node => new(ActionKind.AddNode, [node]));
-
-    public Task PartitionAsync(IReadOnlyList<IReadOnlyList<NodeId>> sides, CancellationToken cancellation = default) =>
-        DoAsync(new(ActionKind.Partition, [.. sides.Select(Enumerable.ToArray)]), () => _group.PartitionAsync(sides, cancellation));
-
-    public Task<NodeId> PartitionAsync(PartitionShape shape, NodeId? around = null, CancellationToken cancellation = default) =>
-        DoAsync(() => _group.PartitionAsync(shape, around, cancellation), node => new(ActionKind.Partition, [node]) { Shape = shape });
-
-    public Task CutAllLinksAsync(NodeId node, CancellationToken cancellation) =>
-        DoAsync(new(ActionKind.Isolate, [node]), () => ((IIsolatingGroup)_group).CutAllLinksAsync(node, cancellation));
-
-    public Task CutAsync(NodeId from, NodeId to, bool oneWay = false, CancellationToken cancellation = default) =>
-        DoAsync(new(ActionKind.Cut, [from], [to]) { Flags = Flag(oneWay) }, () => _group.CutAsync(from, to, oneWay, cancellation));
-
-    public Task ClogAsync(NodeId from, NodeId to, bool oneWay = false, CancellationToken cancellation = default) =>
-        DoAsync(new(ActionKind.Clog, [from], [to]) { Flags = Flag(oneWay) }, () => _group.ClogAsync(from, to, oneWay, cancellation));
-
-    public Task ReleaseAsync(NodeId from, NodeId to, bool oneWay = false, CancellationToken cancellation = default) =>
-        DoAsync(new(ActionKind.Release, [from], [to]) { Flags = Flag(oneWay) }, () => _group.ReleaseAsync(from, to, oneWay, cancellation));
-
-    public Task MendAsync(NodeId from, NodeId to, bool oneWay = false, CancellationToken cancellation = default) =>
-        DoAsync(new(ActionKind.Mend, [from], [to]) { Flags = Flag(oneWay) }, () => _group.MendAsync(from, to, oneWay, cancellation));
-
-    public Task SetLinkAsync(NodeId from, NodeId to, LinkFaults faults, bool oneWay = false, CancellationToken cancellation = default) =>
-        DoAsync(
-            new(ActionKind.Link, [from], [to]) { Link = faults, Flags = Flag(oneWay) },
-            () => _group.SetLinkAsync(from, to, faults, oneWay, cancellation));
-
-    public Task HealAsync(CancellationToken cancellation = default) => DoAsync(new(ActionKind.Heal), () => _group.HealAsync(cancellation));
 
     public Task<Message> SendRawAsync(Message message, CancellationToken cancellation = default) =>
         DoAsync(() => _group.SendRawAsync(message, cancellation), _ => new(ActionKind.RawMessage));
@@ -116,7 +62,7 @@ internal class JournaledGroup : ILabGroup, IIsolatingGroup, IRepairableGroup, IN
         () => _group.ChangeOptionsAsync(options, expected, cancellation));
 
     public Task<NodeId> WipeToReplaceAsync(NodeId node, CancellationToken cancellation) => DoAsync(
-        () => _group is IRepairableGroup group ? group.WipeToReplaceAsync(node, cancellation) : _group.WipeAsync(node, cancellation),
+        () => (_group as IRepairableGroup)?.WipeToReplaceAsync(node, cancellation) ?? ((ILabGroup)this).WipeAsync(node, cancellation),
         next => ActionOf(ReplacedNode.ChangeFor(GroupMembers.Of(_status!.Nodes), next)) with { Kind = ActionKind.Replace });
 
     public async Task<GroupStatus> GetStatusAsync(CancellationToken cancellation = default) =>
@@ -149,14 +95,10 @@ internal class JournaledGroup : ILabGroup, IIsolatingGroup, IRepairableGroup, IN
     public IAsyncEnumerable<LabEvent> EventsAsync(long after = 0, bool follow = true, CancellationToken cancellation = default) =>
         _group.EventsAsync(after, follow, cancellation);
 
-    public Task<bool> DuplicateAsync(NodeId node, CancellationToken cancellation = default) => _group.DuplicateAsync(node, cancellation);
-
-    public Task LoseRecordsAsync(NodeId node, CancellationToken cancellation = default) => _group.LoseRecordsAsync(node, cancellation);
-
     public ValueTask<bool> HasNumberedNodesAsync(CancellationToken cancellationToken) =>
         ((INodeNaming)_group).HasNumberedNodesAsync(cancellationToken);
 
-    private static string[] Flag(bool isSet, [CallerArgumentExpression(nameof(isSet))] string name = "") => isSet ? [name] : [];
+    private static string[] Flag(bool isSet, string name) => isSet ? [name] : [];
 
     private static GroupAction ActionOf(MembershipChange change) =>
         new(ActionKind.Members, [.. change.Voters], [.. change.Learners], [.. change.Removed])
@@ -167,18 +109,8 @@ internal class JournaledGroup : ILabGroup, IIsolatingGroup, IRepairableGroup, IN
     private async Task DoAsync(GroupAction action, Func<Task> call)
     {
         (TimeSpan start, NodeId leader) = await BeginAsync();
-        action = action with { Start = start, Leader = leader, Request = _request! };
-        try
-        {
-            await call();
-        }
-        catch (LabException failure) when (action.Kind == ActionKind.Restart && failure.Reason == LabFailure.Unavailable)
-        {
-            await RecordAsync(action with { Outcome = ProposalOutcome.Refused });
-            throw;
-        }
-
-        await RecordAsync(action);
+        await call();
+        await RecordAsync(action with { Start = start, Leader = leader, Request = _request! });
     }
 
     private async Task<T> DoAsync<T>(Func<Task<T>> call, Func<T, GroupAction> describe)

@@ -13,13 +13,8 @@ internal static class NodeActions
     };
 
     /// <summary>Crashes, restarts, pauses or resumes a node. A restart crashes a running node first.</summary>
-    public static Task ChangeProcessAsync(this ILabGroup group, ProcessAction action, NodeId node, CancellationToken cancellation = default) => action switch
-    {
-        ProcessAction.Crash => group.CrashAsync(node, cancellation),
-        ProcessAction.Restart => group.RestartAsync(node, cancellation),
-        ProcessAction.Pause => group.PauseAsync(node, cancellation),
-        _ => group.ResumeAsync(node, cancellation),
-    };
+    public static Task ChangeProcessAsync(this ILabGroup group, ProcessAction action, NodeId node, CancellationToken cancellation) =>
+        group.InjectAsync([action.On(node)], cancellation);
 
     /// <summary>Heals the network, restarts crashed nodes and resumes paused ones.</summary>
     public static async Task BringBackAsync(this ILabGroup group, CancellationToken cancellation = default)

@@ -8,7 +8,8 @@ internal sealed class ProgressObserver(Findings findings)
 {
     private const int LooksToConfirm = 4;
 
-    private static readonly HashSet<string> GoesOn = ["DiskSet", "ClockSet", "SpeedSet", "Paused", "Resumed"];
+    private static readonly HashSet<string> Interrupts =
+        ["Started", "Restarted", "Crashed", "Failed", "Wiped", "Added", "Duplicated", "Fenced", "LostRecords"];
 
     private readonly Dictionary<NodeId, NodeStatus> _last = [];
     private readonly Dictionary<NodeId, (Violation Violation, long Look)> _suspicions = [];
@@ -16,7 +17,7 @@ internal sealed class ProgressObserver(Findings findings)
 
     public void See(LabEvent happened)
     {
-        if (happened.Kind == LabEventKind.Process && !GoesOn.Contains(happened.Name))
+        if (happened.Kind == LabEventKind.Process && Interrupts.Contains(happened.Name))
         {
             _last.Remove(happened.Node);
             _suspicions.Remove(happened.Node);

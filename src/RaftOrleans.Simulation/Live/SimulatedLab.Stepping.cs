@@ -11,6 +11,9 @@ public sealed partial class SimulatedLab
     /// <summary>The known rest of this run after the world was rewound, or null.</summary>
     private RunRecording? _known;
 
+    /// <summary>Whether it continues a saved run, whose commands are in no journal.</summary>
+    internal bool IsOpened { get; private set; }
+
     /// <summary>The world just now. Only in a turn.</summary>
     internal World World => _world;
 
@@ -49,6 +52,7 @@ public sealed partial class SimulatedLab
             States = recording.States,
             Answers = recording.Guests,
         });
+        lab.IsOpened = true;
         PacedWorld paced = (PacedWorld)lab._turn;
         Task opening = lab.InTurnAsync(paced, breaks =>
         {

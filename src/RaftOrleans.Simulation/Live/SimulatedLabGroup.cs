@@ -5,7 +5,7 @@ namespace RaftOrleans.Lab;
 
 /// <summary>The controls of one group of a simulated lab.</summary>
 internal sealed partial class SimulatedLabGroup(SimulatedLab lab, string name)
-    : ILabGroup, IConnectableGroup, INodeNaming, IIsolatingGroup, IJournalOwner
+    : IFaultGroup, IConnectableGroup, INodeNaming, IJournalOwner
 {
     /// <summary>Most entries that are read from a log at once.</summary>
     private const int MaxLogLines = 10_000;
@@ -104,8 +104,12 @@ internal sealed partial class SimulatedLabGroup(SimulatedLab lab, string name)
             cancellation));
     }
 
-    public Task TakeSnapshotAsync(NodeId node, CancellationToken cancellation = default) =>
-        DoWhileRunningAsync(node, new WorldCommand.TakeSnapshot(name, node.Number), "snapshots");
+    public Task TakeSnapshotAsync(NodeId node, CancellationToken cancellation = default) => InTurnAsync(group =>
+    {
+        lab.NeedOwnNodes("snapshots");
+        RequireRunning(FindNode(group, node));
+        lab.Do(new WorldCommand.TakeSnapshot(name, node.Number));
+    });
 
     public Task<NodeId> AddNodeAsync(CancellationToken cancellation = default) => InTurnAsync(group =>
     {
@@ -117,14 +121,6 @@ internal sealed partial class SimulatedLabGroup(SimulatedLab lab, string name)
 
         lab.Do(new WorldCommand.AddNode(name));
         return group.Nodes[^1].Id;
-    });
-
-    public Task<NodeId> WipeAsync(NodeId node, CancellationToken cancellation = default) => InTurnAsync(group =>
-    {
-        lab.NeedOwnNodes("lost disks");
-        FindNode(group, node);
-        lab.Do(new WorldCommand.Wipe(name, node.Number));
-        return group.Node(node).Id;
     });
 
     public Task<RaftOptions> GetOptionsAsync(CancellationToken cancellation = default) => InTurnAsync(static group => group.Settings.Options);
@@ -181,31 +177,6 @@ internal sealed partial class SimulatedLabGroup(SimulatedLab lab, string name)
             TaskContinuationOptions.ExecuteSynchronously,
             TaskScheduler.Default);
 
-    public Task CrashAsync(NodeId node, CancellationToken cancellation = default) =>
-        ChangeAsync(node, ProcessAction.Crash, "Crashed", found => found.Process != ProcessState.Crashed, "it has crashed already");
-
-    public Task RestartAsync(NodeId node, CancellationToken cancellation = default) => InTurnAsync(group =>
-    {
-        FindNode(group, node);
-        lab.Do(new WorldCommand.Process(name, node.Number, ProcessAction.Restart));
-        if (FindNode(group, node).Failure is { } why)
-        {
-            throw new LabException(LabFailure.Unavailable, $"{node} does not start, because {why}");
-        }
-    });
-
-    public Task PauseAsync(NodeId node, CancellationToken cancellation = default) =>
-        ChangeAsync(node, ProcessAction.Pause, "Paused", found => found.Process == ProcessState.Running, "it does not run");
-
-    public Task ResumeAsync(NodeId node, CancellationToken cancellation = default) =>
-        ChangeAsync(node, ProcessAction.Resume, "Resumed", found => found.Process == ProcessState.Paused, "it is not paused");
-
-    public Task StepDownAsync(NodeId node, CancellationToken cancellation = default) =>
-        DoWhileRunningAsync(node, new WorldCommand.StepDown(name, node.Number), "resignation");
-
-    public Task CampaignAsync(NodeId node, bool forced = false, CancellationToken cancellation = default) =>
-        DoWhileRunningAsync(node, new WorldCommand.Campaign(name, node.Number, forced));
-
     public async IAsyncEnumerable<LabEvent> EventsAsync(
         long after = 0, bool follow = true, [EnumeratorCancellation] CancellationToken cancellation = default)
     {
@@ -237,29 +208,6 @@ internal sealed partial class SimulatedLabGroup(SimulatedLab lab, string name)
     private Task<T> InTurnAsync<T>(Func<SimulatedGroup, T> action) => lab.InTurnAsync(() => action(lab.Find(name)));
 
     private Task InTurnAsync(Action<SimulatedGroup> action) => lab.InTurnAsync(() => action(lab.Find(name)));
-
-    /// <param name="own">What only nodes of this project can do, or null where all can.</param>
-    private Task DoWhileRunningAsync(NodeId node, WorldCommand command, string? own = null) => InTurnAsync(group =>
-    {
-        if (own is not null)
-        {
-            lab.NeedOwnNodes(own);
-        }
-
-        RequireRunning(FindNode(group, node));
-        lab.Do(command);
-    });
-
-    private Task ChangeAsync(NodeId node, ProcessAction action, string what, Func<SimulatedNode, bool> isAllowed, string whyNot) =>
-        InTurnAsync(group =>
-        {
-            if (!isAllowed(FindNode(group, node)))
-            {
-                throw new LabException(LabFailure.Conflict, $"{node} cannot be {what.ToLowerInvariant()}, because {whyNot}");
-            }
-
-            lab.Do(new WorldCommand.Process(name, node.Number, action));
-        });
 
     /// <summary>Asks one node, or the leader as long as the request certainly went nowhere and there is time.</summary>
     private async Task<T> RetryAsync<T>(

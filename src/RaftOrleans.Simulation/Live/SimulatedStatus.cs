@@ -13,7 +13,7 @@ internal static class SimulatedStatus
         if (node.Core is not { } core)
         {
             PersistentState durable = node.Durable;
-            return new NodeStatus
+            return node.Injected with
             {
                 Id = node.Id,
                 Health = health,
@@ -26,22 +26,20 @@ internal static class SimulatedStatus
                 LastSeen = node.LastSeen,
                 Disk = DiskOf(node),
                 Clock = ClockOf(node),
-                StepTime = node.StepTime,
                 Failure = node.Failure,
                 Stop = node.Failure is null ? NodeStop.None : node.Stop,
             };
         }
 
-        return new NodeStatus
+        return (node.Injected with
         {
             Id = node.Id,
             Health = health,
             LastSeen = health == NodeHealth.Running ? now : node.LastSeen,
             Disk = DiskOf(node),
             Clock = ClockOf(node),
-            StepTime = node.StepTime,
             Received = messages?.To(node.Id, now) ?? [],
-        }.With(core, node.ElectionTime);
+        }).With(core, node.ElectionTime);
     }
 
     public static IReadOnlyList<LogLine> LogOf(SimulatedNode node, IStateMachine machine, long from, int count)
@@ -61,14 +59,8 @@ internal static class SimulatedStatus
         return lines;
     }
 
-    public static NetworkStatus NetworkOf(SimulatedGroup group) => new(
-    [
-        .. group.Links
-            .Where(link => link.IsCut || link.IsClogged || !link.Faults.IsNone)
-            .Select(Of),
-    ]);
-
-    public static LinkStatus Of(SimulatedLink link) => new(link.From, link.To, link.IsCut, link.Faults) { IsClogged = link.IsClogged };
+    public static NetworkStatus NetworkOf(SimulatedGroup group) =>
+        new([.. group.Links.Select(static link => link.Status).Where(static link => !link.IsSound)]);
 
     public static DiskFaults DiskOf(SimulatedNode node)
     {

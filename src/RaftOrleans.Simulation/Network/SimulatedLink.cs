@@ -9,15 +9,14 @@ public sealed class SimulatedLink
     private readonly World _world;
     private readonly SimulatedGroup _group;
     private readonly DeterministicRandom _random;
-    private readonly Queue<(Message Message, SimulatedNode Receiver)> _clogged = new();
-    private LinkFaults _faults = LinkFaults.None;
-    private TimeSpan _lastArrival;
+    private readonly FaultyLink _link;
 
     internal SimulatedLink(World world, SimulatedGroup group, DeterministicRandom random, NodeId from, NodeId to)
     {
         _world = world;
         _group = group;
         _random = random;
+        _link = new FaultyLink(from, to);
         From = from;
         To = to;
     }
@@ -29,23 +28,16 @@ public sealed class SimulatedLink
     public NodeId To { get; }
 
     /// <summary>Whether nothing passes.</summary>
-    public bool IsCut { get; private set; }
+    public bool IsCut => Status.IsCut;
 
     /// <summary>Whether messages wait until it is released.</summary>
-    public bool IsClogged { get; private set; }
+    public bool IsClogged => Status.IsClogged;
 
     /// <summary>Its faults.</summary>
     public LinkFaults Faults
     {
-        get => _faults;
-        set
-        {
-            if (value != _faults)
-            {
-                _faults = value;
-                _group.NoteNetwork(From, $"link to {To} {SimulatedGroup.Describe(value)}", () => $"link to {To}: {value.Describe()}");
-            }
-        }
+        get => Status.Faults;
+        set => Change(Status with { Faults = value });
     }
 
     /// <summary>Its faults; use <see cref="Faults"/>.</summary>
@@ -66,68 +58,59 @@ public sealed class SimulatedLink
     /// </summary>
     public Func<Message, TimeSpan?>? Carrier { get; set; }
 
-    /// <summary>Rises with each cut, so that what was under way then does not arrive.</summary>
-    internal long Epoch { get; private set; }
+    internal LinkStatus Status => _link.Status;
 
     private NodeUplink? Uplink => _group.Node(From).Uplink;
 
     /// <summary>Lets no message pass any more, and loses those under way.</summary>
-    public void Cut()
-    {
-        if (!IsCut)
-        {
-            IsCut = true;
-            GiveUp();
-            _clogged.Clear();
-            Note("cut");
-        }
-    }
+    public void Cut() => Change(Status with { Cut = MessageTypes.All });
 
     /// <summary>Lets messages pass again.</summary>
-    public void Restore()
-    {
-        if (IsCut)
-        {
-            IsCut = false;
-            Note("restored");
-        }
-    }
+    public void Restore() => Change(Status with { Cut = MessageTypes.None });
 
     /// <summary>Holds new messages back; those under way arrive.</summary>
-    public void Clog()
-    {
-        if (!IsClogged)
-        {
-            IsClogged = true;
-            Note("clogged");
-        }
-    }
+    public void Clog() => Change(Status with { Clogged = MessageTypes.All });
 
     /// <summary>Sends on their way all messages that wait, in their order, and lets the next ones pass.</summary>
-    public void Release()
-    {
-        if (IsClogged)
-        {
-            IsClogged = false;
-            Note("released");
-            while (_clogged.TryDequeue(out (Message Message, SimulatedNode Receiver) waiting))
-            {
-                Pass(waiting.Message, waiting.Receiver);
-            }
-        }
-    }
+    public void Release() => Change(Status with { Clogged = MessageTypes.None });
 
     /// <summary>Takes away all that is wrong with it. Where a message would hold up all later ones for long, all that is under way is lost.</summary>
     public void Mend()
     {
-        Restore();
-        Release();
-        Faults = LinkFaults.None;
-        if (_lastArrival > _world.Now + Patience + (Uplink?.TimeToDrain(From, To) ?? TimeSpan.Zero))
+        Change(LinkStatus.Sound(From, To));
+        if (_link.LastArrival > _world.Now + Patience + (Uplink?.TimeToDrain(From, To) ?? TimeSpan.Zero))
         {
-            GiveUp();
+            _link.LoseInFlight(MessageTypes.All);
         }
     }
+
+    /// <summary>The hash of a run depends on the order and the words of these notes.</summary>
+    internal void Change(LinkStatus next)
+    {
+        if (next.Cut != Status.Cut)
+        {
+            _link.Change(Status with { Cut = next.Cut });
+            Note(next.Cut == MessageTypes.None ? "restored" : $"cut{next.Cut.Suffix()}");
+        }
+
+        if (next.Clogged != Status.Clogged)
+        {
+            IReadOnlyList<Message> released = _link.Change(Status with { Clogged = next.Clogged });
+            Note(next.Clogged == MessageTypes.None ? "released" : $"clogged{next.Clogged.Suffix()}");
+            foreach (Message message in released)
+            {
+                Pass(message, _group.Node(To));
+            }
+        }
+
+        if (next != Status)
+        {
+            _link.Change(next);
+            _group.NoteNetwork(From, $"link to {To} {SimulatedGroup.Describe(Faults)}", () => $"link to {To}: {Faults.Describe()}");
+        }
+    }
+
+    internal bool HasLost(Message message, long epoch) => _link.HasLost(message, epoch);
 
     /// <summary>Sends a message on its way, or loses it.</summary>
     /// <returns>How many copies are on their way: none, one, or two.</returns>
@@ -152,36 +135,29 @@ public sealed class SimulatedLink
             return Carry(message, receiver);
         }
 
-        if (IsCut || _random.Chance(Faults.Drop) || Uplink?.Loses(_random) == true)
+        if (_link.Loses(message, _random) || Uplink?.Loses(_random) == true)
         {
             return 0;
         }
 
-        if (!IsClogged)
+        if (!Status.Clogged.Has(message))
         {
             return Pass(message, receiver);
         }
 
-        if (_clogged.Count >= _world.Options.PausedInboxLimit)
+        if (_link.Waiting >= _world.Options.PausedInboxLimit)
         {
             return 0;
         }
 
-        _clogged.Enqueue((message, receiver));
+        _link.Keep(message);
         return 1;
-    }
-
-    /// <summary>Ends the connection: messages under way on it are lost, and do not delay those on the next one.</summary>
-    private void GiveUp()
-    {
-        Epoch++;
-        _lastArrival = TimeSpan.Zero;
     }
 
     private int Pass(Message message, SimulatedNode receiver)
     {
         Arrange(message, receiver);
-        if (!_random.Chance(Faults.Duplicate))
+        if (!_link.Duplicates(message, _random))
         {
             return 1;
         }
@@ -198,7 +174,7 @@ public sealed class SimulatedLink
             return 0;
         }
 
-        _world.Schedule(_world.Now + latency.Value, ScheduledEventKind.Delivery, receiver, message, Epoch);
+        _world.Schedule(_world.Now + latency.Value, ScheduledEventKind.Delivery, receiver, message, _link.Epoch);
         return 1;
     }
 
@@ -216,8 +192,8 @@ public sealed class SimulatedLink
             latency = stated;
         }
 
-        TimeSpan arrival = Faults.Arrival(_random, _world.Now + latency, ref _lastArrival);
-        _world.Schedule(arrival, ScheduledEventKind.Delivery, receiver, message, Epoch);
+        TimeSpan arrival = _link.Arrival(message, _random, _world.Now + latency);
+        _world.Schedule(arrival, ScheduledEventKind.Delivery, receiver, message, _link.Epoch);
     }
 }
 

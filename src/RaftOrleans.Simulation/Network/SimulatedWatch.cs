@@ -65,7 +65,7 @@ internal sealed class SimulatedWatch(World world, SimulatedGroup group)
     private bool Reaches(SimulatedNode one, SimulatedNode other) =>
         one == other || (other.Process == ProcessState.Running && Passes(one, other) && Passes(other, one));
 
-    private bool Passes(SimulatedNode from, SimulatedNode to) => group.Link(from.Id, to.Id) is { IsCut: false, IsClogged: false, Faults.Drop: < 1 };
+    private bool Passes(SimulatedNode from, SimulatedNode to) => group.Link(from.Id, to.Id).Status.Blocked == MessageTypes.None;
 
     private sealed class Watcher(SimulatedNode node)
     {

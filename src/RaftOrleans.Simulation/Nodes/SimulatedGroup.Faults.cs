@@ -42,40 +42,36 @@ public sealed partial class SimulatedGroup
     public void HealDisk(NodeId node, bool keepsTrouble = false) => Node(node).HealDisk(keepsTrouble);
 
     /// <summary>Cuts all links between different sides and restores those within a side. Other nodes are one more side.</summary>
-    public void Partition(IReadOnlyList<IReadOnlyList<NodeId>> sides)
-    {
-        CutWhere(
-            link => SideOf(link.From) != SideOf(link.To),
-            $"partition {string.Join(" | ", sides.Select(side => string.Join(",", side)))}");
-
-        int SideOf(NodeId node) => sides.TakeWhile(side => !side.Contains(node)).Count();
-    }
+    /// <remarks>A side names servers. Saved runs of the search rely on it that a later incarnation is on no side.</remarks>
+    public void Partition(IReadOnlyList<IReadOnlyList<NodeId>> sides) => ChangeLinks(
+        new NetworkFault.Partition([.. sides.Select(static side => side.Where(static node => node.Incarnation == 0).ToArray())]),
+        $"partition {ShapeNames.Describe(sides)}");
 
     /// <summary>Cuts the links that a shape cuts, in both directions, and restores the others.</summary>
     /// <param name="around">The node that it is arranged around.</param>
     /// <exception cref="ArgumentException">The group has too few nodes for it.</exception>
-    public void Partition(PartitionShape shape, NodeId around)
-    {
-        NodeId[] nodes = [.. _nodes.Select(node => NodeId.Of(node.Id.Number))];
-        HashSet<(NodeId, NodeId)> cut = [.. shape.CutPairs(nodes, NodeId.Of(around.Number))];
-        CutWhere(link => cut.Contains((link.From, link.To)) || cut.Contains((link.To, link.From)), $"partition {shape} around {around}");
-    }
-
-    /// <summary>Cuts all links of a node, and keeps the other cuts.</summary>
-    internal void Isolate(NodeId node) =>
-        CutWhere(link => link.IsCut || link.From.Number == node.Number || link.To.Number == node.Number, $"isolate {node}");
+    public void Partition(PartitionShape shape, NodeId around) => Inject(new NetworkFault.Shape(shape, around));
 
     /// <summary>Takes away all cuts and disturbances of links, and releases those that are clogged.</summary>
-    public void Heal()
-    {
-        _isChangingLinks = true;
-        foreach (SimulatedLink link in Links)
-        {
-            link.Mend();
-        }
+    public void Heal() => Inject(new NetworkFault.Heal());
 
-        _isChangingLinks = false;
-        NoteNetwork(NodeId.None, "heal");
+    /// <param name="fault">A valid one, whose nodes are named without their incarnation.</param>
+    internal void Inject(Fault fault)
+    {
+        Action inject = fault switch
+        {
+            ProcessFault.Crash(var node) => () => Crash(node),
+            ProcessFault.Restart(var node) => () => Restart(node),
+            ProcessFault.Pause(var node) => () => Pause(node),
+            ProcessFault.Resume(var node) => () => Resume(node),
+            ProcessFault.Wipe wipe => () => Wipe(wipe.Node),
+            ProcessFault.StepDown(var node) => () => StepDown(node),
+            ProcessFault.Campaign(var node, var isForced) => () => Campaign(node, isForced),
+            MachineFault machine => () => Node(machine.Node).Inject(machine),
+            NetworkFault network => () => ChangeLinks(network, NoteOf(network)),
+            _ => throw new ArgumentException($"the simulated world cannot {fault.Deed}", nameof(fault)),
+        };
+        inject();
     }
 
     /// <summary>Describes the faults of a link for the event log, whose hash depends on these words.</summary>
@@ -86,25 +82,41 @@ public sealed partial class SimulatedGroup
             CultureInfo.InvariantCulture,
             $" by {faults.ReorderBy.TotalMilliseconds} ms delay {faults.Delay.TotalMilliseconds} ms")
         + string.Create(CultureInfo.InvariantCulture, $" jitter {faults.Jitter.TotalMilliseconds} ms")
-        + (faults.Distribution == LatencyDistribution.Uniform ? "" : $" {faults.Distribution}");
+        + (faults.Distribution == LatencyDistribution.Uniform ? "" : $" {faults.Distribution}") + faults.Messages?.Suffix();
 
-    /// <summary>Cuts some links and restores all others, which a trace tells as one change.</summary>
-    private void CutWhere(Func<SimulatedLink, bool> isCut, string what)
+    /// <summary>The words for the event log, whose hash depends on them; null if each link speaks for itself.</summary>
+    private static string? NoteOf(NetworkFault fault) => fault switch
     {
-        _isChangingLinks = true;
-        foreach (SimulatedLink link in Links)
+        LinkFault => null,
+        NetworkFault.Heal => "heal",
+        NetworkFault.Isolate(var node) => $"isolate {node}",
+        NetworkFault.Shape(var shape, var around) => $"partition {shape} around {around}",
+        _ => $"{fault.Step.Key} {fault.Details}",
+    };
+
+    /// <param name="note">With it, a trace tells all links as one change.</param>
+    private void ChangeLinks(NetworkFault fault, string? note)
+    {
+        LinkStatus[] changed = [.. fault is LinkFault one
+            ? one.Link.Directions.Select(ends => one.Change(Link(ends.From, ends.To).Status))
+            : fault.Change(new LinkTable(Members, Links.Select(static link => link.Status)))];
+        _isChangingLinks = note is not null;
+        foreach (LinkStatus link in changed)
         {
-            if (isCut(link))
+            if (fault is NetworkFault.Heal or LinkFault.Mend { Link.Messages: MessageTypes.All })
             {
-                link.Cut();
+                Link(link.From, link.To).Mend();
             }
             else
             {
-                link.Restore();
+                Link(link.From, link.To).Change(link);
             }
         }
 
         _isChangingLinks = false;
-        NoteNetwork(NodeId.None, what);
+        if (note is not null)
+        {
+            NoteNetwork(NodeId.None, note);
+        }
     }
 }

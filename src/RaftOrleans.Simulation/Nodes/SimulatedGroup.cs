@@ -282,7 +282,7 @@ public sealed partial class SimulatedGroup : IDurableLogs
     /// <summary>Whether a message is lost on its way: its link was cut meanwhile, or its receiver does not run.</summary>
     internal bool IsLost(Message message, long epoch) =>
         _isStopped || Node(message.To).Process == ProcessState.Crashed
-        || (message.From.IsMember && Link(message.From, message.To) is var link && (link.IsCut || link.Epoch != epoch));
+        || (message.From.IsMember && Link(message.From, message.To).HasLost(message, epoch));
 
     private void Place(SimulatedNode node)
     {
@@ -312,10 +312,10 @@ public sealed partial class SimulatedGroup : IDurableLogs
         Watch.Changed();
         if (Recorder is not null && !_isChangingLinks)
         {
-            bool isFaulty = Links.Any(link => link.IsCut || link.IsClogged || !link.Faults.IsNone);
+            bool isFaulty = Links.Any(static link => !link.Status.IsSound);
             string words = told?.Invoke() ?? what;
             IEnumerable<SimulatedLink> changed = node.IsNone ? Links : _links[node.Number - 1].OfType<SimulatedLink>();
-            string faults = TracedFaults.OfLinks(changed.Select(SimulatedStatus.Of));
+            string faults = TracedFaults.OfLinks(changed.Select(static link => link.Status));
             Recorder.Changed(_world.Now, NodeId.None, TraceEvents.Network, node.IsNone ? words : $"{node}: {words}", isFaulty, faults);
         }
     }

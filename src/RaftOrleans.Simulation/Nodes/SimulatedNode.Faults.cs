@@ -6,7 +6,7 @@ namespace RaftOrleans.Simulation;
 public sealed partial class SimulatedNode
 {
     /// <summary>How long its process takes for every input; zero for no time, as usual.</summary>
-    public TimeSpan StepTime { get; private set; }
+    public TimeSpan StepTime => Injected.StepTime;
 
     /// <summary>The faults of its disk other than delays.</summary>
     public DiskTrouble DiskTrouble => _disk.Trouble;
@@ -24,6 +24,29 @@ public sealed partial class SimulatedNode
     public TimeSpan DiskStall => _disk.StalledUntil == TimeSpan.MaxValue ? TimeSpan.MaxValue
         : _disk.StalledUntil > _world.Now ? _disk.StalledUntil - _world.Now
         : TimeSpan.Zero;
+
+    /// <summary>The faults of its machine. Its disk and its clock keep their own.</summary>
+    internal NodeStatus Injected { get; private set; } = new() { Id = NodeId.None, Health = NodeHealth.Running };
+
+    internal void Inject(MachineFault fault)
+    {
+        switch (fault)
+        {
+            case MachineFault.Disk(_, var disk):
+                SetDisk(disk);
+                break;
+            case MachineFault.Clock(_, var clock):
+                SetClockForward(clock.Offset);
+                SetClockDrift(clock.DriftMillionths);
+                break;
+            case MachineFault.Slow(_, var time):
+                SetStepTime(time);
+                break;
+            default:
+                Injected = fault.ApplyTo(Injected);
+                break;
+        }
+    }
 
     /// <summary>From now on its clock runs so much faster than the world's; negative for slower.</summary>
     /// <param name="millionths">Above -1,000,000.</param>
@@ -103,10 +126,26 @@ public sealed partial class SimulatedNode
         ArgumentOutOfRangeException.ThrowIfLessThan(time, TimeSpan.Zero);
         if (StepTime != time)
         {
-            StepTime = time;
+            Injected = Injected with { StepTime = time };
             _group.Recorder?.SpeedChanged(_world.Now, Id, time);
             _world.Log.Note(Id, string.Create(CultureInfo.InvariantCulture, $"takes {time.TotalMilliseconds} ms for every input"));
         }
+    }
+
+    private void SetDisk(DiskFaults faults)
+    {
+        HealDisk(keepsTrouble: true);
+        if (faults.Latency > TimeSpan.Zero)
+        {
+            DelayDisk(faults.Latency);
+        }
+
+        if (faults.Stall > TimeSpan.Zero)
+        {
+            StallDisk(faults.Stall);
+        }
+
+        SetDiskTrouble(new DiskTrouble(faults.Fail, faults.Full, faults.Lie, faults.Corrupt, faults.Unsynced));
     }
 
     /// <summary>The disk continues, unless it was stalled again meanwhile.</summary>

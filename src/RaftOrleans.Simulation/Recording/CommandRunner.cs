@@ -65,20 +65,8 @@ internal sealed class CommandRunner(World world, StateMachineRegistry machines)
             case WorldCommand.AddNode:
                 group.AddNode();
                 break;
-            case WorldCommand.Wipe wipe:
-                group.Wipe(new NodeId(wipe.Node));
-                break;
             case WorldCommand.ChangeOptions options:
                 group.ChangeOptions(options.Options);
-                break;
-            case WorldCommand.Process process:
-                Run(group, new NodeId(process.Node), process.Action);
-                break;
-            case WorldCommand.Campaign campaign:
-                group.Campaign(new NodeId(campaign.Node), campaign.Forced);
-                break;
-            case WorldCommand.StepDown stepDown:
-                group.StepDown(new NodeId(stepDown.Node));
                 break;
             case WorldCommand.Raw raw:
                 group.SendFromOutside(MessageCodec.Decode(raw.Message), replied ?? (static _ => { }));
@@ -98,8 +86,12 @@ internal sealed class CommandRunner(World world, StateMachineRegistry machines)
             case WorldCommand.Fire fire:
                 world.Fire(group.Node(new NodeId(fire.Node)));
                 break;
+            case WorldCommand.PlannedFaults planned:
+                Begin(group, planned.Plan);
+                break;
             default:
-                Break(group, command);
+                group.Inject(
+                    command.ToFault() ?? throw new ArgumentException($"{command.GetType().Name} is not supported", nameof(command)));
                 break;
         }
     }
@@ -109,97 +101,6 @@ internal sealed class CommandRunner(World world, StateMachineRegistry machines)
     {
         _groups.Add(group.Settings.Name, group);
         _machines.Add(group.Settings.Name, machine);
-    }
-
-    /// <summary>Carries out the commands for faults of network, disks and clocks.</summary>
-    private void Break(SimulatedGroup group, WorldCommand command)
-    {
-        switch (command)
-        {
-            case WorldCommand.PlannedFaults planned:
-                Begin(group, planned.Plan);
-                break;
-            case WorldCommand.Partition partition:
-                group.Partition([.. partition.Sides.Select(side => side.Select(node => new NodeId(node)).ToArray())]);
-                break;
-            case WorldCommand.Isolate isolate:
-                group.Isolate(new NodeId(isolate.Node));
-                break;
-            case WorldCommand.Cut cut:
-                ForLinks(group, cut.From, cut.To, cut.OneWay, static link => link.Cut());
-                break;
-            case WorldCommand.Mend mend:
-                ForLinks(group, mend.From, mend.To, mend.OneWay, static link => link.Mend());
-                break;
-            case WorldCommand.SetLink set:
-                ForLinks(group, set.From, set.To, set.OneWay, link => link.Faults = set.Faults);
-                break;
-            case WorldCommand.Shape shape:
-                group.Partition(shape.Kind, new NodeId(shape.Around));
-                break;
-            case WorldCommand.Clog { IsRelease: false } clog:
-                ForLinks(group, clog.From, clog.To, clog.OneWay, static link => link.Clog());
-                break;
-            case WorldCommand.Clog release:
-                ForLinks(group, release.From, release.To, release.OneWay, static link => link.Release());
-                break;
-            case WorldCommand.Slow slow:
-                group.SetStepTime(new NodeId(slow.Node), slow.Step);
-                break;
-            case WorldCommand.SetDisk disk:
-                Run(group, new NodeId(disk.Node), disk.Faults);
-                break;
-            case WorldCommand.SetClock clock:
-                Run(group, new NodeId(clock.Node), clock.Faults);
-                break;
-            case WorldCommand.Heal:
-                group.Heal();
-                break;
-            default:
-                throw new ArgumentException($"{command.GetType().Name} is not supported", nameof(command));
-        }
-    }
-
-    private static void Run(SimulatedGroup group, NodeId node, ProcessAction action)
-    {
-        switch (action)
-        {
-            case ProcessAction.Crash: group.Crash(node); break;
-            case ProcessAction.Restart: group.Restart(node); break;
-            case ProcessAction.Pause: group.Pause(node); break;
-            default: group.Resume(node); break;
-        }
-    }
-
-    private static void Run(SimulatedGroup group, NodeId node, DiskFaults faults)
-    {
-        group.HealDisk(node, keepsTrouble: true);
-        if (faults.Latency > TimeSpan.Zero)
-        {
-            group.DelayDisk(node, faults.Latency);
-        }
-
-        if (faults.Stall > TimeSpan.Zero)
-        {
-            group.StallDisk(node, faults.Stall);
-        }
-
-        group.SetDiskTrouble(node, new DiskTrouble(faults.Fail, faults.Full, faults.Lie, faults.Corrupt, faults.Unsynced));
-    }
-
-    private static void Run(SimulatedGroup group, NodeId node, ClockFaults faults)
-    {
-        group.SetClockForward(node, faults.Offset);
-        group.SetClockDrift(node, faults.DriftMillionths);
-    }
-
-    private static void ForLinks(SimulatedGroup group, int from, int to, bool oneWay, Action<SimulatedLink> change)
-    {
-        change(group.Link(new NodeId(from), new NodeId(to)));
-        if (!oneWay)
-        {
-            change(group.Link(new NodeId(to), new NodeId(from)));
-        }
     }
 
     /// <summary>Lets the faults of a plan happen.</summary>

@@ -70,17 +70,13 @@ internal static class RunChecks
             FirstOf(create.Specification.Validate()) is { } error ? $"a group cannot be created: {error}" : null,
         WorldCommand.PlannedFaults faults => WhyNot(faults.Plan),
         WorldCommand.ChangeOptions change => FirstOf(change.Options.Validate()),
-        WorldCommand.SetLink link => FirstOf(link.Faults.Validate()),
-        WorldCommand.SetDisk disk => FirstOf(disk.Faults.Validate()),
-        WorldCommand.SetClock clock => FirstOf(clock.Faults.Validate()),
-        WorldCommand.Slow slow => FirstOf(StepTimes.Validate(slow.Step)),
         WorldCommand.Hold hold => WhyNot(nameof(hold.By), hold.By, TimeSpan.Zero, MaxDuration),
         WorldCommand.Request request => request.Asked.Validate(),
         WorldCommand.Shape shape => WhyNotDefined(nameof(shape.Kind), shape.Kind),
         WorldCommand.Process process => WhyNotDefined(nameof(process.Action), process.Action),
         WorldCommand.Read read => WhyNotDefined(nameof(read.Consistency), read.Consistency),
         WorldCommand.Partition partition when partition.Sides.Any(static side => side is null) => "a side of a partition is missing",
-        _ => null,
+        var other => FirstOf(other.ToFault()?.Validate() ?? []),
     };
 
     private static string? WhyNot(PlannedFault? fault) =>

@@ -33,6 +33,7 @@ namespace RaftOrleans.Lab;
 [JsonDerivedType(typeof(Hold), "hold")]
 [JsonDerivedType(typeof(Duplicate), "duplicate")]
 [JsonDerivedType(typeof(Fire), "fire")]
+[JsonDerivedType(typeof(Inject), "inject")]
 [JsonDerivedType(typeof(PlannedFaults), "faults")]
 public abstract record WorldCommand(string Group)
 {
@@ -78,6 +79,9 @@ public abstract record WorldCommand(string Group)
 
     /// <summary>The network is cut in a shape around a node.</summary>
     public sealed record Shape(string Group, PartitionShape Kind, int Around) : WorldCommand(Group);
+
+    /// <summary>Any fault that has no command of its own.</summary>
+    internal sealed record Inject(string Group, Fault Fault) : WorldCommand(Group);
 
     /// <summary>All links of a node are cut; other cuts stay.</summary>
     internal sealed record Isolate(string Group, int Node) : WorldCommand(Group);

@@ -45,7 +45,8 @@ internal sealed record PartitionRequest(
 /// <param name="From">One end, or several: <c>n1,n2</c>, <c>followers</c>, <c>all</c>.</param>
 /// <param name="To">The other end, or several; <c>others</c> for the remaining nodes.</param>
 /// <param name="OneWay">True to cut only what goes from the first to the second.</param>
-internal sealed record CutRequest([Node] string From, [Node] string To, bool OneWay = false);
+/// <param name="Messages">Only these kinds, separated by commas, such as <c>AppendEntries</c> or <c>Heartbeat,RequestVote</c>.</param>
+internal sealed record CutRequest([Node] string From, [Node] string To, bool OneWay = false, string? Messages = null);
 
 /// <summary>A link and all its faults; those that are not given are taken away.</summary>
 /// <param name="From">One end, or several: <c>n1,n2</c>, <c>followers</c>, <c>all</c>.</param>
@@ -57,6 +58,7 @@ internal sealed record CutRequest([Node] string From, [Node] string To, bool One
 /// <param name="JitterMs">Random milliseconds added as well: up to these, or with half of them as their mean.</param>
 /// <param name="Distribution">How those are spread: <c>uniform</c>, <c>exponential</c> or <c>heavy_tail</c>.</param>
 /// <param name="OneWay">True to set only the direction from the first to the second.</param>
+/// <param name="Messages">Only these kinds, separated by commas, such as <c>AppendEntries</c> or <c>Heartbeat,RequestVote</c>.</param>
 internal sealed record LinkRequest(
     [Node] string From,
     [Node] string To,
@@ -66,7 +68,8 @@ internal sealed record LinkRequest(
     [Allowed(0, Milliseconds.Hour)] double DelayMs = 0,
     [Allowed(0, Milliseconds.Hour)] double JitterMs = 0,
     string Distribution = "uniform",
-    bool OneWay = false)
+    bool OneWay = false,
+    string? Messages = null)
 {
     public static LinkRequest Of(string from, string to, LinkFaults faults, bool oneWay) => new(
         from,
@@ -85,8 +88,13 @@ internal sealed record LinkRequest(
 /// <param name="To">The other end, or several; <c>others</c> for the remaining nodes.</param>
 /// <param name="OneWay">True for only what goes from the first to the second.</param>
 /// <param name="Random">In place of the ends: how many links, one direction each, are drawn.</param>
+/// <param name="Messages">Only these kinds, separated by commas, such as <c>AppendEntries</c> or <c>Heartbeat,RequestVote</c>.</param>
 internal record ClogRequest(
-    [Node] string? From = null, [Node] string? To = null, bool? OneWay = null, [Allowed(1, ClogRequest.MostLinks)] int? Random = null)
+    [Node] string? From = null,
+    [Node] string? To = null,
+    bool? OneWay = null,
+    [Allowed(1, ClogRequest.MostLinks)] int? Random = null,
+    string? Messages = null)
 {
     public const int MostLinks = 10_000;
 }
@@ -97,9 +105,11 @@ internal record ClogRequest(
 /// <param name="OneWay">True for only what goes from the first to the second.</param>
 /// <param name="Random">In place of the ends: how many of the clogged links, one direction each, are drawn.</param>
 /// <param name="All">In place of the ends: true for all that are clogged, in random order.</param>
+/// <param name="Messages">Only these kinds, separated by commas, such as <c>AppendEntries</c> or <c>Heartbeat,RequestVote</c>.</param>
 internal sealed record ReleaseRequest(
-    [Node] string? From = null, [Node] string? To = null, bool? OneWay = null, [Allowed(1, ClogRequest.MostLinks)] int? Random = null, bool? All = null)
-    : ClogRequest(From, To, OneWay, Random);
+    [Node] string? From = null, [Node] string? To = null, bool? OneWay = null, [Allowed(1, ClogRequest.MostLinks)] int? Random = null, bool? All = null,
+    string? Messages = null)
+    : ClogRequest(From, To, OneWay, Random, Messages);
 
 /// <summary>A node and all faults of its disk; those that are not given are taken away.</summary>
 /// <param name="Node">Separated by commas: n1, n2, ..., leader, follower, followers, random, crashed, others or all.</param>
@@ -175,6 +185,18 @@ internal sealed record LinkRow(
     string Distribution,
     bool IsClogged)
 {
+    /// <summary>The messages that are lost, if the link is cut only for some.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? CutFor { get; init; }
+
+    /// <summary>The messages that wait, if the link is clogged only for some.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? CloggedFor { get; init; }
+
+    /// <summary>The messages to which the shares and delays apply, if only to some.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Messages { get; init; }
+
     public static LinkRow Of(LinkStatus link) => new(
         link.From.ToString(),
         link.To.ToString(),
@@ -185,5 +207,10 @@ internal sealed record LinkRow(
         link.Faults.Delay.TotalMilliseconds,
         link.Faults.Jitter.TotalMilliseconds,
         Names.Of(link.Faults.Distribution),
-        link.IsClogged);
+        link.IsClogged)
+    {
+        CutFor = link.CutFor == MessageTypes.None ? null : $"{link.CutFor}",
+        CloggedFor = link.CloggedFor == MessageTypes.None ? null : $"{link.CloggedFor}",
+        Messages = link.Faults.Messages?.ToString(),
+    };
 }

@@ -31,17 +31,12 @@ internal static class ControlRoutes
         Add(routes, "force", "Makes a node step down, start an election, or lead", ForceAsync).Takes<ForceRequest>();
         MemberRoutes.Map(routes);
         NetworkRoutes.Map(routes);
-        AddToNodes<DiskRequest, DiskFaults>(routes, "disk", "Sets the faults of nodes' disks", Disk,
-            static (group, node, faults, ended) => group.SetDiskAsync(node, faults, ended),
-            static (nodes, faults) => $"disk of {nodes}: {faults.Describe()}");
-        AddToNodes<ClockRequest, ClockFaults>(routes, "clock", "Sets nodes' clocks forward, or makes them drift",
-            static request => new ClockFaults(TimeSpan.FromMilliseconds(request.OffsetMs), request.Drift),
-            static (group, node, faults, ended) => group.SetClockAsync(node, faults, ended),
-            static (nodes, faults) => $"clock of {nodes}: {faults.DescribeChange()}");
-        AddToNodes<SlowRequest, TimeSpan>(routes, "slow", "Slows nodes down by adding a delay to every input",
-            static request => TimeSpan.FromMilliseconds(request.StepMs),
-            static (group, node, time, ended) => group.SlowAsync(node, time, ended),
-            static (nodes, time) => $"process of {nodes}: {FaultsInForce.Speed(time)}");
+        AddMachine<DiskRequest>(routes, "disk", "Sets the faults of nodes' disks",
+            static request => new MachineFault.Disk(NodeId.None, Disk(request)));
+        AddMachine<ClockRequest>(routes, "clock", "Sets nodes' clocks forward, or makes them drift",
+            static request => new MachineFault.Clock(NodeId.None, new(TimeSpan.FromMilliseconds(request.OffsetMs), request.Drift)));
+        AddMachine<SlowRequest>(routes, "slow", "Slows nodes down by adding a delay to every input",
+            static request => new MachineFault.Slow(NodeId.None, TimeSpan.FromMilliseconds(request.StepMs)));
         unknown.Post(Prefix + "{control}", "Unknown controls", Unknown);
     }
 
@@ -56,6 +51,15 @@ internal static class ControlRoutes
     private static void AddProcess(
         ApiRoutes routes, string name, string summary, string done, Act<bool> act, Func<NodeStatus, bool>? fits = null) =>
         AddToNodes<NodeRequest, bool>(routes, name, summary, static _ => true, act, (nodes, _) => $"{done} {nodes}", fits);
+
+    private static void AddMachine<TRequest>(ApiRoutes routes, string name, string summary, Func<TRequest, MachineFault> read)
+        where TRequest : INodeRequest => AddToNodes(
+        routes,
+        name,
+        summary,
+        read,
+        static (group, node, fault, ended) => group.InjectAsync([fault with { Node = node }], ended),
+        static (nodes, fault) => fault.Describe(nodes));
 
     /// <summary>Adds a control that does the same to every node that the request means.</summary>
     /// <param name="read">Reads what else the request says.</param>

@@ -13,9 +13,10 @@ internal static class NetworkRoutes
             .Takes<PartitionRequest>();
         ControlRoutes.Add(routes, "isolate", "Cuts all links of nodes", IsolateAsync).Takes<NodeRequest>();
         ControlRoutes.Add(routes, "cut", "Cuts links",
-            static async call => await OnLinkAsync(call, await call.BodyAsync<CutRequest>(), "cut", call.Group.CutAsync)).Takes<CutRequest>();
+            static async call => await OnLinkAsync(call, await call.BodyAsync<CutRequest>(), "cut", link => new LinkFault.Cut(link)))
+            .Takes<CutRequest>();
         ControlRoutes.Add(routes, "mend", "Removes all faults from links",
-            static async call => await OnLinkAsync(call, await call.BodyAsync<CutRequest>(), "mended", call.Group.MendAsync))
+            static async call => await OnLinkAsync(call, await call.BodyAsync<CutRequest>(), "mended", link => new LinkFault.Mend(link)))
             .Takes<CutRequest>();
         ControlRoutes.Add(routes, "link", "Sets the faults of links", LinkAsync).Takes<LinkRequest>();
         ControlRoutes.Add(routes, "heal", "Removes all cuts and link faults, and releases clogged links", HealAsync);
@@ -73,11 +74,13 @@ internal static class NetworkRoutes
     }
 
     private static async Task<IResult> OnLinkAsync(
-        ApiCall call, CutRequest link, string done, Func<NodeId, NodeId, bool, CancellationToken, Task> act)
+        ApiCall call, CutRequest link, string done, Func<LinkTarget, Fault> faultOf, string details = "")
     {
+        MessageTypes messages = MessageFilter.TryParse(link.Messages ?? nameof(MessageTypes.All))
+            ?? throw ApiException.Invalid("messages", $"messages is '{link.Messages}'; it must be {MessageFilter.Allowed}");
         IReadOnlyList<NodeId>[] ends = await EndsAsync(call, link.From, link.To);
-        await NetworkActions.ForLinksAsync(ends[0], ends[1], link.OneWay, (from, to) => act(from, to, link.OneWay, call.Ended));
-        return Done($"{done} {Words(ends, link.OneWay)}", ends[0].Union(ends[1]));
+        await call.Group.InjectAsync(NetworkActions.Between(ends[0], ends[1], link.OneWay, messages).Select(faultOf), call.Ended);
+        return Done($"{done} {Words(ends, link.OneWay)}{messages.Suffix()}{details}", ends[0].Union(ends[1]));
     }
 
     private static async Task<IResult> LinkAsync(ApiCall call)
@@ -95,21 +98,20 @@ internal static class NetworkRoutes
             throw ApiException.Invalid("distribution", error);
         }
 
-        IReadOnlyList<NodeId>[] ends = await EndsAsync(call, request.From, request.To);
-        await call.Group.SetLinksAsync(ends[0], ends[1], faults, request.OneWay, call.Ended);
         string words = faults == LinkFaults.None
             ? "no faults"
             : $"drop {faults.Drop}, duplicate {faults.Duplicate}, reorder {faults.Reorder}, "
                 + $"delay {Duration.Format(faults.Delay)}, jitter {Duration.Format(faults.Jitter)}"
                 + (faults.Distribution == LatencyDistribution.Uniform ? "" : $" {Names.Of(faults.Distribution)}");
-        return Done($"link {Words(ends, request.OneWay)}: {words}", ends[0].Union(ends[1]));
+        CutRequest links = new(request.From, request.To, request.OneWay, request.Messages);
+        return await OnLinkAsync(call, links, "link", link => new LinkFault.Disturb(link, faults), $": {words}");
     }
 
     private static async Task<IResult> ClogAsync(ApiCall call)
     {
         ClogRequest request = await call.BodyAsync<ClogRequest>();
         return LinkOf(request, isDrawn: request.Random is not null, Ends) is { } link
-            ? await OnLinkAsync(call, link, "clogged", call.Group.ClogAsync)
+            ? await OnLinkAsync(call, link, "clogged", static link => new LinkFault.Clog(link))
             : Drawn("clogged", await call.Group.ClogSomeAsync(request.Random!.Value, call.Random, call.Ended));
     }
 
@@ -122,7 +124,7 @@ internal static class NetworkRoutes
         }
 
         return LinkOf(request, isDrawn: request.Random is not null || request.All == true, $"{Ends}, or all") is { } link
-            ? await OnLinkAsync(call, link, "released", call.Group.ReleaseAsync)
+            ? await OnLinkAsync(call, link, "released", static link => new LinkFault.Release(link))
             : Drawn("released", await call.Group.ReleaseSomeAsync(request.Random, call.Random, call.Ended));
     }
 
@@ -133,12 +135,13 @@ internal static class NetworkRoutes
         {
             string from = request.From ?? throw ApiException.Invalid("from", $"from is missing: {wanted}");
             string to = request.To ?? throw ApiException.Invalid("to", $"to is missing: {wanted}");
-            return new CutRequest(from, to, request.OneWay ?? false);
+            return new CutRequest(from, to, request.OneWay ?? false, request.Messages);
         }
 
         RejectField("from", request.From, "random");
         RejectField("to", request.To, "random");
         RejectField("one_way", request.OneWay, "random");
+        RejectField("messages", request.Messages, "random");
         return null;
     }
 

@@ -92,9 +92,10 @@ public sealed class ScenarioSaveTests : IDisposable
         await host.Lab.Group("default").PauseAsync(NodeId.Of(1));
         await DoAsync(host, "resume n1", """call set x {"a":1,"a":2}""", "fire n2\nresume-world");
 
-        (await TrySaveAsync(host)).Says("load generators", "a program injected", "stepped by hand", "exactly (1)", "does not hold");
+        (await TrySaveAsync(host)).Says("load generators", "stepped by hand", "exactly (1)");
 
-        Assert.Equal(4, File.ReadLines(Saved).Count(line => line.StartsWith("# Not saved:", StringComparison.Ordinal)));
+        Assert.Contains("- pause: ", await File.ReadAllTextAsync(Saved), StringComparison.Ordinal);
+        Assert.Equal(3, File.ReadLines(Saved).Count(line => line.StartsWith("# Not saved:", StringComparison.Ordinal)));
     }
 
     [Fact]

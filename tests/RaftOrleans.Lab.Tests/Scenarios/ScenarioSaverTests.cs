@@ -31,7 +31,8 @@ public sealed class ScenarioSaverTests
     {
         RaftOptions options = new() { ElectionTimeoutMax = TimeSpan.FromMilliseconds(timeoutMs) };
 
-        SavedSteps saved = new(3, options, [At(50, ActionKind.Crash, N1), At(50.4371, ActionKind.Restart, N1)], TimeSpan.FromHours(3));
+        SavedSteps saved = new(3, options,
+            [At(50, new ProcessFault.Crash(N1)), At(50.4371, new ProcessFault.Restart(N1))], TimeSpan.FromHours(3));
 
         Assert.Equal(["crash: leader\n    as: L", "wait: 440ms"], saved.Steps.Skip(1).Take(2));
         Assert.Equal($"wait: {idle}  # shortened", saved.Steps[^1]);
@@ -42,9 +43,9 @@ public sealed class ScenarioSaverTests
     {
         GroupAction[] actions =
         [
-            At(0, ActionKind.Slow, N2) with { StepTime = TimeSpan.FromMilliseconds(1) },
-            At(1, ActionKind.Crash, N1),
-            At(2, ActionKind.Restart, N1) with { Leader = N2 },
+            At(0, new MachineFault.Slow(N2, TimeSpan.FromMilliseconds(1))),
+            At(1, new ProcessFault.Crash(N1)),
+            At(2, new ProcessFault.Restart(N1)) with { Leader = N2 },
         ];
 
         Assert.Contains("transfer: F  # this node led in the session", new SavedSteps(3, RaftOptions.Default, actions, default).Steps);
@@ -55,9 +56,9 @@ public sealed class ScenarioSaverTests
     {
         GroupAction[] actions =
         [
-            At(0, ActionKind.Slow, N1) with { StepTime = TimeSpan.FromMilliseconds(1) },
-            At(1, ActionKind.StepDown, N1),
-            At(2, ActionKind.Crash, N1) with { Leader = N2 },
+            At(0, new MachineFault.Slow(N1, TimeSpan.FromMilliseconds(1))),
+            At(1, new ProcessFault.StepDown(N1)),
+            At(2, new ProcessFault.Crash(N1)) with { Leader = N2 },
         ];
 
         SavedSteps saved = new(3, RaftOptions.Default, actions, default);
@@ -74,7 +75,7 @@ public sealed class ScenarioSaverTests
     {
         GroupAction write = At(0, ActionKind.Write, N1) with { Command = KeyValueCommand.Set("x", "1"), End = TimeSpan.FromSeconds(1) };
 
-        SavedSteps saved = new(3, RaftOptions.Default, [write, At(0.001, ActionKind.Crash, N1)], default);
+        SavedSteps saved = new(3, RaftOptions.Default, [write, At(0.001, new ProcessFault.Crash(N1))], default);
 
         Assert.Contains("set: { key: x, value: 1, via: L, background: true }", saved.Steps);
         Assert.Empty(saved.FinalWrites);
@@ -87,12 +88,15 @@ public sealed class ScenarioSaverTests
     public void The_journal_is_bounded(int bytes, int kept)
     {
         ActionJournal journal = new();
-        GroupAction action = new(bytes == 0 ? ActionKind.Heal : ActionKind.Write) { Command = new byte[bytes] };
+        GroupAction action = new(bytes == 0 ? ActionKind.Fault : ActionKind.Write) { Command = new byte[bytes] };
 
         Enumerable.Repeat(action, kept + 5).ToList().ForEach(journal.Add);
 
         Assert.Equal((kept, true), (journal.Read(TimeSpan.MaxValue).Actions.Length, journal.IsFull));
     }
+
+    private static GroupAction At(double seconds, NodeFault fault) =>
+        At(seconds, ActionKind.Fault, fault.Node) with { Fault = fault, Request = fault.Step.Key };
 
     private static GroupAction At(double seconds, ActionKind kind, NodeId node) =>
         new(kind, [node]) { Start = TimeSpan.FromSeconds(seconds), End = TimeSpan.FromSeconds(seconds), Leader = N1, Request = $"{kind}" };

@@ -82,7 +82,9 @@ public sealed class OpenApiTests : ApiTest
     {
         JsonElement schemas = (await ApiDocument.GetAsync()).GetProperty("components").GetProperty("schemas");
 
-        Assert.Equal(["from", "to", "drop", "duplicate", "reorder", "delay_ms", "jitter_ms", "distribution", "one_way"], Properties("LinkRequest"));
+        Assert.Equal(
+            ["from", "to", "drop", "duplicate", "reorder", "delay_ms", "jitter_ms", "distribution", "one_way", "messages"],
+            Properties("LinkRequest"));
         Assert.Equal(["node", "stall", "stall_ms", "latency_ms", "fail", "full", "lie", "corrupt", "unsynced"], Properties("DiskRequest"));
         Assert.Equal(["node", "offset_ms", "drift"], Properties("ClockRequest"));
         Assert.Contains("last_seen_ms", Properties("NodeRow"));

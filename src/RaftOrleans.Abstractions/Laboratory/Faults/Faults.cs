@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace RaftOrleans.Lab;
 
 /// <summary>The faults of one direction of a link.</summary>
@@ -18,6 +20,10 @@ public sealed record LinkFaults(
     /// <summary>A link that does nothing to its messages.</summary>
     public static LinkFaults None { get; } = new();
 
+    /// <summary>The messages that these faults affect; null for all.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public MessageTypes? Messages { get; init => field = value == MessageTypes.All ? null : value; }
+
     /// <summary>Longest delay of a reordered message.</summary>
     internal TimeSpan ReorderBy { get; init; } = TimeSpan.FromMilliseconds(50);
 
@@ -35,6 +41,7 @@ public sealed record LinkFaults(
         errors.RequireTime(Delay);
         errors.RequireTime(Jitter);
         errors.RequireDefined(Distribution);
+        errors.AddRange(Messages?.Validate() ?? []);
         if (errors.Count == 0 && Distribution != LatencyDistribution.Uniform && Jitter == TimeSpan.Zero)
         {
             errors.Add($"{nameof(Distribution)} is {Distribution}, and there is no {nameof(Jitter)} to apply it to");
@@ -51,7 +58,7 @@ public sealed record LinkFaults(
             Share("duplicate", Duplicate),
             Share("reorder", Reorder),
             Delay > TimeSpan.Zero ? $"delay {ScenarioDuration.Format(Delay)}" : null,
-            Jitter > TimeSpan.Zero ? $"jitter {ScenarioDuration.Format(Jitter)}{Spread()}" : null);
+            Jitter > TimeSpan.Zero ? $"jitter {ScenarioDuration.Format(Jitter)}{Spread()}" : null) + (IsNone ? "" : Messages?.Suffix());
 
         static string? Share(string what, double share) => share > 0 ? FormattableString.Invariant($"{what} {share}") : null;
 

@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Text.Json.Serialization;
 
 namespace RaftOrleans.Lab;
 
@@ -12,6 +13,41 @@ public sealed record LinkStatus(NodeId From, NodeId To, bool IsCut, LinkFaults F
 {
     /// <summary>Whether messages wait until the link is released.</summary>
     public bool IsClogged { get; init; }
+
+    /// <summary>The messages that are lost, if the link is cut only for some.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public MessageTypes CutFor { get; init; }
+
+    /// <summary>The messages that wait, if the link is clogged only for some.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public MessageTypes CloggedFor { get; init; }
+
+    internal MessageTypes Cut
+    {
+        get => IsCut ? MessageTypes.All : CutFor;
+        init => (IsCut, CutFor) = value == MessageTypes.All ? (true, MessageTypes.None) : (false, value);
+    }
+
+    internal MessageTypes Clogged
+    {
+        get => IsClogged ? MessageTypes.All : CloggedFor;
+        init => (IsClogged, CloggedFor) = value == MessageTypes.All ? (true, MessageTypes.None) : (false, value);
+    }
+
+    internal bool IsSound => Cut == MessageTypes.None && Clogged == MessageTypes.None && Faults.IsNone;
+
+    /// <summary>The messages of which none arrives.</summary>
+    internal MessageTypes Blocked => Cut | Clogged | (Faults.Drop < 1 ? MessageTypes.None : Faults.Messages ?? MessageTypes.All);
+
+    internal static LinkStatus Sound(NodeId from, NodeId to) => new(from, to, IsCut: false, LinkFaults.None);
+
+    /// <summary>Each of its faults in words.</summary>
+    internal IEnumerable<string> Describe() => new[]
+    {
+        Cut == MessageTypes.None ? null : TracedFaults.Cut + Cut.Suffix(),
+        Clogged == MessageTypes.None ? null : TracedFaults.Clogged + Clogged.Suffix(),
+        Faults.IsNone ? null : Faults.Describe(),
+    }.OfType<string>();
 }
 
 /// <summary>The shapes of partitions in words.</summary>
@@ -105,7 +141,8 @@ public static class RandomLinks
     private static (NodeId From, NodeId To) Slots(NodeId from, NodeId to) => (NodeId.Of(from.Number), NodeId.Of(to.Number));
 
     private static async Task<List<(NodeId From, NodeId To)>> CloggedAsync(ILabGroup group, CancellationToken cancellation) =>
-        [.. (await group.GetNetworkAsync(cancellation)).Links.Where(link => link.IsClogged).Select(link => Slots(link.From, link.To))];
+        [.. (await group.GetNetworkAsync(cancellation)).Links
+            .Where(link => link.Clogged != MessageTypes.None).Select(link => Slots(link.From, link.To))];
 
     /// <summary>Takes links out of a list at random.</summary>
     internal static List<(NodeId From, NodeId To)> Draw(List<(NodeId From, NodeId To)> links, int count, Random random)

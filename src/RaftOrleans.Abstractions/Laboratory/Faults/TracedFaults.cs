@@ -11,11 +11,8 @@ internal static class TracedFaults
 
     private const string None = "ok";
 
-    public static string OfLinks(IEnumerable<LinkStatus> links) => string.Join("; ", links.Select(static link => Part(
-        $"{link.From}>{link.To}",
-        link.IsCut ? Cut : null,
-        link.IsClogged ? Clogged : null,
-        link.Faults.IsNone ? null : link.Faults.Describe())));
+    public static string OfLinks(IEnumerable<LinkStatus> links) =>
+        string.Join("; ", links.Select(static link => Part($"{link.From}>{link.To}", link.Describe())));
 
     /// <summary>The links that differ between two lists of faulty links.</summary>
     public static string OfChange(IReadOnlyList<LinkStatus> before, IReadOnlyList<LinkStatus> after)

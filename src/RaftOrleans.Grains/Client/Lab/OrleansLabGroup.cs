@@ -5,7 +5,7 @@ namespace RaftOrleans.Grains;
 
 /// <summary>The controls of one group, over its grains.</summary>
 internal sealed class OrleansLabGroup
-    : GroupCalls, ILabGroup, IClientGroup, IConnectableGroup, IRepairableGroup, INodeNaming, IIsolatingGroup, IJournalOwner
+    : GroupCalls, IFaultGroup, IClientGroup, IConnectableGroup, IRepairableGroup, INodeNaming, IJournalOwner
 {
     private static readonly TimeSpan DefaultWithin = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan RawWithin = TimeSpan.FromSeconds(1);
@@ -94,41 +94,28 @@ internal sealed class OrleansLabGroup
             $"node {node} has not replied within {RawWithin.TotalSeconds} s; a node ignores candidates while it hears a leader");
     }
 
-    public async Task CrashAsync(NodeId node, CancellationToken cancellation = default)
+    public async Task<FaultOrder> InjectAsync(FaultOrder order, CancellationToken cancellation)
     {
-        await Ask(_control.Crash(node), cancellation);
-        Client.Hint(node, NodeHint.Silent);
+        bool isCurrent = (await Ask(_control.Describe, cancellation)).Places.TakesFaultOrders;
+        FaultOrder done = await GrainCall.Run(
+            isCurrent ? _control.Inject(order) : new EarlierControl(_control, node => _grains.GetNode(Name, node)).InjectAsync(order),
+            $"the control of group '{Name}'",
+            _clock.Provider,
+            cancellation,
+            order.Faults is [ProcessFault.Duplicate or ProcessFault.LoseRecords] ? LongTimeout.Time : null);
+        foreach (Fault fault in done.Faults)
+        {
+            if (fault is ProcessFault { Result: { } health } process)
+            {
+                Client.Hint(process.Node, health == NodeHealth.Running ? NodeHint.Running : NodeHint.Silent);
+            }
+
+            // An earlier journal cannot keep the fault, but a saved scenario then says that one is missing.
+            await (isCurrent ? Task.CompletedTask : RecordAsync(order.Entry(fault, _clock.Now, _clock.Now)));
+        }
+
+        return done;
     }
-
-    public async Task RestartAsync(NodeId node, CancellationToken cancellation = default)
-    {
-        await Ask(_control.Restart(node), cancellation);
-        Client.Hint(node, NodeHint.Running);
-    }
-
-    public async Task PauseAsync(NodeId node, CancellationToken cancellation = default)
-    {
-        await Ask(_control.Pause(node), cancellation);
-        Client.Hint(node, NodeHint.Silent);
-    }
-
-    public async Task ResumeAsync(NodeId node, CancellationToken cancellation = default)
-    {
-        await Ask(_control.Resume(node), cancellation);
-        Client.Hint(node, NodeHint.Running);
-    }
-
-    public async Task StepDownAsync(NodeId node, CancellationToken cancellation = default) =>
-        await AskNode(await CheckAsync(node, cancellation), grain => Done(grain.StepDown()), cancellation);
-
-    public async Task CampaignAsync(NodeId node, bool forced = false, CancellationToken cancellation = default) =>
-        await AskNode(await CheckAsync(node, cancellation), grain => Done(grain.Campaign(forced)), cancellation);
-
-    public async Task<bool> DuplicateAsync(NodeId node, CancellationToken cancellation = default) => await GrainCall.Run(
-        Node(await CheckAsync(node, cancellation)).Duplicate(), $"node {node} of group '{Name}'", _clock.Provider, cancellation, LongTimeout.Time);
-
-    public async Task LoseRecordsAsync(NodeId node, CancellationToken cancellation = default) => await GrainCall.Run(
-        Node(await CheckAsync(node, cancellation)).LoseRecords(), $"node {node} of group '{Name}'", _clock.Provider, cancellation, LongTimeout.Time);
 
     public async Task TakeSnapshotAsync(NodeId node, CancellationToken cancellation = default) =>
         await AskNode(await CheckAsync(node, cancellation), grain => Done(grain.TakeSnapshot()), cancellation);
@@ -141,9 +128,12 @@ internal sealed class OrleansLabGroup
         return node;
     }
 
-    public Task<NodeId> WipeAsync(NodeId node, CancellationToken cancellation = default) => WipedAsync(node, _control.Wipe(node), cancellation);
-
-    public Task<NodeId> WipeToReplaceAsync(NodeId node, CancellationToken cancellation) => WipedAsync(node, _control.WipeToReplace(node), cancellation);
+    public async Task<NodeId> WipeToReplaceAsync(NodeId node, CancellationToken cancellation)
+    {
+        NodeId next = await Ask(_control.WipeToReplace(node), cancellation);
+        Client.Hint(node, NodeHint.Silent);
+        return next;
+    }
 
     public async Task<RaftOptions> GetOptionsAsync(CancellationToken cancellation = default)
     {
@@ -160,42 +150,6 @@ internal sealed class OrleansLabGroup
     }
 
     public Task<NetworkStatus> GetNetworkAsync(CancellationToken cancellation = default) => Ask(_control.GetNetwork, cancellation);
-
-    public Task PartitionAsync(IReadOnlyList<IReadOnlyList<NodeId>> sides, CancellationToken cancellation = default) =>
-        Ask(_control.Partition(sides), cancellation);
-
-    public Task<NodeId> PartitionAsync(PartitionShape shape, NodeId? around = null, CancellationToken cancellation = default) =>
-        Ask(_control.PartitionInShape(shape, around ?? NodeId.None), cancellation);
-
-    public Task ClogAsync(NodeId from, NodeId to, bool oneWay = false, CancellationToken cancellation = default) =>
-        Ask(_control.Clog(from, to, oneWay, isRelease: false), cancellation);
-
-    public Task ReleaseAsync(NodeId from, NodeId to, bool oneWay = false, CancellationToken cancellation = default) =>
-        Ask(_control.Clog(from, to, oneWay, isRelease: true), cancellation);
-
-    public Task SlowAsync(NodeId node, TimeSpan step, CancellationToken cancellation = default) =>
-        Ask(_control.Slow(node, step), cancellation);
-
-    public Task MendAsync(NodeId from, NodeId to, bool oneWay = false, CancellationToken cancellation = default) =>
-        Ask(_control.Mend(from, to, oneWay), cancellation);
-
-    public Task CutAsync(NodeId from, NodeId to, bool oneWay = false, CancellationToken cancellation = default) =>
-        to.IsNone
-            ? Task.FromException(new LabException(LabFailure.NotFound, $"group '{Name}' has no node {to}"))
-            : Ask(_control.Cut(from, to, oneWay), cancellation);
-
-    public Task CutAllLinksAsync(NodeId node, CancellationToken cancellation) => Ask(_control.Cut(node, NodeId.None, oneWay: false), cancellation);
-
-    public Task SetLinkAsync(NodeId from, NodeId to, LinkFaults faults, bool oneWay = false, CancellationToken cancellation = default) =>
-        Ask(_control.SetLink(from, to, faults, oneWay), cancellation);
-
-    public Task SetDiskAsync(NodeId node, DiskFaults faults, CancellationToken cancellation = default) =>
-        Ask(_control.SetDisk(node, faults), cancellation);
-
-    public Task SetClockAsync(NodeId node, ClockFaults faults, CancellationToken cancellation = default) =>
-        Ask(_control.SetClock(node, faults), cancellation);
-
-    public Task HealAsync(CancellationToken cancellation = default) => Ask(_control.Heal(), cancellation);
 
     public Task RecordAsync(GroupAction action) => _journal.RecordAsync(action);
 
@@ -271,13 +225,6 @@ internal sealed class OrleansLabGroup
     {
         _specification = specification;
         _found(this);
-    }
-
-    private async Task<NodeId> WipedAsync(NodeId node, Task<NodeId> wiping, CancellationToken cancellation)
-    {
-        NodeId next = await Ask(wiping, cancellation);
-        Client.Hint(node, NodeHint.Silent);
-        return next;
     }
 
     private static async Task<bool> Done(Task call)

@@ -68,18 +68,14 @@ internal sealed class NodeNetwork
 
     private void Apply(PeerLink link, NodeId peer)
     {
-        LinkStatus? outgoing = Array.Find(_plan.Links, status => status.From == Self && status.To == peer);
-        bool isCut = outgoing is { IsCut: true };
-        if (isCut && !link.IsCut)
+        link.CutIncoming = Find(peer, Self).Cut;
+        foreach (Message released in link.Faults.Change(Find(Self, peer)))
         {
-            link.Epoch++;
-            link.Lose();
+            link.Add(released);
         }
 
-        link.SetClogged(outgoing is { IsClogged: true });
-        link.IsCut = isCut;
-        link.Faults = outgoing?.Faults ?? LinkFaults.None;
-        link.IsCutIncoming = Array.Exists(_plan.Links, status => status.From == peer && status.To == Self && status.IsCut);
+        LinkStatus Find(NodeId from, NodeId to) =>
+            Array.Find(_plan.Links, status => status.From == from && status.To == to) ?? LinkStatus.Sound(from, to);
     }
 
     public void Send(List<Message> messages, TimeSpan now)
@@ -110,7 +106,7 @@ internal sealed class NodeNetwork
         while (_underWay.TryPeek(out (Message Message, long Epoch) next, out (TimeSpan Arrival, long) when) && when.Arrival <= now)
         {
             _underWay.Dequeue();
-            if (LinkTo(next.Message.To) is { IsCut: false } link && link.Epoch == next.Epoch)
+            if (LinkTo(next.Message.To) is { } link && !link.Faults.HasLost(next.Message, next.Epoch))
             {
                 link.Add(next.Message);
                 any = true;
@@ -127,7 +123,7 @@ internal sealed class NodeNetwork
         }
     }
 
-    public bool Admits(NodeId from) => LinkTo(from) is { IsCutIncoming: false };
+    public bool Admits(Message message) => LinkTo(message.From)?.CutIncoming.Has(message) == false;
 
     /// <summary>An address outside the group, and the first message that is sent to it.</summary>
     public (NodeId Address, Task<Message> Reply) OpenOutside()
@@ -153,20 +149,20 @@ internal sealed class NodeNetwork
             return;
         }
 
-        if (link.IsCut || _random.Chance(link.Faults.Drop) || Beneath?.Loses(_random) == true)
+        if (link.Faults.Loses(message, _random) || Beneath?.Loses(_random) == true)
         {
             Disturbed?.Invoke(message, TraceEvents.Drop, "the link lost it");
             return;
         }
 
-        if (link.IsClogged)
+        if (link.Faults.Status.Clogged.Has(message))
         {
             link.Hold(message);
             return;
         }
 
         Dispatch(message, link, now);
-        if (_random.Chance(link.Faults.Duplicate))
+        if (link.Faults.Duplicates(message, _random))
         {
             Disturbed?.Invoke(message, TraceEvents.Dup, null);
             Dispatch(message, link, now);
@@ -176,7 +172,7 @@ internal sealed class NodeNetwork
     private void Dispatch(Message message, PeerLink link, TimeSpan now)
     {
         TimeSpan usual = Beneath?.Send(message, now, _random) ?? TimeSpan.Zero;
-        TimeSpan arrival = link.Faults.Arrival(_random, now + usual, ref link.LastArrival);
+        TimeSpan arrival = link.Faults.Arrival(message, _random, now + usual);
         if (arrival <= now)
         {
             link.Add(message);
@@ -184,7 +180,7 @@ internal sealed class NodeNetwork
         }
 
         bool isNext = arrival < NextArrival;
-        _underWay.Enqueue((message, link.Epoch), (arrival, ++_lastNumber));
+        _underWay.Enqueue((message, link.Faults.Epoch), (arrival, ++_lastNumber));
         if (isNext)
         {
             Delayed?.Invoke();
@@ -208,7 +204,7 @@ internal sealed class NodeNetwork
         if (link is null)
         {
             NodeId server = node.WithoutIncarnation();
-            link = new PeerLink(_linkTo(server));
+            link = new PeerLink(Self, server, _linkTo(server));
             Apply(link, server);
         }
 

@@ -2,7 +2,7 @@ namespace RaftOrleans.Grains;
 
 /// <summary>A node's link to one peer, with the messages to send at the end of the turn.</summary>
 /// <param name="send">Sends messages, and does not wait for the answer.</param>
-internal sealed class PeerLink(Action<MessageEnvelope> send)
+internal sealed class PeerLink(NodeId self, NodeId peer, Action<MessageEnvelope> send)
 {
     private const int MaxWaiting = 10_000;
 
@@ -13,48 +13,19 @@ internal sealed class PeerLink(Action<MessageEnvelope> send)
     private const long MaxEnvelopeBytes = 16 << 20;
 
     private readonly List<Message> _outgoing = [];
-    private readonly List<Message> _waiting = [];
-    private long _waitingBytes;
 
-    public LinkFaults Faults { get; set; } = LinkFaults.None;
+    public FaultyLink Faults { get; } = new(self, peer);
 
-    public bool IsCut { get; set; }
-
-    public bool IsCutIncoming { get; set; }
-
-    public bool IsClogged { get; private set; }
-
-    /// <summary>When the last message arrives that was not held back: later ones do not overtake it, as on a TCP connection.</summary>
-    public TimeSpan LastArrival;
-
-    /// <summary>Rises with each cut: messages under way then are lost.</summary>
-    public long Epoch { get; set; }
-
-    /// <summary>Clogs the link, or releases it: then what has waited is put into the next envelope.</summary>
-    public void SetClogged(bool isClogged)
-    {
-        IsClogged = isClogged;
-        if (!isClogged)
-        {
-            _outgoing.AddRange(_waiting);
-            Lose();
-        }
-    }
+    /// <summary>The messages from the peer that a cut loses.</summary>
+    public MessageTypes CutIncoming { get; set; }
 
     /// <summary>Lets a message wait until the link is released; where too many wait it is lost, as when the buffer of a socket is full.</summary>
     public void Hold(Message message)
     {
-        if (_waiting.Count < MaxWaiting && _waitingBytes < MaxWaitingBytes)
+        if (Faults.Waiting < MaxWaiting && Faults.WaitingBytes < MaxWaitingBytes)
         {
-            _waiting.Add(message);
-            _waitingBytes += MessageCodec.EstimateSize(message);
+            Faults.Keep(message);
         }
-    }
-
-    public void Lose()
-    {
-        _waiting.Clear();
-        _waitingBytes = 0;
     }
 
     /// <summary>Puts a message into the next envelope.</summary>

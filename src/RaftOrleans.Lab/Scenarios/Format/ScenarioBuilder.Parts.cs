@@ -22,8 +22,6 @@ internal sealed partial class ScenarioBuilder
                 return new ScenarioAction.Process(Enumerated<ProcessAction>(name), _nodes.Many(item, path));
             case "restart":
                 return BuildRestart(item, path);
-            case "clog" or "release" or "slow":
-                return BuildFault(name, (YamlMap)item, path);
             case "stepDown":
                 return new ScenarioAction.StepDown(_nodes.One(item, path));
             case "campaign":
@@ -56,12 +54,10 @@ internal sealed partial class ScenarioBuilder
                 return new ScenarioAction.Isolate(_nodes.Many(item, path));
             case "reconnect":
                 return new ScenarioAction.Reconnect(_nodes.Many(item, path));
-            case "cut" or "mend" or "link":
-                return BuildLink(name, (YamlMap)item, path);
-            case "disk":
-                return BuildDisk((YamlMap)item, path);
-            case "clock":
-                return BuildClock((YamlMap)item, path);
+            case "cut" or "mend" or "link" or "clog" or "release":
+                return BuildLink(name, (YamlMap)item, path) with { Messages = ReadMessages(((YamlMap)item)["messages"]) };
+            case var _ when MachineSteps.ReaderOf(name) is { } read:
+                return BuildMachine(read, (YamlMap)item, path);
             case "openSession":
                 return BuildOpenSession(item, path);
             case "options":
@@ -190,35 +186,31 @@ internal sealed partial class ScenarioBuilder
         {
             "cut" => new ScenarioAction.Cut(from, to, isOneWay),
             "mend" => new ScenarioAction.Mend(from, to, isOneWay),
+            "clog" or "release" => new ScenarioAction.Clogging(from, to, isOneWay, Number(map, "share") ?? 1, name == "release"),
             _ => new ScenarioAction.Link(from, to, faults, isOneWay),
         };
 
         double Share(string key) => Number(map, key) ?? 0;
     }
 
-    private ScenarioAction.Disk BuildDisk(YamlMap map, string path)
+    private static MessageTypes ReadMessages(YamlItem? item) => item switch
     {
-        TimeSpan stall = map.TextOrNull("stall") switch
-        {
-            null or "false" => TimeSpan.Zero,
-            "true" => DiskFaults.UntilMended,
-            var text => Time(text),
-        };
-        return new ScenarioAction.Disk(
-            _nodes.Many(map["node"]!, $"{path}.node"),
-            new DiskFaults(
-                stall,
-                TimeOrNull(map, "latency") ?? TimeSpan.Zero,
-                IsSet(map, "fail"),
-                IsSet(map, "full"),
-                IsSet(map, "lie"),
-                IsSet(map, "corrupt"),
-                Enumerated(map, "unsynced", UnsyncedLoss.Drawn)));
-    }
+        YamlText name => MessageFilter.TryParse(name.Text)!.Value,
+        YamlList names => names.Items.Aggregate(MessageTypes.None, static (all, name) => all | ReadMessages(name)),
+        _ => MessageTypes.All,
+    };
 
-    private ScenarioAction.Clock BuildClock(YamlMap map, string path) => new(
-        _nodes.Many(map["node"]!, $"{path}.node"),
-        new ClockFaults(TimeOrNull(map, "offset") ?? TimeSpan.Zero, Number(map, "drift") ?? 0));
+    private ScenarioAction BuildMachine(Func<NodeSet, YamlMap, ScenarioAction> read, YamlMap map, string path)
+    {
+        ScenarioAction action = read(_nodes.Many(map["node"]!, $"{path}.node"), map);
+        string key = action.Machine!.Step.Fields is [var only] ? only.Key : "node";
+        foreach (string error in action.Machine.Validate())
+        {
+            problems.Add(map[key] ?? map, $"{path}.{key}", error);
+        }
+
+        return action;
+    }
 
     private ScenarioFact BuildFact(YamlMap map, string path)
     {

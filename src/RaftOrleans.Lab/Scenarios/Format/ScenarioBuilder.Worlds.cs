@@ -96,27 +96,6 @@ internal sealed partial class ScenarioBuilder
             : throw new InvalidOperationException($"'{map.Text("shape")}' is no shape");
     }
 
-    private ScenarioAction BuildFault(string name, YamlMap map, string path)
-    {
-        if (name != "slow")
-        {
-            return new ScenarioAction.Clogging(
-                _nodes.Many(map["from"]!, $"{path}.from"),
-                _nodes.Many(map["to"]!, $"{path}.to"),
-                IsSet(map, "oneWay"),
-                Number(map, "share") ?? 1,
-                name == "release");
-        }
-
-        TimeSpan step = Time(map.Text("step"));
-        foreach (string error in StepTimes.Validate(step))
-        {
-            problems.Add(map["step"]!, $"{path}.step", error);
-        }
-
-        return new ScenarioAction.Slow(_nodes.Many(map["node"]!, $"{path}.node"), step);
-    }
-
     private static readonly TimeSpan DefaultLifetime = TimeSpan.FromMinutes(10);
 
     private readonly SortedSet<string> _sessions = new(StringComparer.Ordinal);

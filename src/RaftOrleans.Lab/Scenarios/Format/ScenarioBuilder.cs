@@ -65,7 +65,7 @@ internal sealed partial class ScenarioBuilder(ScenarioProblems problems)
     public static T Enumerated<T>(string word)
         where T : struct, Enum => Enum.Parse<T>(word, ignoreCase: true);
 
-    private static T Enumerated<T>(YamlMap map, string key, T otherwise)
+    public static T Enumerated<T>(YamlMap map, string key, T otherwise)
         where T : struct, Enum => map.TextOrNull(key) is { } word ? Enumerated<T>(word) : otherwise;
 
     public static bool IsSet(YamlMap? map, string key) => map?.TextOrNull(key) == "true";
@@ -223,7 +223,7 @@ internal sealed partial class ScenarioBuilder(ScenarioProblems problems)
 
         foreach (string key in (string[])["for", "add"])
         {
-            if (map[key] is { } item && !map.HasErrors && !LastingFaults.Contains(name))
+            if (map[key] is { } item && !map.HasErrors && !LastingFaults.Contains(name) && MachineSteps.ReaderOf(name) is null)
             {
                 problems.Add(item, $"{path}.{key}", $"needs one of these faults beside it: {string.Join(", ", LastingFaults)}");
             }

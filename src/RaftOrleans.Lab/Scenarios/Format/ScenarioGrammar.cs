@@ -139,9 +139,9 @@ internal static class ScenarioGrammar
             "Cut the network into sides, nodes of no side are one more; or in a shape that has a name."),
         new("isolate", Nodes, "Cut nodes off from all others and from each other."),
         new("reconnect", Nodes, "Restore the cut links of nodes, except those to other isolated nodes."),
-        new("mend", new YamlMapShape("mend", From, To, OneWay), "Remove all faults of links."),
-        new("cut", new YamlMapShape("cut", From, To, OneWay), "Cut links."),
-        new("link", new YamlMapShape("link", From, To, OneWay,
+        new("mend", new YamlMapShape("mend", From, To, OneWay, Messages), "Remove all faults of links."),
+        new("cut", new YamlMapShape("cut", From, To, OneWay, Messages), "Cut links."),
+        new("link", new YamlMapShape("link", From, To, OneWay, Messages,
             new YamlMapField("drop", YamlTextShape.Share(), "Share of messages that are lost.") { Alias = "loss" },
             new YamlMapField("duplicate", YamlTextShape.Share(), "Share of messages that come twice."),
             new YamlMapField("reorder", YamlTextShape.Share(), "Share of messages that are held back, so that later ones overtake them."),
@@ -150,33 +150,10 @@ internal static class ScenarioGrammar
             new YamlMapField("distribution", WordOf<LatencyDistribution>(),
                 "How the random time is spread, default uniform; the others have no upper limit.")),
             "Set the faults of links; faults that are not named end."),
-        new("disk", new YamlMapShape("disk",
-            Owners,
-            new YamlMapField(
-                "stall",
-                new YamlEitherShape(YamlTextShape.Flag(), FaultTime),
-                "No write ends, for a time or, if true, until the disk is set again."),
-            new YamlMapField("latency", FaultTime, "Added to the time of every write."),
-            new YamlMapField("fail", YamlTextShape.Flag(), "Every write fails, and the process ends."),
-            new YamlMapField("full", YamlTextShape.Flag(), "Every write that adds something fails, and the process ends."),
-            new YamlMapField("lie", YamlTextShape.Flag(), "Writes are acknowledged and not synced; a crash loses them."),
-            new YamlMapField("corrupt", YamlTextShape.Flag(), "One record is corrupt at a restart; the node does not start."),
-            new YamlMapField("unsynced", WordOf<UnsyncedLoss>(),
-                "How much a crash loses of unsynced writes; default drawn.")),
-            "Set the faults of a node's disk; faults that are not named end."),
-        new("clog", new YamlMapShape("clog", From, To, OneWay, Drawn),
+        .. MachineSteps.Fields(Owners, FaultTime),
+        new("clog", new YamlMapShape("clog", From, To, OneWay, Messages, Drawn),
             "Hold messages of links back until they are released; those in flight arrive."),
-        new("release", new YamlMapShape("release", From, To, OneWay, Drawn), "Release links: messages that wait are delivered."),
-        new("slow", new YamlMapShape("slow",
-            Owners,
-            new YamlMapField("step", FaultTime, "How long it takes for every input, at most 1m; 0s for the usual time.", IsRequired: true)),
-            "Let a process take long for every input."),
-        new("clock", new YamlMapShape("clock",
-            Owners,
-            new YamlMapField("offset", YamlTextShape.Duration(TimeSpan.Zero, TimeSpan.FromDays(1), "ms"), "Set it forward by this."),
-            new YamlMapField("drift", YamlTextShape.Number(ClockFaults.MinDrift, ClockFaults.MaxDrift),
-                "How fast it runs from now on: 0.1 for 10 % too fast, -0.1 for 10 % too slow; default 0.")),
-            "Set a node's clock forward, and how fast it runs."),
+        new("release", new YamlMapShape("release", From, To, OneWay, Messages, Drawn), "Release links: messages that wait are delivered."),
         new("openSession", new YamlEitherShape(Identifier, new YamlMapShape("openSession",
             new YamlMapField("name", Identifier, "The name that writes refer to.", IsRequired: true),
             new YamlMapField("lifetime", Seconds, "How long it lives without an operation; default 10m."))),
@@ -333,6 +310,16 @@ internal static class ScenarioGrammar
 
     private static YamlMapField To => new("to", Nodes, "The other end.", IsRequired: true);
 
+    private static YamlMapField Messages => new(
+        "messages",
+        new YamlEitherShape(MessageName, new YamlListShape("messages", MessageName, MaxNamed)),
+        "Only these kinds of messages; default all.");
+
+    private static YamlTextShape MessageName => new(
+        MessageFilter.Allowed,
+        static text => MessageFilter.TryParse(text)?.ToString(),
+        static () => YamlTextShape.Word([.. MessageFilter.Names]).Schema([]));
+
     private static YamlMapField Drawn =>
         new("share", YamlTextShape.Share(), "Each of these links with this probability, in random order; default all.");
 
@@ -362,7 +349,7 @@ internal static class ScenarioGrammar
         return new("outcome", new YamlEitherShape(outcome, new YamlListShape(plural, outcome, most)), "The expected outcomes; default applied.");
     }
 
-    private static YamlTextShape WordOf<T>()
+    public static YamlTextShape WordOf<T>()
         where T : struct, Enum => YamlTextShape.Word([.. Enum.GetNames<T>().Select(Camel)]);
 
     private static YamlMapShape Write(string name, params YamlMapField[] fields) => new(name,

@@ -9,6 +9,12 @@ public abstract record ScenarioAction
 
     public virtual IReadOnlyList<string> Worlds => Scenario.AllWorlds;
 
+    /// <summary>The fault that it injects into each node of its <see cref="Subject"/>; null for other actions.</summary>
+    internal virtual MachineFault? Machine => null;
+
+    /// <summary>The messages at which an action on links aims.</summary>
+    internal MessageTypes Messages { get; init; } = MessageTypes.All;
+
     /// <summary>Remembers this moment, to compare with later.</summary>
     public sealed record Mark(string Name) : ScenarioAction;
 
@@ -141,6 +147,8 @@ public abstract record ScenarioAction
     {
         public override IEnumerable<ScenarioFault> Faults => Step == TimeSpan.Zero ? [] : [ScenarioFault.SlowProcess];
 
+        internal override MachineFault Machine => new MachineFault.Slow(NodeId.None, Step);
+
         public override NodeSet? Subject => Node;
     }
 
@@ -192,6 +200,8 @@ public abstract record ScenarioAction
     {
         public override IReadOnlyList<string> Worlds => DiskFaults.Unsynced == UnsyncedLoss.Drawn ? Scenario.AllWorlds : ["simulated"];
 
+        internal override MachineFault Machine => new MachineFault.Disk(NodeId.None, DiskFaults);
+
         public override IEnumerable<ScenarioFault> Faults =>
         [
             .. DiskFaults.Stall > TimeSpan.Zero || DiskFaults.Latency > TimeSpan.Zero ? [ScenarioFault.SlowDisk] : (ScenarioFault[])[],
@@ -209,6 +219,8 @@ public abstract record ScenarioAction
     public sealed record Clock(NodeSet Node, ClockFaults ClockFaults) : ScenarioAction
     {
         public override IEnumerable<ScenarioFault> Faults => ClockFaults == ClockFaults.None ? [] : [ScenarioFault.WrongClock];
+
+        internal override MachineFault Machine => new MachineFault.Clock(NodeId.None, ClockFaults);
 
         public override NodeSet? Subject => Node;
     }

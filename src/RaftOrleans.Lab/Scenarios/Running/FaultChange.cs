@@ -3,8 +3,7 @@ namespace RaftOrleans.Lab;
 /// <summary>The faults of a group at one moment.</summary>
 internal sealed class FaultState(TimeSpan time, GroupStatus status, NetworkStatus network)
 {
-    private readonly Dictionary<(int, int), LinkStatus> _links =
-        network.Links.ToDictionary(static link => (link.From.Number, link.To.Number));
+    public LinkTable Table { get; } = new(status.Nodes.Select(static node => node.Id), network.Links);
 
     public TimeSpan Time => time;
 
@@ -26,9 +25,7 @@ internal sealed class FaultState(TimeSpan time, GroupStatus status, NetworkStatu
         }
     }
 
-    public LinkStatus Link(NodeId from, NodeId to) => _links.TryGetValue((from.Number, to.Number), out LinkStatus? link)
-        ? link with { From = from, To = to }
-        : new LinkStatus(from, to, IsCut: false, LinkFaults.None);
+    public LinkStatus Link(NodeId from, NodeId to) => Table[from, to] with { From = from, To = to };
 
     /// <summary>Whether a node runs and can exchange messages with a majority of its voters.</summary>
     /// <param name="tooSlow">A process that takes this long for each input counts as not running.</param>
@@ -36,12 +33,10 @@ internal sealed class FaultState(TimeSpan time, GroupStatus status, NetworkStatu
     {
         IReadOnlyList<NodeId> voters = [.. node.Membership?.Voters ?? []];
         int reached = status.Nodes.Count(other => voters.Contains(other.Id)
-            && Runs(other) && Passes(node.Id, other.Id) && Passes(other.Id, node.Id));
+            && Runs(other) && Table.Replicates(node.Id, other.Id));
         return Runs(node) && 2 * reached > voters.Count;
 
         bool Runs(NodeStatus one) => one.Health == NodeHealth.Running && one.StepTime < tooSlow;
-
-        bool Passes(NodeId from, NodeId to) => Link(from, to) is { IsCut: false, IsClogged: false, Faults.Drop: < 1 };
     }
 }
 
@@ -49,72 +44,58 @@ internal sealed class FaultState(TimeSpan time, GroupStatus status, NetworkStatu
 /// <param name="What">The step in words.</param>
 internal sealed record FaultChange(string What, FaultState Before, FaultState After)
 {
+    /// <summary>The faults that the step has injected into nodes.</summary>
+    public IReadOnlyList<NodeFault> OfNodes { get; init; } = [];
+
     public IEnumerable<(NodeStatus Before, NodeStatus After)> Nodes => Before.Status.Nodes.Join(
         After.Status.Nodes, static node => node.Id.Number, static node => node.Id.Number, static (before, after) => (before, after));
 
     /// <summary>Whether a fault is gone. One that has only changed its strength does not count.</summary>
     public bool HasLiftedFault =>
-        Links.Any(static link => (link.Before.IsCut && !link.After.IsCut) || IsLifted(Kinds(link.Before.Faults), Kinds(link.After.Faults)))
+        Links.Any(static link => !link.After.Cut.HasFlag(link.Before.Cut) || IsLifted(Kinds(link.Before.Faults), Kinds(link.After.Faults)))
         || Nodes.Any(static node => IsLifted(Kinds(node.Before), Kinds(node.After)));
 
     private IEnumerable<(LinkStatus Before, LinkStatus After)> Links => Before.Links.Select(link => (link, After.Link(link.From, link.To)));
-
-    /// <summary>A status gives the time that a stall has left, so two readings of the same stall differ.</summary>
-    public static bool AreAlike(DiskFaults before, DiskFaults after) =>
-        after == (after.Stall > TimeSpan.Zero && after.Stall < before.Stall ? before with { Stall = after.Stall } : before);
 
     /// <summary>The faults that were in force before the step and are not after it, or null.</summary>
     public string? DescribeEnded()
     {
         IEnumerable<LinkStatus> links = Links.Select(static link => link.Before with
         {
-            IsCut = link.Before.IsCut && !link.After.IsCut,
-            IsClogged = link.Before.IsClogged && !link.After.IsClogged,
+            Cut = link.Before.Cut & ~link.After.Cut,
+            Clogged = link.Before.Clogged & ~link.After.Clogged,
             Faults = Ended(link.Before.Faults, link.After.Faults),
         });
 
-        // The step's own words say what it has done to a process, and a clock keeps its offset.
-        IEnumerable<NodeStatus> nodes = Nodes.Select(static node => node.Before with
-        {
-            Health = NodeHealth.Running,
-            StepTime = Ended(node.Before.StepTime, node.After.StepTime),
-            Disk = Ended(node.Before.Disk, node.After.Disk),
-            Clock = new ClockFaults(Drift: Ended(node.Before.Clock.Drift, node.After.Clock.Drift)),
-        });
-        IReadOnlyList<string> ended = FaultsInForce.Of(Before.Status with { Nodes = [.. nodes] }, new NetworkStatus([.. links]));
+        // The step's own words say what it has done to a process.
+        IEnumerable<string> nodes = Nodes.SelectMany(node => MachineFault.InForce(node.Before).Select(fault => fault.EndedBy(node.After)))
+            .Where(static fault => fault is { IsHarmless: false }).Select(static fault => fault!.Line);
+        IReadOnlyList<string> ended = [.. FaultsInForce.OfNetwork(Before.Status, new NetworkStatus([.. links])), .. nodes];
         return ended.Count == 0 ? null : string.Join("; ", ended);
     }
 
     /// <summary>A link without what this step has changed about it.</summary>
-    public LinkStatus Undo(LinkStatus now)
-    {
-        (LinkStatus before, LinkStatus after) = (Before.Link(now.From, now.To), After.Link(now.From, now.To));
-        return now with
-        {
-            IsCut = now.IsCut == after.IsCut ? before.IsCut : now.IsCut,
-            IsClogged = now.IsClogged == after.IsClogged ? before.IsClogged : now.IsClogged,
-            Faults = now.Faults == after.Faults ? before.Faults : now.Faults,
-        };
-    }
+    public LinkStatus Undo(LinkStatus now) => NetworkFault.Undo(Before.Link(now.From, now.To), After.Link(now.From, now.To), now);
+
+    /// <summary>The faults that give each node back what it had before this step.</summary>
+    public IEnumerable<Fault> UndoOnNodes(GroupStatus now) =>
+        from node in Nodes
+        from fault in OfNodes
+        where fault.Node == node.Before.Id
+        select fault.Undo(node.Before, node.After, now.Node(fault.Node.WithoutIncarnation())) into undo
+        where undo is not null
+        select undo;
 
     private static T Ended<T>(T before, T after)
         where T : struct => before.Equals(after) ? default : before;
 
-    private static LinkFaults Ended(LinkFaults before, LinkFaults after) => new(
+    private static LinkFaults Ended(LinkFaults before, LinkFaults after) => before.Messages != after.Messages ? before : new(
         Ended(before.Drop, after.Drop),
         Ended(before.Duplicate, after.Duplicate),
         Ended(before.Reorder, after.Reorder),
         Ended(before.Delay, after.Delay),
-        Ended(before.Jitter, after.Jitter));
-
-    private static DiskFaults Ended(DiskFaults before, DiskFaults after) => new(
-        after.Stall > TimeSpan.Zero ? TimeSpan.Zero : before.Stall,
-        Ended(before.Latency, after.Latency),
-        Ended(before.Fail, after.Fail),
-        Ended(before.Full, after.Full),
-        Ended(before.Lie, after.Lie),
-        Ended(before.Corrupt, after.Corrupt),
-        Ended(before.Unsynced, after.Unsynced));
+        Ended(before.Jitter, after.Jitter))
+    { Messages = before.Messages };
 
     private static bool IsLifted(bool[] before, bool[] after) => before.Zip(after).Contains((true, false));
 

@@ -17,10 +17,11 @@ internal sealed class FaultRunner(ScenarioRun run)
     {
         string? overrun = step.Action is ScenarioAction.EndFault end ? await AwaitEndAsync(end.Duration) : null;
         FaultState before = await ReadStateAsync();
+        List<NodeFault> injected = [];
         StepReport report = step.Action is ScenarioAction.Process { IsRefused: true } restart
             ? await RestartInVainAsync(restart, before.Status)
-            : new StepReport(await ChangeAsync(step, before));
-        FaultChange change = new(report.What, before, await ReadStateAsync());
+            : new StepReport(await ChangeAsync(step, before, injected));
+        FaultChange change = new(report.What, before, await ReadStateAsync()) { OfNodes = injected };
         run.Meter.NoteFaults(change.After);
         if (step.Action is ScenarioAction.Failures failures)
         {
@@ -77,7 +78,7 @@ internal sealed class FaultRunner(ScenarioRun run)
     private async Task<FaultState> ReadStateAsync() =>
         new(run.Lab.Now, await run.Group.GetStatusAsync(run.Cancellation), await run.Group.GetNetworkAsync(run.Cancellation));
 
-    private async Task<string> ChangeAsync(ScenarioStep step, FaultState state)
+    private async Task<string> ChangeAsync(ScenarioStep step, FaultState state, List<NodeFault> injected)
     {
         (ILabGroup group, CancellationToken cancellation) = (run.Group, run.Cancellation);
         bool adds = step.Adds == true;
@@ -86,20 +87,10 @@ internal sealed class FaultRunner(ScenarioRun run)
             case ScenarioAction.Process(var kind, var nodes, _):
                 return $"{kind.ToString().ToLowerInvariant()} "
                     + await ForEachAsync(
-                        nodes, node => group.ChangeProcessAsync(kind, node.Id, cancellation), node => kind.AppliesTo(node));
-            case ScenarioAction.Disk(var nodes, var faults):
-                string disks =
-                    await ForEachAsync(nodes, node => group.SetDiskAsync(node.Id, adds ? Add(node.Disk, faults) : faults, cancellation));
-                return $"the disk of {disks} {(faults == DiskFaults.None ? "works normally" : Prose.List(faults.Describe().Split(", ")))}";
-            case ScenarioAction.Clock(var nodes, var faults):
-                bool keepsDrift = adds && faults.Drift == 0;
-                string clocks = await ForEachAsync(
-                    nodes,
-                    node => group.SetClockAsync(node.Id, keepsDrift ? faults with { Drift = node.Clock.Drift } : faults, cancellation));
-                return $"the clock of {clocks} {InWords(faults, keepsDrift)}";
-            case ScenarioAction.Slow(var nodes, var time):
-                string slowed = await ForEachAsync(nodes, node => group.SlowAsync(node.Id, time, cancellation));
-                return $"the process of {slowed} {(time == TimeSpan.Zero ? "runs at normal speed" : FaultsInForce.Speed(time))}";
+                        nodes, node => kind.On(node.Id), node => kind.AppliesTo(node));
+            case { Machine: { } machine, Subject: { } nodes }:
+                string changed = await ForEachAsync(nodes, node => (adds ? machine.AddedTo(node) : machine) with { Node = node.Id });
+                return machine.Narrate(changed, adds);
             case ScenarioAction.Wipe wipe:
                 NodeId lost = run.Roles.ResolveOne(wipe.Node, state.Status, static _ => true);
                 string who = run.Roles.Describe(lost);
@@ -112,66 +103,18 @@ internal sealed class FaultRunner(ScenarioRun run)
                 FaultChange fault = _timed.Pop();
                 string lasted = ScenarioDuration.Format(Since(fault));
                 await _network.SetAsync(state, fault.Undo);
-                await UndoOnNodesAsync(fault, state.Status);
+                await group.InjectAsync(fault.UndoOnNodes(state.Status), cancellation);
                 return $"end '{fault.What}' after {lasted}";
             default:
                 return await _network.ChangeAsync(step, state);
         }
 
-        async Task<string> ForEachAsync(NodeSet set, Func<NodeStatus, Task> change, Func<NodeStatus, bool>? fits = null)
+        async Task<string> ForEachAsync(NodeSet set, Func<NodeStatus, NodeFault> faultOf, Func<NodeStatus, bool>? fits = null)
         {
             IReadOnlyList<NodeId> nodes = run.Roles.Resolve(set, state.Status, [], fits ?? (static _ => true));
-            foreach (NodeId node in nodes)
-            {
-                await change(state.Status.Node(run.Roles.Named(node, step.As)));
-            }
-
+            injected.AddRange(nodes.Select(node => faultOf(state.Status.Node(run.Roles.Named(node, step.As)))));
+            await group.InjectAsync(injected, cancellation);
             return nodes.Count == 0 ? "no node" : run.Roles.List(nodes);
-        }
-    }
-
-    private static string InWords(ClockFaults faults, bool keepsDrift)
-    {
-        string pace = keepsDrift ? "keeps its speed" : new ClockFaults(Drift: faults.Drift).DescribeChange();
-        return faults.Offset > TimeSpan.Zero ? $"jumps forward by {ScenarioDuration.Format(faults.Offset)} and {pace}" : pace;
-    }
-
-    private static DiskFaults Add(DiskFaults old, DiskFaults added) => new(
-        added.Stall > TimeSpan.Zero ? added.Stall : old.Stall,
-        added.Latency > TimeSpan.Zero ? added.Latency : old.Latency,
-        old.Fail || added.Fail,
-        old.Full || added.Full,
-        old.Lie || added.Lie,
-        old.Corrupt || added.Corrupt,
-        added.Unsynced != UnsyncedLoss.Drawn ? added.Unsynced : old.Unsynced);
-
-    /// <summary>Gives each node that a fault has changed what it had before.</summary>
-    private async Task UndoOnNodesAsync(FaultChange fault, GroupStatus status)
-    {
-        foreach ((NodeStatus before, NodeStatus after) in fault.Nodes)
-        {
-            NodeStatus now = status.Node(after.Id.WithoutIncarnation());
-            if (!FaultChange.AreAlike(before.Disk, after.Disk))
-            {
-                await run.Group.SetDiskAsync(now.Id, before.Disk, run.Cancellation);
-            }
-
-            if (before.Clock.Drift != after.Clock.Drift)
-            {
-                await run.Group.SetClockAsync(now.Id, new ClockFaults(Drift: before.Clock.Drift), run.Cancellation);
-            }
-
-            if (before.StepTime != after.StepTime)
-            {
-                await run.Group.SlowAsync(now.Id, before.StepTime, run.Cancellation);
-            }
-
-            if (before.Health != after.Health && now.Health == after.Health
-                && now is { Health: NodeHealth.Crashed or NodeHealth.Paused, Failure: null })
-            {
-                ProcessAction action = now.Health == NodeHealth.Crashed ? ProcessAction.Restart : ProcessAction.Resume;
-                await run.Group.ChangeProcessAsync(action, now.Id, run.Cancellation);
-            }
         }
     }
 

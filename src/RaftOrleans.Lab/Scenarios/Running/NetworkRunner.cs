@@ -11,6 +11,7 @@ internal sealed class NetworkRunner(ScenarioRun run)
     {
         _isolated.ExceptWith(state.Links.Where(static link => !link.IsCut).Select(static link => link.From.Number));
         bool adds = step.Adds == true;
+        MessageTypes messages = step.Action!.Messages;
         switch (step.Action)
         {
             case ScenarioAction.Partition partition:
@@ -22,15 +23,16 @@ internal sealed class NetworkRunner(ScenarioRun run)
             case ScenarioAction.Reconnect reconnect:
                 return await ReconnectAsync(reconnect.Nodes, state);
             case ScenarioAction.Cut(var from, var to, var isOneWay):
-                Ends cut = Resolve(from, to, isOneWay, state.Status);
-                await run.Group.CutLinksAsync(cut.From, cut.To, isOneWay, run.Cancellation);
-                return $"cut {cut.Words}";
+                Ends cut = Resolve(from, to, isOneWay, messages, state.Status);
+                await run.Group.InjectAsync(cut.Links.Select(static link => new LinkFault.Cut(link)), run.Cancellation);
+                return $"cut {cut.Words}{messages.Suffix()}";
             case ScenarioAction.Mend(var from, var to, var isOneWay):
-                Ends mended = Resolve(from, to, isOneWay, state.Status);
-                await SetAsync(state, link => mended.Has(link) ? Sound(link) : link);
-                return $"restore {mended.Words}";
+                Ends mended = Resolve(from, to, isOneWay, messages, state.Status);
+                LinkFault.Mend mend = new(mended.Links.First());
+                await SetAsync(state, link => mended.Has(link) ? mend.Change(link) : link);
+                return $"restore {mended.Words}{messages.Suffix()}";
             case ScenarioAction.Link(var from, var to, var faults, var isOneWay):
-                return await DisturbAsync(Resolve(from, to, isOneWay, state.Status), faults, state, adds);
+                return await DisturbAsync(Resolve(from, to, isOneWay, messages, state.Status), faults, state, adds);
             case ScenarioAction.Clogging clogging:
                 return await ClogAsync(clogging, state.Status);
             case ScenarioAction.Heal:
@@ -45,19 +47,21 @@ internal sealed class NetworkRunner(ScenarioRun run)
     public async Task SetAsync(FaultState state, Func<LinkStatus, LinkStatus> wanted)
     {
         LinkStatus[] changed = [.. state.Links.Where(link => wanted(link) != link)];
-        if (changed.Length > 0 && state.Links.All(link => wanted(link) == Sound(link)))
+        if (changed.Length > 0 && state.Links.All(link => wanted(link).IsSound))
         {
             await run.Group.HealAsync(run.Cancellation);
             return;
         }
 
-        foreach (LinkStatus link in changed)
-        {
-            await SetAsync(link, wanted(link));
-        }
+        await run.Group.InjectAsync(changed.SelectMany(link => LinkFault.Between(link, wanted(link))), run.Cancellation);
     }
 
-    private static LinkStatus Sound(LinkStatus link) => new(link.From, link.To, IsCut: false, LinkFaults.None);
+    private static LinkStatus Add(LinkStatus link, LinkFaults added) => link.Faults.IsNone || link.Faults.Messages == added.Messages
+        ? link with { Faults = Add(link.Faults, added) with { Messages = added.Messages } }
+        : throw new LabException(
+            LabFailure.Conflict,
+            $"the faults cannot be added, because {link.From} -> {link.To} has faults for other messages; "
+            + "put a delay for all messages under 'network'");
 
     private static LinkFaults Add(LinkFaults old, LinkFaults added) => new(
         added.Drop > 0 ? added.Drop : old.Drop,
@@ -89,50 +93,29 @@ internal sealed class NetworkRunner(ScenarioRun run)
             share > 0 ? FormattableString.Invariant($"{share * 100:0.######} % {fault}") : null;
     }
 
-    private async Task SetAsync(LinkStatus link, LinkStatus wanted)
-    {
-        if (link.IsCut && !wanted.IsCut)
-        {
-            await run.Group.MendAsync(link.From, link.To, oneWay: true, run.Cancellation);
-            link = Sound(link);
-        }
-        else if (wanted.IsCut && !link.IsCut)
-        {
-            await run.Group.CutAsync(link.From, link.To, oneWay: true, run.Cancellation);
-        }
-
-        if (link.Faults != wanted.Faults)
-        {
-            await run.Group.SetLinkAsync(link.From, link.To, wanted.Faults, oneWay: true, run.Cancellation);
-        }
-
-        if (link.IsClogged && !wanted.IsClogged)
-        {
-            await run.Group.ReleaseAsync(link.From, link.To, oneWay: true, run.Cancellation);
-        }
-        else if (wanted.IsClogged && !link.IsClogged)
-        {
-            await run.Group.ClogAsync(link.From, link.To, oneWay: true, run.Cancellation);
-        }
-    }
-
     private async Task<string> PartitionAsync(ScenarioAction.Partition partition, FaultState state, bool adds)
     {
         List<IReadOnlyList<NodeId>> sides = [.. run.Roles.ResolveSides(partition.Sides, state.Status)];
         if (adds)
         {
-            await SetAsync(state, link => link with { IsCut = link.IsCut || SideOf(link.From) != SideOf(link.To) });
+            await AddAsync(new NetworkFault.Partition(sides), state);
         }
         else
         {
             await run.Group.PartitionAsync(sides, run.Cancellation);
         }
 
-        NodeId[] rest = [.. state.Status.Nodes.Select(static node => node.Id).Where(node => SideOf(node) < 0)];
+        NodeId[] rest = [.. state.Status.Nodes.Select(static node => node.Id).Except(sides.SelectMany(static side => side))];
         IEnumerable<string> parts = sides.Append(rest).Where(static side => side.Count > 0).Select(side => $"[{run.Roles.Describe(side)}]");
         return $"partition the network into {Prose.List(parts)}";
+    }
 
-        int SideOf(NodeId node) => sides.FindIndex(side => side.Contains(node));
+    /// <summary>Cuts the links that a partition cuts, and restores none.</summary>
+    private Task AddAsync(NetworkFault partition, FaultState state)
+    {
+        LinkTable alone = new(state.Table.Servers, []);
+        alone.Apply(partition);
+        return SetAsync(state, link => link with { Cut = link.Cut | alone[link.From, link.To].Cut });
     }
 
     private async Task<string> PartitionAsync(ScenarioAction.Shaped shaped, FaultState state, bool adds)
@@ -142,10 +125,9 @@ internal sealed class NetworkRunner(ScenarioRun run)
         if (adds && nodes.Length >= shaped.Shape.FewestNodes())
         {
             around ??= state.Status.Leader.IsNone ? nodes[0] : state.Status.Leader;
-            foreach ((NodeId one, NodeId other) in shaped.Shape.CutPairs(nodes, state.Status.Node(around.Value).Id))
-            {
-                await run.Group.CutAsync(one, other, oneWay: false, run.Cancellation);
-            }
+            IEnumerable<Fault> cuts = shaped.Shape.CutPairs(nodes, state.Status.Node(around.Value).Id)
+                .Select(static pair => new LinkFault.Cut(new(pair.One, pair.Other, OneWay: false)));
+            await run.Group.InjectAsync(cuts, run.Cancellation);
         }
         else
         {
@@ -180,7 +162,7 @@ internal sealed class NetworkRunner(ScenarioRun run)
             set, state.Status, [], node => _isolated.Count == 0 || set.Words is ["all"] || _isolated.Contains(node.Id.Number));
         HashSet<int> numbers = [.. nodes.Select(static node => node.Number)];
         _isolated.ExceptWith(numbers);
-        await SetAsync(state, link => Touches(link, numbers) && !Touches(link, _isolated) ? link with { IsCut = false } : link);
+        await SetAsync(state, link => Touches(link, numbers) && !Touches(link, _isolated) ? link with { Cut = MessageTypes.None } : link);
         return $"reconnect {run.Roles.Describe(nodes)}";
 
         static bool Touches(LinkStatus link, HashSet<int> nodes) => nodes.Contains(link.From.Number) || nodes.Contains(link.To.Number);
@@ -190,15 +172,15 @@ internal sealed class NetworkRunner(ScenarioRun run)
     {
         if (adds)
         {
-            await SetAsync(state, link => ends.Has(link) ? link with { Faults = Add(link.Faults, faults) } : link);
+            await SetAsync(state, link => ends.Has(link) ? Add(link, faults with { Messages = ends.Messages }) : link);
         }
         else
         {
-            await run.Group.SetLinksAsync(ends.From, ends.To, faults, ends.IsOneWay, run.Cancellation);
+            await run.Group.InjectAsync(ends.Links.Select(link => new LinkFault.Disturb(link, faults)), run.Cancellation);
         }
 
         int nodes = state.Status.Nodes.Count;
-        string links = ends.From.Count == nodes && ends.To.Count == nodes ? "all links" : ends.Words;
+        string links = (ends.From.Count == nodes && ends.To.Count == nodes ? "all links" : ends.Words) + ends.Messages.Suffix();
         return faults.IsNone ? $"clear the faults of {links}" : $"inject {InWords(faults)} on {links}";
     }
 
@@ -206,37 +188,24 @@ internal sealed class NetworkRunner(ScenarioRun run)
     private async Task<string> ClogAsync(ScenarioAction.Clogging clogging, GroupStatus status)
     {
         IReadOnlyList<NodeId>[] ends = run.Roles.ResolveSides([clogging.From, clogging.To], status, static _ => true);
-        (IReadOnlyList<NodeId> froms, IReadOnlyList<NodeId> tos) = (ends[0], ends[1]);
-        HashSet<(NodeId From, NodeId To)> links = [];
-        foreach ((NodeId from, NodeId to) in froms.SelectMany(from => tos.Where(to => to != from).Select(to => (from, to))))
-        {
-            links.Add((from, to));
-            if (!clogging.IsOneWay)
-            {
-                links.Add((to, from));
-            }
-        }
-
-        List<(NodeId From, NodeId To)> drawn = run.Roles.Draw(links.Order(), clogging.Share);
-        foreach ((NodeId from, NodeId to) in drawn)
-        {
-            await (clogging.IsRelease
-                ? run.Group.ReleaseAsync(from, to, oneWay: true, run.Cancellation)
-                : run.Group.ClogAsync(from, to, oneWay: true, run.Cancellation));
-        }
+        List<(NodeId From, NodeId To)> drawn = run.Roles.Draw(
+            NetworkActions.Between(ends[0], ends[1], clogging.IsOneWay).SelectMany(static link => link.Directions).Order(), clogging.Share);
+        IEnumerable<Fault> faults = drawn.Select(link => new LinkTarget(link.From, link.To, OneWay: true, clogging.Messages))
+            .Select(Fault (link) => clogging.IsRelease ? new LinkFault.Release(link) : new LinkFault.Clog(link));
+        await run.Group.InjectAsync(faults, run.Cancellation);
 
         string what = drawn.Count == 0 ? "no link"
             : $"the link{(drawn.Count == 1 ? "" : "s")} {Prose.List(drawn.Select(link => $"{link.From} -> {link.To}"))}";
-        return $"{(clogging.IsRelease ? "release" : "clog")} {what}";
+        return $"{(clogging.IsRelease ? "release" : "clog")} {what}{clogging.Messages.Suffix()}";
     }
 
-    private Ends Resolve(NodeSet fromSet, NodeSet toSet, bool isOneWay, GroupStatus status)
+    private Ends Resolve(NodeSet fromSet, NodeSet toSet, bool isOneWay, MessageTypes messages, GroupStatus status)
     {
         IReadOnlyList<NodeId>[] ends = run.Roles.ResolveSides([fromSet, toSet], status, static _ => true);
         (IReadOnlyList<NodeId> from, IReadOnlyList<NodeId> to) = (ends[0], ends[1]);
         return from.Union(to).Count() < 2
             ? throw new LabException(LabFailure.Invalid, $"there is no link from {run.Roles.Describe(from)} to {run.Roles.Describe(to)}")
-            : new Ends(from, to, isOneWay, $"the link{(from.Count * to.Count == 1 ? "" : "s")} {Direction()}");
+            : new Ends(from, to, isOneWay, messages, $"the link{(from.Count * to.Count == 1 ? "" : "s")} {Direction()}");
 
         string Direction()
         {
@@ -252,8 +221,10 @@ internal sealed class NetworkRunner(ScenarioRun run)
     }
 
     /// <summary>The links between two sets of nodes.</summary>
-    private sealed record Ends(IReadOnlyList<NodeId> From, IReadOnlyList<NodeId> To, bool IsOneWay, string Words)
+    private sealed record Ends(IReadOnlyList<NodeId> From, IReadOnlyList<NodeId> To, bool IsOneWay, MessageTypes Messages, string Words)
     {
+        public IEnumerable<LinkTarget> Links => NetworkActions.Between(From, To, IsOneWay, Messages);
+
         public bool Has(LinkStatus link) =>
             (From.Contains(link.From) && To.Contains(link.To)) || (!IsOneWay && From.Contains(link.To) && To.Contains(link.From));
     }

@@ -14,16 +14,20 @@ internal static class ActionMerger
     private static IEnumerable<GroupAction> MergeRequest(GroupAction[] calls)
     {
         GroupAction first = calls[0] with { End = calls[^1].End };
-        bool areAlike = calls.All(call => (call.Kind, call.Outcome) == (first.Kind, first.Outcome)
-            && SavedYaml.Fields(call).SequenceEqual(SavedYaml.Fields(first)));
-        return first.Kind switch
+        if (Array.Find(calls, static call => call.Kind == ActionKind.Replace) is { } replacement)
         {
-            ActionKind.Write => [MergeAttempts(calls)],
-            ActionKind.Replace => SplitReplacement(first),
-            ActionKind.Cut or ActionKind.Link or ActionKind.Clog or ActionKind.Release or ActionKind.Mend when areAlike =>
-                MergeLinks(first, [.. calls.Select(static call => (call.Nodes[0][0], call.Nodes[1][0]))]),
-            ActionKind.Crash or ActionKind.Restart or ActionKind.Pause or ActionKind.Resume or ActionKind.Isolate or ActionKind.Snapshot
-                or ActionKind.Disk or ActionKind.Clock or ActionKind.Slow when areAlike =>
+            return SplitReplacement(replacement with { End = first.End });
+        }
+
+        bool areAlike = calls.All(call => (SavedYaml.Key(call), call.Outcome) == (SavedYaml.Key(first), first.Outcome)
+            && SavedYaml.Fields(call).SequenceEqual(SavedYaml.Fields(first)));
+        return first switch
+        {
+            { Kind: ActionKind.Write } => [MergeAttempts(calls)],
+            _ when !areAlike => calls,
+            { Fault: LinkFault } => MergeLinks(first, [.. calls.Select(static call => (call.Nodes[0][0], call.Nodes[1][0]))]),
+            { Fault: ProcessFault.Wipe } => calls,
+            { Kind: ActionKind.Snapshot } or { Fault: MachineFault or NetworkFault.Isolate or ProcessFault { Result: not null } } =>
                 [first with { Nodes = [[.. calls.Select(static call => call.Nodes[0][0])]] }],
             _ => calls,
         };
@@ -44,10 +48,11 @@ internal static class ActionMerger
     private static GroupAction[] SplitReplacement(GroupAction replace)
     {
         NodeId next = replace.Nodes[0].Concat(replace.Nodes[1]).Single();
+        NodeId wiped = replace.Nodes[2].DefaultIfEmpty(next).Max();
         return
         [
-            replace with { Kind = ActionKind.Wipe, Nodes = [[replace.Nodes[2].DefaultIfEmpty(next).Max()]] },
-            replace with { Kind = ActionKind.Restart, Nodes = [[next]], Leader = NodeId.None },
+            replace with { Kind = ActionKind.Fault, Fault = new ProcessFault.Wipe(wiped), Nodes = [[wiped]] },
+            replace with { Kind = ActionKind.Fault, Fault = new ProcessFault.Restart(next), Nodes = [[next]], Leader = NodeId.None },
             replace with { Kind = ActionKind.Members, Leader = NodeId.None },
         ];
     }
@@ -68,6 +73,7 @@ internal static class ActionMerger
             : links.GroupBy(link => link.From, link => link.To).Select(sender => action with { Nodes = [[sender.Key], [.. sender]] });
 
         bool AreAllChanged(NodeId[] senders, NodeId[] receivers) => senders.All(one => receivers.All(
-            other => one == other || links.Contains((one, other)) || (action.Flags is [] && links.Contains((other, one)))));
+            other => one == other || links.Contains((one, other))
+                || (action.Fault is LinkFault { Link.OneWay: false } && links.Contains((other, one)))));
     }
 }

@@ -14,45 +14,45 @@ internal sealed class FaultStepWriter(SavedRoles roles, FaultyNodes faulty, int 
         _size += action.Kind == ActionKind.AddNode ? 1 : 0;
         string value = action switch
         {
-            { Kind: ActionKind.Heal } => "network",
+            { Fault: NetworkFault.Heal } => "network",
             { Kind: ActionKind.AddNode } => $"added{action.Nodes[0][0].Number}",
             { Kind: ActionKind.Options } => Map(ChangedOptions(action.OldOptions!, action.Options!)),
             { Kind: ActionKind.Members } => Members(action),
-            { Shape: { } shape } => Map($"shape: {Word(shape)}", $"around: {Names(action.Nodes[0])}"),
-            { Kind: ActionKind.Partition } => Sides(action.Nodes),
+            { Fault: NetworkFault.Shape } => Map([.. Fields(action), $"around: {Names(action.Nodes[0])}"]),
+            { Fault: NetworkFault.Partition } => Sides(action.Nodes),
             { Nodes: [var from, var to] } => Links(action, from, to),
             _ => OnNodes(action, action.Nodes[0]),
         };
 
         // The console's isolate keeps earlier cuts.
-        string add = action.Kind == ActionKind.Isolate && !faulty.CanAgree ? "\n    add: true" : "";
+        string add = action.Fault is NetworkFault.Isolate && !faulty.CanAgree ? "\n    add: true" : "";
         faulty.Apply(action, _named);
         roles.Apply(action);
-        return $"{Word(action.Kind)}: {value}{add}";
+        return $"{Key(action)}: {value}{add}";
     }
 
     private string OnNodes(GroupAction action, NodeId[] nodes)
     {
-        if (action.Kind == ActionKind.Wipe)
+        if (action.Fault is ProcessFault.Wipe)
         {
             roles.PickWiped(nodes[0]);
         }
 
         // In a restart, 'leader' would mean a crashed one.
-        if (nodes is [var node] && roles.IsPlainLeader(node) && action.Kind != ActionKind.Restart)
+        if (nodes is [var node] && roles.IsPlainLeader(node) && action.Fault is not ProcessFault.Restart)
         {
             _named.Add(node.Number);
             return WithFields(action, "leader") + roles.NameLeader();
         }
 
-        bool isAll = nodes.Length == _size && action.Kind is ActionKind.Disk or ActionKind.Clock or ActionKind.Slow;
+        bool isAll = nodes.Length == _size && action.Fault is MachineFault;
         return WithFields(action, isAll && !FaultyNodes.MayStopNodes(action) ? "all" : Names(nodes));
     }
 
     private static string WithFields(GroupAction action, string nodes) => action switch
     {
-        { Kind: ActionKind.Restart, Outcome: ProposalOutcome.Refused } => Map($"nodes: {nodes}", "outcome: refused"),
-        _ when Fields(action).Any() => Map([$"node: {nodes}", .. Fields(action)]),
+        { Fault: ProcessFault.Restart, Outcome: ProposalOutcome.Refused } => Map($"nodes: {nodes}", "outcome: refused"),
+        _ when action.Fault is MachineFault || Fields(action).Any(static field => field is not null) => Map([$"node: {nodes}", .. Fields(action)]),
         _ => nodes,
     };
 

@@ -1,94 +1,86 @@
+using static RaftOrleans.Lab.NetworkFault;
+using static RaftOrleans.Lab.ProcessFault;
+
 namespace RaftOrleans.Lab;
 
 /// <summary>Follows which nodes a fault sets apart. All others are interchangeable, so any of them may win in a replay.</summary>
 internal sealed class FaultyNodes(int size)
 {
-    private readonly HashSet<(int Node, ActionKind Fault)> _faults = [];
+    private readonly HashSet<(int Node, Type Fault)> _faults = [];
 
     /// <summary>A fault of all links sets no node apart.</summary>
-    private readonly HashSet<(int From, int To, ActionKind Fault)> _links = [];
+    private LinkTable _links = new(Enumerable.Range(1, size).Select(NodeId.Of), []);
 
     /// <summary>Whether all running nodes can be expected to follow one leader.</summary>
-    public bool CanAgree => _links.Count == 0 && _faults.All(static fault => fault.Fault is ActionKind.Crash or ActionKind.Pause);
+    public bool CanAgree => AreLinksSound && _faults.All(static fault => fault.Fault == typeof(Crash) || fault.Fault == typeof(Pause));
 
-    public bool IsEmpty => _links.Count == 0 && _faults.Count == 0;
+    public bool IsEmpty => AreLinksSound && _faults.Count == 0;
 
     /// <summary>The faulty nodes that might win an election.</summary>
-    public IEnumerable<int> Electable => _faults.Select(static fault => fault.Node)
-        .Where(node => !Has(node, ActionKind.Crash) && !Has(node, ActionKind.Pause) && !Has(node, ActionKind.Isolate));
+    public IEnumerable<int> Electable =>
+        _faults.Select(static fault => fault.Node).Where(node => !Has<Crash>(node) && !Has<Pause>(node) && !Has<Isolate>(node));
+
+    private bool AreLinksSound => !_links.Faulty.Any();
+
+    public static bool MayStopNodes(GroupAction action) => action.Fault is MachineFault.Disk { Faults: { Fail: true } or { Full: true } };
 
     public bool Contains(int node) => _faults.Any(fault => fault.Node == node);
 
-    public bool Has(int node, ActionKind fault) => _faults.Contains((node, fault));
+    public bool Has<TFault>(int node) => _faults.Contains((node, typeof(TFault)));
 
     /// <param name="named">The nodes that the action's step names, as opposed to <c>all</c> and <c>others</c>.</param>
     public void Apply(GroupAction action, IReadOnlyCollection<int> named)
     {
         int[] targets = [.. action.Nodes.SelectMany(static nodes => nodes).Select(static node => node.Number)];
-        switch (action.Kind)
+        _links = new LinkTable(_links.Servers.Union(targets.Select(NodeId.Of)).Order(), _links.Faulty);
+        switch (action.Fault)
         {
-            case ActionKind.Crash or ActionKind.Wipe:
-            case ActionKind.Restart when action.Outcome == ProposalOutcome.Refused:
-                Add(targets, ActionKind.Crash);
+            case ProcessFault { Result: NodeHealth.Crashed }:
+            case Restart when action.Outcome == ProposalOutcome.Refused:
+                Add(targets, typeof(Crash));
                 break;
-            case ActionKind.Pause:
-                Add(targets, ActionKind.Pause);
+            case Pause:
+                Add(targets, typeof(Pause));
                 break;
-            case ActionKind.Restart or ActionKind.Resume:
-                Remove(targets, ActionKind.Crash, ActionKind.Pause, ActionKind.Restart);
+            case Restart or Resume:
+                Remove(targets, typeof(Crash), typeof(Pause), typeof(Restart));
                 break;
-            case ActionKind.Disk or ActionKind.Clock or ActionKind.Slow:
-                bool isRepair = action.Disk == DiskFaults.None || action.Clock?.Drift == 0 || action.StepTime == TimeSpan.Zero;
-                Remove(targets, action.Kind);
-                Add(isRepair ? [] : named, action.Kind);
+            case MachineFault machine:
+                Remove(targets, machine.GetType());
+                Add(machine is { IsHarmless: true } or MachineFault.Clock { Faults.Drift: 0 } ? [] : named, machine.GetType());
 
                 // The process may stop at any write, and then needs a restart.
-                Add(MayStopNodes(action) ? targets : [], ActionKind.Restart);
+                Add(MayStopNodes(action) ? targets : [], typeof(Restart));
                 break;
-            case ActionKind.Heal:
-                _links.Clear();
-                break;
-            case ActionKind.Partition or ActionKind.Mend:
-            case ActionKind.Link or ActionKind.Isolate or ActionKind.Cut or ActionKind.Clog or ActionKind.Release:
-                bool reconnects = action.Kind is ActionKind.Partition or ActionKind.Mend;
-                _faults.RemoveWhere(fault => reconnects && fault.Fault == ActionKind.Isolate);
-                Add(named, ActionKind.Link);
-                Add(CutOff(action).Select(static node => node.Number).Intersect(named), ActionKind.Isolate);
-                ChangeLinks(action);
+            case NetworkFault network:
+                bool reconnects = network is Partition or NetworkFault.Shape or LinkFault.Mend;
+                _faults.RemoveWhere(fault => reconnects && fault.Fault == typeof(Isolate));
+                Add(named, typeof(LinkFault));
+                Add(CutOff(action).Select(static node => node.Number).Intersect(named), typeof(Isolate));
+                Unmerge(network, action.Nodes).ToList().ForEach(_links.Apply);
                 break;
         }
 
-        _faults.RemoveWhere(fault => _links.Count == 0 && fault.Fault is ActionKind.Link or ActionKind.Isolate);
+        _faults.RemoveWhere(fault => AreLinksSound && fault.Fault.IsAssignableTo(typeof(NetworkFault)));
     }
 
-    public static bool MayStopNodes(GroupAction action) => action.Disk is { Fail: true } or { Full: true };
-
-    private void ChangeLinks(GroupAction action)
+    private static IEnumerable<NetworkFault> Unmerge(NetworkFault fault, NodeId[][] nodes) => fault switch
     {
-        // A partition counts as a cut of all links of its nodes: too many faults only cost a transfer.
-        bool hasEnds = action.Kind is not (ActionKind.Isolate or ActionKind.Partition);
-        IEnumerable<int> from = (hasEnds ? action.Nodes[0] : action.Nodes.SelectMany(side => side)).Select(node => node.Number);
-        IEnumerable<int> to = hasEnds ? action.Nodes[1].Select(node => node.Number) : Enumerable.Range(1, size);
-        HashSet<(int From, int To)> links = [.. from.SelectMany(one => to.Where(other => other != one).Select(other => (one, other)))];
-        links.UnionWith(action.Flags is [] ? [.. links.Select(static link => (link.To, link.From))] : []);
+        LinkFault one =>
+            NetworkActions.Between(nodes[0], nodes[1], one.Link.OneWay, one.Link.Messages).Select(link => one with { Link = link }),
+        Isolate => nodes[0].Select(static node => new Isolate(node)),
+        _ => [fault],
+    };
 
-        ActionKind fault = action.Kind == ActionKind.Release ? ActionKind.Clog : action.Kind;
-        _links.RemoveWhere(link => links.Contains((link.From, link.To)) && (fault == ActionKind.Mend || fault == link.Fault));
-        if (action is not ({ Kind: ActionKind.Mend or ActionKind.Release } or { Link.IsNone: true }))
-        {
-            _links.UnionWith(links.Select(link => (link.From, link.To, fault)));
-        }
-    }
-
-    private IEnumerable<NodeId> CutOff(GroupAction action) => action switch
+    private IEnumerable<NodeId> CutOff(GroupAction action) => action.Fault switch
     {
-        { Kind: ActionKind.Isolate } => action.Nodes[0],
-        { Kind: ActionKind.Partition, Shape: null } => action.Nodes.Where(side => side.Length <= size / 2).SelectMany(static side => side),
+        Isolate => action.Nodes[0],
+        Partition => action.Nodes.Where(side => side.Length <= size / 2).SelectMany(static side => side),
         _ => [],
     };
 
-    private void Add(IEnumerable<int> nodes, ActionKind fault) => _faults.UnionWith(nodes.Select(node => (node, fault)));
+    private void Add(IEnumerable<int> nodes, Type fault) => _faults.UnionWith(nodes.Select(node => (node, fault)));
 
-    private void Remove(int[] nodes, params ActionKind[] faults) =>
+    private void Remove(int[] nodes, params Type[] faults) =>
         _faults.RemoveWhere(fault => nodes.Contains(fault.Node) && faults.Contains(fault.Fault));
 }

@@ -8,6 +8,8 @@ internal static class Omissions
     /// <summary>Why an action has no step; null if it has one.</summary>
     public static string? Of(GroupAction action, string machine) => action switch
     {
+        { Kind: ActionKind.Fault or (> ActionKind.Replace and < ActionKind.Transfer), Fault: null } =>
+            "faults that a program of an earlier release recorded",
         { Kind: ActionKind.RawMessage } => "hand-made messages",
         { Kind: ActionKind.Write } when machine != StateMachineRegistry.KeyValue => $"commands of the state machine '{machine}'",
         { Kind: ActionKind.Write, Outcome: ProposalOutcome.SessionExpired or ProposalOutcome.Refused } => "writes that the group rejected",
@@ -29,7 +31,6 @@ internal static class Omissions
         }
         else
         {
-            found.Add(HasOtherFaults(events, journal.Actions) ? "faults that a scenario or a program injected" : null);
             found.Add(await FindOtherWritesAsync(group, status, journal.Actions, cancellation));
         }
 
@@ -39,6 +40,7 @@ internal static class Omissions
             found.Add("messages and timers that were stepped by hand; raft record save keeps them");
         }
 
+        found.Add(recorded.OfType<WorldCommand.PlannedFaults>().Any() ? "the random faults of a search" : null);
         found.Add(recorded is [WorldCommand.CreateGroup { Specification.Logs: not null }, ..] ? "the initial logs of the nodes" : null);
         return [.. found.OfType<string>()];
     }
@@ -48,27 +50,6 @@ internal static class Omissions
         events.Any(static happened => happened is { Kind: LabEventKind.Group, Name: "Created" })
             ? null
             : "the group's earlier history, which is no longer kept; a restart of the host discards it";
-
-    private static bool HasOtherFaults(List<LabEvent> events, GroupAction[] actions)
-    {
-        List<TimeSpan> faults = [];
-        foreach (LabEvent happened in events)
-        {
-            if (happened.Name == LabEvents.TakenBack)
-            {
-                faults.RemoveAll(time => time > happened.Time);
-            }
-            else if (happened is { Kind: LabEventKind.Network } or { Name: "Crashed" or "Paused" or "DiskSet" or "ClockSet" or "SpeedSet" })
-            {
-                faults.Add(happened.Time);
-            }
-        }
-
-        return faults.Count > actions.Count(static action => action.Kind
-            is ActionKind.Crash or ActionKind.Pause or ActionKind.Disk or ActionKind.Clock or ActionKind.Slow or ActionKind.Partition
-            or ActionKind.Isolate or ActionKind.Cut or ActionKind.Link or ActionKind.Clog or ActionKind.Release or ActionKind.Mend
-            or ActionKind.Heal);
-    }
 
     private static async Task<string?> FindOtherWritesAsync(
         ILabGroup group, GroupStatus status, GroupAction[] actions, CancellationToken cancellation)

@@ -53,14 +53,13 @@ internal sealed class SavedRoles(List<string> steps, FaultyNodes faulty, bool ke
     /// <summary>Notes what a step has done to the leadership.</summary>
     public void Apply(GroupAction action)
     {
-        switch (action.Kind)
+        switch (action)
         {
-            case ActionKind.Transfer:
+            case { Kind: ActionKind.Transfer }:
                 (_leader, _stillLeads) = (action.Nodes[0][0].Number, true);
                 break;
-            case ActionKind.Campaign:
-            case ActionKind.Crash or ActionKind.Restart or ActionKind.Pause or ActionKind.Wipe or ActionKind.StepDown
-                when action.Nodes[0].Any(Leads):
+            case { Fault: ProcessFault.Campaign }:
+            case { Fault: ProcessFault and not ProcessFault.Resume } when action.Nodes[0].Any(Leads):
                 _stillLeads = false;
                 break;
         }
@@ -92,7 +91,7 @@ internal sealed class SavedRoles(List<string> steps, FaultyNodes faulty, bool ke
             (string letter, string role) = (_stillLeads, Leads(node)) switch
             {
                 (true, true) => ("L", "leader"),
-                (true, false) when !faulty.Has(_leader, ActionKind.Isolate) => ("F", "follower"),
+                (true, false) when !faulty.Has<NetworkFault.Isolate>(_leader) => ("F", "follower"),
                 _ => ("R", "random"),
             };
             _names[node.Number] = NewName(letter);
@@ -108,7 +107,7 @@ internal sealed class SavedRoles(List<string> steps, FaultyNodes faulty, bool ke
 
     private bool Leads(NodeId node) => _stillLeads && node.Number == _leader;
 
-    private bool MayBePicked(int node) => !IsPlainLeader(NodeId.Of(node)) && !faulty.Has(node, ActionKind.Crash);
+    private bool MayBePicked(int node) => !IsPlainLeader(NodeId.Of(node)) && !faulty.Has<ProcessFault.Crash>(node);
 
     private string NewName(string stem)
     {

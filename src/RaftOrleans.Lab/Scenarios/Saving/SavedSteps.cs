@@ -31,13 +31,13 @@ internal sealed class SavedSteps
     public SavedSteps(int size, RaftOptions options, IReadOnlyList<GroupAction> actions, TimeSpan now)
     {
         bool keepsNumbers = actions.Any(static action =>
-            action is { Shape: not null } or { Kind: ActionKind.Wipe or ActionKind.AddNode or ActionKind.Members });
+            action is { Fault: NetworkFault.Shape or ProcessFault.Wipe } or { Kind: ActionKind.AddNode or ActionKind.Members });
         _options = options;
         _faulty = new FaultyNodes(size);
         _roles = new SavedRoles(_steps, _faulty, keepsNumbers);
         _faults = new FaultStepWriter(_roles, _faulty, size);
         _hasSession = actions
-            .SkipWhile(static action => !FaultyNodes.MayStopNodes(action) && action.Disk is not { Stall.Ticks: > 0 })
+            .SkipWhile(static action => !FaultyNodes.MayStopNodes(action) && action.Fault is not MachineFault.Disk { Faults.Stall.Ticks: > 0 })
             .Any(static action => action.Kind == ActionKind.Write);
         if (_hasSession)
         {
@@ -82,7 +82,7 @@ internal sealed class SavedSteps
         else
         {
             // The calls of one command share the status from before the first.
-            if (action.Request != _previous?.Request)
+            if (action.Request.Length == 0 || action.Request != _previous?.Request)
             {
                 _roles.Observe(action.Leader, Within);
             }
@@ -90,7 +90,7 @@ internal sealed class SavedSteps
             _steps.Add(_faults.Write(action));
         }
 
-        if (action.Disk is { } disk && disk.Stall != DiskFaults.UntilMended)
+        if (action.Fault is MachineFault.Disk(_, var disk) && disk.Stall != DiskFaults.UntilMended)
         {
             _stalledUntil = Max(_stalledUntil, action.End + disk.Stall);
         }
@@ -145,9 +145,9 @@ internal sealed class SavedSteps
     /// <summary>The outcome that the user saw, or several where timing or the world decides among them.</summary>
     private string Failure(ProposalOutcome outcome, NodeId via) => outcome switch
     {
-        _ when _faulty.Has(via.Number, ActionKind.Crash) || _faulty.Has(via.Number, ActionKind.Pause) => "[unavailable, unknown]",
+        _ when _faulty.Has<ProcessFault.Crash>(via.Number) || _faulty.Has<ProcessFault.Pause>(via.Number) => "[unavailable, unknown]",
         ProposalOutcome.NotLeader when !via.IsNone && !_faulty.Contains(via.Number) => "notLeader",
-        ProposalOutcome.Unknown when _faulty.Has(via.Number, ActionKind.Isolate) && !_options.CheckQuorum => "unknown",
+        ProposalOutcome.Unknown when _faulty.Has<NetworkFault.Isolate>(via.Number) && !_options.CheckQuorum => "unknown",
         _ => List(new[] { Word(outcome), "unknown", "notLeader", "dropped", "unavailable" }.Distinct()),
     };
 

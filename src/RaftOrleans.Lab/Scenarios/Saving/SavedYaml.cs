@@ -42,34 +42,18 @@ internal static class SavedYaml
             .Select(option => $"{ScenarioGrammar.Camel(option.Name)}: {Value(option.GetValue(after)!)}"),
     ];
 
+    public static string Key(GroupAction action) => action.Fault?.Step.Key ?? Word(action.Kind);
+
     /// <summary>The fields of an action's step other than its nodes.</summary>
-    public static IEnumerable<string?> Fields(GroupAction action) => [.. Faults(action), .. action.Flags.Select(flag => Field(flag, true))];
-
-    private static string?[] Faults(GroupAction action) => action switch
-    {
-        { Link: { } link } =>
-        [
-            Field("drop", link.Drop), Field("duplicate", link.Duplicate), Field("reorder", link.Reorder), Field("delay", link.Delay),
-            Field("jitter", link.Jitter), Field("distribution", link.Distribution),
-        ],
-        { Disk: { } disk } =>
-        [
-            disk.Stall == DiskFaults.UntilMended ? Field("stall", true) : Field("stall", disk.Stall), Field("latency", disk.Latency),
-            Field("fail", disk.Fail), Field("full", disk.Full), Field("lie", disk.Lie), Field("corrupt", disk.Corrupt),
-            Field("unsynced", disk.Unsynced),
-        ],
-        { Clock: { } clock } => [Field("offset", clock.Offset), Field("drift", clock.Drift)],
-        { StepTime: { } step } => [$"step: {Time(step)}"],
-        _ => [],
-    };
-
-    private static string? Field<T>(string name, T value)
-        where T : struct => value.Equals(default(T)) ? null : $"{name}: {Value(value)}";
+    public static IEnumerable<string?> Fields(GroupAction action) =>
+        action.Fault?.Step.Fields.Select(static field => field.Value is null ? null : $"{field.Key}: {Value(field.Value)}")
+        ?? action.Flags.Select(static flag => $"{flag}: true");
 
     private static string Value(object value) => value switch
     {
         TimeSpan time => Time(time),
         double number => Number(number),
+        MessageTypes messages => OneOrList($"{messages}".Split(", ")),
         Enum word => Word(word),
         _ => GroupOptions.Format(value),
     };

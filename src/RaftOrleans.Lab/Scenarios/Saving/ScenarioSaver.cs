@@ -17,6 +17,7 @@ internal static class ScenarioSaver
         JournalContent journal = await owner.ReadJournalAsync(cancellation);
         WorldCommand[] recorded = await RecordedAsync(lab, name, cancellation);
         List<string> omitted = await Omissions.FindAsync(group, status, journal, recorded, cancellation);
+        omitted.AddRange(lab is SimulatedLab { IsOpened: true } ? ["the actions of the run that was opened"] : []);
         ILookup<string?, GroupAction> byOmission = ActionMerger.Merge(journal.Actions)
             .Where(static action => action.Options is null || action.Options != action.OldOptions)
             .ToLookup(action => Omissions.Of(action, status.StateMachine));
@@ -75,7 +76,7 @@ internal static class ScenarioSaver
 
     /// <summary>Whether the replay will certainly answer reads at its end.</summary>
     private static bool CanRead(GroupStatus status, NetworkStatus network) =>
-        network.Links.All(static link => link is { IsCut: false, IsClogged: false, Faults.Drop: 0 })
+        network.Links.All(static link => link is { Blocked: MessageTypes.None, Faults.Drop: 0 })
         && status.Nodes.All(static node => node.Disk == DiskFaults.None)
         && !status.Leader.IsNone
         && GroupMembers.WhyNoMajority(status) is null;

@@ -11,7 +11,12 @@ public class HeldEventsTests
     {
         await using RaftCluster cluster = await RaftCluster.StartAsync(1);
         await TestGroup.CrowdAsync(cluster.Lab);
-        TestGroup group = await TestGroup.CreateAsync(cluster.Lab);
+
+        // A forced election would go into the journal, which the feed keeps.
+        await cluster.Lab.CreateGroupAsync(new GroupSpecification { Name = "quiet", Options = TestGroup.Options });
+        TestGroup group = TestGroup.Of(cluster.Lab, "quiet");
+        await cluster.Grains.GetNode(group.Name, NodeId.Of(1)).Campaign(isForced: false);
+        await group.LeaderAsync();
         await group.SetAsync("k", 1);
         NodeId leader = await group.LeaderAsync();
         GrainId feed = cluster.Grains.GetEventFeed(group.Name).GetGrainId();

@@ -54,8 +54,8 @@ public class NodeNetworkTests
 
         Assert.Empty(_grains[N2].Envelopes);
         Assert.Equal([2], _grains[N3].Terms);
-        Assert.True(_network.Admits(N2));
-        Assert.False(_network.Admits(N3));
+        Assert.True(_network.Admits(new TimeoutNow(N2, N1, 1)));
+        Assert.False(_network.Admits(new TimeoutNow(N3, N1, 1)));
     }
 
     [Fact]
@@ -64,10 +64,10 @@ public class NodeNetworkTests
         NodeId tooHigh = NodeId.Of(GroupSpecification.MaxNodes + 1);
         Send(To(tooHigh, 1), To(N1, 2));
 
-        Assert.False(_network.Admits(tooHigh));
-        Assert.False(_network.Admits(N1));
-        Assert.False(_network.Admits(NodeId.None));
-        Assert.False(_network.Admits(NodeId.Outside(1)));
+        Assert.False(_network.Admits(new TimeoutNow(tooHigh, N1, 1)));
+        Assert.False(_network.Admits(new TimeoutNow(N1, N1, 1)));
+        Assert.False(_network.Admits(new TimeoutNow(NodeId.None, N1, 1)));
+        Assert.False(_network.Admits(new TimeoutNow(NodeId.Outside(1), N1, 1)));
     }
 
     [Fact]
