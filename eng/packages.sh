@@ -155,7 +155,7 @@ cp "$top"/tests/RaftOrleans.Testing.Tests/follower-crash.yaml .
 cat >Program.cs <<'CSHARP'
 using RaftOrleans.Testing;
 
-Console.WriteLine($"{(await RaftTestCluster.RunScenarioAsync("follower-crash.yaml")).World} {(await RaftTestCluster.RunScenarioAsync("figure-8")).World}");
+Console.WriteLine($"{(await RaftTestCluster.RunScenarioAsync("follower-crash.yaml")).World} {(await RaftTestCluster.RunScenarioAsync("lying-fsync")).World}");
 CSHARP
 quietly dotnet build --output out
 expect "orleans simulated" dotnet out/app.dll

@@ -10,7 +10,7 @@ lesson: |
 model:
   delay: covered
   cut: covered
-worlds: [simulated]
+exact: true
 group:
   nodes: 3
   options: { electionTimeoutMin: 2s, electionTimeoutMax: 4s, heartbeatInterval: 100ms }

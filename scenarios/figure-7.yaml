@@ -8,7 +8,7 @@ lesson: |
   steps back through the log until it finds the last entry they agree on, then replaces everything after that with its own entries
   (paper, section 5.3). This cannot lose a committed entry, because entry 9 is on a majority and every node that can be elected holds
   it. Not every node votes for the node at the top, but five of seven have logs that are no more up to date than its own.
-worlds: [simulated]
+exact: true
 group:
   nodes: 7
   logs:

@@ -12,7 +12,7 @@ model:
   partition: covered
   crash: covered
   cut: covered
-worlds: [simulated]
+exact: true
 rules: { broken: commit-earlier-term }
 group:
   nodes: 5

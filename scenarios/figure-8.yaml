@@ -13,7 +13,7 @@ model:
   partition: covered
   crash: covered
   cut: covered
-worlds: [simulated]
+exact: true
 group:
   nodes: 5
   options: { electionTimeoutMin: 1m, electionTimeoutMax: 2m, heartbeatInterval: 20ms, maxEntriesPerMessage: 1, checkQuorum: false }

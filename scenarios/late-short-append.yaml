@@ -11,7 +11,7 @@ model:
   partition: covered
   delay: covered
   reordering: covered
-worlds: [simulated]
+exact: true
 group:
   nodes: 3
   # Plain Raft. The timeouts are so long that only the steps start elections.

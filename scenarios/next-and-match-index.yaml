@@ -10,7 +10,7 @@ lesson: |
   repair with six followers.
 model:
   delay: covered
-worlds: [simulated]
+exact: true
 group:
   nodes: 3
   logs:

@@ -10,7 +10,7 @@ lesson: |
 model:
   partition: covered
   cut: covered
-worlds: [simulated]
+exact: true
 rules: { broken: change-before-own-commit }
 group:
   nodes: 4

@@ -12,7 +12,7 @@ lesson: |
 model:
   partition: covered
   cut: covered
-worlds: [simulated]
+exact: true
 group:
   nodes: 4
   options: { electionTimeoutMin: 1m, electionTimeoutMax: 2m, heartbeatInterval: 20ms, checkQuorum: false }

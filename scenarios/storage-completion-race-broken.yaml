@@ -12,7 +12,7 @@ model:
   slowDisk: covered
   cut: covered
   crash: covered
-worlds: [simulated]
+exact: true
 rules: { broken: late-completion }
 group:
   nodes: 5

@@ -12,7 +12,7 @@ model:
   partition: covered
   slowDisk: covered
   cut: covered
-worlds: [simulated]
+exact: true
 group:
   nodes: 5
   options: { electionTimeoutMin: 1m, electionTimeoutMax: 2m, heartbeatInterval: 20ms, checkQuorum: false }

@@ -10,7 +10,7 @@ lesson: |
 model:
   crash: covered
   cut: covered
-worlds: [simulated]
+exact: true
 group:
   nodes: 3
   options:

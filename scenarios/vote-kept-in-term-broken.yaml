@@ -9,7 +9,7 @@ lesson: |
   guarantees holds any more (paper, section 5.2; the mistake was found in CCF in 2023).
 model:
   partition: covered
-worlds: [simulated]
+exact: true
 rules: { broken: vote-forgotten-in-term }
 group:
   nodes: 3

@@ -9,7 +9,7 @@ lesson: |
   this one, and CCF had it for years. vote-kept-in-term-broken shows the consequences.
 model:
   partition: covered
-worlds: [simulated]
+exact: true
 group:
   nodes: 3
   options: { electionTimeoutMin: 1m, electionTimeoutMax: 2m, heartbeatInterval: 20ms, checkQuorum: false, leases: false }

@@ -12,7 +12,7 @@ model:
   crash: covered
   cut: covered
   partition: covered
-worlds: [simulated]
+exact: true
 rules: { broken: vote-not-durable }
 group:
   nodes: 3

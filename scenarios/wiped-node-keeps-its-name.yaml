@@ -10,7 +10,7 @@ lesson: |
 model:
   partition: covered
   diskLoss: beyond
-worlds: [simulated]
+exact: true
 rules: { broken: wiped-node-keeps-its-name }
 group:
   nodes: 3

@@ -33,7 +33,8 @@ internal static class GroupReport
             story.Add(happened);
         }
 
-        return Section("Status", status.Nodes.Select(Describe))
+        return (status.IsHeld ? "The group is held: only its Steps move it, until Steps.ResumeAsync.\n" : "")
+            + Section("Status", status.Nodes.Select(Describe))
             + Section("Faults", FaultsInForce.Of(status, await group.GetNetworkAsync(cancellation)))
             + Section("Last events", StoryPart.Of(story.Past).TakeLast(MaxEvents).Select(part => FormattableString.Invariant(
                 $"{(part.Headline.Time - status.Time).TotalSeconds,7:0.000} s  {StorySentences.Of(part.Headline, Membership.None)}")));

@@ -17,6 +17,7 @@ public sealed class RaftTestCluster : RaftTestGroup, IAsyncDisposable
 
     private readonly ConcurrentDictionary<string, RaftTestGroup> _groups = new(StringComparer.Ordinal);
     private readonly TestSetup _setup;
+    private int _heldGroups;
 
     private RaftTestCluster(InProcessTestCluster host, TestSetup setup)
         : base(() => ServicesOf(host), GroupSpecification.DefaultName) => (Host, _setup) = (host, setup);
@@ -104,6 +105,34 @@ public sealed class RaftTestCluster : RaftTestGroup, IAsyncDisposable
     /// <summary>A group that the application has registered.</summary>
     public RaftTestGroup Group(string name) =>
         name == Name ? this : _groups.GetOrAdd(name, _ => new RaftTestGroup(() => ServicesOf(Host), name) { Timeout = Timeout });
+
+    /// <summary>Creates a key-value store that is held from its start, so the same steps give the same run on any machine.</summary>
+    /// <param name="nodes">The number of nodes; by default one for each log, and at least 3.</param>
+    /// <param name="logs">The initial logs of n1, n2 and so on, as the term of each entry.</param>
+    /// <param name="options">Changes the default options.</param>
+    /// <param name="bug">A known bug of its nodes, such as <c>commit-earlier-term</c>.</param>
+    /// <param name="seed">Decides the election timeouts, and the losses of faulty links.</param>
+    /// <exception cref="LabException">An argument is invalid.</exception>
+    public async Task<RaftTestGroup> CreateHeldGroupAsync(
+        int? nodes = null, long[][]? logs = null, Func<RaftOptions, RaftOptions>? options = null, string? bug = null, long seed = 1)
+    {
+        GroupSpecification group = new()
+        {
+            Name = $"held-{Interlocked.Increment(ref _heldGroups)}",
+            Nodes = nodes ?? Math.Max(3, logs?.Length ?? 0),
+            Logs = logs?.Index().ToDictionary(static log => log.Index + 1, static IReadOnlyList<long> (log) => [.. log.Item]),
+            Options = options?.Invoke(RaftOptions.Default) ?? RaftOptions.Default,
+            BrokenRule = bug,
+            ExactSeed = seed,
+        };
+        if (group.Logs is not null && InitialLogs.FindMismatch(group.Logs) is { } mismatch)
+        {
+            throw new LabException(LabFailure.Invalid, $"{nameof(logs)} {mismatch}");
+        }
+
+        await Lab.CreateGroupAsync(group);
+        return Group(group.Name);
+    }
 
     /// <summary>A service of the client, or else of the only silo. A service of one of several silos would end when the test kills that silo.</summary>
     /// <exception cref="InvalidOperationException">There is no such service.</exception>

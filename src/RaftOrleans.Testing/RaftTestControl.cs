@@ -17,6 +17,22 @@ public sealed class RaftTestControl
     /// <summary>Cuts all links of these nodes.</summary>
     public Task IsolateAsync(params IEnumerable<NodeStatus> nodes) => Group.IsolateAsync(IdsOf(nodes));
 
+    /// <summary>Drops messages from one node to another, also those in flight. The other direction still works.</summary>
+    public Task CutAsync(NodeStatus from, NodeStatus to, MessageTypes messages = MessageTypes.All) =>
+        Group.InjectAsync([new LinkFault.Cut(new(from.Id, to.Id, OneWay: true, messages))]);
+
+    /// <summary>Keeps further messages from one node to another back, until they are released.</summary>
+    public Task ClogAsync(NodeStatus from, NodeStatus to, MessageTypes messages = MessageTypes.All) =>
+        Group.InjectAsync([new LinkFault.Clog(new(from.Id, to.Id, OneWay: true, messages))]);
+
+    /// <summary>Sends the messages that a clog has kept, and lets later ones pass.</summary>
+    public Task ReleaseAsync(NodeStatus from, NodeStatus to, MessageTypes messages = MessageTypes.All) =>
+        Group.InjectAsync([new LinkFault.Release(new(from.Id, to.Id, OneWay: true, messages))]);
+
+    /// <summary>Frees messages from one node to another from all faults.</summary>
+    public Task MendAsync(NodeStatus from, NodeStatus to, MessageTypes messages = MessageTypes.All) =>
+        Group.InjectAsync([new LinkFault.Mend(new(from.Id, to.Id, OneWay: true, messages))]);
+
     /// <summary>Removes the faults of all links.</summary>
     public Task HealAsync() => Group.HealAsync();
 
@@ -31,6 +47,9 @@ public sealed class RaftTestControl
 
     /// <summary>Lets a paused node continue.</summary>
     public Task ResumeAsync(NodeStatus node) => Group.ResumeAsync(node.Id);
+
+    /// <summary>Makes a node start an election. A forced one skips PreVote, and is heard by nodes that have a leader.</summary>
+    public Task CampaignAsync(NodeStatus node, bool forced = true) => Group.CampaignAsync(node.Id, forced);
 
     private static NodeId[] IdsOf(IEnumerable<NodeStatus> nodes) => [.. nodes.Select(static node => node.Id)];
 }

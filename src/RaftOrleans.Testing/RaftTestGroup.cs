@@ -18,13 +18,16 @@ public class RaftTestGroup
 
     /// <param name="silos">Gives the silos that run and reach each other.</param>
     internal RaftTestGroup(Func<IEnumerable<IServiceProvider>> silos, string name) =>
-        (_silos, Name, Control) = (silos, name, new RaftTestControl(this));
+        (_silos, Name, Control, Steps) = (silos, name, new RaftTestControl(this), new RaftTestSteps(this));
 
     /// <summary>The name of the group.</summary>
     public string Name { get; }
 
     /// <summary>Injects faults through the group's control grain.</summary>
     public RaftTestControl Control { get; }
+
+    /// <summary>Holds the group, and moves it one event at a time.</summary>
+    public RaftTestSteps Steps { get; }
 
     /// <summary>How long each method waits at most; default 30 s.</summary>
     public TimeSpan Timeout { get; set; } = TimeSpan.FromSeconds(30);
@@ -40,6 +43,9 @@ public class RaftTestGroup
         "no silo runs; start one with RaftTestSilos.RestartAsync or RaftTestCluster.Host.StartAdditionalSiloAsync");
 
     internal OrleansLab Lab => SiloServices.GetRequiredService<SiloLab>().Lab;
+
+    /// <summary>It also reaches the silos behind a cut.</summary>
+    private NodeCalls Calls => new(this, () => Cluster?.Running.Select(silo => Cluster[silo].Services) ?? _silos());
 
     private KeyValueClient Store => new(Lab, Control.Group);
 
@@ -101,6 +107,28 @@ public class RaftTestGroup
         return read.Value is null ? default : JsonSerializer.Deserialize<T>(read.Value);
     }
 
+    /// <summary>Sends one write to a chosen node, and never repeats it. Keep the task to continue while it is open.</summary>
+    /// <returns>The node's answer, whatever it is. One that does not lead or does not run answers <c>NotLeader</c>.</returns>
+    public Task<ProposalAnswer> SetOnAsync<T>(NodeStatus node, string key, T value)
+    {
+        ProposalBatch write = new([KeyValueCommand.Set(key, JsonSerializer.Serialize(value))]);
+        return Calls.AskAsync(node, server => server.Propose(write), static answer => NodeReplies.Of(answer.Replies)[0]);
+    }
+
+    /// <summary>The same for a read. The value of the result is JSON.</summary>
+    public Task<KeyValueRead> GetOnAsync(NodeStatus node, string key, ReadConsistency consistency = ReadConsistency.Linearizable)
+    {
+        ReadOnlyMemory<byte> query = KeyValueQuery.Get(key);
+        return Calls.AskAsync(
+            node, server => server.Read(query, consistency, TimeSpan.Zero, 0), reply => new KeyValueRead(key, NodeReplies.Of(reply).Read));
+    }
+
+    /// <summary>The same for a <see cref="TransferRequest"/> or a <see cref="MembershipRequest"/>.</summary>
+    /// <exception cref="LabException">The request is invalid.</exception>
+    public Task<ProposalAnswer> RequestOnAsync(NodeStatus node, LeaderRequest request) => request.Validate() is { } problem
+        ? throw new LabException(LabFailure.Invalid, problem)
+        : Calls.AskAsync(node, server => server.Request(request), static reply => NodeReplies.Of([reply])[0]);
+
     /// <summary>Waits until each group that a silo registers is spread over the silos and has a leader.</summary>
     /// <exception cref="LabException">A group rejects its options.</exception>
     internal static async Task WaitForRegisteredAsync(IServiceProvider silo, Func<string, RaftTestGroup> groups, Wait wait)
@@ -123,6 +151,12 @@ public class RaftTestGroup
 
     internal Task<GroupStatus> WaitForWholeStatusAsync(CancellationToken cancellation) =>
         UntilAsync("the status of all nodes", () => FindWholeStatusAsync(cancellation), cancellation);
+
+    internal async Task<TimeoutException> TimeoutAsync(string what, CancellationToken cancellation) => new(
+        $"Group '{Name}' waited {Timeout.TotalSeconds:0.###} s for {what}.\n"
+        + (Cluster?.Membership.LackOfMajority is { } lack ? $"{lack}\n" : "")
+        + (SiloServices.GetClock() is DrivenClock ? DrivenClock.Hint : "")
+        + await GroupReport.WriteAsync(Lab, Name, cancellation));
 
     /// <returns>Null if a node is silent that no fault of the test explains: it is starting or moving, or the machine is busy.</returns>
     private async Task<GroupStatus?> FindWholeStatusAsync(CancellationToken cancellation)
@@ -180,11 +214,7 @@ public class RaftTestGroup
             await Task.Delay(Wait.PollInterval, cancellation);
         }
 
-        throw new TimeoutException(
-            $"Group '{Name}' waited {Timeout.TotalSeconds:0.###} s for {what}{reason}.\n"
-            + (Cluster?.Membership.LackOfMajority is { } lack ? $"{lack}\n" : "")
-            + (SiloServices.GetClock() is DrivenClock ? DrivenClock.Hint : "")
-            + await GroupReport.WriteAsync(Lab, Name, cancellation));
+        throw await TimeoutAsync(what + reason, cancellation);
 
         async Task<bool> IsFoundAsync()
         {

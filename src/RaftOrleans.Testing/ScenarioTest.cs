@@ -28,6 +28,7 @@ internal static class ScenarioTest
         string details = string.Join('\n', (IEnumerable<string>)
         [
             .. result.Expectations.Where(static one => one.Verdict == ScenarioVerdict.Broken).Select(one => $"{scenario.Source}, {one}"),
+            .. result.Hint is { } hint ? [$"Hint: {hint}"] : (string[])[],
             "Steps:",
             .. result.Timeline.Select(static step =>
                 FormattableString.Invariant($"{step.Time.TotalSeconds,9:0.000} s  {step.Verdict,-6}  {step.What}: {step.Found}")

@@ -11,7 +11,47 @@ public sealed class ScenarioFileTests : IDisposable
 
     [Fact]
     public async Task A_built_in_scenario_that_needs_the_simulator_runs_there() =>
-        Assert.Equal("simulated", (await RaftTestCluster.RunScenarioAsync("figure-8")).World);
+        Assert.Equal("simulated", (await RaftTestCluster.RunScenarioAsync("lying-fsync")).World);
+
+    [Fact]
+    public async Task An_exact_scenario_is_the_same_run_on_one_silo_and_on_three()
+    {
+        ScenarioResult one = await RaftTestCluster.RunScenarioAsync("figure-8-broken");
+        ScenarioResult three = await RaftTestCluster.RunScenarioAsync("figure-8-broken", silos: 3);
+
+        Assert.Equal(("orleans", "LeaderCompleteness"), (three.World, $"{three.Violation?.Property}"));
+        Assert.Equal(
+            one.Timeline.Select(static step => (step.Time, step.Found)), three.Timeline.Select(static step => (step.Time, step.Found)));
+    }
+
+    [Fact]
+    public async Task An_exact_run_refuses_a_second_activation_before_it_starts()
+    {
+        await File.WriteAllTextAsync(_file, "{ name: twice, exact: true, steps: [{ duplicate: n1 }] }");
+
+        Assert.Equal(LabFailure.Invalid, (await Assert.ThrowsAsync<LabException>(() => RaftTestCluster.RunScenarioAsync(_file))).Reason);
+    }
+
+    [Fact]
+    public async Task A_state_that_polling_misses_gets_a_hint_and_an_exact_run_finds_it()
+    {
+        await File.WriteAllTextAsync(_file, """
+            name: brief
+            group: { nodes: 5 }
+            steps:
+              - repeat: 30
+                steps:
+                  - when: { leader: agreed }
+                  - { when: { logs: equal }, mark: start }
+                  - set: { key: x, value: 1, background: true }
+                  - { when: { copies: { entry: start+1, exactly: 2 } }, within: 200ms }
+
+            """);
+
+        Assert.Contains("add 'exact: true'", (await Record.ExceptionAsync(() => RaftTestCluster.RunScenarioAsync(_file))).Message);
+        await File.AppendAllTextAsync(_file, "exact: true");
+        Assert.Equal("orleans", (await RaftTestCluster.RunScenarioAsync(_file)).World);
+    }
 
     [Fact]
     public async Task A_scenario_that_does_not_hold_fails_the_test_with_its_line_and_its_steps()

@@ -1,6 +1,9 @@
+using RaftOrleans.Consensus;
+using RaftOrleans.Lab;
+
 namespace RaftOrleans.Testing.Tests;
 
-/// <summary>A split brain and random faults on three silos, and then Raft in five tests on Orleans' TestingHost.</summary>
+/// <summary>A split brain and random faults on three silos, and then Raft in seven tests on Orleans' TestingHost.</summary>
 public sealed class Tour
 {
     [Fact]
@@ -89,5 +92,54 @@ public sealed class Tour
         await cluster.Control.RestartAsync(follower);
         await cluster.WaitForEqualLogsAsync();
         Assert.Contains(await cluster.Control.Group.ReadLogAsync(follower.Id, from: 1, count: 100), entry => entry.Command == "SET x 42");
+    }
+
+    [Fact]
+    public async Task A_deposed_leader_loses_the_write_that_it_could_not_commit()
+    {
+        await using var cluster = await RaftTestCluster.StartAsync();
+        var group = await cluster.CreateHeldGroupAsync(nodes: 3);
+        var status = await group.Steps.UntilAsync(s => s.Nodes.All(node => node.CommitIndex == 1));
+        var (old, next) = (status.Node(status.Leader), status.Nodes.First(node => node.Role == Role.Follower));
+
+        await group.Control.IsolateAsync(old);
+        var lost = group.SetOnAsync(old, "x", 1);
+        await group.Control.CampaignAsync(next);
+        await group.Steps.UntilAsync(s => s.Nodes.Count(node => node.Role == Role.Leader) == 2);
+        var kept = await group.Steps.UntilAnsweredAsync(group.SetOnAsync(next, "x", 2));
+        Assert.Equal(ProposalOutcome.Applied, kept.Outcome);
+        Assert.False(lost.IsCompleted);
+
+        await group.Control.HealAsync();
+        await group.Steps.UntilAsync(s => s.Node(old.Id).LastApplied == kept.Index);
+        Assert.Equal(ProposalOutcome.Dropped, (await lost).Outcome);
+        Assert.Equal("2", (await group.GetOnAsync(old, "x", ReadConsistency.Stale)).Value);
+    }
+
+    [Fact]
+    public async Task Figure_8_an_old_entry_on_a_majority_is_not_committed()
+    {
+        // Parts (a) and (b) have left entry 2 of term 2 on n1 and n2, and another entry 2, of term 3, on n5.
+        await using var cluster = await RaftTestCluster.StartAsync();
+        var group = await cluster.CreateHeldGroupAsync(
+            logs: [[1, 2], [1, 2], [1], [1], [1, 3]], options: raft => raft with { MaxEntriesPerMessage = 1 });
+        var nodes = (await group.GetStatusAsync()).Nodes;
+        var (n1, n2, n3, n4, n5) = (nodes[0], nodes[1], nodes[2], nodes[3], nodes[4]);
+
+        // (c) n1 leads term 4, and copies only its old entry to n3. It knows of three copies, and commits nothing.
+        await group.Control.PartitionAsync([n1, n2, n3]);
+        await group.Control.CampaignAsync(n1);
+        await group.Steps.UntilAsync(s => s.Node(n3.Id).LastIndex == 2);
+        await group.Control.CutAsync(n1, n3, MessageTypes.Entries);
+        var status = await group.Steps.UntilAsync(s => s.Node(n1.Id).Peers.Count(peer => peer.MatchIndex >= 2) == 2);
+        Assert.Equal(0, status.Node(n1.Id).CommitIndex);
+
+        // (d) That is right, because n5 can still be elected, and replaces the entry.
+        await group.Control.PartitionAsync([n3, n4, n5]);
+        await group.Control.CampaignAsync(n5); // n3 has already voted in term 4.
+        await group.Control.CampaignAsync(n5);
+        await group.Steps.UntilAsync(s => s.Node(n3.Id).CommitIndex == 3);
+        Assert.Equal([1, 3, 5], (await group.Control.Group.ReadLogAsync(n3.Id, from: 1, count: 10)).Select(entry => entry.Term));
+        Assert.Empty(await group.Steps.GetViolationsAsync());
     }
 }

@@ -10,7 +10,7 @@ internal static class GroupTrouble
     /// <param name="withLeader">What to say after the leader's name if the group has a leader and a majority.</param>
     public static string Explain(GroupStatus status, string withLeader) => string.Join(
         "; ",
-        status.Nodes.Where(static node => node.Failure is not null).Select(Describe).Prepend(WhyNoMajority(status)
+        status.Nodes.Where(static node => node.Failure is not null).Select(Describe).Prepend(status.HoldNotice ?? WhyNoMajority(status)
             ?? (AwaitsRestore(status) ? "its nodes wait for a restore; repeat that if it was interrupted"
                 : status.Leader.IsNone ? "its nodes are electing a leader"
                 : $"{status.Leader} leads, {withLeader}")));

@@ -33,22 +33,38 @@ public sealed record GroupSpecification
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool NumberedNodes { get; init; }
 
-    /// <summary>A known bug of its nodes or hosts: number or name of a <see cref="Simulation.BrokenRule"/>. Simulated world only.</summary>
+    /// <summary>A known bug of its nodes or hosts: number or name of a <see cref="Simulation.BrokenRule"/>.</summary>
+    /// <remarks>Grains have it only in a scenario or test.</remarks>
     public string? BrokenRule { get; init; }
 
     /// <summary>
     /// Initial logs by node number from 1, as the term of each entry. Terms never fall along a log, equal positions hold equal entries, and
-    /// every node begins in the highest term of all logs. Simulated world only.
+    /// every node begins in the highest term of all logs. Grains have them only in a scenario or test.
     /// </summary>
     public IReadOnlyDictionary<int, IReadOnlyList<long>>? Logs { get; init; }
 
-    /// <summary>Names a setting that only the simulated world supports, or null.</summary>
+    /// <summary>Names a setting that only the simulated world supports outside scenarios and tests, or null.</summary>
     public string? SimulatedOnly => BrokenRule is not null ? "break a rule" : Logs is not null ? "begin with a log" : null;
+
+    /// <summary>How the name of a scenario's group begins. A group that was kept has it too.</summary>
+    internal const string ScenarioPrefix = "scenario-";
 
     /// <summary>Whether the group belongs to the run of a scenario, and is deleted when its <see cref="IRunWatch"/> falls silent.</summary>
     [JsonInclude]
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     internal bool IsTemporary { get; init; }
+
+    /// <summary>Set for a group of grains that is held from its start. Only such a group can have initial logs or a bug.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal long? ExactSeed { get; init; }
+
+    /// <summary>The bug that its grains have, or null.</summary>
+    internal BrokenRule? PlantedBug => ExactSeed is null || BrokenRule is null ? null : Simulation.BrokenRule.Find(BrokenRule);
+
+    /// <summary>Completes "only the simulator can"; null if grains can be such a group.</summary>
+    internal string? BeyondGrains =>
+        BrokenRule is not null && Simulation.BrokenRule.Find(BrokenRule) is { NeedsSimulator: true } bug ? $"plant {bug.Name}" : null;
 
     /// <summary>The loss, delay and jitter of all links of a scenario's group. Faults come on top, and a heal leaves it as it is.</summary>
     [JsonInclude]

@@ -84,4 +84,5 @@ internal enum ActionKind
     Members,
     Options,
     Fault,
+    Hold,
 }

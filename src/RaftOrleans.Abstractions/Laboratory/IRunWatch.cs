@@ -7,6 +7,11 @@ internal interface IRealTimeLab
     /// <param name="traces">Whether to collect every step of the group's nodes.</param>
     /// <exception cref="LabException">A silo does not answer, or does not allow faults.</exception>
     Task<IRunWatch> WatchRunAsync(string group, bool traces, CancellationToken cancellation);
+
+    IGroupHold HoldOf(string group);
+
+    /// <summary>A view of this lab for one exact run, which creates the group through it.</summary>
+    IExactLab Exactly(string group, long seed);
 }
 
 /// <summary>Watches the silos during a run, and renews the lease of its <see cref="GroupSpecification.IsTemporary">temporary group</see>.</summary>

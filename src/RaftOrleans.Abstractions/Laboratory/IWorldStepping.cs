@@ -72,6 +72,9 @@ public sealed record PendingStep(long Id, TimeSpan At, string Kind, string Group
     /// <summary>The purpose of the message; null for other events.</summary>
     public MessageKind? Message { get; init; }
 
+    /// <summary>The kind of the message, as faults name it; <see cref="MessageTypes.None"/> for other events.</summary>
+    public MessageTypes Type { get; init; }
+
     /// <summary>Describes a pending event of a world.</summary>
     public static PendingStep Of(PendingEvent pending)
     {
@@ -93,6 +96,7 @@ public sealed record PendingStep(long Id, TimeSpan At, string Kind, string Group
             pending.IsLost)
         {
             Message = pending.Message is { } message ? MessageKinds.Of(message) : null,
+            Type = pending.Message is null ? MessageTypes.None : MessageFilter.TypeOf(pending.Message),
         };
     }
 }

@@ -4,7 +4,7 @@ using System.Text.Json;
 namespace RaftOrleans.Client;
 
 /// <summary>
-/// What happens next in a simulated world: <c>pending</c>, <c>deliver</c>, <c>drop</c>, <c>hold</c>, <c>duplicate</c>, <c>fire</c>,
+/// What happens next in either world: <c>pending</c>, <c>deliver</c>, <c>drop</c>, <c>hold</c>, <c>duplicate</c>, <c>fire</c>,
 /// <c>seek</c>, <c>rewind</c>, and <c>record</c>, its run as a file.
 /// </summary>
 internal sealed class SteppingCommands : ICommandGroup
@@ -23,21 +23,21 @@ internal sealed class SteppingCommands : ICommandGroup
     {
         _node.CompletionSources.Add(_ => [.. scope.KnownNodes, .. NodeArgument.Words]);
         yield return scope.Handle(
-            new Command("pending", "Simulated world: list pending events: messages in flight, timers, writes"), PendingAsync);
+            new Command("pending", "List pending events: messages in flight, timers, writes"), PendingAsync);
         yield return scope.Handle(
-            new Command("deliver", "Simulated world: deliver a message or complete a write now") { _event },
+            new Command("deliver", "Deliver a message or complete a write now") { _event },
             (run, token) => StepAsync(run, "deliver", new PendingRequest(run.Get(_event)), "delivered ", token));
         yield return scope.Handle(
-            new Command("drop", "Simulated world: drop a message in flight") { _event },
+            new Command("drop", "Drop a message in flight") { _event },
             (run, token) => StepAsync(run, "drop", new PendingRequest(run.Get(_event)), "dropped ", token));
         yield return scope.Handle(
-            new Command("hold", "Simulated world: delay a message, so that others overtake it") { _event, _by },
+            new Command("hold", "Delay a message, so that others overtake it") { _event, _by },
             (run, token) => StepAsync(run, "hold", new HoldRequest(run.Get(_event), By(run).TotalMilliseconds), "held back, now ", token));
         yield return scope.Handle(
-            new Command("duplicate", "Simulated world: duplicate a message in flight") { _event },
+            new Command("duplicate", "Duplicate a message in flight") { _event },
             (run, token) => StepAsync(run, "duplicate", new PendingRequest(run.Get(_event)), "duplicated as ", token));
         yield return scope.Handle(
-            new Command("fire", "Simulated world: fire a node's timer now; its clock jumps ahead") { _node },
+            new Command("fire", "Fire a node's timer now; its clock jumps ahead") { _node },
             async (run, token) =>
             {
                 FireRequest request = await NodeAsync(run, run.Get(_node), token);
@@ -62,6 +62,19 @@ internal sealed class SteppingCommands : ICommandGroup
         yield return record;
     }
 
+    /// <summary>A route of the world. On grains it is about the chosen group.</summary>
+    internal static string RouteOf(Invocation run, RaftConnection connection, string rest)
+    {
+        connection.NoteGroupUsed();
+        return RouteOf(run, rest);
+    }
+
+    internal static string RouteOf(Invocation run, string rest)
+    {
+        string group = run.Settings.Group;
+        return $"/api/world{rest}{(group == GroupSpecification.DefaultName ? "" : $"?group={Uri.EscapeDataString(group)}")}";
+    }
+
     /// <summary>The node that a name or word means.</summary>
     internal static async Task<FireRequest> NodeAsync(Invocation run, string text, CancellationToken cancellation)
     {
@@ -75,14 +88,15 @@ internal sealed class SteppingCommands : ICommandGroup
     internal static async Task<int> StepAsync(Invocation run, string step, object request, string done, CancellationToken cancellation)
     {
         RaftConnection connection = await run.ConnectAsync(cancellation);
-        Answer<StepAnswer> answer = await connection.PostAsync<StepAnswer>($"/api/world/{step}", request, cancellation);
+        Answer<StepAnswer> answer = await connection.PostAsync<StepAnswer>(RouteOf(run, connection, $"/{step}"), request, cancellation);
         (double now, _, long events, PendingRow? stepped, StepReportAnswer? report) = answer.Value;
         string what = stepped is null ? "" : $"{stepped.Id}: {Terminal.Clean(stepped.What)}";
         string begin = done.Length == 0 ? "" : $"{done}{what}; ";
         return run.Show(answer, _ =>
         {
             StepPrinter.Print(run.Terminal, report, run.Settings.Group);
-            run.Terminal.Line(begin + $"the world is paused at {now / 1000:0.000000} s, {Words.Count(events, "event")} so far");
+            string state = answer.Value.Group is { } group ? $"group '{Terminal.Clean(group)}' is held" : "the world is paused";
+            run.Terminal.Line(begin + $"{state} at {now / 1000:0.000000} s, {Words.Count(events, "event")} so far");
         });
     }
 
@@ -90,8 +104,10 @@ internal sealed class SteppingCommands : ICommandGroup
         run.Duration(_by, "ms", "above 0 and at most 1h, for example 50ms or 1.5s", DurationArgument.UpTo(IWorldStepping.LongestHold))
         ?? IWorldStepping.LongestHold;
 
-    private static Task<int> PendingAsync(Invocation run, CancellationToken cancellation) =>
-        run.ShowAsync<PendingAnswer>("/api/world/pending", answer => PendingTable.Print(run.Terminal, answer.Pending), cancellation);
+    private static async Task<int> PendingAsync(Invocation run, CancellationToken cancellation) => await run.ShowAsync<PendingAnswer>(
+        RouteOf(run, await run.ConnectAsync(cancellation), "/pending"),
+        answer => PendingTable.Print(run.Terminal, answer.Pending),
+        cancellation);
 
     private Task<int> GoAsync(Invocation run, string step, CancellationToken cancellation)
     {

@@ -29,18 +29,20 @@ internal sealed class WorldCommands : ICommandGroup
         yield return scope.Handle(new Command("world", "Show the host's world, with its time and speed"), ShowAsync);
         yield return scope.Handle(new Command("speed", "Simulated world: set how fast time runs") { _speed }, SpeedAsync);
         yield return scope.Handle(
-            new Command("pause-world", "Simulated world: stop time"), static (run, token) => ControlAsync(run, "pause", new { }, token));
+            new Command("pause-world", "Stop time: for the group on grains, for all groups in the simulated world"),
+            static (run, token) => ControlAsync(run, "pause", new { }, token));
         yield return scope.Handle(
-            new Command("resume-world", "Simulated world: resume time"),
+            new Command("resume-world", "Resume time"),
             static (run, token) => ControlAsync(run, "resume", new { }, token));
         yield return scope.Handle(
-            new Command("step", "Simulated world: handle the next events and stop time") { _events, _message, _node }, StepAsync);
+            new Command("step", "Handle the next events and stop time") { _events, _message, _node }, StepAsync);
     }
 
     private static async Task<int> ShowAsync(Invocation run, CancellationToken cancellation)
     {
         RaftConnection connection = await run.ConnectAsync(cancellation);
-        Answer<WorldAnswer> world = await connection.GetAsync<WorldAnswer>("/api/world", cancellation);
+        Answer<WorldAnswer> world = await connection.GetAsync<WorldAnswer>(SteppingCommands.RouteOf(run, ""), cancellation);
+        NoteGroup(connection, world.Value);
         return run.Done(Describe(world.Value), world);
     }
 
@@ -76,12 +78,30 @@ internal sealed class WorldCommands : ICommandGroup
     private static async Task<int> ControlAsync(Invocation run, string control, object request, CancellationToken cancellation)
     {
         RaftConnection connection = await run.ConnectAsync(cancellation);
-        Answer<WorldAnswer> world = await connection.PostAsync<WorldAnswer>($"/api/world/{control}", request, cancellation);
-        return run.Done(Describe(world.Value), world);
+        Answer<WorldAnswer> world =
+            await connection.PostAsync<WorldAnswer>(SteppingCommands.RouteOf(run, $"/{control}"), request, cancellation);
+        NoteGroup(connection, world.Value);
+        return run.Done(
+            world.Value is { VirtualTime: false, Group: null } ? $"group '{run.Settings.Group}' runs" : Describe(world.Value), world);
+    }
+
+    /// <summary>The groups of a simulated world share their time, so the choice of one has no effect there.</summary>
+    private static void NoteGroup(RaftConnection connection, WorldAnswer world)
+    {
+        if (!world.VirtualTime)
+        {
+            connection.NoteGroupUsed();
+        }
     }
 
     private static string Describe(WorldAnswer world)
     {
+        if (world.Group is { } group)
+        {
+            return $"group '{Terminal.Clean(group)}' is held at {world.NowMs / 1000:0.000000} s, "
+                + $"{Words.Count(world.Events ?? 0, "event")} so far";
+        }
+
         string storage = $", storage: {Terminal.Clean(world.Storage)}";
         if (!world.VirtualTime)
         {

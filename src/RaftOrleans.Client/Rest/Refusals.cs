@@ -43,7 +43,8 @@ internal static class Refusals
             message = new Diagnostic($"{node} is not the leader");
         }
 
-        string? advice = Advice(reason, text, problem?.Leader);
+        // The text of a held group says what helps.
+        string? advice = problem is { IsHeld: true } && reason != RequestFailure.Unknown ? null : Advice(reason, text, problem?.Leader);
         if (reason is RequestFailure.Unknown or RequestFailure.NoLeader)
         {
             // The advice names the same step in the terms of the console.
@@ -169,7 +170,10 @@ internal static class Refusals
         string line = string.Join(' ', words.Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries));
         return line.Length == 0
             ? null
-            : new Problem(Excerpt.Of(line, MaxLength), Member("leader"), root.TryGetProperty("leader", out _));
+            : new Problem(Excerpt.Of(line, MaxLength), Member("leader"), root.TryGetProperty("leader", out _))
+            {
+                IsHeld = root.TryGetProperty("held", out _),
+            };
 
         string? Member(string name) =>
             root.TryGetProperty(name, out JsonElement value) && value.ValueKind is JsonValueKind.String or JsonValueKind.Number ? value.ToString() : null;
@@ -186,5 +190,8 @@ internal static class Refusals
     /// <param name="Text">What is wrong, in words.</param>
     /// <param name="Leader">The leader it names, or null.</param>
     /// <param name="NamesLeader">Whether it speaks of the leader at all, be it to say that there is none.</param>
-    private sealed record Problem(string Text, string? Leader, bool NamesLeader);
+    private sealed record Problem(string Text, string? Leader, bool NamesLeader)
+    {
+        public bool IsHeld { get; init; }
+    }
 }

@@ -27,7 +27,7 @@ internal sealed class ScenarioArguments
 
     public Option<string?> Break { get; } = new("--break")
     {
-        Description = "Run it with nodes that have a known bug, by its number or name; simulated world only",
+        Description = "Run it with nodes that have a known bug, by its number or name",
         HelpName = "bug",
     };
 
@@ -74,8 +74,13 @@ internal sealed class ScenarioArguments
     }
 
     /// <summary>The same changes, for the host.</summary>
-    public ScenarioRequest Request(Invocation run, Scenario scenario, long seed, IReadOnlyList<SettingValue> varied) =>
-        new(scenario.Text, seed, run.Get(Off), [.. AllSettings(run, varied)], Name: scenario.IsNamed ? null : scenario.Name);
+    public ScenarioRequest Request(Invocation run, Scenario scenario, long seed, IReadOnlyList<SettingValue> varied) => new(
+        scenario.Text,
+        seed,
+        run.Get(Off),
+        [.. AllSettings(run, varied)],
+        Name: scenario.IsNamed ? null : scenario.Name,
+        Break: run.Get(Break) is null ? null : scenario.Group.BrokenRule);
 
     /// <summary>Opens the user's own nodes, or returns null.</summary>
     public NodePool? OpenNodes(Invocation run, Scenario scenario, IReadOnlyList<string> places) =>

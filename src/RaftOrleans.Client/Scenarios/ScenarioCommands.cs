@@ -153,7 +153,8 @@ internal sealed class ScenarioCommands : ICommandGroup
             return new CommandException(
                 ExitCode.Unknown,
                 Diagnostic.Because($"{scenario.Name} has no verdict", excuse),
-                "this is not a failure of Raft; run it on an idle machine without --step, or in virtual time with --on simulated");
+                result.Hint
+                ?? "this is not a failure of Raft; run it on an idle machine without --step, or in virtual time with --on simulated");
         }
 
         List<ExpectationResult> broken = [.. result.Expectations.Where(expectation => expectation.Verdict == ScenarioVerdict.Broken)];
@@ -163,7 +164,7 @@ internal sealed class ScenarioCommands : ICommandGroup
         return CommandException.Failed(
             Diagnostic.Because(
                 $"{scenario.Name} does not hold with seed {result.Seed}", $"the scenario expects that {first.Expected}, but {found}"),
-            $"see {first.Place} at {scenario.Source}:{first.Line}{more}");
+            $"see {first.Place} at {scenario.Source}:{first.Line}{more}{(result.Hint is { } hint ? $"; {hint}" : "")}");
     }
 
     private Scenario Load(Invocation run) => Reading(() => ScenarioLibrary.Shipped.Load(run.Get(_arguments.Name)));

@@ -54,7 +54,7 @@ internal sealed class ScenarioPlaces
         place ??= scenario.Worlds.Contains(Simulated) ? Simulated : Orleans;
         return scenario.Worlds switch
         {
-            [] => throw CommandException.Usage($"{scenario.Name} needs a silo, and rules can be broken in the simulated world only"),
+            [] => throw CommandException.Usage($"{scenario.Name} needs a silo, which cannot run it with this bug"),
             _ when place == Host => LiveScenario.WhyNotLive(scenario) is { } reason ? throw CommandException.Usage(reason, "run it with --on simulated") : place,
             [var only] when only != place =>
                 throw CommandException.Usage($"{scenario.Name} runs in the {only} world only", $"use --on {only}"),

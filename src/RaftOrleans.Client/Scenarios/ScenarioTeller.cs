@@ -113,10 +113,9 @@ internal sealed class ScenarioTeller(Invocation run)
         run.Narration.MarkupLine(
             $"{Markup.Escape(Terminal.Clean(result.Scenario))} {verdict}: "
             + $"{held} of {Plural.Of(result.Expectations.Count, "expectation")} met");
-        string time = result.EventHash is null ? "real" : "virtual";
         string hash = result.EventHash is null ? "" : $", event hash {result.EventHash}";
         run.Narration.Line(
-            $"the run took {result.Duration.TotalSeconds:0.000} s of {time} time, with {Words.Count(result.Elections, "election")} "
+            $"the run took {result.Duration.TotalSeconds:0.000} s of {result.KindOfTime} time, with {Words.Count(result.Elections, "election")} "
             + $"and {Words.Count(result.Operations.AcknowledgedWrites, "acknowledged write")} (seed {result.Seed}{hash})");
         if (result is { Held: false, Violation: { } violation })
         {

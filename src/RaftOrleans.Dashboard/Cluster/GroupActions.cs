@@ -62,7 +62,9 @@ public sealed class GroupActions(DashboardState state)
     public async Task WriteAsync()
     {
         Task<ProposalAnswer> answer = await ProposeAsync();
-        bool isStopped = state.Lab.Capabilities.VirtualTime && (await state.Lab.Clock.GetStatusAsync()).IsPaused;
+        bool isStopped = state.Lab.Capabilities.VirtualTime
+            ? (await state.Lab.Clock.GetStatusAsync()).IsPaused
+            : (await Group.GetStatusAsync()).IsHeld;
         if (!isStopped && (await answer).Outcome is var outcome and not ProposalOutcome.Applied)
         {
             throw new LabException(LabFailure.Unavailable, ClusterTexts.NotWritten(outcome));

@@ -39,7 +39,7 @@ public sealed partial record ScenarioEntry(string Number, Scenario Scenario)
     public string? WhyNot(string world, string host) => Scenario.Worlds.Contains(world)
         ? world == ScenarioPlays.Simulated || host == world ? null : ScenarioTexts.NoSilo
         : world == ScenarioPlays.Simulated ? ScenarioTexts.NeedsSilo
-        : Scenario.Group.BrokenRule is null ? ScenarioTexts.NeedsSimulation : ScenarioTexts.NeedsBrokenRule;
+        : Scenario.Group.BeyondGrains is null ? ScenarioTexts.NeedsSimulation : ScenarioTexts.NeedsBrokenRule;
 
     internal static IReadOnlyList<string> Paragraphs(Scenario scenario) =>
         [.. scenario.Lesson.ReplaceLineEndings("\n").Trim().Split("\n\n").Select(static paragraph => Gaps().Replace(paragraph, " "))];

@@ -51,7 +51,7 @@ internal sealed class StartActions(DashboardState state, GroupActions actions, R
             await state.Lab.Clock.SetSpeedAsync(StartWorld.Speed);
         }
 
-        await state.Lab.Clock.ResumeAsync();
+        await state.Lab.ClockOf(state.GroupName).ResumeAsync();
     }
 
     /// <summary>Writes and does not wait for the answer: on the small side of a split none comes, and the logs show the outcome.</summary>

@@ -26,7 +26,9 @@ public static class TimeTexts
 
     public const string Unavailable =
         "The nodes run in real time. To stop, slow or rewind time, start the host with --world simulated.";
-    internal const string OfScenario = "real; with --step, the nodes' timers wait at each stop until you press Enter in the console";
+    internal const string OfScenario = "With --step, the nodes' timers wait at each stop until you press Enter in the console.";
+    internal const string Running = "The grains run in real time. To slow or rewind time, start the host with --world simulated.";
+    internal const string Held = "This group is held; other groups keep running.";
 
     internal const string LastStep = "Last step";
 

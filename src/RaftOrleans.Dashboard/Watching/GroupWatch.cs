@@ -128,7 +128,9 @@ public sealed class GroupWatch
         {
             GroupStatus status = await _group.GetStatusAsync();
             NetworkStatus network = await _group.GetNetworkAsync();
-            ClockStatus? clock = _lab.Capabilities.VirtualTime ? await _lab.Clock.GetStatusAsync() : null;
+            IWorldClock time = _lab.ClockOf(_group.Name);
+            ClockStatus? clock = _lab.Capabilities.VirtualTime || status.IsHeld ? await time.GetStatusAsync() : null;
+            IReadOnlyList<PendingStep> pending = clock is null ? [] : await _lab.SteppingOf(_group.Name).GetPendingAsync();
             bool isNews = await ReadEventsAsync();
             foreach (LabEvent written in await _written.LookAsync(status))
             {
@@ -146,12 +148,13 @@ public sealed class GroupWatch
             {
                 Later = clock is null ? [] : _story.Later(clock.Now, clock.End),
                 Options = await _group.GetOptionsAsync(),
-                UnderWay = clock is null ? [] : await GetUnderWayAsync(status.Time),
-                Step = clock is { IsPaused: true } ? await StepAccount.CurrentAsync(_lab, _group.Name) : null,
+                UnderWay = UnderWayOf(pending, status.Time),
+                Pending = status.IsHeld ? [.. pending.Take(UnderWayLimit)] : [],
+                Step = clock is { IsPaused: true } ? await StepOfAsync(time) : null,
             };
-            if (sample.Time < Latest?.Time && clock is not null)
+            if (sample.Time < Latest?.Time && (clock ?? Latest.Clock) is not null)
             {
-                // The world was rewound: later samples have not happened.
+                // The world was rewound, or a held group was ahead of real time.
                 _history = _history.RemoveAll(seen => seen.Time > sample.Time);
             }
 
@@ -175,10 +178,13 @@ public sealed class GroupWatch
         }
     }
 
+    private async Task<StepAccount?> StepOfAsync(IWorldClock time) =>
+        time is IGroupHold { LastStep: { } step } ? StepAccount.Of(step) : await StepAccount.CurrentAsync(_lab, _group.Name);
+
     /// <summary>The messages held back by hand, then the next to arrive.</summary>
-    private async Task<IReadOnlyList<PendingStep>> GetUnderWayAsync(TimeSpan now) =>
+    private IReadOnlyList<PendingStep> UnderWayOf(IReadOnlyList<PendingStep> pending, TimeSpan now) =>
     [
-        .. (await _lab.Stepping.GetPendingAsync())
+        .. pending
             .Where(step => step.Group == _group.Name && step.Message is not null && step.From.IsMember && !step.IsLost)
             .OrderByDescending(step => step.At - now > HeldBack)
             .Take(UnderWayLimit),
@@ -213,7 +219,7 @@ public sealed class GroupWatch
 }
 
 /// <summary>The state of a group at a moment, shared by all browsers.</summary>
-/// <param name="Clock">Null in a world without virtual time.</param>
+/// <param name="Clock">Null while the group runs in real time.</param>
 /// <param name="Events">The latest events, oldest first; at most <see cref="GroupWatch.EventLimit"/>.</param>
 /// <param name="Story">Elections, faults and writes for the user, in order of time. It goes farther back than the events.</param>
 public sealed record GroupSample(
@@ -236,6 +242,9 @@ public sealed record GroupSample(
 
     /// <summary>Speed of the world's time against the wall clock; 0 if it is stopped.</summary>
     public double Speed => Clock is null ? 1 : Clock.IsPaused ? 0 : Clock.Speed;
+
+    /// <summary>The next events of a held group.</summary>
+    internal IReadOnlyList<PendingStep> Pending { get; init; } = [];
 
     /// <summary>The step by hand that has led to this moment, or null.</summary>
     internal StepAccount? Step { get; init; }

@@ -36,7 +36,11 @@ internal sealed class BackupGrain(
 
     public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken) => _silo?.EndAsync() ?? Task.CompletedTask;
 
-    public Task<CutResult> Cut(CutRequest request) => Silo.CutAsync(request);
+    public Task<CutResult> Cut(CutRequest request) =>
+        nodes.All.FirstOrDefault(node => node.Environment is { Clock.IsHeld: true } && request.Groups.Contains(node.Group)) is { } held
+            ? throw new LabException(
+                LabFailure.Conflict, $"group '{held.Group}' is held; let it run with `raft resume-world --group {held.Group}`")
+            : Silo.CutAsync(request);
 
     public Task<string[]> Prepare(int attempt, string[] groups) => Silo.PrepareAsync(attempt, groups);
 

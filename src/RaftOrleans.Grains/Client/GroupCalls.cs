@@ -23,4 +23,25 @@ internal abstract class GroupCalls(TimeSpan defaultWithin)
 
     public Task<ReadAnswer> ReadAsync(ReadRequest request, NodeId? via = null, TimeSpan? within = null, CancellationToken cancellation = default) =>
         Client.ReadAsync(request, via, within ?? defaultWithin, cancellation);
+
+    /// <summary>An older leader may be cut off and not know it yet; proposals to it would wait in vain.</summary>
+    protected GroupStatus Learn(GroupStatus status)
+    {
+        if (status.Leader.IsMember)
+        {
+            Client.Hint(status.Leader, NodeHint.Leads);
+        }
+
+        return status;
+    }
+
+    protected FaultOrder Learn(FaultOrder done)
+    {
+        foreach (ProcessFault fault in done.Faults.OfType<ProcessFault>().Where(static fault => fault.Result is not null))
+        {
+            Client.Hint(fault.Node, fault.Result == NodeHealth.Running ? NodeHint.Running : NodeHint.Silent);
+        }
+
+        return done;
+    }
 }

@@ -13,6 +13,7 @@ internal static class BackupSites
     {
         IGrainFactory grains = services.GetRequiredService<IGrainFactory>();
         IReadOnlyList<string> groups = await GrainCall.AskAsync(() => grains.GetDirectory().GetLastingGroups(), services.GetClock());
+        bool[] areLasting = await Task.WhenAll(groups.Select(name => IsLastingAsync(name, grains, services)));
         ISiloStatusOracle oracle = services.GetRequiredService<ISiloStatusOracle>();
         SortedDictionary<string, string> silos = new(StringComparer.Ordinal);
         foreach (SiloAddress silo in oracle.GetActiveSilos())
@@ -24,7 +25,7 @@ internal static class BackupSites
         return new BackupSite(
             services.GetRequiredService<SiloGate>().Gate.Identity,
             silos,
-            [.. groups.Where(IsSaved)],
+            [.. groups.Where((name, place) => IsSaved(name) && areLasting[place])],
             [.. services.GetServices<GroupSpecification>().Select(keys.ApplyTo)],
             [.. services.GetRequiredService<StateMachineRegistry>().Names],
             [.. services.GetServices<StorageLayout>().Select(static layout => layout.Spread)])
@@ -32,4 +33,9 @@ internal static class BackupSites
             Version = services.GetRequiredService<SiloGate>().Gate.Active,
         };
     }
+
+    /// <summary>The group of a running scenario may be held or without a leader, and will be deleted anyway.</summary>
+    private static async Task<bool> IsLastingAsync(string group, IGrainFactory grains, IServiceProvider services) =>
+        !group.StartsWith(GroupSpecification.ScenarioPrefix, StringComparison.Ordinal)
+        || await GrainCall.AskAsync(grains.GetControl(group).GetSpecification, services.GetClock()) is not { IsTemporary: true };
 }

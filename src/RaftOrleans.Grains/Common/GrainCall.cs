@@ -82,7 +82,7 @@ internal static class GrainCall
         }
     }
 
-    private static async Task<bool> WithResult(Task call)
+    public static async Task<bool> WithResult(Task call)
     {
         await call;
         return true;

@@ -9,6 +9,10 @@ namespace RaftOrleans.Grains;
 internal sealed record FaultPlan([property: Id(0)] long Version, [property: Id(1)] LinkStatus[] Links, [property: Id(2)] NodeFaults[] Nodes)
 {
     public static FaultPlan None { get; } = new(0, [], []);
+
+    /// <summary>The time of a held group. Its steps raise it without a new version.</summary>
+    [Id(3)]
+    public TimeSpan? HeldAt { get; init; }
 }
 
 /// <summary>The faults of one node's disk, clock and speed, as the control grain remembers them.</summary>

@@ -73,6 +73,10 @@ internal interface IControlGrain : IGrainWithStringKey
     [Alias("Inject")]
     Task<FaultOrder> Inject(FaultOrder order);
 
+    /// <summary>Holds, steps or resumes the group, from <see cref="ClusterVersions.Experiments"/> on.</summary>
+    [Alias("Steer")]
+    Task<HoldState> Steer(HoldOrder order);
+
     [Alias("Crash")]
     Task Crash(NodeId node);
 

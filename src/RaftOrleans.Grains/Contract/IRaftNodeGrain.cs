@@ -12,6 +12,16 @@ internal interface IRaftNodeGrain : IGrainWithStringKey
     [Alias("Deliver")]
     Task Deliver([Immutable] MessageEnvelope envelope);
 
+    /// <summary>Takes the node's part in a step of its held group.</summary>
+    [AlwaysInterleave]
+    [Alias("Steer")]
+    Task<NodeLook> Steer(NodeOrder order);
+
+    /// <summary>Begins a call if one is given, and returns the answers that are ready. So an exact run knows when each arrives.</summary>
+    [AlwaysInterleave]
+    [Alias("Exchange")]
+    Task<HeldAnswer[]> Exchange(HeldCall? call);
+
     /// <summary>Proposes commands; completes when each is answered.</summary>
     [AlwaysInterleave]
     [Alias("Propose")]

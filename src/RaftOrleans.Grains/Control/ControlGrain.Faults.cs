@@ -5,6 +5,8 @@ namespace RaftOrleans.Grains;
 /// <content>Admits faults, and records them.</content>
 internal sealed partial class ControlGrain
 {
+    private JournalClient Journal => new(_name, GrainFactory, new NodeClock(_clock.Provider), isInSilo: false);
+
     public Task<NetworkStatus> GetNetwork()
     {
         CheckExists();
@@ -14,6 +16,7 @@ internal sealed partial class ControlGrain
     public async Task<FaultOrder> Inject(FaultOrder order)
     {
         Array.ForEach(order.Faults, Admit);
+        _stepper?.LastStep = null;
         NodeId leader = order.Leader ?? (await GetStatus()).Leader;
         order = order with
         {
@@ -44,6 +47,8 @@ internal sealed partial class ControlGrain
         fault.Validate().ThrowIfAny();
         switch (fault)
         {
+            case ProcessFault.Duplicate when _clock.IsHeld:
+                throw new LabException(LabFailure.Unsupported, "a held group cannot have a second activation of a node");
             case ProcessFault process:
                 process.Check(State.StatusOf(process.Node, _clock.Now).Health);
                 break;
@@ -85,7 +90,6 @@ internal sealed partial class ControlGrain
     private async Task RecordAsync(FaultOrder order, Fault[] faults, Func<Task> carryOut)
     {
         NodeClock clock = new(_clock.Provider);
-        JournalClient journal = new(_name, GrainFactory, clock, isInSilo: false);
         TimeSpan start = clock.Now;
         try
         {
@@ -94,11 +98,11 @@ internal sealed partial class ControlGrain
         catch (LabException failure) when (failure.Reason == LabFailure.Unavailable && faults is [ProcessFault { Result: not null } stored])
         {
             // It is stored, and takes effect as soon as its node answers.
-            await journal.RecordAsync(order.Entry(stored, start, clock.Now, isRefused: stored is ProcessFault.Restart));
+            await Journal.RecordAsync(order.Entry(stored, start, clock.Now, isRefused: stored is ProcessFault.Restart));
             throw;
         }
 
-        await Task.WhenAll(faults.Select(fault => journal.RecordAsync(order.Entry(fault, start, clock.Now))));
+        await Task.WhenAll(faults.Select(fault => Journal.RecordAsync(order.Entry(fault, start, clock.Now))));
     }
 
     private NodeStatus WithFaults(NodeStatus status) =>

@@ -13,14 +13,14 @@ internal sealed partial class ControlGrain
     private readonly StepTraces _traces;
     private readonly SiloControls _controls;
     private readonly ControlProcess _nodes;
-    private readonly NodeClock _clock;
+    private readonly GroupClock _clock;
     private readonly string _name;
     private bool _isCreating;
 
     public ControlGrain(IServiceProvider services, IOptions<RaftGrainsOptions> options, StepTraces traces, SiloControls controls)
     {
         (_options, _traces, _controls, _name) = (options.Value, traces, controls, this.GetPrimaryKeyString());
-        _clock = new NodeClock(services.GetClock());
+        _clock = new GroupClock(new NodeClock(services.GetClock()));
         _nodes = new ControlProcess(_name, services, failed: Leave);
     }
 
@@ -33,7 +33,9 @@ internal sealed partial class ControlGrain
 
     private StepRecorder? Steps => _traces.Of(_name).Recorder;
 
-    private FaultPlan Plan => _areClocksHeld ? State.Plan with { Nodes = [.. Members.Select(WithHeldClock)] } : State.Plan;
+    private FaultPlan Plan => _areClocksHeld && !_clock.IsHeld
+        ? State.Plan with { Nodes = [.. Members.Select(WithHeldClock)] }
+        : State.Plan with { HeldAt = _clock.HeldAt };
 
     public override async Task OnActivateAsync(CancellationToken cancellationToken)
     {
@@ -42,18 +44,25 @@ internal sealed partial class ControlGrain
         await Control.ActivateAsync();
         WatchLease();
         _controls.Add(_name, this);
+        if (State.IsHeld)
+        {
+            // The nodes may be waiting for this activation, so a call of its own ends the hold of the last one.
+            this.AsReference<IControlGrain>().Steer(new HoldOrder(HoldVerb.Resume)).Ignore();
+        }
     }
 
     public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken)
     {
         _controls.Remove(_name, this);
         Control.End();
+        _onStop.Unregister();
         return Task.CompletedTask;
     }
 
     public async Task Create(GroupSpecification specification)
     {
-        await WhileCreatingAsync(() => Control.CreateAsync(specification));
+        await WhileCreatingAsync(
+            () => specification.ExactSeed is null ? Control.CreateAsync(specification) : CreateHeldAsync(specification));
         WatchLease();
         _held = LabEvents.Group(_clock.Now, "Created", Plural.Of(specification.Nodes, "node"));
         if (!ServiceProvider.GetRequiredService<SiloNodes>().AreMany)
@@ -103,7 +112,7 @@ internal sealed partial class ControlGrain
         await Task.WhenAll(Members.Select(node => _nodes.AskAsync(node, grain => grain.ChangeOptions(options))));
     }
 
-    public async Task<bool> Wake() => await Control.WakeAsync() && (_nodes.HasHomes || await SpreadAsync());
+    public async Task<bool> Wake() => await Control.WakeAsync() && (_nodes.HasHomes || (!_clock.IsHeld && await SpreadAsync()));
 
     public async Task StayAwake()
     {
@@ -132,8 +141,9 @@ internal sealed partial class ControlGrain
         CheckExists();
         GroupSpecification group = State.Group!;
         IEnumerable<NodeStatus> nodes = (await Control.GetStatusAsync()).Nodes.Select(WithFaults);
-        return new GroupStatus(_name, _clock.Now, [.. _areClocksHeld ? nodes.Select(WithTimeLeft) : nodes])
+        return new GroupStatus(_name, _clock.Now, [.. _areClocksHeld && !_clock.IsHeld ? nodes.Select(WithTimeLeft) : nodes])
         {
+            IsHeld = _clock.IsHeld,
             StateMachine = group.StateMachine,
             NumberedNodes = group.NumberedNodes,
         };
@@ -142,7 +152,7 @@ internal sealed partial class ControlGrain
     public async Task<RepairOutcome> Repair(NodeRepair repair)
     {
         CheckExists();
-        return (RepairOutcome)await Control.RepairAsync(repair);
+        return _clock.IsHeld ? RepairOutcome.Refused : (RepairOutcome)await Control.RepairAsync(repair);
     }
 
     public Task Replace(NodeId node)
@@ -167,6 +177,11 @@ internal sealed partial class ControlGrain
 
     public async Task<RestoreMark> BeginRestore(RestoreOrder order)
     {
+        // The restore would wait for steps, and the pending events belong to the data that it replaces.
+        await EndHoldAsync();
+
+        // The archive of a test must not bring its planted bug along.
+        order = order with { Group = order.Group with { ExactSeed = null, BrokenRule = null, Logs = null } };
         RestoreMark? mark = null;
         await WhileCreatingAsync(async () => mark = await Control.BeginRestoreAsync(order));
         return mark!;

@@ -22,18 +22,27 @@ internal sealed partial class ControlGrain
         return Task.CompletedTask;
     }
 
-    public Task Keep()
+    public async Task Keep()
     {
         CheckExists();
+        if (State.Group!.PlantedBug is not null)
+        {
+            throw new LabException(LabFailure.Invalid, "a group with a planted bug cannot be kept");
+        }
+
         _lease?.Dispose();
-        return ChangeAsync(static state => state with { Group = state.Group! with { IsTemporary = false } });
+        await ChangeAsync(static state => state with { Group = state.Group! with { IsTemporary = false, ExactSeed = null, Logs = null } });
+        await EndHoldAsync();
     }
 
-    public Task HoldClocks(bool areHeld)
+    public async Task HoldClocks(bool areHeld)
     {
         CheckExists();
         _areClocksHeld = areHeld && State.Group!.IsTemporary;
-        return PutIntoForceAsync(static state => state);
+        await PutIntoForceAsync(static state => state);
+
+        // The user may have stepped the group by hand at this stop.
+        await (areHeld ? Task.CompletedTask : EndHoldAsync());
     }
 
     private NodeFaults WithHeldClock(NodeId node) => State.FaultsOf(node) with { Drift = 1 - Slowdown };

@@ -18,6 +18,7 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
         ProcessFault.Restart(var node) => SetConditionAsync(node, NodeCondition.Running, grain => grain.Restart()),
         ProcessFault.Pause(var node) => SetConditionAsync(node, NodeCondition.Paused, grain => grain.Pause()),
         ProcessFault.Resume(var node) => SetConditionAsync(node, NodeCondition.Running, grain => grain.Resume()),
+        ProcessFault.Wipe wipe when State.Group!.PlantedBug?.Host.RenamesWiped() == false => WipeUnderOldNameAsync(wipe.Node),
         ProcessFault.Wipe wipe => WipeAsync(wipe.Node, isReplaced: false),
         ProcessFault.StepDown(var node) => CallAsync(node, grain => grain.StepDown()),
         ProcessFault.Campaign(var node, var isForced) => CallAsync(node, grain => grain.Campaign(isForced)),
@@ -59,7 +60,7 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
         await ChangeAsync(state => change(state) with { PlanVersion = state.PlanVersion + 1 });
         FaultPlan plan = Plan;
         Task told = Task.WhenAll(Members.Select(node => GrainFactory.GetNode(_name, node).Apply(plan)));
-        await told.WaitAsync(_options.StatusTimeout, _clock.Provider).ConfigureAwait(
+        await told.WaitAsync(_nodes.StatusTimeout, _clock.Provider).ConfigureAwait(
             ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
         await (events.Length == 0 ? Task.CompletedTask : ReportAsync(events));
     }
@@ -87,6 +88,12 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
 
         await ReportAsync(LabEvents.Process(_clock.Now, next, "Wiped"));
         return next;
+    }
+
+    private async Task WipeUnderOldNameAsync(NodeId node)
+    {
+        await CarryOutAsync(new ProcessFault.Crash(node));
+        await CarryOutAsync(new ProcessFault.LoseRecords(node));
     }
 
     /// <summary>For an order that is not stored, and so has no effect on a node that does not answer.</summary>

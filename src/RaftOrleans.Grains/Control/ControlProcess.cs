@@ -46,6 +46,11 @@ internal sealed partial class ControlProcess : IControlProcess
 
     public IReadOnlyList<string> ActiveSilos => _nodes.ActiveSilos;
 
+    /// <summary>An exact group has no verdict to give about a slow node, so it waits for longer.</summary>
+    public TimeSpan StatusTimeout => IsExact ? LongTimeout.Time : _options.StatusTimeout;
+
+    private bool IsExact => Control.Record is ControlState { Group.ExactSeed: not null, IsHeld: true };
+
     /// <summary>Null unless the group exists.</summary>
     public GroupSpecification? Specification => Control.Record.Exists ? Control.Record.Group! with { Nodes = Control.Members.Count } : null;
 
@@ -135,12 +140,31 @@ internal sealed partial class ControlProcess : IControlProcess
     {
         try
         {
-            return await Control.FindMissingHomeAsync(node) is null ? await _grains.GetNode(_group, node).GetStatus().WaitAsync(_options.StatusTimeout, Time) : null;
+            return await Control.FindMissingHomeAsync(node) is null
+                ? await _grains.GetNode(_group, node).GetStatus().WaitAsync(StatusTimeout, Time)
+                : null;
         }
         catch (Exception failure) when (failure is LabException || IsFailedCall(failure))
         {
             return null;
         }
+    }
+
+    /// <returns>Null for a node that has left, or whose silo is down. A scenario needs all its silos.</returns>
+    public async Task<NodeLook?> SteerAsync(NodeId node, NodeOrder order)
+    {
+        string whom = $"node {node} of group '{_group}'";
+        if (!Control.Members.Contains(node))
+        {
+            return null;
+        }
+
+        if (await Control.FindMissingHomeAsync(node) is { } home)
+        {
+            return IsExact ? throw new LabException(LabFailure.Unavailable, $"silo '{home}', the home of {whom}, is not active") : null;
+        }
+
+        return await GrainCall.Run(_grains.GetNode(_group, node).Steer(order), whom, Time, CancellationToken.None);
     }
 
     public Task<bool> WakeNodesAsync() => TellAllAsync(grain => grain.Wake(((ControlState)Control.Record).PlanVersion, HasHomes ? Places : null));
@@ -193,7 +217,7 @@ internal sealed partial class ControlProcess : IControlProcess
         {
             await (await Control.FindMissingHomeAsync(node) is { } home
                 ? throw new SiloUnavailableException($"silo '{home}', the home of node {node} of group '{_group}', is not active")
-                : command(_grains.GetNode(_group, node)).WaitAsync(within ?? _options.NodeTimeout, Time));
+                : command(_grains.GetNode(_group, node)).WaitAsync(within ?? (IsExact ? StatusTimeout : _options.NodeTimeout), Time));
         }
         catch (Exception failure) when (IsFailedCall(failure))
         {

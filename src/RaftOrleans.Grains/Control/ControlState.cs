@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Text.Json.Serialization;
 
 namespace RaftOrleans.Grains;
 
@@ -17,6 +18,10 @@ internal sealed record ControlState : GroupRecord
     /// <summary>Every directed link that is cut or has faults.</summary>
     public ImmutableList<LinkStatus> Links { get; init; } = [];
 
+    /// <summary>Whether the nodes are held. The hold itself lives in the control's memory, so the next activation ends it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsHeld { get; init; }
+
     internal FaultPlan Plan => new(PlanVersion, [.. Links], [.. Faults.Values]);
 
     public NodeFaults FaultsOf(NodeId node) => Faults.GetValueOrDefault(node.Number, new NodeFaults(node.Number));
@@ -32,6 +37,12 @@ internal sealed record ControlState : GroupRecord
         };
         return FaultsOf(node).ShowIn(new NodeStatus { Id = node, Health = health }, now);
     }
+
+    /// <summary>Ends the hold. Stalls keep the time that they have left.</summary>
+    /// <param name="jump">How far the group's time jumps to reach real time.</param>
+    public ControlState Released(TimeSpan jump) => Faults.Values
+        .Where(static faults => faults.StalledUntil != TimeSpan.Zero && faults.StalledUntil != TimeSpan.MaxValue)
+        .Aggregate(this with { IsHeld = false }, (state, faults) => state.With(faults with { StalledUntil = faults.StalledUntil + jump }));
 
     public ControlState With(NodeFaults faults) =>
         this with { Faults = faults == new NodeFaults(faults.Number) ? Faults.Remove(faults.Number) : Faults.SetItem(faults.Number, faults) };

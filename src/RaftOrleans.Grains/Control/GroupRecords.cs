@@ -37,9 +37,10 @@ internal sealed class GroupRecords(
         Task<IReadOnlyList<string>> AskDirectoryAsync() => GrainCall.AskAsync(grains.GetDirectory().GetGroups, time);
     }
 
-    /// <summary>The control of a scenario's group may hold its clocks, and one of an earlier version has yet to choose the homes.</summary>
+    /// <summary>Only the control knows the time of a hold, and one of an earlier version has yet to choose the homes.</summary>
     private static bool SaysAll(GroupControl stored) =>
-        stored.Record.Group is not { IsTemporary: true } && stored.Members.All(node => stored.Record.Homes.ContainsKey(node.Number));
+        stored.Record is ControlState { IsHeld: false, Group: null or { IsTemporary: false, ExactSeed: null } }
+        && stored.Members.All(node => stored.Record.Homes.ContainsKey(node.Number));
 
     private Task<T> AskAsync<T>(string group, Func<ControlProcess, Task<T>> ofRecord, Func<IControlGrain, Task<T>> ofControl)
     {

@@ -11,7 +11,7 @@ internal sealed record NodeEnvironment(
     GroupSpecification Group,
     StateMachineRegistry Machines,
     ulong Seed,
-    NodeClock Clock,
+    GroupClock Clock,
     LocalClock LocalClock,
     NodeTurns Turns,
     NodeTimer Timer,
@@ -42,12 +42,23 @@ internal sealed record NodeEnvironment(
 
     public NodeSpeed Speed { get; } = new();
 
+    public PendingWork Work { get; } = new();
+
+    /// <summary>Null unless the control judges each step.</summary>
+    public NodeWitness? Witness { get => Clock.IsHeld ? field : null; init; }
+
     /// <summary>Puts a plan of faults into force, unless it is older than the one that is.</summary>
     public void Apply(FaultPlan plan)
     {
         if (plan.Version >= Network.PlanVersion)
         {
-            Network.Apply(plan);
+            if (Clock.IsHeld && plan.HeldAt is null)
+            {
+                Trace.AllowEarlierTimes();
+            }
+
+            Clock.Follow(plan.HeldAt);
+            Network.Apply(plan, Clock.Steady);
             NodeFaults? faults = Array.Find(plan.Nodes, faults => faults.Number == Id.Number);
             Disk.Apply(faults);
             LocalClock.Apply(faults?.Ahead ?? TimeSpan.Zero, faults?.Drift ?? 0);

@@ -59,7 +59,8 @@ internal sealed partial class NodeProcess
     /// <summary>Makes sure that callers who wait for the process learn of its end.</summary>
     private void Watch()
     {
-        if (!_isWatching && _environment.Probe is { } probe)
+        // The calls of an exact run hold no activation, and a stall must not restart its nodes.
+        if (!_isWatching && _environment.Witness is null && _environment.Probe is { } probe)
         {
             _isWatching = true;
             _ = WatchAsync(probe);

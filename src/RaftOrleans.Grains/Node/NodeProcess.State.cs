@@ -43,6 +43,7 @@ internal sealed partial class NodeProcess
     {
         NodeTurns turns = _environment.Turns;
         _isLoanRunning = true;
+        _environment.Work.Begin();
         BackgroundWork.Start(loan.Bytes, () =>
         {
             loan.Run(WorkClock);
@@ -53,6 +54,7 @@ internal sealed partial class NodeProcess
     private void OnLoanEnded(StateLoan loan)
     {
         _isLoanRunning = false;
+        _environment.Work.End();
         _loanEnded?.TrySetResult();
         if (!HasEnded)
         {
@@ -64,6 +66,7 @@ internal sealed partial class NodeProcess
     {
         try
         {
+            using PendingWork.Scope working = _environment.Work.Begin();
             Task running = BackgroundWork.StartAsync(work.EstimatedBytes, () =>
             {
                 work.Run();

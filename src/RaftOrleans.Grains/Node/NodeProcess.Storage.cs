@@ -14,6 +14,9 @@ internal sealed partial class NodeProcess
     /// <summary>Completes, always well, when nothing of this process is under way to the disk.</summary>
     public Task StorageIdle => Task.WhenAll(_storageWork, _snapshotStorage);
 
+    /// <summary>What a scenario or test puts on a new disk, or null.</summary>
+    public PersistentState? InitialState { get; init; }
+
     protected override bool WritesSnapshotsBeside => true;
 
     private FileNodeStorage? Files => _storage as FileNodeStorage ?? (_storage as RememberedDisk)?.File;
@@ -43,6 +46,14 @@ internal sealed partial class NodeProcess
             Files?.LatestSnapshot = () => Core?.Snapshot;
             Files?.Home?.Failed = error => _environment.Turns.Post(_ => Failed("disk failed", error, isDisk: true), null);
             PersistentState state = await _storage.OpenAsync();
+            if (InitialState is { } initial && _storage.Incarnation == 1)
+            {
+                StorageBatch batch = new();
+                batch.Add(new StorageWrite(1, initial.HardState, null, null, 0, initial.Entries is [] ? [] : [initial.Entries.ToArray()]));
+                await _storage.WriteAsync(batch);
+                state = initial;
+            }
+
             if (HasEnded)
             {
                 return;
@@ -50,9 +61,10 @@ internal sealed partial class NodeProcess
 
             NodeEnvironment environment = _environment;
             IStateMachine machine = Files?.Home is { } home ? new DocumentStore { Home = home } : environment.Machines.Create(environment.Group.StateMachine);
-            ulong seed = DeterministicRandom.Derive(environment.Seed, (ulong)_storage.Incarnation);
+            BrokenRule? bug = environment.Group.PlantedBug;
+            ulong seed = bug?.Host.SeedsApart() == false ? 0 : DeterministicRandom.Derive(environment.Seed, (ulong)_storage.Incarnation);
             TimeSpan now = environment.LocalClock.Now;
-            RaftNode Build() => new(environment.Id, environment.Founders, environment.Group.Options, state, machine, seed, now)
+            RaftNode Build() => new(environment.Id, environment.Founders, environment.Group.Options, state, machine, seed, now, bug?.Rules)
             {
                 IsTracing = true,
                 ChecksMemory = environment.ChecksMemory,
@@ -74,6 +86,7 @@ internal sealed partial class NodeProcess
 
             _metrics = new NodeMetrics(_environment.Group.Name, _environment.Id);
             Start(core);
+            environment.Witness?.Started(core);
             WantTurn(new StepCause("started", _storage.Incarnation == 1 ? TraceEvents.Start : TraceEvents.Restart));
         }
         catch (Exception error)
@@ -86,6 +99,7 @@ internal sealed partial class NodeProcess
     {
         StorageBatch batch = _toWrite;
         _toWrite = _spare;
+        LogShape? stored = _environment.Witness is null ? null : LogShape.Of(Core!.Log);
         try
         {
             await _environment.Disk.WaitAsync(_hasEnded);
@@ -107,7 +121,9 @@ internal sealed partial class NodeProcess
             }
             else
             {
+                using PendingWork.Scope writing = _environment.Work.Begin();
                 await _storage.WriteAsync(_unwritten ?? batch);
+                (stored is null ? null : _environment.Witness)?.Stored(_environment.Id, stored!);
                 _unwritten = null;
                 _spare = batch;
             }
@@ -134,6 +150,7 @@ internal sealed partial class NodeProcess
     {
         try
         {
+            using PendingWork.Scope writing = _environment.Work.Begin();
             await _storage.PrepareAsync(snapshot);
         }
         catch (Exception error)

@@ -22,13 +22,15 @@ internal sealed partial class NodeProcess : NodeHost
     private bool _isTurnQueued;
     private bool _hasTicked;
     private TimeSpan _turnBegan;
+    private TimeSpan _deadline = TimeSpan.MaxValue;
+    private (TimeSpan Due, int Inputs)? _heldWork;
 
     /// <summary>The time of the last step. It serves all that follows from the step.</summary>
     private TimeSpan _steppedAt;
 
     /// <param name="failed">Told why it ends by itself, and whether it was the disk that failed.</param>
     public NodeProcess(NodeEnvironment environment, INodeStorage storage, Action<NodeProcess, Exception, bool> failed)
-        : base(environment.LocalClock, HostDuties.Standard)
+        : base(environment.LocalClock, environment.Group.PlantedBug?.Host ?? HostDuties.Standard)
     {
         _environment = environment;
         _storage = storage;
@@ -44,7 +46,13 @@ internal sealed partial class NodeProcess : NodeHost
     public LatestMessages Messages => _messages ??= new LatestMessages();
 
     /// <summary>When the node stands for election unless it hears from a leader before, by the right time; the end of time where it does not.</summary>
-    public TimeSpan ElectionTime => _environment.LocalClock.WorldTimeOf(Core?.ElectionDeadline ?? TimeSpan.MaxValue);
+    public TimeSpan ElectionTime => TimeOf(Core?.ElectionDeadline ?? TimeSpan.MaxValue);
+
+    /// <summary>When its timer fires; the end of time if it is not set.</summary>
+    public TimeSpan TimerDue => IsRunning ? TimeOf(_deadline) : TimeSpan.MaxValue;
+
+    /// <summary>When a slow process of a held group handles its next input; the end of time if none waits.</summary>
+    public TimeSpan WorkDue => _environment.Clock.TimeOf(_heldWork?.Due ?? TimeSpan.MaxValue);
 
     /// <summary>How long its disk takes; see <see cref="NodeStatus.SyncTime"/>.</summary>
     public TimeSpan? SyncTime => _metrics?.SyncTime(_environment.Clock.Now);
@@ -112,6 +120,12 @@ internal sealed partial class NodeProcess : NodeHost
     /// <summary>Its clock was set, so that its deadlines may come earlier, or its disk writes again what it had only acknowledged.</summary>
     public void OnFaultsChanged()
     {
+        if (_heldWork is var (due, inputs) && !_environment.Clock.IsHeld)
+        {
+            _heldWork = null;
+            _ = WorkAtAsync(due, inputs);
+        }
+
         if (!IsRunning)
         {
             return;
@@ -124,12 +138,48 @@ internal sealed partial class NodeProcess : NodeHost
         }
     }
 
-    public void OnTimer() => OnDeadline();
+    public void OnTimer()
+    {
+        if (!_environment.Clock.IsHeld)
+        {
+            OnDeadline();
+        }
+    }
+
+    /// <summary>The timer of a held node fires. If that is early, its clock jumps to the deadline.</summary>
+    public void Fire()
+    {
+        if (TimerDue != TimeSpan.MaxValue)
+        {
+            _environment.LocalClock.Skip(TimeSpan.FromTicks(Math.Max(0, (_deadline - _environment.LocalClock.Now).Ticks)));
+            _deadline = TimeSpan.MaxValue;
+            OnDeadline();
+        }
+    }
+
+    /// <summary>A held group has reached <see cref="WorkDue"/>.</summary>
+    public void FinishWork()
+    {
+        int inputs = _heldWork!.Value.Inputs;
+        _heldWork = null;
+        Work(inputs);
+    }
+
+    /// <summary>A repair would hide what a planted bug does.</summary>
+    protected override bool Compares(RaftNode core) => _environment.Group.PlantedBug is null;
 
     protected override void WantTurn(StepCause cause)
     {
         Took(cause);
-        QueueTurn();
+        if (_environment.Clock.IsHeld)
+        {
+            // Which inputs share a turn must not depend on the machine.
+            TakeTurn();
+        }
+        else
+        {
+            QueueTurn();
+        }
     }
 
     protected override void Took(StepCause cause)
@@ -155,6 +205,7 @@ internal sealed partial class NodeProcess : NodeHost
         RaftNode core = Core!;
         TimeSpan now = _steppedAt = output.Applied.Count == 0 ? _turnBegan : _environment.Clock.Now;
         _metrics!.Stepped(core, output, _turnBegan, now);
+        _environment.Witness?.Stepped(core, output);
         if (_environment.Steps is { } steps)
         {
             if (_hasTicked)
@@ -181,11 +232,18 @@ internal sealed partial class NodeProcess : NodeHost
         _environment.Reporter.Report(output.Trace, _steppedAt);
     }
 
-    protected override void Send(List<Message> messages) => _environment.Network.Send(messages, _steppedAt);
+    protected override void Send(List<Message> messages) => _environment.Network.Send(messages, _environment.Clock.SteadyOf(_steppedAt));
 
-    protected override void WakeAt(TimeSpan deadline) => _environment.Timer.SetAtLatest(_environment.LocalClock.WorldTimeOf(deadline));
+    protected override void WakeAt(TimeSpan deadline)
+    {
+        _deadline = deadline;
+        if (!_environment.Clock.IsHeld)
+        {
+            _environment.Timer.SetAtLatest(TimeOf(deadline));
+        }
+    }
 
-    protected override void WorkAfter(TimeSpan time, int inputs) => _ = WorkAfterAsync(time, inputs);
+    protected override void WorkAfter(TimeSpan time, int inputs) => _ = WorkAtAsync(_environment.Clock.Steady + time, inputs);
 
     protected override void Lost(Message message, string why) =>
         _environment.Steps?.Disturbed(_environment.Clock.Now, _environment.Id, null, TraceEvents.Drop, message, why);
@@ -194,11 +252,15 @@ internal sealed partial class NodeProcess : NodeHost
     {
         if (!HasEnded)
         {
+            (isDisk ? null : _environment.Witness)?.Failed(_environment.Id, what, error);
+
             // The work on a state in a store uses the disk too.
             _failed(this, error, isDisk || (error is IOException && Files?.Home is not null));
             End();
         }
     }
+
+    private TimeSpan TimeOf(TimeSpan local) => _environment.Clock.TimeOf(_environment.LocalClock.WorldTimeOf(local));
 
     private void QueueTurn()
     {
@@ -215,10 +277,10 @@ internal sealed partial class NodeProcess : NodeHost
         {
             // The last input has just read the clock.
             _turnBegan = _environment.Clock.Latest;
-            if (IsRunning && !IsBusy && Core!.NextDeadline <= _environment.LocalClock.LocalTimeOf(_turnBegan))
+            if (IsRunning && !IsBusy && Core!.NextDeadline <= _environment.LocalClock.LocalTimeOf(_environment.Clock.SteadyOf(_turnBegan)))
             {
                 // On a busy machine the timer itself may be late.
-                OnDeadline();
+                OnTimer();
             }
 
             _isTurnQueued = false;
@@ -233,10 +295,20 @@ internal sealed partial class NodeProcess : NodeHost
         }
     }
 
-    private async Task WorkAfterAsync(TimeSpan time, int inputs)
+    private async Task WorkAtAsync(TimeSpan due, int inputs)
     {
-        await PreciseClock.DelayAsync(_environment.Clock.Provider, time, CancellationToken.None);
-        if (!HasEnded)
+        GroupClock clock = _environment.Clock;
+        if (!clock.IsHeld)
+        {
+            TimeSpan left = TimeSpan.FromTicks(Math.Max(0, (due - clock.Steady).Ticks));
+            await PreciseClock.DelayAsync(clock.Provider, left, CancellationToken.None);
+        }
+
+        if (clock.IsHeld)
+        {
+            _heldWork = (due, inputs);
+        }
+        else if (!HasEnded)
         {
             Work(inputs);
         }

@@ -261,7 +261,7 @@ internal sealed partial class NodeServer
     /// <summary>Follows the load of the silos, and looks at the peers if one has come or gone since the last look.</summary>
     private void WatchSilos()
     {
-        _process?.Core?.Slowdown = _links.Slowdown;
+        _process?.Core?.Slowdown = _environment is { Clock.IsHeld: true } ? 1 : _links.Slowdown;
         if (_watchedVersion != _links.Version)
         {
             WatchPeers();

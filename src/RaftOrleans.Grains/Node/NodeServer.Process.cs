@@ -68,7 +68,7 @@ internal sealed partial class NodeServer
         {
             process.Pause();
             TakeLeave();
-            _trace.Recorder?.Done(_clock.Now, _id, TraceEvents.Pause);
+            _trace.Recorder?.Done(Now, _id, TraceEvents.Pause);
             await _reporter.ReportProcessAsync("Paused", _id);
         }
     }
@@ -84,7 +84,7 @@ internal sealed partial class NodeServer
         else if (_process is { IsPaused: true } process)
         {
             await _reporter.ReportProcessAsync("Resumed", _id);
-            _trace.Recorder?.Done(_clock.Now, _id, TraceEvents.Resume);
+            _trace.Recorder?.Done(Now, _id, TraceEvents.Resume);
             process.Resume();
             Arrive();
         }
@@ -122,7 +122,7 @@ internal sealed partial class NodeServer
     {
         // A disk in the files of a silo stays until its control has it dropped.
         await (_services.GetService<FileDisks>() is null ? NewStorage().ClearAsync() : Task.CompletedTask);
-        _trace.Recorder?.Done(_clock.Now, _server, TraceEvents.Wipe);
+        _trace.Recorder?.Done(Now, _server, TraceEvents.Wipe);
     }
 
     private NodeProcess Process() => _process ?? throw NotRunning();
@@ -167,13 +167,13 @@ internal sealed partial class NodeServer
         {
             Id = _id,
             Health = process.IsPaused ? NodeHealth.Paused : NodeHealth.Running,
-            LastSeen = process.IsPaused ? process.PausedAt : _clock.Now,
+            LastSeen = process.IsPaused ? process.PausedAt : Now,
             Silo = _silo.Name,
         };
         return process.Core is { } core
             ? status.With(core, process.ElectionTime) with
             {
-                Received = process.Messages.To(_id, _clock.Now),
+                Received = process.Messages.To(_id, Now),
                 SyncTime = process.SyncTime,
             }
             : status;

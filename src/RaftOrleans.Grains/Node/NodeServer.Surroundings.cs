@@ -57,7 +57,13 @@ internal sealed partial class NodeServer : INodeSurroundings<NodeConfiguration?>
 
     public Task OpenAsync(Task diskIdle)
     {
-        NodeProcess process = _process = new(_environment!, NewStorage(_environment!.Disk.IsCorrupt), OnProcessFailed);
+        NodeProcess process = _process = new(_environment!, NewStorage(_environment!.Disk.IsCorrupt), OnProcessFailed)
+        {
+            InitialState = _hasOpened || _environment.Group.ExactSeed is null
+                ? null
+                : InitialLogs.Of(_environment.Group).GetValueOrDefault(_id),
+        };
+        _hasOpened = true;
         if (_condition == NodeCondition.Paused)
         {
             process.Pause();
@@ -81,7 +87,7 @@ internal sealed partial class NodeServer : INodeSurroundings<NodeConfiguration?>
         process?.End();
         if (didRun && _isOn)
         {
-            _trace.Recorder?.Done(_clock.Now, _id, TraceEvents.Crash);
+            _trace.Recorder?.Done(Now, _id, TraceEvents.Crash);
         }
 
         if (_life.Member is null && _environment is not null)
@@ -189,25 +195,29 @@ internal sealed partial class NodeServer : INodeSurroundings<NodeConfiguration?>
 
     private NodeEnvironment NewEnvironment(NodeConfiguration configuration)
     {
-        ulong seed = DeterministicRandom.Derive(_options.SeedOrRandom, NameHash.Of(_group), (ulong)_id.Number);
+        ulong seed = configuration.Group.ExactSeed is { } exact
+            ? DeterministicRandom.Derive((ulong)exact, (ulong)_id.Number)
+            : DeterministicRandom.Derive(_options.SeedOrRandom, NameHash.Of(_group), (ulong)_id.Number);
         NodeNetwork network = new(
             _server, peer => envelope => PeerOf(peer.Number).Send(envelope.Messages, _identity), DeterministicRandom.Derive(seed, 1));
         GroupSpecification group = configuration.Group with { Options = _newestOptions ?? configuration.Group.Options };
         Func<string, long, string?>? findLack = FileDisks.IsOfStorage(_group) ? _services.GetService<FileDisks>()?.FindLack : null;
-        LocalClock localClock = new(() => _clock.Now);
+        FaultPlan plan = _newestPlan.Version > configuration.Plan.Version ? _newestPlan : configuration.Plan;
+        GroupClock clock = new(_clock, plan.HeldAt);
+        LocalClock localClock = new(() => clock.Steady);
         NodeEnvironment environment = new(
-            _id, group, _machines, seed, _clock, localClock, _turns, _timer, network, new NodeDisk(_clock), _reporter, _trace)
+            _id, group, _machines, seed, clock, localClock, _turns, _timer, network, new NodeDisk(clock), _reporter, _trace)
         {
             Probe = ProbeAsync,
+            Witness = group.ExactSeed is null ? null : Held.Witness,
             ChecksMemory = HasHome,
             MaxSnapshotBytes = QuotaPolicy.MaxSnapshotBytesOf(_options.MemoryBytes),
             FindLack = findLack is null ? null : bytes => findLack(_group, bytes),
         };
         network.Beneath = NodeUplink.Of(group.Network, group.Layout);
-        network.Delayed = new DeliveryTimer(network, _clock, _turns, _timer).Set;
-        network.Disturbed = (message, happened, why) => _trace.Recorder?.Disturbed(_clock.Now, _id, _process?.Core, happened, message, why);
-        environment.Apply(configuration.Plan);
-        environment.Apply(_newestPlan);
+        network.Delayed = new DeliveryTimer(network, clock, _turns, _timer).Set;
+        network.Disturbed = (message, happened, why) => _trace.Recorder?.Disturbed(Now, _id, _process?.Core, happened, message, why);
+        environment.Apply(plan);
         return environment;
     }
 

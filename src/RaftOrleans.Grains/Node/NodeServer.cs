@@ -40,6 +40,7 @@ internal sealed partial class NodeServer
     private NodeStatus? _lastStatus;
     private StateDonor? _donor;
     private bool _hasEvidence;
+    private bool _hasOpened;
     private bool _isWithoutDisk;
     private NodeCondition? _condition;
     private FaultPlan _newestPlan = FaultPlan.None;
@@ -75,6 +76,7 @@ internal sealed partial class NodeServer
         _timer = new GrainNodeTimer(grain, _clock, _turns, OnTimer);
         _reporter = new EventReporter(_group, _grains, _clock, _timer, isHolding: _neighbours.AreMany)
         {
+            HeldAt = () => _environment?.Clock.HeldAt,
             Leads = (node, term) => LogLeads(_group, node, term),
             Warns = step => _logger.LogStep(_group, step),
         };
@@ -97,6 +99,17 @@ internal sealed partial class NodeServer
 
     /// <summary>Whether its grain is active. May be asked from any thread.</summary>
     public bool IsOn => _isOn;
+
+    public HeldNode Held => field ??= new HeldNode(this, _reporter);
+
+    /// <summary>Null while it is no member.</summary>
+    public NodeEnvironment? Environment => _environment;
+
+    /// <summary>Null while it has crashed.</summary>
+    public NodeProcess? CurrentProcess => _process;
+
+    /// <summary>The time of its group.</summary>
+    private TimeSpan Now => _environment?.Clock.HeldAt ?? _clock.Now;
 
     public void SwitchOn()
     {
@@ -121,7 +134,22 @@ internal sealed partial class NodeServer
         _timer.Stop();
     }
 
-    private void Deliver(MessageEnvelope envelope)
+    public async Task<NodeLook> Steer(NodeOrder order)
+    {
+        await _life.SettleAsync();
+        if (order.Plan.Version > _environment?.Network.PlanVersion)
+        {
+            Apply(order.Plan);
+        }
+        else if (order.Plan.Version == _environment?.Network.PlanVersion)
+        {
+            _environment.Clock.Follow(order.Plan.HeldAt);
+        }
+
+        return _environment is null ? throw NotRunning() : await Held.SteerAsync(order, _environment, _identity);
+    }
+
+    public void Deliver(MessageEnvelope envelope)
     {
         if (_environment is not null && envelope.Identity != _identity)
         {
@@ -140,7 +168,7 @@ internal sealed partial class NodeServer
             else
             {
                 string why = isAdmitted ? "the receiver is down" : "its link was cut meanwhile";
-                _trace.Recorder?.Disturbed(_clock.Now, _id, _process?.Core, TraceEvents.Drop, message, why);
+                _trace.Recorder?.Disturbed(Now, _id, _process?.Core, TraceEvents.Drop, message, why);
             }
         }
     }
@@ -273,6 +301,13 @@ internal sealed partial class NodeServer
         }
     }
 
+    public Task<ProposalReplies> Propose(ProposalBatch batch)
+    {
+        ProposalCall call = new(batch.Commands, batch.Headers);
+        Propose(call);
+        return call.Task;
+    }
+
     private void Propose(ProposalCall call)
     {
         WatchSilos();
@@ -331,7 +366,8 @@ internal sealed partial class NodeServer
         _timer.SetAtLatest(_awakeUntil ?? TimeSpan.MaxValue);
     }
 
-    private Task ProbeAsync()
+    /// <summary>Completes at the next tick of a grain timer.</summary>
+    public Task ProbeAsync()
     {
         TaskCompletionSource ticked = new(TaskCreationOptions.RunContinuationsAsynchronously);
         _grain.After(TimeSpan.Zero, ticked.SetResult);

@@ -110,6 +110,10 @@ internal sealed class RaftNodeGrain : Grain, IRaftNodeGrain, IDisposable
 
     public Task<IReadOnlyList<LogLine>> ReadLog(long from, int count) => InTurnAsync(server => server.ReadLog(from, count));
 
+    public Task<NodeLook> Steer(NodeOrder order) => InTurnAsync(server => server.Steer(order));
+
+    public Task<HeldAnswer[]> Exchange(HeldCall? call) => InTurnAsync(server => server.Held.ExchangeAsync(call));
+
     public Task<EventBatch> TakeEvents() => InTurnAsync(static server => Task.FromResult(server.TakeEvents()));
 
     public Task Start(long? identity = null) => InTurnAsync(server => server.Start(identity));

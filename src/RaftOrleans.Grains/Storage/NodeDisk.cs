@@ -2,11 +2,16 @@ namespace RaftOrleans.Grains;
 
 /// <summary>Stands between a node and its storage, and adds the faults of the disk. It outlives the process.</summary>
 /// <param name="clock">The right time: a disk does not know what the node takes it for.</param>
-internal sealed class NodeDisk(NodeClock clock)
+internal sealed class NodeDisk(GroupClock clock)
 {
     /// <summary>Longest wait at once; timers cannot wait for ever.</summary>
     private static readonly TimeSpan LongWait = TimeSpan.FromHours(1);
 
+    /// <summary>In a held group each write is an event, which takes about as long as in the simulator.</summary>
+    private static readonly TimeSpan HeldLatency = TimeSpan.FromMicroseconds(500);
+
+    /// <summary>The steady time at which the waiting write began, or null.</summary>
+    private TimeSpan? _began;
     private TimeSpan _stalledUntil;
     private TimeSpan _latency;
     private bool _fails;
@@ -16,6 +21,23 @@ internal sealed class NodeDisk(NodeClock clock)
     public bool Lies { get; private set; }
 
     public bool IsCorrupt { get; private set; }
+
+    /// <summary>When the waiting write ends; the end of time without one.</summary>
+    public TimeSpan Due
+    {
+        get
+        {
+            TimeSpan end = clock.TimeOf(_began + _latency + (clock.IsHeld ? HeldLatency : TimeSpan.Zero) ?? TimeSpan.MaxValue);
+            return end > _stalledUntil ? end : _stalledUntil;
+        }
+    }
+
+    /// <summary>Lets the waiting write of a held node continue.</summary>
+    public void Finish()
+    {
+        _began = null;
+        Awaken();
+    }
 
     public void Apply(NodeFaults? faults)
     {
@@ -38,19 +60,27 @@ internal sealed class NodeDisk(NodeClock clock)
 
     /// <summary>Completes, always well, when a write that begins now may go on to the storage, or when the process has ended.</summary>
     /// <param name="hasEnded">Whether the process has ended. The code that ends it calls <see cref="Awaken"/>.</param>
-    public Task WaitAsync(Func<bool> hasEnded) => _latency == TimeSpan.Zero && _stalledUntil == TimeSpan.Zero ? Task.CompletedTask : DelayAsync(hasEnded);
+    public Task WaitAsync(Func<bool> hasEnded) =>
+        _latency == TimeSpan.Zero && _stalledUntil == TimeSpan.Zero && !clock.IsHeld ? Task.CompletedTask : DelayAsync(hasEnded);
 
     private async Task DelayAsync(Func<bool> hasEnded)
     {
-        TimeSpan began = clock.Now;
-        while (!hasEnded())
+        TimeSpan began = clock.Steady;
+        _began = began;
+        while (!hasEnded() && !(clock.IsHeld && _began is null))
         {
-            TimeSpan end = began + _latency;
-            end = end > _stalledUntil ? end : _stalledUntil;
-            TimeSpan wait = end - clock.Now;
+            // A second activation may write at the same time.
+            _began = began;
+            if (clock.IsHeld)
+            {
+                await _changed.Task;
+                continue;
+            }
+
+            TimeSpan wait = Due - clock.Now;
             if (wait <= TimeSpan.Zero)
             {
-                return;
+                break;
             }
 
             // A timer counts whole milliseconds and would elapse a little too early.
@@ -58,6 +88,8 @@ internal sealed class NodeDisk(NodeClock clock)
             await _changed.Task.WaitAsync(wait, PreciseClock.For(clock.Provider)).ConfigureAwait(
                 ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
         }
+
+        _began = null;
     }
 
     /// <param name="batch">The write; null for the record that opening a disk writes, which adds nothing.</param>

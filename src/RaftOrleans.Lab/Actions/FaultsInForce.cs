@@ -6,8 +6,13 @@ internal static class FaultsInForce
     /// <summary>A line names this many links and counts the others; 99 nodes have thousands.</summary>
     private const int MaxLinksInLine = 10;
 
-    /// <summary>All faults: first those of the network, then those of each node.</summary>
-    public static IReadOnlyList<string> Of(GroupStatus status, NetworkStatus network) => [.. OfNetwork(status, network), .. status.Nodes.SelectMany(OfNode)];
+    /// <summary>All faults: a hold, those of the network, then those of each node.</summary>
+    public static IReadOnlyList<string> Of(GroupStatus status, NetworkStatus network) =>
+        [.. OfGroup(status, network), .. status.Nodes.SelectMany(OfNode)];
+
+    /// <summary>Those that belong to no single node.</summary>
+    public static IEnumerable<string> OfGroup(GroupStatus status, NetworkStatus network) =>
+        status.IsHeld ? OfNetwork(status, network).Prepend("the group is held") : OfNetwork(status, network);
 
     /// <summary>The sides, the cuts within them, and links that are clogged, lossy or slow.</summary>
     public static IEnumerable<string> OfNetwork(GroupStatus status, NetworkStatus network, int maxLinks = MaxLinksInLine)

@@ -63,7 +63,11 @@ internal class JournaledGroup : IFaultGroup, IRepairableGroup, INodeNaming
 
     public Task<NodeId> WipeToReplaceAsync(NodeId node, CancellationToken cancellation) => DoAsync(
         () => (_group as IRepairableGroup)?.WipeToReplaceAsync(node, cancellation) ?? ((ILabGroup)this).WipeAsync(node, cancellation),
-        next => ActionOf(ReplacedNode.ChangeFor(GroupMembers.Of(_status!.Nodes), next)) with { Kind = ActionKind.Replace });
+        next => ActionOf(ReplacedNode.ChangeFor(GroupMembers.Of(_status!.Nodes), next)) with
+        {
+            Kind = ActionKind.Replace,
+            Fault = new ProcessFault.Wipe(_status.Node(node).Id),
+        });
 
     public async Task<GroupStatus> GetStatusAsync(CancellationToken cancellation = default) =>
         _status = await _group.GetStatusAsync(cancellation);

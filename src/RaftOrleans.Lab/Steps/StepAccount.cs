@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace RaftOrleans.Lab;
 
-/// <summary>What a step of a simulated world has done, in words. Console, REST API and dashboard all show this.</summary>
+/// <summary>What a step of a simulated world or a held group has done, in words. Console, REST API and dashboard all show this.</summary>
 /// <param name="Events">The last events of the step, in order.</param>
 /// <param name="IsComplete">Whether these are all. A jump in time lists none.</param>
 /// <param name="Changes">The difference between the moments before and after the whole step.</param>

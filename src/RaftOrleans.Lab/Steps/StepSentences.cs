@@ -44,7 +44,7 @@ internal static class StepSentences
 
     private static string OfUnhandled(WatchedEvent happened)
     {
-        PendingEvent pending = happened.Unhandled!;
+        UnhandledEvent pending = happened.Unhandled!;
         string? stopped = happened.Node?.After.Status switch
         {
             { Health: NodeHealth.Crashed } => "has crashed",
@@ -54,7 +54,7 @@ internal static class StepSentences
         };
         return pending.Kind switch
         {
-            PendingKind.Message => Travelling(TraceMessage.Of(pending.Message!)) + happened.Fate switch
+            PendingKind.Message => Travelling(pending.Message!) + happened.Fate switch
             {
                 EventFate.Dropped => " is dropped",
                 EventFate.Delayed => " is delayed",

@@ -114,63 +114,9 @@ internal sealed class SimulatedProcess : ClientRuntime
 
         public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
         {
-            VirtualTimer timer = new(Process, () => callback(state));
+            VirtualTimer timer = new(Process.After, () => callback(state));
             timer.Change(dueTime, period);
             return timer;
-        }
-    }
-
-    private sealed class VirtualTimer(SimulatedProcess process, Action callback) : ITimer
-    {
-        /// <summary>Counts the changes: what was planned before one does not happen any more.</summary>
-        private long _changes;
-
-        private bool _isDisposed;
-
-        public bool Change(TimeSpan dueTime, TimeSpan period)
-        {
-            if (_isDisposed)
-            {
-                return false;
-            }
-
-            Plan(dueTime, period, ++_changes);
-            return true;
-        }
-
-        public void Dispose()
-        {
-            _isDisposed = true;
-            _changes++;
-        }
-
-        public ValueTask DisposeAsync()
-        {
-            Dispose();
-            return ValueTask.CompletedTask;
-        }
-
-        private void Plan(TimeSpan dueTime, TimeSpan period, long change)
-        {
-            if (dueTime == Timeout.InfiniteTimeSpan)
-            {
-                return;
-            }
-
-            process.After(dueTime, () =>
-            {
-                if (change != _changes)
-                {
-                    return;
-                }
-
-                if (period > TimeSpan.Zero)
-                {
-                    Plan(period, period, change);
-                }
-
-                callback();
-            });
         }
     }
 }

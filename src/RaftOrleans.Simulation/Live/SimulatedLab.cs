@@ -386,7 +386,6 @@ public sealed partial class SimulatedLab : ILab, ITracingLab
             feed.Add(failed);
             _metrics.Happened(group.Settings.Name, failed);
         };
-        group.ViolationSeen = violation => feed.Add(new LabEvent(
-            0, violation.Time, "", LabEventKind.Violation, violation.Property.ToString(), NodeId.None, 0, ViolationWords.Of(violation)));
+        group.ViolationSeen = violation => feed.Add(ViolationWords.EventOf(violation));
     }
 }

@@ -376,7 +376,7 @@ public sealed partial class SimulatedGroup : IDurableLogs
         {
             Violation violation = _invariants.Violations[_reported];
             ViolationSeen?.Invoke(violation);
-            Recorder?.Done(_world.Now, NodeId.None, TraceEvents.Violation, $"{violation.Property}: {violation.Fact}; but {violation.Conflict}");
+            Recorder?.Violated(_world.Now, violation);
         }
     }
 }

@@ -1,5 +1,3 @@
-using System.Globalization;
-
 namespace RaftOrleans.Lab;
 
 /// <summary>Carries out a <see cref="WorldCommand"/>, in a live world and in the repetition of a recording alike.</summary>
@@ -159,53 +157,5 @@ internal sealed class CommandRunner(World world, StateMachineRegistry machines)
 
         _machines.Add(specification.Name, specification.StateMachine);
         _groups.Add(specification.Name, world.CreateGroup(settings, Prepare));
-    }
-}
-
-/// <summary>Makes initial logs. Entry 4 of term 2 sets <c>entry4</c> to <c>term 2</c>, so equal positions hold equal entries.</summary>
-internal static class InitialLogs
-{
-    /// <summary>The initial content of the nodes' disks.</summary>
-    public static IReadOnlyDictionary<NodeId, PersistentState> Of(GroupSpecification specification)
-    {
-        if (specification.Logs is not { Count: > 0 } logs)
-        {
-            return new Dictionary<NodeId, PersistentState>();
-        }
-
-        // The leader of the last of these terms was elected by a majority, so most nodes know the term. No node has voted in it that
-        // could vote again: what follows happens in later terms.
-        HardState hardState = new(logs.Values.Max(terms => terms.Count == 0 ? 0 : terms[^1]), NodeId.None);
-        return logs.ToDictionary(
-            log => NodeId.Of(log.Key),
-            log => new PersistentState(hardState, [.. log.Value.Select((term, place) => Entry(place + 1, term))]));
-    }
-
-    /// <summary>Two logs that hold the same entry and differ before it, which no run of Raft can come to; in words, or null.</summary>
-    public static string? FindMismatch(IReadOnlyDictionary<int, IReadOnlyList<long>> logs)
-    {
-        Dictionary<(int Index, long Term), (int Node, long Previous)> known = [];
-        foreach ((int node, IReadOnlyList<long> terms) in logs)
-        {
-            for (int i = 0; i < terms.Count; i++)
-            {
-                long previous = i == 0 ? 0 : terms[i - 1];
-                if (!known.TryAdd((i + 1, terms[i]), (node, previous)) && known[(i + 1, terms[i])] is var other && other.Previous != previous)
-                {
-                    return FormattableString.Invariant(
-                        $"has entry {i + 1} of term {terms[i]} after one of term {other.Previous} on n{other.Node} and of term {previous} on n{node}, ")
-                        + "which Raft does not allow (Log Matching)";
-                }
-            }
-        }
-
-        return null;
-    }
-
-    private static LogEntry Entry(long index, long term)
-    {
-        string key = string.Create(CultureInfo.InvariantCulture, $"entry{index}");
-        string value = string.Create(CultureInfo.InvariantCulture, $"\"term {term}\"");
-        return new LogEntry(index, term, TimeSpan.Zero, EntryKind.Command, KeyValueCommand.Set(key, value));
     }
 }

@@ -3,8 +3,7 @@ namespace RaftOrleans.Simulation;
 /// <summary>Records the events of one step by hand, and the nodes before and after each. It changes neither the run nor its hash.</summary>
 internal sealed class StepWatcher
 {
-    /// <summary>A longer step keeps its last events.</summary>
-    public const int MaxEvents = 20;
+    public const int MaxEvents = WatchedStep.MaxEvents;
 
     private readonly string? _group;
     private readonly Queue<WatchedEvent> _events = new();
@@ -59,7 +58,12 @@ internal sealed class StepWatcher
         FinishCrash();
         if (!_isHandled)
         {
-            Add(new WatchedEvent(_world.Now, pending.Group) { Unhandled = pending, Fate = fate, Node = node is null ? null : Advance(node) });
+            Add(new WatchedEvent(_world.Now, pending.Group)
+            {
+                Unhandled = UnhandledEvent.Of(pending.Kind, pending.Node, pending.Message),
+                Fate = fate,
+                Node = node is null ? null : Advance(node),
+            });
         }
 
         _isHandled = false;
@@ -72,12 +76,13 @@ internal sealed class StepWatcher
         _isHandled = false;
     }
 
-    private static bool IsCause(TraceStep step) => step.Event switch
+    private NodeMoment MomentOf(SimulatedNode node)
     {
-        TraceEvents.Drop => step.Node == step.Message!.To,
-        TraceEvents.Send or TraceEvents.Dup or TraceEvents.Leader or TraceEvents.Role or TraceEvents.Commit => false,
-        var name => !Enum.TryParse<TraceKind>(name, out _),
-    };
+        NodeStatus status = SimulatedStatus.Of(node, _world.Now);
+        return node.Core?.Log is { } log
+            ? NodeMoment.Of(status, log)
+            : new NodeMoment(status, node.Durable.Entries is [.., var last] ? last.Term : node.Durable.LogBase.Term, 0);
+    }
 
     private WatchedStep Follow(Action step, bool isAll)
     {
@@ -105,7 +110,7 @@ internal sealed class StepWatcher
             _truncatedAt.TryAdd((group.Settings.Name, step.Node.Number), step.Index);
         }
 
-        if (!IsCause(step))
+        if (!WatchedEvent.IsCause(step))
         {
             _input?.Effects.Add(step);
             return;
@@ -154,12 +159,12 @@ internal sealed class StepWatcher
 
     private WatchedNode Since(Dictionary<(string, int), NodeMoment> before, SimulatedNode node)
     {
-        NodeMoment now = NodeMoment.Of(node, _world.Now);
+        NodeMoment now = MomentOf(node);
         (string, int) key = (node.GroupName, node.Id.Number);
         NodeMoment then = before.GetValueOrDefault(key, now);
         return new WatchedNode(node.GroupName, then, now, Math.Min(then.Status.LastIndex + 1, _truncatedAt.GetValueOrDefault(key, long.MaxValue)));
     }
 
     private Dictionary<(string, int), NodeMoment> Moments() =>
-        Groups.SelectMany(static group => group.Nodes).ToDictionary(static node => (node.GroupName, node.Id.Number), node => NodeMoment.Of(node, _world.Now));
+        Groups.SelectMany(static group => group.Nodes).ToDictionary(static node => (node.GroupName, node.Id.Number), MomentOf);
 }

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using System.Runtime.InteropServices;
 
 namespace RaftOrleans.Verification;
 
@@ -49,7 +50,9 @@ public sealed partial class GroupInvariants(IDurableLogs disks)
     }
 
     /// <summary>Checks a node that has started from its disk, before its first step.</summary>
-    public void Started(RaftNode node, TimeSpan now)
+    public void Started(RaftNode node, TimeSpan now) => Started(NodeView.Of(node), now);
+
+    internal void Started(in NodeView node, TimeSpan now)
     {
         _now = now;
         NodeMemory memory = _memories.GetValueOrDefault(node.Id) ?? new NodeMemory();
@@ -120,12 +123,24 @@ public sealed partial class GroupInvariants(IDurableLogs disks)
         _now = now;
         ArgumentNullException.ThrowIfNull(node);
         NodeMemory memory = _memories[node.Id];
-        CheckCommitted(node, memory);
+        CheckCommitted(NodeView.Of(node), memory);
         memory.Membership = node.Membership;
     }
 
     /// <summary>Checks a node after one or more inputs, with their output.</summary>
     public void Stepped(RaftNode node, NodeOutput output, TimeSpan now)
+    {
+        Stepped(NodeView.Of(node), OutputView.Of(output), output.Write?.Entries, CollectionsMarshal.AsSpan(output.Applied), now);
+        foreach (Message message in output.Messages)
+        {
+            CheckPromise(node.Id, OutputView.PromiseOf(message));
+        }
+    }
+
+    /// <param name="written">Null if the step writes nothing.</param>
+    internal void Stepped(
+        in NodeView node, in OutputView output, IReadOnlyList<ReadOnlyMemory<LogEntry>>? written,
+        ReadOnlySpan<LogEntry> appliedEntries, TimeSpan now)
     {
         _now = now;
         NodeMemory memory = _memories[node.Id];
@@ -140,22 +155,17 @@ public sealed partial class GroupInvariants(IDurableLogs disks)
             CheckInstalled(node, installed);
         }
 
-        if (output.Write is { } write)
+        if (written is not null)
         {
-            CheckWrite(node, write, memory);
+            CheckWrite(node, output, written, memory);
         }
 
         CheckCommitted(node, memory);
-        long applied = output.Installed?.Last.Index ?? memory.LastApplied;
-        foreach (LogEntry entry in output.Applied)
+        long applied = output.Installed?.Index ?? memory.LastApplied;
+        foreach (LogEntry entry in appliedEntries)
         {
             CheckApplied(node, applied, entry);
             applied = entry.Index;
-        }
-
-        foreach (Message message in output.Messages)
-        {
-            CheckPromise(memory, node, PromiseOf(message));
         }
 
         memory.Term = node.Term;
@@ -165,28 +175,15 @@ public sealed partial class GroupInvariants(IDurableLogs disks)
         memory.Membership = node.Membership;
     }
 
-    /// <summary>The term and vote that the receiver of a message may rely on for ever.</summary>
-    private static HardState PromiseOf(Message message) => message switch
+    internal void CheckPromise(NodeId node, HardState promise)
     {
-        GuestMessage own => new HardState(own.Term, own.Vote),
-
-        // A PreVote, and the answer that grants one, carry a term that no node has entered.
-        RequestVote { IsPreVote: true } or RequestVoteReply { IsPreVote: true, IsGranted: true } => default,
-        RequestVote request => new HardState(request.Term, request.From),
-
-        // A hand-made request may name another candidate than the receiver of the answer.
-        RequestVoteReply { IsPreVote: false, IsGranted: true, To.IsMember: true } reply => new HardState(reply.Term, reply.To),
-        _ => new HardState(message.Term, NodeId.None),
-    };
-
-    private void CheckPromise(NodeMemory memory, RaftNode node, HardState promise)
-    {
+        NodeMemory memory = _memories[node];
         HardState before = memory.Promised;
         bool isVote = promise.Term == before.Term && !promise.VotedFor.IsNone;
         if (isVote && !before.VotedFor.IsNone && before.VotedFor != promise.VotedFor)
         {
             Report(
-                SafetyProperty.Monotonicity, $"{node.Id} had voted for {before.VotedFor} in term {before.Term}",
+                SafetyProperty.Monotonicity, $"{node} had voted for {before.VotedFor} in term {before.Term}",
                 $"it votes for {promise.VotedFor} in the same term");
         }
 
@@ -196,7 +193,7 @@ public sealed partial class GroupInvariants(IDurableLogs disks)
         }
     }
 
-    private void CheckMonotonic(RaftNode node, NodeMemory memory)
+    private void CheckMonotonic(in NodeView node, NodeMemory memory)
     {
         if (node.Term < memory.Term || node.CommitIndex < memory.CommitIndex || node.LastApplied < memory.LastApplied
             || node.LastApplied > node.CommitIndex || node.CommitIndex > node.Log.LastIndex)
@@ -208,7 +205,7 @@ public sealed partial class GroupInvariants(IDurableLogs disks)
         }
     }
 
-    private void CheckElected(RaftNode node)
+    private void CheckElected(in NodeView node)
     {
         if (!_leaders.TryAdd(node.Term, node.Id) && _leaders[node.Term] != node.Id)
         {
@@ -226,7 +223,7 @@ public sealed partial class GroupInvariants(IDurableLogs disks)
         }
     }
 
-    private void CheckWrite(RaftNode node, StorageWrite write, NodeMemory memory)
+    private void CheckWrite(in NodeView node, in OutputView write, IReadOnlyList<ReadOnlyMemory<LogEntry>> written, NodeMemory memory)
     {
         if (write.TruncateFrom != 0 && memory.WasLeader && node.Role == Role.Leader && memory.Term == node.Term)
         {
@@ -244,10 +241,10 @@ public sealed partial class GroupInvariants(IDurableLogs disks)
 
         if (write.Snapshot is { } snapshot)
         {
-            CheckSnapshot(node, snapshot);
+            CheckSnapshot(node, snapshot, write.Checksum);
         }
 
-        foreach (ReadOnlyMemory<LogEntry> run in write.Entries)
+        foreach (ReadOnlyMemory<LogEntry> run in written)
         {
             foreach (LogEntry entry in run.Span)
             {
@@ -265,7 +262,7 @@ public sealed partial class GroupInvariants(IDurableLogs disks)
     /// Compares what a node considers committed with the other nodes and the disks. The memory holds the membership before the input: one
     /// that the same input appended came after the commit.
     /// </summary>
-    private void CheckCommitted(RaftNode node, NodeMemory memory)
+    private void CheckCommitted(in NodeView node, NodeMemory memory)
     {
         long before = memory.Judged;
         if (node.CommitIndex <= before)
@@ -314,39 +311,39 @@ public sealed partial class GroupInvariants(IDurableLogs disks)
         }
     }
 
-    private void CheckSnapshot(RaftNode node, Snapshot snapshot)
+    private void CheckSnapshot(in NodeView node, LogPosition snapshot, uint checksum)
     {
-        if (snapshot.Last.Index > node.LastApplied)
+        if (snapshot.Index > node.LastApplied)
         {
             Report(
                 SafetyProperty.SnapshotWithinApplied, $"{node.Id} has applied entry {node.LastApplied}",
-                $"it writes down a snapshot to {snapshot.Last}");
+                $"it writes down a snapshot to {snapshot}");
         }
 
-        if (!_snapshots.TryAdd(snapshot.Last, (snapshot.Checksum, node.Id)) && _snapshots[snapshot.Last] is var known
-            && known.Checksum != snapshot.Checksum)
+        if (!_snapshots.TryAdd(snapshot, (checksum, node.Id)) && _snapshots[snapshot] is var known
+            && known.Checksum != checksum)
         {
             Report(
-                SafetyProperty.StateMachineSafety, $"{known.Node} had a state with checksum {known.Checksum:x8} at entry {snapshot.Last}",
-                $"{node.Id} has one with checksum {snapshot.Checksum:x8}");
+                SafetyProperty.StateMachineSafety, $"{known.Node} had a state with checksum {known.Checksum:x8} at entry {snapshot}",
+                $"{node.Id} has one with checksum {checksum:x8}");
         }
     }
 
-    private void CheckInstalled(RaftNode node, Snapshot snapshot)
+    private void CheckInstalled(in NodeView node, LogPosition snapshot)
     {
-        if (snapshot.Last.Index > _committed.LastIndex
-            || (_committed.Find(snapshot.Last.Index) is { } known && known.Position != snapshot.Last))
+        if (snapshot.Index > _committed.LastIndex
+            || (_committed.Find(snapshot.Index) is { } known && known.Position != snapshot))
         {
             Report(
                 SafetyProperty.StateMachineSafety,
-                snapshot.Last.Index > _committed.LastIndex
+                snapshot.Index > _committed.LastIndex
                     ? $"no entry after {_committed.LastIndex} was committed"
-                    : $"entry {_committed.Find(snapshot.Last.Index)?.Position} was committed",
-                $"{node.Id} installs a snapshot to {snapshot.Last}");
+                    : $"entry {_committed.Find(snapshot.Index)?.Position} was committed",
+                $"{node.Id} installs a snapshot to {snapshot}");
         }
     }
 
-    private void CheckApplied(RaftNode node, long before, LogEntry entry)
+    private void CheckApplied(in NodeView node, long before, LogEntry entry)
     {
         if (entry.Index != before + 1)
         {

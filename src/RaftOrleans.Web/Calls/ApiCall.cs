@@ -15,6 +15,7 @@ internal sealed class ApiCall : IDisposable
     /// <summary>How much longer than the lab a request may take, so that the lab's own words about a timeout arrive.</summary>
     private static readonly TimeSpan Grace = TimeSpan.FromSeconds(1);
 
+    private readonly long _start;
     private CancellationTokenSource? _ended;
     private CancellationTokenRegistration _onAbort;
     private CancellationTokenRegistration _onStop;
@@ -23,6 +24,7 @@ internal sealed class ApiCall : IDisposable
     {
         Http = http;
         Services = services;
+        _start = services.Time.GetTimestamp();
         Query = new QueryValues(http.Request.QueryString.HasValue ? http.Request.Query : QueryCollection.Empty);
         Within = Query.Milliseconds(TimeoutName, Proposals.MaxTimeout);
         Longest = Within < Options.RequestTimeout ? Within.Value : Options.RequestTimeout;
@@ -63,6 +65,9 @@ internal sealed class ApiCall : IDisposable
     /// <summary>Whether it has been cancelled because it took too long.</summary>
     public bool IsTimedOut =>
         _ended is { IsCancellationRequested: true } && !Services.Stopping.IsCancellationRequested && !Http.RequestAborted.IsCancellationRequested;
+
+    /// <summary>Whether a failure may come from a wait. Only those are worth a look at the group.</summary>
+    public bool HasWaited => Services.Time.GetElapsedTime(_start) >= (Within < Grace ? Within.Value : Grace) / 4;
 
     /// <summary>The node of the path.</summary>
     /// <exception cref="ApiException">The path's text is not a node's name.</exception>
@@ -106,7 +111,7 @@ internal sealed class ApiCall : IDisposable
     {
         if (!Lab.Capabilities.VirtualTime)
         {
-            return null;
+            return await FindHoldAsync(GroupName);
         }
 
         ClockStatus clock = await Lab.Clock.GetStatusAsync(Http.RequestAborted);
@@ -126,6 +131,21 @@ internal sealed class ApiCall : IDisposable
             return GroupMembers.WhyNoMajority(await Group.GetStatusAsync(Ended).WaitAsync(Grace / 4, Services.Time, Ended));
         }
         catch (Exception failure) when (failure is LabException or TimeoutException or OperationCanceledException)
+        {
+            return null;
+        }
+    }
+
+    /// <summary>Says that a group is held; null if it runs, or does not tell.</summary>
+    /// <param name="isBrief">Whether the request is about to time out.</param>
+    public async Task<string?> FindHoldAsync(string group, bool isBrief = true)
+    {
+        try
+        {
+            Task<GroupStatus>? status = Lab is IRealTimeLab ? Lab.Group(group).GetStatusAsync(Http.RequestAborted) : null;
+            return status is null ? null : (await status.WaitAsync(isBrief ? Grace / 4 : Longest, Services.Time)).HoldNotice;
+        }
+        catch (Exception failure) when (failure is LabException or TimeoutException)
         {
             return null;
         }

@@ -107,8 +107,8 @@ internal record ClogRequest(
 /// <param name="All">In place of the ends: true for all that are clogged, in random order.</param>
 /// <param name="Messages">Only these kinds, separated by commas, such as <c>AppendEntries</c> or <c>Heartbeat,RequestVote</c>.</param>
 internal sealed record ReleaseRequest(
-    [Node] string? From = null, [Node] string? To = null, bool? OneWay = null, [Allowed(1, ClogRequest.MostLinks)] int? Random = null, bool? All = null,
-    string? Messages = null)
+    [Node] string? From = null, [Node] string? To = null, bool? OneWay = null, [Allowed(1, ClogRequest.MostLinks)] int? Random = null,
+    bool? All = null, string? Messages = null)
     : ClogRequest(From, To, OneWay, Random, Messages);
 
 /// <summary>A node and all faults of its disk; those that are not given are taken away.</summary>

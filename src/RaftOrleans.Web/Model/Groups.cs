@@ -50,7 +50,7 @@ internal sealed record GroupRequest(
 /// <param name="Timestamp">When, in seconds of the world's time.</param>
 /// <param name="Trouble">Why it can have no leader, or null.</param>
 /// <param name="Faults">All faults in force in the group, a line each.</param>
-/// <param name="NetworkFaults">Those of them that no row of a node shows: sides and links.</param>
+/// <param name="NetworkFaults">Those of them that no row of a node shows: a hold, sides and links.</param>
 internal sealed record GroupStatusAnswer(
     string Group,
     string World,
@@ -77,7 +77,7 @@ internal sealed record GroupStatusAnswer(
             status.Time.TotalSeconds,
             GroupMembers.WhyNoMajority(status),
             FaultsInForce.Of(status, network),
-            [.. FaultsInForce.OfNetwork(status, network)]);
+            [.. FaultsInForce.OfGroup(status, network)]);
     }
 }
 

@@ -14,6 +14,7 @@ namespace RaftOrleans.Web;
 /// <param name="Record">Whether the result comes with trace, history and logs.</param>
 /// <param name="Name">The name of a scenario whose text gives none.</param>
 /// <param name="Study">Whether the run belongs to a study. It then waits for other such runs, and is not repeated after a stall.</param>
+/// <param name="Break">A known bug for the nodes of this run, by its number or name.</param>
 internal sealed record ScenarioRequest(
     string Text,
     [Allowed(long.MinValue, long.MaxValue)] long? Seed = null,
@@ -23,7 +24,8 @@ internal sealed record ScenarioRequest(
     bool Keep = false,
     bool Record = false,
     string? Name = null,
-    bool? Study = null);
+    bool? Study = null,
+    string? Break = null);
 
 /// <summary>One line of the answer to a <see cref="ScenarioRequest"/>. A line without members is a keep-alive.</summary>
 internal sealed record ScenarioUpdate

@@ -18,6 +18,10 @@ internal sealed record WorldAnswer(
     /// <summary>What happened; only in the answer to a step.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public StepReportAnswer? Report { get; init; }
+
+    /// <summary>The held group of grains. Times and events then count from the start of its hold.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Group { get; init; }
 }
 
 /// <summary>The speed of virtual time.</summary>
@@ -79,4 +83,9 @@ internal sealed record SeekRequest([Allowed(0, 30 * Milliseconds.Day)] double Ti
 /// <param name="Events">Events handled so far.</param>
 /// <param name="Step">What was delivered or lost, or null where the step was something else.</param>
 /// <param name="Report">What happened, at which nodes, and what it changed.</param>
-internal sealed record StepAnswer(double NowMs, bool IsPaused, long Events, PendingRow? Step, StepReportAnswer? Report = null);
+internal sealed record StepAnswer(double NowMs, bool IsPaused, long Events, PendingRow? Step, StepReportAnswer? Report = null)
+{
+    /// <summary>The held group of grains. Times and events then count from the start of its hold.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Group { get; init; }
+}

@@ -35,7 +35,7 @@ internal sealed class ApiEndpoint(ApiHandler handler)
                 context.HasNumberedNodes = await NumberedNodes.AreInAsync(call.Group, call.Ended);
             }
 
-            answer = await handler(call);
+            answer = await HandleAsync(call);
         }
         catch (OperationCanceledException) when (call.IsTimedOut)
         {
@@ -58,6 +58,35 @@ internal sealed class ApiEndpoint(ApiHandler handler)
 
         await answer.ExecuteAsync(context);
     }
+
+    /// <summary>Names a hold as the cause of any wait that has failed.</summary>
+    private async Task<IResult> HandleAsync(ApiCall call)
+    {
+        try
+        {
+            return await handler(call);
+        }
+        catch (Exception failure) when (call.Http.IsAboutOneGroup && IsOfWait(failure, call))
+        {
+            if (await call.FindHoldAsync(call.GroupName) is not { } held)
+            {
+                throw;
+            }
+
+            string detail = (Diagnostic.Parse(failure.Message) with { Cause = held }).ToString();
+            throw failure is ApiException api
+                ? new ApiException(api.Status, detail) { IsTransient = api.IsTransient, Members = api.Members }.With("held", true)
+                : new LabException(((LabException)failure).Reason, detail, failure);
+        }
+    }
+
+    private static bool IsOfWait(Exception failure, ApiCall call) => failure switch
+    {
+        ApiException { Status: StatusCodes.Status504GatewayTimeout } or LabException { Reason: LabFailure.TimedOut } => true,
+        ApiException { Status: StatusCodes.Status503ServiceUnavailable } => call.HasWaited,
+        LabException { Reason: LabFailure.Unavailable } => call.HasWaited,
+        _ => false,
+    };
 }
 
 internal delegate Task<IResult> ApiHandler(ApiCall call);

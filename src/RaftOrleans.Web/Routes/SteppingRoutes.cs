@@ -3,12 +3,13 @@ using Microsoft.AspNetCore.Http;
 
 namespace RaftOrleans.Web;
 
-/// <summary>The choice of what happens next in a simulated world, and the recording of its run.</summary>
+/// <summary>The choice of what happens next in a simulated world or a held group, and the recording of its run.</summary>
 internal static class SteppingRoutes
 {
     public static void Map(ApiRoutes routes)
     {
-        routes.Get("/api/world/pending", "The pending events of a simulated world, in order", PendingAsync)
+        routes.Get("/api/world/pending", "The pending events of a simulated world or a held group, in order", PendingAsync)
+            .Query(SteppedWorld.GroupName, SteppedWorld.GroupMeaning)
             .Answers<PendingAnswer>()
             .Fails(501);
         routes.Get("/api/world/recording", "Seed and commands of a simulated world: its whole run", RecordingAsync)
@@ -35,7 +36,8 @@ internal static class SteppingRoutes
     }
 
     /// <summary>Takes a step and returns what it has done.</summary>
-    public static async Task<StepReportAnswer?> ReportAsync(ApiCall call, Func<Task> step) => await StepAccount.TakeAsync(call.Lab, step, call.Ended) is { } report
+    public static async Task<StepReportAnswer?> ReportAsync(ApiCall call, SteppedWorld world, Func<Task> step) =>
+        await world.TakeAsync(step) is { } report
         ? StepReportAnswer.Of(report, await FindNumberedAsync(call, [.. report.Events.Select(static one => one.Group), .. report.Changes.Select(static one => one.Group)]))
         : null;
 
@@ -53,27 +55,34 @@ internal static class SteppingRoutes
         routes.Post($"/api/world/{name}", summary, async call =>
         {
             TRequest request = await call.BodyAsync<TRequest>(isOptional: true);
-            Require(call);
+            SteppedWorld world = new(call, (request as FireRequest)?.Group);
+            request = request is FireRequest fire ? (TRequest)(object)(fire with { Group = world.Group }) : request;
             PendingStep? stepped = null;
-            StepReportAnswer? report = await ReportAsync(call, async () => stepped = await step(call.Lab.Stepping, request, call.Ended));
-            ClockStatus clock = await call.Lab.Clock.GetStatusAsync(call.Ended);
-            return Json(new StepAnswer(
-                clock.Now.TotalMilliseconds, clock.IsPaused, clock.Events, stepped is null ? null : (await RowsAsync(call, [stepped]))[0], report));
+            StepReportAnswer? report = await ReportAsync(
+                call, world, async () => stepped = await step(world.Stepping, request, call.Ended));
+            ClockStatus clock = await world.Clock.GetStatusAsync(call.Ended);
+            PendingRow? row = stepped is null ? null : (await RowsAsync(call, world, [stepped]))[0];
+            return Json(new StepAnswer((clock.Now - world.Origin).TotalMilliseconds, clock.IsPaused, clock.Events, row, report)
+            {
+                Group = world.HeldGroup,
+            });
         })
+            .Query(SteppedWorld.GroupName, SteppedWorld.GroupMeaning)
             .Answers<StepAnswer>()
             .Fails(400, 404, 409, 501);
 
     private static async Task<IResult> PendingAsync(ApiCall call)
     {
-        Require(call);
-        IReadOnlyList<PendingStep> pending = await call.Lab.Stepping.GetPendingAsync(call.Ended);
-        return Json(new PendingAnswer(call.Lab.Now.TotalMilliseconds, await RowsAsync(call, pending)));
+        SteppedWorld world = new(call);
+        IReadOnlyList<PendingRow> rows = await RowsAsync(call, world, await world.Stepping.GetPendingAsync(call.Ended));
+        TimeSpan now = world.HeldGroup is null ? call.Lab.Now : (await world.Clock.GetStatusAsync(call.Ended)).Now;
+        return Json(new PendingAnswer((now - world.Origin).TotalMilliseconds, rows));
     }
 
-    private static async Task<IReadOnlyList<PendingRow>> RowsAsync(ApiCall call, IReadOnlyList<PendingStep> steps)
+    private static async Task<IReadOnlyList<PendingRow>> RowsAsync(ApiCall call, SteppedWorld world, IReadOnlyList<PendingStep> steps)
     {
         Func<string, bool> isNumbered = await FindNumberedAsync(call, steps.Select(static step => step.Group));
-        return [.. steps.Select(step => PendingRow.Of(step, isNumbered(step.Group)))];
+        return [.. steps.Select(step => PendingRow.Of(step with { At = step.At - world.Origin }, isNumbered(step.Group)))];
     }
 
     private static async Task<Func<string, bool>> FindNumberedAsync(ApiCall call, IEnumerable<string> groups)
@@ -89,19 +98,7 @@ internal static class SteppingRoutes
 
     private static async Task<IResult> RecordingAsync(ApiCall call)
     {
-        Require(call);
-        RunRecording recording = await call.Lab.Stepping.GetRecordingAsync(call.Ended);
+        RunRecording recording = await new SteppedWorld(call).Recorded.GetRecordingAsync(call.Ended);
         return Results.Text(recording.ToJson(), "application/json", Encoding.UTF8);
-    }
-
-    private static void Require(ApiCall call)
-    {
-        if (!call.Lab.Capabilities.VirtualTime)
-        {
-            throw new ApiException(
-                StatusCodes.Status501NotImplemented,
-                $"the {call.Lab.Capabilities.World} world runs in real time, so what happens next cannot be chosen or recorded; "
-                + "start the host with --world simulated");
-        }
     }
 }

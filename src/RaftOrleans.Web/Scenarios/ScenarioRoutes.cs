@@ -28,6 +28,7 @@ internal sealed class ScenarioRoutes
         ScenarioRequest request = await call.BodyAsync<ScenarioRequest>();
         Scenario file = Parse(request);
         Scenario scenario = ScenarioChanges.Apply(file, request.Off, ScenarioChanges.Read(file, request.Set ?? []));
+        scenario = request.Break is { } bug ? ScenarioFile.WithBrokenRule(scenario, bug) : scenario;
         if (await call.Options.GroupRules.WhyFullAsync(call.Lab, call.Ended) is { } full)
         {
             throw new ApiException(StatusCodes.Status409Conflict, full, "groups");

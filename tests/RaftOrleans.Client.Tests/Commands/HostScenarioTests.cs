@@ -104,7 +104,7 @@ public sealed class HostScenarioTests : IAsyncLifetime, IDisposable
     public async Task What_the_host_cannot_run_is_refused_with_the_remedy()
     {
         (await RunAsync("--on", "host", "--break", "11")).EndsWith(ExitCode.Usage).Says(
-            "needs the simulator", "cause: Only that can break a rule");
+            "needs the simulator", "--on simulated");
         (await Raft.RunAsync(_host.Options, "scenario", "run", "second-activation", "--on", "host")).EndsWith(ExitCode.Failed).Says("without --world simulated");
         await _host.RaftAsync("pause-world");
         (await RunAsync("--on", "host")).EndsWith(ExitCode.Failed).Says("raft resume-world");

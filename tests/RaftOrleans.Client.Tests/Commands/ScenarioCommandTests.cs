@@ -127,7 +127,7 @@ public sealed class ScenarioCommandTests
     {
         Raft run = (await Raft.RunAsync(Nobody, "scenario", "show", "figure-8")).Succeeds();
 
-        Assert.Contains("world: simulated only", run.Lines);
+        Assert.Contains("world: simulated only", (await Raft.RunAsync(Nobody, "scenario", "show", "lying-fsync")).Lines);
         Assert.Contains("off:   rule broken: commit-earlier-term (with --off, it does not hold)", run.Lines);
         Assert.Contains("rule broken: commit-earlier-term", (await Raft.RunAsync(Nobody, "scenario", "show", "figure-8-broken")).Succeeds().Lines);
     }
@@ -187,10 +187,10 @@ public sealed class ScenarioCommandTests
     [InlineData("--seed is 'x'; it must be a whole number", "run", "1", "--seed", "x")]
     [InlineData("--break is '99'; it must be a number from 1 to 46 or a name", "run", "1", "--break", "99")]
     [InlineData("--off: leader-crash has no key 'off'", "run", "1", "--off")]
-    [InlineData("figure-7 runs in the simulated world only", "run", "6", "--on", "orleans")]
+    [InlineData("lying-fsync runs in the simulated world only", "run", "lying-fsync", "--on", "orleans")]
     [InlineData("second-activation runs in the orleans world only", "run", "40", "--on", "simulated")]
-    [InlineData("leader-crash runs in the simulated world only", "run", "1", "--break", "2", "--on", "orleans")]
-    [InlineData("second-activation needs a silo, and rules can be broken in the simulated world only", "run", "40", "--break", "2")]
+    [InlineData("leader-crash runs in the simulated world only", "run", "1", "--break", "copy-differs", "--on", "orleans")]
+    [InlineData("second-activation needs a silo, which cannot run it with this bug", "run", "40", "--break", "2")]
     [InlineData("--set: 'preVote' is not option=value", "run", "1", "--set", "preVote")]
     [InlineData("--set: there is no option 'preVotes'.\n  hint: Did you mean preVote?", "run", "1", "--set", "preVotes=true")]
     [InlineData("with heartbeatInterval=1s, group.options.heartbeatInterval is 1000 ms", "run", "1", "--set", "heartbeatInterval=1s")]

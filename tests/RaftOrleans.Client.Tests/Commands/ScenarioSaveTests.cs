@@ -39,6 +39,8 @@ public sealed class ScenarioSaveTests : IDisposable
     [InlineData("set x 1 --node follower # fails; crash all; restart all; set x 2; snapshot leader", "outcome: notLeader")]
     [InlineData("partition --shape bridge --around n3; crash n3; set x 1 --timeout 1 # fails; heal; set x 2", "shape: bridge")]
     [InlineData("members add; replace leader; members remove follower; wipe follower; set x 1", "remove: wiped")]
+    [InlineData("cut leader follower --one-way --messages Entries,RV; set x 1; mend all all --messages RV", "[Entries, RequestVote]")]
+    [InlineData("clog leader all --messages heartbeat; link all all --drop 5% --messages AER; heal", "messages: AppendEntriesReply")]
     [InlineData("partition all; isolate all; heal; link n1 n2; set x 1", "partition: [others]")]
     public async Task A_saved_session_holds_with_every_seed(string commands, string step)
     {
@@ -50,6 +52,21 @@ public sealed class ScenarioSaveTests : IDisposable
         Assert.True(text.Contains(step, StringComparison.Ordinal), text);
         Assert.Equal(5, ScenarioFile.Parse(text, Saved).Group.Nodes);
         Replay(text);
+    }
+
+    [Theory]
+    [InlineData("wipe n2; replace n2")]
+    [InlineData("wipe n2; restart n2; wipe n2; replace n2")]
+    [InlineData("replace n2; wipe n2; replace n2; replace n2")]
+    public async Task A_saved_replacement_removes_the_member_that_lost_its_disk(string commands)
+    {
+        await using SimulatedHost host = await SimulatedHost.StartAsync();
+        await DoAsync(host, ["force n1 leader", .. commands.Split(';'), "set x 1"]);
+
+        string text = await SaveAsync(host);
+
+        Assert.Contains("\nexpect:\n", text, StringComparison.Ordinal);
+        Replay(text.Replace("\nexpect:\n", "\nexpect:\n  - voters: [n1, n2, n3]\n", StringComparison.Ordinal));
     }
 
     [Fact]

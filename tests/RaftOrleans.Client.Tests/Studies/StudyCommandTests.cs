@@ -78,7 +78,7 @@ public sealed class StudyCommandTests : IDisposable
     [InlineData("--vary keys=1,2,3,4,5,6 --vary clients=1,2,3,4,5,6 --vary delay=1,2,3,4,5,6", "the maximum is 200")]
     [InlineData("--runs 201", "virtual time; the maximum is 200")]
     [InlineData("--runs 13 --on simulated,host", "real time; the maximum is 12")]
-    [InlineData("--on simulated,host --break 1", "needs the simulator")]
+    [InlineData("--on simulated,host --break copy-differs", "needs the simulator")]
     [InlineData("--vary rate=10,1000", "the maximum for a run is 1,000,000")]
     [InlineData("--set rate=250 --runs 150", "the maximum is 100,000,000")]
     [InlineData("--show average", "choose from median, mean")]

@@ -20,6 +20,13 @@ internal sealed class SimulatedHost(SimulatedLab lab, WebApplication app) : IAsy
         SimulatedLab lab = SimulatedLab.Start(new SimulatedLabOptions { Seed = seed });
         await lab.Clock.SetSpeedAsync(10);
         await lab.CreateGroupAsync(new GroupSpecification { Name = "default", Nodes = nodes });
+        WebApplication app = await ServeAsync(lab, cluster);
+        Assert.True(await lab.WaitUntilAsync(async () => !(await lab.Group("default").GetStatusAsync()).Leader.IsNone, TimeSpan.FromSeconds(30)));
+        return new SimulatedHost(lab, app);
+    }
+
+    public static async Task<WebApplication> ServeAsync(ILab lab, IRaftCluster? cluster = null)
+    {
         WebApplicationBuilder builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         builder.WebHost.UseKestrelCore().ConfigureKestrel(static kestrel => kestrel.Listen(IPAddress.Loopback, 0));
         builder.Services.AddSingleton<ILab>(lab).AddRaftApi();
@@ -32,8 +39,7 @@ internal sealed class SimulatedHost(SimulatedLab lab, WebApplication app) : IAsy
         app.UseRaftApi();
         app.MapRaftApi();
         await app.StartAsync();
-        Assert.True(await lab.WaitUntilAsync(async () => !(await lab.Group("default").GetStatusAsync()).Leader.IsNone, TimeSpan.FromSeconds(30)));
-        return new SimulatedHost(lab, app);
+        return app;
     }
 
     /// <summary>Runs a command line that must succeed.</summary>

@@ -44,7 +44,13 @@ internal sealed class DashboardHost : IAsyncDisposable
         await world.Stepping.SeekAsync(TimeSpan.Zero);
         await world.CreateGroupAsync(new GroupSpecification { Name = "default", Nodes = nodes });
         await world.Clock.ResumeAsync();
-        ILab lab = isRealTime ? new RealTimeLab(world) : world;
+        return await ServeAsync(isRealTime ? new RealTimeLab(world) : world, token, basePath, hasApi, addServices);
+    }
+
+    /// <summary>Starts a host that owns this lab.</summary>
+    public static async Task<DashboardHost> ServeAsync(
+        ILab lab, string? token = null, string basePath = "", bool hasApi = false, Action<IServiceCollection>? addServices = null)
+    {
         WebApplicationBuilder builder = WebApplication.CreateEmptyBuilder(new WebApplicationOptions());
         ListenOptions? listener = null;
         builder.WebHost.UseKestrelCore();

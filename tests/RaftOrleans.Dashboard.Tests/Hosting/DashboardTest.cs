@@ -30,7 +30,7 @@ public abstract class DashboardTest : IAsyncLifetime
 
     public async Task InitializeAsync()
     {
-        Host = await DashboardHost.StartAsync(Nodes, Token, BasePath, IsRealTime, HasApi, AddServices);
+        Host = await StartHostAsync();
         _context = await SharedBrowser.NewContextAsync(IsPainted);
         Page = await _context.NewPageAsync();
         Page.PageError += (_, error) => _complaints.Add(error);
@@ -49,6 +49,9 @@ public abstract class DashboardTest : IAsyncLifetime
 
         Assert.Empty(_complaints);
     }
+
+    private protected virtual Task<DashboardHost> StartHostAsync() =>
+        DashboardHost.StartAsync(Nodes, Token, BasePath, IsRealTime, HasApi, AddServices);
 
     private protected virtual void AddServices(IServiceCollection services)
     {

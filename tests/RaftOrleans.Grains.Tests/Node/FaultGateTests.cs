@@ -25,7 +25,7 @@ public sealed class FaultGateTests
         await using OrleansLab lab = ActivatorUtilities.CreateInstance<OrleansLab>(host.Services);
         ILabGroup group = lab.Group("sold");
 
-        foreach (Func<Task> fault in FaultsOf(group))
+        foreach (Func<Task> fault in FaultsOf(group).Concat(ExperimentsOf(lab)))
         {
             LabException refusal = await Assert.ThrowsAsync<LabException>(fault);
             Assert.Equal(LabFailure.Unsupported, refusal.Reason);
@@ -36,11 +36,38 @@ public sealed class FaultGateTests
         await Task.WhenAll(
             group.HealAsync(), group.MendAsync(One, Two), group.ReleaseAsync(One, Two), group.SetLinkAsync(One, Two, LinkFaults.None),
             group.SetDiskAsync(One, DiskFaults.None), group.SetClockAsync(One, ClockFaults.None), group.SlowAsync(One, TimeSpan.Zero));
+        await ((IFaultGroup)group).InjectAsync(new([new LinkFault.Mend(new(One, Two, OneWay: true, MessageTypes.Entries))]), default);
+        await lab.HoldOf("sold").ResumeAsync();
+        Assert.False((await lab.HoldOf("sold").GetStatusAsync()).IsPaused);
         NodeId follower = await TestGroup.Of(lab, "sold").FollowerAsync();
         await group.TakeSnapshotAsync(follower);
         await group.RestartAsync(follower);
         NodeId next = await ReplacedNode.ReplaceAsync(lab, group, follower, TestGroup.Patience);
         await group.TransferLeadershipAsync(next, TestGroup.Patience);
+        Assert.Equal(2, await host.Get<IRaftCounter>().AddAsync(1));
+        await host.StopAsync();
+    }
+
+    [Fact]
+    public async Task A_cluster_of_an_earlier_version_refuses_holds_and_filters_and_takes_other_faults()
+    {
+        HostApplicationBuilder builder = TestApplication.Lone();
+        builder.Configuration["Raft:AllowFaults"] = "true";
+        builder.AddRaftSilo();
+        builder.Services.AddRaftCounter("sold");
+        builder.Services.PostConfigure<RaftGrainsOptions>(static options => options.Versions = new(1, ClusterVersions.Experiments - 1));
+        using IHost host = builder.Build();
+        await host.StartAsync();
+        await host.Get<IRaftCounter>().AddAsync(1);
+        await using OrleansLab lab = ActivatorUtilities.CreateInstance<OrleansLab>(host.Services);
+
+        foreach (Func<Task> experiment in ExperimentsOf(lab))
+        {
+            Assert.Contains("raft upgrade finish", (await Assert.ThrowsAsync<LabException>(experiment)).Message, StringComparison.Ordinal);
+        }
+
+        await lab.Group("sold").CutAsync(One, Two);
+        await lab.Group("sold").HealAsync();
         Assert.Equal(2, await host.Get<IRaftCounter>().AddAsync(1));
         await host.StopAsync();
     }
@@ -67,6 +94,15 @@ public sealed class FaultGateTests
 
         Assert.Equal(allows, Record.Exception(() => host.Get<FaultGate>().Require("crash a node")) is null);
     }
+
+    private static Func<Task>[] ExperimentsOf(OrleansLab lab) =>
+    [
+        () => lab.HoldOf("sold").PauseAsync(),
+        () => lab.HoldOf("sold").StepAsync(),
+        () => lab.HoldOf("sold").FireAsync("sold", One),
+        () => lab.Group("sold").SetLinkAsync(One, Two, new LinkFaults(Drop: 1) { Messages = MessageTypes.Entries }),
+        () => lab.CreateGroupAsync(new GroupSpecification { Name = "bug", BrokenRule = "2", ExactSeed = 1 }),
+    ];
 
     private static Func<Task>[] FaultsOf(ILabGroup group) =>
     [

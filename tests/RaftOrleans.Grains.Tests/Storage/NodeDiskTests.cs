@@ -16,7 +16,7 @@ public sealed class NodeDiskTests
     public NodeDiskTests()
     {
         _clock = new NodeClock(_time);
-        _disk = new NodeDisk(_clock);
+        _disk = new NodeDisk(new GroupClock(_clock));
     }
 
     [Fact]

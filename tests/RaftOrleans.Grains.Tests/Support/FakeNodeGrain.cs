@@ -45,6 +45,10 @@ internal sealed class FakeNodeGrain : IRaftNodeGrain
 
     public Task<MessageEnvelope?> SendRaw(MessageEnvelope message, TimeSpan within) => throw new NotSupportedException();
 
+    public Task<NodeLook> Steer(NodeOrder order) => throw new NotSupportedException();
+
+    public Task<HeldAnswer[]> Exchange(HeldCall? call) => throw new NotSupportedException();
+
     public Task<NodeStatus> GetStatus() => throw new NotSupportedException();
 
     public Task<IReadOnlyList<LogLine>> ReadLog(long from, int count) => throw new NotSupportedException();

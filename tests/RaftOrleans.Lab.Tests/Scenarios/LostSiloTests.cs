@@ -23,6 +23,10 @@ public sealed class LostSiloTests
     {
         public int Runs { get; private set; }
 
+        public IGroupHold HoldOf(string group) => throw new NotSupportedException();
+
+        public IExactLab Exactly(string group, long seed) => throw new NotSupportedException();
+
         public Task<IRunWatch> WatchRunAsync(string group, bool traces, CancellationToken cancellation)
         {
             Runs++;

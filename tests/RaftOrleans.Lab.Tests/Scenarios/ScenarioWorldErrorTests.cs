@@ -11,8 +11,8 @@ public sealed class ScenarioWorldErrorTests
     [InlineData("rules: { broken: nothing }", "4:18: rules.broken is 'nothing'; it must be change-before-own-commit,")]
     [InlineData("rules: {}", "4:8: rules.broken is missing: A known bug, by its name.")]
     [InlineData(
-        "worlds: [simulated, orleans]\nrules: { broken: commit-earlier-term }",
-        "4:9: worlds has orleans, but only the simulated world can break a rule")]
+        "worlds: [simulated, orleans]\nrules: { broken: copy-differs }",
+        "4:9: worlds has orleans, but only the simulated world can plant copy-differs")]
     [InlineData("worlds: [simulated]\ngroup: { logs: { x: [1] } }", "5:18: group.logs is 'x'; it must be a node, n1, n2, ...")]
     [InlineData(
         "worlds: [simulated]\ngroup: { logs: { n4: [1] } }",

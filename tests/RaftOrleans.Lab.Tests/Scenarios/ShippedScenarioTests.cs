@@ -73,7 +73,8 @@ public sealed class ShippedScenarioTests
         Assert.All(LearnerQuestions.All, (asked, place) =>
         {
             Scenario scenario = ScenarioLibrary.Shipped.Load(asked.Scenario);
-            Assert.Equal($"| {scenario.Number} | `{scenario.Name}` | {(scenario.Worlds is [var only] ? only : "any")} | {asked.Question} |", rows[place]);
+            Assert.Equal($"| {scenario.Number} | `{scenario.Name}` | {asked.Question} |", rows[place]);
+            Assert.Equal(Scenario.AllWorlds, scenario.Worlds);
             Assert.InRange(scenario.Steps.Concat(scenario.Expectations).Count(static step => step.Stop is not null), 3, 6);
         });
     }

@@ -99,8 +99,9 @@ public sealed class SpellingTests
 
     [Theory]
     [InlineData("steps: [duplicate: n1]", "orleans")]
-    [InlineData("steps: [heal]\ngroup: { logs: { 1: [1] } }", "simulated")]
-    [InlineData("steps: [heal]\nrules: { broken: commit-earlier-term }", "simulated")]
+    [InlineData("steps: [heal]\ngroup: { logs: { 1: [1] } }", "simulated orleans")]
+    [InlineData("steps: [heal]\nrules: { broken: commit-earlier-term }", "simulated orleans")]
+    [InlineData("steps: [heal]\nrules: { broken: copy-differs }", "simulated")]
     public void The_worlds_follow_from_the_file(string text, string world) =>
-        Assert.Equal([world], ScenarioFile.Parse(text, "a.yaml").Worlds);
+        Assert.Equal(world.Split(' '), ScenarioFile.Parse(text, "a.yaml").Worlds);
 }

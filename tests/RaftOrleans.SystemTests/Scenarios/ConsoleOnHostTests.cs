@@ -116,6 +116,46 @@ public sealed class ConsoleOnHostTests : IDisposable
         Assert.All(arrivals, static step => Assert.NotNull(step.Message!.Id));
     }
 
+    [UnixFact]
+    public async Task An_exact_run_holds_on_three_silos_and_has_no_verdict_if_one_is_killed()
+    {
+        string shared = Path.Combine(_directory, "shared");
+        await using SiloCluster cluster = await SiloCluster.StartAsync(ClusterSettingsText.OnFiles(shared), _directory);
+        string command = $"scenario run figure-8 --server {cluster.Addresses[0]}";
+        await RunAsync($"{command} --report {_directory}", exitCode: 0);
+
+        await using TestProcess console = Programs.StartConsole($"{command} --step");
+        await console.LineAsync("stop 1 of ");
+        await cluster.KillAsync(2);
+        await console.TypeAsync("\n");
+
+        Assert.True(await console.ExitAsync() == 4, console.Errors);
+    }
+
+    [UnixFact]
+    public async Task A_backup_names_a_held_group_and_ignores_that_of_an_exact_run()
+    {
+        string ports = $"--port 0 --node-ports off --Orleans:Endpoints:SiloPort=0 --Orleans:Endpoints:GatewayPort={TestPorts.Take(1)[0]}";
+        await using TestProcess host = Programs.StartHost($"{ports} --data {Path.Combine(_directory, "data")}");
+        string server = $"--server {await host.ReadyAsync()}";
+        string backup = $"backup save {Path.Combine(_directory, "backup")} {server}";
+        await using TestProcess exact = Programs.StartConsole($"scenario run figure-8 --step {server}");
+        await exact.LineAsync("stop 1 of ");
+        await RunAsync($"pause-world {server}", exitCode: 0);
+
+        await using TestProcess refused = Programs.StartConsole(backup);
+        Assert.Equal(1, await refused.ExitAsync());
+        Assert.Contains("'default' is held", refused.Errors, StringComparison.Ordinal);
+
+        await RunAsync($"resume-world {server}", exitCode: 0);
+        await RunAsync($"scenario run figure-7 --keep {server}", exitCode: 0);
+        Assert.Contains("saved 2 groups", await RunAsync(backup, exitCode: 0), StringComparison.Ordinal);
+
+        // A restore ends a hold.
+        await RunAsync($"pause-world {server}", exitCode: 0);
+        await RunAsync($"backup restore {Path.Combine(_directory, "backup")} --replace {server}", exitCode: 0);
+    }
+
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     private static async Task<string> RunAsync(string arguments, int exitCode)

@@ -38,8 +38,24 @@ public sealed class OrleansScenarioTests(ScenarioSiloFixture silo)
             async (scenario, stop) => results.Enqueue(await new LiveScenario(silo.Lab, scenario, new ScenarioRunOptions()).RunAsync(stop)));
 
         Assert.All(results, static result => Assert.True(result.Held, result.ToJson()));
+        Assert.Equal(ScenarioLibrary.Shipped.LoadAll().Count - 2, results.Count);
         Assert.Equal(["orleans"], results.Select(static result => result.World).Distinct());
         Assert.Empty(await silo.Lab.GetGroupsAsync());
+    }
+
+    [Fact]
+    public async Task An_exact_scenario_fails_without_its_rule_as_in_the_simulator()
+    {
+        Scenario[] exact = [.. ScenarioLibrary.Shipped.LoadAll().Where(static one => one is { SaysExact: true, Off: not null })];
+        Assert.Equal(10, exact.Length);
+        foreach (Scenario off in exact.Select(static one => one.Off!.TakeFrom(one)))
+        {
+            ScenarioResult result = await new LiveScenario(silo.Lab, off, new ScenarioRunOptions()).RunAsync(CancellationToken.None);
+
+            Assert.Equal(
+                (off.Name, false, null, ScenarioRunner.RunSimulated(off).Violation?.Property),
+                (off.Name, result.Held, result.Undecided, result.Violation?.Property));
+        }
     }
 
     [Fact]
@@ -139,8 +155,8 @@ public sealed class OrleansScenarioTests(ScenarioSiloFixture silo)
             Assert.StartsWith("only the simulated world can ", failure.Message, StringComparison.Ordinal);
         }
 
-        LabException scenario = await Assert.ThrowsAsync<LabException>(() => ScenarioRunner.RunAsync(lab, ScenarioLibrary.Shipped.Load("figure-7")));
-        Assert.Equal("figure-7 runs in the simulated world only, and this is the orleans one", scenario.Message);
+        LabException scenario = await Assert.ThrowsAsync<LabException>(() => ScenarioRunner.RunAsync(lab, ScenarioLibrary.Shipped.Load("lying-fsync")));
+        Assert.Equal("lying-fsync runs in the simulated world only, and this is the orleans one", scenario.Message);
         Assert.Empty(await lab.GetGroupsAsync());
     }
 

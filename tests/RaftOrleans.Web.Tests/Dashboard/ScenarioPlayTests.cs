@@ -18,7 +18,8 @@ public sealed class ScenarioPlayTests
         Assert.True(figure.Matches("earlier TERM"));
         Assert.False(figure.Matches("earlier frozen"));
         Assert.Null(figure.WhyNot("simulated", "orleans"));
-        Assert.NotNull(figure.WhyNot("orleans", "orleans"));
+        Assert.Null(figure.WhyNot("orleans", "orleans"));
+        Assert.NotNull(book.Single(entry => entry.Scenario.Name == "lying-fsync").WhyNot("orleans", "orleans"));
 
         ScenarioEntry silo = book.Single(entry => entry.Scenario.Name == "silo-loses-records");
         Assert.NotNull(silo.WhyNot("simulated", "orleans"));

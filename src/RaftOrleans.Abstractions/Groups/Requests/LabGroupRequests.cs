@@ -49,15 +49,19 @@ public static class ForcedLeader
     /// <exception cref="LabException">It does not lead, and why (<see cref="LabFailure.Conflict"/>).</exception>
     public static async Task LeadAsync(ILab lab, ILabGroup group, NodeId node, TimeSpan within, CancellationToken cancellation = default)
     {
-        TimeSpan each = within / (MaxCampaigns + 1);
         GroupStatus status = await group.GetStatusAsync(cancellation);
+
+        // In a held group, an attempt that takes long has not failed.
+        int attempts = status.IsHeld ? 1 : MaxCampaigns + 1;
+        TimeSpan each = within / attempts;
         if (!status.Leader.IsNone && status.Leader != node && status.Node(node).Health == NodeHealth.Running)
         {
+            attempts--;
             await group.RequestAsync(new TransferRequest(node), status.Leader, each, cancellation);
             status = await group.GetStatusAsync(cancellation);
         }
 
-        for (int i = 0; i < MaxCampaigns && status.Leader != node; i++)
+        for (int i = 0; i < Math.Min(attempts, MaxCampaigns) && status.Leader != node; i++)
         {
             long before = status.Node(node).Term;
             await group.CampaignAsync(node, forced: true, cancellation);
@@ -84,6 +88,11 @@ public static class ForcedLeader
         if (candidate.Health != NodeHealth.Running)
         {
             return $"{within}, because it is {candidate.Health.ToString().ToLowerInvariant()}";
+        }
+
+        if (status.HoldNotice is { } held)
+        {
+            return $"{node} is not the leader yet, because {held}";
         }
 
         NodeId[] cutOff = [.. status.Nodes.Select(static other => other.Id).Where(other => IsCut(node, other) || IsCut(other, node))];

@@ -132,6 +132,11 @@ public static class ReplacedNode
     /// <exception cref="LabException">The node is no member, or the others cannot continue without it.</exception>
     private static void Check(GroupStatus status, NodeId node)
     {
+        if (status.HoldNotice is { } held)
+        {
+            throw Refusal(held);
+        }
+
         NodeStatus? informed = status.Nodes
             .Where(other => other.Id.Number != node.Number && other.Health == NodeHealth.Running && other.Membership is { IsEmpty: false })
             .MaxBy(other => other.MembershipIndex);

@@ -14,6 +14,13 @@ public sealed record GroupStatus(string Group, TimeSpan Time, IReadOnlyList<Node
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool NumberedNodes { get; init; }
 
+    /// <summary>Whether its grains are held. Its time and its messages then move only in steps.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool IsHeld { get; init; }
+
+    /// <summary>Explains a wait for a held group; otherwise null.</summary>
+    internal string? HoldNotice => IsHeld ? "the group is held (`raft step` moves it, and `raft resume-world` lets it run)" : null;
+
     /// <summary>The running leader of the highest term, or none. In a partition an older leader may believe that it still leads.</summary>
     public NodeId Leader => Nodes
         .Where(node => node is { Health: NodeHealth.Running, Role: Role.Leader })

@@ -18,6 +18,10 @@ public sealed record BrokenRule(int Number, string Name, string Broken, IReadOnl
     /// <summary>The host's duties, with the bug where it is one of the host.</summary>
     public HostDuties Host { get; init; } = HostDuties.Standard;
 
+    /// <summary>Whether it lies in a disk, a link or a repair of the simulator. The real ones have no switch for a bug.</summary>
+    internal bool NeedsSimulator => !(Host.WritesTermWithLog() && Host.FencesEarlierLives() && Host.RefusesDamagedLog()
+        && Host.PacesLinks() && Host.LeavesStateToLog());
+
     /// <summary>All that there are, by number.</summary>
     public static IReadOnlyList<BrokenRule> All { get; } =
     [

@@ -53,6 +53,12 @@ internal sealed class LocalClock(Func<TimeSpan> worldTime)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(by, TimeSpan.Zero);
         Ahead += by;
+        Skip(by);
+    }
+
+    /// <summary>Lets time pass on this clock alone. Unlike an offset, that is no fault in force.</summary>
+    public void Skip(TimeSpan by)
+    {
         TimeSpan now = worldTime();
         (_localOrigin, _worldOrigin) = (LocalTimeOf(now) + by, now);
     }

@@ -57,7 +57,7 @@ public sealed class OrleansLab : ILab, IBareCall, IBareSync, ITracingLab, IGroup
 
     public Task CreateGroupAsync(GroupSpecification specification, CancellationToken cancellation = default)
     {
-        if (specification.SimulatedOnly is { } what)
+        if ((specification.ExactSeed is null ? specification.SimulatedOnly : specification.BeyondGrains) is { } what)
         {
             return Task.FromException(new LabException(LabFailure.Unsupported, $"only the simulated world can {what}"));
         }
@@ -115,6 +115,12 @@ public sealed class OrleansLab : ILab, IBareCall, IBareSync, ITracingLab, IGroup
 
     Task<IRunWatch> IRealTimeLab.WatchRunAsync(string group, bool traces, CancellationToken cancellation) =>
         RunWatch.StartAsync(_grains, _clock.Provider, group, traces, cancellation);
+
+    IGroupHold IRealTimeLab.HoldOf(string group) => HoldOf(group);
+
+    IExactLab IRealTimeLab.Exactly(string group, long seed) => new ExactLab(this, _grains, _clock.Provider, group, seed);
+
+    internal GroupHold HoldOf(string group) => new(group, _grains.GetControl(group), _clock.Provider);
 
     public async Task DeleteGroupAsync(string group, CancellationToken cancellation = default)
     {

@@ -7,7 +7,7 @@ namespace RaftOrleans.Grains;
 internal sealed class OrleansLabGroup
     : GroupCalls, IFaultGroup, IClientGroup, IConnectableGroup, IRepairableGroup, INodeNaming, IJournalOwner
 {
-    private static readonly TimeSpan DefaultWithin = TimeSpan.FromSeconds(5);
+    public static readonly TimeSpan DefaultWithin = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan RawWithin = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan FeedRetryAfter = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan FollowFor = TimeSpan.FromSeconds(5);
@@ -51,12 +51,7 @@ internal sealed class OrleansLabGroup
 
     public async Task<GroupStatus> GetStatusAsync(CancellationToken cancellation = default)
     {
-        GroupStatus status = await Ask(_control.GetStatus, cancellation);
-        if (status.Leader.IsMember)
-        {
-            // An older leader may be cut off and not know it yet; proposals to it would wait in vain.
-            Client.Hint(status.Leader, NodeHint.Leads);
-        }
+        GroupStatus status = Learn(await Ask(_control.GetStatus, cancellation));
 
         if (_specification is { } known && known.NumberedNodes != status.NumberedNodes)
         {
@@ -103,22 +98,14 @@ internal sealed class OrleansLabGroup
             _clock.Provider,
             cancellation,
             order.Faults is [ProcessFault.Duplicate or ProcessFault.LoseRecords] ? LongTimeout.Time : null);
-        foreach (Fault fault in done.Faults)
-        {
-            if (fault is ProcessFault { Result: { } health } process)
-            {
-                Client.Hint(process.Node, health == NodeHealth.Running ? NodeHint.Running : NodeHint.Silent);
-            }
 
-            // An earlier journal cannot keep the fault, but a saved scenario then says that one is missing.
-            await (isCurrent ? Task.CompletedTask : RecordAsync(order.Entry(fault, _clock.Now, _clock.Now)));
-        }
-
-        return done;
+        // An earlier journal cannot keep a fault, but a saved scenario then says that one is missing.
+        await (isCurrent ? Task.CompletedTask : RecordAsync(order.Entry(done.Faults[0], _clock.Now, _clock.Now)));
+        return Learn(done);
     }
 
     public async Task TakeSnapshotAsync(NodeId node, CancellationToken cancellation = default) =>
-        await AskNode(await CheckAsync(node, cancellation), grain => Done(grain.TakeSnapshot()), cancellation);
+        await AskNode(await CheckAsync(node, cancellation), grain => GrainCall.WithResult(grain.TakeSnapshot()), cancellation);
 
     public async Task<NodeId> AddNodeAsync(CancellationToken cancellation = default)
     {
@@ -225,12 +212,6 @@ internal sealed class OrleansLabGroup
     {
         _specification = specification;
         _found(this);
-    }
-
-    private static async Task<bool> Done(Task call)
-    {
-        await call;
-        return true;
     }
 
     /// <summary>A node never meets a negative term or index, and what cannot be encoded could not come from another silo either.</summary>

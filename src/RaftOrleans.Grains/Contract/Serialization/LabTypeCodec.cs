@@ -18,7 +18,7 @@ internal sealed class LabTypeCodec : IGeneralizedCodec, IGeneralizedCopier, ITyp
     /// <summary>The name under which silos and clients know it.</summary>
     public const string Alias = "RaftOrleans.LabType";
 
-    public static readonly JsonSerializerOptions Options = new() { IgnoreReadOnlyProperties = true };
+    public static readonly JsonSerializerOptions Options = new() { IgnoreReadOnlyProperties = true, Converters = { new LogEntryJson() } };
 
     /// <summary>Adds the codecs of this library ahead of the application's, which may accept every type.</summary>
     public static void AddTo(ISerializerBuilder serializer)

@@ -25,7 +25,7 @@ internal static class WireRecords
         typeof(KeeperReport), typeof(MemberHome), typeof(NodeReport), typeof(Refill), typeof(RestoreFloor), typeof(RestoreMark),
         typeof(RestoreOrder), typeof(RestoreProgress), typeof(Roster), typeof(RunObservation), typeof(SiloReport), typeof(SiloRoom),
         typeof(SiloTraits), typeof(StateLimit), typeof(StateOrder), typeof(StateWeight), typeof(StorageSpread),
-        typeof(FaultOrder),
+        typeof(FaultOrder), typeof(HoldOrder), typeof(HoldState), typeof(NodeNote), typeof(WatchedEvent),
     }.ToFrozenDictionary(static type => type.Name, StringComparer.Ordinal);
 
     public static IEnumerable<Type> All => ByName.Values;

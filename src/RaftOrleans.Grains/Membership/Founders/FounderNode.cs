@@ -51,12 +51,12 @@ internal sealed partial class FounderNode(
             },
             new StateMachineRegistry(),
             seed,
-            _clock,
+            new GroupClock(_clock),
             new LocalClock(() => _clock.Now),
             _turns,
             new PlainNodeTimer(_clock, _turns, () => _process?.OnTimer()),
             new NodeNetwork(id.WithoutIncarnation(), linkTo, seed),
-            new NodeDisk(_clock),
+            new NodeDisk(new GroupClock(_clock)),
             this,
             new StepTrace())
         {

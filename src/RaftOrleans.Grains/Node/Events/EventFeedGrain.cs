@@ -24,7 +24,7 @@ internal sealed class EventFeedGrain : Grain, IEventFeedGrain
 
     private static readonly TimeSpan TellEvery = TimeSpan.FromSeconds(2);
 
-    private readonly EventHistory _events;
+    private readonly Lab.EventHistory _events;
     private readonly ActionJournal _journal = new();
     private readonly FeedPlaces _places;
     private readonly bool _hasPlace;
@@ -42,7 +42,7 @@ internal sealed class EventFeedGrain : Grain, IEventFeedGrain
         _nodes = nodes;
         _places = places;
         _hasPlace = places.TryTake();
-        _events = new EventHistory(this.GetPrimaryKeyString(), _hasPlace ? Capacity : UnreadCapacity);
+        _events = new Lab.EventHistory(this.GetPrimaryKeyString(), _hasPlace ? Capacity : UnreadCapacity);
     }
 
     public override Task OnDeactivateAsync(DeactivationReason reason, CancellationToken cancellationToken)

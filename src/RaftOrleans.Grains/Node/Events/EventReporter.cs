@@ -41,6 +41,9 @@ internal sealed class EventReporter(string group, IGrainFactory grains, NodeCloc
     /// <summary>A call that fails is expensive, and the feeds of thousands of groups may be lost with one silo.</summary>
     private bool _hasFailed;
 
+    /// <summary>Gives the time of the group while it is held.</summary>
+    public Func<TimeSpan?>? HeldAt { get; init; }
+
     public Action<NodeId, long>? Leads { get; init; }
 
     /// <summary>Told of each step about copies or failed snapshots.</summary>
@@ -80,7 +83,14 @@ internal sealed class EventReporter(string group, IGrainFactory grains, NodeCloc
             }
         }
 
-        SendSoon(now);
+        SendSoon(clock.Latest);
+    }
+
+    /// <summary>Completes when the feed has all events so far, or will never have them.</summary>
+    public Task FlushAsync()
+    {
+        _isHolding = false;
+        return HasNews ? SendAsync([.. TakeWaiting(clock.Now)]) : _sent;
     }
 
     /// <summary>As <see cref="ReportProcessAsync"/>, but the first start is no disturbance.</summary>
@@ -91,14 +101,14 @@ internal sealed class EventReporter(string group, IGrainFactory grains, NodeCloc
             return ReportProcessAsync(what, node, details);
         }
 
-        _heldStart = LabEvents.Process(clock.Now, node, what, details);
+        _heldStart = LabEvents.Process(HeldAt?.Invoke() ?? clock.Now, node, what, details);
         return Task.CompletedTask;
     }
 
     /// <returns>Completes when the feed has it, or will never have it.</returns>
     public Task ReportProcessAsync(string what, NodeId node, string details = "")
     {
-        TimeSpan now = clock.Now;
+        TimeSpan now = HeldAt?.Invoke() ?? clock.Now;
         _isHolding = false;
         List<LabEvent> events = TakeWaiting(now);
         events.Add(LabEvents.Process(now, node, what, details) with { Group = group });
@@ -197,7 +207,9 @@ internal sealed class EventReporter(string group, IGrainFactory grains, NodeCloc
         await earlier;
         try
         {
-            _isFeedShort = await grains.GetEventFeed(group).Publish(new EventBatch(events)).WaitAsync(Timeout, clock.Provider);
+            // A stall must not cost an exact run its events.
+            TimeSpan timeout = HeldAt?.Invoke() is null ? Timeout : LongTimeout.Time;
+            _isFeedShort = await grains.GetEventFeed(group).Publish(new EventBatch(events)).WaitAsync(timeout, clock.Provider);
             _hasFailed = false;
         }
         catch (Exception)

@@ -48,6 +48,15 @@ internal sealed class StepTrace
     /// <summary>Makes the steps, or null without a reader.</summary>
     public StepRecorder? Recorder => Sinks.IsEmpty ? null : _recorder;
 
+    /// <summary>A held group may have been ahead of real time.</summary>
+    public void AllowEarlierTimes()
+    {
+        lock (_lock)
+        {
+            _last = TimeSpan.MinValue;
+        }
+    }
+
     /// <summary>Nodes look at the clock and speak in different orders: a step is never told to be before the one before it.</summary>
     private void Take(TraceStep step)
     {

@@ -7,9 +7,15 @@ namespace RaftOrleans.Grains;
 /// </remarks>
 internal sealed class NodeNetwork
 {
+    /// <summary>Clients can make a held node send without end. Further messages are lost, as when a socket's buffer is full.</summary>
+    private const int MaxHeld = 10_000;
+
+    /// <summary>In a held group each message is an event, which takes about as long as in the simulator.</summary>
+    private static readonly TimeSpan HeldLatency = TimeSpan.FromMilliseconds(1);
+
     private readonly Func<NodeId, Action<MessageEnvelope>> _linkTo;
     private readonly DeterministicRandom _random;
-    private readonly PriorityQueue<(Message Message, long Epoch), (TimeSpan Arrival, long Number)> _underWay = new();
+    private readonly PriorityQueue<InFlight, (TimeSpan Arrival, long Number)> _underWay = new();
     private readonly Dictionary<int, TaskCompletionSource<Message>> _outside = [];
     private PeerLink?[] _links = [];
     private FaultPlan _plan = FaultPlan.None;
@@ -43,35 +49,44 @@ internal sealed class NodeNetwork
 
     public TimeSpan NextArrival => _underWay.TryPeek(out _, out (TimeSpan Arrival, long) next) ? next.Arrival : TimeSpan.MaxValue;
 
+    public IEnumerable<InFlight> UnderWay => _underWay.UnorderedItems.Select(static item => item.Element);
+
+    public InFlight? Next => _underWay.TryPeek(out InFlight? next, out _) ? next : null;
+
     /// <summary>Puts a plan into force, unless it is older than the one that is.</summary>
-    public void Apply(FaultPlan plan)
+    public void Apply(FaultPlan plan, TimeSpan now = default)
     {
         if (plan.Version < PlanVersion)
         {
             return;
         }
 
+        bool wasHeld = _plan.HeldAt is not null;
         _plan = plan;
         PlanVersion = plan.Version;
-        _isHealthy = plan.Links.Length == 0;
+        _isHealthy = plan.Links.Length == 0 && plan.HeldAt is null;
         for (int i = 0; i < _links.Length; i++)
         {
             if (_links[i] is { } link)
             {
-                Apply(link, NodeId.Of(i + 1));
+                Apply(link, NodeId.Of(i + 1), now);
             }
         }
 
         // Delivers the messages that waited in links that are released now.
         Flush();
+        if (wasHeld)
+        {
+            Delayed?.Invoke();
+        }
     }
 
-    private void Apply(PeerLink link, NodeId peer)
+    private void Apply(PeerLink link, NodeId peer, TimeSpan now)
     {
         link.CutIncoming = Find(peer, Self).Cut;
         foreach (Message released in link.Faults.Change(Find(Self, peer)))
         {
-            link.Add(released);
+            Dispatch(released, link, now);
         }
 
         LinkStatus Find(NodeId from, NodeId to) =>
@@ -103,12 +118,12 @@ internal sealed class NodeNetwork
     public void DeliverDue(TimeSpan now)
     {
         bool any = false;
-        while (_underWay.TryPeek(out (Message Message, long Epoch) next, out (TimeSpan Arrival, long) when) && when.Arrival <= now)
+        while (Next is { } next && next.Arrival <= now)
         {
             _underWay.Dequeue();
-            if (LinkTo(next.Message.To) is { } link && !link.Faults.HasLost(next.Message, next.Epoch))
+            if (!HasLost(next))
             {
-                link.Add(next.Message);
+                LinkTo(next.Message.To)!.Add(next.Message);
                 any = true;
             }
             else
@@ -122,6 +137,18 @@ internal sealed class NodeNetwork
             Flush();
         }
     }
+
+    public bool HasLost(InFlight sent) => LinkTo(sent.Message.To)!.Faults.HasLost(sent.Message, sent.Epoch);
+
+    /// <returns>The message with its new number.</returns>
+    public InFlight Add(InFlight sent)
+    {
+        sent = sent with { Number = ++_lastNumber };
+        _underWay.Enqueue(sent, (sent.Arrival, sent.Number));
+        return sent;
+    }
+
+    public void Remove(InFlight sent) => _underWay.Remove(sent, out _, out _);
 
     public bool Admits(Message message) => LinkTo(message.From)?.CutIncoming.Has(message) == false;
 
@@ -149,7 +176,8 @@ internal sealed class NodeNetwork
             return;
         }
 
-        if (link.Faults.Loses(message, _random) || Beneath?.Loses(_random) == true)
+        bool isFull = _plan.HeldAt is not null && _underWay.Count >= MaxHeld;
+        if (isFull || link.Faults.Loses(message, _random) || Beneath?.Loses(_random) == true)
         {
             Disturbed?.Invoke(message, TraceEvents.Drop, "the link lost it");
             return;
@@ -172,6 +200,7 @@ internal sealed class NodeNetwork
     private void Dispatch(Message message, PeerLink link, TimeSpan now)
     {
         TimeSpan usual = Beneath?.Send(message, now, _random) ?? TimeSpan.Zero;
+        usual = _plan.HeldAt is not null && usual < HeldLatency ? HeldLatency : usual;
         TimeSpan arrival = link.Faults.Arrival(message, _random, now + usual);
         if (arrival <= now)
         {
@@ -180,7 +209,7 @@ internal sealed class NodeNetwork
         }
 
         bool isNext = arrival < NextArrival;
-        _underWay.Enqueue((message, link.Faults.Epoch), (arrival, ++_lastNumber));
+        Add(new InFlight(message, link.Faults.Epoch, arrival));
         if (isNext)
         {
             Delayed?.Invoke();
@@ -205,7 +234,7 @@ internal sealed class NodeNetwork
         {
             NodeId server = node.WithoutIncarnation();
             link = new PeerLink(Self, server, _linkTo(server));
-            Apply(link, server);
+            Apply(link, server, now: default);
         }
 
         return link;
@@ -219,3 +248,7 @@ internal sealed class NodeNetwork
         }
     }
 }
+
+/// <summary>A message that a fault or a hold keeps at its sender.</summary>
+/// <param name="Arrival">In <see cref="GroupClock.Steady">steady time</see>.</param>
+internal sealed record InFlight(Message Message, long Epoch, TimeSpan Arrival, long Number = 0);

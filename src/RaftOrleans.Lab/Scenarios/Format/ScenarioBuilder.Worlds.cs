@@ -12,7 +12,7 @@ internal sealed partial class ScenarioBuilder
             problems.Add(list!, "worlds", "names a world twice");
         }
 
-        if (group.SimulatedOnly is { } what)
+        if (group.BeyondGrains is { } what)
         {
             Require("simulated", what);
         }

@@ -41,6 +41,7 @@ internal sealed partial class ScenarioBuilder(ScenarioProblems problems)
             Workload = setup.ReadWorkload(),
             Steps = steps,
             Expectations = root["expect"] is YamlList expected ? BuildExpectations(expected) : [],
+            SaysExact = IsSet(root, "exact"),
             IsNamed = root["name"] is not null,
             Parameters = parameters,
             Study = root["study"] is YamlMap study ? BuildStudy(study, parameters) : null,

@@ -96,15 +96,16 @@ public static class ScenarioFile
         return schema.ToJsonString(ReportJson.Options) + "\n";
     }
 
-    /// <summary>Breaks a rule of the group's nodes or hosts; the scenario can then run in the simulated world only.</summary>
+    /// <summary>Breaks a rule of the group's nodes or hosts. Grains then run the scenario exactly.</summary>
     /// <param name="rule">A number or name of <see cref="BrokenRule"/>.</param>
     /// <exception cref="LabException">There is no such rule.</exception>
     public static Scenario WithBrokenRule(Scenario scenario, string rule)
     {
         GroupSpecification group = scenario.Group with { BrokenRule = rule };
+        bool fitsGrains = group.BeyondGrains is null && !scenario.Model.ContainsKey(ScenarioFault.SecondActivation);
         return group.Validate() is [var error, ..]
             ? throw new LabException(LabFailure.Invalid, error)
-            : scenario with { Group = group, Worlds = [.. scenario.Worlds.Intersect(["simulated"])] };
+            : scenario with { Group = group, Worlds = [.. scenario.Worlds.Except(fitsGrains ? [] : ["orleans"])] };
     }
 
     /// <exception cref="LabException">There is no such option, or the value is not allowed.</exception>

@@ -202,7 +202,7 @@ internal static class ScenarioGrammar
                 YamlTextShape.Matching("^[nN]?[1-9][0-9]?$", "a node, n1, n2, ..."),
                 new YamlListShape("terms", YamlTextShape.Whole(1, long.MaxValue), Scenario.MaxLogEntries),
                 Scenario.MaxNodes),
-            "The initial logs of nodes, as the term of each entry; default empty. Only in the simulated world."));
+            "The initial logs of nodes, as the term of each entry; default empty."));
 
     private static readonly YamlTextShape BrokenName = YamlTextShape.Word([.. BrokenRule.All.Select(rule => rule.Name)]);
 
@@ -261,9 +261,10 @@ internal static class ScenarioGrammar
             "worlds",
             new YamlListShape("worlds", YamlTextShape.Word([.. Scenario.AllWorlds]), Scenario.AllWorlds.Count),
             "The worlds it can run in; by default derived from the steps."),
+        new YamlMapField("exact", YamlTextShape.Flag(), "On grains, hold the group and check each condition after every event."),
         new YamlMapField("rules", new YamlMapShape("rules", new YamlMapField(
             "broken", BrokenName, "A known bug, by its name.", IsRequired: true)),
-            "A known bug of the nodes. Only in the simulated world."),
+            "A known bug of the nodes."),
         new YamlMapField("off", new YamlMapShape("off",
             new YamlMapField("broken", BrokenName, "The rule that makes it hold, named by the bug that breaks it."),
             new YamlMapField("options", new YamlMapShape("options", ScenarioOptions.Fields), "The options that make it hold, with the values with which it does not."))

@@ -10,7 +10,7 @@ internal sealed class LiveScenario(ILab lab, Scenario scenario, ScenarioRunOptio
     public const int MaxRuns = 3;
 
     /// <summary>Silos and consoles choose names without asking each other.</summary>
-    public string Group { get; } = $"scenario-{scenario.Name}-{Random.Shared.Next(1 << 24):x6}";
+    public string Group { get; } = $"{GroupSpecification.ScenarioPrefix}{scenario.Name}-{Random.Shared.Next(1 << 24):x6}";
 
     /// <summary>Called when the lab has accepted the scenario, with the address of a silo's dashboard or null.</summary>
     public Action<string?>? Started { get; init; }
@@ -24,7 +24,7 @@ internal sealed class LiveScenario(ILab lab, Scenario scenario, ScenarioRunOptio
     /// <summary>Says why a scenario needs the simulator, or returns null.</summary>
     public static string? WhyNotLive(Scenario scenario) => scenario.Worlds.Contains("orleans") ? null
         : $"{scenario.Name} needs the simulator, because "
-            + (scenario.Group.SimulatedOnly is { } what ? $"only that can {what}" : "its 'worlds' setting does not include Orleans");
+            + (scenario.Group.BeyondGrains is { } what ? $"only that can {what}" : "its 'worlds' setting does not include Orleans");
 
     /// <exception cref="LabException">The scenario cannot run on this lab.</exception>
     public async Task<ScenarioResult> RunAsync(CancellationToken cancellation)
@@ -81,6 +81,15 @@ internal sealed class LiveScenario(ILab lab, Scenario scenario, ScenarioRunOptio
         {
             throw new LabException(LabFailure.Unsupported, $"{scenario.Name} needs grains; start the host without --world simulated");
         }
+
+        if (lab is not IRealTimeLab && (scenario.SaysExact || scenario.Group.SimulatedOnly is not null))
+        {
+            throw new LabException(
+                LabFailure.Invalid,
+                $"{scenario.Name} needs the simulator to itself, because the groups of this host share their time; use --on simulated");
+        }
+
+        ScenarioRunner.Check(lab, scenario, options);
     }
 
     private async Task<ScenarioResult> JudgeAsync(ScenarioRun run, ScenarioResult result, IRunWatch? watch)
@@ -98,7 +107,8 @@ internal sealed class LiveScenario(ILab lab, Scenario scenario, ScenarioRunOptio
             result = result with { Trace = [.. steps.TakeWhile(step => step.Time <= result.Duration || step.Message is not { Id: null })] };
         }
 
-        return await Task.Run(
+        // No stall changes what happens in an exact run.
+        return result.Exact ? result : await Task.Run(
             () => StallJudge.Judge(scenario, result, [.. observed.SelectMany(static process => process.Stalls)], run.Waits, run.Cancellation), run.Cancellation);
     }
 

@@ -3,6 +3,9 @@ namespace RaftOrleans.Lab;
 /// <summary>Decides whether a run in real time has failed because of the scenario, or because it was interrupted.</summary>
 internal static class StallJudge
 {
+    private const string PollingHint = "this holds in the simulator, which checks a condition after every event, while grains are polled; "
+        + "add 'exact: true' to the file";
+
     /// <param name="stalls">The stalls of all processes.</param>
     /// <param name="waits">The waits for the user, during which messages arrive and requests time out.</param>
     /// <returns>The result with its <see cref="ScenarioResult.StallMs"/> and <see cref="ScenarioResult.Undecided"/>.</returns>
@@ -28,7 +31,11 @@ internal static class StallJudge
             _ when result.World == "simulated" => $"the host's virtual time ran on between the steps before {first.Place} failed",
             _ => null,
         };
-        return excuse is null || FailsInSimulator() ? result : result with { Undecided = excuse };
+        bool isPolled = result.World == "orleans" && scenario.Worlds.Contains("simulated") && scenario.Steps.Concat(scenario.Expectations)
+            .Any(step => step.Line <= first.Line && (step.When is not null || step.Action is ScenarioAction.Expect));
+        return (excuse is null && !isPolled) || FailsInSimulator()
+            ? result
+            : result with { Undecided = excuse, Hint = isPolled ? PollingHint : null };
 
         TimeSpan? Longest(IEnumerable<Interruption> all, TimeSpan before) => all
             .Where(one => one.Length >= harmless && one.From + one.Length > result.Began && one.From < result.Began + before)

@@ -160,7 +160,7 @@ internal sealed class RunMeter(ScenarioRun run)
     }
 
     private async Task<long?> CountMessagesAsync() =>
-        run.Watch is null ? _recorder!.Messages : (await run.Watch.ReadAsync()).Sum(static process => process.Messages);
+        run.Watch is null ? _recorder!.Messages : (await run.OutsideAsync(run.Watch.ReadAsync)).Sum(static process => process.Messages);
 
     /// <summary>The same timers delay the messages, so their lateness adds to each latency.</summary>
     private async Task ProbeTimersAsync()

@@ -58,6 +58,15 @@ public sealed record Scenario
     /// <summary>The text that it was read from, which the console sends to the host.</summary>
     internal string Text { get; init; } = "";
 
+    /// <summary>Whether its file says <c>exact: true</c>.</summary>
+    internal bool SaysExact { get; init; }
+
+    /// <summary>Whether grains run it step by step. Only then can they have initial logs or a bug, and are their steps judged.</summary>
+    internal bool IsExact => SaysExact || Group.SimulatedOnly is not null || ExpectsViolation;
+
+    internal bool ExpectsViolation => Steps.Concat(Expectations).Any(static step =>
+        step.When is ScenarioFact.IsViolated || step.Action is ScenarioAction.Expect(ScenarioFact.IsViolated));
+
     /// <summary>Whether its text gives its name.</summary>
     internal bool IsNamed { get; init; }
 

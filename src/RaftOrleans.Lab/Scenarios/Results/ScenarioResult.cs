@@ -39,6 +39,16 @@ public sealed record ScenarioResult
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? Undecided { get; init; }
 
+    /// <summary>Whether grains ran it one event at a time. Its times are then virtual, as in the simulator.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool Exact { get; init; }
+
+    internal string KindOfTime => EventHash is null && !Exact ? "real" : "virtual";
+
+    /// <summary>What may make a failed run hold, or null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Hint { get; init; }
+
     /// <summary>The group that a run on the host has left there, or null.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public string? KeptGroup { get; init; }

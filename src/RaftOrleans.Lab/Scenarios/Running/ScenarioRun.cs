@@ -20,6 +20,7 @@ internal sealed class ScenarioRun
 
     private readonly ScenarioRunOptions _options;
     private readonly long _seed;
+    private readonly ILab _world;
     private readonly Dictionary<string, Moment> _moments = new(StringComparer.Ordinal);
     private readonly List<TimelineEntry> _timeline = [];
     private readonly List<ExpectationResult> _expectations = [];
@@ -28,21 +29,22 @@ internal sealed class ScenarioRun
     private readonly StepPacer _pacer;
     private readonly ActionRunner _actions;
     private readonly ScenarioFactChecker _facts;
-    private readonly List<Interruption> _waits = [];
     private WorkloadRunner? _workload;
 
     public ScenarioRun(ILab lab, Scenario scenario, ScenarioRunOptions options, CancellationToken cancellation)
     {
-        Lab = lab;
         Scenario = scenario;
         Cancellation = cancellation;
         _options = options;
         _seed = options.Seed ?? scenario.Seed;
-        Group = lab.Group(options.Group ?? $"scenario-{scenario.Name}");
+        string group = options.Group ?? $"{GroupSpecification.ScenarioPrefix}{scenario.Name}";
+        _world = lab;
+        Lab = scenario.IsExact && lab is IRealTimeLab real ? real.Exactly(group, _seed) : lab;
+        Group = Lab.Group(group);
         Roles = new ScenarioRoles(new SelectorRandom(RandomFor(CastPurpose)));
         Chance = RandomFor(ChancePurpose);
-        Operations = new OperationRecorder(lab, Group);
-        Events = new ScenarioEventWatcher(lab, Group);
+        Operations = new OperationRecorder(Lab, Group);
+        Events = new ScenarioEventWatcher(Lab, Group);
         Meter = new RunMeter(this);
         _faults = new FaultRunner(this);
         _pacer = new StepPacer(this, _seed);
@@ -80,7 +82,7 @@ internal sealed class ScenarioRun
     public bool HasGroup { get; private set; }
 
     /// <summary>The waits for the user. The times of a scenario do not count them.</summary>
-    public IReadOnlyList<Interruption> Waits => _waits;
+    public IReadOnlyList<Interruption> Waits => _pacer.Waits;
 
     private TimeSpan Elapsed => Lab.Now - Begin;
 
@@ -93,7 +95,7 @@ internal sealed class ScenarioRun
 
     /// <summary>The time between two moments of the world, without the waits for the user.</summary>
     public TimeSpan Between(TimeSpan from, TimeSpan to) => to - from - TimeSpan.FromTicks(
-        _waits.Sum(wait => Math.Max(0, Math.Min(to.Ticks, (wait.From + wait.Length).Ticks) - Math.Max(from.Ticks, wait.From.Ticks))));
+        Waits.Sum(wait => Math.Max(0, Math.Min(to.Ticks, (wait.From + wait.Length).Ticks) - Math.Max(from.Ticks, wait.From.Ticks))));
 
     public Moment Moment(string mark) => _moments.GetValueOrDefault(mark)
         ?? throw new LabException(LabFailure.Invalid, $"the step that marks '{mark}' was repeated 0 times");
@@ -118,6 +120,10 @@ internal sealed class ScenarioRun
         {
             await simulated.WatchUntilAsync(CheckAsync, new FactInputs(this, simulated, fact).HaveChanged, within, Cancellation);
         }
+        else if (Lab is IExactLab exact && fact.IsSeen)
+        {
+            await exact.WatchUntilAsync(CheckAsync, within);
+        }
         else
         {
             await Lab.WaitUntilAsync(CheckAsync, within, Cancellation);
@@ -140,14 +146,7 @@ internal sealed class ScenarioRun
 
     public async Task<ScenarioResult> RunAsync()
     {
-        if (!Scenario.Worlds.Contains(Lab.Capabilities.World) && Scenario.AllWorlds.Contains(Lab.Capabilities.World))
-        {
-            throw new LabException(
-                LabFailure.Unsupported,
-                $"{Scenario.Name} runs in the {string.Join(" and the ", Scenario.Worlds)} world only, and this is the {Lab.Capabilities.World} one");
-        }
-
-        using RunRecorder recorder = new(Lab, Group, _options.RecordsAll);
+        using RunRecorder recorder = new(_world, Group, _options.RecordsAll);
         if (Watch is null)
         {
             await recorder.StartAsync();
@@ -160,20 +159,12 @@ internal sealed class ScenarioRun
         _workload = WorkloadRunner.Of(this);
         try
         {
-            Begin = Lab.Now;
-            await Events.StartAsync();
-            Meter.Begin(recorder);
-            _workload?.Start();
-            string? stopped = await RunAsync(Scenario.Steps, "step", null);
-            await Meter.EndAsync();
-            await (_workload?.StopAsync() ?? Task.CompletedTask);
-            await _faults.StopAsync();
-            await Task.WhenAll(_background);
-            stopped = await RunAsync(Scenario.Expectations, "expectation", stopped);
-            await CheckSafetyAsync();
-            TimeSpan duration = Elapsed;
-            await Events.StopAsync(Cancellation);
-            return await ResultAsync(stopped, duration, recorder);
+            return await (Lab is IExactLab exact ? exact.DriveAsync(() => PlayAsync(recorder), Cancellation) : PlayAsync(recorder));
+        }
+        catch (LabException lost) when (Lab is IExactLab && lost.Reason is LabFailure.Unavailable or LabFailure.TimedOut)
+        {
+            const string cause = "a silo was lost or did not answer";
+            return await ResultAsync(cause, Elapsed, recorder) with { Undecided = cause };
         }
         finally
         {
@@ -187,6 +178,28 @@ internal sealed class ScenarioRun
                 await Lab.DeleteGroupAsync(Group.Name, CancellationToken.None);
             }
         }
+    }
+
+    /// <summary>Waits for something other than the lab.</summary>
+    public Task<T> OutsideAsync<T>(Func<Task<T>> call) => Lab is IExactLab exact ? exact.OutsideAsync(call) : call();
+
+    private async Task<ScenarioResult> PlayAsync(RunRecorder recorder)
+    {
+        Begin = Lab.Now;
+        await Events.StartAsync();
+        Meter.Begin(recorder);
+        _workload?.Start();
+        string? stopped = await RunAsync(Scenario.Steps, "step", null);
+        await Meter.EndAsync();
+        await (_workload?.StopAsync() ?? Task.CompletedTask);
+        await _faults.StopAsync();
+        await Task.WhenAll(_background);
+        stopped = await RunAsync(Scenario.Expectations, "expectation", stopped);
+        await CheckSafetyAsync();
+        TimeSpan duration = Elapsed;
+        await Events.StopAsync(Cancellation);
+        ScenarioResult result = await ResultAsync(stopped, duration, recorder);
+        return _options.RecordsAll ? result with { Logs = await recorder.ReadLogsAsync(Cancellation) } : result;
     }
 
     /// <summary>Runs steps, or says of each expectation that it was not reached where the run has stopped.</summary>
@@ -238,7 +251,7 @@ internal sealed class ScenarioRun
 
             await _pacer.PrepareAsync(step, _workload);
             hint ??= _pacer.HintIfLate(step);
-            await WaitAtStopAsync(step);
+            await _pacer.WaitAtStopAsync(step, _options.AtStop, _workload);
             begun = Point;
             report = await _actions.DoAsync(step);
         }
@@ -282,11 +295,9 @@ internal sealed class ScenarioRun
     private async Task CheckSafetyAsync()
     {
         ScenarioFact safe = new ScenarioFact.IsSafe();
-        bool isExpected = Scenario.Steps.Concat(Scenario.Expectations).Any(static step =>
-            step.When is ScenarioFact.IsViolated || step.Action is ScenarioAction.Expect(ScenarioFact.IsViolated));
         bool isChecked = _expectations.TakeLast(Scenario.Expectations.Count)
             .Any(one => one.Expected == safe.Statement && one.Verdict != ScenarioVerdict.NotReached);
-        if (isExpected || isChecked)
+        if (Scenario.ExpectsViolation || isChecked)
         {
             return;
         }
@@ -305,22 +316,6 @@ internal sealed class ScenarioRun
             _expectations.Add(new(entry.Place, entry.Line, Elapsed, verdict, safe.Statement, found.Words) { IsViolation = !found.Holds });
             Tell(entry with { What = safe.Statement, Verdict = verdict, Found = found.Words });
         }
-    }
-
-    private async Task WaitAtStopAsync(ScenarioStep step)
-    {
-        if (_options.AtStop is not { } wait || ScenarioStops.At(Scenario, step) is not { } stop)
-        {
-            return;
-        }
-
-        TimeSpan from = Lab.Now;
-        _workload?.IsPaused = true;
-        await (Watch?.HoldClocksAsync(true) ?? Task.CompletedTask);
-        await wait(stop, Cancellation);
-        await (Watch?.HoldClocksAsync(false) ?? Task.CompletedTask);
-        _workload?.IsPaused = false;
-        _waits.Add(new Interruption(from, Lab.Now - from));
     }
 
     private string Stop(ScenarioStep step, string place, string statement, string words, string? hint = null)
@@ -370,7 +365,7 @@ internal sealed class ScenarioRun
             Trace = _options.RecordsAll ? [.. observed.Steps.Select(step => step with { Time = step.Time - Begin })] : [],
             Points = recorder.Points,
             Names = Roles.Names,
-            Logs = _options.RecordsAll ? await recorder.ReadLogsAsync(Cancellation) : [],
+            Exact = Lab is IExactLab,
         };
         return Meter.Measure(result, [observed]);
     }

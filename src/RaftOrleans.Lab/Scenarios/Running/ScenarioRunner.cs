@@ -7,9 +7,40 @@ public static class ScenarioRunner
     /// <param name="lab">The world, which stays the caller's.</param>
     /// <param name="cancellation">Ends the run; the group is taken away.</param>
     /// <exception cref="LabException">The group cannot be made, or the world is gone. What a step cannot do is part of the result instead.</exception>
-    public static Task<ScenarioResult> RunAsync(
-        ILab lab, Scenario scenario, ScenarioRunOptions? options = null, CancellationToken cancellation = default) =>
-        new ScenarioRun(lab, scenario, options ?? new ScenarioRunOptions(), cancellation).RunAsync();
+    public static async Task<ScenarioResult> RunAsync(
+        ILab lab, Scenario scenario, ScenarioRunOptions? options = null, CancellationToken cancellation = default)
+    {
+        options ??= new ScenarioRunOptions();
+        Check(lab, scenario, options);
+        ScenarioRun run = new(lab, scenario, options, cancellation);
+        ScenarioResult result = await run.RunAsync();
+        await (options.KeepGroup && run.Lab is IExactLab exact ? exact.KeepGroupAsync() : Task.CompletedTask);
+        return result;
+    }
+
+    /// <exception cref="LabException">The scenario cannot run like this.</exception>
+    internal static void Check(ILab lab, Scenario scenario, ScenarioRunOptions options)
+    {
+        string world = lab.Capabilities.World;
+        if (!scenario.Worlds.Contains(world) && Scenario.AllWorlds.Contains(world))
+        {
+            throw new LabException(
+                LabFailure.Unsupported,
+                $"{scenario.Name} runs in the {string.Join(" and the ", scenario.Worlds)} world only, and this is the {world} one");
+        }
+
+        if (scenario.IsExact && scenario.Model.ContainsKey(ScenarioFault.SecondActivation))
+        {
+            throw new LabException(
+                LabFailure.Invalid, "an exact run cannot have a second activation; remove 'duplicate', or 'exact' with any logs and bug");
+        }
+
+        if (options.KeepGroup && lab is IRealTimeLab && scenario.Group.BrokenRule is not null)
+        {
+            throw new LabException(
+                LabFailure.Invalid, "the group cannot be kept, because its nodes have a planted bug; look at it with --step instead");
+        }
+    }
 
     /// <summary>Runs a scenario in a simulated world of its own, as fast as it goes. The same seed gives the same run.</summary>
     public static ScenarioResult RunSimulated(

@@ -1,6 +1,6 @@
 namespace RaftOrleans.Lab;
 
-/// <summary>The short waits that a run adds before actions, so that its measures do not describe its set-up.</summary>
+/// <summary>The waits before actions: for the user, and short ones that keep the set-up of a run out of its measures.</summary>
 internal sealed class StepPacer(ScenarioRun run, long seed)
 {
     private static readonly TimeSpan Late = TimeSpan.FromMilliseconds(50);
@@ -11,11 +11,36 @@ internal sealed class StepPacer(ScenarioRun run, long seed)
 
     private bool _hasMovedLeader;
 
+    /// <inheritdoc cref="ScenarioRun.Waits"/>
+    public List<Interruption> Waits { get; } = [];
+
     /// <summary>A late step shortens the fault that the next <c>at</c> ends, which would look like a better result.</summary>
     public string? HintIfLate(ScenarioStep step) =>
         step.Action?.Faults.Any() == true && run.Between(run.Begin, run.Lab.Now) - step.At > Late && !HeartbeatPhase.IsKept(run.Scenario)
             ? "this fault came later than its 'at', because earlier steps took longer; give it its length with 'for'"
             : null;
+
+    public async Task WaitAtStopAsync(ScenarioStep step, Func<ScenarioStop, CancellationToken, Task>? wait, WorkloadRunner? workload)
+    {
+        if (wait is null || ScenarioStops.At(run.Scenario, step) is not { } stop)
+        {
+            return;
+        }
+
+        // An exact group is held anyway.
+        IRunWatch? clocks = run.Lab is IExactLab ? null : run.Watch;
+        TimeSpan from = run.Lab.Now;
+        workload?.IsPaused = run.Lab is not IExactLab;
+        await run.OutsideAsync(async () =>
+        {
+            await (clocks?.HoldClocksAsync(true) ?? Task.CompletedTask);
+            await wait(stop, run.Cancellation);
+            await (clocks?.HoldClocksAsync(false) ?? Task.CompletedTask);
+            return true;
+        });
+        workload?.IsPaused = false;
+        Waits.Add(new Interruption(from, run.Lab.Now - from));
+    }
 
     public async Task PrepareAsync(ScenarioStep step, WorkloadRunner? workload)
     {

@@ -48,12 +48,14 @@ internal static class ActionMerger
     private static GroupAction[] SplitReplacement(GroupAction replace)
     {
         NodeId next = replace.Nodes[0].Concat(replace.Nodes[1]).Single();
-        NodeId wiped = replace.Nodes[2].DefaultIfEmpty(next).Max();
+
+        // The console of an earlier release does not record whose disk it was.
+        NodeId wiped = replace.Fault?.Nodes.Single() ?? replace.Nodes[2].DefaultIfEmpty(next).Max();
         return
         [
             replace with { Kind = ActionKind.Fault, Fault = new ProcessFault.Wipe(wiped), Nodes = [[wiped]] },
             replace with { Kind = ActionKind.Fault, Fault = new ProcessFault.Restart(next), Nodes = [[next]], Leader = NodeId.None },
-            replace with { Kind = ActionKind.Members, Leader = NodeId.None },
+            replace with { Kind = ActionKind.Members, Fault = null, Leader = NodeId.None },
         ];
     }
 

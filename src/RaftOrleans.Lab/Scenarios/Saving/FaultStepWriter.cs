@@ -52,7 +52,8 @@ internal sealed class FaultStepWriter(SavedRoles roles, FaultyNodes faulty, int 
     private static string WithFields(GroupAction action, string nodes) => action switch
     {
         { Fault: ProcessFault.Restart, Outcome: ProposalOutcome.Refused } => Map($"nodes: {nodes}", "outcome: refused"),
-        _ when action.Fault is MachineFault || Fields(action).Any(static field => field is not null) => Map([$"node: {nodes}", .. Fields(action)]),
+        _ when action.Fault is MachineFault || Fields(action).Any(static field => field is not null) =>
+            Map([$"node: {nodes}", .. Fields(action)]),
         _ => nodes,
     };
 

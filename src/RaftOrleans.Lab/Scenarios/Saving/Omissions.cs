@@ -10,6 +10,7 @@ internal static class Omissions
     {
         { Kind: ActionKind.Fault or (> ActionKind.Replace and < ActionKind.Transfer), Fault: null } =>
             "faults that a program of an earlier release recorded",
+        { Kind: ActionKind.Hold } => "holds of the group, with the messages and timers that were stepped by hand",
         { Kind: ActionKind.RawMessage } => "hand-made messages",
         { Kind: ActionKind.Write } when machine != StateMachineRegistry.KeyValue => $"commands of the state machine '{machine}'",
         { Kind: ActionKind.Write, Outcome: ProposalOutcome.SessionExpired or ProposalOutcome.Refused } => "writes that the group rejected",

@@ -37,7 +37,8 @@ internal sealed class SavedSteps
         _roles = new SavedRoles(_steps, _faulty, keepsNumbers);
         _faults = new FaultStepWriter(_roles, _faulty, size);
         _hasSession = actions
-            .SkipWhile(static action => !FaultyNodes.MayStopNodes(action) && action.Fault is not MachineFault.Disk { Faults.Stall.Ticks: > 0 })
+            .SkipWhile(static action =>
+                !FaultyNodes.MayStopNodes(action) && action.Fault is not MachineFault.Disk { Faults.Stall.Ticks: > 0 })
             .Any(static action => action.Kind == ActionKind.Write);
         if (_hasSession)
         {

@@ -158,6 +158,16 @@ public class NodeNetworkTests
     }
 
     [Fact]
+    public void A_held_node_keeps_ten_thousand_messages()
+    {
+        _network.Apply(new FaultPlan(_network.PlanVersion + 1, [], []) { HeldAt = TimeSpan.Zero });
+
+        Send([.. Enumerable.Range(1, 10_001).Select(term => To(N2, term))]);
+
+        Assert.Equal(10_000, _network.UnderWay.Count());
+    }
+
+    [Fact]
     public void The_network_beneath_the_faults_adds_to_them_and_each_earlier_arrival_sets_the_timer()
     {
         List<TimeSpan> timers = [];

@@ -1,6 +1,6 @@
 using System.Text.RegularExpressions;
 
-namespace RaftOrleans.Simulation;
+namespace RaftOrleans.Lab;
 
 /// <summary>A violation for a reader. Files keep the checker's own words, by which runs are compared.</summary>
 internal static partial class ViolationWords
@@ -14,6 +14,12 @@ internal static partial class ViolationWords
         string facts = $"{Plain(violation.Fact)}, but {Plain(violation.Conflict)}";
         return $"{violation.Property} is violated, because {Spell(violation.Property, facts)}";
     }
+
+    public static LabEvent EventOf(Violation violation) =>
+        new(0, violation.Time, "", LabEventKind.Violation, violation.Property.ToString(), NodeId.None, 0, Of(violation));
+
+    public static void Violated(this StepRecorder trace, TimeSpan time, Violation violation) =>
+        trace.Done(time, NodeId.None, TraceEvents.Violation, $"{violation.Property}: {violation.Fact}; but {violation.Conflict}");
 
     /// <summary>Rewords the checker's <c>n1 takes 3@2 for committed</c>.</summary>
     public static string Plain(string recorded) => recorded.Split(' ') is [var node, "takes", .., var entry, "for", "committed"]
