@@ -130,6 +130,13 @@ public sealed record NodeSelector
             [.. lists.Select(static list => list.Select(static selector => (selector, new List<NodeId>())).ToArray())];
         foreach ((NodeSelector selector, List<NodeId> nodes) in found.SelectMany(list => list).OrderBy(word => word.Selector.Turn))
         {
+            if (selector._part == Part.Leader && taken.Contains(status.Leader)
+                && status.Nodes.All(node => node.Role != Role.Leader || taken.Contains(node.Id)))
+            {
+                throw new LabException(
+                    LabFailure.Conflict, $"{status.Leader} is named twice, because it is the leader; name another node, or 'follower'");
+            }
+
             bool overlaps = selector.IsMany && selector._part != Part.Others;
             nodes.AddRange(selector.Resolve(status, random, node => fits?.Invoke(node) != false && (overlaps || !taken.Contains(node.Id))));
             taken.UnionWith(nodes);

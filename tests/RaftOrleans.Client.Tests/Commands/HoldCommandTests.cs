@@ -49,6 +49,7 @@ public sealed class HoldCommandTests(GrainHost host) : IClassFixture<GrainHost>
 
         Assert.Contains("for AppendEntries", await host.DoAsync(group, "cut leader n2 --one-way --messages AppendEntries; status"));
         Assert.Contains("for Entries", await host.DoAsync(group, "mend n1 n2 --messages heartbeat; status"));
+        (await host.RunAsync($"cut leader n1 --group {group.Name}")).EndsWith(1).Says("n1 is named twice");
         (await host.RunAsync($"cut n1 n2 --messages Append --group {group.Name}")).EndsWith(2).Says("AppendEntriesReply");
     }
 
