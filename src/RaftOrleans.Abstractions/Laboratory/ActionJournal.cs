@@ -1,3 +1,6 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+
 namespace RaftOrleans.Lab;
 
 /// <summary>The actions of users on one group, in memory. It keeps the first ones, where a replay starts. Not thread-safe.</summary>
@@ -70,6 +73,10 @@ internal sealed record GroupAction(ActionKind Kind, params NodeId[][] Nodes)
     public RaftOptions? OldOptions { get; init; }
 
     public RaftOptions? Options { get; init; }
+
+    /// <summary>What a program of an earlier release has recorded of a fault, and will read again.</summary>
+    [JsonExtensionData]
+    public Dictionary<string, JsonElement>? Earlier { get; init; }
 }
 
 /// <summary>Consoles send the numbers. Earlier releases used those from 3 to 20 for their faults.</summary>

@@ -28,6 +28,7 @@ internal sealed class JournalClient(string group, IGrainFactory grains, NodeCloc
     public async Task<JournalContent> ReadJournalAsync(CancellationToken cancellation)
     {
         await _sent;
+        RequestContext.Set(EventFeedGrain.FaultReader, true);
         Task<string> call = grains.GetEventFeed(group).ReadJournal();
         string json = await GrainCall.Run(call, $"the event feed of group '{group}'", clock.Provider, cancellation);
         return JsonSerializer.Deserialize<JournalContent>(json, LabTypeCodec.Options)!;

@@ -22,6 +22,9 @@ internal sealed class EventFeedGrain : Grain, IEventFeedGrain
     /// <summary>Marks in the request context a reader that does not keep the group awake. Earlier programs ignore it, so it needs no new version.</summary>
     public const string QuietReader = "raft.quiet-reader";
 
+    /// <summary>Marks in the request context a reader of the journal that knows faults as values. An earlier one fails on them.</summary>
+    public const string FaultReader = "RaftOrleans.FaultReader";
+
     private static readonly TimeSpan TellEvery = TimeSpan.FromSeconds(2);
 
     private readonly Lab.EventHistory _events;
@@ -116,7 +119,16 @@ internal sealed class EventFeedGrain : Grain, IEventFeedGrain
         return new EventPage(events, events.Length > 0 ? events[^1].Number : after, IsEnd: false);
     }
 
-    public Task<string> ReadJournal() => Task.FromResult(JsonSerializer.Serialize(_journal.Read(TimeSpan.MaxValue), LabTypeCodec.Options));
+    public Task<string> ReadJournal()
+    {
+        JournalContent journal = _journal.Read(TimeSpan.MaxValue);
+        if (RequestContext.Get(FaultReader) is null)
+        {
+            journal = journal with { Actions = Array.FindAll(journal.Actions, static action => action.Kind < ActionKind.Fault) };
+        }
+
+        return Task.FromResult(JsonSerializer.Serialize(journal, LabTypeCodec.Options));
+    }
 
     public Task Close()
     {
