@@ -86,10 +86,10 @@ public sealed class FaultKindsTests(GrainHost host) : IClassFixture<GrainHost>
         Exception? refusal = await Record.ExceptionAsync(() => host.DoAsync(group, $"scenario save '{file}'"));
         Assert.True(refusal is null, $"'{fault.Step.Key}' needs a step in MachineSteps.cs or ScenarioGrammar.cs: {refusal?.Message}");
 
-        await using SimulatedLab simulator = SimulatedLab.Start();
-        await simulator.Clock.SetSpeedAsync(100);
-        ScenarioResult replay = await new LiveScenario(simulator, ScenarioFile.Load(file), new ScenarioRunOptions { KeepGroup = true })
-            .RunAsync(CancellationToken.None);
-        Assert.Equal(fault.Step.Fields, (await LastFaultAsync(simulator.Group(replay.KeptGroup!))).Step.Fields);
+        SimulatedLab.Run(new SimulatedLabOptions(), async simulator =>
+        {
+            await ScenarioRunner.RunAsync(simulator, ScenarioFile.Load(file), new() { Group = "replay", KeepGroup = true });
+            Assert.Equal(fault.Step.Fields, (await LastFaultAsync(simulator.Group("replay"))).Step.Fields);
+        });
     }
 }

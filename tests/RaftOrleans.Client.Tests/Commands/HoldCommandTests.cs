@@ -3,7 +3,12 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Client.Tests;
 
+[CollectionDefinition(nameof(HoldCommandTests), DisableParallelization = true)]
+public sealed class HoldCommandDefinition;
+
 /// <summary>The console holds, steps and aims at a group of grains.</summary>
+/// <remarks>They run alone, because an error gives its look at the group only a moment.</remarks>
+[Collection(nameof(HoldCommandTests))]
 public sealed class HoldCommandTests(GrainHost host) : IClassFixture<GrainHost>
 {
     [Fact]
@@ -11,7 +16,7 @@ public sealed class HoldCommandTests(GrainHost host) : IClassFixture<GrainHost>
     {
         ILabGroup group = await host.NewGroupAsync();
         Assert.Contains("is held at 0.000000 s", await host.DoAsync(group, "pause-world"));
-        Assert.Contains("sends PreVote", await host.DoAsync(group, "crash n1; clock n3 --offset 1m; fire n2"));
+        Assert.Contains("sends PreVote", await host.DoAsync(group, "crash n1; cut n1 all --one-way; restart n3; fire n2"));
 
         await host.DoAsync(group, $"drop {await NumberAsync(group, "PreVote n2->n1")}");
         Assert.DoesNotContain("PreVote n2->n1", await host.DoAsync(group, "pending"));

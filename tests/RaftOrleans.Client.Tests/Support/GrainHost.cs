@@ -24,7 +24,7 @@ public sealed class GrainHost : IAsyncLifetime
     {
         RaftOptions patient = new() { ElectionTimeoutMin = TimeSpan.FromMinutes(1), ElectionTimeoutMax = TimeSpan.FromMinutes(2) };
         string name = $"group-{++_groups}";
-        await Lab.CreateGroupAsync(new GroupSpecification { Name = name, Options = patient });
+        await Lab.CreateGroupAsync(new GroupSpecification { Name = name, Options = patient with { LeaderStickiness = false } });
         ILabGroup group = Lab.Group(name);
         await group.CampaignAsync(NodeId.Of(1), forced: true);
         Assert.True(await Lab.WaitUntilAsync(
