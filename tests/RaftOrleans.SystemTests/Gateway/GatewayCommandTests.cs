@@ -265,7 +265,18 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
         string group = await silo.NewGroupAsync();
 
         (await silo.RaftAsync(group, "bench")).EndsWith(1).Says("only the host's REST API starts it", "leave --gateway out");
-        (await silo.RaftAsync(group, "pause-world")).EndsWith(1).Says("the orleans world runs in real time");
+        (await silo.RaftAsync(group, "seek", "1s")).EndsWith(1).Says("--world simulated");
+    }
+
+    [GatewayFact]
+    public async Task A_group_is_held_and_stepped_through_a_gateway()
+    {
+        string group = await silo.NewGroupAsync();
+
+        (await silo.RaftAsync(group, "pause-world")).Succeeds();
+        Assert.Contains("3 events so far", (await silo.RaftAsync(group, "step", "3")).Succeeds().Out, StringComparison.Ordinal);
+        (await silo.RaftAsync(group, "resume-world")).Succeeds();
+        (await silo.RaftAsync(group, "set", "x", "1")).Succeeds();
     }
 
     [GatewayFact]
