@@ -34,6 +34,8 @@ internal sealed class GatewayApi : IAsyncDisposable
     /// <summary>The services of the Orleans client.</summary>
     public IServiceProvider Services => _app!.Services;
 
+    private TimeSpan StartTime => _settings.GatewayStart ?? _settings.Timeout;
+
     private string SocketPath => Path.Combine(_directory, "api");
 
     /// <summary>Connects to the gateway and starts the API.</summary>
@@ -43,9 +45,9 @@ internal sealed class GatewayApi : IAsyncDisposable
     {
         OrleansAssemblies.Require("--gateway");
         GatewayCredentials credentials = GatewayCredentials.Load(settings.Security);
-        using CancellationTokenSource limit = new(settings.Timeout, time);
-        using var both = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellation);
         GatewayApi api = new(settings, time);
+        using CancellationTokenSource limit = new(api.StartTime, time);
+        using var both = CancellationTokenSource.CreateLinkedTokenSource(limit.Token, cancellation);
         try
         {
             api._app = api.Build(await EndpointAsync(settings.Gateway!, both.Token), credentials);
@@ -69,19 +71,20 @@ internal sealed class GatewayApi : IAsyncDisposable
                 throw new RequestException(
                     RequestFailure.NoServer,
                     $"gateway {settings.Gateway} accepts connections,"
-                        + $" but gave no answer within {DurationArgument.Format(settings.Timeout)}",
+                        + $" but gave no answer within {DurationArgument.Format(api.StartTime)}",
                     "its silo or this machine may be busy: give a longer --timeout, such as 90s",
                     error);
             }
 
             string why = limit.IsCancellationRequested
-                ? $"there was no answer within {DurationArgument.Format(settings.Timeout)}"
+                ? $"there was no answer within {DurationArgument.Format(api.StartTime)}"
                 : Why(error, credentials);
             throw new RequestException(
                 RequestFailure.NoServer,
                 $"no silo of cluster '{settings.ClusterId}', service '{settings.ServiceId}' answers at gateway {settings.Gateway},"
                     + $" because {why}",
-                $"start one with `{Programs.Host}`, or give its --gateway, --cluster-id and --service-id",
+                $"start one with `{Programs.Host}`, or give its --gateway, --cluster-id and --service-id."
+                    + " If your silo runs already, its log says what its start waits for",
                 error);
         }
     }
@@ -132,7 +135,7 @@ internal sealed class GatewayApi : IAsyncDisposable
             // Without this Orleans tries for seconds where no silo listens.
             client.UseConnectionRetryFilter(static (_, _) => Task.FromResult(false));
             client.Configure<ClusterOptions>(cluster => (cluster.ClusterId, cluster.ServiceId) = (_settings.ClusterId, _settings.ServiceId));
-            client.Configure<ConnectionOptions>(connections => connections.OpenConnectionTimeout = _settings.Timeout + ConnectSlack);
+            client.Configure<ConnectionOptions>(connections => connections.OpenConnectionTimeout = StartTime + ConnectSlack);
             client.AddRaftGrains();
             credentials.ApplyTo(client, HostOf(_settings.Gateway!));
         });

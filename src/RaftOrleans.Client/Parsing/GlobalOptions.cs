@@ -7,6 +7,9 @@ internal sealed class GlobalOptions
     /// <summary>How long the server may try unless told otherwise.</summary>
     public static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(10);
 
+    /// <summary>The console must first start an Orleans client, which takes longer than a request on a busy machine.</summary>
+    private static readonly TimeSpan DefaultGatewayStart = TimeSpan.FromMinutes(1);
+
     public Option<string?> Server { get; } = new("--server")
     {
         Description = $"Address of the host; also RAFT_SERVER [default: {ConnectionSettings.DefaultServer}]",
@@ -98,6 +101,7 @@ internal sealed class GlobalOptions
                 ?? NullIfEmpty(variable("RAFT_CLUSTER_ID")) ?? ConnectionSettings.DefaultClusterId,
             ServiceId = NullIfEmpty(parsed.GetValue(ServiceId)) ?? defaults?.ServiceId
                 ?? NullIfEmpty(variable("RAFT_SERVICE_ID")) ?? ConnectionSettings.DefaultServiceId,
+            GatewayStart = parsed.GetValue(Timeout) is not null ? null : defaults is null ? DefaultGatewayStart : defaults.GatewayStart,
             IsNamed = NamesHost(parsed, defaults),
             Security = Security.Read(parsed, variable, defaults?.Security),
         };

@@ -24,6 +24,9 @@ public sealed record ConnectionSettings(Uri Server, string? Gateway, string Grou
 
     public string Target => Gateway is null ? Server.GetLeftPart(UriPartial.Authority) : $"gateway {Gateway}";
 
+    /// <summary>The time for connecting to a gateway, or null for <see cref="Timeout"/>.</summary>
+    internal TimeSpan? GatewayStart { get; init; }
+
     internal GatewaySecurity Security { get; init; } = new();
 
     /// <summary>Whether the command, or the interactive mode around it, was given <c>--server</c> or <c>--gateway</c>.</summary>

@@ -137,7 +137,8 @@ internal sealed class SessionKeeper(TimeProvider time, Action<string> warn)
             try
             {
                 await using RaftConnection connection =
-                    await RaftConnection.OpenAsync(settings with { Timeout = WriteSession.CloseLimit }, time, CancellationToken.None);
+                    await RaftConnection.OpenAsync(
+                        settings with { Timeout = WriteSession.CloseLimit, GatewayStart = null }, time, CancellationToken.None);
                 await session.CloseAsync(connection, CancellationToken.None);
             }
             catch (RequestException)

@@ -3,7 +3,6 @@
 export function attach(lesson, page) {
   let notes = null;
   let note = null;
-  let isWithNotes = false;
 
   const press = key => page.invokeMethodAsync("PressAsync", key);
 
@@ -42,19 +41,16 @@ export function attach(lesson, page) {
     }
   }
 
-  // Browsers leave the full screen when a window opens; the lesson then still fills its own window.
+  const hasNotes = () => notes !== null && !notes.closed;
+
+  // Browsers leave the full screen when the notes open, and report that in no fixed order with other events.
   function onFullScreen() {
-    if (!document.fullscreenElement) {
-      lesson.classList.toggle("alone", isWithNotes && isAlone());
-      isWithNotes = false;
+    if (!document.fullscreenElement && !hasNotes()) {
+      lesson.classList.remove("alone");
     }
   }
 
-  // The user is back from the notes, and leaves the full screen on purpose from now on.
-  const onFocus = () => isWithNotes = false;
-
   function openNotes() {
-    isWithNotes = true;
     notes = window.open("", "raft-notes", "popup,width=760,height=640");
     if (!notes) {
       return;
@@ -81,7 +77,7 @@ export function attach(lesson, page) {
   }
 
   function show() {
-    if (!notes || notes.closed || !note) {
+    if (!hasNotes() || !note) {
       return;
     }
     const sheet = notes.document;
@@ -96,7 +92,6 @@ export function attach(lesson, page) {
 
   document.addEventListener("keydown", onKey);
   document.addEventListener("fullscreenchange", onFullScreen);
-  addEventListener("focus", onFocus);
   lesson.addEventListener("click", onClick);
   lesson.classList.add("ready");
 
@@ -108,7 +103,6 @@ export function attach(lesson, page) {
     detach() {
       document.removeEventListener("keydown", onKey);
       document.removeEventListener("fullscreenchange", onFullScreen);
-      removeEventListener("focus", onFocus);
       notes?.close();
       if (document.fullscreenElement === lesson) {
         document.exitFullscreen();

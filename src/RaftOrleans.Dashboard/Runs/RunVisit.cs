@@ -21,7 +21,7 @@ public sealed partial class RunVisit(
     private readonly List<RunAddress> _written = [];
     private RunAddress _address = RunAddress.Live;
     private RunAddress _read = RunAddress.Live;
-    private (long Events, TimeSpan Now, TimeSpan End, string? Stop) _noted;
+    private (long Events, TimeSpan Now, TimeSpan End, string? Stop)? _noted;
 
     /// <summary>The run as it was opened, to notice when the user does something else.</summary>
     private (RunAddress Address, RunRecording Run)? _opened;

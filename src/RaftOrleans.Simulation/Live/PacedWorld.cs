@@ -132,7 +132,12 @@ internal abstract class PacedWorld : IWorldTurn
     /// <summary>Takes the world to the time of a command, which belongs to the moment it is given and not to that of the event before it.</summary>
     private protected void AdvanceIdly()
     {
-        if (!IsPaused)
+        if (_world.Now == TimeSpan.Zero && _world.NextEvent is null)
+        {
+            // Time begins with the first group, so a seek to 0 keeps that group however slowly its host has started.
+            Anchor();
+        }
+        else if (!IsPaused)
         {
             TimeSpan due = Due();
             _world.AdvanceTo(_world.NextEvent is { } next && next < due ? next : due);

@@ -1,3 +1,5 @@
+using System.CommandLine;
+
 namespace RaftOrleans.Client.Tests;
 
 public sealed class ConnectionTests
@@ -43,6 +45,21 @@ public sealed class ConnectionTests
         Assert.DoesNotContain(
             Token, new ConnectionSettings(new Uri(server.Url), null, "g", TimeSpan.Zero, Token).ToString(),
             StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("", "", 60)]
+    [InlineData("", "--timeout 2", 2)]
+    [InlineData("--timeout 10", "", 10)]
+    public void A_gateway_gets_a_minute_to_connect_unless_a_timeout_is_given(string session, string command, int seconds)
+    {
+        GlobalOptions options = new();
+        RootCommand root = [.. options.OfConnection];
+
+        ConnectionSettings defaults = options.Read(root.Parse(session), static _ => null, defaults: null);
+        ConnectionSettings settings = options.Read(root.Parse(command), static _ => null, defaults);
+
+        Assert.Equal(TimeSpan.FromSeconds(seconds), settings.GatewayStart ?? settings.Timeout);
     }
 
     [Fact]

@@ -39,11 +39,8 @@ internal sealed class DashboardHost : IAsyncDisposable
         int nodes = 3, string? token = null, string basePath = "", bool isRealTime = false, bool hasApi = false,
         Action<IServiceCollection>? addServices = null)
     {
-        // The group begins at time 0 however slow the machine is, so that a test that seeks a moment always finds the same run.
         SimulatedLab world = SimulatedLab.Start();
-        await world.Stepping.SeekAsync(TimeSpan.Zero);
         await world.CreateGroupAsync(new GroupSpecification { Name = "default", Nodes = nodes });
-        await world.Clock.ResumeAsync();
         return await ServeAsync(isRealTime ? new RealTimeLab(world) : world, token, basePath, hasApi, addServices);
     }
 

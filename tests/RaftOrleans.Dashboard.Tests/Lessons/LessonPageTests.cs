@@ -36,6 +36,17 @@ public sealed class LessonPageTests : DashboardTest
         await Assertions.Expect(notes.GetByRole(AriaRole.Heading)).ToContainTextAsync("Is \"tea\" committed?");
         await Assertions.Expect(notes.Locator(".note").First).ToContainTextAsync("the point of the figure");
 
+        // A busy browser reports the start and the end of the full screen late, and after a change of the focus.
+        await Page.EvaluateAsync(
+            """
+            async () => {
+              await document.exitFullscreen().catch(() => {});
+              dispatchEvent(new Event("focus"));
+              document.dispatchEvent(new Event("fullscreenchange"));
+            }
+            """);
+        await Assertions.Expect(Page.Locator(".lesson.alone")).ToBeVisibleAsync();
+
         // The remote works in both windows.
         await Page.Keyboard.PressAsync("PageDown");
         await Assertions.Expect(Told).ToContainTextAsync("(c) No.");

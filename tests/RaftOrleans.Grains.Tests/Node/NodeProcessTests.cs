@@ -14,22 +14,7 @@ public class NodeProcessTests(OneSilo silo)
     public async Task A_crash_answers_waiting_clients_with_an_unknown_outcome()
     {
         await using TestGroup group = await TestGroup.CreateAsync(_lab);
-        NodeId leader;
-        Task<ProposalAnswer> proposal;
-        bool isTaken;
-        do
-        {
-            // On a busy machine the leader can be deposed before the command reaches it.
-            await group.Lab.HealAsync();
-            NodeId isolated = leader = await group.LeaderAsync();
-            await group.Lab.PartitionAsync([[leader]]);
-            long before = (await group.Lab.GetStatusAsync()).Node(leader).LastIndex;
-            proposal = group.Lab.ProposeAsync(KeyValueCommand.Set("k", "1"), leader, TestGroup.Patience);
-            GroupStatus now = await group.UntilAsync(
-                status => status.Node(isolated).LastIndex > before || status.Node(isolated).Role != Role.Leader, $"{leader} has taken the command");
-            isTaken = now.Node(leader).LastIndex > before;
-        }
-        while (!isTaken);
+        (NodeId leader, Task<ProposalAnswer> proposal) = await ProposeToIsolatedLeaderAsync(group);
 
         await group.Lab.CrashAsync(leader);
 
@@ -40,11 +25,7 @@ public class NodeProcessTests(OneSilo silo)
     public async Task A_node_that_the_runtime_deactivates_while_a_client_waits_comes_back()
     {
         await using TestGroup group = await TestGroup.CreateAsync(_lab);
-        NodeId leader = await group.LeaderAsync();
-        await group.Lab.PartitionAsync([[leader]]);
-        long before = (await group.Lab.GetStatusAsync()).Node(leader).LastIndex;
-        Task<ProposalAnswer> proposal = group.Lab.ProposeAsync(KeyValueCommand.Set("k", "1"), leader, TestGroup.Patience);
-        await group.UntilAsync(status => status.Node(leader).LastIndex > before, $"{leader} has taken the command");
+        (NodeId leader, Task<ProposalAnswer> proposal) = await ProposeToIsolatedLeaderAsync(group);
 
         // As when the silo is lost that knew where this grain is.
         await silo.Cluster.Grains.GetNode(group.Name, leader).AsReference<IGrainManagementExtension>().DeactivateOnIdle();
@@ -389,5 +370,26 @@ public class NodeProcessTests(OneSilo silo)
         }
 
         await group.SetAsync("k", 1);
+    }
+
+    private static async Task<(NodeId Leader, Task<ProposalAnswer> Proposal)> ProposeToIsolatedLeaderAsync(TestGroup group)
+    {
+        while (true)
+        {
+            NodeId leader = await group.LeaderAsync();
+            await group.Lab.PartitionAsync([[leader]]);
+            long before = (await group.Lab.GetStatusAsync()).Node(leader).LastIndex;
+            Task<ProposalAnswer> proposal = group.Lab.ProposeAsync(KeyValueCommand.Set("k", "1"), leader, TestGroup.Patience);
+            GroupStatus now = await group.UntilAsync(
+                status => status.Node(leader).LastIndex > before || status.Node(leader).Role != Role.Leader,
+                $"{leader} has taken the command");
+            if (now.Node(leader).LastIndex > before)
+            {
+                return (leader, proposal);
+            }
+
+            // An isolated leader rightly steps down, and on a busy machine before the command reaches it.
+            await group.Lab.HealAsync();
+        }
     }
 }

@@ -163,6 +163,20 @@ public sealed class SteppedRunTests
     }
 
     [Fact]
+    public async Task A_seek_to_the_beginning_keeps_the_first_group_and_removes_a_later_one()
+    {
+        await using SimulatedLab lab = SimulatedLab.Start();
+        await lab.Clock.SetSpeedAsync(2);
+        await lab.CreateGroupAsync(new GroupSpecification { Name = Group });
+        await lab.Stepping.SeekAsync((await lab.Stepping.GetRecordingAsync()).Time + TimeSpan.FromSeconds(1));
+        await lab.CreateGroupAsync(new GroupSpecification { Name = "later" });
+
+        await lab.Stepping.SeekAsync(TimeSpan.Zero);
+
+        Assert.Equal([Group], await lab.GetGroupsAsync());
+    }
+
+    [Fact]
     public async Task Waiting_clients_are_informed_when_the_world_is_rewound()
     {
         await using SimulatedLab lab = SimulatedLab.Start(new SimulatedLabOptions { Seed = 7 });

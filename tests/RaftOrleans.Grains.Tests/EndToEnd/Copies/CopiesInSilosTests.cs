@@ -150,13 +150,20 @@ public sealed class CopiesInSilosTests(SharedApplications shared) : IClassFixtur
         await using TestFounders founders = new(3);
         await founders.StartAsync(1, 2, 3);
         Assert.NotNull(await founders[3].Documents.WriteAsync("list", 0, "one"u8.ToArray()));
-        Assert.NotEqual(0, (await founders[3].Documents.ReadAsync("list")).Version);
+
+        // The others can commit and answer a read without this founder.
+        await _silos.UntilAsync(
+            async () => await founders[3].Group.GetStatusAsync() is { Nodes: { Count: 3 } nodes } && nodes.All(node =>
+                node.Health == NodeHealth.Running && Math.Min(node.DurableIndex, node.CommitIndex) == nodes.Max(one => one.LastIndex)),
+            "all founders have stored the write");
         await founders.StopAsync(3);
         using (WriteAheadLog log = founders.OpenFiles(3))
         {
             // The log is sound by all its checksums, and holds another command.
             FileNodeStorage disk = new(log, "@founders/n3");
-            LogEntry[] entries = [.. (await disk.OpenAsync()).Entries.Select(Falsify)];
+            IReadOnlyList<LogEntry> stored = (await disk.OpenAsync()).Entries;
+            LogEntry[] entries = [.. stored.Select(Falsify)];
+            Assert.NotEqual(stored, entries);
             StorageBatch batch = new();
             batch.Add(new StorageWrite(1, null, truncateFrom: 1, [entries]));
             await disk.WriteAsync(batch);
