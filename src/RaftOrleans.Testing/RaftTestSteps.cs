@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Runtime.CompilerServices;
 using RaftOrleans.Verification;
 
@@ -11,6 +12,9 @@ namespace RaftOrleans.Testing;
 public sealed class RaftTestSteps
 {
     private readonly RaftTestGroup _group;
+
+    /// <summary>The time tells them from the events of a later hold, whose numbers begin again.</summary>
+    private readonly ConcurrentBag<(long Id, TimeSpan At)> _delayed = [];
 
     internal RaftTestSteps(RaftTestGroup group) => _group = group;
 
@@ -38,11 +42,12 @@ public sealed class RaftTestSteps
     public Task<T> UntilAnsweredAsync<T>(Task<T> call, [CallerArgumentExpression(nameof(call))] string description = "") =>
         FindAsync($"the answer to {description}", () => Task.FromResult(call.IsCompleted ? call : null)).Unwrap();
 
-    /// <summary>Steps until such an event is pending, and returns it before it happens.</summary>
+    /// <summary>Steps until such an event is pending, and returns it before it happens. It skips delayed messages.</summary>
     /// <inheritdoc cref="UntilAsync"/>
     public Task<PendingStep> UntilPendingAsync(
         Func<PendingStep, bool> condition, [CallerArgumentExpression(nameof(condition))] string description = "") =>
-        FindAsync(description, async () => (await GetPendingAsync()).FirstOrDefault(condition));
+        FindAsync(description, async () => (await GetPendingAsync())
+            .FirstOrDefault(step => !_delayed.Contains((step.Id, step.At)) && condition(step)));
 
     /// <summary>Lets some of the group's time pass.</summary>
     /// <exception cref="ArgumentOutOfRangeException">The time is negative, or longer than a day.</exception>
@@ -65,7 +70,12 @@ public sealed class RaftTestSteps
     public Task<PendingStep> DuplicateAsync(PendingStep message) => Hold.DuplicateAsync(IdOf(message));
 
     /// <summary>Sets a pending message aside for an hour, and returns it for a later <see cref="DeliverAsync"/>.</summary>
-    public Task<PendingStep> DelayAsync(PendingStep message) => Hold.HoldAsync(IdOf(message), IWorldStepping.LongestHold);
+    public async Task<PendingStep> DelayAsync(PendingStep message)
+    {
+        PendingStep delayed = await Hold.HoldAsync(IdOf(message), IWorldStepping.LongestHold);
+        _delayed.Add((delayed.Id, delayed.At));
+        return delayed;
+    }
 
     /// <summary>Fires the timer of a node now. Only its own clock jumps ahead.</summary>
     public Task FireAsync(NodeStatus node) => Hold.FireAsync(_group.Name, node.Id);

@@ -95,6 +95,20 @@ public sealed class ReplicationSituationTests(SharedCluster shared) : IClassFixt
     }
 
     [Fact]
+    public async Task A_second_wait_finds_the_next_message_instead_of_the_delayed_one()
+    {
+        (RaftTestGroup group, _, NodeStatus follower, _) = await shared.ElectAsync();
+        PendingStep delayed = await group.Steps.DelayAsync(await group.Steps.UntilPendingAsync(IsHeartbeat));
+
+        PendingStep next = await group.Steps.UntilPendingAsync(IsHeartbeat);
+
+        Assert.NotEqual(delayed.Id, next.Id);
+        Assert.Contains(await group.Steps.GetPendingAsync(), step => step.Id == delayed.Id);
+
+        bool IsHeartbeat(PendingStep step) => step.Type == MessageTypes.Heartbeat && step.Node == follower.Id;
+    }
+
+    [Fact]
     public async Task A_follower_that_gets_no_entries_answers_no_read_even_if_an_old_permission_arrives_twice()
     {
         (RaftTestGroup group, NodeStatus leader, NodeStatus first, _) = await shared.ElectAsync();
