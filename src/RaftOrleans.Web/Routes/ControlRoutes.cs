@@ -105,8 +105,8 @@ internal static class ControlRoutes
         IReadOnlyList<NodeSelector> selectors = Selection.ParseList("node", (await call.BodyAsync<NodeRequest>()).Node);
         GroupStatus before = await call.StatusAsync();
         IReadOnlyList<NodeId> nodes = selectors.Resolve(before, call.Random, static node => node.Health == NodeHealth.Running);
-        await SeveralNodes.ChangeAsync(nodes, node => call.Group.TakeSnapshotAsync(node, call.Ended));
         string? gap = Effects.OfSnapshot(nodes.Select(before.Node), await call.Group.GetOptionsAsync(call.Ended));
+        await SeveralNodes.ChangeAsync(nodes, node => call.Group.TakeSnapshotAsync(node, call.Ended));
         return Done($"snapshot taken by {string.Join(", ", nodes)}".But(gap), nodes);
     }
 

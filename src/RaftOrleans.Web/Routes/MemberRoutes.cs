@@ -45,8 +45,9 @@ internal static class MemberRoutes
             throw ApiException.Invalid("voters", "there is nothing to change: name nodes in voters, learners or removed");
         }
 
+        string? gap = Effects.OfMembers(change, status, await call.NetworkAsync());
         long index = await call.Group.ChangeMembershipAsync(change, call.Within, call.Ended);
-        return Done($"the membership changes with entry {index}".But(Effects.OfMembers(change, status, await call.NetworkAsync())), named);
+        return Done($"the membership changes with entry {index}".But(gap), named);
 
         // A named node need not exist: a member that has lost its disk does not.
         ImmutableArray<NodeId> Find(string field, IReadOnlyList<string>? nodes)
@@ -67,8 +68,9 @@ internal static class MemberRoutes
     private static async Task<IResult> AddNodeAsync(ApiCall call)
     {
         await call.BodyAsync<NoRequest>(isOptional: true);
+        NetworkStatus network = await call.NetworkAsync();
         NodeId node = await call.Group.AddNodeAsync(call.Ended);
-        return Done($"{node} runs and is not a member yet".But(Effects.OfNewNode(node, await call.NetworkAsync())), node);
+        return Done($"{node} runs and is not a member yet".But(Effects.OfNewNode(node, network)), node);
     }
 
     private static async Task<IResult> ReplaceAsync(ApiCall call)

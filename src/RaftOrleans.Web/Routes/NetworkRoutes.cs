@@ -61,9 +61,11 @@ internal static class NetworkRoutes
     {
         PartitionShape shape = Selection.Word<PartitionShape>("shape", word);
         RejectField("sides", request.Sides, "shape, around");
-        NodeId? around = request.Around is { } node ? Selection.Parse("around", node).ResolveOne(await call.StatusAsync(), call.Random) : null;
+        NodeSelector? named = request.Around is { } node ? Selection.Parse("around", node) : null;
+        GroupStatus before = await call.StatusAsync();
+        NodeId? around = named?.ResolveOne(before, call.Random);
         NodeId centre = await call.Group.PartitionAsync(shape, around, call.Ended);
-        return Done($"partitioned: {ShapeNames.Describe(shape, centre)}".But(Effects.OfShape(await call.StatusAsync())), centre);
+        return Done($"partitioned: {ShapeNames.Describe(shape, centre)}".But(Effects.OfShape(before)), centre);
     }
 
     private static async Task<IResult> IsolateAsync(ApiCall call)
