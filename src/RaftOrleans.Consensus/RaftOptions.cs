@@ -145,7 +145,12 @@ public sealed record RaftOptions
     public IReadOnlyList<string> WhyNotChangeTo(RaftOptions options)
     {
         ArgumentNullException.ThrowIfNull(options);
-        List<string> refusals = [.. options.Validate()];
+        return [.. options.Validate(), .. FindForbiddenChanges(options).Select(static change => change.ToString())];
+    }
+
+    internal List<ForbiddenChange> FindForbiddenChanges(RaftOptions options)
+    {
+        List<ForbiddenChange> refusals = [];
         const string promises = "leases depend on what voters have promised";
         Refuse(options.LeaderStickiness != LeaderStickiness, nameof(LeaderStickiness), "change", promises);
         Refuse(options.Leases != Leases, nameof(Leases), "change", promises);
@@ -158,14 +163,17 @@ public sealed record RaftOptions
         {
             if (isRefused)
             {
-                refusals.Add($"{name} cannot {what} while the node runs, because {reason}");
+                refusals.Add(new ForbiddenChange(name, what, reason));
             }
         }
     }
 
     /// <summary>Checks every option.</summary>
     /// <returns>One line for each option that is out of its range, with name, value and allowed values; empty if all are valid.</returns>
-    public IReadOnlyList<string> Validate()
+    public IReadOnlyList<string> Validate() =>
+        FindInvalid() is [_, ..] invalid ? [.. invalid.Select(static option => $"{option.Name} {option.Problem}")] : [];
+
+    internal IReadOnlyList<InvalidOption> FindInvalid()
     {
         // Every start of a node checks its options, and thousands of nodes have the same.
         if (this == _lastValid)
@@ -175,7 +183,7 @@ public sealed record RaftOptions
 
         const long kilobyte = 1 << 10;
         const long megabyte = kilobyte << 10;
-        List<string> errors = [];
+        List<InvalidOption> errors = [];
         TimeSpan hour = TimeSpan.FromHours(1);
         InMilliseconds shortest = new(ElectionTimeoutMin);
         CheckTime(ElectionTimeoutMin, TimeSpan.FromMilliseconds(1), hour, $"1 ms to 1 h");
@@ -218,7 +226,7 @@ public sealed record RaftOptions
         {
             if (!holds)
             {
-                errors.Add(FormattableString.Invariant($"{name} is {value}; it must be {allowed}"));
+                errors.Add(new InvalidOption(name, value, FormattableString.Invariant(allowed)));
             }
         }
     }
@@ -227,4 +235,17 @@ public sealed record RaftOptions
     {
         public override string ToString() => FormattableString.Invariant($"{Time.TotalMilliseconds} ms");
     }
+}
+
+/// <summary>An option outside of its range.</summary>
+internal sealed record InvalidOption(string Name, object Value, string Allowed)
+{
+    /// <summary>The words that follow the name.</summary>
+    public string Problem => FormattableString.Invariant($"is {Value}; it must be {Allowed}");
+}
+
+/// <summary>A change of an option that running nodes reject.</summary>
+internal sealed record ForbiddenChange(string Name, string Verb, string Cause)
+{
+    public override string ToString() => $"{Name} cannot {Verb} while the node runs, because {Cause}";
 }

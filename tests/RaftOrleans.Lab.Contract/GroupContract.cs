@@ -120,7 +120,7 @@ public abstract partial class GroupContract(WorldUnderTest world) : LabContract(
             async () =>
             {
                 events = await ReadEventsAsync(group.Group, after: 0);
-                return events.Exists(labEvent => labEvent.Name == nameof(TraceKind.RoleChanged) && labEvent.Node == leader.Id && labEvent.Details.Contains("the leader"));
+                return events.Exists(one => one.Node == leader.Id && one.Facts is not null && LabEvents.IsElection(one));
             },
             GroupUnderTest.Patience);
         Assert.True(isTold, $"no event tells that {leader.Id} became the leader; there are {events.Count} events");

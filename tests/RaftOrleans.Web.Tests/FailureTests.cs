@@ -40,15 +40,11 @@ public sealed class FailureTests : ApiTest
     }
 
     [Theory]
-    [InlineData(
-        ProposalOutcome.NotLeader, HttpStatusCode.ServiceUnavailable, "not accepted, because group 'default' had no leader in time")]
-    [InlineData(ProposalOutcome.Busy, HttpStatusCode.ServiceUnavailable, "too many uncommitted entries")]
-    [InlineData(ProposalOutcome.Dropped, HttpStatusCode.ServiceUnavailable, "certainly not applied")]
-    [InlineData(
-        ProposalOutcome.Unknown,
-        HttpStatusCode.GatewayTimeout,
-        "it may have been applied or may still be applied")]
-    public async Task A_proposal_that_was_not_applied_is_never_a_success(ProposalOutcome outcome, HttpStatusCode status, string detail)
+    [InlineData(ProposalOutcome.NotLeader, HttpStatusCode.ServiceUnavailable, "no_leader_in_time")]
+    [InlineData(ProposalOutcome.Busy, HttpStatusCode.ServiceUnavailable, "busy")]
+    [InlineData(ProposalOutcome.Dropped, HttpStatusCode.ServiceUnavailable, "dropped")]
+    [InlineData(ProposalOutcome.Unknown, HttpStatusCode.GatewayTimeout, "command_unknown")]
+    public async Task A_proposal_that_was_not_applied_is_never_a_success(ProposalOutcome outcome, HttpStatusCode status, string reason)
     {
         Lab.Default.OnPropose = _ => Task.FromResult(new ProposalAnswer(outcome, 0, default, N2));
 
@@ -62,16 +58,17 @@ public sealed class FailureTests : ApiTest
             HttpResponseMessage response = await Host.PostAsync(path, body);
             JsonElement problem = await ApiHost.ReadAsync(response, status);
 
-            Assert.Contains(detail, problem.Detail(), StringComparison.Ordinal);
+            Assert.Equal(reason, problem.Reason());
+            Assert.Equal(new ProposalAnswer(outcome, 0, default, N2).Describe("default"), problem.Detail());
             Assert.Equal("n2", problem.GetProperty("leader").GetString());
             Assert.Equal(status == HttpStatusCode.ServiceUnavailable, response.Headers.RetryAfter is not null);
         }
     }
 
     [Theory]
-    [InlineData(ReadOutcome.NotLeader, "had no leader in time")]
-    [InlineData(ReadOutcome.TimedOut, "could not confirm in time that it still leads")]
-    public async Task A_read_that_was_not_answered_can_be_tried_again(ReadOutcome outcome, string detail)
+    [InlineData(ReadOutcome.NotLeader, "no_leader_for_read_in_time")]
+    [InlineData(ReadOutcome.TimedOut, "read_timed_out")]
+    public async Task A_read_that_was_not_answered_can_be_tried_again(ReadOutcome outcome, string reason)
     {
         Lab.Default.OnRead = _ => Task.FromResult(new ReadAnswer(outcome, 0, default, NodeId.None));
 
@@ -79,7 +76,7 @@ public sealed class FailureTests : ApiTest
         JsonElement problem = await ApiHost.ReadAsync(response, HttpStatusCode.ServiceUnavailable);
 
         Assert.NotNull(response.Headers.RetryAfter);
-        Assert.Contains(detail, problem.Detail(), StringComparison.Ordinal);
+        Assert.Equal(reason, problem.Reason());
         Assert.Equal(JsonValueKind.Null, problem.GetProperty("leader").ValueKind);
     }
 
@@ -121,7 +118,7 @@ public sealed class FailureTests : ApiTest
         Host.Lifetime.StopApplication();
 
         JsonElement problem = await request;
-        Assert.Contains("may have been applied", problem.Detail(), StringComparison.Ordinal);
+        Assert.Equal("command_unknown", problem.Reason());
         Assert.Contains("the server is stopping", problem.Detail(), StringComparison.Ordinal);
     }
 }

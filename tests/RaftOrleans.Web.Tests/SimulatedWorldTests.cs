@@ -104,7 +104,8 @@ public sealed class SimulatedWorldTests : IAsyncLifetime
         JsonElement problem = await ApiHost.ReadAsync(response, HttpStatusCode.ServiceUnavailable);
 
         Assert.NotNull(response.Headers.RetryAfter);
-        Assert.Contains("had no leader in time; only 1 of 3 voters is running", problem.Detail(), StringComparison.Ordinal);
+        Assert.Equal("no_leader_in_time", problem.Reason());
+        Assert.Contains("; only 1 of 3 voters is running", problem.Detail(), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -18,7 +18,7 @@ public sealed class SlowWorldTests : ApiTest
 
         JsonElement problem = await Host.SendAsync("/api/set", """{"key": "x", "value": 1}""", HttpStatusCode.GatewayTimeout);
 
-        Assert.Contains("may have been applied", problem.Detail(), StringComparison.Ordinal);
+        Assert.Equal("command_unknown", problem.Reason());
         Assert.Matches("time is paused.*raft resume-world.*POST /api/world/resume", problem.Detail());
     }
 

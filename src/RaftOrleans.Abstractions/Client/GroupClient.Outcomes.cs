@@ -123,7 +123,7 @@ internal sealed partial class GroupClient
 
         return reply.Reach == NodeReach.Reached
             ? reply
-            : throw new LabException(LabFailure.Unavailable, $"node {node} of group '{Name}' has crashed; restart it first");
+            : throw new LabException(LabFailure.Unavailable, Diagnoses.Crashed($"node {node} of group '{Name}'"));
     }
 }
 

@@ -183,6 +183,9 @@ internal sealed partial class GroupClient : IThreadPoolWorkItem
         ? $"group '{Name}' {reason}{outcome}"
         : FormattableString.Invariant($"group '{Name}' did not answer within {Timeout.TotalSeconds} s: {await ExplainAsync()}{outcome}"));
 
+    /// <summary>The same for a command that no node can have got.</summary>
+    public async Task<Exception> NotAppliedAsync() => (await LateAsync("; the command was not applied")).AsNotApplied();
+
     private PendingCall NewOpening(TimeSpan lifetime, TimeSpan deadline) => new(this)
     {
         Request = new OpenSessionRequest(lifetime) { Key = _options.Duties.UsesKeys() ? _runtime.NextRandom(SessionOptions.MaxKey) : 0 },
@@ -193,7 +196,12 @@ internal sealed partial class GroupClient : IThreadPoolWorkItem
     private async Task<Exception> FailureAsync(PendingCall call)
     {
         bool isCommand = call.Query is null && call.Request is null;
-        return call.IsLate ? await LateAsync(!isCommand ? "" : call.Unanswered > 0 ? "; the command may still be applied" : "; the command was not applied")
+        if (call.IsLate && isCommand && call.Unanswered <= 0)
+        {
+            return await NotAppliedAsync();
+        }
+
+        return call.IsLate ? await LateAsync(isCommand ? "; the command may still be applied" : "")
             : call.Answer.Outcome == ProposalOutcome.Unknown ? new OutcomeUnknownException(Name, call.Answer.Reason ?? SessionEnded)
             : new LabException(LabFailure.Conflict, $"group '{Name}' refused the {(isCommand ? "command" : "session")}: {call.Answer.Reason}");
     }

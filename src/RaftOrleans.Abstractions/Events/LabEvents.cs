@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace RaftOrleans.Lab;
 
 /// <summary>Makes events out of what happens in a world, with the same words in every world.</summary>
@@ -7,8 +9,19 @@ public static class LabEvents
     public const string TakenBack = nameof(TakenBack);
 
     /// <summary>A step of a node. Number and group are set by the feed.</summary>
-    public static LabEvent Of(in TraceEvent trace) => new(
-        0, trace.Time, "", LabEventKind.Node, trace.Kind.ToString(), trace.Node, trace.Term, Describe(in trace));
+    public static LabEvent Of(in TraceEvent trace)
+    {
+        string because = trace.Reason.Length == 0 ? "" : $": {trace.Reason}";
+        EventFacts? facts = !EventFacts.ExistFor(trace.Kind) ? null : new()
+        {
+            What = Describe(in trace, ""),
+            Role = trace.Role,
+            Peer = trace.Peer,
+            Reason = because.Length == 0 ? null : trace.Cause ?? ReleasedText.ReasonOfStep(trace.Reason),
+        };
+        string details = facts is null ? Describe(in trace, because) : facts.What + because;
+        return new(0, trace.Time, "", LabEventKind.Node, trace.Kind.ToString(), trace.Node, trace.Term, details) { Facts = facts };
+    }
 
     /// <summary>Something that happened to a process: started, crashed, paused, resumed, failed, and why.</summary>
     public static LabEvent Process(TimeSpan time, NodeId node, string what, string why = "") => new(
@@ -57,7 +70,7 @@ public static class LabEvents
     /// <summary>Whether an event tells that its node has become the leader of its term.</summary>
     public static bool IsElection(LabEvent labEvent) =>
         labEvent is { Kind: LabEventKind.Node, Name: nameof(TraceKind.RoleChanged) }
-            && labEvent.Details.Contains($" is {Prose.Of(Role.Leader)} in term ", StringComparison.Ordinal);
+            && labEvent.ReadFacts().Role == Role.Leader;
 
     /// <summary>Whether an event is kept although many follow it: faults and controls, elections, memberships, violations.</summary>
     public static bool Matters(LabEvent labEvent) => labEvent.Kind switch
@@ -67,9 +80,19 @@ public static class LabEvents
         _ => true,
     };
 
-    private static string Describe(in TraceEvent trace)
+    /// <param name="place">Where and with which log the process starts.</param>
+    internal static LabEvent Start(TimeSpan time, NodeId node, long restarts, string place)
     {
-        string because = trace.Reason.Length == 0 ? "" : $": {trace.Reason}";
+        LabEvent bare = Process(time, node, restarts == 0 ? "Started" : "Restarted");
+        return bare with
+        {
+            Details = $"{bare.Details}: {(restarts == 0 ? "" : $"restart {restarts}, ")}{place}",
+            Facts = new EventFacts { What = bare.Details, Restarts = restarts, Place = place },
+        };
+    }
+
+    private static string Describe(in TraceEvent trace, string because)
+    {
         return trace.Kind switch
         {
             TraceKind.RoleChanged => $"{trace.Node} is {Prose.Of(trace.Role)} in term {trace.Term}{because}",
@@ -116,7 +139,16 @@ public static class LabEvents
 /// <param name="Term">The node's term, or 0.</param>
 /// <param name="Details">The rest in words for a person; for a refusal with its reason.</param>
 public sealed record LabEvent(
-    long Number, TimeSpan Time, string Group, LabEventKind Kind, string Name, NodeId Node, long Term, string Details);
+    long Number, TimeSpan Time, string Group, LabEventKind Kind, string Name, NodeId Node, long Term, string Details)
+{
+    private readonly Uncompared<EventFacts> _facts;
+
+    /// <summary>Null if the event has none, or has passed through an older program.</summary>
+    [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal EventFacts? Facts { get => _facts.Value; init => _facts = new(value); }
+
+    internal EventFacts ReadFacts() => Facts ?? ReleasedText.FactsOfEvent(Name, Details);
+}
 
 /// <summary>The kinds of <see cref="LabEvent"/>.</summary>
 public enum LabEventKind

@@ -99,10 +99,8 @@ public static class GroupOptions
             return "true or false";
         }
 
-        const string marker = "it must be ";
         RaftOptions outside = Set(options, property, Number(property.PropertyType, -1));
-        string error = outside.Validate().First(line => line.StartsWith(property.Name + " is ", StringComparison.Ordinal));
-        return error[(error.IndexOf(marker, StringComparison.Ordinal) + marker.Length)..];
+        return outside.FindInvalid().First(option => option.Name == property.Name).Allowed;
     }
 
     private static (OptionChange Change, string? Reason) MayChange(PropertyInfo property, RaftOptions options)
@@ -119,14 +117,8 @@ public static class GroupOptions
     }
 
     /// <summary>Why an option cannot have a value while nodes run, whatever its range; null where it can.</summary>
-    private static string? Refusal(PropertyInfo property, RaftOptions options, object value)
-    {
-        const string marker = " while the node runs, because ";
-        return options.WhyNotChangeTo(Set(options, property, value))
-            .Where(line => line.StartsWith(property.Name + " cannot ", StringComparison.Ordinal))
-            .Select(line => line[(line.IndexOf(marker, StringComparison.Ordinal) + marker.Length)..])
-            .FirstOrDefault();
-    }
+    private static string? Refusal(PropertyInfo property, RaftOptions options, object value) =>
+        options.FindForbiddenChanges(Set(options, property, value)).Find(change => change.Name == property.Name)?.Cause;
 
     private static RaftOptions Set(RaftOptions options, PropertyInfo property, object value)
     {

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Lab;
 
 /// <summary>Something a person asked of the lab could not be done. The message says what, and what to do.</summary>
-public sealed class LabException : RaftException
+public sealed class LabException : RaftException, IDiagnosed
 {
     /// <summary>Makes one.</summary>
     /// <param name="reason">Which kind of failure.</param>
@@ -13,8 +13,15 @@ public sealed class LabException : RaftException
     public LabException(LabFailure reason, string message, Exception inner)
         : base(message, inner) => Reason = reason;
 
+    internal LabException(LabFailure reason, Diagnostic diagnostic, Exception? inner = null)
+        : base(diagnostic.ToString(), inner!) => (Reason, Diagnostic) = (reason, diagnostic);
+
     /// <summary>Which kind of failure.</summary>
     public LabFailure Reason { get; }
+
+    internal Diagnostic? Diagnostic { get; }
+
+    Diagnostic? IDiagnosed.Diagnostic => Diagnostic;
 }
 
 /// <summary>Why the lab could not do something.</summary>

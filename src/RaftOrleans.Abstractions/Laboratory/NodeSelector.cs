@@ -113,9 +113,10 @@ public sealed record NodeSelector
 
         if (candidates.Count == 0)
         {
-            throw new LabException(
-                _part == Part.Leader ? LabFailure.Unavailable : LabFailure.Conflict,
-                $"no node of group '{status.Group}' matches '{this}' right now, because {Describe(status, static id => $"{id}")}");
+            Diagnostic none = new($"no node of group '{status.Group}' matches '{this}' right now", Describe(status, static id => $"{id}"));
+            throw _part == Part.Leader
+                ? new LabException(LabFailure.Unavailable, none with { Code = FailureCode.NoLeader })
+                : new LabException(LabFailure.Conflict, none);
         }
 
         return IsMany || _part == Part.Leader ? candidates : [candidates[random.Next(candidates.Count)]];

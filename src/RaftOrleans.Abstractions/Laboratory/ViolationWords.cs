@@ -11,7 +11,7 @@ internal static partial class ViolationWords
 
     public static string Of(Violation violation)
     {
-        string facts = $"{Plain(violation.Fact)}, but {Plain(violation.Conflict)}";
+        string facts = $"{ReleasedText.MeaningOfCommit(violation.Fact)}, but {ReleasedText.MeaningOfCommit(violation.Conflict)}";
         return $"{violation.Property} is violated, because {Spell(violation.Property, facts)}";
     }
 
@@ -20,11 +20,6 @@ internal static partial class ViolationWords
 
     public static void Violated(this StepRecorder trace, TimeSpan time, Violation violation) =>
         trace.Done(time, NodeId.None, TraceEvents.Violation, $"{violation.Property}: {violation.Fact}; but {violation.Conflict}");
-
-    /// <summary>Rewords the checker's <c>n1 takes 3@2 for committed</c>.</summary>
-    public static string Plain(string recorded) => recorded.Split(' ') is [var node, "takes", .., var entry, "for", "committed"]
-        ? $"{node} treats entry {entry} as committed"
-        : recorded;
 
     [GeneratedRegex(@"(entry )?\b(?<index>[0-9]+)@(?<term>[0-9]+)\b", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
     private static partial Regex Position();

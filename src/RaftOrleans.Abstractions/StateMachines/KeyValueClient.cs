@@ -201,6 +201,9 @@ public sealed record KeyValueAnswer
     /// <summary>Whether an applied compare-and-set found what it expected; null for any other write.</summary>
     public bool? Swapped => Function == OperationFunction.Cas && Status is { } status ? status == KeyValueStatus.Ok : null;
 
+    /// <summary>How the request that got this answer was sent.</summary>
+    internal CommandOptions Options => _options;
+
     /// <summary>Describes the outcome for people: what changed, or why nothing did, or that the client cannot know.</summary>
     public string Describe() => Status switch
     {

@@ -1,38 +1,22 @@
-using System.Text.RegularExpressions;
-
 namespace RaftOrleans.Lab;
 
 /// <summary>A message for users: what happened, its cause, and the next step.</summary>
 /// <remarks>
-/// Exceptions, grain calls and REST problems carry one string, so a message travels as the English sentence
-/// <c>what, because cause; hint</c>. Only the view that shows it takes it apart. A hint begins with one of the words in
-/// <see cref="Joints"/>; any other clause stays where it is.
+/// Code decides by <see cref="Code"/>, never by the words. A message without a code may be the one string
+/// <c>what, because cause; hint</c>, which is split only to be shown.
 /// </remarks>
-internal sealed partial record Diagnostic(string What, string? Cause = null, string? Hint = null)
+internal sealed record Diagnostic(string What, string? Cause = null, string? Hint = null)
 {
-    private IReadOnlyList<string>? Typed { get; init; }
+    public FailureCode Code { get; init; }
 
-    /// <param name="typed">Texts of the user, such as keys and file names. They are not split wherever the message repeats them.</param>
-    public static Diagnostic Parse(string message, IReadOnlyList<string>? typed = null)
-    {
-        string masked = message;
-        foreach (string text in (typed ?? []).Where(static text => Joints().IsMatch(text)))
-        {
-            masked = masked.Replace(text, new string('_', text.Length), StringComparison.Ordinal);
-        }
+    /// <summary>Texts of the user, such as keys and file names, which are shown as they were typed.</summary>
+    public IReadOnlyList<string>? Typed { get; init; }
 
-        MatchCollection joints = Joints().Matches(masked);
-        Match? hint = joints.FirstOrDefault(static joint => joint.Groups["hint"].Success);
-        int end = hint?.Index ?? message.Length;
-        Match? cause = joints.FirstOrDefault(joint => joint.Groups["cause"].Success && joint.Index < end);
-        return new Diagnostic(
-            message[..(cause?.Index ?? end)],
-            cause is null ? null : message[(cause.Index + cause.Length)..end],
-            hint is null ? null : message[(end + hint.Length)..])
-        {
-            Typed = typed,
-        };
-    }
+    public static Diagnostic Of(Exception failure, IReadOnlyList<string>? typed = null) =>
+        failure is IDiagnosed { Diagnostic: { } parts } ? parts with { Typed = typed } : Parse(failure.Message, typed);
+
+    public static Diagnostic Parse(string message, IReadOnlyList<string>? typed = null) =>
+        ReleasedText.PartsOf(message, typed) with { Typed = typed };
 
     /// <summary>The message of a failure that another has caused. The hint of the inner message remains the hint.</summary>
     public static string Because(string what, string inner) => new Diagnostic(what, Prose.Clause(inner)).ToString();
@@ -78,13 +62,4 @@ internal sealed partial record Diagnostic(string What, string? Cause = null, str
             rest = inner.Cause;
         }
     }
-
-    /// <summary>Quotations and parentheses match first, so that nothing splits a user's key or value.</summary>
-    [GeneratedRegex(
-        """(?<!\w)'([^']|\b'\b)*'|"(\\.|[^"\\])*"|\([^()]*\)|(?<cause>, because )|(?<hint>; )(?=(did you mean|add|ask|check|choose"""
-        + "|close|continue|copy|create|delete|divide|give|go|keep|leave|let|list|load|look|make|name|open|put|raise|read|recover|remove"
-        + "|repeat|restart|resume|run|save|see|send|shorten|split|start|to|try|unpack|update|use|wait|write) (?!is ))",
-        RegexOptions.ExplicitCapture,
-        Timeout.Infinite)]
-    private static partial Regex Joints();
 }

@@ -160,7 +160,7 @@ internal sealed class TypedGroup<TState>(GroupClient client, Action? onCall = nu
         }
         catch (TimeoutException)
         {
-            throw await client.LateAsync("; the command was not applied");
+            throw await client.NotAppliedAsync();
         }
 
         if (Refuse(Versions.Commands!, handler, json) is not null)
@@ -188,7 +188,7 @@ internal sealed class TypedGroup<TState>(GroupClient client, Action? onCall = nu
         }
         catch (OperationCanceledException) when (!cancellation.IsCancellationRequested)
         {
-            throw await client.LateAsync("; the command was not applied");
+            throw await client.NotAppliedAsync();
         }
     }
 

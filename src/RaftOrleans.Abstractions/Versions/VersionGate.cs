@@ -33,16 +33,14 @@ internal sealed class VersionGate(VersionRange own, ClusterMark? stored, IGatePr
     /// <summary>The highest version that all silos support, or why that is unknown.</summary>
     public static (int Version, string? Obstacle) FindCommon(ClusterView cluster, GateRules rules)
     {
-        SiloTraits? oldest = cluster.Reports.Select(static report => report.Silo).MinBy(static silo => silo.Versions.Max);
-        string? doubt = cluster.Doubt
-            ?? (oldest is null ? "no silo answers" : null)
-            ?? (cluster.Silos.FirstOrDefault(silo => rules.WaitsForSilentSilos && !cluster.HasAnswered(silo)) is { } silent
-                    ? $"silo '{silent}' does not answer; start it, or remove it"
-                : cluster.Groups.FirstOrDefault(static group => group.Members.Count == 0 || group.Members.Any(static member => member.Silo is null)) is { } lost
-                    ? $"the silos of group '{lost.Name}' are unknown, because too few of its nodes run"
-                : null);
-        return doubt is not null ? (0, doubt)
-            : (oldest!.Versions.Max, cluster.Reports.Any(report => report.Silo.Versions.Max > oldest.Versions.Max) ? $"silo '{oldest.Name}' has the old program" : null);
+        if (FindDoubt(cluster, rules) is { } doubt)
+        {
+            return (0, doubt);
+        }
+
+        SiloTraits oldest = cluster.Reports.Select(static report => report.Silo).MinBy(static silo => silo.Versions.Max)!;
+        bool holdsOthersBack = cluster.Reports.Any(report => report.Silo.Versions.Max > oldest.Versions.Max);
+        return (oldest.Versions.Max, holdsOthersBack ? $"silo '{oldest.Name}' has the old program" : null);
     }
 
     /// <summary>Rule 2. The first silo of a cluster creates the mark with its highest version.</summary>
@@ -98,7 +96,8 @@ internal sealed class VersionGate(VersionRange own, ClusterMark? stored, IGatePr
     /// <param name="after">How long all silos must have run a newer program; zero for never.</param>
     public async Task KeepAsync(TimeSpan after, CancellationToken cancellationToken)
     {
-        TimeSpan period = after == TimeSpan.Zero || after / 4 > MaxPeriod ? MaxPeriod : after / 4 < MinPeriod ? MinPeriod : after / 4;
+        bool raises = after != TimeSpan.Zero;
+        TimeSpan period = raises ? new TimeSpan(Math.Clamp(after.Ticks / 4, MinPeriod.Ticks, MaxPeriod.Ticks)) : MaxPeriod;
         (long OldJoins, int Version, long Since)? ready = null;
         while (_known?.Version < own.Max)
         {
@@ -106,14 +105,18 @@ internal sealed class VersionGate(VersionRange own, ClusterMark? stored, IGatePr
             try
             {
                 (ClusterMark mark, long revision) = await ReadAsync(cancellationToken);
-                int common = after == TimeSpan.Zero ? 0 : FindCommon(await process.SurveyAsync(cancellationToken), _rules).Version;
+                int common = raises ? FindCommon(await process.SurveyAsync(cancellationToken), _rules).Version : 0;
                 if (common <= mark.Version)
                 {
                     // A silent silo only delays the rise. If it returns with the old program, the mark shows that.
                     continue;
                 }
 
-                ready = ready?.OldJoins == mark.OldJoins && ready.Value.Version == common ? ready : (mark.OldJoins, common, process.Time.GetTimestamp());
+                if (ready?.OldJoins != mark.OldJoins || ready.Value.Version != common)
+                {
+                    ready = (mark.OldJoins, common, process.Time.GetTimestamp());
+                }
+
                 if (process.Time.GetElapsedTime(ready.Value.Since) >= after)
                 {
                     await TryRaiseAsync(mark with { Version = common }, revision, cancellationToken);
@@ -126,13 +129,45 @@ internal sealed class VersionGate(VersionRange own, ClusterMark? stored, IGatePr
         }
     }
 
-    private string? WhyNotSupported(int version, string holder) =>
-        _rules.IsTooOld(own, version)
-            ? $"it is too old: {holder} version {version}, and this program supports {own}. Start the newer program; a version that has risen cannot go back"
-        : version < own.Min
-            ? $"it is too new: {holder} version {version}, and this program supports {own}. First upgrade all silos to a program that supports version {version}"
-                + $" and {own.Min}, and run: raft upgrade finish"
-        : null;
+    /// <summary>Why a survey may have missed a silo with the old program; null if it has seen all. A rise cannot be undone.</summary>
+    private static string? FindDoubt(ClusterView cluster, GateRules rules)
+    {
+        if (cluster.Doubt is { } doubt)
+        {
+            return doubt;
+        }
+
+        if (!cluster.Reports.Any())
+        {
+            return "no silo answers";
+        }
+
+        if (rules.WaitsForSilentSilos && cluster.Silos.FirstOrDefault(silo => !cluster.HasAnswered(silo)) is { } silent)
+        {
+            return $"silo '{silent}' does not answer; start it, or remove it";
+        }
+
+        string? unplaced = cluster.Groups
+            .FirstOrDefault(static group => group.Members.Count == 0 || group.Members.Any(static member => member.Silo is null))?.Name;
+        return unplaced is null ? null : $"the silos of group '{unplaced}' are unknown, because too few of its nodes run";
+    }
+
+    private string? WhyNotSupported(int version, string holder)
+    {
+        string versions = $"{holder} version {version}, and this program supports {own}";
+        if (_rules.IsTooOld(own, version))
+        {
+            return $"it is too old: {versions}. Start the newer program; a version that has risen cannot go back";
+        }
+
+        if (version < own.Min)
+        {
+            return $"it is too new: {versions}. First upgrade all silos to a program that supports version {version} and {own.Min},"
+                + " and run: raft upgrade finish";
+        }
+
+        return null;
+    }
 
     private async Task<(ClusterMark Mark, long Revision)> ReadAsync(CancellationToken cancellationToken)
     {

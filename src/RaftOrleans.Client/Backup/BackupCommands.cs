@@ -36,9 +36,7 @@ internal sealed class BackupCommands : ICommandGroup
         }
         catch (LabException failure) when (failure.Reason is LabFailure.Unavailable or LabFailure.TimedOut)
         {
-            bool hasHint = Diagnostic.Parse(failure.Message).Hint is not null;
-            throw CommandException.Unavailable(
-                failure.Message, hasHint ? null : "run `raft cluster` to see the silos and the groups in trouble");
+            throw CommandException.Unavailable(failure.Message, "run `raft cluster` to see the silos and the groups in trouble");
         }
     }
 

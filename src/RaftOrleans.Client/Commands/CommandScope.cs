@@ -42,7 +42,8 @@ internal sealed class CommandScope(ConsoleHost host, ConnectionSettings? default
         }
         catch (CommandException failure)
         {
-            return Complain(failure.ExitCode, failure.Message, failure.Advice);
+            Terminal.Complain(failure);
+            return failure.ExitCode;
         }
         catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
         {
@@ -54,7 +55,8 @@ internal sealed class CommandScope(ConsoleHost host, ConnectionSettings? default
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or LabException)
         {
-            return Complain(ExitCode.Failed, failure.Message, null);
+            Terminal.Complain(failure);
+            return ExitCode.Failed;
         }
     }
 

@@ -81,7 +81,7 @@ internal sealed class ProcessCommands : ICommandGroup
             {
                 if (refusal is not null)
                 {
-                    run.Terminal.Complain(refusal.Message, refusal.Advice);
+                    run.Terminal.Complain(refusal);
                 }
 
                 refusal = failure;

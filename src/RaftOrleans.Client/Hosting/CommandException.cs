@@ -19,11 +19,15 @@ public static class ExitCode
 
 /// <summary>Ends a command: one line that says what is wrong, perhaps one that says what to do, and the exit code.</summary>
 public partial class CommandException(int exitCode, string message, string? advice = null, Exception? inner = null)
-    : Exception(message, inner)
+    : Exception(message, inner), IDiagnosed
 {
     public int ExitCode => exitCode;
 
     public string? Advice => advice;
+
+    internal Diagnostic? Diagnostic { get; init; }
+
+    Diagnostic? IDiagnosed.Diagnostic => Diagnostic;
 
     public static CommandException Usage(string message, string? advice = null) => new(Client.ExitCode.Usage, message, advice);
 

@@ -120,11 +120,14 @@ internal sealed class Terminal
     public void ErrorLine(string text) => _host.Error.WriteLine(text);
 
     /// <summary>Prints what is wrong, its cause and what to do, a line each.</summary>
-    public void Complain(string message, string? advice = null)
+    public void Complain(string message, string? advice = null) => Complain(Diagnostic.Parse(message, Typed), advice);
+
+    internal void Complain(Exception failure) => Complain(Diagnostic.Of(failure, Typed), (failure as CommandException)?.Advice);
+
+    private void Complain(Diagnostic error, string? advice)
     {
-        Diagnostic error = Diagnostic.Parse(message, Typed);
         Output.Errors.Add(error with { Hint = (error.Hint ?? advice) is null ? null : Prose.Sentences(error.Hint, advice) });
-        Print("error", message, advice);
+        Print("error", error, advice);
     }
 
     /// <summary>Prints the errors of a failed command as its JSON document, unless it has printed one.</summary>
@@ -136,15 +139,15 @@ internal sealed class Terminal
         }
     }
 
-    private void Print(string severity, string message, string? advice)
+    private void Print(string severity, Diagnostic message, string? advice)
     {
-        foreach (string line in Diagnostic.Parse(message, Typed).Lines(severity, advice))
+        foreach (string line in message.Lines(severity, advice))
         {
             ErrorLine(Clean(line));
         }
     }
 
-    public void Warn(string message, string? advice = null) => Print("warning", message, advice);
+    public void Warn(string message, string? advice = null) => Print("warning", Diagnostic.Parse(message, Typed), advice);
 
     /// <summary>
     /// Text from outside, without control characters, which could drive the terminal, and without what is no character at all: half a

@@ -15,48 +15,26 @@ internal static class Refusals
     /// <param name="changes">Whether the request was to change something.</param>
     public static RequestException Of(string target, HttpResponseMessage response, string body, bool changes)
     {
-        Problem? problem = Read(body);
+        Problem? problem = Read((int)response.StatusCode, body);
         if (problem is null && (int)response.StatusCode is 404 or 405 or (>= 300 and < 400))
         {
             return NotRaft(target, response, null);
         }
 
-        string text = problem?.Text ?? $"the server answered {(int)response.StatusCode} {response.ReasonPhrase}";
+        problem ??= new Problem($"the server answered {(int)response.StatusCode} {response.ReasonPhrase}") { IsForeign = true };
         if (response.StatusCode == HttpStatusCode.Forbidden)
         {
             // A token would not help: the server refuses the name that it is called by, and says which setting adds one.
-            return new RequestException(RequestFailure.Unauthorized, text);
+            return new RequestException(RequestFailure.Unauthorized, problem.Text);
         }
 
-        RequestFailure reason = Reason(response.StatusCode, problem, text, changes);
-        bool saysOutcome = text.Contains("may have been applied", StringComparison.OrdinalIgnoreCase)
-            || text.Contains("perhaps", StringComparison.Ordinal);
-        Diagnostic message = Diagnostic.Parse(text);
-        if (reason == RequestFailure.Unknown && !saysOutcome)
+        RequestFailure reason = Reason(response.StatusCode, problem, changes);
+        Diagnostic? message = Reword(reason, problem);
+        return new RequestException(reason, message?.ToString() ?? problem.Text, Advice(reason, problem))
         {
-            message = message with { What = $"{message.What}, {MayHaveBeenApplied}" };
-        }
-
-        // REST clients recognize a follower by the first words of its refusal, which a reader does not need.
-        if (reason == RequestFailure.NotLeader && text.Split([": ", " does not lead"], StringSplitOptions.None) is [_, var node, ..])
-        {
-            message = new Diagnostic($"{node} is not the leader");
-        }
-
-        // The text of a held group says what helps.
-        string? advice = problem is { IsHeld: true } && reason != RequestFailure.Unknown ? null : Advice(reason, text, problem?.Leader);
-        if (reason is RequestFailure.Unknown or RequestFailure.NoLeader)
-        {
-            // The advice names the same step in the terms of the console.
-            if (message.Hint?.Contains("consistency=stale", StringComparison.Ordinal) == true)
-            {
-                advice = "run `raft status` to see which nodes are down, or read from a running one with --consistency stale and --node";
-            }
-
-            message = message with { Hint = null };
-        }
-
-        return new RequestException(reason, message.ToString(), advice) { Leader = problem?.Leader };
+            Leader = problem.Leader,
+            Diagnostic = message,
+        };
     }
 
     /// <summary>There is no server, or the connection broke before the answer came.</summary>
@@ -105,17 +83,17 @@ internal static class Refusals
         "another program or another version may listen there; name the host with --server",
         inner);
 
-    private static RequestFailure Reason(HttpStatusCode status, Problem? problem, string text, bool changes) => status switch
+    private static RequestFailure Reason(HttpStatusCode status, Problem problem, bool changes) => status switch
     {
-        HttpStatusCode.BadRequest when text.StartsWith("Not the leader", StringComparison.OrdinalIgnoreCase) => RequestFailure.NotLeader,
+        HttpStatusCode.BadRequest when problem.Code == FailureCode.NotLeader => RequestFailure.NotLeader,
         HttpStatusCode.Unauthorized => RequestFailure.Unauthorized,
         HttpStatusCode.NotFound => RequestFailure.NotFound,
         HttpStatusCode.Conflict => RequestFailure.Conflict,
         HttpStatusCode.Gone => RequestFailure.SessionExpired,
         HttpStatusCode.NotImplemented => RequestFailure.Unsupported,
 
-        // A group without a leader and a node that does not run have the same status: one has words about the leader, or a field.
-        HttpStatusCode.ServiceUnavailable when problem is { NamesLeader: false } && !text.Contains("leader", StringComparison.OrdinalIgnoreCase) =>
+        // A group without a leader and a node that does not run have the same status.
+        HttpStatusCode.ServiceUnavailable when problem is { Code: FailureCode.Other, NamesLeader: false, IsForeign: false } =>
             RequestFailure.Unavailable,
         HttpStatusCode.ServiceUnavailable => RequestFailure.NoLeader,
         HttpStatusCode.GatewayTimeout => changes ? RequestFailure.Unknown : RequestFailure.TimedOut,
@@ -123,14 +101,34 @@ internal static class Refusals
         _ => RequestFailure.Failed,
     };
 
-    private static string? Advice(RequestFailure reason, string text, string? leader) => reason switch
+    /// <summary>The message for a user of the console; null if it is the problem's one string.</summary>
+    private static Diagnostic? Reword(RequestFailure reason, Problem problem)
     {
+        // The advice names the step of the server's hint in the terms of the console.
+        Diagnostic bare = (problem.Parts ?? Diagnostic.Parse(problem.Text)) with { Hint = null };
+        return reason switch
+        {
+            RequestFailure.NotLeader when problem.Node is { } node => new Diagnostic($"{node} is not the leader"),
+            RequestFailure.Unknown when problem.Code is not (FailureCode.CommandUnknown or FailureCode.ChangeUnknown) =>
+                bare with { What = $"{bare.What}, {MayHaveBeenApplied}" },
+            RequestFailure.Unknown or RequestFailure.NoLeader => bare,
+            _ => problem.Parts,
+        };
+    }
+
+    private static string? Advice(RequestFailure reason, Problem problem) => reason switch
+    {
+        RequestFailure.NoLeader when problem.Code is FailureCode.NoLeaderForRead or FailureCode.NoLeaderForReadInTime =>
+            "run `raft status` to see which nodes are down, or read from a running one with --consistency stale and --node",
+
+        // The text of a held group says what helps.
+        not RequestFailure.Unknown when problem.IsHeld => null,
         RequestFailure.NoLeader => "try again in a moment, or run `raft status` to see which nodes are down",
-        RequestFailure.NotLeader when leader is not null => $"ask {leader}, or leave --node out to ask the leader",
+        RequestFailure.NotLeader when problem.Leader is { } leader => $"ask {leader}, or leave --node out to ask the leader",
         RequestFailure.NotLeader => "leave --node out to ask the leader",
-        RequestFailure.Unknown when text.Contains("so perhaps", StringComparison.Ordinal) => "check the group with `raft status`",
+        RequestFailure.Unknown when problem.Code == FailureCode.ChangeUnknown => "check the group with `raft status`",
         RequestFailure.Unknown => "read the state with `raft get <key>` or `raft ask` to find out",
-        RequestFailure.SessionExpired when text.StartsWith("id ", StringComparison.Ordinal) => "check with `raft get <key>`",
+        RequestFailure.SessionExpired when problem.Code == FailureCode.IdExpired => "check with `raft get <key>`",
         RequestFailure.SessionExpired => "the command for that is `raft session open`",
         RequestFailure.TimedOut => "a majority may be missing; check the group with `raft status`",
         RequestFailure.Unauthorized => "give the host's token with --token or the environment variable RAFT_TOKEN",
@@ -148,7 +146,7 @@ internal static class Refusals
     private static string Innermost(Exception error) => error.GetBaseException().Message.Split('\n', 2)[0].Trim();
 
     /// <summary>Reads problem details (RFC 9457), or the older <c>{"error": ...}</c>; null where the body is neither.</summary>
-    private static Problem? Read(string body)
+    private static Problem? Read(int status, string body)
     {
         JsonElement root;
         try
@@ -167,17 +165,33 @@ internal static class Refusals
 
         string? text = Member("detail") ?? Member("error") ?? Member("message") ?? Member("title");
         string words = string.Join("; ", Errors(root).Prepend(text).Where(part => !string.IsNullOrEmpty(part)));
-        string line = string.Join(' ', words.Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries));
-        return line.Length == 0
-            ? null
-            : new Problem(Excerpt.Of(line, MaxLength), Member("leader"), root.TryGetProperty("leader", out _))
-            {
-                IsHeld = root.TryGetProperty("held", out _),
-            };
+        if (OneLine(words) is not { } line)
+        {
+            return null;
+        }
+
+        // The reason of a newer host may be unknown here, and then the status decides.
+        (FailureCode code, string? node) = Member("reason") is { } reason
+            ? (Array.Find(Enum.GetValues<FailureCode>(), known => Names.Of(known) == reason), Member("node"))
+            : ReleasedText.ReasonOfProblem(status, line);
+        return new Problem(line)
+        {
+            Code = code,
+            Node = node is [>= '1' and <= '9', ..] ? $"node {node}" : node,
+            Parts = OneLine(Member("what")) is { } what ? new Diagnostic(what, OneLine(Member("cause")), OneLine(Member("hint"))) : null,
+            Leader = Member("leader"),
+            NamesLeader = root.TryGetProperty("leader", out _),
+            IsHeld = root.TryGetProperty("held", out _),
+        };
 
         string? Member(string name) =>
             root.TryGetProperty(name, out JsonElement value) && value.ValueKind is JsonValueKind.String or JsonValueKind.Number ? value.ToString() : null;
     }
+
+    private static string? OneLine(string? text) =>
+        text?.Split(['\r', '\n'], StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries) is [_, ..] lines
+            ? Excerpt.Of(string.Join(' ', lines), MaxLength)
+            : null;
 
     // ASP.NET Core's validation problems: {"errors": {"field": ["what is wrong", ...]}}.
     private static IEnumerable<string> Errors(JsonElement root) =>
@@ -188,10 +202,24 @@ internal static class Refusals
 
     /// <summary>What a server says about a request that it did not serve.</summary>
     /// <param name="Text">What is wrong, in words.</param>
-    /// <param name="Leader">The leader it names, or null.</param>
-    /// <param name="NamesLeader">Whether it speaks of the leader at all, be it to say that there is none.</param>
-    private sealed record Problem(string Text, string? Leader, bool NamesLeader)
+    private sealed record Problem(string Text)
     {
+        public FailureCode Code { get; init; }
+
+        /// <summary>The text in parts, if the server has sent them.</summary>
+        public Diagnostic? Parts { get; init; }
+
+        /// <summary>The node that does not lead, as a sentence names it.</summary>
+        public string? Node { get; init; }
+
+        public string? Leader { get; init; }
+
+        /// <summary>Whether it has the member for the leader, be it to say that there is none.</summary>
+        public bool NamesLeader { get; init; }
+
+        /// <summary>Whether the body is not a problem, as that of a proxy.</summary>
+        public bool IsForeign { get; init; }
+
         public bool IsHeld { get; init; }
     }
 }

@@ -39,7 +39,7 @@ internal static class ReplayStory
             {
                 // One fault changes several links, each in a step of its own.
                 links.Add(step);
-                lines[^1] = (step.Time, string.Join("; ", NetworkChanges.Describe(links)));
+                lines[^1] = (step.Time, string.Join("; ", Narrator.Network(links)));
             }
             else if (Describe(step, lastTerm, witness) is { } text)
             {
@@ -84,10 +84,10 @@ internal static class ReplayStory
         TraceEvents.Resume => $"{step.Node} continues",
         TraceEvents.Wipe => $"{witness.Wiped(step)} loses its disk",
         TraceEvents.Network when witness.HealsNothing(step) => null,
-        TraceEvents.Network => NetworkChanges.Describe(step),
-        TraceEvents.Disk or TraceEvents.Clock => RunFaults.Describe(step),
+        TraceEvents.Network => Narrator.Network(step),
+        TraceEvents.Disk or TraceEvents.Clock => Narrator.Machine(step),
         nameof(TraceKind.LogTruncated) => witness.ExplainRemoval(step),
-        nameof(TraceKind.VoteGranted) when step is { Why: null or "", State: { } voter } && voter.Term == lastTerm =>
+        nameof(TraceKind.VoteGranted) when step is { IsPreVote: false, State: { } voter } && voter.Term == lastTerm =>
             $"{step.Node} votes for {step.Peer} in term {voter.Term}; its own log "
             + (voter.Length == 0 ? "is empty" : $"ends at entry {voter.Length} of term {voter.LastTerm}"),
         _ => witness.Suspicion(step),

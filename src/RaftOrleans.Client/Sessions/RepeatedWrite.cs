@@ -31,7 +31,8 @@ internal static class RepeatedWrite
             bool mayHelp = last is null or { Reason: RequestFailure.NoServer or RequestFailure.NoLeader or RequestFailure.Failed };
             if (!mayHelp || deadline.Left <= Pause)
             {
-                throw new RequestException(RequestFailure.Unknown, last is null ? lost.Message : Describe(lost, last), advice, lost);
+                Diagnostic message = last is null ? Diagnostic.Of(lost) : Describe(lost, last);
+                throw new RequestException(RequestFailure.Unknown, $"{message}", advice, lost) { Diagnostic = message };
             }
 
             await Task.Delay(Pause, time, cancellation);
@@ -39,10 +40,10 @@ internal static class RepeatedWrite
     }
 
     /// <summary>Leaves out that the retry was not applied, and its hint. Both would invite the user to write a second time.</summary>
-    private static string Describe(RequestException lost, RequestException retry)
+    private static Diagnostic Describe(RequestException lost, RequestException retry)
     {
-        (Diagnostic first, Diagnostic last) = (Diagnostic.Parse(lost.Message), Diagnostic.Parse(retry.Message));
+        (Diagnostic first, Diagnostic last) = (Diagnostic.Of(lost), Diagnostic.Of(retry));
         string failed = $"a retry failed too ({last.Cause ?? last.What})";
-        return (first with { Cause = first.Cause is null ? failed : $"{first.Cause}, and {failed}" }).ToString();
+        return first with { Cause = first.Cause is null ? failed : $"{first.Cause}, and {failed}" };
     }
 }

@@ -10,7 +10,13 @@ namespace RaftOrleans.Consensus;
 /// <param name="Index">The log index that is concerned, or 0.</param>
 /// <param name="Reason">The reason in words; empty where the kind says it all.</param>
 public readonly record struct TraceEvent(
-    TraceKind Kind, TimeSpan Time, NodeId Node, long Term, Role Role, NodeId Peer, long Index, string Reason);
+    TraceKind Kind, TimeSpan Time, NodeId Node, long Term, Role Role, NodeId Peer, long Index, string Reason)
+{
+    private readonly Uncompared<TraceReason> _cause;
+
+    /// <summary>The facts behind <see cref="Reason"/>; null if it has none, or another program has created the event.</summary>
+    internal TraceReason? Cause { get => _cause.Value; init => _cause = new(value); }
+}
 
 /// <summary>What a <see cref="TraceEvent"/> reports.</summary>
 public enum TraceKind

@@ -163,6 +163,7 @@ public partial class RaftNode
         ArgumentNullException.ThrowIfNull(output);
         output.Clear();
         DrawConsequences(output);
+        CheckInvariants();
         MoveTo(_proposalAnswers, output.Proposals);
         MoveTo(_readAnswers, output.Reads);
         MoveTo(_snapshotWork, output.SnapshotWork);
@@ -255,6 +256,7 @@ public partial class RaftNode
 
     private void OnApplied(LogEntry entry, AppliedResult result, NodeOutput output)
     {
+        Invariant(entry.Index == LastApplied + 1);
         LastApplied = entry.Index;
         HasCaughtUp |= entry.Term == Term && entry.Index >= _firstHeard.Commit;
         _bytesSinceSnapshot += entry.Command.Length;
@@ -299,11 +301,11 @@ public partial class RaftNode
         return null;
     }
 
-    private void Trace(TraceKind kind, NodeId peer = default, long index = 0, string reason = "")
+    private void Trace(TraceKind kind, NodeId peer = default, long index = 0, TraceReason? reason = null)
     {
         if (IsTracing)
         {
-            _trace.Add(new TraceEvent(kind, _now, Id, Term, Role, peer, index, reason));
+            _trace.Add(new TraceEvent(kind, _now, Id, Term, Role, peer, index, reason?.ToString() ?? "") { Cause = reason });
         }
     }
 }

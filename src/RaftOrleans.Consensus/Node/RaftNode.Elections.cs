@@ -92,7 +92,7 @@ public partial class RaftNode
         }
         else
         {
-            StartElection(isForced: false, "no leader was heard from for an election timeout");
+            StartElection(isForced: false, TraceReason.ElectionTimeout);
         }
     }
 
@@ -109,7 +109,7 @@ public partial class RaftNode
     private bool IsDiskStalled() => _options.DiskStallTimeout > TimeSpan.Zero && _storage.UnderWaySince is { } since
         && _now - since >= _options.DiskStallTimeout && _now - since >= _options.ElectionTimeoutMax;
 
-    private void StartElection(bool isForced, string reason)
+    private void StartElection(bool isForced, TraceReason reason)
     {
         Trace(TraceKind.ElectionStarted, reason: reason);
         SetLeader(NodeId.None);
@@ -126,7 +126,7 @@ public partial class RaftNode
 
     private void BecomePreCandidate()
     {
-        SetRole(Role.PreCandidate, "it asks whether an election could be won");
+        SetRole(Role.PreCandidate, TraceReason.AsksForPreVotes);
         ResetElectionTimer();
         _ballot.Clear();
         _ballot.Grant(Id);
@@ -137,7 +137,7 @@ public partial class RaftNode
     private void BecomeCandidate()
     {
         SetHardState(new HardState(Term + 1, Id));
-        SetRole(Role.Candidate, "it starts an election");
+        SetRole(Role.Candidate, TraceReason.StartsElection);
         ResetElectionTimer();
         _ballot.Clear();
         _ballot.Grant(Id);
@@ -205,7 +205,7 @@ public partial class RaftNode
             return;
         }
 
-        Trace(TraceKind.VoteReceived, reply.From, reason: reply.IsPreVote ? "PreVote" : "");
+        Trace(TraceKind.VoteReceived, reply.From, reason: reply.IsPreVote ? TraceReason.PreVote : null);
         if (reply.IsPreVote)
         {
             StandIfWelcome();
@@ -245,7 +245,7 @@ public partial class RaftNode
     }
 
     /// <summary>Enters a term as a follower. It is the same term if only the role changes.</summary>
-    private void BecomeFollower(long term, NodeId leader, string reason)
+    private void BecomeFollower(long term, NodeId leader, TraceReason reason)
     {
         if (term > Term)
         {
@@ -274,12 +274,13 @@ public partial class RaftNode
     {
         if (state != _hardState)
         {
+            Invariant(state.Term > Term || (state.Term == Term && VotedFor.IsNone));
             _hardState = state;
             _storage.HardStateChanged();
         }
     }
 
-    private void SetRole(Role role, string reason)
+    private void SetRole(Role role, TraceReason reason)
     {
         if (role != Role)
         {

@@ -8,7 +8,7 @@ public partial class RaftNode
         if (append.Term < Term)
         {
             // A leader that is behind learns the higher term from the answer.
-            RefuseAppend(append, default, $"the sender's term {append.Term} is over; this node is in term {Term}");
+            RefuseAppend(append, default, TraceReason.OldTerm(append.Term, Term));
             return;
         }
 
@@ -30,7 +30,7 @@ public partial class RaftNode
         append = WithoutCovered(append);
         if (!_rules.Matches(_log, append.Previous))
         {
-            RefuseAppend(append, ConflictAt(append.Previous.Index), "the previous entry does not match");
+            RefuseAppend(append, ConflictAt(append.Previous.Index), TraceReason.LogMismatch);
             return;
         }
 
@@ -66,7 +66,7 @@ public partial class RaftNode
     {
         if (term > Term || Role != Role.Follower)
         {
-            BecomeFollower(term, leader, $"{leader} leads term {term}");
+            BecomeFollower(term, leader, TraceReason.Elected(leader, term));
         }
 
         SetLeader(leader);
@@ -106,7 +106,7 @@ public partial class RaftNode
         SendAfter(ticket, new AppendEntriesReply(Id, append.From, Term, true, verified, default, append.Round));
     }
 
-    private void RefuseAppend(AppendEntries append, LogPosition conflict, string reason)
+    private void RefuseAppend(AppendEntries append, LogPosition conflict, TraceReason reason)
     {
         Trace(TraceKind.AppendRefused, append.From, append.Previous.Index, reason);
         SendAfter(

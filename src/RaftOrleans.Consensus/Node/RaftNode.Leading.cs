@@ -37,7 +37,7 @@ public partial class RaftNode
 
         if (!_rules.MayAppendOwn(Role == Role.Leader, _ledTerm > 0))
         {
-            RefuseProposal(proposal, ProposalAnswer.NotLeader(Leader), "this node does not lead");
+            RefuseProposal(proposal, ProposalAnswer.NotLeader(Leader), TraceReason.NotLeader);
         }
         else if (_uncommittedBytes + _heldBytes + _unappliedBytes is var bytes and > 0 && bytes + command.Length > _options.MaxUncommittedBytes)
         {
@@ -62,7 +62,7 @@ public partial class RaftNode
         }
     }
 
-    private void RefuseProposal(long proposal, ProposalAnswer answer, string reason)
+    private void RefuseProposal(long proposal, ProposalAnswer answer, TraceReason reason)
     {
         Trace(TraceKind.ProposalRefused, answer.Leader == Id ? NodeId.None : answer.Leader, reason: reason);
         _proposalAnswers.Add((proposal, answer));
@@ -116,7 +116,7 @@ public partial class RaftNode
 
         if (_options.CheckQuorum && _peers.Length > 0 && _now - QuorumContact() >= Slowed(_options.ElectionTimeoutMax))
         {
-            BecomeFollower(Term, NodeId.None, "no quorum has answered for an election timeout");
+            BecomeFollower(Term, NodeId.None, TraceReason.NoQuorum);
             return;
         }
 

@@ -29,7 +29,7 @@ public partial class RaftNode
         Wake();
         if (Role != Role.Leader)
         {
-            RefuseProposal(proposal, ProposalAnswer.NotLeader(Leader), "this node does not lead");
+            RefuseProposal(proposal, ProposalAnswer.NotLeader(Leader), TraceReason.NotLeader);
             return;
         }
 
@@ -150,7 +150,7 @@ public partial class RaftNode
     {
         if (_rules.RollsBackMembership() && _memberships.TruncateFrom(from))
         {
-            Trace(TraceKind.MembershipChanged, index: MembershipIndex, reason: IsTracing ? $"back to {Membership}" : "");
+            Trace(TraceKind.MembershipChanged, index: MembershipIndex, reason: IsTracing ? TraceReason.RolledBack($"{Membership}") : null);
             UseMembership();
         }
     }

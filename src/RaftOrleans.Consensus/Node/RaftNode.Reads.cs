@@ -100,7 +100,7 @@ public partial class RaftNode
         }
         else
         {
-            string reason = Role == Role.Leader ? $"the asking node's term {request.Term} is over" : "this node does not lead";
+            TraceReason reason = Role == Role.Leader ? $"the asking node's term {request.Term} is over" : TraceReason.NotLeader;
             RefuseRead(pending, ReadOutcome.NotLeader, reason);
         }
     }
@@ -314,7 +314,7 @@ public partial class RaftNode
         }
     }
 
-    private void RefuseRead(PendingRead read, ReadOutcome outcome, string reason)
+    private void RefuseRead(PendingRead read, ReadOutcome outcome, TraceReason reason)
     {
         Trace(TraceKind.ReadRefused, read.Follower, reason: reason);
         if (read.Follower.IsNone)
@@ -332,7 +332,7 @@ public partial class RaftNode
     {
         while (_newReads.TryDequeue(out PendingRead? read) || _unconfirmedReads.TryDequeue(out read))
         {
-            RefuseRead(read, ReadOutcome.NotLeader, "this node does not lead any more");
+            RefuseRead(read, ReadOutcome.NotLeader, TraceReason.NoLongerLeader);
         }
     }
 

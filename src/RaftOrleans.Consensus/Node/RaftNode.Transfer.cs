@@ -20,7 +20,7 @@ public partial class RaftNode
         Wake();
         if (Role != Role.Leader)
         {
-            RefuseProposal(proposal, ProposalAnswer.NotLeader(Leader), "this node does not lead");
+            RefuseProposal(proposal, ProposalAnswer.NotLeader(Leader), TraceReason.NotLeader);
         }
         else if (target == Id)
         {

@@ -90,11 +90,11 @@ public partial class RaftNode
         Trace(
             TraceKind.MessageIgnored,
             request.From,
-            reason: IsTracing ? $"{(request.IsPreVote ? "PreVote" : "RequestVote")} of {request.Candidate} while {WhyDeaf}" : "");
+            reason: IsTracing ? new TraceReason(WhyDeaf) { Node = request.Candidate, IsPreVote = request.IsPreVote } : null);
         return true;
     }
 
-    private string WhyDeaf => Leader.IsNone ? "a leader's lease may still be valid" : "the leader is still heard";
+    private TraceCode WhyDeaf => Leader.IsNone ? TraceCode.LeasePromised : TraceCode.LeaderHeard;
 
     private bool HearsFromLeader()
     {
@@ -110,19 +110,19 @@ public partial class RaftNode
     {
         if (IsTracing)
         {
-            string reason = isGranted ? "" : WhyRefused(request);
+            TraceReason reason = isGranted ? TraceReason.None : WhyRefused(request);
             Trace(
                 isGranted ? TraceKind.VoteGranted : TraceKind.VoteRefused,
                 request.Candidate,
-                reason: request.IsPreVote ? $"PreVote {reason}".TrimEnd() : reason);
+                reason: request.IsPreVote ? reason with { IsPreVote = true } : reason);
         }
     }
 
-    private string WhyRefused(RequestVote request)
+    private TraceReason WhyRefused(RequestVote request)
     {
         if (request.Term < Term || (request.IsPreVote && request.Term == Term))
         {
-            return $"the sender's term {request.Term} is over; this node is in term {Term}";
+            return TraceReason.OldTerm(request.Term, Term);
         }
 
         if (!request.Candidate.IsMember)
@@ -131,7 +131,7 @@ public partial class RaftNode
         }
 
         return _rules.IsUpToDate(request.LastLog, _log.Last)
-            ? $"the vote of term {Term} went to {VotedFor}"
-            : $"its log ends at {request.LastLog}, this one at {_log.Last}";
+            ? TraceReason.Voted(VotedFor, Term)
+            : TraceReason.OlderLog(request.LastLog, _log.Last);
     }
 }

@@ -1,4 +1,6 @@
 using System.Collections.Immutable;
+using System.Diagnostics;
+using System.Runtime.CompilerServices;
 
 namespace RaftOrleans.Consensus;
 
@@ -46,12 +48,15 @@ public partial class RaftNode
     private bool _hasHelpfulHost; // whether the host does the snapshot work
 
     // ---- Persistent state (paper, figure 2) -------------------------------------------------------------------------
+    // Invariant: the term never falls, and a vote stands until the term rises.
+    // Invariant: _log.Base <= _snapshot.Last <= LastApplied <= CommitIndex <= _log.LastIndex.
     private readonly RaftLog _log = new();
     private HardState _hardState; // term and vote
     private Snapshot? _snapshot; // the latest one; it stands for the entries before the log
     private readonly StorageQueue _storage; // which of this is on the disk, and which writes are under way
 
     // ---- Volatile state; also Role, Leader, CommitIndex and LastApplied ---------------------------------------------
+    // Invariant: entries are applied in their order, each once.
     private RaftOptions _options;
     private readonly ReplicatedState _state; // the state machine and the client sessions, as of LastApplied
     private TimeSpan _now; // the latest time that came with an input
@@ -63,11 +68,14 @@ public partial class RaftNode
     private (TimeSpan Last, TimeSpan BeforeLast) _writeTimes; // two, so that a single stall does not count as a slow disk
 
     // ---- Candidate --------------------------------------------------------------------------------------------------
+    // Invariant: a candidate has voted for itself, and knows no leader.
     private readonly Ballot _ballot; // who has voted for it
     private TimeSpan _voteRetryDeadline = TimeSpan.MaxValue;
     private bool _isCampaignForced; // whether voters must listen although they hear a leader
 
     // ---- Leader -----------------------------------------------------------------------------------------------------
+    // Invariant: a leader's own vote is durable, and its log ends in its term.
+    // Invariant: each peer has MatchIndex < NextIndex <= _log.LastIndex + 1, and AcknowledgedRound <= _round.
     private TimeSpan _heartbeatDeadline;
     private bool _isHeartbeatDue;
     private long _ledTerm; // the last term that it has led since it started; 0 for none
@@ -130,6 +138,7 @@ public partial class RaftNode
     private long _stateBytes; // the size of the state at its last snapshot, or a larger one that a digest has shown since
 
     // ---- Waiting callers --------------------------------------------------------------------------------------------
+    // Invariant: reads wait for a round only on a leader.
     private readonly PendingProposals _proposals = new();
     private readonly Queue<HeldProposal> _heldProposals = new(); // they wait until the leadership is handed over
     private long _heldBytes;
@@ -290,4 +299,41 @@ public partial class RaftNode
     /// <summary>The leader's view of the other members; meaningful only on a leader.</summary>
     public IEnumerable<FollowerProgress> Followers => _peers.Select(
         static peer => new FollowerProgress(peer.Id, peer.MatchIndex, peer.NextIndex, peer.State, peer.Inflight));
+
+    /// <summary>Checks the invariants that stand beside the fields. No message may break them, not even a hand-made one.</summary>
+    [Conditional("DEBUG")]
+    private void CheckInvariants()
+    {
+        long snapshotIndex = _snapshot?.Last.Index ?? 0;
+        Invariant(_log.Base.Index <= snapshotIndex);
+        Invariant(snapshotIndex <= LastApplied);
+        Invariant(LastApplied <= CommitIndex);
+        Invariant(CommitIndex <= _log.LastIndex);
+        Invariant(Role != Role.Candidate || (VotedFor == Id && Leader.IsNone));
+        if (Role != Role.Leader)
+        {
+            Invariant(_newReads.Count == 0 && _unconfirmedReads.Count == 0);
+            return;
+        }
+
+        Invariant(VotedFor == Id && IsOwnVoteDurable);
+        Invariant(_log.LastTerm == Term);
+        foreach (Progress peer in _peers)
+        {
+            Invariant(peer.MatchIndex < peer.NextIndex);
+            Invariant(peer.NextIndex <= _log.LastIndex + 1);
+            Invariant(peer.AcknowledgedRound <= _round);
+        }
+    }
+
+    /// <summary>Throws, because <see cref="Debug.Assert(bool)"/> would stop all nodes of the process.</summary>
+    /// <remarks>A node with a planted bug continues, so that the laboratory can show the consequences.</remarks>
+    [Conditional("DEBUG")]
+    private void Invariant(bool holds, [CallerArgumentExpression(nameof(holds))] string condition = "")
+    {
+        if (!holds && _rules == SafetyRules.Standard && this is not Guest)
+        {
+            throw new UnreachableException($"{Id} has broken an invariant: {condition}");
+        }
+    }
 }

@@ -43,12 +43,12 @@ internal sealed partial class LessonBuilder
         ILookup<bool, TimelineEntry> isSafety = result.Timeline.ToLookup(static entry => entry.Place == TimelineEntry.SafetyPlace);
         foreach ((TimelineEntry entry, ScenarioStep step) in isSafety[false].Zip(scenario.Steps.Concat(scenario.Expectations)))
         {
-            builder.Tell(entry, step);
+            builder.Tell(entry, step, isExpectation: scenario.Expectations.Any(last => ReferenceEquals(last, step)));
         }
 
         foreach (TimelineEntry entry in isSafety[true].Where(static entry => entry.Verdict is not null))
         {
-            builder.Tell(entry, new ScenarioStep { Action = new ScenarioAction.Expect(new ScenarioFact.IsSafe()) });
+            builder.Tell(entry, new ScenarioStep { Action = new ScenarioAction.Expect(new ScenarioFact.IsSafe()) }, isExpectation: false);
         }
 
         if (result.Points is [.., var last])
@@ -66,13 +66,13 @@ internal sealed partial class LessonBuilder
             start);
     }
 
-    private void Tell(TimelineEntry entry, ScenarioStep step)
+    private void Tell(TimelineEntry entry, ScenarioStep step, bool isExpectation)
     {
         RunPoint begun = entry.Begun!.Value;
         RunPoint done = entry.Done!.Value;
         TellUntil(begun);
         NoteStart(step);
-        if (entry.Place.StartsWith("expectation", StringComparison.Ordinal))
+        if (isExpectation)
         {
             _end ??= _moments.Count;
         }
@@ -96,10 +96,9 @@ internal sealed partial class LessonBuilder
             lines.AddRange(_narrator.Tell(steps));
         }
 
-        TimelineEntry plain = entry with { What = _names.Strip(entry.What), Found = entry.Found is { } found ? _names.Strip(found) : null };
         if (entry.Verdict is null && IsSeenInNoNode(step.Action))
         {
-            lines.Add(new LessonLine(LessonCheckTexts.Of(step.Action, plain)));
+            lines.Add(new LessonLine(LessonCheckTexts.Of(step.Action, entry, _names.Strip)));
         }
 
         if (entry.Hint is not null)
@@ -126,7 +125,8 @@ internal sealed partial class LessonBuilder
         {
             // The success of a step is worth a line only if the author speaks of it. What is checked at the end always is.
             bool isSmall = verdict == ScenarioVerdict.Held && entry.Say is null && _end is null;
-            Check(done, new LessonLine(LessonCheckTexts.Of(step.Action, plain), null, verdict == ScenarioVerdict.Held) { IsSmall = isSmall });
+            string words = LessonCheckTexts.Of(step.Action, entry, _names.Strip);
+            Check(done, new LessonLine(words, null, verdict == ScenarioVerdict.Held) { IsSmall = isSmall });
         }
     }
 

@@ -56,7 +56,7 @@ public sealed partial class LessonNarrator(bool isBusy, bool isAlone = false, bo
             _told.Add((step.Event, default, default, step.Index)) ? new(isBroken ? LessonTexts.HoldsMembership(step) : LessonTexts.Membership(step), LessonTexts.Memberships) : null,
         nameof(TraceKind.TransferStarted) or nameof(TraceKind.TransferEnded) => new(LessonTexts.Transfer(step), LessonTexts.Transfers),
         nameof(TraceKind.MessageIgnored) =>
-            IsNew(step, _changes) ? Small(LessonTexts.Ignored(step), step.Why?.Contains("Vote", StringComparison.Ordinal) == true ? LessonTexts.Stickiness : null) : null,
+            IsNew(step, _changes) ? Small(LessonTexts.Ignored(step), step.IgnoredCandidate is null ? null : LessonTexts.Stickiness) : null,
         nameof(TraceKind.ReadRefused) or nameof(TraceKind.ProposalRefused) =>
             !isBusy && IsNew(step, _changes) ? new(LessonTexts.Refused(step), LessonTexts.Clients) : null,
         nameof(TraceKind.ReadConfirmed) => !isBusy && IsNew(step, _changes) ? Small(LessonTexts.ReadConfirmed(step), LessonTexts.Reads) : null,
@@ -78,7 +78,7 @@ public sealed partial class LessonNarrator(bool isBusy, bool isAlone = false, bo
         }
 
         TraceState state = step.State!.Value;
-        bool isPreVote = step.Why?.StartsWith("PreVote", StringComparison.Ordinal) == true;
+        bool isPreVote = step.IsPreVote;
         return step.Event switch
         {
             nameof(TraceKind.ElectionStarted) => TellCandidacy(step, atOnce),
@@ -150,7 +150,7 @@ public sealed partial class LessonNarrator(bool isBusy, bool isAlone = false, bo
 
     private LessonLine TellRefusal(TraceStep step)
     {
-        bool isOld = step.Why?.Contains(" is over", StringComparison.Ordinal) == true;
+        bool isOld = step.IsAboutOldTerm;
         bool isHeartbeat = _witness.InputOf(step.Node) is { Type: "AE", Count: 0 };
         bool isLeading = _witness.LeadsBefore(step.Peer, step.State!.Value.Term);
         return Small(LessonTexts.AppendRefused(step, isHeartbeat, isLeading), isOld ? LessonTexts.Terms : LessonTexts.Replication);

@@ -19,7 +19,8 @@ public static class LessonSpotlight
     {
         nameof(TraceKind.ElectionStarted) or TraceEvents.Role when step.State?.Role == Role.Candidate => new(step.Node, NodeId.None, ClusterTexts.AsksForVote),
         nameof(TraceKind.ElectionStarted) => new(step.Node, NodeId.None, ClusterTexts.AsksForPreVote),
-        nameof(TraceKind.VoteGranted) => new(step.Node, step.Peer, step.Why is null ? ClusterTexts.LegendVoteReply : ClusterTexts.GivesPreVote),
+        nameof(TraceKind.VoteGranted) =>
+            new(step.Node, step.Peer, step.IsPreVote ? ClusterTexts.GivesPreVote : ClusterTexts.LegendVoteReply),
         nameof(TraceKind.VoteReceived) => new(step.Peer, step.Node, ClusterTexts.LegendVoteReply),
         nameof(TraceKind.VoteRefused) or nameof(TraceKind.AppendRefused) => new(step.Node, step.Peer, ClusterTexts.LegendRefusal),
         nameof(TraceKind.SnapshotSent) => new(step.Node, step.Peer, ClusterTexts.Snapshot),

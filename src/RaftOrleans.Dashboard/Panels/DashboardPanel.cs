@@ -49,16 +49,16 @@ public abstract class DashboardPanel : ComponentBase, IDisposable
         }
         catch (TimeoutException)
         {
-            Notify(CommonTexts.NoAnswer);
+            Notify(Diagnostic.Parse(CommonTexts.NoAnswer));
         }
         catch (Exception exception) when (exception is LabException or ArgumentException)
         {
-            Notify(exception.Message);
+            Notify(Diagnostic.Of(exception));
         }
 
         return false;
 
-        void Notify(string reason) => Messages.Warn(CommonTexts.Refused, Diagnostic.Parse(reason).Paragraph());
+        void Notify(Diagnostic reason) => Messages.Warn(CommonTexts.Refused, reason.Paragraph());
     }
 
     protected Task DoAsync(Action action) => DoAsync(() =>

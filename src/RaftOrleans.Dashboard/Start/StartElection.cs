@@ -25,6 +25,5 @@ public sealed record StartElection(NodeId Lost, TimeSpan Since)
     }
 
     /// <summary>A user or a leader that hands over can begin an election, too.</summary>
-    private static bool IsByTimer(LabEvent started) =>
-        started.Details.EndsWith(" for an election timeout", StringComparison.Ordinal);
+    private static bool IsByTimer(LabEvent started) => started.ReadFacts().IsElectionTimeout;
 }

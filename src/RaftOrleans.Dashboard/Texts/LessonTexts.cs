@@ -96,7 +96,7 @@ public static partial class LessonTexts
         $"A majority would vote for {step.Node}. It enters term {step.State?.Term}, votes for itself, and asks the others for their votes.";
 
     public static string Follower(TraceStep step) =>
-        $"{step.Node} is a follower in term {step.State?.Term} because {LessonReasons.Of(step)}.";
+        $"{step.Node} is a follower in term {step.State?.Term} because {Cause(step)}.";
 
     public static string Leader(TraceStep step) => $"{step.Node} leads term {step.State?.Term} because {step.Why}.";
 
@@ -123,8 +123,8 @@ public static partial class LessonTexts
     public static string NoVote(TraceStep step, bool isPreVote)
     {
         // The other reasons name a term themselves.
-        string term = !isPreVote && step.Why?.StartsWith("its log", StringComparison.Ordinal) == true ? $" in term {step.State?.Term}" : "";
-        return $"{step.Node} {(isPreVote ? "would not vote" : "does not vote")} for {step.Peer}{term} because {LessonReasons.Of(step)}.";
+        string term = !isPreVote && step.IsAboutOlderLog ? $" in term {step.State?.Term}" : "";
+        return $"{step.Node} {(isPreVote ? "would not vote" : "does not vote")} for {step.Peer}{term} because {Cause(step)}.";
     }
 
     public static string VoteArrived(TraceStep step) => $"{step.Peer}'s vote reaches {step.Node}, which is still a candidate.";
@@ -145,13 +145,13 @@ public static partial class LessonTexts
     public static string AppendRefused(TraceStep step, bool isHeartbeat = false, bool isLeading = true)
     {
         // A leader goes back in its log only if the follower's does not match; a leader of an old term stops leading.
-        string next = step.Why switch
+        string next = step switch
         {
-            "the previous entry does not match" => $" {step.Peer} has to retry with earlier entries.",
-            { } why when isLeading && why.Contains(" is over", StringComparison.Ordinal) => $" When {step.Peer} hears of the newer term, it stops leading.",
+            { IsAboutMismatch: true } => $" {step.Peer} has to retry with earlier entries.",
+            { IsAboutOldTerm: true } when isLeading => $" When {step.Peer} hears of the newer term, it stops leading.",
             _ => "",
         };
-        return $"{step.Node} refuses {(isHeartbeat ? "a heartbeat" : "entries")} from {step.Peer} because {LessonReasons.Of(step)}.{next}";
+        return $"{step.Node} refuses {(isHeartbeat ? "a heartbeat" : "entries")} from {step.Peer} because {Cause(step)}.{next}";
     }
 
     public static string Truncated(TraceStep step) => $"{RunWitness.Removal(step)}.";
@@ -166,24 +166,24 @@ public static partial class LessonTexts
     };
 
     public static string Membership(TraceStep step) =>
-        step.Why?.StartsWith("back to ", StringComparison.Ordinal) == true
-            ? $"{step.Node} loses the entry with the new membership, and returns to the old one: {step.Why["back to ".Length..]}."
+        step.EarlierMembership is { } earlier
+            ? $"{step.Node} loses the entry with the new membership, and returns to the old one: {earlier}."
             : $"{step.Node} has a new membership in its log, and uses it at once: {step.Why}.";
 
     /// <summary>The same for nodes with a bug, which may not use the membership that their log holds.</summary>
     internal static string HoldsMembership(TraceStep step) =>
-        step.Why?.StartsWith("back to ", StringComparison.Ordinal) == true ? Membership(step) : $"{step.Node} has a new membership in its log: {step.Why}.";
+        step.EarlierMembership is not null ? Membership(step) : $"{step.Node} has a new membership in its log: {step.Why}.";
 
     public static string Transfer(TraceStep step) => step.Event == nameof(TraceKind.TransferStarted)
         ? $"{step.Node} hands its leadership over to {step.Peer}."
         : $"{step.Node} {(step.Why is null ? "has" : "has not")} handed its leadership over to {step.Peer}{(step.Why is { } why ? $": {why}" : "")}.";
 
-    public static string Ignored(TraceStep step) => step.Why?.Contains("Vote of ", StringComparison.Ordinal) == true
-        ? $"{LessonReasons.Of(step)}."
-        : $"{step.Node} ignores {step.Peer} because {LessonReasons.Of(step)}.";
+    public static string Ignored(TraceStep step) => step.IgnoredCandidate is { } candidate
+        ? $"{step.Node} ignores {candidate}'s request for votes because {Cause(step)}."
+        : $"{step.Node} ignores {step.Peer} because {Cause(step)}.";
 
     public static string Refused(TraceStep step) =>
-        $"{step.Node} refuses a {(step.Event == nameof(TraceKind.ReadRefused) ? "read" : "write")} because {LessonReasons.Of(step)}.";
+        $"{step.Node} refuses a {(step.Event == nameof(TraceKind.ReadRefused) ? "read" : "write")} because {Cause(step)}.";
 
     public static string ReadConfirmed(TraceStep step) => $"{step.Node} considers its leadership confirmed, so the read can be answered.";
 
@@ -213,7 +213,7 @@ public static partial class LessonTexts
     {
         if (step.Event != TraceEvents.Network)
         {
-            return $"{RunFaults.Describe(step)}.";
+            return $"{Narrator.Machine(step)}.";
         }
 
         TraceStep[] links = [.. atOnce.Where(static other => other.Event == TraceEvents.Network)];
@@ -222,8 +222,8 @@ public static partial class LessonTexts
             return null;
         }
 
-        IReadOnlyList<string> changes = NetworkChanges.Describe(links);
-        return Prose.Sentence(changes.Count == 1 || step.Why == "heal" ? changes[0] : $"{changes[0]}, and other links change too");
+        IReadOnlyList<string> changes = Narrator.Network(links);
+        return Prose.Sentence(changes.Count == 1 || step.IsHealing ? changes[0] : $"{changes[0]}, and other links change too");
     }
 
     /// <summary>An operation of a history that no order explains.</summary>
@@ -244,11 +244,13 @@ public static partial class LessonTexts
     public static string Violation(TraceStep step) => $"A safety property does not hold: {step.Why}.";
 
     /// <summary>A step of a scenario, or the verdict of an expectation.</summary>
-    public static string Of(TimelineEntry entry) => LessonCheckTexts.Of(null, entry);
+    public static string Of(TimelineEntry entry) => LessonCheckTexts.Of(null, entry, static words => words);
 
     private static string Wants(TraceStep step, bool isTimer) => isTimer
-        ? $"{step.Node}'s election timer runs out because {LessonReasons.Of(step)}."
-        : $"{step.Node} starts an election because {LessonReasons.Of(step)}.";
+        ? $"{step.Node}'s election timer runs out because {Cause(step)}."
+        : $"{step.Node} starts an election because {Cause(step)}.";
+
+    private static string Cause(TraceStep step) => Words.Entries(Narrator.Cause(step));
 
     private static string Entry(long index, long term) => $"{index} of term {term}";
 }

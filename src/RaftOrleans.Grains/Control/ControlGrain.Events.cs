@@ -26,7 +26,7 @@ internal sealed partial class ControlGrain
         LinkStatus[] before = [.. links.Faulty];
         links.Apply(fault);
         LinkStatus[] after = [.. links.Faulty];
-        string why = fault is NetworkFault.Heal ? "heal" : $"{fault.EventName}: {fault.Details}";
+        string why = fault is NetworkFault.Heal ? ReleasedText.Heal : $"{fault.EventName}: {fault.Details}";
         trace.Changed(_clock.Now, NodeId.None, TraceEvents.Network, why, after.Length > 0, TracedFaults.OfChange(before, after));
     }
 

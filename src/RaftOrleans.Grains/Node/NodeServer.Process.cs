@@ -118,6 +118,61 @@ internal sealed partial class NodeServer
         _grain.Leave();
     }
 
+    public async Task LoseRecords()
+    {
+        await _life.RequireMemberAsync();
+        await _life.RestartAfterAsync(async () =>
+        {
+            await NewStorage().ClearAsync();
+            _lastStatus = null;
+            await _reporter.ReportProcessAsync("LostRecords", _id, "its records are gone from the grain storage");
+        });
+    }
+
+    public async Task<bool> Duplicate()
+    {
+        NodeProcess first = Process();
+        if (first.Core is null || first.IsPaused || _double is not null)
+        {
+            throw new LabException(LabFailure.Conflict, $"node {_id} of group '{_group}' does not run, or runs twice already");
+        }
+
+        DoubleActivation both = new(first);
+        _double = both;
+        try
+        {
+            _process = await DoubleActivation.OpenSecondAsync(_environment!, () => NewStorage(), OnProcessFailed);
+        }
+        catch (LabException)
+        {
+            _double = null;
+            throw;
+        }
+
+        Arrive();
+        await _reporter.ReportProcessAsync(
+            "Duplicated", _id, $"activation {_process.Incarnation} starts, and activation {first.Incarnation} keeps running");
+        return await both.ProvokeFenceAsync(_clock.Provider);
+    }
+
+    private void OnFirstFailed(DoubleActivation both, Exception error)
+    {
+        EndFirstActivation();
+        _reporter.ReportProcessAsync(
+            "Fenced", _id, $"activation {both.First.Incarnation} can no longer write and stops: {error.Message}").Ignore();
+        if (DoubleActivation.IsFence(error))
+        {
+            LogFenced(_group, _id, both.First.Incarnation);
+            both.OnFenced();
+        }
+    }
+
+    private void EndFirstActivation()
+    {
+        _double?.First.End();
+        _double = null;
+    }
+
     private async Task ClearAsync()
     {
         // A disk in the files of a silo stays until its control has it dropped.

@@ -83,7 +83,7 @@ internal sealed partial class NodeServer : INodeSurroundings<NodeConfiguration?>
 
         // Of a process that never came to run there is nothing to be known.
         _lastStatus = process is not null && (didRun || _lastStatus is null) ? StatusOf(process) : _lastStatus;
-        EndOutdated();
+        EndFirstActivation();
         process?.End();
         if (didRun && _isOn)
         {
@@ -143,11 +143,8 @@ internal sealed partial class NodeServer : INodeSurroundings<NodeConfiguration?>
         }
 
         Arrive();
-        string restarts = process.Incarnation == 1 ? "" : $"restart {process.Incarnation - 1}, ";
         await _reporter.ReportStartAsync(
-            process.Incarnation == 1 ? "Started" : "Restarted",
-            _id,
-            $"{restarts}on silo '{_silo.Name}' with {Plural.Of(core.Log.LastIndex, "entry")} in its log");
+            _id, process.Incarnation - 1, $"on silo '{_silo.Name}' with {Plural.Of(core.Log.LastIndex, "entry")} in its log");
     }
 
     public void OnFailed(NodeFailure failure)
@@ -223,11 +220,11 @@ internal sealed partial class NodeServer : INodeSurroundings<NodeConfiguration?>
 
     private void OnProcessFailed(NodeProcess process, Exception error, bool isDisk)
     {
-        if (process == _outdated)
+        if (process == _double?.First)
         {
-            OnOutdatedFailed(process, error);
+            OnFirstFailed(_double, error);
         }
-        else if (process == _process && IsFence(error))
+        else if (process == _process && DoubleActivation.IsFence(error))
         {
             LogFenced(_group, _id, process.Incarnation);
             _life.Fail(error, FailureSource.Successor);

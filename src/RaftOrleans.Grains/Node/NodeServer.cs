@@ -37,6 +37,7 @@ internal sealed partial class NodeServer
     private long _identity; // of its group
     private NodeEnvironment? _environment;
     private NodeProcess? _process;
+    private DoubleActivation? _double;
     private NodeStatus? _lastStatus;
     private StateDonor? _donor;
     private bool _hasEvidence;
@@ -355,7 +356,7 @@ internal sealed partial class NodeServer
         TimeSpan now = _clock.Now;
         WatchSilos();
         _process?.OnTimer();
-        _outdated?.OnTimer();
+        _double?.First.OnTimer();
         _reporter.OnTimer(now);
         if (now >= _awakeUntil)
         {

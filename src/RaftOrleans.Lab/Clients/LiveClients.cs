@@ -75,10 +75,10 @@ public sealed class LiveClients(ILab lab, ILabGroup group)
         WriteResult result = await _hand.Recorder.WriteAsync(call, options, cancellation);
         return result switch
         {
-            { Answer.Status: KeyValueStatus.Ok or KeyValueStatus.NotFound } => new ClientAnswer(OperationOutcome.Ok, result.Words),
-            { Outcome: WriteOutcome.Unknown } => new ClientAnswer(OperationOutcome.Info, result.Words),
+            { Answer.Status: KeyValueStatus.Ok or KeyValueStatus.NotFound } => new ClientAnswer(OperationOutcome.Ok, $"{result.Words}"),
+            { Outcome: WriteOutcome.Unknown } => new ClientAnswer(OperationOutcome.Info, $"{result.Words}"),
             { Answer: { } answer } => new ClientAnswer(OperationOutcome.Fail, answer.Describe()),
-            _ => new ClientAnswer(OperationOutcome.Fail, result.Words),
+            _ => new ClientAnswer(OperationOutcome.Fail, $"{result.Words}"),
         };
     }
 
@@ -93,7 +93,7 @@ public sealed class LiveClients(ILab lab, ILabGroup group)
             await KeyValueOnly.RequireAsync(lab, group, cancellation);
             ReadResult read = await _hand.Recorder.ReadAsync(
                 ByHand, key, rests.Consistency, via, LabGroupSessions.DefaultWithin, cancellation);
-            return new ClientAnswer(read.Answered is null ? OperationOutcome.Fail : OperationOutcome.Ok, read.Words, read.Json);
+            return new ClientAnswer(read.Answered is null ? OperationOutcome.Fail : OperationOutcome.Ok, $"{read.Words}", read.Json);
         }
 
         KeyValueRead found = await new KeyValueClient(lab, group).GetAsync(key, rests, via, LabGroupSessions.DefaultWithin, cancellation);

@@ -35,8 +35,8 @@ internal static class StepSentences
         TraceEvents.Pause => $"{cause.Node} is paused",
         TraceEvents.Resume => $"{cause.Node} continues",
         TraceEvents.Wipe => $"{cause.Node} loses its disk",
-        TraceEvents.Network => Prose.Sentence(NetworkChanges.Describe(cause)).TrimEnd('.'),
-        TraceEvents.Disk or TraceEvents.Clock => RunFaults.Describe(cause),
+        TraceEvents.Network => Prose.Sentence(Narrator.Network(cause)).TrimEnd('.'),
+        TraceEvents.Disk or TraceEvents.Clock => Narrator.Machine(cause),
         TraceEvents.Speed => $"{cause.Node} {cause.Why}",
         TraceEvents.Violation => $"Violation of {cause.Why}",
         _ => $"{cause.Node} receives an order from its host ({cause.Why})",
@@ -71,19 +71,19 @@ internal static class StepSentences
 
     private static string? Decision(TraceStep remark) => remark.Event switch
     {
-        nameof(TraceKind.VoteRefused) when remark.Why?.Split(' ', 2) is ["PreVote", var why] =>
-            $"denies {remark.Peer} its pre-vote, because {why}",
-        nameof(TraceKind.VoteRefused) => $"denies {remark.Peer} its vote, because {remark.Why}",
-        nameof(TraceKind.VoteReceived) => $"counts the {remark.Why ?? "vote"} of {remark.Peer}",
-        nameof(TraceKind.AppendRefused) => $"rejects the request of {remark.Peer}, because {remark.Why}",
+        nameof(TraceKind.VoteRefused) =>
+            $"denies {remark.Peer} its {(remark.IsPreVote ? "pre-vote" : "vote")}, because {Narrator.OwnCause(remark)}",
+        nameof(TraceKind.VoteReceived) => $"counts the {(remark.IsPreVote ? "PreVote" : "vote")} of {remark.Peer}",
+        nameof(TraceKind.AppendRefused) => $"rejects the request of {remark.Peer}, because {Narrator.OwnCause(remark)}",
         nameof(TraceKind.LogTruncated) => $"deletes its entries from index {remark.Index} on",
         nameof(TraceKind.MessageIgnored) => $"ignores the message ({remark.Why})",
-        nameof(TraceKind.ProposalRefused) or nameof(TraceKind.ReadRefused) => $"rejects the client's request, because {remark.Why}",
+        nameof(TraceKind.ProposalRefused) or nameof(TraceKind.ReadRefused) =>
+            $"rejects the client's request, because {Narrator.OwnCause(remark)}",
         nameof(TraceKind.SnapshotTaken) => $"takes a snapshot up to index {remark.Index}",
         nameof(TraceKind.SnapshotInstalled) => $"installs a snapshot up to index {remark.Index}",
         nameof(TraceKind.MembershipChanged) => $"uses a new membership: {remark.Why}",
-        TraceEvents.Leader => $"wins the election, because {remark.Why}",
-        TraceEvents.Role when remark.State?.Role == Role.Follower => $"becomes a follower, because {remark.Why}",
+        TraceEvents.Leader => $"wins the election, because {Narrator.OwnCause(remark)}",
+        TraceEvents.Role when remark.State?.Role == Role.Follower => $"becomes a follower, because {Narrator.OwnCause(remark)}",
         _ => null,
     };
 

@@ -38,7 +38,7 @@ internal sealed class RunWitness
     public bool LeadsBefore(NodeId node, long term) => RecordOf(node).Now is { Role: Role.Leader } state && state.Term < term;
 
     /// <summary>Whether a step heals a network that has no fault, as the search does at the end of every run.</summary>
-    public bool HealsNothing(TraceStep step) => step is { Event: TraceEvents.Network, Why: "heal" } && !_wasNetworkFaulty;
+    public bool HealsNothing(TraceStep step) => step.IsHealing && !_wasNetworkFaulty;
 
     /// <summary>The node that has lost its disk. The step names its successor.</summary>
     public NodeId Wiped(TraceStep step) => _incarnations.GetValueOrDefault(step.Node.WithoutIncarnation(), step.Node);

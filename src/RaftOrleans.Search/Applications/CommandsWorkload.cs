@@ -116,7 +116,7 @@ internal sealed class CommandsWorkload : ApplicationWorkload
                     (_acknowledged[number], _known) = (receipt.Place, Math.Max(_known, receipt.Place));
                 }
             }
-            catch (TimeoutException late) when (late.Message.EndsWith("was not applied", StringComparison.Ordinal))
+            catch (TimeoutException late) when (late.IsNotApplied)
             {
                 _notApplied.Add(number);
             }

@@ -21,17 +21,26 @@ internal sealed class EngineDisk(SimulatedStores directory, SimulatedDisk disk, 
     public IEnumerable<string> Named => _saved.Select(static one => one.File).Where(IsAhead).Select(StoreReference.NameIn).Append(Store).OfType<string>();
 
     /// <summary>Whether its node depends on a store that a fault has made useless.</summary>
-    public bool HasDamage => !IsSetAside && _harmed is not null && Store == _harmed && (directory.Engine.IsDamaged(_harmed) || TryCopy(disk.Durable) is null);
+    public bool HasDamage => !IsSetAside && _harmed is not null && Store == _harmed
+        && (directory.Engine.IsDamaged(_harmed) || TryCopy(disk.Durable) is null);
 
-    public PersistentState Durable => disk.Durable is var content && TryCopy(content) is { } copy ? copy : PersistentState.Empty with { HardState = content.HardState };
+    public PersistentState Durable
+    {
+        get
+        {
+            PersistentState content = disk.Durable;
+            return TryCopy(content) ?? PersistentState.Empty with { HardState = content.HardState };
+        }
+    }
 
     /// <summary>Its content without the snapshot.</summary>
     public PersistentState Log => disk.Durable with { Snapshot = null };
 
     public PersistentState Open(Action<Exception>? failed) => directory.Beside(() =>
     {
-        StateHome? home = Home = directory.NewHome();
-        home?.Failed = error => checks.Run.World.After(TimeSpan.Zero, () => (Home == home ? this : null)?.Fail(error));
+        StateHome? home = directory.NewHome();
+        Home = home;
+        home?.Failed = error => checks.Run.World.After(TimeSpan.Zero, () => FailIfInUse(home, error));
         while (true)
         {
             PersistentState content = disk.Durable;
@@ -69,8 +78,16 @@ internal sealed class EngineDisk(SimulatedStores directory, SimulatedDisk disk, 
 
     public void Prepare(Snapshot snapshot) => _saved.Add((snapshot, FileOf(snapshot)));
 
-    public StorageWrite WithFile(StorageWrite write) =>
-        write.Snapshot is null ? write : write with { Snapshot = _saved.FindLast(one => one.Snapshot == write.Snapshot).File ?? FileOf(write.Snapshot) };
+    public StorageWrite WithFile(StorageWrite write)
+    {
+        if (write.Snapshot is not { } snapshot)
+        {
+            return write;
+        }
+
+        Snapshot? prepared = _saved.FindLast(one => one.Snapshot == snapshot).File;
+        return write with { Snapshot = prepared ?? FileOf(snapshot) };
+    }
 
     /// <summary>Reads it as the process does, without taking it.</summary>
     public PersistentState Read() => directory.Beside(() => directory.Running.Read(disk.Durable));
@@ -78,15 +95,22 @@ internal sealed class EngineDisk(SimulatedStores directory, SimulatedDisk disk, 
     /// <summary>Damages its store, removes it, or puts an older copy in its place.</summary>
     public void Harm(DeterministicRandom random)
     {
-        (string store, int kind) = (_harmed = Store!, random.NextInt32(3));
-        checks.Run.Note($"fault: {store} {kind switch { 0 => "is damaged", 1 => "loses its files", _ => "is replaced by an older copy" }}");
-        if (kind == 2)
+        string store = Store!;
+        _harmed = store;
+        switch (random.NextInt32(3))
         {
-            directory.Restart(() => directory.Engine.RollBack(store));
-        }
-        else
-        {
-            (kind == 0 ? (Action<string>)directory.Engine.Damage : directory.Engine.Lose)(store);
+            case 0:
+                checks.Run.Note($"fault: {store} is damaged");
+                directory.Engine.Damage(store);
+                break;
+            case 1:
+                checks.Run.Note($"fault: {store} loses its files");
+                directory.Engine.Lose(store);
+                break;
+            default:
+                checks.Run.Note($"fault: {store} is replaced by an older copy");
+                directory.Restart(() => directory.Engine.RollBack(store));
+                break;
         }
     }
 
@@ -98,7 +122,8 @@ internal sealed class EngineDisk(SimulatedStores directory, SimulatedDisk disk, 
     /// <summary>Carries out the write of a <see cref="StateRefill"/>.</summary>
     public void Refill(Snapshot state, StateHome? home)
     {
-        (Home, PersistentState log) = (home, Log);
+        Home = home;
+        PersistentState log = Log;
         StorageWrite write = StateRefill.WriteFor(log, state);
         Snapshot file = directory.Beside(() => FileOf(state));
         directory.Engine.Step();
@@ -110,6 +135,15 @@ internal sealed class EngineDisk(SimulatedStores directory, SimulatedDisk disk, 
 
     public void Delete() => directory.Disks.Remove(this);
 
+    /// <summary>The store of an earlier life may fail after the node has restarted.</summary>
+    private void FailIfInUse(StateHome home, Exception error)
+    {
+        if (Home == home)
+        {
+            Fail(error);
+        }
+    }
+
     private bool IsAhead(Snapshot file) => file.Last.Index > (disk.Snapshot?.Last.Index ?? 0);
 
     /// <returns>Null if the store is missing or too old.</returns>
@@ -117,7 +151,13 @@ internal sealed class EngineDisk(SimulatedStores directory, SimulatedDisk disk, 
     {
         try
         {
-            return StoreReference.NameIn(content.Snapshot) is { } name && directory.Engine.CopyOf(name) is var copy ? new StateStores(_ => copy).Read(content) : content;
+            if (StoreReference.NameIn(content.Snapshot) is not { } name)
+            {
+                return content;
+            }
+
+            SimulatedEngine copy = directory.Engine.CopyOf(name);
+            return new StateStores(_ => copy).Read(content);
         }
         catch (StorageDamagedException)
         {

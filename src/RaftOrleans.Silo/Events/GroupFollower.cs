@@ -97,9 +97,9 @@ internal sealed class GroupFollower : IAsyncDisposable
         if (!status.Leader.IsNone && status.Node(status.Leader) is var leader && leader.Term > _electedTerm)
         {
             _caughtUpTerm = leader.Term;
-            Add(new LabEvent(
-                0, status.Time, Name, LabEventKind.Node, nameof(TraceKind.RoleChanged), leader.Id, leader.Term,
-                FormattableString.Invariant($"{leader.Id} is the leader in term {leader.Term}: some earlier events are lost")));
+            TraceEvent won = new(
+                TraceKind.RoleChanged, status.Time, leader.Id, leader.Term, Role.Leader, NodeId.None, 0, "some earlier events are lost");
+            Add(LabEvents.Of(won) with { Group = Name });
         }
     }
 

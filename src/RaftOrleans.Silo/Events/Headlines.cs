@@ -14,7 +14,7 @@ internal sealed class Headlines
         if (next.Name == nameof(TraceKind.RoleChanged) && !LabEvents.IsElection(next))
         {
             bool hasLed = _leaders.Remove(next.Node);
-            return next.Details.Contains(" is a candidate ", StringComparison.Ordinal) ? _candidates.Add(next.Node) : hasLed;
+            return next.ReadFacts().Role == Role.Candidate ? _candidates.Add(next.Node) : hasLed;
         }
 
         // Each node reports its first start and every membership.

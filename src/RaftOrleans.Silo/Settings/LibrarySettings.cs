@@ -19,13 +19,12 @@ internal static class LibrarySettings
         }
 
         // The host has its own messages for all other keys.
-        List<string> errors = [];
-        RaftSiloOptions library = new RaftSiloKeys(raw, errors).Read();
+        RaftSiloKeys libraryKeys = new(raw, []);
+        RaftSiloOptions library = libraryKeys.Read();
         reader.Errors.AddRange(
             from key in keys
-            from error in errors
-            where error.StartsWith($"{key} is '", StringComparison.Ordinal)
-            select $"{raw.Find(key)?.Source}: {error}");
+            join wrong in libraryKeys.WrongValues on key equals wrong.Key
+            select $"{raw.Find(key)?.Source}: {wrong.Error}");
 
         bool isClustered = library.Members.Count > 0 || library.Cluster is not null || raw.GetSection(SettingKeys.Clustering).Exists();
         return !isClustered || !AreUsed(settings) ? settings : settings with

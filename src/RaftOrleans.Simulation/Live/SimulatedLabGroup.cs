@@ -201,7 +201,7 @@ internal sealed partial class SimulatedLabGroup(SimulatedLab lab, string name)
     {
         if (node.Process == ProcessState.Crashed)
         {
-            throw new LabException(LabFailure.Unavailable, $"{node.Id} has crashed; restart it first");
+            throw new LabException(LabFailure.Unavailable, Diagnoses.Crashed($"{node.Id}"));
         }
     }
 

@@ -106,7 +106,10 @@ public sealed class SimulatedLink
         if (next != Status)
         {
             _link.Change(next);
-            _group.NoteNetwork(From, $"link to {To} {SimulatedGroup.Describe(Faults)}", () => $"link to {To}: {Faults.Describe()}");
+            _group.NoteNetwork(
+                From,
+                $"link to {To} {SimulatedGroup.Describe(Faults)}",
+                () => $"link to {To}: {(Faults.IsNone ? ReleasedText.LinkWithoutFaults : Faults.Describe())}");
         }
     }
 

@@ -102,7 +102,7 @@ public sealed partial class SimulatedNode
         {
             _disk.Slowness = 1;
             _disk.Latency = TimeSpan.Zero;
-            RecordDisk("disk is as fast as usual");
+            RecordDisk(ReleasedText.DiskAtUsualSpeed);
         }
 
         EndStall(_disk.StalledUntil);
@@ -160,7 +160,7 @@ public sealed partial class SimulatedNode
         _disk.StalledUntil = TimeSpan.Zero;
         if (wasStalled)
         {
-            RecordDisk("disk goes on");
+            RecordDisk(ReleasedText.DiskContinues);
         }
 
         if (_disk.IsHeld)

@@ -172,7 +172,7 @@ public sealed partial class SimulatedNode
         Note("wipe", TraceEvents.Wipe);
         if (wasDiskFaulty)
         {
-            RecordDisk("its disk is another");
+            RecordDisk(ReleasedText.DiskReplaced);
         }
     }
 

@@ -212,4 +212,21 @@ public sealed record SearchResult(
 {
     /// <summary>The kinds of faults that go beyond Raft's model; where there is one, a violation is what was to be expected.</summary>
     public IReadOnlyList<string> BeyondModel => FaultCatalog.BeyondIn(Plan.Faults);
+
+    /// <summary>What the code of a test has thrown, or null.</summary>
+    internal Exception? Thrown { get; init; }
+
+    /// <summary>How the run fails first, or null. A violation goes before an exception, which it may have caused.</summary>
+    internal RunFailure? Failure => this switch
+    {
+        { Violations: [var first, ..] } => new RunFailure(first.Time, first.Property, null),
+        { Thrown: { } thrown } => new RunFailure(SimulatedTime, null, thrown.GetType()),
+        _ => null,
+    };
+}
+
+/// <summary>Either a violated property or the type of an exception of a test.</summary>
+internal sealed record RunFailure(TimeSpan Time, SafetyProperty? Property, Type? Thrown)
+{
+    public bool IsLike(RunFailure? other) => other is not null && (Property, Thrown) == (other.Property, other.Thrown);
 }

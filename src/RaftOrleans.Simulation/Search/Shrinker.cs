@@ -5,21 +5,19 @@ namespace RaftOrleans.Simulation;
 public sealed class Shrinker
 {
     private readonly BrokenRule? _broken;
-    private readonly SafetyProperty _property;
     private readonly int _maxRuns;
     private readonly Func<SearchPlan, BrokenRule?, SearchResult> _execute;
     private readonly bool _realNodePasses;
     private SearchPlan _plan;
-    private Violation _violation;
+    private RunFailure _failure;
 
     private Shrinker(
-        SearchPlan plan, BrokenRule? broken, Violation violation, int maxRuns, Func<SearchPlan, BrokenRule?, SearchResult> execute)
+        SearchPlan plan, BrokenRule? broken, RunFailure failure, int maxRuns, Func<SearchPlan, BrokenRule?, SearchResult> execute)
     {
         _execute = execute;
         _plan = plan;
         _broken = broken;
-        _violation = violation;
-        _property = violation.Property;
+        _failure = failure;
         _maxRuns = maxRuns;
         _realNodePasses = broken is not null && PassesInRealNode(plan);
     }
@@ -49,12 +47,12 @@ public sealed class Shrinker
         ArgumentOutOfRangeException.ThrowIfLessThan(maxRuns, 1);
         plan = plan with { Schedule = plan.Schedule ?? plan.DrawSchedule() };
         SearchResult result = execute(plan, broken);
-        if (result.Violations is not [var violation, ..])
+        if (result.Failure is not { } failure)
         {
             throw new ArgumentException($"the run of seed {plan.Seed} violates nothing", nameof(plan));
         }
 
-        Shrinker shrinker = new(plan, broken, violation, maxRuns, execute) { Progress = progress };
+        Shrinker shrinker = new(plan, broken, failure, maxRuns, execute) { Progress = progress };
         shrinker.Shrink();
         return shrinker._plan;
     }
@@ -71,7 +69,7 @@ public sealed class Shrinker
     /// <summary>Faults end just after the violation, where it comes while they happen.</summary>
     private bool CutTime()
     {
-        TimeSpan end = _violation.Time + TimeSpan.FromMilliseconds(1);
+        TimeSpan end = _failure.Time + TimeSpan.FromMilliseconds(1);
         return end < _plan.FaultTime
             && Try(_plan with { FaultTime = end, Schedule = [.. _plan.Schedule!.Where(fault => fault.At <= end)] });
     }
@@ -155,7 +153,7 @@ public sealed class Shrinker
         return options != _plan.Options && Try(_plan with { Options = options });
     }
 
-    private bool PassesInRealNode(SearchPlan plan) => _execute(plan, null).Violations.Count == 0;
+    private bool PassesInRealNode(SearchPlan plan) => _execute(plan, null).Failure is null;
 
     private bool Try(SearchPlan plan)
     {
@@ -165,10 +163,9 @@ public sealed class Shrinker
         }
 
         Runs++;
-        SearchResult result = _execute(plan, _broken);
-        bool fails = result.Violations is [var violation, ..] && violation.Property == _property
-            && (!_realNodePasses || PassesInRealNode(plan));
-        (_plan, _violation) = fails ? (plan, result.Violations[0]) : (_plan, _violation);
+        RunFailure? failure = _execute(plan, _broken).Failure;
+        bool fails = _failure.IsLike(failure) && (!_realNodePasses || PassesInRealNode(plan));
+        (_plan, _failure) = fails ? (plan, failure!) : (_plan, _failure);
         Progress?.Invoke(Runs, _plan);
         return fails;
     }

@@ -109,7 +109,7 @@ public sealed class SwarmSearch
 
         // A sum does not depend on the order in which the runs have ended.
         _hash += result.EventHash;
-        if (result.Violations is [var first, ..] && (_options.Properties?.Contains(first.Property) ?? true))
+        if (result.Failure is { } first && (first.Property is not { } property || (_options.Properties?.Contains(property) ?? true)))
         {
             _failures.Add(result);
 

@@ -37,11 +37,13 @@ internal static class FailureFiles
     /// <param name="small">The smallest run that fails like it.</param>
     public static RaftSimulationException Write(string directory, SearchResult first, TestRun small)
     {
-        bool isRepeated = small.Result.Violations.Count > 0;
-        Violation violation = (isRepeated ? small.Result : first).Violations[0];
+        bool isRepeated = small.Result.Failure is not null;
+        SearchResult failed = isRepeated ? small.Result : first;
         StringBuilder text = new();
         text.Append(CultureInfo.InvariantCulture, $"seed {first.Plan.Seed}: ");
-        text.AppendLine(TestRun.IsOfCode(violation) ? violation.Conflict : $"{violation.Fact};{Environment.NewLine}but {violation.Conflict}");
+        text.AppendLine(failed.Violations is [var violation, ..]
+            ? $"{violation.Fact};{Environment.NewLine}but {violation.Conflict}"
+            : failed.Thrown!.Message);
         text.Append(isRepeated ? "" : NotAgain);
         text.Append(CultureInfo.InvariantCulture, $"The smallest run that fails like this ends at {small.Result.SimulatedTime.TotalSeconds:0.000} s of simulated time, with ");
         AddFaults(text, small.Result.Plan);
@@ -63,7 +65,7 @@ internal static class FailureFiles
             text.Append(CultureInfo.InvariantCulture, $"Step through the run with 'raft open {run}', or open it in the dashboard.");
         }
 
-        return new RaftSimulationException(first.Plan.Seed, main, text.ToString().TrimEnd(), small.Failure) { Run = run };
+        return new RaftSimulationException(first.Plan.Seed, main, text.ToString().TrimEnd(), small.Result.Thrown) { Run = run };
     }
 
     private static void AddFaults(StringBuilder text, SearchPlan plan)

@@ -84,9 +84,10 @@ public static class RaftSimulation
             return;
         }
 
-        if (TestRun.HasLeft(failure))
+        // A run that waits for something outside of the world takes long, and may not repeat.
+        if (failure is { Violations: [], Thrown: OutsideWorldException outside })
         {
-            throw new RaftSimulationException(failure.Plan.Seed, "", $"seed {failure.Plan.Seed}: {failure.Violations[0].Conflict}");
+            throw new RaftSimulationException(failure.Plan.Seed, "", $"seed {failure.Plan.Seed}: {outside.Message}");
         }
 
         // The test chooses nodes and load, so only faults and options can be fewer.
@@ -97,7 +98,7 @@ public static class RaftSimulation
         {
             // Another kind of exception is another failure.
             SearchResult result = TestRun.Execute(plan, rule, test).Result;
-            return TestRun.KindOf(result) == TestRun.KindOf(failure) ? result : result with { Violations = [] };
+            return failure.Failure!.IsLike(result.Failure) ? result : result with { Violations = [], Thrown = null };
         }
     }
 

@@ -46,6 +46,7 @@ public sealed class StepRecorder(Action<TraceStep> sink)
                 Peer = remark.Peer,
                 Index = remark.Index,
                 Why = remark.Reason.Length == 0 ? null : remark.Reason,
+                Cause = remark.Cause,
             });
         }
     }

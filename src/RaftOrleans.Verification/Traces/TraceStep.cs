@@ -1,8 +1,12 @@
+using System.Text.Json.Serialization;
+
 namespace RaftOrleans.Verification;
 
 /// <summary>One line of a trace: a step of a node with its state afterwards, or an action on nodes and links.</summary>
 public sealed record TraceStep
 {
+    private readonly Uncompared<TraceReason> _cause;
+
     /// <summary>The time since the run began, by one clock for all nodes; negative for events before the first step.</summary>
     public required TimeSpan Time { get; init; }
 
@@ -32,6 +36,10 @@ public sealed record TraceStep
 
     /// <summary>The faults that the changed parts have from now on, as in <c>n1>n2: cut + clogged; n1>n3: ok</c>; otherwise null.</summary>
     public string? Faults { get; init; }
+
+    /// <summary>The facts behind the <see cref="Why"/> of a node's remark; null in a step from a file or an older silo.</summary>
+    [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal TraceReason? Cause { get => _cause.Value; init => _cause = new(value); }
 }
 
 /// <summary>The state of a node after a step.</summary>

@@ -21,9 +21,9 @@ internal static class SeveralNodes
 
         if (refusals is [(_, LabException first), ..])
         {
-            var message = Diagnostic.Parse(first.Message);
+            var message = Diagnostic.Of(first);
             string what = message.What.TrimEnd('.') + Outcomes(nodes, [.. refusals.Select(static one => one.Node)]);
-            throw new LabException(first.Reason, (message with { What = what }).ToString(), first);
+            throw new LabException(first.Reason, message with { What = what }, first);
         }
     }
 

@@ -8,8 +8,13 @@ namespace RaftOrleans.Web;
 /// <param name="status">The HTTP status.</param>
 /// <param name="detail">One or two sentences for a person: what is wrong, and what to do.</param>
 /// <param name="field">The field of the request that is wrong, or null where it is not one field.</param>
-internal sealed class ApiException(int status, string detail, string? field = null) : Exception(detail)
+internal sealed class ApiException(int status, string detail, string? field = null) : Exception(detail), IDiagnosed
 {
+    public ApiException(int status, Diagnostic diagnostic, string? field = null)
+        : this(status, diagnostic.ToString(), field) => Diagnostic = diagnostic;
+
+    public Diagnostic? Diagnostic { get; init; }
+
     public int Status { get; } = status;
 
     /// <summary>The field of the request that is wrong, or null.</summary>
@@ -25,9 +30,16 @@ internal sealed class ApiException(int status, string detail, string? field = nu
 
     public static ApiException Unavailable(string detail) => new(StatusCodes.Status503ServiceUnavailable, detail) { IsTransient = true };
 
+    public static ApiException Unavailable(Diagnostic diagnostic) =>
+        new(StatusCodes.Status503ServiceUnavailable, diagnostic) { IsTransient = true };
+
+    public ApiException WithCause(string cause) =>
+        new(Status, Diagnostic.Of(this) with { Cause = cause }, Field) { IsTransient = IsTransient, Members = Members };
+
     public ApiException With(string member, object? value) =>
         new(Status, Message, Field)
         {
+            Diagnostic = Diagnostic,
             IsTransient = IsTransient,
             Members = new Dictionary<string, object?>(Members) { [member] = value },
         };
@@ -36,16 +48,23 @@ internal sealed class ApiException(int status, string detail, string? field = nu
 internal static class LabFailures
 {
     /// <summary>The answer to a request that the lab could not serve, with the lab's message, which is written for people.</summary>
-    public static ApiException ToApi(this LabException failure) => failure.Reason switch
+    public static ApiException ToApi(this LabException failure) =>
+        new(StatusOf(failure.Reason), failure.Message, failure.Reason == LabFailure.SessionExpired ? "session" : null)
+        {
+            Diagnostic = failure.Diagnostic,
+            IsTransient = failure.Reason == LabFailure.Unavailable,
+        };
+
+    private static int StatusOf(LabFailure reason) => reason switch
     {
-        LabFailure.Invalid => new ApiException(StatusCodes.Status400BadRequest, failure.Message),
-        LabFailure.NotFound => new ApiException(StatusCodes.Status404NotFound, failure.Message),
-        LabFailure.Conflict => new ApiException(StatusCodes.Status409Conflict, failure.Message),
-        LabFailure.Unsupported => new ApiException(StatusCodes.Status501NotImplemented, failure.Message),
-        LabFailure.Unavailable => ApiException.Unavailable(failure.Message),
-        LabFailure.SessionExpired => new ApiException(StatusCodes.Status410Gone, failure.Message, "session"),
-        LabFailure.TimedOut => new ApiException(StatusCodes.Status504GatewayTimeout, failure.Message),
-        _ => new ApiException(StatusCodes.Status500InternalServerError, failure.Message),
+        LabFailure.Invalid => StatusCodes.Status400BadRequest,
+        LabFailure.NotFound => StatusCodes.Status404NotFound,
+        LabFailure.Conflict => StatusCodes.Status409Conflict,
+        LabFailure.Unsupported => StatusCodes.Status501NotImplemented,
+        LabFailure.Unavailable => StatusCodes.Status503ServiceUnavailable,
+        LabFailure.SessionExpired => StatusCodes.Status410Gone,
+        LabFailure.TimedOut => StatusCodes.Status504GatewayTimeout,
+        _ => StatusCodes.Status500InternalServerError,
     };
 }
 
@@ -65,7 +84,12 @@ internal static class Problem
             ["title"] = ReasonPhrases.GetReasonPhrase(failure.Status),
             ["status"] = failure.Status,
             ["detail"] = InNames(failure.Message),
+            ["reason"] = Names.Of(failure.Diagnostic?.Code ?? FailureCode.Other),
         };
+        if (failure.Diagnostic is { } parts)
+        {
+            (members["what"], members["cause"], members["hint"]) = (InNames(parts.What), InNames(parts.Cause), InNames(parts.Hint));
+        }
 
         if (failure.Field is not null)
         {
@@ -76,7 +100,7 @@ internal static class Problem
         {
             members[name] = (name, value) switch
             {
-                ("leader", string leader) when context.HasNumberedNodes => NodeId.Parse(leader).Number,
+                ("leader" or "node", string node) when context.HasNumberedNodes => NodeId.Parse(node).Number,
                 ("error", string sentence) => InNames(sentence),
                 _ => value,
             };
@@ -90,6 +114,6 @@ internal static class Problem
 
         return context.Response.WriteAsJsonAsync(members, ApiJson.Options, ContentType, CancellationToken.None);
 
-        string InNames(string sentence) => context.HasNumberedNodes ? NumberedNodes.InSentence(sentence) : sentence;
+        string? InNames(string? sentence) => sentence is null ? null : Names.InSentence(sentence, context.HasNumberedNodes);
     }
 }

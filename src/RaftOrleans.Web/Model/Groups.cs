@@ -189,7 +189,8 @@ internal sealed record MembersAnswer(
     public static MembersAnswer From(GroupStatus status, NetworkStatus network)
     {
         NodeStatus leader = status.Leader.IsNone
-            ? throw new LabException(LabFailure.Unavailable, $"group '{status.Group}' has no leader to report its members")
+            ? throw new LabException(
+                LabFailure.Unavailable, Diagnoses.NoLeader($"group '{status.Group}' has no leader to report its members"))
             : status.Node(status.Leader);
         Membership members = leader.Membership ?? Membership.None;
         return new MembersAnswer(

@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Serialization;
 
 namespace RaftOrleans.Web;
@@ -42,6 +43,18 @@ internal sealed record EventRow(
     long Term,
     [property: Numbered(NamesIn.Sentence)] string Details)
 {
+    /// <summary>The node's role after a step of an election, such as <c>leader</c>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Role { get; init; }
+
+    /// <summary>Why the node took such a step, such as <c>election_timeout</c>.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Reason { get; init; }
+
+    /// <summary>A step of an election, a start or a change of the network as a sentence.</summary>
+    [Numbered(NamesIn.Sentence), JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Story { get; init; }
+
     public static EventRow From(LabEvent item) => new(
         item.Number,
         item.Time.TotalMilliseconds,
@@ -50,7 +63,12 @@ internal sealed record EventRow(
         item.Name,
         Names.NodeOrNull(item.Node),
         item.Term,
-        item.Details);
+        item.Details)
+    {
+        Role = item.Facts?.Role is { } role ? Names.Of(role) : null,
+        Reason = item.Facts?.ReasonName is { } reason ? JsonNamingPolicy.SnakeCaseLower.ConvertName(reason) : null,
+        Story = item.Facts is null ? null : Narrator.Story(item, Membership.None),
+    };
 
     public LabEvent ToEvent() => new(
         Number,
@@ -60,5 +78,12 @@ internal sealed record EventRow(
         Name,
         NodeId.TryParse(Node, out NodeId node) ? node : NodeId.None,
         Term,
-        Details);
+        Details)
+    {
+        Facts = Story is null ? null : new EventFacts
+        {
+            Role = Enum.GetValues<Role>().Where(role => Names.Of(role) == Role).Cast<Role?>().FirstOrDefault(),
+            Story = Story,
+        },
+    };
 }

@@ -10,6 +10,8 @@ namespace RaftOrleans.Web;
 
 internal sealed class ApiEndpoint(ApiHandler handler)
 {
+    private const string Held = "held";
+
     private ApiServices? _services;
 
     /// <summary>The method that the description of the API reads: it lists only endpoints that have one.</summary>
@@ -41,19 +43,17 @@ internal sealed class ApiEndpoint(ApiHandler handler)
         {
             throw new ApiException(
                 StatusCodes.Status504GatewayTimeout,
-                new Diagnostic($"there was no answer within {Duration.Format(call.Longest)}", await call.WhyTimedOutAsync()).ToString());
+                new Diagnostic($"there was no answer within {Duration.Format(call.Longest)}", await call.WhyTimedOutAsync()));
         }
-        catch (ApiException failure) when (failure.IsTransient
-            && Diagnostic.Parse(failure.Message) is { Cause: { } cause } message
-            && cause.EndsWith(GroupCommands.NoLeaderInTime, StringComparison.Ordinal))
+        catch (ApiException failure) when (!failure.Members.ContainsKey(Held)
+            && failure.Diagnostic is { Code: FailureCode.NoLeaderInTime or FailureCode.NoLeaderForReadInTime, Cause: var cause })
         {
             if (await call.WhyNoLeaderAsync() is not { } why)
             {
                 throw;
             }
 
-            string detail = (message with { Cause = $"{cause}; {why}" }).ToString();
-            throw new ApiException(failure.Status, detail) { IsTransient = true, Members = failure.Members };
+            throw failure.WithCause($"{cause}; {why}");
         }
 
         await answer.ExecuteAsync(context);
@@ -73,10 +73,15 @@ internal sealed class ApiEndpoint(ApiHandler handler)
                 throw;
             }
 
-            string detail = (Diagnostic.Parse(failure.Message) with { Cause = held }).ToString();
-            throw failure is ApiException api
-                ? new ApiException(api.Status, detail) { IsTransient = api.IsTransient, Members = api.Members }.With("held", true)
-                : new LabException(((LabException)failure).Reason, detail, failure);
+            if (failure is ApiException api)
+            {
+                throw api.WithCause(held).With(Held, true);
+            }
+
+            // A missing leader is no longer the reason, but an unknown outcome stays unknown.
+            (LabFailure reason, Diagnostic message) = (((LabException)failure).Reason, Diagnostic.Of(failure));
+            FailureCode code = reason == LabFailure.TimedOut ? message.Code : FailureCode.Other;
+            throw new LabException(reason, message with { Cause = held, Code = code }, failure);
         }
     }
 

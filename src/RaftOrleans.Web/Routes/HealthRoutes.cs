@@ -38,8 +38,8 @@ internal static class HealthRoutes
         GroupRow? leaderless = health.Groups.FirstOrDefault(group => group.Leader is null);
         return leaderless is null
             ? Json(health)
-            : throw ApiException.Unavailable(
-                $"group '{leaderless.Name}' has no leader{(leaderless.Trouble is { } why ? $", because {why}" : " at the moment")}");
+            : throw ApiException.Unavailable(Diagnoses.NoLeader(
+                $"group '{leaderless.Name}' has no leader{(leaderless.Trouble is null ? " at the moment" : "")}", leaderless.Trouble));
     }
 
     private static async Task<HealthAnswer> LookAsync(ApiCall call)

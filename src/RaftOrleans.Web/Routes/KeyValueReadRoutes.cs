@@ -37,10 +37,10 @@ internal static class KeyValueReadRoutes
         ? answer
         : throw ApiException.Unavailable(WhyUnanswered(call, answer, via)).With("leader", Names.NodeOrNull(answer.Leader));
 
-    private static string WhyUnanswered(ApiCall call, ReadAnswer answer, NodeId? via) =>
+    private static Diagnostic WhyUnanswered(ApiCall call, ReadAnswer answer, NodeId? via) =>
         answer.Outcome == ReadOutcome.TimedOut && via is { } node && Consistency(call).Consistency == ReadConsistency.Stale
-            ? $"the read was not answered, because {node} did not respond in time; try again"
-            : answer.Describe(call.GroupName, via);
+            ? Diagnoses.ReadTimedOut($"{node} did not respond in time")
+            : Diagnoses.Of(answer, call.GroupName, via);
 
     /// <summary>Reads a key.</summary>
     /// <param name="rests">What the answer may rest on.</param>

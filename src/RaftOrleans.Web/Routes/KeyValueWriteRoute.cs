@@ -14,9 +14,6 @@ internal sealed record KeyValueWriteRoute(string Name, string Summary, Operation
 {
     private const string Null = "null";
 
-    /// <summary>The end of the store's message about a value that is too large. The size excludes white space and escapes.</summary>
-    private static readonly string TooManyBytes = FormattableString.Invariant($"the maximum is {KeyValueCommand.MaxValueBytes}");
-
     public static IReadOnlyList<KeyValueWriteRoute> All { get; } =
     [
         new("set", "Sets a key to a value", OperationFunction.Write, typeof(SetRequest)),
@@ -55,11 +52,10 @@ internal sealed record KeyValueWriteRoute(string Name, string Summary, Operation
         KeyValueAnswer answer = await Proposals.WaitAsync(call, how, expected == Null
             ? client.SetIfNullAsync(key, value!, how, call.Ended)
             : client.SendAsync(Function, key, command, how, call.Ended));
-        string words = answer.Describe();
-        Proposals.RequireApplied(answer.Answer, words);
+        Proposals.RequireApplied(call, answer.Options, answer.Answer);
         return new WriteAnswer(
             answer.IsDone,
-            words,
+            answer.Describe(),
             answer.Answer.Index,
             Names.Of(answer.Status!.Value),
             JsonOf(answer.Value),
@@ -123,7 +119,7 @@ internal sealed record KeyValueWriteRoute(string Name, string Summary, Operation
         catch (ArgumentException refusal)
         {
             string detail = $"{field} is refused: {refusal.Message}";
-            throw refusal.Message.EndsWith(TooManyBytes, StringComparison.Ordinal) ? TooLarge(field, detail) : ApiException.Invalid(field, detail);
+            throw refusal.IsValueTooLarge ? TooLarge(field, detail) : ApiException.Invalid(field, detail);
         }
     }
 

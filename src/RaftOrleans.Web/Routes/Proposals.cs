@@ -30,25 +30,25 @@ internal static class Proposals
         catch (OperationCanceledException) when (!call.Http.RequestAborted.IsCancellationRequested)
         {
             string? why = call.IsTimedOut ? await call.WhyTimedOutAsync() : "the server is stopping";
-            Diagnostic unknown = Diagnostic.Parse(ProposalAnswer.Unknown(NodeId.None).Describe(call.GroupName, how));
-            throw new ApiException(StatusCodes.Status504GatewayTimeout, (unknown with { Cause = why }).ToString());
+            Diagnostic unknown = Diagnoses.Of(ProposalAnswer.Unknown(NodeId.None), call.GroupName, how);
+            throw new ApiException(StatusCodes.Status504GatewayTimeout, unknown with { Cause = why });
         }
     }
 
     /// <summary>Rejects every answer but that of an applied command.</summary>
-    /// <param name="words">Its description.</param>
     /// <exception cref="ApiException">The command was not applied, or its outcome is unknown.</exception>
-    public static void RequireApplied(ProposalAnswer answer, string words)
+    public static void RequireApplied(ApiCall call, CommandOptions how, ProposalAnswer answer)
     {
         if (answer.Outcome == ProposalOutcome.Applied)
         {
             return;
         }
 
+        Diagnostic words = Diagnoses.Of(answer, call.GroupName, how);
         ApiException failure = answer.Outcome switch
         {
-            ProposalOutcome.NotLeader when words.StartsWith("Not the leader", StringComparison.Ordinal) =>
-                new ApiException(StatusCodes.Status400BadRequest, words),
+            ProposalOutcome.NotLeader when how.Via is { } node =>
+                new ApiException(StatusCodes.Status400BadRequest, words).With("node", Names.NodeOrNull(node)),
             ProposalOutcome.SessionExpired => new ApiException(StatusCodes.Status410Gone, words, "session"),
             ProposalOutcome.Refused => new ApiException(StatusCodes.Status409Conflict, words),
             ProposalOutcome.Unknown => new ApiException(

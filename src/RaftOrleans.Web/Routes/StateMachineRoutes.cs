@@ -49,7 +49,7 @@ internal static class StateMachineRoutes
         ReadOnlyMemory<byte> command = await call.Lab.StateMachines.EncodeCommandAsync(machine, words, call.Ended);
         how = how with { Via = await call.ViaAsync() };
         ProposalAnswer answer = await Proposals.WaitAsync(call, how, call.Group.SendAsync(command, how, call.Ended));
-        Proposals.RequireApplied(answer, answer.Describe(call.GroupName, how));
+        Proposals.RequireApplied(call, how, answer);
         StateMachineResult result = await call.Lab.StateMachines.ReadResultAsync(machine, answer.Result, call.Ended);
         return Json(new CallAnswer(result.Success, answer.Index, Names.NodeOrNull(answer.Leader), JsonElement.Parse(result.Json)));
     }

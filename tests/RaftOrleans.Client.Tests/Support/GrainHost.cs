@@ -13,6 +13,8 @@ public sealed class GrainHost : IAsyncLifetime
 
     public ILab Lab => _silo.Lab;
 
+    internal RunOptions Options => new(_app.Urls.Single());
+
     public async Task InitializeAsync()
     {
         _silo = await ScenarioSilo.StartAsync(CancellationToken.None);
@@ -20,10 +22,10 @@ public sealed class GrainHost : IAsyncLifetime
     }
 
     /// <summary>Creates a group of three that n1 leads, and in which no stall of the machine starts an election.</summary>
-    public async Task<ILabGroup> NewGroupAsync()
+    public async Task<ILabGroup> NewGroupAsync(string? name = null)
     {
         RaftOptions patient = new() { ElectionTimeoutMin = TimeSpan.FromMinutes(1), ElectionTimeoutMax = TimeSpan.FromMinutes(2) };
-        string name = $"group-{++_groups}";
+        name ??= $"group-{++_groups}";
         await Lab.CreateGroupAsync(new GroupSpecification { Name = name, Options = patient with { LeaderStickiness = false } });
         ILabGroup group = Lab.Group(name);
         await group.CampaignAsync(NodeId.Of(1), forced: true);
@@ -38,7 +40,7 @@ public sealed class GrainHost : IAsyncLifetime
         await _silo.DisposeAsync();
     }
 
-    internal Task<Raft> RunAsync(string line) => Raft.RunAsync(new RunOptions(_app.Urls.Single()), [.. LineTokenizer.Split(line)]);
+    internal Task<Raft> RunAsync(string line) => Raft.RunAsync(Options, [.. LineTokenizer.Split(line)]);
 
     /// <summary>Runs commands, separated by semicolons, that must succeed.</summary>
     /// <returns>The output of the last.</returns>

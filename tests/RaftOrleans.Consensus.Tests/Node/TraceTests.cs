@@ -15,10 +15,10 @@ public class TraceTests
         node.Acknowledge(N2, index: 1);
         Assert.Equal(
             [
-                "ElectionStarted Follower 1 - 0 no leader was heard from for an election timeout",
-                "RoleChanged PreCandidate 1 - 0 it asks whether an election could be won",
+                "ElectionStarted Follower 1 - 0 ElectionTimeout",
+                "RoleChanged PreCandidate 1 - 0 AsksForPreVotes",
                 "VoteReceived PreCandidate 1 n2 0 PreVote",
-                "RoleChanged Candidate 2 - 0 it starts an election",
+                "RoleChanged Candidate 2 - 0 StartsElection",
                 "VoteReceived Candidate 2 n2 0 ",
                 "RoleChanged Leader 2 - 0 2 of 3 voted for it",
                 "LeaderChanged Leader 2 n1 0 ",
@@ -35,9 +35,9 @@ public class TraceTests
         node.AppendFrom(N3, term: 3, At(1, 1), Entries.After(1, 3), commit: 2);
         Assert.Equal(
             [
-                "TermChanged Follower 2 - 3 n3 leads term 3",
+                "TermChanged Follower 2 - 3 Elected n3 theirs=0@3",
                 "LeaderChanged Follower 3 n3 0 ",
-                "AppendRefused Follower 3 n3 2 the previous entry does not match",
+                "AppendRefused Follower 3 n3 2 LogMismatch",
                 "LogTruncated Follower 3 - 2 ",
                 "Committed Follower 3 - 2 ",
             ],
@@ -58,12 +58,12 @@ public class TraceTests
         Assert.Equal(
             [
                 "VoteGranted Follower 2 n2 0 PreVote",
-                "VoteRefused Follower 2 n2 0 PreVote the sender's term 2 is over; this node is in term 2",
+                "VoteRefused Follower 2 n2 0 PreVote OldTerm theirs=0@2 own=0@2",
                 "TermChanged Follower 2 - 3 candidate n2 is in a higher term",
-                "VoteRefused Follower 3 n2 0 its log ends at 2@1, this one at 2@2",
+                "VoteRefused Follower 3 n2 0 OlderLog theirs=2@1 own=2@2",
                 "VoteGranted Follower 3 n2 0 ",
-                "VoteRefused Follower 3 n3 0 the vote of term 3 went to n2",
-                "VoteRefused Follower 3 n3 0 the sender's term 1 is over; this node is in term 3",
+                "VoteRefused Follower 3 n3 0 Voted n2 own=0@3",
+                "VoteRefused Follower 3 n3 0 OldTerm theirs=0@1 own=0@3",
                 "TermChanged Follower 3 - 4 candidate outside1 is in a higher term",
                 "VoteRefused Follower 4 outside1 0 outside1 is not a node",
             ],
@@ -79,8 +79,8 @@ public class TraceTests
         node.AppendFrom(N2, term: 2);
         Assert.Equal(
             [
-                "MessageIgnored Leader 2 n2 0 RequestVote of n2 while the leader is still heard",
-                "MessageIgnored Leader 2 n2 0 PreVote of n2 while the leader is still heard",
+                "MessageIgnored Leader 2 n2 0 LeaderHeard n2",
+                "MessageIgnored Leader 2 n2 0 PreVote LeaderHeard n2",
                 "MessageIgnored Leader 2 n2 0 n2 claims to lead term 2, which this node leads",
             ],
             node.Trace.Select(Show));
@@ -97,7 +97,7 @@ public class TraceTests
         busy.Propose("y");
         Assert.Equal(
             [
-                "ProposalRefused Follower 1 - 0 this node does not lead",
+                "ProposalRefused Follower 1 - 0 NotLeader",
                 "ReadRefused Follower 1 - 0 no leader is known",
                 "ProposalRefused Leader 2 - 0 1 bytes are uncommitted",
             ],
@@ -120,7 +120,7 @@ public class TraceTests
         NodeUnderTest node = Given.SettledLeader(term: 2);
         node.Elapse(Given.Options.ElectionTimeoutMax);
         Assert.Equal(
-            ["RoleChanged Follower 2 - 0 no quorum has answered for an election timeout", "LeaderChanged Follower 2 - 0 "],
+            ["RoleChanged Follower 2 - 0 NoQuorum", "LeaderChanged Follower 2 - 0 "],
             node.Trace.Select(Show));
     }
 
@@ -141,5 +141,11 @@ public class TraceTests
         Assert.Equal((Role.PreCandidate, 0), (node.Role, node.Trace.Count));
     }
 
-    private static string Show(TraceEvent step) => $"{step.Kind} {step.Role} {step.Term} {step.Peer} {step.Index} {step.Reason}";
+    private static string Show(TraceEvent step) => $"{step.Kind} {step.Role} {step.Term} {step.Peer} {step.Index} {Why(step)}";
+
+    /// <summary>The code and its fields. The golden scripts have the words.</summary>
+    private static string Why(TraceEvent step) => step.Cause is not { Code: not TraceCode.Other } why
+        ? step.Reason
+        : $"{(why.IsPreVote ? "PreVote " : "")}{why.Code}{(why.Node.IsNone ? "" : $" {why.Node}")}"
+            + (why.Theirs == default ? "" : $" theirs={why.Theirs}") + (why.Own == default ? "" : $" own={why.Own}");
 }

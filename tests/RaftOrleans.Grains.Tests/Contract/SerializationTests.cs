@@ -173,6 +173,19 @@ public sealed class SerializationTests : IDisposable
     }
 
     [Fact]
+    public void Failures_and_events_keep_their_facts()
+    {
+        Diagnostic parts = new("what; try", "cause", "hint") { Code = FailureCode.NoLeader };
+        TraceReason reason = TraceReason.OlderLog(new(1, 2), new(3, 4)) with { IsPreVote = true, Node = N2 };
+        LabEvent refusal = LabEvents.Of(new TraceEvent(TraceKind.VoteRefused, default, N1, 5, Role.Leader, N2, 0, "x") { Cause = reason });
+
+        Assert.Equal(parts, Diagnostic.Of(RoundTrip<Exception>(new LabException(LabFailure.Unavailable, parts))));
+        Assert.True(RoundTrip(new TimeoutException().AsNotApplied()).IsNotApplied);
+        Assert.Equal(refusal.Facts! with { Reason = reason }, RoundTrip(refusal).Facts);
+        Assert.Equal([[N1], [N2]], RoundTrip(new NetworkFault.Partition([[N1], [N2]]).EventAt(default)).Facts!.Sides!);
+    }
+
+    [Fact]
     public void The_exceptions_of_a_call_pass_through_a_grain_call()
     {
         RaftException[] failures = [new OutcomeUnknownException("hall", "why"), new RaftOverloadedException("hall", 7), new RaftCommandException("why")];

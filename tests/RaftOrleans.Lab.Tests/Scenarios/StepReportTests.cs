@@ -6,6 +6,12 @@ public sealed class StepReportTests
     private const string FollowerBehind =
         "when: { leader: agreed }, when: { logs: equal }, { isolate: follower, as: F }, { set: { key: x, value: 1 }, repeat: 2 }, wait: 1s";
 
+    [Theory]
+    [InlineData("crash: leader", true)]
+    [InlineData("crash: n1, campaign: n1", false)]
+    public void Only_a_step_that_needs_a_leader_is_advised_to_wait_for_one(string steps, bool hasHint) =>
+        Assert.Equal((ScenarioVerdict.Broken, hasHint), (Last(steps).Verdict, Last(steps).Hint is not null));
+
     [Fact]
     public void Of_checks_the_highest_node_and_hints_at_each()
     {

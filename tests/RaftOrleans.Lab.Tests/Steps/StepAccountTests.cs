@@ -66,7 +66,8 @@ public sealed class StepAccountTests : IAsyncLifetime
         await _lab.CreateGroupAsync(Paper with { Logs = Logs([1], [1], [1, 1]), Options = Paper.Options with { PreVote = preVote } });
         await FireAsync(1);
 
-        Assert.Matches($"^denies n1 its {kind}, because (?!PreVote).*log", (await DeliverAsync(1, 3)).Reactions[0]);
+        TraceReason behind = TraceReason.OlderLog(new LogPosition(1, 1), new LogPosition(2, 1));
+        Assert.Equal($"denies n1 its {kind}, because {behind}", (await DeliverAsync(1, 3)).Reactions[0]);
     }
 
     [Fact]

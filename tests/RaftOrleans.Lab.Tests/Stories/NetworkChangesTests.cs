@@ -15,7 +15,7 @@ public sealed class NetworkChangesTests
     [InlineData("n1: link to n2: no faults", "the link from n1 to n2 is no longer disturbed")]
     [InlineData("something new", "the network changes (something new)")]
     public void A_recorded_change_becomes_a_clause(string recorded, string clause) =>
-        Assert.Equal(clause, NetworkChanges.Describe(Step(recorded)));
+        Assert.Equal(clause, Narrator.Network(Step(recorded)));
 
     [Fact]
     public void Links_share_a_clause_only_while_no_other_change_comes_between_them()
@@ -31,7 +31,7 @@ public sealed class NetworkChangesTests
                 "the link from n2 to n4 is cut",
                 "the link from n2 to n1 is restored",
             ],
-            NetworkChanges.Describe(recorded.Select(Step)));
+            Narrator.Network(recorded.Select(Step)));
     }
 
     private static TraceStep Step(string recorded) =>

@@ -177,7 +177,7 @@ public sealed class GroupClientTests
     {
         await SendAsync();
         _nodes.Reply = batch => _nodes.All(batch, ProposalOutcome.Busy);
-        Assert.EndsWith("; the command was not applied", (await Assert.ThrowsAsync<TimeoutException>(SendAsync)).Message, StringComparison.Ordinal);
+        Assert.True((await Assert.ThrowsAsync<TimeoutException>(SendAsync)).IsNotApplied);
         Assert.Equal(ProposalOutcome.Busy, (await ProposeAsync()).Outcome);
 
         _nodes.Reply = static _ => ScriptedTransport.Never;

@@ -72,7 +72,7 @@ public sealed class AsyncRunTests : IDisposable
         static bool IsRepeated(int seed)
         {
             TestRun run = TestRun.Execute(SearchPlan.Draw(seed), null, BuyAsync, isTraced: true);
-            return run.Failure is null
+            return run.Result.Thrown is null
                 && run.Recording!.EventHash == FailingRun.HashText(RunRecording.Parse(run.Recording.ToJson()).Repeat().Log.Hash);
         }
 

@@ -118,10 +118,7 @@ public sealed class SessionRoutesTests : ApiTest
         JsonElement problem = await Host.SendAsync(
             "/api/set", """{"key": "x", "value": 1, "session": 1, "sequence": 4}""", HttpStatusCode.Conflict);
 
-        Assert.Contains(
-            "may have been applied, and sending it again will not tell, because it is forgotten",
-            problem.Detail(),
-            StringComparison.Ordinal);
+        Assert.Equal(("command_unknown", "it is forgotten"), (problem.Reason(), problem.GetProperty("cause").GetString()));
         Assert.Single(Lab.Default.Calls);
     }
 
@@ -135,7 +132,7 @@ public sealed class SessionRoutesTests : ApiTest
         JsonElement problem = await Host.SendAsync(
             "/api/set", """{"key": "x", "value": 1, "session": 1, "sequence": 1}""", HttpStatusCode.Conflict);
 
-        Assert.Contains("may have been applied", problem.Detail(), StringComparison.Ordinal);
+        Assert.Equal("command_unknown", problem.Reason());
         Assert.Contains("session 1 expired before it was known", problem.Detail(), StringComparison.Ordinal);
     }
 

@@ -73,19 +73,19 @@ public sealed class StateMachineRoutesTests : ApiTest
     }
 
     [Theory]
-    [InlineData(ProposalOutcome.SessionExpired, HttpStatusCode.Gone, "session 7 is not known")]
-    [InlineData(ProposalOutcome.Unknown, HttpStatusCode.GatewayTimeout, "may have been applied")]
-    [InlineData(ProposalOutcome.Busy, HttpStatusCode.ServiceUnavailable, "was not accepted")]
-    [InlineData(ProposalOutcome.Dropped, HttpStatusCode.ServiceUnavailable, "certainly not applied")]
-    [InlineData(ProposalOutcome.NotLeader, HttpStatusCode.ServiceUnavailable, "had no leader in time")]
-    public async Task The_outcome_of_a_command_is_answered(ProposalOutcome outcome, HttpStatusCode status, string detail)
+    [InlineData(ProposalOutcome.SessionExpired, HttpStatusCode.Gone, "session_expired")]
+    [InlineData(ProposalOutcome.Unknown, HttpStatusCode.GatewayTimeout, "command_unknown")]
+    [InlineData(ProposalOutcome.Busy, HttpStatusCode.ServiceUnavailable, "busy")]
+    [InlineData(ProposalOutcome.Dropped, HttpStatusCode.ServiceUnavailable, "dropped")]
+    [InlineData(ProposalOutcome.NotLeader, HttpStatusCode.ServiceUnavailable, "no_leader_in_time")]
+    public async Task The_outcome_of_a_command_is_answered(ProposalOutcome outcome, HttpStatusCode status, string reason)
     {
         await CreateAsync();
         Lab.Find("sums").OnPropose = _ => Task.FromResult(new ProposalAnswer(outcome, 0, default, NodeId.None));
 
         JsonElement problem = await Host.SendAsync($"{Counter}/call", """{"words": ["add", 5], "session": 7, "sequence": 1}""", status);
 
-        Assert.Contains(detail, problem.Detail(), StringComparison.Ordinal);
+        Assert.Equal(reason, problem.Reason());
     }
 
     [Theory]

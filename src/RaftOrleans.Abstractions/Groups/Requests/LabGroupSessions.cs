@@ -90,8 +90,7 @@ public static partial class LabGroupSessions
     }
 
     /// <summary>Explains that a session is not known any more.</summary>
-    public static string ExpiredWords(long session) =>
-        $"session {session} is not known (it has expired, was closed, or never existed); open a new session";
+    public static string ExpiredWords(long session) => Diagnoses.Expired(session).ToString();
 
     private static async Task<(ProposalAnswer Answer, bool WasUnknown)> AskAsync(
         IRaftGroup group, LeaderRequest request, TimeSpan? within, CancellationToken cancellation)
@@ -121,12 +120,12 @@ public static partial class LabGroupSessions
         return (wasUnknown ? ProposalAnswer.Unknown(answer.Leader) : answer, wasUnknown);
     }
 
-    private static LabException Expired(long session) => new(LabFailure.SessionExpired, ExpiredWords(session));
+    private static LabException Expired(long session) => new(LabFailure.SessionExpired, Diagnoses.Expired(session));
 
     internal static LabException Failure(IRaftGroup group, ProposalAnswer answer, string otherwise) => answer.Outcome switch
     {
         ProposalOutcome.Refused => new LabException(LabFailure.Conflict, $"{otherwise}, because {answer.Reason}"),
-        ProposalOutcome.Unknown => new LabException(LabFailure.TimedOut, $"there was no answer in time, so perhaps {otherwise}"),
-        _ => new LabException(LabFailure.Unavailable, $"{otherwise}, because group '{group.Name}' had no leader in time"),
+        ProposalOutcome.Unknown => new LabException(LabFailure.TimedOut, Diagnoses.ChangeUnknown(otherwise)),
+        _ => new LabException(LabFailure.Unavailable, Diagnoses.NoLeaderInTime(otherwise, group.Name)),
     };
 }

@@ -77,6 +77,7 @@ public static class ReplacedNode
     public static async Task<NodeId> ReplaceAsync(
         ILab lab, ILabGroup group, NodeId node, TimeSpan within, CancellationToken cancellation = default)
     {
+        TimeSpan began = lab.Now;
         Check(await group.GetStatusAsync(cancellation), await group.GetNetworkAsync(cancellation), node);
         NodeId next = await (group is IRepairableGroup repairable ? repairable.WipeToReplaceAsync(node, cancellation) : group.WipeAsync(node, cancellation));
         await group.RestartAsync(next, cancellation);
@@ -84,23 +85,27 @@ public static class ReplacedNode
         bool votes = !ChangeFor(GroupMembers.Of((await group.GetStatusAsync(cancellation)).Nodes), next).Voters.IsEmpty;
         try
         {
-            await ChangeAsync(lab, group, next, within, cancellation);
+            await ChangeAsync(lab, group, next, TimeLeft, cancellation);
         }
         catch (LabException failure)
         {
             string left = $"the disk of {node} is erased, but {next} is not a member yet";
-            throw new LabException(
-                failure.Reason, $"{left}, because no leader has confirmed the change; repeat the command when the group has one", failure);
+            Diagnostic inner = failure.Reason == LabFailure.TimedOut ? new("no leader has confirmed the change") : Diagnostic.Of(failure);
+            string cause = Prose.Clause($"{inner with { Hint = null }}");
+            string hint = $"{(inner.Hint is null ? "" : $"{inner.Hint}; ")}repeat the command";
+            throw new LabException(failure.Reason, new Diagnostic(left, cause, hint) { Code = inner.Code }, failure);
         }
 
         bool isThere = await lab.WaitUntilAsync(
-            async () => HasCaughtUp(await group.GetStatusAsync(cancellation), next, votes), within, cancellation);
+            async () => HasCaughtUp(await group.GetStatusAsync(cancellation), next, votes), TimeLeft(), cancellation);
         return isThere
             ? next
             : throw new LabException(
                 LabFailure.TimedOut,
                 $"{next} has replaced {node} and is still catching up;"
                 + $" {(votes ? "it votes as soon as it has, and " : "")}nothing else has to be done");
+
+        TimeSpan TimeLeft() => TimeSpan.FromTicks(Math.Max((within - (lab.Now - began)).Ticks, TimeSpan.TicksPerMillisecond));
     }
 
     /// <summary>The change by which a node takes the place of its earlier incarnations.</summary>
@@ -113,7 +118,8 @@ public static class ReplacedNode
 
     /// <summary>Changes the membership. A leader that has just been elected refuses that for a moment, as does one that changes it.</summary>
     /// <remarks>The control of a silo makes the same change by itself, unless it runs an earlier version. The earlier incarnation is then no longer found.</remarks>
-    private static async Task ChangeAsync(ILab lab, ILabGroup group, NodeId next, TimeSpan within, CancellationToken cancellation)
+    private static async Task ChangeAsync(
+        ILab lab, ILabGroup group, NodeId next, Func<TimeSpan> left, CancellationToken cancellation)
     {
         LabException? refusal = null;
         bool isDone = await lab.WaitUntilAsync(
@@ -122,7 +128,8 @@ public static class ReplacedNode
                 Membership members = GroupMembers.Of((await group.GetStatusAsync(cancellation)).Nodes);
                 try
                 {
-                    await (members.Contains(next) ? Task.CompletedTask : group.ChangeMembershipAsync(ChangeFor(members, next), within, cancellation));
+                    await (members.Contains(next) ? Task.CompletedTask
+                        : group.ChangeMembershipAsync(ChangeFor(members, next), left(), cancellation));
                     return true;
                 }
                 catch (LabException refused) when (refused.Reason is LabFailure.Conflict or LabFailure.NotFound)
@@ -131,7 +138,7 @@ public static class ReplacedNode
                     return false;
                 }
             },
-            within,
+            left(),
             cancellation);
         if (!isDone)
         {
@@ -165,9 +172,10 @@ public static class ReplacedNode
             voter => voter.Number != node.Number && status.Nodes.Any(other => other.Id == voter && other.Health == NodeHealth.Running));
         if (others <= membership.Voters.Length / 2)
         {
+            bool areSilent = status.Nodes.Any(other => other.Id.Number != node.Number && other.Health == NodeHealth.Unreachable);
             throw Refusal(
                 $"the change needs {(membership.Voters.Length / 2) + 1} of {membership.Voters.Length} voters, "
-                + $"and would have only {others}; "
+                + $"and would have only {others}; {(areSilent ? "repeat the command if their silos are only busy, " : "")}"
                 + $"restart the missing voters, or keep the files of {fullest} for `raft recover` if they are lost for good");
         }
 

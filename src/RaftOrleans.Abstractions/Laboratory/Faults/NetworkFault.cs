@@ -11,6 +11,8 @@ internal abstract record NetworkFault : Fault
 
     internal abstract string Details { get; }
 
+    private protected virtual EventFacts Facts => EventFacts.None;
+
     /// <summary>A link without what a fault has changed about it. Later changes stay.</summary>
     internal static LinkStatus Undo(LinkStatus before, LinkStatus after, LinkStatus now)
     {
@@ -28,7 +30,7 @@ internal abstract record NetworkFault : Fault
     /// <summary>The links that it concerns, as it leaves them.</summary>
     internal abstract IEnumerable<LinkStatus> Change(LinkTable links);
 
-    internal override LabEvent EventAt(TimeSpan time) => LabEvents.Network(time, EventName, Details);
+    internal override LabEvent EventAt(TimeSpan time) => LabEvents.Network(time, EventName, Details) with { Facts = Facts };
 
     /// <summary>A later step may have added to the faults of a link.</summary>
     private static LinkFaults UndoParts(LinkFaults before, LinkFaults after, LinkFaults now)
@@ -57,6 +59,8 @@ internal abstract record NetworkFault : Fault
 
         internal override string Details => ShapeNames.Describe(Sides);
 
+        private protected override EventFacts Facts => new() { Sides = [.. Sides.Select(Enumerable.ToArray)] };
+
         internal override IReadOnlyList<string> Validate() =>
         [
             .. Nodes.GroupBy(static node => node.Number).Where(static same => same.Count() > 1)
@@ -74,6 +78,8 @@ internal abstract record NetworkFault : Fault
         internal override FaultStep Step => new("partition", Around.IsNone ? [] : [[Around]], ("shape", Kind));
 
         internal override string Details => ShapeNames.Describe(Kind, Around);
+
+        private protected override EventFacts Facts => new() { Isolated = Kind == PartitionShape.Isolated ? Around : NodeId.None };
 
         /// <summary>Arranges it around the leader or the first node, unless it has its node.</summary>
         /// <exception cref="LabException">The group is too small.</exception>
@@ -96,6 +102,8 @@ internal abstract record NetworkFault : Fault
         internal override FaultStep Step => new("isolate", [[Node]]);
 
         internal override string Details => ShapeNames.Describe(PartitionShape.Isolated, Node);
+
+        private protected override EventFacts Facts => new() { Isolated = Node };
 
         internal override IEnumerable<LinkStatus> Change(LinkTable links) => links.All
             .Where(link => link.From.Number == Node.Number || link.To.Number == Node.Number)

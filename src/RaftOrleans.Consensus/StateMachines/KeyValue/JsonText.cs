@@ -270,8 +270,8 @@ internal readonly ref struct PooledJson : IDisposable
         }
 
         ArrayPool<byte>.Shared.Return(buffer);
-        throw KeyValueFormat.Refusal(error is null
-            ? $"{name} has {length} bytes; the maximum is {KeyValueCommand.MaxValueBytes}"
-            : $"{name} is not JSON: {error}");
+        throw error is null
+            ? KeyValueFormat.TooLarge($"{name} has {length} bytes; the maximum is {KeyValueCommand.MaxValueBytes}")
+            : KeyValueFormat.Refusal($"{name} is not JSON: {error}");
     }
 }

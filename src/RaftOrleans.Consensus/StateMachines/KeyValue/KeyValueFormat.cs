@@ -10,6 +10,9 @@ namespace RaftOrleans.Consensus;
 /// <summary>What the formats of commands, queries and results have in common.</summary>
 internal static class KeyValueFormat
 {
+    /// <summary>The key in <see cref="Exception.Data"/> of a refusal that is only about the size of a value.</summary>
+    public const string TooLargeMark = "RaftOrleans.TooLarge";
+
     /// <summary>The version of the format: the first byte of commands and queries.</summary>
     public const byte Version = 1;
 
@@ -57,6 +60,8 @@ internal static class KeyValueFormat
 
     /// <summary>The exception for a user's input. It names no parameter, because users do not know the code.</summary>
     public static ArgumentException Refusal(string message) => new(message, paramName: null);
+
+    public static ArgumentException TooLarge(string message) => new(message, paramName: null) { Data = { [TooLargeMark] = true } };
 }
 
 /// <summary>Commands in words, one line each.</summary>

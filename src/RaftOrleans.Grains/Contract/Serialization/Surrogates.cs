@@ -4,15 +4,33 @@ namespace RaftOrleans.Grains;
 [GenerateSerializer]
 [Immutable]
 [Alias("RaftOrleans.LabException")]
-internal readonly record struct LabExceptionSurrogate([property: Id(0)] LabFailure Reason, [property: Id(1)] string Message);
+internal readonly record struct LabExceptionSurrogate([property: Id(0)] LabFailure Reason, [property: Id(1)] string Message)
+{
+    /// <summary>This and the following fields are the <see cref="Diagnostic"/>, if any. Older programs skip them.</summary>
+    [Id(2)]
+    public string? What { get; init; }
+
+    [Id(3)]
+    public string? Cause { get; init; }
+
+    [Id(4)]
+    public string? Hint { get; init; }
+
+    [Id(5)]
+    public int Code { get; init; }
+}
 
 /// <summary>Lets a <see cref="LabException"/> come through a grain call with its reason.</summary>
 [RegisterConverter]
 internal sealed class LabExceptionConverter : IConverter<LabException, LabExceptionSurrogate>
 {
-    public LabException ConvertFromSurrogate(in LabExceptionSurrogate surrogate) => new(surrogate.Reason, surrogate.Message);
+    public LabException ConvertFromSurrogate(in LabExceptionSurrogate surrogate) => surrogate.What is { } what
+        ? new(surrogate.Reason, new Diagnostic(what, surrogate.Cause, surrogate.Hint) { Code = (FailureCode)surrogate.Code })
+        : new(surrogate.Reason, surrogate.Message);
 
-    public LabExceptionSurrogate ConvertToSurrogate(in LabException value) => new(value.Reason, value.Message);
+    public LabExceptionSurrogate ConvertToSurrogate(in LabException value) => value.Diagnostic is { } parts
+        ? new(value.Reason, value.Message) { What = parts.What, Cause = parts.Cause, Hint = parts.Hint, Code = (int)parts.Code }
+        : new(value.Reason, value.Message);
 }
 
 /// <summary>One of the other <see cref="RaftException"/>s, which a grain of the application may pass on to its caller.</summary>

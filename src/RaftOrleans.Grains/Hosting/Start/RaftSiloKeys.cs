@@ -14,6 +14,9 @@ internal sealed class RaftSiloKeys(IConfiguration configuration, List<string> er
     /// <summary>The keys of the silo. The section also has those of <see cref="GroupKeys"/>.</summary>
     public static IReadOnlyList<string> Names { get; } = [.. typeof(RaftSiloOptions).GetProperties().Select(static property => property.Name), SecretSetting.FileKey];
 
+    /// <summary>Those errors that are about the value of one key of the library, with that key.</summary>
+    public List<(string Key, string Error)> WrongValues { get; } = [];
+
     public RaftSiloOptions Read()
     {
         IConfigurationSection section = configuration.GetSection(Section);
@@ -31,7 +34,7 @@ internal sealed class RaftSiloKeys(IConfiguration configuration, List<string> er
             Self = section[nameof(options.Self)],
             Seat = section[nameof(options.Seat)],
             Listen = section[nameof(options.Listen)] is { Length: > 0 } listen ? listen : null,
-            Secret = SecretSetting.Read(section, errors),
+            Secret = ReadSecret(section),
             ProtectPorts = Value<bool>(PortProtection.Setting, ValueText.Flag, "true or false") ?? false,
             AllowFaults = Value<bool>(FaultGate.Setting, ValueText.Flag, "true or false"),
             AllowReplacedProviders =
@@ -129,7 +132,9 @@ internal sealed class RaftSiloKeys(IConfiguration configuration, List<string> er
     {
         if (quotas.Value is { Length: > 0 } text)
         {
-            errors.Add($"{quotas.Path} is '{text}'; it must be a section with a number of bytes for each group, such as {quotas.Path}:name");
+            Refuse(
+                quotas.Path,
+                $"{quotas.Path} is '{text}'; it must be a section with a number of bytes for each group, such as {quotas.Path}:name");
         }
 
         foreach (IConfigurationSection quota in quotas.GetChildren())
@@ -163,6 +168,20 @@ internal sealed class RaftSiloKeys(IConfiguration configuration, List<string> er
     private long? Bytes(string key) =>
         Value<long>(key, static text => long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out long bytes) ? bytes : null, "a number of bytes");
 
+    private string? ReadSecret(IConfigurationSection section)
+    {
+        List<string> ofFile = [];
+        string? secret = SecretSetting.Read(section, ofFile);
+        ofFile.ForEach(error => Refuse($"{section.Path}:{SecretSetting.FileKey}", error));
+        return secret;
+    }
+
+    private void Refuse(string key, string error)
+    {
+        errors.Add(error);
+        WrongValues.Add((key, error));
+    }
+
     private int? Number(string key) => Value(key, Whole, "a whole number");
 
     private T? Value<T>(string key, Func<string, T?> parse, string allowed)
@@ -176,7 +195,7 @@ internal sealed class RaftSiloKeys(IConfiguration configuration, List<string> er
         T? value = parse(text);
         if (value is null)
         {
-            errors.Add($"{key} is '{text}'; it must be {allowed}");
+            Refuse(key, $"{key} is '{text}'; it must be {allowed}");
         }
 
         return value;

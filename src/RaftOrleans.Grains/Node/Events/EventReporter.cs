@@ -49,6 +49,8 @@ internal sealed class EventReporter(string group, IGrainFactory grains, NodeCloc
     /// <summary>Told of each step about copies or failed snapshots.</summary>
     public Action<TraceEvent>? Warns { get; init; }
 
+    private TimeSpan GroupTime => HeldAt?.Invoke() ?? clock.Now;
+
     private bool HasNews => !_isHolding && (_waiting.Count > 0 || _heldStart is not null);
 
     private bool CanWait => _isFeedShort || (_isFolded.Sent && _waiting.Count == (_lastCommitted < 0 ? 0 : 1) + (_lastConfirmed < 0 ? 0 : 1));
@@ -94,24 +96,27 @@ internal sealed class EventReporter(string group, IGrainFactory grains, NodeCloc
     }
 
     /// <summary>As <see cref="ReportProcessAsync"/>, but the first start is no disturbance.</summary>
-    public Task ReportStartAsync(string what, NodeId node, string details)
+    public Task ReportStartAsync(NodeId node, long restarts, string place)
     {
+        LabEvent start = LabEvents.Start(GroupTime, node, restarts, place);
         if (!_isHolding || _heldStart is not null)
         {
-            return ReportProcessAsync(what, node, details);
+            return ReportAtOnceAsync(start);
         }
 
-        _heldStart = LabEvents.Process(HeldAt?.Invoke() ?? clock.Now, node, what, details);
+        _heldStart = start;
         return Task.CompletedTask;
     }
 
     /// <returns>Completes when the feed has it, or will never have it.</returns>
-    public Task ReportProcessAsync(string what, NodeId node, string details = "")
+    public Task ReportProcessAsync(string what, NodeId node, string details = "") =>
+        ReportAtOnceAsync(LabEvents.Process(GroupTime, node, what, details));
+
+    private Task ReportAtOnceAsync(LabEvent happened)
     {
-        TimeSpan now = HeldAt?.Invoke() ?? clock.Now;
         _isHolding = false;
-        List<LabEvent> events = TakeWaiting(now);
-        events.Add(LabEvents.Process(now, node, what, details) with { Group = group });
+        List<LabEvent> events = TakeWaiting(happened.Time);
+        events.Add(happened with { Group = group });
         return SendAsync([.. events]);
     }
 

@@ -45,7 +45,7 @@ internal sealed class FaultTimeline
 
             // Traces of earlier releases describe only the latest change.
             case { IsFaulty: true }:
-                bool isRepair = step.Why?.Split(' ') is [.., "restored" or "released"];
+                bool isRepair = step.Network.IsRepair;
                 Set(server, step.Event, (isRepair ? "faults on other links" : step.Why ?? step.Event, null));
                 break;
             case { IsFaulty: false }:

@@ -118,10 +118,10 @@ internal sealed partial class ScenarioBuilder(ScenarioProblems problems)
                 options = GroupOptions.With(options, key.Text, ((YamlText)value).Text);
             }
 
-            foreach (string error in options.Validate())
+            foreach (InvalidOption option in options.FindInvalid())
             {
-                string key = ScenarioGrammar.Camel(error[..error.IndexOf(' ', StringComparison.Ordinal)]);
-                problems.Add(given[key] ?? given, $"group.options.{key}", error[(key.Length + 1)..]);
+                string key = ScenarioGrammar.Camel(option.Name);
+                problems.Add(given[key] ?? given, $"group.options.{key}", option.Problem);
             }
         }
 

@@ -140,8 +140,10 @@ public sealed record TimelineEntry(
     /// <summary>The place of the check of safety that no step of the file asks for.</summary>
     internal const string SafetyPlace = "safety";
 
-    /// <summary>Stands in <see cref="What"/> between an action and the condition for which it has waited.</summary>
-    internal const string BeforeCondition = ", now that ";
+    private readonly Uncompared<StepReport> _report;
+
+    /// <summary>What the step itself did, without the condition for which it has waited; null outside of the runner's process.</summary>
+    internal StepReport? Report { get => _report.Value; init => _report = new(value); }
 
     [JsonInclude]
     public double TimeMs { get => Time.TotalMilliseconds; private init => Time = TimeSpan.FromMilliseconds(value); }

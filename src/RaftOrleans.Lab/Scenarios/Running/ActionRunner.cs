@@ -63,7 +63,7 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
     };
 
     /// <summary>The hint of an answer is meant for the client, not for the reader of a scenario.</summary>
-    private static string Outcome(string answer) => (Diagnostic.Parse(answer) with { Hint = null }).ToString();
+    private static string Outcome(Diagnostic answer) => (answer with { Hint = null }).ToString();
 
     private static string InWords(WriteOutcome outcome) => outcome switch
     {
@@ -131,7 +131,15 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
             words += found ? " and found its value" : "";
         }
 
-        return new StepReport(what, $"'{what}' is {wanted}", new Finding(holds, words));
+        return new StepReport(what, $"'{what}' is {wanted}", new Finding(holds, words))
+        {
+            Outcome = result.Answer?.Answer switch
+            {
+                { Outcome: ProposalOutcome.Applied, Index: var index } => new StepOutcome.Written(index),
+                { Outcome: ProposalOutcome.Unknown, Reason: null } => new StepOutcome.WriteTimedOut(),
+                _ => null,
+            },
+        };
     }
 
     private CommandOptions OptionsOf(ScenarioAction.Write write, NodeId? via) =>
@@ -192,7 +200,10 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
             _ => ("is answered", result.Answered is not null),
         };
         string found = result.Json is null ? Outcome(result.Words) : $"the client reads {result.Json}";
-        return new StepReport($"read {what}", $"the read of {what} {wanted}", new Finding(holds, found));
+        return new StepReport($"read {what}", $"the read of {what} {wanted}", new Finding(holds, found))
+        {
+            Outcome = result.Words.Code == FailureCode.ReadTimedOut ? new StepOutcome.ReadTimedOut() : null,
+        };
     }
 
     /// <summary>Whether a read is one that no linearizable store could have answered so, given all that was acknowledged before.</summary>

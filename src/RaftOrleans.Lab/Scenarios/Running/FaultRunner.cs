@@ -21,7 +21,7 @@ internal sealed class FaultRunner(ScenarioRun run)
         List<NodeFault> injected = [];
         StepReport report = step.Action is ScenarioAction.Process { IsRefused: true } restart
             ? await RestartInVainAsync(restart, before.Status)
-            : new StepReport(await ChangeAsync(step, before, injected));
+            : await ChangeAsync(step, before, injected);
         FaultChange change = new(report.What, before, await ReadStateAsync()) { OfNodes = injected };
         run.Links = change.After.Table;
         run.Meter.NoteFaults(change.After);
@@ -100,34 +100,33 @@ internal sealed class FaultRunner(ScenarioRun run)
     private async Task<FaultState> ReadStateAsync() =>
         new(run.Lab.Now, await run.Group.GetStatusAsync(run.Cancellation), await run.Group.GetNetworkAsync(run.Cancellation));
 
-    private async Task<string> ChangeAsync(ScenarioStep step, FaultState state, List<NodeFault> injected)
+    private async Task<StepReport> ChangeAsync(ScenarioStep step, FaultState state, List<NodeFault> injected)
     {
         (ILabGroup group, CancellationToken cancellation) = (run.Group, run.Cancellation);
         bool adds = step.Adds == true;
         switch (step.Action)
         {
             case ScenarioAction.Process(var kind, var nodes, _):
-                return $"{kind.ToString().ToLowerInvariant()} "
-                    + await ForEachAsync(
-                        nodes, node => kind.On(node.Id), node => kind.AppliesTo(node));
+                string processes = await ForEachAsync(nodes, node => kind.On(node.Id), node => kind.AppliesTo(node));
+                return new($"{kind.ToString().ToLowerInvariant()} {processes}");
             case { Machine: { } machine, Subject: { } nodes }:
                 string changed = await ForEachAsync(nodes, node => (adds ? machine.AddedTo(node) : machine) with { Node = node.Id });
-                return machine.Narrate(changed, adds);
+                return new(machine.Narrate(changed, adds));
             case ScenarioAction.Wipe wipe:
                 NodeId lost = run.Roles.ResolveOne(wipe.Node, state.Status, static _ => true);
                 string who = run.Roles.Describe(lost);
                 NodeId next = run.Roles.Named(await group.WipeAsync(lost, cancellation), step.As);
                 run.Members = next == lost ? run.Members : [.. run.Members.Except([lost.WithoutIncarnation()])];
-                return $"wipe the disk of {who}, which {(next == lost ? "keeps its name" : $"returns as {run.Roles.Describe(next)}")}";
+                return new($"wipe the disk of {who}, which {(next == lost ? "keeps its name" : $"returns as {run.Roles.Describe(next)}")}");
             case ScenarioAction.Failures(var nodes, var up, var down):
                 string means = $"after {ScenarioDuration.Format(up)} and for {ScenarioDuration.Format(down)}";
-                return $"let {nodes} fail at random, on average {means}";
+                return new($"let {nodes} fail at random, on average {means}");
             case ScenarioAction.EndFault:
                 FaultChange fault = _timed.Pop();
                 string lasted = ScenarioDuration.Format(Since(fault));
                 await _network.SetAsync(state, fault.Undo);
                 await group.InjectAsync(fault.UndoOnNodes(state.Status, Since(fault)), cancellation);
-                return $"end '{fault.What}' after {lasted}";
+                return new($"end '{fault.What}' after {lasted}");
             default:
                 return await _network.ChangeAsync(step, state);
         }

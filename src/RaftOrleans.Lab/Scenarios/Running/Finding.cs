@@ -11,6 +11,8 @@ internal readonly record struct Finding(bool Holds, string Words, bool IsFinal =
     /// <summary>Why the verdict is probably not what the author meant, or null.</summary>
     public string? Hint { get; init; }
 
+    public StepOutcome? Outcome { get; init; }
+
     public static Finding Violation(string words) => new(false, words, IsFinal: true) { IsViolation = true };
 }
 
@@ -18,6 +20,8 @@ internal sealed record Moment(GroupStatus Status, int Elections, int Acknowledge
 
 internal sealed record StepReport(string What, string? Statement = null, Finding Finding = default)
 {
+    public StepOutcome? Outcome { get; init; } = Finding.Outcome;
+
     /// <inheritdoc cref="TimelineEntry.Ended"/>
     public string? Ended { get; init; }
 

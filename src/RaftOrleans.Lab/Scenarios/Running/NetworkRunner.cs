@@ -6,8 +6,7 @@ internal sealed class NetworkRunner(ScenarioRun run)
     /// <summary>The cuts alone do not say this: when two of three nodes are isolated, the third has no link either.</summary>
     private readonly HashSet<int> _isolated = [];
 
-    /// <returns>The step in words.</returns>
-    public async Task<string> ChangeAsync(ScenarioStep step, FaultState state)
+    public async Task<StepReport> ChangeAsync(ScenarioStep step, FaultState state)
     {
         _isolated.ExceptWith(state.Links.Where(static link => !link.IsCut).Select(static link => link.From.Number));
         bool adds = step.Adds == true;
@@ -17,27 +16,27 @@ internal sealed class NetworkRunner(ScenarioRun run)
             case ScenarioAction.Partition partition:
                 return await PartitionAsync(partition, state, adds);
             case ScenarioAction.Shaped shaped:
-                return await PartitionAsync(shaped, state, adds);
+                return new(await PartitionAsync(shaped, state, adds));
             case ScenarioAction.Isolate isolate:
                 return await IsolateAsync(isolate.Nodes, step.As, state, adds);
             case ScenarioAction.Reconnect reconnect:
-                return await ReconnectAsync(reconnect.Nodes, state);
+                return new(await ReconnectAsync(reconnect.Nodes, state));
             case ScenarioAction.Cut(var from, var to, var isOneWay):
                 Ends cut = Resolve(from, to, isOneWay, messages, state.Status);
                 await run.Group.InjectAsync(cut.Links.Select(static link => new LinkFault.Cut(link)), run.Cancellation);
-                return $"cut {cut.Words}{messages.Suffix()}";
+                return new($"cut {cut.Words}{messages.Suffix()}") { Outcome = new StepOutcome.Cut(cut.Direction, messages) };
             case ScenarioAction.Mend(var from, var to, var isOneWay):
                 Ends mended = Resolve(from, to, isOneWay, messages, state.Status);
                 LinkFault.Mend mend = new(mended.Links.First());
                 await SetAsync(state, link => mended.Has(link) ? mend.Change(link) : link);
-                return $"restore {mended.Words}{messages.Suffix()}";
+                return new($"restore {mended.Words}{messages.Suffix()}");
             case ScenarioAction.Link(var from, var to, var faults, var isOneWay):
-                return await DisturbAsync(Resolve(from, to, isOneWay, messages, state.Status), faults, state, adds);
+                return new(await DisturbAsync(Resolve(from, to, isOneWay, messages, state.Status), faults, state, adds));
             case ScenarioAction.Clogging clogging:
-                return await ClogAsync(clogging, state.Status);
+                return new(await ClogAsync(clogging, state.Status));
             case ScenarioAction.Heal:
                 await run.Group.HealAsync(run.Cancellation);
-                return "heal the network";
+                return new("heal the network");
             default:
                 throw new ArgumentException($"{step.Action?.GetType().Name} is not supported", nameof(step));
         }
@@ -93,7 +92,7 @@ internal sealed class NetworkRunner(ScenarioRun run)
             share > 0 ? FormattableString.Invariant($"{share * 100:0.######} % {fault}") : null;
     }
 
-    private async Task<string> PartitionAsync(ScenarioAction.Partition partition, FaultState state, bool adds)
+    private async Task<StepReport> PartitionAsync(ScenarioAction.Partition partition, FaultState state, bool adds)
     {
         List<IReadOnlyList<NodeId>> sides = [.. run.Roles.ResolveSides(partition.Sides, state.Status)];
         if (adds)
@@ -106,8 +105,9 @@ internal sealed class NetworkRunner(ScenarioRun run)
         }
 
         NodeId[] rest = [.. state.Status.Nodes.Select(static node => node.Id).Except(sides.SelectMany(static side => side))];
-        IEnumerable<string> parts = sides.Append(rest).Where(static side => side.Count > 0).Select(side => $"[{run.Roles.Describe(side)}]");
-        return $"partition the network into {Prose.List(parts)}";
+        IReadOnlyList<NodeId>[] all = [.. sides.Append(rest).Where(static side => side.Count > 0)];
+        IEnumerable<string> parts = all.Select(side => $"[{run.Roles.Describe(side)}]");
+        return new($"partition the network into {Prose.List(parts)}") { Outcome = new StepOutcome.Partitioned(all) };
     }
 
     /// <summary>Cuts the links that a partition cuts, and restores none.</summary>
@@ -146,14 +146,14 @@ internal sealed class NetworkRunner(ScenarioRun run)
         };
     }
 
-    private async Task<string> IsolateAsync(NodeSet set, string? name, FaultState state, bool adds)
+    private async Task<StepReport> IsolateAsync(NodeSet set, string? name, FaultState state, bool adds)
     {
         // One more 'follower' means another one.
         IReadOnlyList<NodeId> nodes = run.Roles.Resolve(
             set, state.Status, [], node => node.Health == NodeHealth.Running && !(adds && _isolated.Contains(node.Id.Number)));
         await run.Group.IsolateAsync([.. nodes.Select(node => run.Roles.Named(node, name))], replacesCuts: !adds, run.Cancellation);
         _isolated.UnionWith(nodes.Select(static node => node.Number));
-        return $"isolate {run.Roles.Describe(nodes)}";
+        return new($"isolate {run.Roles.Describe(nodes)}") { Outcome = new StepOutcome.Isolated(nodes) };
     }
 
     private async Task<string> ReconnectAsync(NodeSet set, FaultState state)
@@ -205,7 +205,7 @@ internal sealed class NetworkRunner(ScenarioRun run)
         (IReadOnlyList<NodeId> from, IReadOnlyList<NodeId> to) = (ends[0], ends[1]);
         return from.Union(to).Count() < 2
             ? throw new LabException(LabFailure.Invalid, $"there is no link from {run.Roles.Describe(from)} to {run.Roles.Describe(to)}")
-            : new Ends(from, to, isOneWay, messages, $"the link{(from.Count * to.Count == 1 ? "" : "s")} {Direction()}");
+            : new Ends(from, to, isOneWay, messages, Direction());
 
         string Direction()
         {
@@ -221,8 +221,10 @@ internal sealed class NetworkRunner(ScenarioRun run)
     }
 
     /// <summary>The links between two sets of nodes.</summary>
-    private sealed record Ends(IReadOnlyList<NodeId> From, IReadOnlyList<NodeId> To, bool IsOneWay, MessageTypes Messages, string Words)
+    private sealed record Ends(IReadOnlyList<NodeId> From, IReadOnlyList<NodeId> To, bool IsOneWay, MessageTypes Messages, string Direction)
     {
+        public string Words => $"the link{(From.Count * To.Count == 1 ? "" : "s")} {Direction}";
+
         public IEnumerable<LinkTarget> Links => NetworkActions.Between(From, To, IsOneWay, Messages);
 
         public bool Has(LinkStatus link) =>

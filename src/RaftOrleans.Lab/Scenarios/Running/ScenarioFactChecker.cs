@@ -41,11 +41,12 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
         }
     }
 
-    private static string InRange<T>(T value, T? least, T? most)
+    /// <returns>Negative below the range, positive above it, and zero within it.</returns>
+    private static int Compare<T>(T value, T? least, T? most)
         where T : struct, IComparable<T> =>
-        least is { } from && value.CompareTo(from) < 0 ? "too little"
-        : most is { } to && value.CompareTo(to) > 0 ? "too much"
-        : "";
+        least is { } from && value.CompareTo(from) < 0 ? -1
+        : most is { } to && value.CompareTo(to) > 0 ? 1
+        : 0;
 
     private Finding Check(ScenarioFact.Leader fact, GroupStatus status)
     {
@@ -83,7 +84,7 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
         string skipped = down.Length == 0 ? "" : $"; {run.Roles.List(down)} {(down.Length == 1 ? "is" : "are")} not running";
         string strangers = Effects.Strangers(status).Except(down).Any() ? "; 'agreed' also counts nodes that are not members" : "";
         return astray.Length == 0
-            ? new Finding(true, words + skipped)
+            ? new Finding(true, words + skipped) { Outcome = new StepOutcome.Leads(leader, term) }
             : new Finding(false, $"{words}, but {Prose.List(astray)}{strangers}");
     }
 
@@ -194,8 +195,8 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
 
     private static Finding Judge(ScenarioFact.Measure fact, long number, string words)
     {
-        string wrong = InRange(number, fact.AtLeast, fact.AtMost);
-        return new Finding(wrong.Length == 0, words, wrong == "too much" && !fact.CanFall);
+        int excess = Compare(number, fact.AtLeast, fact.AtMost);
+        return new Finding(excess == 0, words, excess > 0 && !fact.CanFall);
     }
 
     private IEnumerable<NodeStatus> NodesOf(ScenarioFact.Measure fact, GroupStatus status) =>
@@ -233,9 +234,9 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
         }
 
         Consider(run.Lab.Now);
-        string wrong = InRange(longest, fact.AtLeast, fact.AtMost);
+        int excess = Compare(longest, fact.AtLeast, fact.AtMost);
         string words = $"the longest pause in writes lasted {ScenarioDuration.Format(longest)}, starting at {run.Describe(from)}";
-        return new Finding(wrong.Length == 0, words, wrong == "too much");
+        return new Finding(excess == 0, words, excess > 0) { Outcome = new StepOutcome.LongestPause(longest) };
 
         void Consider(TimeSpan next)
         {
@@ -267,9 +268,12 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
         }
 
         bool holds = results.TrueForAll(result => result.Result.Answered is not null && AreEqual(result.Result.Json, fact.Json));
-        IEnumerable<string> alike = results.GroupBy(one => InWords(one.Result), static one => one.Where)
-            .Select(static same => $"a read on {Prose.List(same)} {same.Key}");
-        return new Finding(holds, string.Join("; ", alike));
+        (string Where, string Result)[] alike =
+            [.. results.GroupBy(one => InWords(one.Result), static one => one.Where).Select(static same => (Prose.List(same), same.Key))];
+        return new Finding(holds, string.Join("; ", alike.Select(static read => $"a read on {read.Where} {read.Result}")))
+        {
+            Outcome = new StepOutcome.Values(fact.Key, alike),
+        };
 
         static string InWords(ReadResult read) => read switch
         {

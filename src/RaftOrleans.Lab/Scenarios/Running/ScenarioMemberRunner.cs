@@ -60,7 +60,10 @@ internal sealed class ScenarioMemberRunner(ScenarioRun run)
         what += run.Roles.Via(via);
         string wanted = string.Join(" or ", call.Outcomes.Select(InWords));
         string found = outcome == ChangeOutcome.Unknown ? "the outcome of the change is unknown" : $"the change was {InWords(outcome)}";
-        return new StepReport(what, $"'{what}' is {wanted}", new Finding(call.Outcomes.Contains(outcome), found + reason));
+        return new StepReport(what, $"'{what}' is {wanted}", new Finding(call.Outcomes.Contains(outcome), found + reason))
+        {
+            Outcome = outcome == ChangeOutcome.Applied ? new StepOutcome.Changed() : null,
+        };
     }
 
     private async Task<(ChangeOutcome Outcome, string Reason)> TryAsync(LeaderRequest request, NodeId? via, TimeSpan timeout)

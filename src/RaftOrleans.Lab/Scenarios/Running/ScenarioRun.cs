@@ -269,7 +269,7 @@ internal sealed class ScenarioRun
         }
         catch (LabException e)
         {
-            bool isEarly = e.Reason == LabFailure.Unavailable && Events.Elections == 0;
+            bool isEarly = e.Reason == LabFailure.Unavailable && Events.Elections == 0 && e.Diagnostic?.Hint is null;
             return Stop(
                 step,
                 place,
@@ -286,12 +286,13 @@ internal sealed class ScenarioRun
         }
 
         string done = report.What.Length == 0 && report.Statement is not null ? report.Statement : report.What;
-        string what = done.Length > 0 && condition.Length > 0 ? done + TimelineEntry.BeforeCondition + condition : done + condition;
+        string what = done.Length > 0 && condition.Length > 0 ? $"{done}, now that {condition}" : done + condition;
         string? facts = verdict is null ? null : report.Finding.Words;
         Tell(new TimelineEntry(place, step.Line, Elapsed, step.Say, what, verdict, facts)
         {
             Question = step.Question,
             Begun = begun,
+            Report = report,
             Ended = report.Ended,
             Hint = report.Hint ?? hint,
         });

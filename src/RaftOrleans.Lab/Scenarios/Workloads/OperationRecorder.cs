@@ -64,7 +64,8 @@ internal sealed class OperationRecorder(ILab lab, ILabGroup group, int? valueSiz
         {
             // Whether the command had gone anywhere is not said, so it may have.
             End(slot, OperationOutcome.Info, null);
-            return new WriteResult(e.Reason == LabFailure.TimedOut ? WriteOutcome.Unknown : WriteOutcome.Unavailable, null, e.Message);
+            WriteOutcome failed = e.Reason == LabFailure.TimedOut ? WriteOutcome.Unknown : WriteOutcome.Unavailable;
+            return new WriteResult(failed, null, Diagnostic.Of(e));
         }
 
         WriteOutcome outcome = answer.Answer.Outcome switch
@@ -76,11 +77,9 @@ internal sealed class OperationRecorder(ILab lab, ILabGroup group, int? valueSiz
             ProposalOutcome.Busy => WriteOutcome.Busy,
             _ => WriteOutcome.Dropped,
         };
-        string words = answer.Describe();
-        if (outcome == WriteOutcome.Applied)
-        {
-            words = $"the write was applied at index {answer.Answer.Index}{(answer.IsDone ? "" : $"; {words}")}";
-        }
+        Diagnostic words = outcome == WriteOutcome.Applied
+            ? new($"the write was applied at index {answer.Answer.Index}{(answer.IsDone ? "" : $"; {answer.Describe()}")}")
+            : Diagnoses.Of(answer.Answer, group.Name, options);
 
         // A command that makes no sense for its key is in the log and changes nothing.
         bool isRefused = answer.Status is null or KeyValueStatus.NotAnArray or KeyValueStatus.Invalid;
@@ -123,19 +122,19 @@ internal sealed class OperationRecorder(ILab lab, ILabGroup group, int? valueSiz
         catch (LabException e) when (IsUnanswered(e.Reason))
         {
             End(slot, OperationOutcome.Fail, null);
-            return new ReadResult(null, null, e.Message);
+            return new ReadResult(null, null, Diagnostic.Of(e));
         }
 
         if (!read.IsAnswered)
         {
             End(slot, OperationOutcome.Fail, null);
-            return new ReadResult(null, null, read.Answer.Describe(group.Name, via));
+            return new ReadResult(null, null, Diagnoses.Of(read.Answer, group.Name, via));
         }
 
         string? output = _values.Trim(read.Value);
         End(slot, OperationOutcome.Ok, output);
         Operation seen = call with { Outcome = OperationOutcome.Ok, Output = output, Return = Stamp() };
-        return new ReadResult(seen, read.Value, read.Describe());
+        return new ReadResult(seen, read.Value, new Diagnostic(read.Describe()));
     }
 
     /// <summary>An operation that is about to be asked for; its times are stamped when it is.</summary>
@@ -222,6 +221,6 @@ internal sealed record AcknowledgedWrite(Operation Call, long Index, TimeSpan Ti
 
 /// <param name="Outcome">The outcome as scenarios expect it.</param>
 /// <param name="Answer">The group's answer, or null where the node could not be asked.</param>
-internal sealed record WriteResult(WriteOutcome Outcome, KeyValueAnswer? Answer, string Words);
+internal sealed record WriteResult(WriteOutcome Outcome, KeyValueAnswer? Answer, Diagnostic Words);
 
-internal sealed record ReadResult(Operation? Answered, string? Json, string Words);
+internal sealed record ReadResult(Operation? Answered, string? Json, Diagnostic Words);

@@ -79,7 +79,7 @@ public class GroupNetworkTests(ThreeSilos silos)
         bool isBack = false;
         await group.EventsUntilAsync(happened =>
         {
-            isBack |= happened.Node == node && happened.Details.Contains("restart 1, ", StringComparison.Ordinal);
+            isBack |= happened.Node == node && happened.Facts?.Restarts == 1;
             return isBack && happened.Node == node && happened.Name == nameof(TraceKind.ElectionStarted);
         });
         GroupStatus status = await group.Lab.GetStatusAsync();

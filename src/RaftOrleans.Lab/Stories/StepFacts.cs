@@ -1,0 +1,29 @@
+namespace RaftOrleans.Lab;
+
+/// <summary>What views ask about a step of a trace.</summary>
+internal static class StepFacts
+{
+    extension(TraceStep step)
+    {
+        /// <summary>The reason of a node's remark.</summary>
+        public TraceReason Reason => step.Cause ?? (step.Why is { } why ? ReleasedText.ReasonOfStep(why) : TraceReason.None);
+
+        public NetworkNote Network => ReleasedText.NetworkNoteOf(step.Why);
+
+        public bool IsHealing => step.Event == TraceEvents.Network && step.Network.Change == NetworkChange.Healed;
+
+        public bool IsPreVote => step.Reason.IsPreVote;
+
+        public bool IsAboutOldTerm => step.Reason.Code == TraceCode.OldTerm;
+
+        public bool IsAboutOlderLog => step.Reason.Code == TraceCode.OlderLog;
+
+        public bool IsAboutMismatch => step.Reason.Code == TraceCode.LogMismatch;
+
+        /// <summary>The candidate that the node ignores in favour of a leader, or null.</summary>
+        public NodeId? IgnoredCandidate => step.Reason is { Code: TraceCode.LeaderHeard or TraceCode.LeasePromised } why ? why.Node : null;
+
+        /// <summary>The membership to which the node returns, in words; or null.</summary>
+        public string? EarlierMembership => step.Reason is { Code: TraceCode.RolledBack } why ? why.Text : null;
+    }
+}
