@@ -15,6 +15,7 @@ internal static class RehearsalCommands
         Option<int> many = Number("--states", "The number of states of 1 KB", 5_000_000, 1_000, 100_000_000);
         Option<int> some = Number("--states", "The number of states of 1 KB", 200_000, 1_000, 100_000_000);
         Option<int> kills = Number("--rounds", "How often silos are killed", 50, 1, 999);
+        Option<int[]> counts = Numbers("--groups", "The numbers of typed groups", [100, 1_000, 3_000], 1, 10_000);
         return
         [
             Scenario("repair", "Damages each disk in turn, and then goes from three silos to five and to another three.", groups: 1_000, rate: 30, [],
@@ -23,6 +24,8 @@ internal static class RehearsalCommands
                 (parsed, workspace, setup) => RolloutScenario.RunAsync(workspace, setup, parsed.GetValue(rounds))),
             Scenario("upgrade", "Takes three silos from an old build to that of --binaries, back, and forward again.", groups: 10, rate: 50, [old],
                 (parsed, workspace, setup) => UpgradeScenario.RunAsync(workspace, setup, parsed.GetRequiredValue(old).FullName)),
+            Scenario("restart", "Compares restarts of three silos with their first start, while every group has waiting callers.", [counts],
+                (parsed, workspace, setup) => RestartScenario.RunAsync(workspace, setup, parsed.GetRequiredValue(counts))),
             Scenario("backup", "Saves three silos during transactions, destroys them, and restores the backup on five.", [disasters],
                 (parsed, workspace, setup) => DisasterScenario.RunAsync(workspace, setup, parsed.GetValue(disasters), hasBackup: true)),
             Scenario("recover", "Destroys two of three silos during transactions, and recovers from the third.", [disasters],
@@ -36,7 +39,7 @@ internal static class RehearsalCommands
         ];
     }
 
-    /// <summary>A scenario of the <see cref="BankProgram"/>, whose groups and load are fixed.</summary>
+    /// <summary>A scenario that chooses its groups and load itself.</summary>
     private static Command Scenario(string name, string description, Option[] own, Func<ParseResult, Workspace, Setup, Task> run) =>
         Scenario(name, description, groups: 0, rate: 0, own, run);
 

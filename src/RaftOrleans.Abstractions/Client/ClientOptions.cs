@@ -29,6 +29,9 @@ internal sealed record ClientOptions
     /// <summary>Whether writes start activities. The periodic writes that keep a cluster alive do not.</summary>
     public bool IsTraced { get; init; } = true;
 
+    /// <summary>Shared by the clients of a process. Null for the founders and for leases, on which all others depend.</summary>
+    public SearchBudget? Searches { get; init; }
+
     public ClientDuties Duties { get; init; } = ClientDuties.Standard;
 }
 

@@ -17,6 +17,7 @@ internal sealed partial class GroupClient
         lock (_lock)
         {
             TimeSpan now = Now;
+            attempt.Round?.Answers += 1;
             bool isCurrent = attempt.Place is not null;
             if (!isCurrent && !_options.Duties.KeepsWaiting())
             {
@@ -59,6 +60,7 @@ internal sealed partial class GroupClient
             }
 
             PostSending();
+            EndRoundIfOver(now);
             return first;
         }
     }

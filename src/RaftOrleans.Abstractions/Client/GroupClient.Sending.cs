@@ -39,6 +39,8 @@ internal sealed partial class GroupClient
             {
                 PostSending();
             }
+
+            EndRoundIfOver(now);
         }
 
         if (attempt is not null)
@@ -174,16 +176,17 @@ internal sealed partial class GroupClient
             return null;
         }
 
-        if (_shape is not { } shape)
+        // Without a leader, one call scouts for all. Its answer names the leader, and it wakes a sleeping group.
+        Route? leader = _tracker.Leader;
+        bool isWaiting = _shape is null ? _isDescribing : leader is null && lane.InFlight.Count > 0;
+        if (isWaiting || ((leader is null || _shape is null) && !_search.TryEnter(now)))
         {
-            Describe(now);
             return null;
         }
 
-        // Without a leader, one call scouts for all. Its answer names the leader, and it wakes a sleeping group.
-        Route? leader = _tracker.Leader;
-        if (leader is null && lane.InFlight.Count > 0)
+        if (_shape is not { } shape)
         {
+            Describe(now);
             return null;
         }
 
@@ -224,6 +227,7 @@ internal sealed partial class GroupClient
         Attempt attempt = new(lane, near.IsMember ? new Route(near) : route, calls, now)
         {
             IsNear = near.IsMember,
+            Round = _search.IsOn && _tracker.Leader is null ? _search.Asked() : null,
             Batch = lane == _commands ? BatchOf(calls) : default,
             Bytes = bytes,
             BytesAhead = lane.BytesInFlight + bytes,
@@ -321,11 +325,12 @@ internal sealed partial class GroupClient
         if (!_isDescribing)
         {
             _isDescribing = true;
-            Later(() => DescribeAsync(now));
+            LeaderSearch.Round? round = _search.Asked();
+            Later(() => DescribeAsync(now, round));
         }
     }
 
-    private async Task DescribeAsync(TimeSpan asked)
+    private async Task DescribeAsync(TimeSpan asked, LeaderSearch.Round? round)
     {
         (GroupShape? shape, Exception? failure) = (null, null);
         try
@@ -340,10 +345,12 @@ internal sealed partial class GroupClient
         lock (_lock)
         {
             _isDescribing = false;
+            round?.Answers += 1;
             if (shape is not null)
             {
                 (_shape, _describedAt) = (shape, asked);
                 PostSending();
+                EndRoundIfOver(Now);
                 return;
             }
 
@@ -355,6 +362,7 @@ internal sealed partial class GroupClient
             }
 
             Array.ForEach(_lanes, lane => Rest(lane, Tick));
+            EndRoundIfOver(Now);
         }
     }
 

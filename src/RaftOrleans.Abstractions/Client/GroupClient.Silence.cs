@@ -9,6 +9,9 @@ internal sealed partial class GroupClient
     /// <summary>The maximum number of nodes that one round of probes asks, beside those that have calls.</summary>
     private const int ProbedPerRound = 3;
 
+    /// <summary>A search that pauses repeats an unanswered probe, or its question for the shape, only after so many pauses.</summary>
+    private const int RoundsPerRepetition = 4;
+
     private static readonly TimeSpan Tick = TimeSpan.FromMilliseconds(100);
 
     /// <summary>After this time without an answer, the client probes; a node that leaves a probe unanswered as long is suspect.</summary>
@@ -53,7 +56,7 @@ internal sealed partial class GroupClient
             }
 
             bool isSilent = false;
-            TimeSpan next = now + Tick;
+            TimeSpan next = TimeSpan.MaxValue;
             foreach (Lane lane in _lanes)
             {
                 WriteOffLost(lane, now);
@@ -65,16 +68,45 @@ internal sealed partial class GroupClient
                 lane.Peek();
             }
 
-            if (_open.Count > 0 && _shape is { } shape && now >= _nextProbes && (isSilent || _tracker.Leader is null || _tracker.Doubted.IsMember))
+            if (!(isSilent || _shape is null || _tracker.Leader is null || _tracker.Doubted.IsMember))
+            {
+                _search.End();
+            }
+            else if (_open.Count == 0)
+            {
+                _search.Idle(now);
+            }
+            else if (MayProbe(now) && _shape is { } shape && now >= _nextProbes)
             {
                 Probe(shape, now);
             }
 
             PostSending();
-            if (_open.Count > 0 || Array.Exists(_lanes, static lane => lane.InFlight.Count > 0 || lane.RestsUntil is not null))
+            EndRoundIfOver(now);
+            if (_open.Count > 0 || _search.IsOn
+                || Array.Exists(_lanes, static lane => lane.InFlight.Count > 0 || lane.RestsUntil is not null))
             {
-                TickAtLatest(next, now);
+                TimeSpan tick = now + Tick + _search.RestAt(now);
+                TickAtLatest(next < tick ? next : tick, now);
             }
+        }
+    }
+
+    /// <summary>A client that still waits for the group's shape takes no further place.</summary>
+    private bool MayProbe(TimeSpan now) => (_shape is not null || !_isDescribing || _search.IsQueued) && _search.TryEnter(now);
+
+    private async Task SearchAfterAsync(Task place)
+    {
+        await place;
+        OnTimer();
+    }
+
+    /// <summary>A scout that is about to be sent still belongs to the round.</summary>
+    private void EndRoundIfOver(TimeSpan now)
+    {
+        if (_search.IsOn && (!_isPosted || _tracker.Leader is not null))
+        {
+            _search.EndRoundIfOver(now);
         }
     }
 
@@ -86,7 +118,8 @@ internal sealed partial class GroupClient
             (PendingCall call, next) = (place.Value, place.Next);
 
             // The first question for a group is not part of the short time that a caller may allow.
-            bool isAboutToKnow = !call.IsPatient && ((_shape is null && _isDescribing) || now - call.Attempt?.SentAt < AnswerTime);
+            bool isAboutToKnow = !call.IsPatient
+                && ((_shape is null && (_isDescribing || _search.IsQueued)) || now - call.Attempt?.SentAt < AnswerTime);
             if (call.Deadline <= now && !isAboutToKnow)
             {
                 Expire(call);
@@ -151,7 +184,8 @@ internal sealed partial class GroupClient
     private void Probe(GroupShape shape, TimeSpan now)
     {
         _nextProbes = now + (_tracker.Leader is null ? TimeSpan.Zero : SilentAfter / 2);
-        if (_tracker.Leader is null && now - RepeatAfter > _describedAt)
+        TimeSpan longer = RoundsPerRepetition * _search.PauseAt(now);
+        if (_tracker.Leader is null && now - RepeatAfter - longer > _describedAt)
         {
             // Nodes may have been added in place of those that this client knows.
             Describe(now);
@@ -167,10 +201,10 @@ internal sealed partial class GroupClient
                 _tracker.IsSilent(node, now);
             }
 
-            if (!(waited < SilentAfter * 2) && !_transport.IsAbsent(node))
+            if (!(waited < (SilentAfter * 2) + longer) && !_transport.IsAbsent(node))
             {
                 _probedAt[node.Number] = now;
-                Later(() => ProbeAsync(new Route(node), now));
+                SendProbe(new Route(node), now);
             }
         }
 
@@ -191,7 +225,21 @@ internal sealed partial class GroupClient
         (_relayProbedAt, _unansweredRelay) = (now, _tracker.Leader);
         NodeId doubted = _tracker.Doubted;
         Route[] routes = _unansweredRelay is { } used ? [used] : [.. candidates.Except([doubted]).Select(via => new Route(doubted, via))];
-        Array.ForEach(routes, route => Later(() => ProbeAsync(route, now)));
+        Array.ForEach(routes, route => SendProbe(route, now));
+    }
+
+    private void SendProbe(Route route, TimeSpan now)
+    {
+        LeaderSearch.Round? round = _search.Asked();
+        Later(async () =>
+        {
+            await ProbeAsync(route, now);
+            lock (_lock)
+            {
+                round?.Answers += 1;
+                EndRoundIfOver(Now);
+            }
+        });
     }
 
     private async Task ProbeAsync(Route route, TimeSpan asked)

@@ -40,6 +40,7 @@ internal sealed partial class GroupClient : IThreadPoolWorkItem
 
     // ---- The group --------------------------------------------------------------------------------------------------
     private readonly LeaderTracker _tracker;
+    private readonly LeaderSearch _search;
     private GroupShape? _shape;
     private TimeSpan _describedAt = TimeSpan.MinValue; // when the latest successful question for the shape was asked
     private bool _isDescribing;
@@ -63,6 +64,7 @@ internal sealed partial class GroupClient : IThreadPoolWorkItem
         (Name, _transport, _runtime, _options) = (name, transport, runtime, options);
         _startedAt = Time.GetTimestamp();
         _tracker = new LeaderTracker(transport.IsAbsent);
+        _search = new LeaderSearch(options.Searches, place => Later(() => SearchAfterAsync(place)));
         _commands = new Lane(options.Duties.LimitsCalls() ? options.MaxBatchesInFlight : int.MaxValue, options.MaxCommandsPerBatch);
         _lanes = [_requests, _commands, _reads, _staleReads];
         Floor = new VersionFloor(Time, options.Duties);
@@ -80,6 +82,9 @@ internal sealed partial class GroupClient : IThreadPoolWorkItem
 
     /// <summary>How long a call may take.</summary>
     public TimeSpan Timeout => _options.Timeout;
+
+    /// <inheritdoc cref="SearchBudget.Surveys"/>
+    public AsyncGate? Surveys => _options.Searches?.Surveys;
 
     /// <summary>The floor for the ETags or tokens of this group.</summary>
     public VersionFloor Floor { get; }
@@ -226,9 +231,17 @@ internal sealed partial class GroupClient : IThreadPoolWorkItem
 
     private async Task<string> FindReasonAsync()
     {
+        if (_options.Searches is { Searching: > SearchBudget.MaxExplained and var groups })
+        {
+            return $"this process waits for the leaders of {groups} groups; `raft cluster` shows what they lack";
+        }
+
         try
         {
-            GroupStatus status = await _transport.GetStatusAsync(CancellationToken.None).WaitAsync(ExplainWithin, Time);
+            TimeSpan late = Now + ExplainWithin;
+            Task<GroupStatus> AskAsync() => Now < late ? _transport.GetStatusAsync(CancellationToken.None) : throw new TimeoutException();
+            Task<GroupStatus> asking = _options.Searches?.Explanations.RunAsync(AskAsync, CancellationToken.None) ?? AskAsync();
+            GroupStatus status = await asking.WaitAsync(ExplainWithin, Time);
             return GroupTrouble.Explain(status, _lastFailure is { } failure
                 ? $"and calls to it fail: {failure}"
                 : "and is overloaded, has a slow disk, or cannot be reached from here or by a majority");

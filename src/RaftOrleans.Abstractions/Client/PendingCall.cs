@@ -110,6 +110,9 @@ internal sealed class Attempt(Lane lane, Route route, List<PendingCall> calls, T
     /// <summary>Whether it is a read that goes to the follower on this machine.</summary>
     public bool IsNear { get; init; }
 
+    /// <summary>The round for which it scouts, or null.</summary>
+    public LeaderSearch.Round? Round { get; init; }
+
     /// <summary>Its commands, if it has any.</summary>
     public CommandBatch Batch { get; init; }
 

@@ -1,22 +1,22 @@
 namespace RaftOrleans;
 
-/// <summary>Lets one caller in at a time, in their order.</summary>
+/// <summary>Lets callers in, in their order: one at a time, or as many as it has places.</summary>
 /// <remarks>Unlike <see cref="SemaphoreSlim"/> it never continues callers on other threads than their own, so simulated time can wait for it.</remarks>
-internal sealed class AsyncGate
+internal sealed class AsyncGate(int places = 1)
 {
     private readonly Queue<TaskCompletionSource> _waiting = [];
-    private bool _isTaken;
+    private int _taken;
 
-    /// <summary>Waits until no other caller is in.</summary>
+    /// <summary>Waits for a free place.</summary>
     public async Task EnterAsync(CancellationToken cancellation)
     {
         cancellation.ThrowIfCancellationRequested();
         TaskCompletionSource turn = new(TaskCreationOptions.RunContinuationsAsynchronously);
         lock (_waiting)
         {
-            if (!_isTaken)
+            if (_taken < places)
             {
-                _isTaken = true;
+                _taken++;
                 return;
             }
 
@@ -25,6 +25,19 @@ internal sealed class AsyncGate
 
         using CancellationTokenRegistration leaving = cancellation.Register(() => turn.TrySetCanceled(cancellation));
         await turn.Task;
+    }
+
+    public async Task<T> RunAsync<T>(Func<Task<T>> work, CancellationToken cancellation)
+    {
+        await EnterAsync(cancellation);
+        try
+        {
+            return await work();
+        }
+        finally
+        {
+            Leave();
+        }
     }
 
     /// <summary>Lets the next caller in.</summary>
@@ -41,7 +54,7 @@ internal sealed class AsyncGate
                 }
             }
 
-            _isTaken = false;
+            _taken--;
         }
     }
 }

@@ -71,6 +71,15 @@ internal sealed class TypedGroup<TState>(GroupClient client, Action? onCall = nu
         }
     }
 
+    /// <summary>Judges the bytes of a command that another client will send.</summary>
+    public async Task RequireReadableAsync(ReadOnlyMemory<byte> command, CancellationToken cancellation)
+    {
+        if (MessageBytes.TryRead(command, out TypedMessage message) && Model.Handlers.Find(message.Name, isQuery: false) is { } handler)
+        {
+            await RequireReadableAsync(handler, message.Json, client.Now + client.Timeout, cancellation);
+        }
+    }
+
     private static string? Refuse(CommandCheck check, MessageHandler<TState> handler, ReadOnlyMemory<byte> json) =>
         check.Earlier.IsEmpty || Model.Fits(handler, json, check.Earlier)
             ? check.Refuse(handler.Name, json)

@@ -38,6 +38,7 @@ internal sealed class VersionAgreement(GroupClient group, StoredContract own, Co
         await _gate.EnterAsync(cancellation);
         try
         {
+            Backoff backoff = new(group.Time, RetryAfter);
             while (_last.Number <= before || (mayBegin && _last.Survey!.Agreed is null))
             {
                 long number = Interlocked.Increment(ref _begun);
@@ -47,7 +48,7 @@ internal sealed class VersionAgreement(GroupClient group, StoredContract own, Co
                 }
                 else
                 {
-                    await Task.Delay(RetryAfter, group.Time, cancellation);
+                    await Task.Delay(backoff.Pause, group.Time, cancellation);
                 }
             }
 
@@ -68,24 +69,33 @@ internal sealed class VersionAgreement(GroupClient group, StoredContract own, Co
                 return null;
             }
 
-            Membership members = GroupMembers.Of((await group.GetStatusAsync(cancellation)).Nodes);
-            VersionSurvey survey = new(await Task.WhenAll(members.All.Select(async node => (node, await AskAsync(node, cancellation)))), leader.Agreed, rules);
-            if (!GroupMembers.IsMajority(members, survey.Nodes.Where(static node => node.Words is not null).Select(static node => node.Id)))
-            {
-                return null;
-            }
-
-            if (survey.Decide(recordsContract: _whyNotRecorded is null) is not { } next || (survey is { Agreed: null, IsComplete: false } && !mayBegin))
-            {
-                return survey;
-            }
-
-            return await TryWriteAsync(next, cancellation) ? survey with { Agreed = next.After(survey.Agreed) } : null;
+            // Only a group that serves takes a place.
+            return await (group.Surveys?.RunAsync(() => TrySurveyAsync(leader, mayBegin, cancellation), cancellation)
+                ?? TrySurveyAsync(leader, mayBegin, cancellation));
         }
         catch (LabException failure) when (failure.Reason is LabFailure.NotFound or LabFailure.Unavailable or LabFailure.TimedOut)
         {
             return null;
         }
+    }
+
+    private async Task<VersionSurvey?> TrySurveyAsync(NodeWords leader, bool mayBegin, CancellationToken cancellation)
+    {
+        Membership members = GroupMembers.Of((await group.GetStatusAsync(cancellation)).Nodes);
+        VersionSurvey survey = new(
+            await Task.WhenAll(members.All.Select(async node => (node, await AskAsync(node, cancellation)))), leader.Agreed, rules);
+        if (!GroupMembers.IsMajority(members, survey.Nodes.Where(static node => node.Words is not null).Select(static node => node.Id)))
+        {
+            return null;
+        }
+
+        if (survey.Decide(recordsContract: _whyNotRecorded is null) is not { } next
+            || (survey is { Agreed: null, IsComplete: false } && !mayBegin))
+        {
+            return survey;
+        }
+
+        return await TryWriteAsync(next, cancellation) ? survey with { Agreed = next.After(survey.Agreed) } : null;
     }
 
     private async Task<bool> TryWriteAsync(AgreedWords next, CancellationToken cancellation)

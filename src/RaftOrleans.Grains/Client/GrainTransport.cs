@@ -8,6 +8,9 @@ internal sealed class GrainTransport(string group, IGrainFactory grains, TimePro
 
     private readonly IRaftNodeGrain?[] _nodes = new IRaftNodeGrain?[GroupSpecification.MaxNodes];
 
+    /// <summary>A slow question for the shape, which a node of this silo has answered instead.</summary>
+    private volatile Task _abandoned = Task.CompletedTask;
+
     /// <summary>Completes when the group exists. A provider is called while its silo starts, and must not call grains before that.</summary>
     public Task Ready { get; init; } = Task.CompletedTask;
 
@@ -22,6 +25,11 @@ internal sealed class GrainTransport(string group, IGrainFactory grains, TimePro
     public async Task<GroupShape> DescribeAsync()
     {
         await Ready;
+        if (!_abandoned.IsCompleted && local?.FindAny(group) is { Shape: { } known })
+        {
+            return known;
+        }
+
         Task<(GroupSpecification?, NodePlaces)> asking = Links is null
             ? GrainCall.Run(grains.GetControl(group).Describe, Control, time, CancellationToken.None)
             : GrainCall.Run(Links.DescribeAsync(), Control, time, CancellationToken.None);
@@ -30,7 +38,7 @@ internal sealed class GrainTransport(string group, IGrainFactory grains, TimePro
             // The group may serve while neither its record nor its control can be reached.
             if (local.FindAny(group) is { Shape: { } shape })
             {
-                asking.Ignore();
+                (_abandoned = asking).Ignore();
                 return shape;
             }
         }
@@ -58,6 +66,11 @@ internal sealed class GrainTransport(string group, IGrainFactory grains, TimePro
 
     public async Task<NodeReply> ReadAsync(NodeId node, ReadRequest request)
     {
+        if (local?.FindAny(group)?.IsAway(node) == true)
+        {
+            throw new SiloUnavailableException($"the home of node {node} of group '{group}' is not active");
+        }
+
         IRaftNodeGrain grain = local?.Find(group, node) is { NearReader.IsMember: true } near ? near.Calls : Nearest(node);
         return NodeReplies.Of(await (Links?.ReadAsync(node, grain, request) ?? grain.Read(request)));
     }

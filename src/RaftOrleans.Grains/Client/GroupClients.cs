@@ -6,6 +6,9 @@ namespace RaftOrleans.Grains;
 /// <summary>Creates the clients of a silo or of an Orleans client.</summary>
 internal static class GroupClients
 {
+    /// <summary>The key of the providers' own <see cref="SearchBudget"/>. Every grain may need them.</summary>
+    public const string Providers = nameof(Providers);
+
     /// <summary>A client for the library's own work, which ends when the silo begins to stop.</summary>
     public static GroupClient Create(IServiceProvider services, string group) =>
         new(group, TransportOf(services, group, Task.CompletedTask), ClientRuntime.Of(services.GetClock()), OptionsOf(services));
@@ -42,7 +45,12 @@ internal static class GroupClients
     private static ClientOptions OptionsOf(IServiceProvider services)
     {
         RaftGroupOptions options = services.GetRequiredService<IOptions<RaftGroupOptions>>().Value;
-        return new ClientOptions { Timeout = options.Timeout, MaxWaitingCalls = options.MaxWaitingCalls };
+        return new ClientOptions
+        {
+            Timeout = options.Timeout,
+            MaxWaitingCalls = options.MaxWaitingCalls,
+            Searches = services.GetService<SearchBudget>(),
+        };
     }
 
     private static GrainTransport TransportOf(IServiceProvider services, string group, Task ready) =>

@@ -79,6 +79,11 @@ internal sealed class GroupHealthCheck(IRaftGroup group, TimeProvider time, stri
         ClusterView? cluster = watch is null ? null : await watch.SurveyAsync().WaitAsync(cancellationToken);
         SurveyedGroup? surveyed = cluster?.Find(group.Name);
 
+        if (surveyed is { Leader.IsNone: true } && cluster!.Report.GroupsInTrouble > SearchBudget.MaxExplained)
+        {
+            return new HealthCheckResult(context.Registration.FailureStatus, $"it has no leader; {cluster.Report.Summary}");
+        }
+
         // A query would wake each of a thousand idle groups at each check.
         GroupCondition condition = surveyed is { IsAsleep: true } && cluster!.TroubleOf(surveyed) is null
             ? GroupCondition.Healthy(surveyed.Leader)

@@ -74,7 +74,8 @@ internal sealed partial class KeeperGrain : Grain, IKeeperGrain, IKeeperProcess
         await Task.WhenAll(_silos.GetActiveSilos().Select(silo => _posts.Of(silo).ForgetMarks())).WaitAsync(_options.StatusTimeout, Time)
             .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
 
-    Task<bool> IKeeperProcess.WakeAsync(string group) => GrainFactory.GetControl(group).Wake().WaitAsync(_options.NodeTimeout, Time);
+    Task<bool> IKeeperProcess.WakeAsync(string group) => GrainFactory.GetControl(group).Wake()
+        .WaitAsync(ServiceProvider.GetRequiredService<SiloLoad>().Stretch(_options.NodeTimeout), Time);
 
     async Task<RepairResult> IKeeperProcess.RepairAsync(NodeRepair repair) => (RepairResult)await GrainFactory.GetControl(repair.Group).Repair(repair);
 

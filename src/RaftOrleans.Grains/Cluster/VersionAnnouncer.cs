@@ -1,3 +1,4 @@
+using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
 namespace RaftOrleans.Grains;
@@ -24,9 +25,14 @@ internal sealed partial class VersionAnnouncer(
     /// <summary>From this attempt on, a group that has never agreed does so without its silent nodes.</summary>
     private const int BeginsAtAttempt = 6;
 
+    /// <summary>After a restart all groups exist at once. Each survey starts the nodes and the control of its group.</summary>
+    private const int AtOnce = 16;
+
     private static readonly TimeSpan FirstPause = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan FirstTurn = TimeSpan.FromSeconds(5);
 
     private readonly ILogger _logger = logger;
+    private readonly AsyncGate _surveys = new(AtOnce);
 
     /// <remarks>A silo without nodes may register a typed group, and has nothing to announce.</remarks>
     protected override Task RunAsync(CancellationToken stop) => stages is null
@@ -40,7 +46,7 @@ internal sealed partial class VersionAnnouncer(
             await created.WaitAsync(stop);
             for (int attempt = 1; attempt <= MaxAttempts; attempt++)
             {
-                if ((await group.Find(services).UpdateAsync(mayBegin: attempt >= BeginsAtAttempt, stop).WaitAsync(stop)).IsComplete)
+                if ((await SurveyAsync(group.Find(services), mayBegin: attempt >= BeginsAtAttempt, stop)).IsComplete)
                 {
                     break;
                 }
@@ -60,6 +66,28 @@ internal sealed partial class VersionAnnouncer(
             {
                 LogFailed(group.Name, failure.Message);
             }
+        }
+    }
+
+    private async Task<VersionSurvey> SurveyAsync(VersionAgreement agreement, bool mayBegin, CancellationToken stop)
+    {
+        Backoff turns = new(Time, FirstTurn);
+        while (true)
+        {
+            try
+            {
+                return await _surveys.RunAsync(TakeTurnAsync, stop);
+            }
+            catch (OperationCanceledException) when (!stop.IsCancellationRequested)
+            {
+                // A group without a majority gives its place to the next one.
+            }
+        }
+
+        async Task<VersionSurvey> TakeTurnAsync()
+        {
+            using TimeLimit turn = new(services.GetRequiredService<SiloLoad>().Stretch(turns.Pause), Time, stop);
+            return await agreement.UpdateAsync(mayBegin, turn.Token).WaitAsync(turn.Token);
         }
     }
 

@@ -202,7 +202,8 @@ internal sealed partial class ControlProcess : IControlProcess
     /// <returns>Whether these have answered.</returns>
     public async Task<bool> TellAllAsync(Func<IRaftNodeGrain, Task> call, TimeSpan? within = null)
     {
-        Task told = Task.WhenAll(Control.Members.Select(TellAsync)).WaitAsync(within ?? _options.NodeTimeout, Time);
+        TimeSpan timeout = within ?? _services.GetRequiredService<SiloLoad>().Stretch(_options.NodeTimeout);
+        Task told = Task.WhenAll(Control.Members.Select(TellAsync)).WaitAsync(timeout, Time);
         await told.ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
         return told.IsCompletedSuccessfully;
 
@@ -235,7 +236,8 @@ internal sealed partial class ControlProcess : IControlProcess
         GrainKeys.RecordsOfControl(group),
         failed);
 
-    private static bool IsFailedCall(Exception failure) => failure is TimeoutException or OrleansException or IOException or OutcomeUnknownException;
+    public static bool IsFailedCall(Exception failure) =>
+        failure is TimeoutException or OrleansException or IOException or OutcomeUnknownException;
 
     [LoggerMessage(Message = "Group '{Group}' {What}")]
     private static partial void LogLine(ILogger logger, LogLevel level, string group, string what);

@@ -13,7 +13,15 @@ internal sealed class GroupRecords(
     SiloControls controls, IGrainFactory grains, IOptions<RaftGrainsOptions> options, IServiceProvider services, [Clock] TimeProvider time)
     : IGroupRecords
 {
+    /// <summary>Further questions wait here. In the storage's queue they would seem slow, and each would activate a control.</summary>
+    private const int MaxQuestions = 64;
+
+    /// <summary>A grain that is not active yet must read the same slow storage, so only few questions try both.</summary>
+    private const int MaxDetours = 4;
+
     private static readonly TimeSpan RecordTimeout = TimeSpan.FromSeconds(1);
+
+    private readonly AsyncGate _questions = new(MaxQuestions), _detours = new(MaxDetours);
 
     public bool AreAtHome { get; } = options.Value.Placement == NodePlacement.Home && services.GetService<WriteAheadLog>() is not null;
 
@@ -44,7 +52,9 @@ internal sealed class GroupRecords(
 
     private Task<T> AskAsync<T>(string group, Func<ControlProcess, Task<T>> ofRecord, Func<IControlGrain, Task<T>> ofControl)
     {
-        return AreAtHome && !controls.Has(group) ? PreferAsync(AskRecordAsync(), AskControlAsync) : AskControlAsync();
+        return AreAtHome && !controls.Has(group)
+            ? _questions.RunAsync(() => PreferAsync(AskRecordAsync(), AskControlAsync), CancellationToken.None)
+            : AskControlAsync();
 
         Task<T> AskControlAsync() => controls.AskAsync(group, ofControl);
 
@@ -61,17 +71,20 @@ internal sealed class GroupRecords(
             return await reading;
         }
 
-        Task<T> asking = askGrain();
+        using CancellationTokenSource queued = new();
+        Task<T> asking = _detours.RunAsync(askGrain, queued.Token);
         Task.WhenAll(reading, asking).Ignore();
         await foreach (Task<T> answer in Task.WhenEach(reading, asking))
         {
+            // After a failed read, the caller's next attempt is better than a wait behind grains that do not answer either.
+            await queued.CancelAsync();
             if (answer.IsCompletedSuccessfully)
             {
                 return await answer;
             }
         }
 
-        return await asking;
+        return await (asking.IsCanceled ? reading : asking);
     }
 
     private async Task<ControlProcess> ReadAsync(string group)

@@ -67,6 +67,7 @@ internal sealed class GroupFit(
 
     private async Task CheckAsync(CancellationToken stop)
     {
+        Backoff backoff = new(time, RetryAfter);
         while (true)
         {
             try
@@ -79,7 +80,7 @@ internal sealed class GroupFit(
             }
             catch (Exception failure) when (failure is LabException or OrleansException or TimeoutException or IOException)
             {
-                await Task.Delay(RetryAfter, time, stop);
+                await Task.Delay(backoff.Pause, time, stop);
             }
         }
     }

@@ -46,9 +46,10 @@ internal sealed partial class GroupMaker(
             _failed.Clear();
             await Parallel.ForEachAsync(open, new ParallelOptions { MaxDegreeOfParallelism = AtOnce }, async (group, _) =>
             {
+                Backoff backoff = new(Time, Period);
                 while (!stop.IsCancellationRequested && !await TryMakeAsync(group, stop))
                 {
-                    await DelayAsync(Period, stop);
+                    await DelayAsync(backoff.Pause, stop);
                 }
             });
             await DelayAsync(_failed.IsEmpty ? TimeSpan.Zero : options.Value.WakeInterval, stop);
@@ -102,7 +103,7 @@ internal sealed partial class GroupMaker(
         }
         catch (LabException failure) when (failure.Reason == LabFailure.Conflict)
         {
-            // Another silo has just created it. The list hides it while further silos try the same, so its record must confirm it.
+            // Another silo has just created it. An earlier release hides it while others try the same, so ask its record.
             _existed.TryRemove(group.Name, out _);
             return false;
         }

@@ -65,6 +65,7 @@ public static class RaftGrainsExtensions
     {
         RuntimeNeeds.RequireForClient();
         client.Services.TryAddSingleton<OrleansLab>();
+        client.Services.TryAddSingleton(new SearchBudget());
         client.Services.TryAddSingleton<IRaftGroups>(static provider => provider.GetRequiredService<OrleansLab>());
         client.Services.TryAddSingleton<IRaftCluster, RaftCluster>();
         client.Services.TryAddSingleton<IRaftBackup, RaftBackup>();

@@ -38,6 +38,8 @@ public static class RaftGroupExtensions
         services.AddSingleton(new LimitedGroup(group.Name, IsTyped: true));
         services.AddKeyedSingleton<IRaftGroup<TState>>(group.Name, (provider, _) => provider.GetRequiredKeyedService<TypedGroup<TState>>(group.Name));
         services.AddSingleton(new VersionedGroup(group.Name, provider => provider.GetRequiredKeyedService<TypedGroup<TState>>(group.Name).Versions));
+        services.AddSingleton(new TypedCommandCheck(group.Name, machine.Name, (provider, command, cancellation) =>
+            provider.GetRequiredKeyedService<TypedGroup<TState>>(group.Name).RequireReadableAsync(command, cancellation)));
         services.TryAddEnumerable(ServiceDescriptor.Singleton<ISiloPart, VersionAnnouncer>());
         services.TryAddSingleton(provider => provider.GetRequiredKeyedService<IRaftGroup<TState>>(group.Name));
         return services;

@@ -118,8 +118,11 @@ public static class RaftProviderExtensions
     public static ISiloBuilder AddRaftGrainDirectoryAsDefault(this ISiloBuilder silo, Action<RaftGrainDirectoryOptions>? configure = null) =>
         silo.AddRaftGrainDirectory(GrainDirectoryAttribute.DEFAULT_GRAIN_DIRECTORY, configure);
 
-    private static GroupDocuments Open(this RaftProviderOptions options, string group, IServiceProvider services, long? quota = null) =>
-        new(GroupClients.ForProvider(services, group, services.GetRequiredService<UnsavedGrains>().Follow(group, options.Client)), quota);
+    private static GroupDocuments Open(this RaftProviderOptions options, string group, IServiceProvider services, long? quota = null)
+    {
+        ClientOptions client = options.Client with { Searches = services.GetRequiredKeyedService<SearchBudget>(GroupClients.Providers) };
+        return new(GroupClients.ForProvider(services, group, services.GetRequiredService<UnsavedGrains>().Follow(group, client)), quota);
+    }
 
     private static StorageGroups OpenStorage(this RaftGrainStorageOptions options, string name, StorageLayout layout, IServiceProvider services)
     {

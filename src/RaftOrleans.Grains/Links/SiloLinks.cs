@@ -9,18 +9,23 @@ namespace RaftOrleans.Grains;
 /// nodes look at their peers again.
 /// </summary>
 internal sealed class SiloLinks(
-    ILinkReceiver nodes, SiloPosts posts, DirectDialer dialer, ISiloStatusOracle silos, IOptions<SiloMessagingOptions> messaging, [Clock] TimeProvider time)
+    ILinkReceiver nodes,
+    SiloPosts posts,
+    DirectDialer dialer,
+    SiloLoad load,
+    ISiloStatusOracle silos,
+    IOptions<SiloMessagingOptions> messaging,
+    [Clock] TimeProvider time)
     : SiloWorker(time)
 {
     public static readonly TimeSpan BeatPeriod = LinkEnd.TickPeriod;
 
     private readonly ConcurrentDictionary<SiloAddress, SiloLink> _links = new();
-    private readonly SiloLoad _load = new();
     private volatile int _version;
     private volatile TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     /// <summary>See <see cref="RaftNode.Slowdown"/>. All silos go by the one with the most load.</summary>
-    public int Slowdown { get; private set; } = 1;
+    public int Slowdown => load.OfCluster;
 
     /// <summary>Rises whenever a silo comes or goes.</summary>
     public int Version => _version;
@@ -82,8 +87,8 @@ internal sealed class SiloLinks(
 
             long start = TimeProvider.System.GetTimestamp();
             pause.Wait(BeatPeriod);
-            _load.Note(TimeProvider.System.GetElapsedTime(start) - BeatPeriod + lag.Measure(), nodes.Count);
-            Slowdown = Present.Select(static link => link.Slowdown).Append(_load.Slowdown).Max();
+            load.Note(TimeProvider.System.GetElapsedTime(start) - BeatPeriod + lag.Measure(), nodes.Count);
+            load.OfCluster = Present.Select(static link => link.Slowdown).Append(load.Slowdown).Max();
         }
     }
 
@@ -93,7 +98,7 @@ internal sealed class SiloLinks(
         if (!silos.IsDeadSilo(link.Address))
         {
             List<LinkItem> arrived = [];
-            link.Traffic.Tick(_load.Slack, arrived);
+            link.Traffic.Tick(load.Slack, arrived);
             nodes.Deliver(link, arrived);
             link.ExpireCalls(messaging.Value.ResponseTimeout);
             if (IsLeaving)
@@ -102,7 +107,7 @@ internal sealed class SiloLinks(
                 return false;
             }
 
-            bool hasChanged = link.Beat(_load.Slowdown);
+            bool hasChanged = link.Beat(load.Slowdown);
             dialer.Maintain(link, Slowdown, stop);
             return hasChanged;
         }

@@ -28,8 +28,14 @@ internal sealed class SiloLoad
 
     public int Slowdown { get; private set; } = 1;
 
+    /// <summary>The highest slowdown of this silo and those that it hears.</summary>
+    public int OfCluster { get; set; } = 1;
+
     /// <summary>See <see cref="LinkWindow.Slack"/>. A frame and its acknowledgement each wait for a thread at both ends.</summary>
     public TimeSpan Slack => _meanLag > TimerLag ? 4 * (_meanLag - TimerLag) : TimeSpan.Zero;
+
+    /// <summary>A loop that gave up as early as usual would add calls faster than an overloaded cluster answers them.</summary>
+    public TimeSpan Stretch(TimeSpan timeout) => timeout * OfCluster;
 
     /// <summary>Called with each beat.</summary>
     /// <param name="lag">How long the beat has waited for a thread.</param>

@@ -38,8 +38,11 @@ internal sealed partial class NodeServer
     private bool MustStayAwake =>
         _awakeUntil is not null || _trace.Recorder is not null || _environment is not { Network.HasFaults: false };
 
-    /// <summary>Whether the silo of a peer is silent. May be asked from any thread.</summary>
-    public bool Misses(NodeId peer) => _greeting.IsRunning && FindPeer(peer) is { Link.IsPresent: false };
+    /// <summary>Whether the silo of a peer is silent or down. May be asked from any thread.</summary>
+    public bool Misses(NodeId peer) => _greeting.IsRunning && FindPeer(peer) is { Presence: ServerPresence.Absent };
+
+    /// <inheritdoc cref="Peer.IsAway"/>
+    public bool IsAway(NodeId peer) => _greeting.IsRunning && FindPeer(peer) is { IsAway: true };
 
     /// <summary>The activation of this node, or of a peer on the same silo. May be asked from any thread.</summary>
     public NodeServer? FindLocal(NodeId node) => node.Number == _server.Number ? this : FindPeer(node)?.Local;
@@ -211,12 +214,15 @@ internal sealed partial class NodeServer
         peer.IsBeingTold = true;
         try
         {
-            Meet(await HandshakeRouteTo(peer).GreetAsync(greeting).WaitAsync(_options.NodeTimeout, _clock.Provider));
-            peer.Told = greeting.Stamp;
+            // A silo with many nodes may be slow rather than deaf, so its greetings wait until Orleans or the link gives up.
+            TimeSpan timeout = _neighbours.AreMany ? Timeout.InfiniteTimeSpan : _options.NodeTimeout;
+            Meet(await HandshakeRouteTo(peer).GreetAsync(greeting).WaitAsync(timeout, _clock.Provider));
+            (peer.Told, peer.Retries) = (greeting.Stamp, null);
         }
         catch (Exception failure) when (failure is TimeoutException or OrleansException)
         {
-            await Task.Delay(RetryAfter, _clock.Provider);
+            peer.Retries ??= new Backoff(_clock.Provider, RetryAfter);
+            await Task.Delay(_neighbours.AreMany ? peer.Retries.Value.Pause : RetryAfter, _clock.Provider);
         }
         finally
         {

@@ -99,9 +99,16 @@ internal sealed class RaftNodeGrain : Grain, IRaftNodeGrain, IDisposable
 
     public Task<ProposalReplies> RelayBatch(ProposalBatch batch, NodeId leader) => _server.RouteTo(leader).ProposeAsync(batch);
 
-    public Task<ProbeReply?> Probe(NodeId other) => other.IsMember
-        ? _server.RouteTo(other).ProbeAsync(NodeId.None)
-        : InTurnAsync(static server => Task.FromResult(server.Probe()));
+    public Task<ProbeReply?> Probe(NodeId other)
+    {
+        if (!other.IsMember)
+        {
+            return InTurnAsync(static server => Task.FromResult(server.Probe()));
+        }
+
+        // Orleans would try several times to place a node whose silo is down, and log each attempt.
+        return _server.Misses(other) ? Task.FromResult<ProbeReply?>(null) : _server.RouteTo(other).ProbeAsync(NodeId.None);
+    }
 
     public Task<MessageEnvelope?> SendRaw(MessageEnvelope message, TimeSpan within) =>
         Fault("send a raw message").InTurnAsync(server => server.SendRaw(message, within));

@@ -75,7 +75,8 @@ public class DirectConnectionTests(ThreeSilos silos)
         IServiceProvider silo = silos.Cluster.Host.Silos[0].ServiceProvider;
         ILocalSiloDetails self = silo.GetRequiredService<ILocalSiloDetails>();
         ISiloStatusOracle allAlive = Fake.Of<ISiloStatusOracle>((method, _) => method.Name == "get_SiloAddress" ? self.SiloAddress : false);
-        using SiloLinks links = new(null!, silo.GetRequiredService<SiloPosts>(), null!, allAlive, null!, TimeProvider.System);
+        using SiloLinks links =
+            new(null!, silo.GetRequiredService<SiloPosts>(), null!, new SiloLoad(), allAlive, null!, TimeProvider.System);
         SiloAddress other = silos.Cluster.Host.Silos[1].SiloAddress;
         SiloLink link = links.To(other);
         LinkCall call = link.OpenCalls[1] = new LinkCall(link, "rg/n1", 1, sentAt: 0);

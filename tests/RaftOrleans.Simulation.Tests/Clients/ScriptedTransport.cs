@@ -34,6 +34,9 @@ internal sealed class ScriptedTransport(SimulatedProcess process) : INodeTranspo
     /// <summary>The nodes that were sent reads.</summary>
     public List<NodeId> Asked { get; } = [];
 
+    /// <summary>The number of calls of any kind.</summary>
+    public int Calls { get; private set; }
+
     public static Task<NodeReply> Never => new TaskCompletionSource<NodeReply>().Task;
 
     public Task<NodeReply> All(CommandBatch batch, ProposalOutcome outcome) =>
@@ -81,5 +84,9 @@ internal sealed class ScriptedTransport(SimulatedProcess process) : INodeTranspo
 
     public Task<GroupStatus> GetStatusAsync(CancellationToken cancellationToken) => throw new LabException(LabFailure.Unavailable, "the script has no status");
 
-    private Task ArriveAsync(Route route) => IsCut(route) ? Never : process.DelayAsync(TimeSpan.FromMilliseconds(1));
+    private Task ArriveAsync(Route route)
+    {
+        Calls++;
+        return IsCut(route) ? Never : process.DelayAsync(TimeSpan.FromMilliseconds(1));
+    }
 }

@@ -30,6 +30,7 @@ internal sealed class Answers(IServiceProvider services, Calls calls, SteadyLoad
         Question.Verify => await new Ballast(services, order.Names).CountDifferentAsync(),
         Question.Save => await ConfirmAsync(Backup.SaveAsync(order.Names.Single())),
         Question.Restore => await ConfirmAsync(Backup.RestoreAsync(order.Names.Single())),
+        Question.Insist => await calls.InsistAsync(),
         _ => throw new ArgumentOutOfRangeException(nameof(order)),
     };
 

@@ -2,7 +2,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace RaftOrleans.Rehearsal;
 
-/// <summary>The calls of the application. None is retried.</summary>
+/// <summary>The calls of the application. Only <see cref="InsistAsync"/> retries.</summary>
 internal sealed class Calls(IServiceProvider services, int groups)
 {
     private const int Grains = 500;
@@ -37,6 +37,22 @@ internal sealed class Calls(IServiceProvider services, int groups)
         CallKind.Write => await Grain(key).GetCountAsync(),
         _ => await Grain(key).HasReminderAsync(key) ? 1 : 0,
     };
+
+    /// <inheritdoc cref="Question.Insist"/>
+    public Task<long[]> InsistAsync() => Task.WhenAll(Enumerable.Range(0, groups).Select(async number =>
+    {
+        while (true)
+        {
+            try
+            {
+                return await IncrementAsync(CallKind.Command, GroupName(number));
+            }
+            catch (Exception failure) when (failure is TimeoutException or OutcomeUnknownException)
+            {
+                // The next attempt follows at once.
+            }
+        }
+    }));
 
     private IRaftGroup<Counter> Group(string key) => services.GetRequiredKeyedService<IRaftGroup<Counter>>(key);
 

@@ -42,6 +42,9 @@ internal enum Question
     Save,
 
     Restore,
+
+    /// <summary>Starts a caller for each typed group, which tries until it has incremented the count. The answer is the counts.</summary>
+    Insist,
 }
 
 [JsonConverter(typeof(JsonStringEnumConverter<CallKind>))]

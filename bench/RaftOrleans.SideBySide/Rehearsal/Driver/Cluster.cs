@@ -39,6 +39,14 @@ internal sealed class Cluster : ProcessSet
     /// <summary>Starts three founding silos with Raft providers, usually under load.</summary>
     public static async Task<Cluster> StartOnRaftAsync(Workspace workspace, Setup setup, string name = "raft", bool hasLoad = true)
     {
+        Cluster cluster = OnRaft(workspace, setup, name);
+        await cluster.FoundAsync(hasLoad);
+        return cluster;
+    }
+
+    /// <summary>A cluster without silos, whose first three will be the founders.</summary>
+    public static Cluster OnRaft(Workspace workspace, Setup setup, string name)
+    {
         Cluster cluster = new(workspace, name, setup);
         string[] founders = Array.ConvertAll(cluster.NextPorts(FirstSilos), static port => $"127.0.0.1:{port}");
         string secret = RandomNumberGenerator.GetHexString(32);
@@ -52,7 +60,6 @@ internal sealed class Cluster : ProcessSet
             $"--Raft:Secret={secret}",
             "--Raft:ProtectPorts=true",
         ];
-        await cluster.FoundAsync(hasLoad);
         return cluster;
     }
 

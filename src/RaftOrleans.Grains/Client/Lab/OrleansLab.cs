@@ -18,6 +18,7 @@ public sealed class OrleansLab : ILab, IBareCall, IBareSync, ITracingLab, IGroup
     private readonly WriteAheadLog? _log;
     private readonly Lazy<SiloNodes?> _nodes;
     private readonly Func<string, GroupLinks?> _linksOf;
+    private readonly SearchBudget? _searches;
 
     /// <param name="grains">The cluster: a silo's grain factory or a client.</param>
     public OrleansLab(IGrainFactory grains, IServiceProvider services)
@@ -27,6 +28,7 @@ public sealed class OrleansLab : ILab, IBareCall, IBareSync, ITracingLab, IGroup
         _nodes = new Lazy<SiloNodes?>(services.GetService<SiloNodes>);
         _linksOf = group => GroupLinks.Of(group, services);
         _log = services.GetService<WriteAheadLog>();
+        _searches = services.GetService<SearchBudget>();
         _clock = new NodeClock(services.GetClock());
         Capabilities = new LabCapabilities("orleans", VirtualTime: false, Silos: true, DescribeStorage(services));
         StateMachines = services.GetService<StateMachineRegistry>() is { } registry
@@ -136,7 +138,7 @@ public sealed class OrleansLab : ILab, IBareCall, IBareSync, ITracingLab, IGroup
     public ILabGroup Group(string group) =>
         _groups.TryGetValue(group, out OrleansLabGroup? known)
             ? known
-            : new OrleansLabGroup(group, _grains, _clock, Keep, _nodes.Value, _linksOf(group));
+            : new OrleansLabGroup(group, _grains, _clock, Keep, _nodes.Value, _linksOf(group), _searches);
 
     public async Task<bool> WaitUntilAsync(Func<Task<bool>> condition, TimeSpan within, CancellationToken cancellation = default)
     {

@@ -28,7 +28,13 @@ internal sealed class OrleansLabGroup
     /// <param name="local">The nodes of this silo; null in a client.</param>
     /// <param name="links">Carries calls from a silo; null in a client.</param>
     public OrleansLabGroup(
-        string name, IGrainFactory grains, NodeClock clock, Action<OrleansLabGroup> found, SiloNodes? local = null, GroupLinks? links = null)
+        string name,
+        IGrainFactory grains,
+        NodeClock clock,
+        Action<OrleansLabGroup> found,
+        SiloNodes? local = null,
+        GroupLinks? links = null,
+        SearchBudget? searches = null)
         : base(DefaultWithin)
     {
         _found = found;
@@ -38,7 +44,7 @@ internal sealed class OrleansLabGroup
         _control = grains.GetControl(name);
         _transport = new GrainTransport(name, grains, clock.Provider, local) { Found = Found, Links = links };
         _journal = new JournalClient(name, grains, clock, isInSilo: local is not null);
-        Client = NewClient(new ClientOptions());
+        Client = NewClient(new ClientOptions { Searches = searches });
     }
 
     public string Name { get; }
@@ -97,7 +103,7 @@ internal sealed class OrleansLabGroup
             $"the control of group '{Name}'",
             _clock.Provider,
             cancellation,
-            order.Faults is [ProcessFault.Duplicate or ProcessFault.LoseRecords] ? LongTimeout.Time : null);
+            order.Faults is [ProcessFault.Wipe or ProcessFault.Duplicate or ProcessFault.LoseRecords] ? LongTimeout.Time : null);
 
         // An earlier journal cannot keep a fault, but a saved scenario then says that one is missing.
         await (isCurrent ? Task.CompletedTask : RecordAsync(order.Entry(done.Faults[0], _clock.Now, _clock.Now)));
@@ -117,7 +123,7 @@ internal sealed class OrleansLabGroup
 
     public async Task<NodeId> WipeToReplaceAsync(NodeId node, CancellationToken cancellation)
     {
-        NodeId next = await Ask(_control.WipeToReplace(node), cancellation);
+        NodeId next = await Ask(_control.WipeToReplace(node), cancellation, LongTimeout.Time);
         Client.Hint(node, NodeHint.Silent);
         return next;
     }
@@ -231,8 +237,8 @@ internal sealed class OrleansLabGroup
 
     private Task Ask(Task call, CancellationToken cancellation) => GrainCall.Run(call, $"the control of group '{Name}'", _clock.Provider, cancellation);
 
-    private Task<T> Ask<T>(Task<T> call, CancellationToken cancellation) =>
-        GrainCall.Run(call, $"the control of group '{Name}'", _clock.Provider, cancellation);
+    private Task<T> Ask<T>(Task<T> call, CancellationToken cancellation, TimeSpan? within = null) =>
+        GrainCall.Run(call, $"the control of group '{Name}'", _clock.Provider, cancellation, within);
 
     private Task<T> Ask<T>(Func<Task<T>> question, CancellationToken cancellation) => Ask(GrainCall.AskAsync(question, _clock.Provider, cancellation), cancellation);
 

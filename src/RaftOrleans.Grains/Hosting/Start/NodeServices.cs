@@ -39,6 +39,7 @@ internal static class NodeServices
         SiloWorker.Add<GroupMaker>(services);
         services.AddSingleton<GroupFit>().AddFromExisting<ISiloPart, GroupFit>();
         services.AddSingleton<SiloNodes>();
+        services.AddSingleton(NewSearchBudget).AddKeyedSingleton(GroupClients.Providers, static (provider, _) => NewSearchBudget(provider));
         services.AddHealthChecks().AddCheck<NodesHealthCheck>(NodesHealthCheck.Name);
         services.AddSingleton<LocalSilo>();
         services.AddSingleton<SiloHosts>();
@@ -62,6 +63,7 @@ internal static class NodeServices
         PortProtection.AddTo(silo);
         DirectListener.AddTo(services);
         OrleansConnections.AddTo(services);
+        services.AddSingleton<SiloLoad>();
         SiloWorker.Add<SiloLinks>(services);
         services.AddSingleton<StorageLeaders>();
         SiloWorker.Add<LeaderBalancer>(services);
@@ -116,6 +118,12 @@ internal static class NodeServices
             provider.GetRequiredKeyedService<IGrainStorageSerializer>(name),
             provider.GetRequiredService<IActivatorProvider>(),
             static (stateName, grain) => $"{stateName}/{grain.Key}"));
+    }
+
+    private static SearchBudget NewSearchBudget(IServiceProvider services)
+    {
+        SiloLoad load = services.GetRequiredService<SiloLoad>();
+        return new SearchBudget(() => load.OfCluster);
     }
 
     private static LinkCalls NewLinkCalls(IServiceProvider services)

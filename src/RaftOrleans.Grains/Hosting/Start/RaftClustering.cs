@@ -103,6 +103,7 @@ internal sealed class RaftClustering : IProviderBuilder<ISiloBuilder>, IProvider
         {
             SiloAddress = endpoints.AdvertisedIPAddress,
             SiloPort = endpoints.SiloPort,
+            Load = services.GetService<SiloLoad>(),
             SiloName = services.GetRequiredService<IOptions<SiloOptions>>().Value.SiloName,
             ForbidsFounding = !services.GetRequiredService<IOptions<RaftGrainsOptions>>().Value.AllowFounding,
         };

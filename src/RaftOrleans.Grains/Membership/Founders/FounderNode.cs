@@ -12,6 +12,9 @@ internal sealed partial class FounderNode(
     FoundingMembers members, WriteAheadLog? log, Func<NodeId, Action<MessageEnvelope>> linkTo, ILogger logger)
     : IFounder, INodeReporter, INodeSurroundings<NodeId>
 {
+    /// <summary>Less than for other nodes, because no silo is declared dead until a lost leader is replaced.</summary>
+    private const int MaxSlowdown = 8;
+
     private readonly ILogger _logger = logger;
     private readonly NodeTurns _turns = new(error => LogTurnFailed(logger, error));
     private readonly NodeClock _clock = new(members.Time);
@@ -54,7 +57,7 @@ internal sealed partial class FounderNode(
             new GroupClock(_clock),
             new LocalClock(() => _clock.Now),
             _turns,
-            new PlainNodeTimer(_clock, _turns, () => _process?.OnTimer()),
+            new PlainNodeTimer(_clock, _turns, () => FollowLoad()?.OnTimer()),
             new NodeNetwork(id.WithoutIncarnation(), linkTo, seed),
             new NodeDisk(new GroupClock(_clock)),
             this,
@@ -95,7 +98,7 @@ internal sealed partial class FounderNode(
             : null;
     }
 
-    public void Receive(Message[] messages) => _turns.Post(_ => _process?.Receive(messages), null);
+    public void Receive(Message[] messages) => _turns.Post(_ => FollowLoad()?.Receive(messages), null);
 
     /// <summary>Lets the group sleep while its founders are connected. See <see cref="RaftNode.Watch"/>.</summary>
     public void WatchPeers(Func<ServerPresence[]> look) => _turns.Post(
@@ -238,6 +241,13 @@ internal sealed partial class FounderNode(
             Life = Coverage.FirstLife,
             Kept = disk => FileDisks.LogKept(_logger, disk, log.Path),
         };
+
+    /// <summary>Every start of a node needs the founders, so the load of many starts must not depose their leader.</summary>
+    private NodeProcess? FollowLoad()
+    {
+        _process?.Core?.Slowdown = Math.Min(members.Load?.OfCluster ?? 1, MaxSlowdown);
+        return _process;
+    }
 
     private void End()
     {

@@ -24,6 +24,9 @@ internal sealed record FoundingMembers(IReadOnlyList<FounderAddress> Addresses, 
     /// <summary>How long a question may take. Orleans tries again, and must not hang where a silo is cut off.</summary>
     public TimeSpan Patience { get; init; } = TimeSpan.FromSeconds(5);
 
+    /// <summary>Null in a process without nodes.</summary>
+    public SiloLoad? Load { get; init; }
+
     public MachineNetwork Network { get; private init; } = MachineNetwork.Real;
 
     /// <summary>Where the user has written the settings.</summary>

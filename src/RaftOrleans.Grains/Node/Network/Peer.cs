@@ -26,6 +26,9 @@ internal sealed class Peer(string key, IRaftNodeGrain grain, SiloNodes nodes)
     /// <summary>Whether a greeting is on its way to it.</summary>
     public bool IsBeingTold { get; set; }
 
+    /// <summary>Null unless the last greeting has failed.</summary>
+    public Backoff? Retries { get; set; }
+
     public ServerPresence Presence => Link is { IsPresent: false } || IsAway ? ServerPresence.Absent
         : Greeting is { IsRunning: true } ? ServerPresence.Present
         : ServerPresence.Unknown;

@@ -39,6 +39,7 @@ public sealed class RolloutTests : IAsyncLifetime
         await StartAsync<V1.Ledger>(0);
         await UntilHealthAsync(0, HealthStatus.Unhealthy, "the property 'fees' of Ledger");
         await UntilHealthAsync(1, HealthStatus.Degraded, "update this silo");
+        Assert.Equal("""Add {"amount":5}""", await EncodeForConsoleAsync("""{"amount":5}"""));
         Assert.Equal(10_586, await updated.SendAsync(new V2.Add(100, Fee: 7)));
 
         await Silos.StopAsync();
@@ -90,6 +91,8 @@ public sealed class RolloutTests : IAsyncLifetime
         await UntilHealthAsync(0, HealthStatus.Unhealthy, change);
         RaftCommandException refusal = await Assert.ThrowsAsync<RaftCommandException>(() => Silos[0].Get<IRaftGroup<Retyped.Ledger>>().SendAsync(new Retyped.Add("ten")));
         Assert.Contains(change, refusal.Message, StringComparison.Ordinal);
+        LabException typed = await Assert.ThrowsAsync<LabException>(() => EncodeForConsoleAsync("""{"amount":"ten"}"""));
+        Assert.Contains(change, typed.Message, StringComparison.Ordinal);
         Assert.Equal(200, await Silos[1].Get<IRaftGroup<V1.Ledger>>().SendAsync(new V1.Add(100)));
 
         await Silos.StopAsync(0);
@@ -103,6 +106,9 @@ public sealed class RolloutTests : IAsyncLifetime
     public async Task DisposeAsync() => await Silos.DisposeAsync();
 
     private IRaftGroup Raw => Silos[1].Get<IRaftGroups>().Group(Group);
+
+    private async Task<string> EncodeForConsoleAsync(string json) =>
+        MessageBytes.Describe(await Silos[0].Get<SiloLab>().Lab.StateMachines.EncodeCommandAsync("Ledger", ["Add", json]));
 
     /// <summary>No command is sent meanwhile: the silos note what their nodes know when they start.</summary>
     private Task UntilAgreedAsync(bool hasFee) => UntilAgreedAsync(agreed => agreed.Has("Add:fee") == hasFee, $"the fee is {(hasFee ? "allowed" : "forbidden")}");
