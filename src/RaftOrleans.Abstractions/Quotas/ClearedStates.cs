@@ -66,6 +66,10 @@ internal sealed class ClearedStates(DocumentClient documents, Func<bool> isAllow
         return outcome;
     }
 
+    /// <summary>Whether half of the quota is used.</summary>
+    public async Task<bool> IsCrowdedAsync(CancellationToken cancellationToken) => isAllowed()
+        && (await AskAsync(new CollectionRequest(CollectionStep.Look), ReadConsistency.Linearizable, cancellationToken)).IsUrgent;
+
     /// <summary>Takes the next step of rules 3 and 4. What fails is due again at the next call. One call may run at a time.</summary>
     public async Task TendAsync(CancellationToken cancellationToken)
     {

@@ -32,6 +32,11 @@ public static class RaftProviderExtensions
             silo.Services.TryAddEnumerable(ServiceDescriptor.Singleton<IIncomingGrainCallFilter, TransactionGuard>());
         }
 
+        if (JournalGuard.IsNeeded)
+        {
+            silo.Services.TryAddEnumerable(ServiceDescriptor.Singleton<IIncomingGrainCallFilter, JournalGuard>());
+        }
+
         Array.ForEach(layout.Groups, group => silo.Services.AddSingleton(new LimitedGroup(group, IsTyped: false, options.QuotaOfGroup)));
         silo.Services.AddTransient<IConfigurationValidator>(services => new StorageCircleValidator(
             name, services.GetRequiredService<IOptions<RaftGrainsOptions>>()));
@@ -52,7 +57,9 @@ public static class RaftProviderExtensions
             DeletesOnClear = options.DeleteStateOnClear,
             Filter = services.GetService<PlainStateFilter>(),
             Fence = new ActivationFence(
-                services.GetRequiredService<IGrainContextAccessor>(), () => services.GetRequiredService<OwnMembership>().RequireAsync()),
+                services.GetRequiredService<IGrainContextAccessor>(),
+                () => services.GetRequiredService<OwnMembership>().RequireAsync(),
+                services.GetClock()),
         }));
         return silo;
     }

@@ -15,9 +15,13 @@ internal sealed partial class FounderGateways(
 
     public Task InitializeGatewayListProvider() => Task.CompletedTask;
 
-    public async Task<IList<Uri>> GetGateways()
+    public Task InitializeGatewayListProviderAsync(CancellationToken cancellationToken = default) => Task.CompletedTask;
+
+    public Task<IList<Uri>> GetGateways() => GetGatewaysAsync(CancellationToken.None);
+
+    public async Task<IList<Uri>> GetGatewaysAsync(CancellationToken cancellationToken = default)
     {
-        MembershipTableData list = await silos.ReadAllAsync(CancellationToken.None);
+        MembershipTableData list = await silos.ReadAllAsync(cancellationToken);
         if (list.Members.Count == 0)
         {
             // Orleans keeps trying for minutes, and only says that it finds no gateway.

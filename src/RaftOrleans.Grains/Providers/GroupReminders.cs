@@ -14,43 +14,56 @@ internal sealed class GroupReminders(GroupDocuments group, Func<Task> whenMade) 
     /// <summary>Comes after the names of all reminders.</summary>
     public const string End = "G";
 
-    public async Task<ReminderTableData> ReadRows(GrainId grainId)
+    public Task<ReminderTableData> ReadRows(GrainId grainId) => ReadRows(grainId, CancellationToken.None);
+
+    public async Task<ReminderTableData> ReadRows(GrainId grainId, CancellationToken cancellationToken)
     {
         // Other grains may have the same hash.
-        List<ReminderEntry> found = await ReadRangeAsync(NamesOf(grainId), After(grainId.GetUniformHashCode()));
+        List<ReminderEntry> found = await ReadRangeAsync(NamesOf(grainId), After(grainId.GetUniformHashCode()), cancellationToken);
         return new ReminderTableData(found.Where(reminder => reminder.GrainId == grainId));
     }
 
-    public async Task<ReminderTableData> ReadRows(uint begin, uint end)
+    public Task<ReminderTableData> ReadRows(uint begin, uint end) => ReadRows(begin, end, CancellationToken.None);
+
+    public async Task<ReminderTableData> ReadRows(uint begin, uint end, CancellationToken cancellationToken)
     {
         // A silo reads its reminders when it starts. If that fails, it tries again only after half a minute, so it waits for the group here.
-        await whenMade();
+        await whenMade().WaitAsync(cancellationToken);
         return new ReminderTableData(begin < end
-            ? await ReadRangeAsync(After(begin), After(end))
-            : [.. await ReadRangeAsync(After(begin), End), .. await ReadRangeAsync("", After(end))]);
+            ? await ReadRangeAsync(After(begin), After(end), cancellationToken)
+            : [.. await ReadRangeAsync(After(begin), End, cancellationToken), .. await ReadRangeAsync("", After(end), cancellationToken)]);
     }
 
-    public async Task<ReminderEntry?> ReadRow(GrainId grainId, string reminderName)
+    public Task<ReminderEntry?> ReadRow(GrainId grainId, string reminderName) => ReadRow(grainId, reminderName, CancellationToken.None);
+
+    public async Task<ReminderEntry?> ReadRow(GrainId grainId, string reminderName, CancellationToken cancellationToken)
     {
-        DocumentVersion found = await group.ReadAsync(NameOf(grainId, reminderName));
+        DocumentVersion found = await group.ReadAsync(NameOf(grainId, reminderName), cancellationToken);
         return found.Version == 0 ? null : StoredReminder.Read(found.Version, found.Bytes);
     }
 
-    public async Task<string?> UpsertRow(ReminderEntry entry)
+    public Task<string?> UpsertRow(ReminderEntry entry) => UpsertRow(entry, CancellationToken.None);
+
+    public async Task<string?> UpsertRow(ReminderEntry entry, CancellationToken cancellationToken)
     {
         string name = NameOf(entry.GrainId, entry.ReminderName);
-        return StoredReminder.TagOf((await group.PutAsync(name, DocumentCommand.AnyVersion, ContentOf(entry))).Version);
+        return StoredReminder.TagOf((await group.PutAsync(name, DocumentCommand.AnyVersion, ContentOf(entry), cancellationToken)).Version);
     }
 
-    public async Task<bool> RemoveRow(GrainId grainId, string reminderName, string eTag) =>
-        long.TryParse(eTag, NumberStyles.None, CultureInfo.InvariantCulture, out long version) && version > 0
-        && await group.RemoveAsync(NameOf(grainId, reminderName), version);
+    public Task<bool> RemoveRow(GrainId grainId, string reminderName, string eTag) =>
+        RemoveRow(grainId, reminderName, eTag, CancellationToken.None);
 
-    public async Task TestOnlyClearTable()
+    public async Task<bool> RemoveRow(GrainId grainId, string reminderName, string eTag, CancellationToken cancellationToken) =>
+        long.TryParse(eTag, NumberStyles.None, CultureInfo.InvariantCulture, out long version) && version > 0
+        && (await group.DeleteAsync(NameOf(grainId, reminderName), version, cancellationToken)).IsDone;
+
+    public Task TestOnlyClearTable() => TestOnlyClearTable(CancellationToken.None);
+
+    public async Task TestOnlyClearTable(CancellationToken cancellationToken)
     {
-        foreach (ReminderEntry reminder in await ReadRangeAsync("", End))
+        foreach (ReminderEntry reminder in await ReadRangeAsync("", End, cancellationToken))
         {
-            await group.DeleteAsync(NameOf(reminder.GrainId, reminder.ReminderName), DocumentCommand.AnyVersion);
+            await group.DeleteAsync(NameOf(reminder.GrainId, reminder.ReminderName), DocumentCommand.AnyVersion, cancellationToken);
         }
     }
 
@@ -72,10 +85,10 @@ internal sealed class GroupReminders(GroupDocuments group, Func<Task> whenMade) 
     /// <summary>Where the names of the next hash begin.</summary>
     private static string After(uint hash) => hash == uint.MaxValue ? End : $"{hash + 1:X8}";
 
-    private async Task<List<ReminderEntry>> ReadRangeAsync(string from, string before)
+    private async Task<List<ReminderEntry>> ReadRangeAsync(string from, string before, CancellationToken cancellationToken)
     {
         List<ReminderEntry> reminders = [];
-        await foreach (Document document in group.ListAsync(from, before))
+        await foreach (Document document in group.ListAsync(from, before, cancellationToken))
         {
             reminders.Add(StoredReminder.Read(document.Version, document.Content));
         }

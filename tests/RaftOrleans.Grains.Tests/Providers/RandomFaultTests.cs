@@ -5,7 +5,7 @@ using Xunit.Abstractions;
 
 namespace RaftOrleans.Grains.Tests.Providers;
 
-/// <summary>Storage, reminders, directory, typed groups and locks under the random faults that users get.</summary>
+/// <summary>Storage, journals, reminders, directory, typed groups and locks under the random faults that users get.</summary>
 /// <remarks><c>RAFT_FAULT_SEEDS=100-120</c> tries these seeds. <see cref="BankTests"/> does the same for transactions.</remarks>
 [Trait("Category", "Slow")]
 public sealed class RandomFaultTests(ITestOutputHelper output)
@@ -13,7 +13,7 @@ public sealed class RandomFaultTests(ITestOutputHelper output)
     private const int Keys = 10;
     private const string Tally = "tally";
 
-    private readonly ConcurrentDictionary<int, string> _entries = new();
+    private readonly ConcurrentDictionary<int, string> _entries = new(), _events = new();
     private readonly ConcurrentDictionary<int, string> _reminders = new();
     private readonly ConcurrentDictionary<int, long> _places = new();
     private readonly RisingNumbers _activations = new(), _tokens = new();
@@ -36,6 +36,9 @@ public sealed class RandomFaultTests(ITestOutputHelper output)
         await using RaftTestSilos silos = await RaftTestSilos.StartAsync(seed % 4 == 0 ? 5 : 3, silo =>
         {
             silo.AddRaftGrainStorageAsDefault().UseRaftReminders().Services.AddRaftGroup<Tallies>(Tally).AddRaftLocks();
+
+            // A slow call keeps its activation alive while Orleans' directory starts the next one.
+            FaultJournal.AddTo(silo).Services.AddSingleton<SlowService>(static call => Task.Delay(call % 4 == 0 ? 1_500 : 0));
             if (hasRaftDirectory)
             {
                 silo.AddRaftGrainDirectoryAsDefault();
@@ -45,17 +48,18 @@ public sealed class RandomFaultTests(ITestOutputHelper output)
         RaftTestCalls calls = await silos.RunUnderFaultsAsync(WorkAsync, CheckAsync, seed);
 
         output.WriteLine($"{calls}");
-        Assert.DoesNotContain(0, (int[])[_entries.Count, _reminders.Count, _places.Count, _tokens.Count]);
+        Assert.DoesNotContain(0, (int[])[_entries.Count, _events.Count, _reminders.Count, _places.Count, _tokens.Count]);
 
         Task WorkAsync(RaftTestSilo silo, Random random)
         {
             (int call, string key) = (Interlocked.Increment(ref _lastCall), $"{random.Next(Keys)}");
-            return random.Next(8) switch
+            return random.Next(10) switch
             {
                 0 => RemindAsync(silo, key, call),
                 1 => LockAsync(silo, key),
                 2 or 3 => CountAsync(silo, call),
                 4 when hasRaftDirectory => _activations.CheckAsync(key, LedgerOf(silo, key).GetActivation),
+                8 or 9 => RaiseAsync(silo, key, call),
                 _ => EnterAsync(silo, key, call),
             };
         }
@@ -64,6 +68,14 @@ public sealed class RandomFaultTests(ITestOutputHelper output)
     private static IFaultLedger LedgerOf(RaftTestSilo silo, string key) => silo.Grains.GetGrain<IFaultLedger>(key);
 
     private static IRaftGroup<Tallies> TallyOf(RaftTestSilo silo) => silo.Services.GetRequiredService<IRaftGroup<Tallies>>();
+
+    private static IFaultJournal JournalOf(RaftTestSilo silo, string key) => FaultJournal.Of(silo.Grains, key, isLog: key[0] % 2 == 0);
+
+    private async Task RaiseAsync(RaftTestSilo silo, string key, int call)
+    {
+        await JournalOf(silo, key).Add(call);
+        _events[call] = key;
+    }
 
     private async Task EnterAsync(RaftTestSilo silo, string key, int call)
     {
@@ -93,12 +105,15 @@ public sealed class RandomFaultTests(ITestOutputHelper output)
     private async Task CheckAsync(RaftTestSilo silo, RaftTestCalls calls)
     {
         // A call through a killed silo may still be acknowledged, so the expectations are copied first.
-        var (entries, reminders, places) = (_entries.ToArray(), _reminders.ToArray(), _places.ToArray());
+        var (entries, events, reminders, places) = (_entries.ToArray(), _events.ToArray(), _reminders.ToArray(), _places.ToArray());
         foreach (string key in Enumerable.Range(0, Keys).Select(static key => $"{key}"))
         {
             int[] stored = await LedgerOf(silo, key).Read();
             Assert.Distinct(stored);
             Assert.Empty(entries.Where(one => one.Value == key).Select(static one => one.Key).Except(stored));
+            int[] raised = await JournalOf(silo, key).Read();
+            Assert.Distinct(raised);
+            Assert.Empty(events.Where(one => one.Value == key).Select(static one => one.Key).Except(raised));
             string[] registered = await LedgerOf(silo, key).GetReminders();
             Assert.Empty(reminders.Where(one => one.Value == key).Select(static one => $"{one.Key}").Except(registered));
         }

@@ -30,6 +30,7 @@ internal static class NodeServices
         services.AddSingleton<ISiloPart, TrialCall>();
         services.AddSingleton<ISiloWarnings, MemoryWarning>().AddTransient<IConfigurationValidator, MemoryWarning>();
         services.AddSingleton<ISiloWarnings, LoneWarning>().AddTransient<IConfigurationValidator, LoneWarning>();
+        services.AddTransient<IConfigurationValidator, DescriptorWarning>();
         services.AddSingleton<StartStages>().AddSingleton<LateRefusal>();
         services.AddSingleton<ClockTimers>();
         StartOrder.AddTo(services);

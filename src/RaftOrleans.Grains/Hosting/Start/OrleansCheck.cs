@@ -80,7 +80,8 @@ internal sealed partial class OrleansCheck(IServiceProvider services, ILogger<Or
 
     private static bool HasCache(IServiceProvider silo) => silo.GetService<LeavingSilos>() is not { Cache: null };
 
-    private static bool HasRecords(IServiceProvider silo) => !StoresGrains(silo) || ActivationFence.Records.All(Exists);
+    private static bool HasRecords(IServiceProvider silo) =>
+        !StoresGrains(silo) || ActivationFence.Records.Append(JournalGuard.Interface).All(Exists);
 
     private static bool KnowsTransactions(IServiceProvider silo) => !StoresGrains(silo) || TransactionGuard.KnowsProtocol;
 

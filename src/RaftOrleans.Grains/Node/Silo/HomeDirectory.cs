@@ -45,6 +45,22 @@ internal sealed class HomeDirectory(IGroupRecords records, SiloNodes nodes, ILoc
 
     public Task UnregisterSilos(List<SiloAddress> siloAddresses) => Task.CompletedTask;
 
+    Task<GrainAddress?> IGrainDirectory.Lookup(GrainId grainId, CancellationToken cancellationToken) =>
+        Cancellable.RunAsync(() => Lookup(grainId), cancellationToken);
+
+    Task<GrainAddress?> IGrainDirectory.Register(GrainAddress address, CancellationToken cancellationToken) =>
+        Cancellable.RunAsync(() => Register(address), cancellationToken);
+
+    Task<GrainAddress?> IGrainDirectory.Register(GrainAddress address, GrainAddress? previousAddress) => Register(address);
+
+    Task<GrainAddress?> IGrainDirectory.Register(
+        GrainAddress address, GrainAddress? previousAddress, CancellationToken cancellationToken) =>
+        Cancellable.RunAsync(() => Register(address), cancellationToken);
+
+    Task IGrainDirectory.Unregister(GrainAddress address, CancellationToken cancellationToken) => Task.CompletedTask;
+
+    Task IGrainDirectory.UnregisterSilos(List<SiloAddress> siloAddresses, CancellationToken cancellationToken) => Task.CompletedTask;
+
     /// <remarks>A silo that shuts down keeps its nodes for a while. One that has restarted may be listed twice.</remarks>
     private async Task<SiloAddress?> FindHomeAsync(string key)
     {

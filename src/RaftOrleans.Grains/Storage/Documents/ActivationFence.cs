@@ -6,40 +6,72 @@ namespace RaftOrleans.Grains;
 /// <remarks>
 /// A transaction manager that loads no commit aborts the other participants without a write, so a late commit would be half a transaction.
 /// A journaled grain whose write fails takes a late write of its predecessor for its own, and confirms an event that is not stored.
+/// <para>An activation that finds no record writes none, because no quota refuses an empty one. <see cref="HeldRecord"/> writes it before
+/// an answer needs the fence, and <see cref="HeldJournal"/> notices a late write.</para>
 /// </remarks>
 /// <param name="requireMember">Throws if the cluster has declared this silo dead.</param>
-internal sealed class ActivationFence(IGrainContextAccessor activations, Func<Task> requireMember)
+internal sealed class ActivationFence(IGrainContextAccessor activations, Func<Task> requireMember, TimeProvider time)
 {
     // The library does not depend on the packages of these classes.
     private const string Transactional = "Orleans.Transactions.TransactionalStateRecord`1";
     private const string JournalAsLog = "Orleans.EventSourcing.LogStorage.LogStateWithMetaData`1";
     private const string JournalAsState = "Orleans.EventSourcing.StateStorage.GrainStateWithMetaData`1";
 
+    private static readonly bool GuardsTransactions = TransactionGuard.KnowsProtocol;
+
     public static IEnumerable<string> Records => [Transactional, JournalAsLog, JournalAsState];
 
     public static bool Protects<T>() => Kind<T>.Name is Transactional or JournalAsLog or JournalAsState;
 
     /// <exception cref="InconsistentStateException">Another activation has the state.</exception>
-    public async Task<Document> LoadAsync<T>(Func<Task<Document>> read, IDocuments documents, string stateName, GrainId grain)
+    public async Task<Document> LoadAsync<T>(FencedLoad load, string stateName, GrainId grain, CancellationToken cancellation)
     {
         // Orleans ends a transactional activation after a conflict, but first loads again, which would fence its successor.
         IGrainContext? holder = HolderOf<T>(grain);
-        if (holder is not null && HeldRecord.Find(holder, stateName) is { IsLost: true } lost)
+        HeldRecord? earlier = holder is null ? null : HeldRecord.Find(holder, stateName);
+        if (earlier is { IsLost: true })
         {
-            throw lost.Lost();
+            throw earlier.Lost();
         }
 
-        Document taken = await DocumentTakeover.LoadAsync(read, requireMember, RewriteAsync)
+        HeldJournal? journal = JournalOf<T>(grain);
+        bool isGuarded = journal is not null || (holder is not null && GuardsTransactions);
+        Document taken = await DocumentTakeover.LoadAsync(ReadAsync, () => requireMember().WaitAsync(cancellation), RewriteAsync)
             ?? throw new InconsistentStateException($"the state of {grain} was not loaded, because another activation keeps changing it");
         if (holder is not null)
         {
-            new HeldRecord(documents, taken with { Content = default }).AddTo(holder, stateName);
+            new HeldRecord(load.Documents, taken with { Content = default }, load.SetVersion).AddTo(holder, stateName);
         }
 
         return taken;
 
-        Task<long?> RewriteAsync(Document found) => documents.WriteAsync(found.Name, found.Version, found.Content);
+        async Task<Document> ReadAsync()
+        {
+            Document found = await load.Read();
+            if (journal is not null)
+            {
+                await journal.AdmitAsync(found.Content, time).WaitAsync(cancellation);
+            }
+
+            return found;
+        }
+
+        async Task<long?> RewriteAsync(Document found)
+        {
+            // A caller without a guard may be a wrapper that has left the grain's scheduler, so it gets the fence while there is room.
+            if (found is { Version: 0, Content.IsEmpty: true } && earlier is not { IsWriteInDoubt: true }
+                && (isGuarded || await load.IsCrowded()))
+            {
+                return 0;
+            }
+
+            return await CancellableDocuments.Of(load.Documents, cancellation).WriteAsync(found.Name, found.Version, found.Content);
+        }
     }
+
+    /// <returns>Null unless the state is the journal of the calling activation.</returns>
+    public HeldJournal? JournalOf<T>(GrainId grain) =>
+        Kind<T>.Name is JournalAsLog or JournalAsState && CallerIf(grain) is { } caller ? HeldJournal.Of(caller) : null;
 
     public void NoteWrite<T>(string stateName, GrainId grain, Task<long?> write)
     {
@@ -50,11 +82,17 @@ internal sealed class ActivationFence(IGrainContextAccessor activations, Func<Ta
     }
 
     /// <returns>The calling activation, if the state is its own transactional record.</returns>
-    private IGrainContext? HolderOf<T>(GrainId grain) =>
-        Kind<T>.Name == Transactional && activations.GrainContext is { } caller && caller.GrainId == grain ? caller : null;
+    private IGrainContext? HolderOf<T>(GrainId grain) => Kind<T>.Name == Transactional ? CallerIf(grain) : null;
+
+    private IGrainContext? CallerIf(GrainId grain) => activations.GrainContext is { } caller && caller.GrainId == grain ? caller : null;
 
     private static class Kind<T>
     {
         public static readonly string? Name = typeof(T).IsGenericType ? typeof(T).GetGenericTypeDefinition().FullName : null;
     }
 }
+
+/// <summary>What the fence needs from the storage to load one state.</summary>
+/// <param name="IsCrowded">Tells whether the state's group has used half of its quota.</param>
+/// <param name="SetVersion">Changes the ETag of the loaded state.</param>
+internal sealed record FencedLoad(IDocuments Documents, Func<Task<Document>> Read, Func<Task<bool>> IsCrowded, Action<long> SetVersion);

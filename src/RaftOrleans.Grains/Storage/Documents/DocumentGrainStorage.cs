@@ -37,73 +37,97 @@ internal sealed class DocumentGrainStorage(
         documents is MemoryDocuments memory ? new LocalHead(memory, nameOf(GrainNodeStorage.HeadName, node)) : null;
 
     public Task ReadStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState) =>
-        LoadAsync(stateName, grainId, grainState, ActivationFence.Protects<T>() ? Fence : null);
+        ReadStateAsync(stateName, grainId, grainState, CancellationToken.None);
+
+    public Task ReadStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState, CancellationToken cancellationToken) =>
+        LoadAsync(stateName, grainId, grainState, ActivationFence.Protects<T>() ? Fence : null, cancellationToken);
 
     /// <summary>Reads a state without taking it from its activation.</summary>
     public Task PeekAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState) =>
-        LoadAsync(stateName, grainId, grainState, fence: null);
+        LoadAsync(stateName, grainId, grainState, fence: null, CancellationToken.None);
 
-    public async Task WriteStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
+    public Task WriteStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState) =>
+        WriteStateAsync(stateName, grainId, grainState, CancellationToken.None);
+
+    public async Task WriteStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState, CancellationToken cancellationToken)
     {
+        HeldJournal? journal = Fence?.JournalOf<T>(grainId);
+        journal?.BeginWrite();
         StateTypes<T>.RequireUnchanged(grainState.State);
         ReadOnlyMemory<byte> bytes = serializer.Serialize(grainState.State).ToMemory();
         (documents as StorageGroups)?.LargeStates?.Note(stateName, grainId, bytes.Length);
-        await ReplaceAsync(stateName, grainId, grainState, bytes);
+        await ReplaceAsync(stateName, grainId, grainState, bytes, cancellationToken);
+        journal?.Note(bytes);
         grainState.RecordExists = true;
     }
 
-    public async Task ClearStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState)
+    public Task ClearStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState) =>
+        ClearStateAsync(stateName, grainId, grainState, CancellationToken.None);
+
+    public async Task ClearStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState, CancellationToken cancellationToken)
     {
         string name = nameOf(stateName, grainId);
 
         // An empty document hides the state under an earlier name.
-        if (!DeletesOnClear || !(await ReadEarlierAsync(stateName, grainId)).IsEmpty)
+        if (!DeletesOnClear || !(await ReadEarlierAsync(stateName, grainId, cancellationToken)).IsEmpty)
         {
-            await ReplaceAsync(stateName, grainId, grainState, default);
+            await ReplaceAsync(stateName, grainId, grainState, default, cancellationToken);
         }
-        else if (await For(grainState).RemoveAsync(name, VersionOf(grainState.ETag)))
+        else if (await CancellableDocuments.Of(For(grainState), cancellationToken).RemoveAsync(name, VersionOf(grainState.ETag)))
         {
             grainState.ETag = null;
         }
         else
         {
-            throw await ChangedAsync(name, grainState.ETag);
+            throw await ChangedAsync(name, grainState.ETag, cancellationToken);
         }
 
+        Fence?.JournalOf<T>(grainId)?.Note(default);
         grainState.RecordExists = false;
         grainState.State = NewState<T>();
     }
 
-    private async Task LoadAsync<T>(string stateName, GrainId grain, IGrainState<T> grainState, ActivationFence? fence)
+    private async Task LoadAsync<T>(
+        string stateName, GrainId grain, IGrainState<T> grainState, ActivationFence? fence, CancellationToken cancellation)
     {
         (IDocuments held, string name) = (For(grainState), nameOf(stateName, grain));
-        Document found = fence is null ? await ReadAsync() : await fence.LoadAsync<T>(ReadAsync, held, stateName, grain);
+        Document found = fence is null
+            ? await ReadAsync()
+            : await fence.LoadAsync<T>(new FencedLoad(held, ReadAsync, IsCrowdedAsync, SetVersion), stateName, grain, cancellation);
         (grainState.RecordExists, grainState.ETag) = (!found.Content.IsEmpty, TagOf(found.Version));
         grainState.State = (found.Content.IsEmpty ? default : serializer.Deserialize<T>(new BinaryData(found.Content))) ?? NewState<T>();
         StateTypes<T>.RequireUnchanged(grainState.State);
+        fence?.JournalOf<T>(grain)?.Note(found.Content);
 
         async Task<Document> ReadAsync()
         {
-            DocumentVersion stored = await held.ReadAsync(name);
-            return new Document(name, stored.Version, stored.Version == 0 ? await ReadEarlierAsync(stateName, grain) : stored.Bytes);
+            (long version, ReadOnlyMemory<byte> bytes) = await CancellableDocuments.Of(held, cancellation).ReadAsync(name);
+            return new Document(name, version, version == 0 ? await ReadEarlierAsync(stateName, grain, cancellation) : bytes);
         }
+
+        async Task<bool> IsCrowdedAsync() => documents is StorageGroups groups && await groups.IsCrowdedAsync(name, cancellation);
+
+        void SetVersion(long version) => grainState.ETag = TagOf(version);
     }
 
-    private async Task ReplaceAsync<T>(string stateName, GrainId grain, IGrainState<T> grainState, ReadOnlyMemory<byte> bytes)
+    private async Task ReplaceAsync<T>(
+        string stateName, GrainId grain, IGrainState<T> grainState, ReadOnlyMemory<byte> bytes, CancellationToken cancellation)
     {
         string name = nameOf(stateName, grain);
-        Task<long?> write = For(grainState).WriteAsync(name, VersionOf(grainState.ETag), bytes);
+        Task<long?> write = CancellableDocuments.Of(For(grainState), cancellation).WriteAsync(name, VersionOf(grainState.ETag), bytes);
         Fence?.NoteWrite<T>(stateName, grain, write);
         if (await write is not { } version)
         {
-            throw await ChangedAsync(name, grainState.ETag);
+            throw await ChangedAsync(name, grainState.ETag, cancellation);
         }
 
         grainState.ETag = TagOf(version);
     }
 
-    private async ValueTask<ReadOnlyMemory<byte>> ReadEarlierAsync(string stateName, GrainId grain) =>
-        documents is StorageGroups groups ? await groups.ReadEarlierAsync(stateName, grain) : default;
+    private async ValueTask<ReadOnlyMemory<byte>> ReadEarlierAsync(string stateName, GrainId grain, CancellationToken cancellation) =>
+        documents is StorageGroups groups
+            ? await Cancellable.RunAsync(() => groups.ReadEarlierAsync(stateName, grain), cancellation)
+            : default;
 
     private IDocuments For<T>(IGrainState<T> grainState)
     {
@@ -119,9 +143,9 @@ internal sealed class DocumentGrainStorage(
         ? 0
         : long.TryParse(tag, NumberStyles.None, CultureInfo.InvariantCulture, out long version) && version > 0 ? version : ForeignVersion;
 
-    private async Task<InconsistentStateException> ChangedAsync(string name, string? expected)
+    private async Task<InconsistentStateException> ChangedAsync(string name, string? expected, CancellationToken cancellation)
     {
-        string? stored = TagOf((await documents.ReadAsync(name)).Version);
+        string? stored = TagOf((await CancellableDocuments.Of(documents, cancellation).ReadAsync(name)).Version);
         string how = stored is null && !DeletesOnClear ? "may have been changed by another writer, and is cleared" : "was changed by another writer";
         return new InconsistentStateException($"'{name}' {how}", stored ?? "none", expected ?? "none");
     }

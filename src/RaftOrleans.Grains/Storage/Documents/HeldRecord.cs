@@ -3,12 +3,17 @@ using Orleans.Storage;
 namespace RaftOrleans.Grains;
 
 /// <summary>A transactional record as one activation has loaded it. Only that activation's turns use it.</summary>
-internal sealed class HeldRecord(IDocuments documents, Document loaded)
+/// <param name="setVersion">Changes the ETag with which the activation writes next.</param>
+internal sealed class HeldRecord(IDocuments documents, Document loaded, Action<long> setVersion)
 {
     /// <summary>Gives the version that the activation holds, or null if another activation has taken the record.</summary>
     public Task<long?> LastWrite { get; set; } = Task.FromResult<long?>(loaded.Version);
 
     public bool IsLost => LastWrite is { IsCompletedSuccessfully: true, Result: null };
+
+    /// <summary>Whether the last write may still arrive.</summary>
+    public bool IsWriteInDoubt =>
+        LastWrite is { IsCompletedSuccessfully: false } and not { Exception.InnerException: RaftQuotaExceededException };
 
     /// <summary>The transactions whose commit request the activation is handling.</summary>
     public HashSet<Guid> Committing { get; } = [];
@@ -32,6 +37,11 @@ internal sealed class HeldRecord(IDocuments documents, Document loaded)
     public async Task RequireOwnAsync()
     {
         long stored = (await documents.ReadAsync(loaded.Name)).Version;
+        if (LastWrite is { IsCompletedSuccessfully: true, Result: 0 })
+        {
+            LastWrite = CreateAsync();
+        }
+
         Task<long?> write = LastWrite;
         await ((Task)write).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
         if (!write.IsCompletedSuccessfully || write.Result is null || write.Result < stored)
@@ -41,6 +51,18 @@ internal sealed class HeldRecord(IDocuments documents, Document loaded)
     }
 
     public InconsistentStateException Lost() => new($"'{loaded.Name}' may belong to another activation, so this one ends");
+
+    /// <summary>The load has found no record, so it has fenced no earlier activation.</summary>
+    private async Task<long?> CreateAsync()
+    {
+        long? created = await documents.WriteAsync(loaded.Name, 0, default);
+        if (created is { } version)
+        {
+            setVersion(version);
+        }
+
+        return created;
+    }
 
     private static Dictionary<string, HeldRecord>? AllOf(IGrainContext activation) =>
         activation.GetComponent<Dictionary<string, HeldRecord>>();

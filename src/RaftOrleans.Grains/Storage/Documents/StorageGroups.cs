@@ -54,6 +54,10 @@ internal sealed class StorageGroups(string storage, IReadOnlyList<IDocuments> gr
     /// <summary>The same documents for one holder of an ETag, which stays fenced after a cleared state is collected.</summary>
     public IDocuments For(object holder) => Cleared is null ? this : new HeldStates(this, holder);
 
+    /// <summary>Whether the group of a document has used half of its quota.</summary>
+    public async Task<bool> IsCrowdedAsync(string name, CancellationToken cancellation) =>
+        Cleared is not null && await Cleared[StorageSpread.PlaceOf(name, groups.Count)].IsCrowdedAsync(cancellation);
+
     /// <summary>Checks the number of groups in all of them now, so that no later call needs a group but its own.</summary>
     public Task CheckCountsAsync() => Task.WhenAll(Enumerable.Range(0, groups.Count).Select(CheckCountAsync));
 
