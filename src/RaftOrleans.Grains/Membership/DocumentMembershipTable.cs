@@ -13,6 +13,9 @@ internal sealed class DocumentMembershipTable(IDocuments documents, IOptions<Clu
 {
     private const string Prefix = "silos/";
 
+    /// <summary>Null where Orleans does not judge the rows, as in a client.</summary>
+    public JoiningSilos? Joining { get; init; }
+
     private string ListName => ListOf(cluster.Value.ClusterId);
 
     /// <summary>The IDs of all clusters that have a list in the documents of a group.</summary>
@@ -64,7 +67,7 @@ internal sealed class DocumentMembershipTable(IDocuments documents, IOptions<Clu
 
     public async Task<MembershipTableData> ReadAll() => await ReadAsync(null);
 
-    public Task<bool> InsertRow(MembershipEntry entry, TableVersion tableVersion)
+    public async Task<bool> InsertRow(MembershipEntry entry, TableVersion tableVersion)
     {
         // Orleans declares a joining silo dead five minutes after its start. The wait for the founding silos must not count.
         if (entry.Status == SiloStatus.Joining && entry.IAmAliveTime > entry.StartTime)
@@ -72,7 +75,14 @@ internal sealed class DocumentMembershipTable(IDocuments documents, IOptions<Clu
             entry.StartTime = entry.IAmAliveTime;
         }
 
-        return ChangeAsync(entry, tableVersion, static found => found is null);
+        if (!await ChangeAsync(entry, tableVersion, static found => found is null))
+        {
+            return false;
+        }
+
+        // Orleans sends this object to the other silos.
+        Joining?.Adjust(entry);
+        return true;
     }
 
     public Task<bool> UpdateRow(MembershipEntry entry, string etag, TableVersion tableVersion) =>
@@ -86,12 +96,60 @@ internal sealed class DocumentMembershipTable(IDocuments documents, IOptions<Clu
         }
 
         string name = AliveOf(member);
-        byte[] time = JsonSerializer.SerializeToUtf8Bytes(entry.IAmAliveTime);
-        while (await documents.WriteAsync(name, (await documents.ReadAsync(name)).Version, time) is null)
+        while (true)
         {
-            // An earlier sign of life of the same silo has come in between.
+            // Other silos take an unchanged time for silence, so it also rises after the clock was set back.
+            DocumentVersion found = await documents.ReadAsync(name);
+            DateTime last = member.ToEntry(ParseAlive(found)).IAmAliveTime;
+            DateTime next = entry.IAmAliveTime > last ? entry.IAmAliveTime : last.AddTicks(1);
+            if (await documents.WriteAsync(name, found.Version, JsonSerializer.SerializeToUtf8Bytes(next)) is not null)
+            {
+                return;
+            }
         }
     }
+
+    /// <summary>Removes the dead silos that had the same endpoint and a later clock. Orleans would take them for successors.</summary>
+    public async Task ForgetLaterGenerationsAsync(SiloAddress silo)
+    {
+        List<MemberRecord> later = [];
+        await ChangeAsync(list =>
+        {
+            later = list.Members.FindAll(
+                member => member.Status == SiloStatus.Dead && SiloAddress.FromParsableString(member.Address).IsSuccessorOf(silo));
+            list.Version++;
+            return Task.FromResult(list.Members.RemoveAll(later.Contains) > 0);
+        });
+        await Task.WhenAll(later.Select(ForgetAliveAsync));
+    }
+
+    public Task InitializeMembershipTableAsync(bool tryInitTableVersion, CancellationToken cancellationToken = default) =>
+        With(cancellationToken).InitializeMembershipTable(tryInitTableVersion);
+
+    public Task DeleteMembershipTableEntriesAsync(string clusterId, CancellationToken cancellationToken = default) =>
+        With(cancellationToken).DeleteMembershipTableEntries(clusterId);
+
+    public Task CleanupDefunctSiloEntriesAsync(DateTimeOffset beforeDate, CancellationToken cancellationToken = default) =>
+        With(cancellationToken).CleanupDefunctSiloEntries(beforeDate);
+
+    public Task<MembershipTableData> ReadRowAsync(SiloAddress key, CancellationToken cancellationToken = default) =>
+        With(cancellationToken).ReadRow(key);
+
+    public Task<MembershipTableData> ReadAllAsync(CancellationToken cancellationToken = default) =>
+        With(cancellationToken).ReadAll();
+
+    public Task<bool> InsertRowAsync(MembershipEntry entry, TableVersion tableVersion, CancellationToken cancellationToken = default) =>
+        With(cancellationToken).InsertRow(entry, tableVersion);
+
+    public Task<bool> UpdateRowAsync(
+        MembershipEntry entry, string etag, TableVersion tableVersion, CancellationToken cancellationToken = default) =>
+        With(cancellationToken).UpdateRow(entry, etag, tableVersion);
+
+    public Task UpdateIAmAliveAsync(MembershipEntry entry, CancellationToken cancellationToken = default) =>
+        With(cancellationToken).UpdateIAmAlive(entry);
+
+    private DocumentMembershipTable With(CancellationToken cancellation) =>
+        new(CancellableDocuments.Of(documents, cancellation), cluster) { Joining = Joining };
 
     private static string ListOf(string clusterId) => Prefix + clusterId;
 
@@ -110,14 +168,14 @@ internal sealed class DocumentMembershipTable(IDocuments documents, IOptions<Clu
         List<Tuple<MembershipEntry, string>> entries = [.. await Task.WhenAll(list.Members
             .Where(member => silo is null || member.Address == silo.ToParsableString())
             .Select(async member => Tuple.Create(member.ToEntry(await ReadAliveAsync(member)), member.Tag)))];
+        entries.ForEach(row => Joining?.Adjust(row.Item1));
         return new MembershipTableData(entries, list.TableVersion);
     }
 
-    private async Task<DateTime> ReadAliveAsync(MemberRecord member)
-    {
-        DocumentVersion found = await documents.ReadAsync(AliveOf(member));
-        return found.Version == 0 ? default : JsonSerializer.Deserialize<DateTime>(found.Bytes.Span);
-    }
+    private async Task<DateTime> ReadAliveAsync(MemberRecord member) => ParseAlive(await documents.ReadAsync(AliveOf(member)));
+
+    private static DateTime ParseAlive(DocumentVersion document) =>
+        document.Version == 0 ? default : JsonSerializer.Deserialize<DateTime>(document.Bytes.Span);
 
     private async Task ForgetAliveAsync(MemberRecord member)
     {
@@ -136,6 +194,8 @@ internal sealed class DocumentMembershipTable(IDocuments documents, IOptions<Clu
 
         if (found is not null)
         {
+            // The caller may have read an adjusted start.
+            entry.StartTime = found.Status == SiloStatus.Joining ? found.Started : entry.StartTime;
             list.Members.Remove(found);
         }
 

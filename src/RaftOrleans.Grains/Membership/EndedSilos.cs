@@ -26,6 +26,7 @@ internal sealed class EndedSilos(IMembershipTable table, SiloWatch watch, IOptio
     {
         services.AddSingleton<SiloWatch>().TryAddEnumerable(ServiceDescriptor.Singleton<ISiloPart, EndedSilos>());
         services.SetDefaults<ClusterMembershipOptions>(static membership => membership.IAmAliveTablePublishTimeout = membership.TableRefreshTimeout = KeepAlivePeriod);
+        SiloGeneration.AddTo(services);
     }
 
     public void Join(SiloLifecycle lifecycle) => lifecycle.On(SiloSteps.EndedSilos, async cancellation =>
@@ -37,6 +38,11 @@ internal sealed class EndedSilos(IMembershipTable table, SiloWatch watch, IOptio
             TimeSpan byProbes = options.Value.ProbeTimeout * options.Value.NumMissedProbesLimit;
             TimeSpan byTable = _living <= 2 * ClosedPorts.Neighbours ? ClosedPorts.Period * 1.5 : options.Value.TableRefreshTimeout * 1.1;
             await Task.Delay(byProbes < byTable ? byProbes : byTable, time, cancellation);
+        }
+
+        if (table is DocumentMembershipTable own)
+        {
+            await own.ForgetLaterGenerationsAsync(watch.Self).WaitAsync(cancellation);
         }
     });
 

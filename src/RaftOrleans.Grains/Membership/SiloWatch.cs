@@ -30,6 +30,8 @@ internal sealed partial class SiloWatch(
     /// <summary>The timestamp at which the last outage has ended. Silence counts from then on.</summary>
     public long Since { get; private set; } = time.GetTimestamp();
 
+    public SiloAddress Self => self.SiloAddress;
+
     internal Func<IPEndPoint, CancellationToken, Task<PortState>> ProbeAsync { get; init; } =
         (endpoint, cancellation) => PortProbe.RunAsync(endpoint, network, time, cancellation);
 

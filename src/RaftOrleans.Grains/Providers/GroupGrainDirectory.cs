@@ -20,6 +20,9 @@ internal sealed class GroupGrainDirectory(Lazy<SiloLeases> leases) : IGrainDirec
 
     public Task<GrainAddress?> Register(GrainAddress address) => Register(address, null, default);
 
+    public Task<GrainAddress?> Register(GrainAddress address, CancellationToken cancellationToken) =>
+        Register(address, null, cancellationToken);
+
     public Task<GrainAddress?> Register(GrainAddress address, GrainAddress? previousAddress) => Register(address, previousAddress, default);
 
     public async Task<GrainAddress?> Register(GrainAddress address, GrainAddress? previousAddress, CancellationToken cancellationToken)
@@ -29,18 +32,23 @@ internal sealed class GroupGrainDirectory(Lazy<SiloLeases> leases) : IGrainDirec
         string name = NameOf(grain);
         byte[] entry = JsonSerializer.SerializeToUtf8Bytes(name == Prefix + grain ? address : With(address, NoGrain));
         Document? other = await Directory.RegisterAsync(name, entry, found => Read(found, grain).Matches(previousAddress), cancellationToken);
-        return other is { } stays ? Read(stays.Content, grain) : address;
+        return other is { } stays ? await leases.Value.Unlisted.BackdateAsync(Read(stays.Content, grain), cancellationToken) : address;
     }
 
     public Task<GrainAddress?> Lookup(GrainId grainId) => Lookup(grainId, default);
 
     public async Task<GrainAddress?> Lookup(GrainId grainId, CancellationToken cancellationToken) =>
-        await Directory.Entries.FindAsync(NameOf(grainId), cancellationToken) is { Version: > 0 } found ? Read(found.Content, grainId) : null;
+        await Directory.Entries.FindAsync(NameOf(grainId), cancellationToken) is { Version: > 0 } found
+            ? await leases.Value.Unlisted.BackdateAsync(Read(found.Content, grainId), cancellationToken)
+            : null;
 
     public Task Unregister(GrainAddress address) => Unregister(address, default);
 
     public Task Unregister(GrainAddress address, CancellationToken cancellationToken) =>
         Directory.UnregisterAsync(NameOf(address.GrainId), found => Read(found, address.GrainId).Matches(address), cancellationToken);
+
+    public Task UnregisterSilos(List<SiloAddress> siloAddresses, CancellationToken cancellationToken) =>
+        cancellationToken.IsCancellationRequested ? Task.FromCanceled(cancellationToken) : UnregisterSilos(siloAddresses);
 
     /// <remarks>Orleans waits for this before it looks at the next change of the cluster, so the work is done in the background.</remarks>
     public Task UnregisterSilos(List<SiloAddress> siloAddresses)

@@ -27,6 +27,7 @@ internal sealed partial class SiloLeases : ISiloPart, IDisposable
         _contexts = services.GetRequiredService<IGrainContextAccessor>();
         _logger = new GuardedLogger(services.GetRequiredService<ILogger<SiloLeases>>());
         Silos = new OrleansSiloList(services.GetRequiredService<ILocalSiloDetails>().SiloAddress, services.GetRequiredService<IClusterMembershipService>());
+        Unlisted = ActivatorUtilities.CreateInstance<UnlistedSilos>(services, _time);
         ClusterMetrics? metrics = services.GetService<ClusterMetrics>();
         ClusterMembershipOptions probes = services.GetRequiredService<IOptions<ClusterMembershipOptions>>().Value;
         Directory = new LeasedDirectory(
@@ -47,6 +48,8 @@ internal sealed partial class SiloLeases : ISiloPart, IDisposable
     public LeasedDirectory Directory { get; }
 
     public OrleansSiloList Silos { get; }
+
+    public UnlistedSilos Unlisted { get; }
 
     private HeldLease Held => Directory.Leases.Held;
 

@@ -121,7 +121,7 @@ internal sealed class ExistingApplication : IDisposable
             .Configure<ClusterOptions>(static cluster => cluster.ClusterId = "default")
             .Configure<SiloMessagingOptions>(static messaging => messaging.MaxMessageBodySize = 4 << 20)
             .Configure<GrainDirectoryOptions>(static directory => directory.RangeLeaseDuration = TimeSpan.FromSeconds(7))
-            .Configure<ClusterMembershipOptions>(static membership =>
+            .Configure<ClusterMembershipOptions>(static membership => membership.SiloGenerationRetirementAge =
                 membership.ProbeTimeout = membership.TableRefreshTimeout = membership.IAmAliveTablePublishTimeout = TimeSpan.FromSeconds(10)),
         _ => throw new ArgumentOutOfRangeException(nameof(line), line, null),
     };

@@ -32,7 +32,7 @@ public sealed class OrleansLab : ILab, IBareCall, IBareSync, ITracingLab, IGroup
         _clock = new NodeClock(services.GetClock());
         Capabilities = new LabCapabilities("orleans", VirtualTime: false, Silos: true, DescribeStorage(services));
         StateMachines = services.GetService<StateMachineRegistry>() is { } registry
-            ? new StateMachineCatalog(registry)
+            ? new LocalStateMachineCatalog(registry, services)
             : new RemoteStateMachineCatalog(grains, _clock.Provider);
     }
 
@@ -82,7 +82,7 @@ public sealed class OrleansLab : ILab, IBareCall, IBareSync, ITracingLab, IGroup
         [
             .. members
                 .GroupBy(member => member.SiloName)
-                .Select(lives => lives.MaxBy(life => life.StartTime)!)
+                .Select(lives => lives.MaxBy(life => (life.Status != SiloStatus.Dead, life.StartTime))!)
                 .OrderBy(member => member.SiloName, StringComparer.Ordinal)
                 .Select(member => new LabSilo(
                     member.SiloName,

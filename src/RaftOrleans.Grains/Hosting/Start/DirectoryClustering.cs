@@ -33,6 +33,9 @@ internal sealed class DirectoryClustering : IProviderBuilder<ISiloBuilder>
         builder.Services.AddSingleton(services => new SharedDocuments(
             Path.Combine(path, Uri.EscapeDataString(services.GetRequiredService<IOptions<ClusterOptions>>().Value.ClusterId))));
         builder.Services.AddSingleton<IMembershipTable>(services => asked.Created(new DocumentMembershipTable(
-            services.GetRequiredService<SharedDocuments>(), services.GetRequiredService<IOptions<ClusterOptions>>())));
+            services.GetRequiredService<SharedDocuments>(), services.GetRequiredService<IOptions<ClusterOptions>>())
+        {
+            Joining = services.GetRequiredService<JoiningSilos>(),
+        }));
     }
 }

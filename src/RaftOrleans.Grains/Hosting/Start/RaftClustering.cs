@@ -85,7 +85,10 @@ internal sealed class RaftClustering : IProviderBuilder<ISiloBuilder>, IProvider
             {
                 Stop = provider.GetService<StopStages>(),
             },
-            provider.GetRequiredService<IOptions<ClusterOptions>>())));
+            provider.GetRequiredService<IOptions<ClusterOptions>>())
+        {
+            Joining = provider.GetService<JoiningSilos>(),
+        }));
     }
 
     private static FoundingMembers MembersOf(IServiceProvider services, bool isSilo)
