@@ -55,7 +55,7 @@ internal sealed class RocksDbEngine : IStateEngine, ISalvagingEngine
             catch (IOException)
             {
                 // Otherwise each attempt on a full disk would leave a directory.
-                Directory.Delete(path, recursive: true);
+                DiskSync.DeleteDirectory(path, recursive: true);
                 throw;
             }
         });
@@ -94,7 +94,7 @@ internal sealed class RocksDbEngine : IStateEngine, ISalvagingEngine
         {
             Status.OfFiles(() =>
             {
-                Directory.Delete(path, recursive: true);
+                DiskSync.DeleteDirectory(path, recursive: true);
                 return true;
             });
         }

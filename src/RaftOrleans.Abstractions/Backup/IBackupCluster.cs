@@ -87,6 +87,9 @@ internal sealed record BackupSite(
 {
     /// <summary>See <see cref="VersionGate.Active"/>; 0 from a silo before <see cref="ClusterVersions.Limits"/>.</summary>
     public int Version { get; init; }
+
+    /// <summary>The groups in the settings of a host. They count only where a backup lacks the specification.</summary>
+    public GroupSpecification[]? Configured { get; init; }
 }
 
 /// <param name="Attempt">Higher than that of any earlier cut of the same backup or restore.</param>

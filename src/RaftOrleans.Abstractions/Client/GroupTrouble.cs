@@ -20,7 +20,8 @@ internal static class GroupTrouble
         + (node.Failure is { } failure ? $" ({failure})" : "");
 
     private static bool AwaitsRestore(GroupStatus status) =>
-        status.Nodes.All(static node => node is { Health: NodeHealth.Running, Id.Incarnation: > 0, Membership.IsEmpty: true });
+        status.Nodes.Where(static node => node.Health == NodeHealth.Running)
+            .All(static node => node is { Id.Incarnation: > 0, Membership.IsEmpty: true });
 
     /// <summary>A node that has not answered may run all the same.</summary>
     private static string? WhyNoMajority(GroupStatus status) => GroupMembers.WhyNoMajority(status) is not { } why ? null

@@ -16,12 +16,13 @@ internal sealed partial class GroupControl
     {
         // A silo has few places for earlier disks, and this restore may need them.
         await SweepAsync();
+        long? stranded = Record.Restore?.Run == order.Run ? await GiveUpLostSeedAsync() : null;
         HostList hosts = await _process.FindHostsAsync();
         RestoreMark? mark = null;
         await ChangeAsync(record =>
         {
-            record = record.IsDeleting ? throw new LabException(LabFailure.Conflict, $"group '{Name}' is being deleted; repeat the deletion, and then the restore")
-                : order.IsNewFor(Standing) ? Emptied(record, order, hosts)
+            record = record.IsDeleting ? throw new LabException(LabFailure.Conflict, $"group '{Name}' is being deleted")
+                : order.IsNewFor(Standing) || (AwaitsRestore && record.Identity == stranded) ? Emptied(record, order, hosts)
                 : record;
             mark = record.Restore;
             return record;
@@ -50,6 +51,50 @@ internal sealed partial class GroupControl
     {
         await ChangeAsync(record => record.WithoutEarlier(identity));
         await SweepAsync();
+    }
+
+    /// <summary>By the monotonic clock: neither a corrected wall clock nor a long outage may delete the data for an undo.</summary>
+    private TimeSpan TimeSinceFirstSeen(RestoreMark mark)
+    {
+        if (_restoreSeen?.Identity != mark.Identity)
+        {
+            _restoreSeen = (mark.Identity, _process.Time.GetTimestamp());
+        }
+
+        return _process.Time.GetElapsedTime(_restoreSeen.Value.At);
+    }
+
+    /// <summary>Replaces a seed that was lost with its silo or disk before any other member got the state.</summary>
+    /// <returns>The identity of the restore if it cannot have acknowledged a write, and so may begin anew; otherwise null.</returns>
+    private async Task<long?> GiveUpLostSeedAsync()
+    {
+        if (!AwaitsRestore || Record.Restore is not { } mark)
+        {
+            return null;
+        }
+
+        if (Record.Current(mark.Seed.Number) == mark.Seed)
+        {
+            GroupStatus status = await GetStatusAsync();
+            bool isLost = status.Nodes.Any(node => node.Id == mark.Seed && node.Stop == NodeStop.DiskLost)
+                || await FindMissingHomeAsync(mark.Seed) is not null;
+            if (!isLost || !mark.HasEmptyMajorityIn(status))
+            {
+                return null;
+            }
+
+            await RenewAsync(mark.Seed, isReplaced: true, record => record.Restore == mark
+                ? record
+                : throw new LabException(LabFailure.Unavailable, $"the restore of group '{Name}' has continued meanwhile"));
+        }
+
+        // The seed may have returned before its replacement was stored, so only a look after its end counts.
+        if (await FindMissingHomeAsync(mark.Seed) is null)
+        {
+            await _process.RenewAsync(Record.Current(mark.Seed.Number));
+        }
+
+        return mark.HasEmptyMajorityIn(await GetStatusAsync()) ? mark.Identity : null;
     }
 
     /// <summary>Drops a replacement in progress, gives each node its next incarnation, and takes it off a silo that is gone.</summary>

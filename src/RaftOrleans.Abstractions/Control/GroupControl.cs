@@ -15,6 +15,7 @@ internal sealed partial class GroupControl
     private readonly Dictionary<NodeId, NodeStatus> _lastKnown = [];
     private Task<bool> _waking = Task.FromResult(true);
     private LateWriteCheck? _lateWrites;
+    private (long Identity, long At)? _restoreSeen;
     private bool _hasEnded;
 
     public GroupControl(string name, GroupRecord stored, IControlProcess process, KeeperRules rules) =>
@@ -141,7 +142,7 @@ internal sealed partial class GroupControl
     {
         try
         {
-            if (Record.Restore is { IsDone: true, Earlier.Since: var since } mark && _process.Time.GetUtcNow() - since > EarlierData.KeptFor)
+            if (Record.Restore is { IsDone: true, Earlier: not null } mark && TimeSinceFirstSeen(mark) > EarlierData.KeptFor)
             {
                 await ChangeAsync(record => record.WithoutEarlier(mark.Identity));
             }

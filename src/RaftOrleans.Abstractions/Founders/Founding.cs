@@ -180,8 +180,9 @@ internal sealed partial class Founding(SeatDirectory seats, FoundingRecord? stor
     }
 
     private static string? WhyNotFound(Reply reply) => reply.Identity is { Logs: null, HasDamagedLog: true }
-        ? $"{reply.Address} has set a damaged log aside, and a new cluster would hide that loss. Move the subdirectory 'damaged' out of the data directory"
-            + " to found one; raft recover saves what is readable, and raft backup restore loads a backup"
+        ? $"{reply.Address} has set a damaged log aside, and a new cluster would hide that loss. If most silos have lost their logs,"
+            + " stop all, and run raft recover once with all their directories. To found an empty cluster for raft backup restore instead,"
+            + " move the subdirectory 'damaged' out of the data directory"
         : reply.Identity is { Logs: null, ForbidsFounding: true } ? $"{reply.Address} has no data, and Raft:AllowFounding is false there"
         : null;
 

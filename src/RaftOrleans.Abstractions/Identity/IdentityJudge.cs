@@ -57,7 +57,7 @@ internal static class IdentityJudge
         : facts.Shared is { } shared && shared.Cluster != facts.Files.Cluster
             ? $"its files belong to another cluster: {DataOf(facts)} is of {ClusterOf(facts.Files)}, and its settings lead to"
                 + $" {(shared.Cluster == Guid.Empty ? $"'{facts.Own.ClusterId}', which is new or has lost its shared data" : ClusterOf(shared))}. Give it the settings of its"
-                + " own cluster, or move its files away to start it without them"
+                + " own cluster. If that is lost, run raft recover on the directory. To start without this data, move its files away"
         : null;
 
     private static string? RefuseName(IdentityFacts facts)

@@ -119,8 +119,7 @@ internal sealed class BackupCommands : ICommandGroup
             ? ExitCode.Done
             : throw CommandException.Failed(
                 $"the state machines of these groups are unknown, so they were not restored: {string.Join(", ", result.Skipped)}",
-                "register them in the application, and repeat the command. If the old cluster had a shared directory,"
-                + " recover its files again with --shared");
+                "add them to the application's groups or to the host's Groups, restart the silos, and repeat the command");
     }
 
     private string PathOf(Invocation run) => run.Get(_file) is not ("" or "-") and var path

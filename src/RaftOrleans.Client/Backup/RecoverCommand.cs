@@ -11,13 +11,13 @@ internal sealed class RecoverCommand : ICommandGroup
 {
     private readonly Argument<string[]> _directories = new("directory")
     {
-        Description = "The data directory of a silo that has survived; name all that you have",
+        Description = "The data directory of a silo; name all that you have, also damaged ones",
         Arity = ArgumentArity.OneOrMore,
     };
 
     private readonly Option<string?> _cluster = new("--shared")
     {
-        Description = "The directory of Raft:Cluster or Orleans:Clustering:Path, if the silos have used one",
+        Description = "The directory of Raft:Cluster or Orleans:Clustering:Path, if it has moved",
         HelpName = "directory",
     };
 

@@ -97,12 +97,10 @@ internal static class RecoveryDialog
             say("  - Any group that had no node in these directories.");
         }
 
-        if (Array.Exists(found, static group => group.StateMachine is null))
-        {
-            say("  - Groups that the application does not register, because these files lack their state machines.");
-            say("    raft-silo registers none. If the silos used Raft:Cluster or Orleans:Clustering:Path, add --shared <directory>.");
-        }
-
+        PrintList(
+            say,
+            "These files lack the state machines of some groups. The silo starts only if it registers or configures them:",
+            [.. found.Where(static group => group.StateMachine is null).Select(static group => group.Name).Take(MaxListed)]);
         PrintList(say, "What is not used:", recovery.Unused);
         PrintList(say, "What is damaged:", recovery.Damages);
         PrintList(say, "What these files have lost:", recovery.Losses);

@@ -20,10 +20,14 @@ internal sealed partial class BackupSchedule(
     private readonly ILogger _logger = new GuardedLogger(logger);
     private readonly RaftBackupOptions _options = options.Value.Backup;
     private readonly BackupTimes _times = new(options.Value.Backup.Interval);
-    private volatile Progress? _progress;
+    private volatile BackupAges? _ages;
+
+    /// <summary>Why the last attempt since the newest backup has failed, or null.</summary>
+    private volatile string? _failure;
 
     /// <summary>It reads the clock, so that a backup that hangs shows too.</summary>
-    public IEnumerable<string> Warnings => _progress is (var started, var newest, var failure) && _times.IsOverdue(Time.GetUtcNow(), started, newest, failure is not null)
+    public IEnumerable<string> Warnings => (_ages, _failure) is ({ Started: var started, Newest: var newest }, var failure)
+        && _times.IsOverdue(Time.GetUtcNow(), started, newest, failure is not null)
         ? [FormattableString.Invariant($"its backups are overdue: '{_options.Directory}' has none since {(newest ?? started).UtcDateTime:u}{(failure is null ? "" : $"; {failure}")}")]
         : [];
 
@@ -37,52 +41,55 @@ internal sealed partial class BackupSchedule(
         }
 
         // This work starts again after an unexpected failure, which must not hide the age.
-        _progress ??= new Progress(Time.GetUtcNow(), Newest: null, Failure: null);
-        DateTimeOffset started = _progress.Started;
-        Note(_progress.Newest);
+        BackupAges ages = _ages ??= new BackupAges(Time, _options.Interval);
+        metrics.SetBackup(ages.Newest ?? ages.Started, _options.Interval);
         for (; !stop.IsCancellationRequested; await DelayAsync(_times.Period, stop))
         {
             try
             {
                 PrivateDirectory.Create(directory);
-                DateTimeOffset? newest = Saved(directory).LastOrDefault()?.Time;
-                Note(newest);
-                if (_times.MayBegin(Time.GetUtcNow(), started, newest, lacksGroups: watch.Missing.Any()) && !await restore.IsPendingAsync(stop))
+                Look(directory, ages);
+                if (_times.MayBegin(Time.GetUtcNow(), ages.Started, ages.Newest, lacksGroups: watch.Missing.Any())
+                    && !await restore.IsPendingAsync(stop))
                 {
-                    await SaveAsync(directory, stop);
+                    await SaveAsync(directory, ages, stop);
                 }
             }
             catch (Exception failure) when (failure is LabException or IOException or UnauthorizedAccessException && !stop.IsCancellationRequested)
             {
-                _progress = _progress with { Failure = failure.Message };
+                _failure = failure.Message;
                 LogFailed(directory, failure.Message);
             }
         }
     }
 
-    private void Note(DateTimeOffset? newest)
+    private void Look(string directory, BackupAges ages)
     {
-        Progress known = _progress!;
-        _progress = newest == known.Newest ? known : known with { Newest = newest, Failure = null };
-        metrics.SetBackup(newest ?? known.Started, _options.Interval);
+        if (ages.Note(Saved(directory).LastOrDefault()?.Time))
+        {
+            _failure = null;
+        }
+
+        metrics.SetBackup(ages.Newest ?? ages.Started, _options.Interval);
     }
 
-    private async Task SaveAsync(string directory, CancellationToken stop)
+    private async Task SaveAsync(string directory, BackupAges ages, CancellationToken stop)
     {
         await using FileStream? turn = TryLock(Path.Combine(directory, $"{Prefix}lock"));
-        if (turn is null || !_times.IsDue(Time.GetUtcNow(), Saved(directory).LastOrDefault()?.Time))
+        Look(directory, ages);
+        if (turn is null || !_times.IsDue(Time.GetUtcNow(), ages.Newest))
         {
             return;
         }
 
-        Array.ForEach(Directory.GetFiles(directory, $"{Prefix}*{Ending}{WholeFile.PartialEnding}"), File.Delete);
-        string path = Path.Combine(directory, Prefix + Time.GetUtcNow().ToString(TimeFormat, CultureInfo.InvariantCulture) + Ending);
+        Array.ForEach(Directory.GetFiles(directory, $"{Prefix}*{Ending}{WholeFile.PartialEnding}"), DiskSync.Delete);
+        string path = Path.Combine(directory, Prefix + ages.NextName.ToString(TimeFormat, CultureInfo.InvariantCulture) + Ending);
         BackupInfo saved = await backups.SaveAsync(path, stop);
-        Note(saved.Time);
+        Look(directory, ages);
         LogSaved(saved.Groups.Count, path);
         foreach (SavedFile old in Saved(directory).SkipLast(_options.Keep))
         {
-            File.Delete(old.Path);
+            DiskSync.Delete(old.Path);
         }
     }
 
@@ -99,7 +106,7 @@ internal sealed partial class BackupSchedule(
         }
     }
 
-    /// <summary>The backups of this cluster, the oldest first. One from the future, after a wrong clock, would stop all others, so it does not count.</summary>
+    /// <summary>The backups of this cluster, the oldest first.</summary>
     private IEnumerable<SavedFile> Saved(string directory) =>
         from path in Directory.GetFiles(directory, $"{Prefix}*{Ending}")
         let time = DateTimeOffset.TryParseExact(
@@ -107,7 +114,7 @@ internal sealed partial class BackupSchedule(
             out DateTimeOffset parsed)
             ? parsed
             : DateTimeOffset.MaxValue
-        where time <= Time.GetUtcNow() + BackupTimes.MaxPeriod
+        where time.Year < DateTimeOffset.MaxValue.Year
         orderby time
         select new SavedFile(path, time);
 
@@ -116,9 +123,6 @@ internal sealed partial class BackupSchedule(
 
     [LoggerMessage(Level = LogLevel.Error, Message = "The backup into {Directory} has failed, and will be retried: {Reason}")]
     private partial void LogFailed(string directory, string reason);
-
-    /// <param name="Failure">Why the last attempt since the newest backup has failed, or null.</param>
-    private sealed record Progress(DateTimeOffset Started, DateTimeOffset? Newest, string? Failure);
 
     private sealed record SavedFile(string Path, DateTimeOffset Time);
 }

@@ -8,25 +8,27 @@ internal sealed class GrainBackupCluster(IGrainFactory grains, TimeProvider time
 
     private ISurveyGrain Survey => grains.GetGrain<ISurveyGrain>(0);
 
-    public Task<ClusterReport> GetReportAsync() => GrainCall.Run(Survey.GetReport(), "the cluster", time, cancellationToken);
+    public Task<ClusterReport> GetReportAsync() => CallAsync(Survey.GetReport(), "the cluster");
 
     public async Task<BackupSite> DescribeAsync()
     {
-        BackupSite site = await GrainCall.Run(Survey.DescribeForBackup(), "the cluster", time, cancellationToken);
+        BackupSite site = await CallAsync(Survey.DescribeForBackup(), "the cluster");
         _version = site.Version;
         return site;
     }
 
     public IBackupSilo Silo(string address) => new RemoteBackupSilo(grains, address, _job, time, cancellationToken) { Version = _version };
 
-    public Task<GroupStanding?> FindAsync(string group) => GrainCall.Run(grains.GetControl(group).GetStanding(), $"group '{group}'", time, cancellationToken);
+    public Task<GroupStanding?> FindAsync(string group) => CallAsync(grains.GetControl(group).GetStanding(), $"group '{group}'");
 
     public Task<RestoreMark> BeginAsync(RestoreOrder order) =>
-        GrainCall.Run(grains.GetDirectory().BeginRestore(order), $"group '{order.Group.Name}'", time, cancellationToken);
+        CallAsync(grains.GetDirectory().BeginRestore(order), $"group '{order.Group.Name}'");
 
     public Task<RestoreProgress> FollowAsync(string group, RestoreMark mark) =>
-        GrainCall.Run(grains.GetControl(group).FollowRestore(mark.Identity), $"group '{group}'", time, cancellationToken);
+        CallAsync(grains.GetControl(group).FollowRestore(mark.Identity), $"group '{group}'");
 
     public Task ReleaseAsync(string group, RestoreMark mark) =>
-        GrainCall.Run(grains.GetControl(group).ReleaseEarlier(mark.Identity), $"group '{group}'", time, cancellationToken);
+        CallAsync(GrainCall.WithResult(grains.GetControl(group).ReleaseEarlier(mark.Identity)), $"group '{group}'");
+
+    private Task<T> CallAsync<T>(Task<T> call, string whom) => GrainCall.Run(call, whom, time, cancellationToken);
 }

@@ -156,7 +156,9 @@ internal sealed class GroupRecovery(string name, GroupRecord? record, IReadOnlyL
         {
             if (!chosen.Exists(holder => holder != older && Holds(holder, older) == Cover.Yes))
             {
-                Unused.Add($"the data in {older.Source}, up to entry {older.Reach}, is left out, because a later snapshot replaces it."
+                // The silo has kept such a log because it may have acknowledged writes that the cluster lacks.
+                List<string> lines = DirectoryOf(older).IsSetAside ? Losses : Unused;
+                lines.Add($"the data in {older.Source}, up to entry {older.Reach}, is left out, because a later snapshot replaces it."
                     + " It has other writes only if older files were put back. To take it instead, name it with --prefer");
             }
         }

@@ -4,10 +4,9 @@ namespace RaftOrleans.Grains;
 /// <remarks><see cref="RecoveryFiles"/> names the subdirectory after the time of the pending archive.</remarks>
 internal static class PendingRecovery
 {
-    /// <summary>The directories that have the files of the lost cluster. They are two while a move is incomplete.</summary>
-    public static string[] PlacesOf(string directory)
+    /// <summary>The directories that have the files of a log. They are two while a move is incomplete.</summary>
+    public static string[] PlacesOf(string old)
     {
-        string old = RecoveryFiles.FindOldLog(directory);
         FileInfo pending = new(Path.Combine(old, RecoveryFiles.PendingName));
         List<string> targets = [];
         if (pending.Exists)
@@ -23,20 +22,20 @@ internal static class PendingRecovery
         return [old, .. targets.Select(name => Path.Combine(old, name)).Where(Directory.Exists)];
     }
 
+    /// <summary>The size of what an interrupted recovery has written. Its repetition replaces that.</summary>
+    public static long BytesIn(string directory) =>
+        new DirectoryInfo(directory).GetFiles($"{RecoveryFiles.PendingName}*").Sum(static file => file.Length);
+
     /// <summary>Writes the pending archive. It keeps the time of an earlier one, so that all old files end in one subdirectory.</summary>
     public static async Task WriteAsync(DirectoryFiles files, Func<string, Task> save)
     {
-        const string nextName = RecoveryFiles.PendingName + ".next";
-        (string pending, string next) = (Path.Combine(files.Path, RecoveryFiles.PendingName), Path.Combine(files.Path, nextName));
-        if (!File.Exists(pending))
-        {
-            await save(pending);
-            return;
-        }
-
+        string pending = Path.Combine(files.Path, RecoveryFiles.PendingName), next = $"{pending}.next";
+        DiskSync.DeleteUnsynced(pending + WholeFile.PartialEnding);
+        DiskSync.DeleteUnsynced(next);
         await save(next);
-        File.SetLastWriteTimeUtc(next, File.GetLastWriteTimeUtc(pending));
-        files.Rename(nextName, RecoveryFiles.PendingName);
-        files.SyncNames();
+        DiskSync.SetTime(next, File.Exists(pending)
+            ? File.GetLastWriteTimeUtc(pending)
+            : RecoveryFiles.NextTime(files.Path, File.GetLastWriteTimeUtc(next)));
+        DiskSync.Move(next, pending);
     }
 }

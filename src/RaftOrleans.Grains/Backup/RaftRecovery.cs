@@ -17,7 +17,7 @@ public sealed class RaftRecovery
     {
         (_first, _listing, _files, Damages, KnowsAllGroups) = (first, listing, files, [.. files.Damages], files.HasList);
         Groups = files.Groups.ConvertAll(static group =>
-            new RecoveredGroup(group.Name, group.Specification?.StateMachine, group.Copy?.Place, group.Copy?.Image.Last.Index ?? 0)
+            new RecoveredGroup(group.Name, group.Specification?.StateMachine, group.Copy?.Place ?? group.Archived?.Path, group.Index)
             {
                 HasLosses = group.HasLosses,
             });
@@ -45,9 +45,10 @@ public sealed class RaftRecovery
     internal (long Free, long Total)? Space { get; set; }
 
     /// <summary>Reads data directories, and chooses the most recent copy of each group. It changes nothing, and holds their data in memory, except for states in RocksDB.</summary>
-    /// <param name="directories">The directories of <see cref="RaftSiloOptions.Data"/>, or copies of them from any moments. Of one whose recovery was
-    /// never restored, the files from before that recovery count. The logs that a silo has set aside in them are read too.</param>
-    /// <param name="cluster">The directory of <see cref="RaftSiloOptions.Cluster"/> if the silos have used one.</param>
+    /// <param name="directories">The directories of <see cref="RaftSiloOptions.Data"/>, or copies of them from any moments.
+    /// Of one that has not served since a recovery, the files from before that recovery count.
+    /// The logs that a silo has set aside in them are read too.</param>
+    /// <param name="cluster">The directory of <see cref="RaftSiloOptions.Cluster"/> if it is not where the files say.</param>
     /// <exception cref="LabException">A directory has no log, their clusters or histories differ, or they have no data.</exception>
     /// <exception cref="IOException">A directory cannot be read.</exception>
     /// <exception cref="UnauthorizedAccessException">A directory cannot be read.</exception>
@@ -67,7 +68,7 @@ public sealed class RaftRecovery
     public string? FindLackOfRoom()
     {
         using IStorageFiles files = DirectoryFiles.LookAt(_first);
-        return (Space ?? files.Space) is var (free, size) ? FindLackOfRoom(free, size) : null;
+        return (Space ?? files.Space) is var (free, size) ? FindLackOfRoom(free + PendingRecovery.BytesIn(_first), size) : null;
     }
 
     /// <summary>Writes the backup to a file, and leaves the directories as they are.</summary>
@@ -75,7 +76,7 @@ public sealed class RaftRecovery
     /// <exception cref="UnauthorizedAccessException">The file cannot be written.</exception>
     public Task<BackupInfo> SaveAsync(string path, CancellationToken cancellationToken = default) =>
         WholeFile.WriteAsync(path, file => RecoveredArchive.WriteAsync(
-            _files.Groups, KnowsAllGroups, file, Guid.NewGuid(), _files.Cluster, _files.Version, DateTimeOffset.UtcNow,
+            _files.Groups, KnowsAllGroups, file, Guid.NewGuid(), _files.Cluster, _files.Version, HostClock.Time.GetUtcNow(),
             new ByteProgress(Progress), cancellationToken, Losses));
 
     /// <summary>Prepares the first directory so that its silo founds a new cluster with the recovered data. Its old files move to a subdirectory.</summary>
@@ -95,8 +96,11 @@ public sealed class RaftRecovery
             throw new IOException($"nothing was changed, because {lack}");
         }
 
-        await PendingRecovery.WriteAsync(files, path => SaveAsync(path, cancellationToken));
-        CloseFiles();
+        await PendingRecovery.WriteAsync(files, async path =>
+        {
+            await SaveAsync(path, cancellationToken);
+            CloseFiles();
+        });
         return RecoveryFiles.SetLogAside(files);
     }
 
@@ -116,9 +120,14 @@ public sealed class RaftRecovery
         try
         {
             await files.ReadAsync(directories, cluster, open);
-            return files.Groups.Exists(static group => group.Copy is not null)
+            return files.Groups.Exists(static group => group.HasData)
                 ? new RaftRecovery(directories[0], listing, files)
                 : throw new LabException(LabFailure.Invalid, ExplainNoData(directories, files));
+        }
+        catch (StorageDamagedException newer) when (newer.IsNewerFormat)
+        {
+            files.Dispose();
+            throw new LabException(LabFailure.Invalid, $"{newer.Message}; recover it with the newer RaftOrleans", newer);
         }
         catch
         {

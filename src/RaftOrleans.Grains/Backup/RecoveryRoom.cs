@@ -11,7 +11,7 @@ internal static class RecoveryRoom
         (double needed, double scratch) = (2.0 * new WriteAheadLogOptions().SegmentBytes, 0);
         foreach (SurvivingGroup group in files.Groups)
         {
-            (long image, NodeRemains[] nodes) = (group.Copy?.Image.EstimatedBytes ?? 0, files.FirstNodesOf(group.Name));
+            (long image, NodeRemains[] nodes) = (group.Bytes, files.FirstNodesOf(group.Name));
             double store = Array.Exists(nodes, static node => node.HasStore) ? image * DiskRoom.NewStore : 0;
             needed += Math.Max(1, nodes.Length) * Math.Max(image, store);
             scratch = Math.Max(scratch, store);
@@ -19,6 +19,7 @@ internal static class RecoveryRoom
 
         // Stores take no state into the reserve of their disk. Compressing takes long, so it is tried only where it decides.
         long start = (long)(needed + scratch) + (scratch > 0 ? new DiskRoom(free, size, Own: 0).Reserve : 0);
+        start += files.Groups.Sum(static group => group.Archived?.Saved.Bytes ?? 0);
         GroupImage[] images = [.. files.Groups.Select(static group => group.Copy?.Image).OfType<GroupImage>()];
         long total = start + images.Sum(static image => image.EstimatedBytes);
         total = start <= free && free < total ? start + images.Sum(CompressedBytesOf) : total;

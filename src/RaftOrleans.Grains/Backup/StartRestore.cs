@@ -12,6 +12,7 @@ internal sealed partial class StartRestore(
     ILocalSiloDetails details,
     IOptions<RaftGrainsOptions> options,
     IRaftBackup backup,
+    IGrainFactory grains,
     LateRefusal late,
     ILogger<StartRestore> logger,
     [Clock] TimeProvider time,
@@ -54,25 +55,19 @@ internal sealed partial class StartRestore(
     public async Task<(RestoreClaim? Claim, long Revision)> ReadAsync(CancellationToken cancellationToken)
     {
         DocumentVersion found = await gate.AskSharedAsync(static shared => shared.ReadAsync(RecordName), cancellationToken);
-        return (found.Version == 0 ? null : JsonSerializer.Deserialize<RestoreClaim>(found.Bytes.Span), found.Version);
+        RestoreClaim? claim = found.Version == 0 ? null : JsonSerializer.Deserialize<RestoreClaim>(found.Bytes.Span);
+
+        // A recovery belongs to its files, and a restart may give their silo another name.
+        bool isRenamed = claim is { IsRecovery: true, IsOver: false } && claim.Silo != Name && log is not null
+            && await gate.AskSharedAsync(shared => IdentityCheck.FindLogAsync(shared, claim.Silo), cancellationToken) == log.Id;
+        return (isRenamed ? claim! with { Silo = Name } : claim, found.Version);
     }
 
     public Task WriteAsync(RestoreClaim claim, long revision, CancellationToken cancellationToken) =>
         gate.AskSharedAsync(shared => shared.WriteAsync(RecordName, revision, JsonSerializer.SerializeToUtf8Bytes(claim)), cancellationToken);
 
-    public async Task<bool> IsOfThisClusterAsync(CancellationToken cancellationToken)
-    {
-        try
-        {
-            await using FileStream file = Directory.Exists(Archive) ? throw new IOException("it is a directory; name one file") : File.OpenRead(Archive!);
-            using ArchiveReader reader = await ArchiveReader.OpenAsync(file, cancellationToken);
-            return reader.Manifest.RecoveredFrom == gate.Gate.Identity && gate.IsBoundToCluster;
-        }
-        catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or ArgumentException)
-        {
-            throw new LabException(LabFailure.Invalid, failure.Message, failure);
-        }
-    }
+    public async Task<bool> IsOfThisClusterAsync(CancellationToken cancellationToken) =>
+        (await ReadManifestAsync(verifiesAll: false, cancellationToken)).RecoveredFrom == gate.Gate.Identity && gate.IsBoundToCluster;
 
     public async Task RestoreAsync(CancellationToken cancellationToken)
     {
@@ -82,20 +77,23 @@ internal sealed partial class StartRestore(
             return;
         }
 
+        await RequireMachinesAsync(cancellationToken);
         try
         {
             RestoreResult result = await backup.RestoreAsync(Archive!, options: null, cancellationToken);
+            RequireNone(result.Skipped);
             LogRestored(result.Restored.Count + result.Unchanged.Count, Archive!, result.Backup.Time);
             string kept = _recovered is null ? Archive! : RecoveryFiles.PutAway(_recovered);
             if (result.Backup.Losses is [var first, ..] losses)
             {
                 LogLosses(losses.Count, first, kept);
             }
-
-            if (result.Skipped.Count > 0)
-            {
-                LogSkipped(string.Join(", ", result.Skipped), kept);
-            }
+        }
+        catch (LabException failure) when (failure.Reason == LabFailure.Invalid)
+        {
+            // A damaged file has its own remedy.
+            await ReadManifestAsync(verifiesAll: true, cancellationToken);
+            throw;
         }
         catch (Exception failure) when (failure is FileNotFoundException or DirectoryNotFoundException or UnauthorizedAccessException)
         {
@@ -120,6 +118,53 @@ internal sealed partial class StartRestore(
         if (await admission.WaitAsync(stop))
         {
             await late.StopAsync(RefusalOfAsync(First.RunAsync(stop)));
+        }
+    }
+
+    private async Task<BackupManifest> ReadManifestAsync(bool verifiesAll, CancellationToken cancellation)
+    {
+        try
+        {
+            await using FileStream file = Directory.Exists(Archive) ? throw new IOException("it is a directory") : File.OpenRead(Archive!);
+            using ArchiveReader reader = await ArchiveReader.OpenAsync(file, cancellation);
+            if (verifiesAll)
+            {
+                await reader.VerifyAsync(cancellation);
+            }
+
+            return reader.Manifest;
+        }
+        catch (Exception failure) when (failure is LabException or IOException or UnauthorizedAccessException or ArgumentException)
+        {
+            string remedy = (failure, _recovered) switch
+            {
+                (UnauthorizedAccessException, _) => "; let the silo's user read it",
+                (_, null) => "; name one intact backup file in Raft:Backup:Restore",
+                _ => $". {FirstRestore.Remedy}",
+            };
+            throw new LabException(LabFailure.Invalid, failure.Message.TrimEnd('.') + remedy, failure);
+        }
+    }
+
+    /// <summary>A restore skips a group without a state machine, and the application could then create it anew, empty.</summary>
+    private async Task RequireMachinesAsync(CancellationToken cancellation)
+    {
+        BackupManifest manifest = await ReadManifestAsync(verifiesAll: false, cancellation);
+        if (manifest.Groups.Any(static group => group.Specification is null))
+        {
+            RequireNone(RestorePlan.Of(manifest, await new GrainBackupCluster(grains, Time, cancellation).DescribeAsync(), []).Skipped);
+        }
+    }
+
+    private void RequireNone(IReadOnlyList<string> skipped)
+    {
+        if (skipped.Count > 0)
+        {
+            string drop = _recovered is null ? "remove Raft:Backup:Restore" : "move the file away";
+            throw new LabException(
+                LabFailure.Invalid,
+                $"the state machines of these groups are unknown: {string.Join(", ", skipped)}; add them to the application's groups or to"
+                    + $" the host's Groups. To leave them out, {drop}, start the silo, and run raft backup restore with the file");
         }
     }
 
@@ -159,11 +204,6 @@ internal sealed partial class StartRestore(
 
     [LoggerMessage(Level = LogLevel.Error, Message = "The backup {Archive} is not restored, because {Reason}")]
     private partial void LogRefused(string archive, string reason);
-
-    [LoggerMessage(Level = LogLevel.Error, Message =
-        "The groups {Groups} were not restored, because their state machines are unknown. Register them, and restore them from {Archive}."
-        + " If the old cluster had a shared directory, recover its files again with --shared")]
-    private partial void LogSkipped(string groups, string archive);
 
     [LoggerMessage(Level = LogLevel.Warning, Message =
         "The restored data may be incomplete. Its recovery lists {Count} loss(es), first: {First}. See raft backup inspect {Archive}")]

@@ -20,6 +20,12 @@ internal sealed record SurvivingDirectory(DirectorySalvage Files, bool IsNamed, 
         ? own
         : MarkOf(SiloGate.SharedName)?.Identity ?? Guid.Empty;
 
+    /// <summary>The subdirectory of <see cref="RaftSiloOptions.Cluster"/> with which the silo has last run, or null.</summary>
+    public string? Shared => Files.Documents.TryGetValue(IdentityCheck.OwnName, out ReadOnlyMemory<byte> record) && !record.IsEmpty
+        && JsonSerializer.Deserialize<IdentityRecord>(record.Span)!.Places is [var place] && Path.IsPathFullyQualified(place)
+        ? place
+        : null;
+
     public int Version => MarkOf(SiloGate.OwnName)?.Version ?? 0;
 
     /// <summary>The groups as these files alone know them.</summary>

@@ -9,6 +9,7 @@ internal sealed class SurvivingFiles(string? preferred) : IDisposable
     private readonly List<KeyValuePair<string, ReadOnlyMemory<byte>>> _documents = [];
     private readonly SortedDictionary<string, List<NodeRemains>> _copies = new(StringComparer.Ordinal);
     private readonly List<SurvivingDirectory> _directories = [];
+    private EarlierRecovery _earlier = null!;
 
     /// <summary>In order. Their copies may read from the files until this is disposed.</summary>
     public List<SurvivingGroup> Groups { get; } = [];
@@ -22,7 +23,7 @@ internal sealed class SurvivingFiles(string? preferred) : IDisposable
     /// <summary>Whether the files have the list of all groups. The shared directory only answers for groups that are known by name.</summary>
     public bool HasList { get; private set; }
 
-    public IEnumerable<string> Damages => _directories.SelectMany(static directory => directory.Files.Damages);
+    public IEnumerable<string> Damages => _directories.SelectMany(static directory => directory.Files.Damages).Concat(_earlier.Damages);
 
     public IEnumerable<string> Unplaced => _directories.SelectMany(static directory => directory.Files.Unplaced);
 
@@ -37,7 +38,10 @@ internal sealed class SurvivingFiles(string? preferred) : IDisposable
     /// <exception cref="LabException">A directory has no log, or they belong to different clusters or histories.</exception>
     public async Task ReadAsync(IEnumerable<string> directories, string? shared, Func<string, Stream> open)
     {
-        ReadDirectories([.. directories.Select(FullPathOf).Distinct()], open);
+        string[] named = [.. directories.Select(FullPathOf).Distinct()];
+        _earlier = new(Array.Find(named, static one => RecoveryFiles.FindOldLog(one) is not null) ?? named[0], preferred);
+        await _earlier.ReadAsync(named);
+        ReadDirectories(named, open);
         if (preferred is not null && !_directories.SelectMany(static one => one.Files.Nodes).Any(node => node.Source == preferred))
         {
             throw new LabException(LabFailure.Invalid, $"--prefer is '{preferred}'; it must be a directory or disk that is read");
@@ -46,6 +50,7 @@ internal sealed class SurvivingFiles(string? preferred) : IDisposable
         // An earlier program must not take the backup of an unknown version for one that it can read.
         Version = _directories.Max(static directory => directory.Version);
         Version = Version == 0 && HasGaps ? VersionRange.Current.Max : Version;
+        Version = Math.Max(Version, _earlier.Manifest?.Format > BackupManifest.FirstFormat ? ClusterVersions.Limits : 0);
         _directories.ForEach(AddCopies);
         AddOwnDocuments();
         bool isCurrent = AddFounders();
@@ -55,8 +60,9 @@ internal sealed class SurvivingFiles(string? preferred) : IDisposable
             await AddSharedAsync(shared);
         }
 
-        AddGroups(areControlsCurrent: isCurrent || shared is not null, knowsDeleted: HasList || shared is not null);
-        Losses.AddRange(HasGaps && !HasList ? ["any group that only the lost part of a log has named is missing"] : []);
+        await AddGroupsAsync(areControlsCurrent: isCurrent || shared is not null, knowsDeleted: HasList || shared is not null);
+        Losses.AddRange([.. _earlier.LossesOf(Groups).Except(Losses)]);
+        Losses.AddRange(HasGaps && !HasList ? ["whole groups may be missing, because these files have no intact list of groups"] : []);
         Losses.AddRange(Unplaced.Select(static path => $"{path} is not used, because no file says which group it belongs to"));
     }
 
@@ -67,13 +73,17 @@ internal sealed class SurvivingFiles(string? preferred) : IDisposable
         .Where(node => node.Place == CopiesOf(group)[0].Place && node.Name == EarlierDisks.NodeOf(node.Name))
         .DistinctBy(static node => node.Name)];
 
-    public void Dispose() => _directories.ForEach(static directory => directory.Files.Dispose());
+    public void Dispose()
+    {
+        _directories.ForEach(static directory => directory.Files.Dispose());
+        _earlier?.Dispose();
+    }
 
     private List<NodeRemains> CopiesOf(string group) => _copies.GetValueOrDefault(group) ?? [];
 
     private void ReadDirectories(string[] named, Func<string, Stream> open)
     {
-        string[][] places = [.. named.Select(PendingRecovery.PlacesOf).DistinctBy(static own => own[0])];
+        string[][] places = [.. named.Select(_earlier.LogOf).Select(PendingRecovery.PlacesOf).DistinctBy(static own => own[0])];
         string[] aside = [.. named.SelectMany(KeptFiles.LogsIn)];
         foreach (string[] own in places)
         {
@@ -95,6 +105,12 @@ internal sealed class SurvivingFiles(string? preferred) : IDisposable
         }
     }
 
+    private static string WhyLeftOut(SurvivingDirectory directory) => $"{directory.Place} is left out, because it is of another cluster"
+        + (directory.Files.Nodes.Exists(IsRecoverable) ? ". To recover it, name it alone" : "");
+
+    /// <summary>A start that has failed leaves only a node of the founders.</summary>
+    private static bool IsRecoverable(NodeRemains node) => node.HasData && BackupSites.HoldsData(node.Group);
+
     private void ReadSetAside(SurvivingDirectory found)
     {
         if (found.Files.IsEmpty)
@@ -111,7 +127,7 @@ internal sealed class SurvivingFiles(string? preferred) : IDisposable
         Cluster = isDamaged && Cluster == Guid.Empty && !hasData ? found.Cluster : Cluster;
         if (found.Cluster == Guid.Empty || Cluster == Guid.Empty ? !isDamaged : found.Cluster != Cluster)
         {
-            (isDamaged ? Losses : Unused).Add($"{found.Place} is left out, because it is of another cluster. To recover it, name it alone");
+            (isDamaged ? Losses : Unused).Add(WhyLeftOut(found));
             _directories.RemoveAt(_directories.Count - 1);
             found.Files.Dispose();
         }
@@ -126,13 +142,21 @@ internal sealed class SurvivingFiles(string? preferred) : IDisposable
     private void RequireOneCluster()
     {
         List<SurvivingDirectory> known = _directories.FindAll(static directory => directory.Cluster != Guid.Empty);
+        Guid[] leading = [.. known.Where(one => !_earlier.GivesWay(one)).Select(static one => one.Cluster)];
+        foreach (SurvivingDirectory left in known.FindAll(one => leading.Length > 0 && !leading.Contains(one.Cluster)))
+        {
+            Unused.Add(WhyLeftOut(left));
+            known.Remove(left);
+            _directories.Remove(left);
+            left.Files.Dispose();
+        }
+
         Cluster = known.Select(static directory => directory.Cluster).FirstOrDefault();
         if (known.Find(directory => directory.Cluster != Cluster) is { } other)
         {
             throw new LabException(
                 LabFailure.Invalid,
-                $"'{other.Place}' and '{known[0].Place}' belong to different clusters; name only those of the lost one."
-                    + " A directory that was empty before a failed start belongs to a new cluster");
+                $"'{other.Place}' and '{known[0].Place}' belong to different clusters; name only those of the lost one");
         }
     }
 
@@ -154,10 +178,24 @@ internal sealed class SurvivingFiles(string? preferred) : IDisposable
         .SelectMany(static one => one.Files.Documents));
 
     /// <param name="areControlsCurrent">Otherwise a group that was being deleted may have been created again.</param>
-    private void AddGroups(bool areControlsCurrent, bool knowsDeleted)
+    private async Task AddGroupsAsync(bool areControlsCurrent, bool knowsDeleted)
     {
         Dictionary<string, ControlState> controls = SurvivingDirectory.RecordsIn(_documents);
-        foreach (string name in _copies.Keys.Union(controls.Keys).Where(BackupSites.IsSaved).Order(StringComparer.Ordinal))
+        string[] listed = [.. _copies.Keys.Union(controls.Keys)];
+        List<string> archived = [.. _earlier.Groups];
+        foreach ((string name, string[] now) in _earlier.FindSpread(listed))
+        {
+            if (HasList && now.All(group => CopiesOf(group).Exists(static node => node.HasData)))
+            {
+                archived.Remove(name);
+            }
+            else
+            {
+                Losses.Add($"group '{name}': its states may be missing or stale if its last restore has changed the number of groups");
+            }
+        }
+
+        foreach (string name in listed.Union(archived).Where(BackupSites.IsSaved).Order(StringComparer.Ordinal))
         {
             ControlState? control = controls.GetValueOrDefault(name);
             if (control is { IsDeleting: true } && areControlsCurrent
@@ -167,16 +205,40 @@ internal sealed class SurvivingFiles(string? preferred) : IDisposable
             }
 
             GroupRecovery recovery = new(name, control, _directories, preferred) { HasList = knowsDeleted };
-            SurvivingGroup group = recovery.Run(CopiesOf(name));
-            if (group.Copy is not null || control is not null || !knowsDeleted)
+            SurvivingGroup group = await _earlier.CompleteAsync(recovery.Run(CopiesOf(name)), control, recovery.Losses);
+            if (group.HasData || control is not null || !knowsDeleted)
             {
-                Groups.Add(group);
-                Losses.AddRange(group.Copy is null ? [$"ALL DATA of group '{name}': these files have no copy of it"] : []);
+                Groups.Add(group with { Specification = group.Specification ?? await FindSpecificationAsync(group) });
+                Losses.AddRange(!group.HasData ? [$"ALL DATA of group '{name}': these files have no copy of it"] : []);
             }
 
             Losses.AddRange(recovery.Losses.Select(loss => $"group '{name}': {loss}"));
             Unused.AddRange(recovery.Unused.Select(copy => $"group '{name}': {copy}"));
         }
+    }
+
+    /// <summary>Asks the shared directory that the files name. It may have changed, so only a record of the same life counts.</summary>
+    private async Task<GroupSpecification?> FindSpecificationAsync(SurvivingGroup group)
+    {
+        string name = SurvivingDirectory.ControlPrefix + group.Name;
+        foreach (string shared in _directories.Select(static one => one.Shared).OfType<string>().Distinct())
+        {
+            try
+            {
+                DocumentVersion found = await new SharedDocuments(shared).ReadAsync(name);
+                if (SurvivingDirectory.RecordsIn([new(name, found.Bytes)]).GetValueOrDefault(group.Name) is { } record
+                    && record.History.Life == group.Life)
+                {
+                    return record.Group;
+                }
+            }
+            catch (Exception failure) when (failure is IOException or UnauthorizedAccessException or StorageDamagedException)
+            {
+                // The next start then takes the state machine from its settings, or refuses.
+            }
+        }
+
+        return null;
     }
 
     /// <summary>Each cluster has a subdirectory of the shared directory. A damaged log may not say which.</summary>
@@ -200,7 +262,8 @@ internal sealed class SurvivingFiles(string? preferred) : IDisposable
             }
         }
 
-        throw new LabException(LabFailure.Invalid, $"'{directory}' is not the shared directory of the cluster that these files belong to");
+        throw new LabException(
+            LabFailure.Invalid, $"'{directory}' is not the shared directory of the cluster that these files belong to; leave it out");
     }
 
     /// <summary>The founding group is not restored, because it lists the old silos and disks. Only its knowledge of the groups is used.</summary>

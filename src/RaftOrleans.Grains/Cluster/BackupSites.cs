@@ -3,11 +3,17 @@ using Microsoft.Extensions.Options;
 
 namespace RaftOrleans.Grains;
 
+/// <summary>The groups that a host creates itself, without registering them.</summary>
+internal sealed record ConfiguredGroups(GroupSpecification[] All);
+
 /// <summary>Describes the cluster for a backup or restore, on any silo.</summary>
 internal static class BackupSites
 {
     /// <summary>A grain directory lists activations, which end with their silos.</summary>
     public static bool IsSaved(string group) => !group.StartsWith(ProviderNames.DirectoryPrefix, StringComparison.Ordinal);
+
+    /// <summary>A recovery restores no other groups: the founders, grain directories and evidence.</summary>
+    public static bool HoldsData(string? group) => group is not null && !group.Contains('@', StringComparison.Ordinal) && IsSaved(group);
 
     public static async Task<BackupSite> DescribeAsync(IServiceProvider services)
     {
@@ -31,6 +37,7 @@ internal static class BackupSites
             [.. services.GetServices<StorageLayout>().Select(static layout => layout.Spread)])
         {
             Version = services.GetRequiredService<SiloGate>().Gate.Active,
+            Configured = services.GetService<ConfiguredGroups>()?.All,
         };
     }
 

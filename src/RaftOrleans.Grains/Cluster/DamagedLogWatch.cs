@@ -33,10 +33,6 @@ internal sealed partial class DamagedLogWatch(
         }
     }
 
-    /// <summary>A recovery restores no other groups: the founders, grain directories and evidence.</summary>
-    private static bool HoldsData(string? group) =>
-        group is not null && !group.Contains('@', StringComparison.Ordinal) && BackupSites.IsSaved(group);
-
     internal static Content Read(string directory)
     {
         using DirectorySalvage files = new([directory], ReadableFile.OpenShared);
@@ -46,7 +42,8 @@ internal sealed partial class DamagedLogWatch(
         HashSet<(string, CopyMark)> copies =
         [
             .. from node in nodes
-               where HoldsData(node.Group) && (node.Mark.Last.Index > 0 || node.Life == Coverage.UnknownLife || files.HasGaps)
+               where BackupSites.HoldsData(node.Group)
+                   && (node.Mark.Last.Index > 0 || node.Life == Coverage.UnknownLife || files.HasGaps)
                select (node.Group!, node.Mark),
         ];
         return new Content(files.Log, copies, files.OwnCopyOf(ClusterView.Founders)?.Mark, doubt);

@@ -23,6 +23,11 @@ internal static class GrainCall
             // Orleans puts the stack trace of the cause into some messages.
             throw new LabException(LabFailure.Unavailable, $"{whom} cannot be reached: {error.Message.Split('\n')[0].TrimEnd()}", error);
         }
+        catch (IOException error)
+        {
+            // The shared records fail like a disk while the founders are slow, and the caller would take that for its own file.
+            throw new LabException(LabFailure.Unavailable, Diagnostic.Because($"{whom} is not available", error.Message), error);
+        }
         catch (OutOfMemoryException error)
         {
             // Orleans hands the silo's exception over as it is, and the caller would take it for its own.

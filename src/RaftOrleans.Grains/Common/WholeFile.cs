@@ -9,9 +9,6 @@ internal static class WholeFile
 
     private static readonly TimeSpan SyncEvery = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>On Windows, a virus scanner opens a new file for a moment, and that blocks its rename.</summary>
-    private static readonly TimeSpan RenameTimeout = TimeSpan.FromSeconds(5);
-
     /// <exception cref="IOException">The file cannot be written, or another process is writing it.</exception>
     public static async Task<T> WriteAsync<T>(string path, Func<FileStream, Task<T>> write, bool overwrite = true)
     {
@@ -33,13 +30,12 @@ internal static class WholeFile
                 result = await WriteAndSyncAsync(file, write);
             }
 
-            DiskSync.Rename(file.Name, path, RenameTimeout, overwrite);
-            DiskSync.SyncNames(directory);
+            DiskSync.Move(file.Name, path, overwrite);
             return result;
         }
         catch
         {
-            File.Delete(file.Name);
+            DiskSync.DeleteUnsynced(file.Name);
             throw;
         }
     }
@@ -52,11 +48,11 @@ internal static class WholeFile
             // A leftover would pass on its permissions, and the target of a link would be overwritten.
             if (partial.LinkTarget is not null)
             {
-                partial.Delete();
+                DiskSync.DeleteUnsynced(partial.FullName);
             }
             else if (partial.Exists)
             {
-                File.OpenHandle(partial.FullName, FileMode.OpenOrCreate, FileAccess.Write, FileShare.None, FileOptions.DeleteOnClose).Dispose();
+                DiskSync.DeleteUnlessHeld(partial.FullName);
             }
 
             return partial.Open(options);
@@ -81,7 +77,7 @@ internal static class WholeFile
 
     private static async Task<T> WriteAndSyncAsync<T>(FileStream file, Func<FileStream, Task<T>> write)
     {
-        PeriodicTimer timer = new(SyncEvery);
+        PeriodicTimer timer = new(SyncEvery, HostClock.Time);
         SafeFileHandle handle = file.SafeFileHandle;
         Task syncing = KeepSyncingAsync(handle, file.Name, timer);
         try

@@ -77,8 +77,7 @@ internal sealed partial class ControlGrain
     public async Task Delete()
     {
         await ChangeAsync(state => state.Group is null ? throw NotFound() : state.IsDeleting ? state : state with { IsDeleting = true });
-        await Task.WhenAll(State.Nodes.Select(node => _nodes.AskAsync(node, grain => grain.Delete(), LongTimeout.Time)));
-        await Control.SweepAsync();
+        await new GroupDeletion(_nodes, ServiceProvider).RunAsync();
         await ReportAsync(LabEvents.Group(_clock.Now, EventFeedGrain.Deleted, "the group is gone"));
         await GrainFactory.GetEventFeed(_name).Close();
         await ChangeAsync(static _ => new ControlState());

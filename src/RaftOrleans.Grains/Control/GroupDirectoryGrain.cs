@@ -10,29 +10,32 @@ namespace RaftOrleans.Grains;
 internal sealed class GroupDirectoryGrain : Grain, IGroupDirectoryGrain
 {
     private readonly StateMachineRegistry _machines;
-    private readonly StateMachineCatalog _catalog;
+    private readonly LocalStateMachineCatalog _catalog;
     private readonly RaftGrainsOptions _options;
     private readonly ISiloStatusOracle _silos;
     private readonly TimeProvider _time;
     private readonly GroupNames _names;
     private readonly GroupWaker _waker;
 
-    /// <summary>The groups that are being created or deleted. Changes of different groups interleave.</summary>
+    /// <summary>The groups that are being created, restored or deleted. Changes of different groups interleave.</summary>
     private readonly Dictionary<string, Task> _changing = new(StringComparer.Ordinal);
 
-    /// <summary>The groups whose deletion waits for a silo. Only their names remain, so that the deletion can be repeated.</summary>
-    private readonly HashSet<string> _halfDeleted = new(StringComparer.Ordinal);
+    /// <summary>Those of them that are new or being deleted. The others have data, which no backup, undo or survey may overlook.</summary>
+    private readonly HashSet<string> _transient = new(StringComparer.Ordinal);
+
     private HashSet<SiloAddress> _knownSilos = [];
 
     public GroupDirectoryGrain(IServiceProvider services, StateMachineRegistry machines, IOptions<RaftGrainsOptions> options, ISiloStatusOracle silos)
     {
         _machines = machines;
-        _catalog = new StateMachineCatalog(machines);
+        _catalog = new LocalStateMachineCatalog(machines, services);
         _options = options.Value;
         _silos = silos;
         _time = services.GetClock();
         _names = new GroupNames(services.GetRequiredKeyedService<IGrainStorage>(_options.StorageProvider), _time, HasHomes, DeactivateOnIdle);
-        _waker = new GroupWaker(async group => !_names.All.Contains(group) || await GrainFactory.GetControl(group).Wake().WaitAsync(_options.NodeTimeout, _time));
+        SiloLoad load = services.GetRequiredService<SiloLoad>();
+        _waker = new GroupWaker(async group => !_names.All.Contains(group)
+            || await GrainFactory.GetControl(group).Wake().WaitAsync(load.Stretch(_options.NodeTimeout), _time));
     }
 
     private bool HasHomes => _options.Placement == NodePlacement.Home;
@@ -48,7 +51,7 @@ internal sealed class GroupDirectoryGrain : Grain, IGroupDirectoryGrain
     public Task<IReadOnlyList<string>> GetGroups() => Task.FromResult<IReadOnlyList<string>>([.. _names.All]);
 
     public Task<IReadOnlyList<string>> GetLastingGroups() =>
-        Task.FromResult<IReadOnlyList<string>>([.. _names.All.Where(name => !_changing.ContainsKey(name) && !_halfDeleted.Contains(name))]);
+        Task.FromResult<IReadOnlyList<string>>([.. _names.All.Where(name => !_transient.Contains(name))]);
 
     public Task<int> CountGroups() => Task.FromResult(_names.All.Count);
 
@@ -62,28 +65,14 @@ internal sealed class GroupDirectoryGrain : Grain, IGroupDirectoryGrain
     {
         specification.Validate().ThrowIfAny();
         _machines.Create(specification.StateMachine);
-        return ChangeAsync(specification.Name, async control =>
+        return ChangeAsync(specification.Name, control =>
         {
-            bool isListed = _names.All.Contains(specification.Name);
-
-            // The name first: a group that is not listed could not be deleted. One that is listed may not have been made to its end, so its control
-            // decides whether it exists.
-            await (isListed ? _names.WhenSavedAsync() : _names.AddAsync(specification.Name));
-            try
+            if (!_names.All.Contains(specification.Name))
             {
-                await GrainCall.InsistAsync(() => control.Create(specification));
+                _transient.Add(specification.Name);
             }
-            catch (LabException error) when (error.Reason == LabFailure.Conflict)
-            {
-                if (await control.GetSpecification() is not null)
-                {
-                    throw;
-                }
 
-                // The deletion of its predecessor has waited for a silo.
-                await GrainCall.InsistAsync(control.Delete);
-                await GrainCall.InsistAsync(() => control.Create(specification));
-            }
+            return BeginLifeAsync(specification.Name, control, () => control.Create(specification));
         });
     }
 
@@ -91,41 +80,16 @@ internal sealed class GroupDirectoryGrain : Grain, IGroupDirectoryGrain
     {
         order.Group.Validate().ThrowIfAny();
         RestoreMark? mark = null;
-        await ChangeAsync(order.Group.Name, async control =>
-        {
-            await (_names.All.Contains(order.Group.Name) ? _names.WhenSavedAsync() : _names.AddAsync(order.Group.Name));
-            await GrainCall.InsistAsync(async () => mark = await control.BeginRestore(order));
-        });
+        await ChangeAsync(
+            order.Group.Name, control => BeginLifeAsync(order.Group.Name, control, async () => mark = await control.BeginRestore(order)));
         return mark!;
     }
 
     public Task Delete(string group) => !_names.All.Contains(group) ? throw NotFound(group) : ChangeAsync(group, async control =>
     {
-        try
-        {
-            await GrainCall.InsistAsync(control.Delete);
-        }
-        catch (LabException error) when (error.Reason == LabFailure.NotFound && _names.All.Contains(group))
-        {
-            // Its creation was cut short, or its control was lost with a silo.
-        }
-        catch (LabException error) when (error.Reason == LabFailure.Unavailable)
-        {
-            // If the control could not even store the deletion, the group serves on.
-            if (await control.GetSpecification() is null)
-            {
-                _halfDeleted.Add(group);
-                throw new LabException(
-                    LabFailure.Unavailable,
-                    Diagnostic.Because($"group '{group}' has stopped, but not all its disks are deleted", error.Message)
-                        + "; repeat the deletion when all its silos run",
-                    error);
-            }
-
-            throw;
-        }
-
-        await _names.RemoveAsync(group);
+        _transient.Add(group);
+        await DeleteRecordAsync(control);
+        await (_names.All.Contains(group) ? _names.RemoveAsync(group) : throw NotFound(group));
     });
 
     public Task<IReadOnlyList<StateMachineDescription>> GetStateMachines() => _catalog.ListAsync();
@@ -151,6 +115,58 @@ internal sealed class GroupDirectoryGrain : Grain, IGroupDirectoryGrain
 
     private static LabException NotFound(string group) => new(LabFailure.NotFound, $"there is no group '{group}'");
 
+    private static async Task DeleteRecordAsync(IControlGrain control)
+    {
+        try
+        {
+            await GrainCall.InsistAsync(control.Delete);
+        }
+        catch (LabException error) when (error.Reason == LabFailure.NotFound)
+        {
+            // Its creation or deletion was cut short, or its record was lost with a silo.
+        }
+    }
+
+    /// <summary>Creates or restores a group, and finishes an interrupted deletion that is in the way.</summary>
+    private async Task BeginLifeAsync(string group, IControlGrain control, Func<Task> begin)
+    {
+        // The name first: a group that is not listed could not be deleted. One that is listed may not have been made to its end, so its
+        // control decides whether it exists.
+        await (_names.All.Contains(group) ? _names.WhenSavedAsync() : _names.AddAsync(group));
+        try
+        {
+            await GrainCall.InsistAsync(begin);
+        }
+        catch (LabException error) when (error.Reason == LabFailure.Conflict)
+        {
+            if (await control.GetSpecification() is not null)
+            {
+                throw;
+            }
+
+            await DeleteRecordAsync(control);
+            await BeginOrUnlistAsync(group, control, begin);
+        }
+    }
+
+    /// <summary>A restore refuses a group that was deleted after its check. A name without nodes would fail health and backups.</summary>
+    private async Task BeginOrUnlistAsync(string group, IControlGrain control, Func<Task> begin)
+    {
+        try
+        {
+            await GrainCall.InsistAsync(begin);
+        }
+        catch (LabException error) when (error.Reason == LabFailure.Conflict)
+        {
+            if (await control.GetSpecification() is null)
+            {
+                await _names.RemoveAsync(group);
+            }
+
+            throw;
+        }
+    }
+
     private async Task ChangeAsync(string group, Func<IControlGrain, Task> change)
     {
         TaskCompletionSource done = new();
@@ -162,11 +178,11 @@ internal sealed class GroupDirectoryGrain : Grain, IGroupDirectoryGrain
         try
         {
             await change(GrainFactory.GetControl(group));
-            _halfDeleted.Remove(group);
         }
         finally
         {
             _changing.Remove(group);
+            _transient.Remove(group);
             done.SetResult();
         }
     }

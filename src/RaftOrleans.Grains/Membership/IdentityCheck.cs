@@ -40,7 +40,9 @@ internal sealed class IdentityCheck(SiloGate gate, IOptions<RaftGrainsOptions> o
             return RefusalOf(facts);
         }
 
-        founders.FindRefusal = AskClusterAsync;
+        founders.FindRefusal = async token => await AskClusterAsync(token) ?? (_log is null || _clusterOfFiles != Guid.Empty
+            ? null
+            : await gate.AskSharedAsync(shared => EarlierGroups.FindRefusalAsync(new LogDocuments(_log), shared), token));
         try
         {
             return RefusalOf(facts with { OriginalAt = await founders.FindOwnLogAsync(facts.Files.Places, cancellation) })
@@ -88,6 +90,9 @@ internal sealed class IdentityCheck(SiloGate gate, IOptions<RaftGrainsOptions> o
 
         return refusal;
     }
+
+    /// <summary>The log with which a silo of this name was last admitted; empty if none was.</summary>
+    public static async Task<Guid> FindLogAsync(IDocuments shared, string silo) => Parse(await shared.ReadAsync(NameOf(silo))).Log;
 
     /// <summary>The document with the log of a silo. Names of silos can be too long for a document.</summary>
     private static string NameOf(string silo) => $"silo-{NameHash.Of(silo):x16}";
@@ -149,7 +154,7 @@ internal sealed class IdentityCheck(SiloGate gate, IOptions<RaftGrainsOptions> o
         DocumentVersion found = await shared.ReadAsync(SharedName);
         IdentityRecord record = Parse(found) with { Cluster = (await gate.ReadAsync(cancellation)).Mark?.Identity ?? Guid.Empty };
         DocumentVersion name = await shared.ReadAsync(FileDisks.NameOf(local.Own.Log));
-        Guid log = Parse(await shared.ReadAsync(NameOf(local.Own.Silo!))).Log;
+        Guid log = await FindLogAsync(shared, local.Own.Silo!);
         (string ClusterId, MembershipEntry Entry)[] listed = await ReadListsAsync(local.Own.ClusterId!, record, cancellation);
         IdentityFacts facts = local with
         {

@@ -50,6 +50,12 @@ internal sealed partial class NodeServer
 
     public Task Start(long? identity)
     {
+        if (identity is not null && _life.Member is { } member && member.Identity != identity)
+        {
+            // It has missed the deletion of an earlier group with this name.
+            _life.Configure();
+        }
+
         (_identity, _condition) = (identity ?? _identity, NodeCondition.Running);
         return _life.StartAsync(isRestart: false);
     }

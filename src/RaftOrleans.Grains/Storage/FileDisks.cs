@@ -1,4 +1,3 @@
-using System.Diagnostics.CodeAnalysis;
 using System.Text;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -8,13 +7,12 @@ namespace RaftOrleans.Grains;
 /// <summary>The disks of nodes in the write-ahead log of this silo, and what the silos know together of all disks.</summary>
 /// <param name="shared">Storage that all silos can read and that outlives each of them.</param>
 /// <param name="isComplete">Whether the storage has a note of every disk; see <see cref="ClusterDocuments"/>.</param>
-[SuppressMessage("Design", "CA1001", Justification = "The semaphore has no handle, and nodes may use it while the silo stops.")]
 internal sealed partial class FileDisks(WriteAheadLog log, IDocuments shared, ILocalSiloDetails silo, bool isComplete = true)
 {
     /// <summary>Disks that are opened at a time. Thousands of questions to the shared storage would time out together, again and again.</summary>
     public const int MostOpenings = 128;
 
-    private readonly SemaphoreSlim _openings = new(MostOpenings);
+    private readonly AsyncGate _openings = new(MostOpenings);
 
     /// <summary>Null with the memory engine.</summary>
     public StateStores? Stores { get; init; }
@@ -26,6 +24,8 @@ internal sealed partial class FileDisks(WriteAheadLog log, IDocuments shared, IL
     public Func<string, Task<CopyHistory>> HistoryOf { get; init; } = static _ => Task.FromResult(CopyHistory.AllOf(Coverage.UnknownLife));
 
     public ILogger Logger { get; init; } = NullLogger.Instance;
+
+    public DeletedLives Deleted { get; } = new(shared);
 
     /// <summary>Whether a group, or the disk of one of its nodes, has states of grains. Evidence does not count.</summary>
     public static bool IsOfStorage(string name) => name.StartsWith(ProviderNames.StoragePrefix, StringComparison.Ordinal) && !name.Contains('@', StringComparison.Ordinal);
@@ -53,6 +53,13 @@ internal sealed partial class FileDisks(WriteAheadLog log, IDocuments shared, IL
     {
         (string group, _) = GrainKeys.Parse(node);
         await new FileNodeStorage(log, node) { Kept = ReportKept }.ClearAsync(lastOwner: member, await HistoryOf(group));
+    }
+
+    /// <summary>Deletes the disks of a node whose group was deleted while this silo was away.</summary>
+    public async Task DropDeletedAsync(string node)
+    {
+        (string group, _) = GrainKeys.Parse(node);
+        await new FileNodeStorage(log, node) { Kept = ReportKept }.ClearLivesAsync(await Deleted.ReadAsync(group));
     }
 
     /// <summary>The disk of a member, also if it is set aside; empty if this silo has none.</summary>
@@ -110,7 +117,7 @@ internal sealed partial class FileDisks(WriteAheadLog log, IDocuments shared, IL
 }
 
 /// <summary>A node's disk in the files of one silo, which opens only through a <see cref="DiskClaim"/>.</summary>
-internal sealed class RememberedDisk(FileNodeStorage disk, DiskClaim claim, FileDisks all, string node, SemaphoreSlim openings)
+internal sealed class RememberedDisk(FileNodeStorage disk, DiskClaim claim, FileDisks all, string node, AsyncGate openings)
     : INodeStorage, IClaimedDisk
 {
     public long Incarnation => disk.Incarnation;
@@ -119,20 +126,19 @@ internal sealed class RememberedDisk(FileNodeStorage disk, DiskClaim claim, File
 
     public long Life => disk.Life;
 
-    public async Task<PersistentState> OpenAsync()
-    {
-        await openings.WaitAsync();
-        try
-        {
-            return await claim.OpenAsync(this, disk.OpenAsync);
-        }
-        finally
-        {
-            openings.Release();
-        }
-    }
+    public Task<PersistentState> OpenAsync() => openings.RunAsync(() => claim.OpenAsync(this, disk.OpenAsync), CancellationToken.None);
 
-    public Task<long?> FindLifeAsync() => disk.FindLifeAsync();
+    public async Task<long?> FindLifeAsync()
+    {
+        long? life = await disk.FindLifeAsync();
+        if (life is null or Coverage.UnknownLife || life == Life)
+        {
+            return life;
+        }
+
+        await all.DropDeletedAsync(node);
+        return await disk.FindLifeAsync();
+    }
 
     public Task KeepOtherLifeAsync() => disk.KeepOtherLifeAsync();
 

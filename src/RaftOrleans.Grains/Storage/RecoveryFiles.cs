@@ -1,3 +1,5 @@
+using System.Globalization;
+
 namespace RaftOrleans.Grains;
 
 /// <summary>What a recovery leaves in a data directory. Each step can be repeated after a crash, and none deletes a log.</summary>
@@ -11,19 +13,23 @@ internal static class RecoveryFiles
     public const string ArchiveName = KeptFiles.RecoveryArchive;
 
     private const string AsidePrefix = KeptFiles.BeforeRecovery;
+    private const string TimeFormat = "yyyyMMdd'T'HHmmssfff'Z'";
 
     public static string? FindArchive(string directory) => Path.Combine(directory, ArchiveName) is var path && File.Exists(path) ? path : null;
 
     /// <summary>The recovery that waits beside the log of a silo; null if there is none, or if the silo has no files.</summary>
     public static string? FindArchive(WriteAheadLog? log) => log is null ? null : FindArchive(log.Path);
 
-    /// <summary>Where the log of the lost cluster is.</summary>
-    /// <remarks>A log beside an archive belongs to a start that has failed, unless the last recovery was restored.</remarks>
-    public static string FindOldLog(string directory) =>
-        FindArchive(directory) is not null && FindLastAside(directory) is { } old
+    /// <summary>The log from which the waiting archive was made; null if no recovery waits for the end of its restore.</summary>
+    public static string? FindOldLog(string directory) =>
+        (FindArchive(directory) is not null || IsMovingFailedStart(directory)) && FindLastAside(directory) is { } old
             && !File.Exists(Path.Combine(old, KeptFiles.RestoredArchive))
             ? old
-            : directory;
+            : null;
+
+    /// <summary>Whether the log beside a waiting archive has no write. Each group serves as soon as it is restored.</summary>
+    public static bool IsFailedStart(string directory) =>
+        FindOldLog(directory) is not null && (IsMovingFailedStart(directory) || ServedCopies.In(directory).Count == 0);
 
     /// <summary>Ends a recovery that was interrupted, before the log of a directory is opened.</summary>
     public static void Continue(string directory)
@@ -38,34 +44,36 @@ internal static class RecoveryFiles
     /// <returns>The subdirectory with the log of the lost cluster.</returns>
     public static string SetLogAside(IStorageFiles files)
     {
-        bool isFailedStart = FindOldLog(files.Path) != files.Path;
+        bool isFailedStart = IsFailedStart(files.Path);
         string aside = NameAfter(Path.Combine(files.Path, PendingName), isFailedStart ? KeptFiles.FailedStart : AsidePrefix);
 
-        // The order keeps the answer of FindOldLog after a crash.
-        if (isFailedStart)
-        {
-            KeptFiles.MoveLog(files, aside, alsoMoved: DamagedLog.MarkName);
-            MoveArchive(files, aside);
-        }
-        else
-        {
-            MoveArchive(files, aside);
-            KeptFiles.MoveLog(files, aside, alsoMoved: DamagedLog.MarkName);
-        }
-
-        files.Rename(PendingName, ArchiveName);
-        files.SyncNames();
-        return FindOldLog(files.Path);
+        // The archive goes first, so that IsFailedStart never judges a part of a log.
+        MoveArchive(files, aside);
+        KeptFiles.MoveLog(files, aside, alsoMoved: DamagedLog.MarkName);
+        DiskSync.Move(Path.Combine(files.Path, PendingName), Path.Combine(files.Path, ArchiveName));
+        return FindOldLog(files.Path) ?? files.Path;
     }
 
     /// <summary>Moves a restored archive to the log from which it was made.</summary>
     /// <returns>Its new path.</returns>
     public static string PutAway(string archive)
     {
-        string kept = Path.Combine(FindOldLog(Path.GetDirectoryName(archive)!), KeptFiles.RestoredArchive);
-        File.Move(archive, kept, overwrite: true);
+        string directory = Path.GetDirectoryName(archive)!;
+        string kept = Path.Combine(FindOldLog(directory) ?? directory, KeptFiles.RestoredArchive);
+        DiskSync.Move(archive, kept);
         return kept;
     }
+
+    /// <summary>The time for a new subdirectory. Their names give their order, also after the clock was set back.</summary>
+    /// <remarks>Some file systems round a time to two seconds.</remarks>
+    public static DateTime NextTime(string directory, DateTime now) => KeptFiles.LogsIn(directory)
+        .Select(static path => DateTime.TryParseExact(
+            path[(path.LastIndexOf('-') + 1)..], TimeFormat, CultureInfo.InvariantCulture,
+            DateTimeStyles.AssumeUniversal | DateTimeStyles.AdjustToUniversal, out DateTime time) ? time.AddSeconds(2) : default)
+        .Append(now).Max();
+
+    private static bool IsMovingFailedStart(string directory) => Path.Combine(directory, PendingName) is var pending
+        && File.Exists(pending) && Directory.Exists(Path.Combine(directory, NameAfter(pending, KeptFiles.FailedStart)));
 
     private static string? FindLastAside(string directory) =>
         Directory.GetDirectories(directory, $"{AsidePrefix}*").Where(HasLog).Max(StringComparer.Ordinal);
@@ -80,9 +88,10 @@ internal static class RecoveryFiles
         }
     }
 
-    private static bool HasLog(string directory) => Directory.EnumerateFiles(directory).Any(static path => DamagedLog.IsOfLog(Path.GetFileName(path)));
+    private static bool HasLog(string directory) => StateEngines.StoresIn(directory).Any()
+        || Directory.EnumerateFiles(directory).Any(static path => DamagedLog.IsOfLog(Path.GetFileName(path)));
 
     /// <summary>The same name at each repetition.</summary>
     public static string NameAfter(string archive, string prefix) =>
-        FormattableString.Invariant($"{prefix}{File.GetLastWriteTimeUtc(archive):yyyyMMdd'T'HHmmssfff'Z'}");
+        prefix + File.GetLastWriteTimeUtc(archive).ToString(TimeFormat, CultureInfo.InvariantCulture);
 }

@@ -13,7 +13,7 @@ internal static class SiloProgram
                 await new SiloHost(Load(arguments), output, error).RunAsync();
             }
 
-            // The library sets this when the cluster has declared the silo dead.
+            // The library sets this when it refuses a running silo, or when the cluster has declared the silo dead.
             return Environment.ExitCode;
         }
         catch (HostException exception)
@@ -24,7 +24,7 @@ internal static class SiloProgram
         catch (OrleansConfigurationException exception)
         {
             await ComplainAsync(exception.Message);
-            return ExitCode.WrongUsage;
+            return Grains.LateRefusal.ExitCode;
         }
         catch (Exception exception)
         {

@@ -80,6 +80,7 @@ internal sealed class SiloWorld(SiloSettings settings) : IWorld
         // A record that is written after its removal starts anew, as with the in-memory provider.
         builder.Services.ConfigureAll<AdoNetGrainStorageOptions>(static storage => storage.DeleteStateOnClear = true);
         builder.Services.Configure<RaftGrainsOptions>(options => options.Seed = settings.Seed);
+        builder.Services.AddSingleton(new ConfiguredGroups([.. settings.Groups]));
         builder.Services.AddSingleton<OrleansLab>();
         builder.Services.AddSingleton<ILab>(static services => services.GetRequiredService<OrleansLab>());
         if (_orleans.Endpoints.GatewayPort != 0)

@@ -63,7 +63,7 @@ internal static class KeptFiles
         }
         else
         {
-            Directory.Delete(path, recursive: true);
+            DiskSync.DeleteDirectory(path, recursive: true);
         }
     }
 
@@ -87,22 +87,22 @@ internal static class KeptFiles
         if (new DirectoryInfo(subdirectory) is { LinkTarget: not null } link)
         {
             // Its target may be the directory of another silo.
-            link.Delete();
+            DiskSync.DeleteDirectory(link.FullName);
             return;
         }
 
-        Array.ForEach(StateEngines.AllIn(subdirectory), static stores => Directory.Delete(stores, recursive: true));
+        Array.ForEach(StateEngines.AllIn(subdirectory), static stores => DiskSync.DeleteDirectory(stores, recursive: true));
         IEnumerable<FileInfo> own = new DirectoryInfo(subdirectory).GetFiles().Where(static file =>
             DamagedLog.IsOfLog(file.Name) || DamagedLog.IsNote(file.Name)
             || file.Name is RestoredArchive or RecoveryArchive or DirectoryFiles.LockName);
         foreach (FileInfo file in own.OrderBy(static file => (file.Name == LogEnd.Name, SegmentStart.NumberOf(file.Name))))
         {
-            file.Delete();
+            DiskSync.Delete(file.FullName);
         }
 
         if (!Directory.EnumerateFileSystemEntries(subdirectory).Any())
         {
-            Directory.Delete(subdirectory);
+            DiskSync.DeleteDirectory(subdirectory);
         }
     }
 

@@ -53,7 +53,7 @@ public sealed class SharedDocuments(string path) : IDocuments
         }
         finally
         {
-            File.Delete(unfinished);
+            DiskSync.DeleteUnsynced(unfinished);
         }
     }
 
@@ -62,7 +62,7 @@ public sealed class SharedDocuments(string path) : IDocuments
     public async Task<bool> RemoveAsync(string name, long version)
     {
         string file = FileOf(name);
-        return !Directory.Exists(Path) ? version == 0 : await ReplaceAsync(file, version, () => File.Delete(file));
+        return !Directory.Exists(Path) ? version == 0 : await ReplaceAsync(file, version, () => DiskSync.DeleteUnsynced(file));
     }
 
     private async Task<bool> ReplaceAsync(string file, long version, Action replace)
@@ -128,7 +128,7 @@ public sealed class SharedDocuments(string path) : IDocuments
         {
             if (DateTime.UtcNow - File.GetLastWriteTimeUtc(file) > UnfinishedAge)
             {
-                File.Delete(file);
+                DiskSync.DeleteUnsynced(file);
             }
         }
     }

@@ -120,7 +120,7 @@ public sealed class DirectoryFiles : IStorageFiles
     public void Rename(string name, string newName) => DiskSync.Rename(Writable(name), Writable(newName), RenamePatience);
 
     /// <inheritdoc/>
-    public void Delete(string name) => File.Delete(Writable(name));
+    public void Delete(string name) => DiskSync.DeleteUnsynced(Writable(name));
 
     /// <inheritdoc/>
     public void SyncNames() => DiskSync.SyncNames(Writable(""));

@@ -5,8 +5,12 @@ using Microsoft.Win32.SafeHandles;
 
 namespace RaftOrleans.Storage;
 
-/// <summary>Makes files and the names in a directory survive a crash, with system calls that .NET does not offer.</summary>
-/// <remarks>Every sync goes through this class, because the flush of .NET reports no failure on Unix.</remarks>
+/// <summary>One call that changes names or makes something durable.</summary>
+/// <param name="NewPath">Null unless it renames.</param>
+internal readonly record struct DiskCall(string Path, string? NewPath = null, bool IsSync = false);
+
+/// <summary>Moves, deletes and synchronises all data files. The build bans other moves and deletions.</summary>
+/// <remarks>A name can be a commit record, so its change must be durable. The flush of .NET reports no failure on Unix.</remarks>
 internal static partial class DiskSync
 {
     private const int ReadOnly = 0;
@@ -27,6 +31,82 @@ internal static partial class DiskSync
     private const int AccessDenied = 5;
     private const int SharingViolation = 32;
 
+    /// <summary>On Windows, a virus scanner opens a new file for a moment, and that blocks its rename.</summary>
+    private static readonly TimeSpan MoveTimeout = TimeSpan.FromSeconds(5);
+
+    /// <summary>Lets a test cut the power between any two calls. Its result is disposed when the call has ended.</summary>
+    public static Func<DiskCall, IDisposable?>? Watch { get; set; }
+
+    /// <summary>Moves a file or a directory. The change survives a crash.</summary>
+    /// <param name="overwrite">Whether a file replaces another. A directory never does.</param>
+    public static void Move(string path, string newPath, bool overwrite = true)
+    {
+        ChangeName(path, newPath, MoveTimeout, overwrite);
+
+        // The new name goes first, so that the data always has one.
+        SyncNames(ParentOf(newPath));
+        if (ParentOf(path) != ParentOf(newPath))
+        {
+            SyncNames(ParentOf(path));
+        }
+    }
+
+    /// <summary>Replaces a file for a caller that calls <see cref="SyncNames"/> later. Between two directories it is a move.</summary>
+    /// <inheritdoc cref="ChangeName" path="/exception"/>
+    public static void Rename(string path, string newPath, TimeSpan patience)
+    {
+        if (ParentOf(path) == ParentOf(newPath))
+        {
+            ChangeName(path, newPath, patience, overwrite: true);
+        }
+        else
+        {
+            Move(path, newPath);
+        }
+    }
+
+    /// <summary>Deletes a file if it exists. The change survives a crash.</summary>
+    public static void Delete(string path)
+    {
+        DeleteUnsynced(path);
+        SyncNames(ParentOf(path));
+    }
+
+    /// <summary>Deletes a file that may return after a crash, unless the caller calls <see cref="SyncNames"/> later.</summary>
+    public static void DeleteUnsynced(string path)
+    {
+        using IDisposable? call = Watch?.Invoke(new(path));
+        File.Delete(path);
+    }
+
+    /// <summary>Deletes a leftover, which may return after a crash.</summary>
+    /// <exception cref="IOException">A process holds it.</exception>
+    public static void DeleteUnlessHeld(string path)
+    {
+        using IDisposable? call = Watch?.Invoke(new(path));
+        File.OpenHandle(path, FileMode.OpenOrCreate, FileAccess.Write, FileShare.None, FileOptions.DeleteOnClose).Dispose();
+    }
+
+    /// <summary>Deletes a directory, or a link to one. The change survives a crash.</summary>
+    public static void DeleteDirectory(string path, bool recursive = false)
+    {
+        using (Watch?.Invoke(new(path)))
+        {
+            Directory.Delete(path, recursive);
+        }
+
+        SyncNames(ParentOf(path));
+    }
+
+    /// <summary>Sets the time of a file's last change. It survives a crash.</summary>
+    public static void SetTime(string path, DateTime time)
+    {
+        File.SetLastWriteTimeUtc(path, time);
+
+        // For a file, that call synchronises its attributes.
+        SyncNames(path);
+    }
+
     /// <summary>
     /// Synchronises the content and length of a file. On Linux it skips the time of the last change: if the file does not grow, the file
     /// system then has no records of its own to write.
@@ -34,6 +114,7 @@ internal static partial class DiskSync
     /// <exception cref="IOException">The synchronisation has failed.</exception>
     public static void SyncData(SafeFileHandle file, string path)
     {
+        using IDisposable? call = Watch?.Invoke(new(path, IsSync: true));
         if (OperatingSystem.IsWindows())
         {
             RandomAccess.FlushToDisk(file);
@@ -48,6 +129,7 @@ internal static partial class DiskSync
     /// <exception cref="IOException">The synchronisation has failed.</exception>
     public static void SyncNames(string path)
     {
+        using IDisposable? call = Watch?.Invoke(new(path, IsSync: true));
         if (OperatingSystem.IsWindows())
         {
             return;
@@ -91,8 +173,15 @@ internal static partial class DiskSync
     /// </summary>
     /// <exception cref="FileNotFoundException">The file does not exist.</exception>
     /// <exception cref="IOException">The file cannot be renamed.</exception>
-    public static void Rename(string path, string newPath, TimeSpan patience, bool overwrite = true)
+    private static void ChangeName(string path, string newPath, TimeSpan patience, bool overwrite)
     {
+        using IDisposable? call = Watch?.Invoke(new(path, newPath));
+        if (Directory.Exists(path))
+        {
+            Directory.Move(path, newPath);
+            return;
+        }
+
         if (!OperatingSystem.IsWindows())
         {
             File.Move(path, newPath, overwrite);
@@ -116,6 +205,8 @@ internal static partial class DiskSync
             Thread.Sleep(1);
         }
     }
+
+    private static string ParentOf(string path) => Path.GetDirectoryName(Path.TrimEndingDirectorySeparator(Path.GetFullPath(path)))!;
 
     private static IOException Failure(string what)
     {

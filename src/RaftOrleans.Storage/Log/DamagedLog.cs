@@ -73,7 +73,7 @@ internal static class DamagedLog
         (string last, string[] earlier) = (Path.Combine(directory, DirectoryName), Array.ConvertAll(EarlierNames, name => Path.Combine(directory, name)));
         if (Directory.Exists(last))
         {
-            Directory.Move(last, Array.Find(earlier, static path => !Path.Exists(path)) ?? throw new IOException(
+            DiskSync.Move(last, Array.Find(earlier, static path => !Path.Exists(path)) ?? throw new IOException(
                 $"the log in {directory} is damaged again, and three earlier ones are kept in '{DirectoryName}' and"
                 + $" '{string.Join("', '", EarlierNames)}'. They may hold the last copy of data. Move them away, or delete them with"
                 + " raft kept, and check the disk"));

@@ -118,13 +118,24 @@ public sealed class FileNodeStorage(WriteAheadLog log, string stream, int owner 
     /// <inheritdoc/>
     public Task ClearAsync() => ClearAsync(int.MaxValue);
 
-    /// <summary>Removes the disks of the members up to <paramref name="lastOwner"/>, with those that are set aside. Nothing else deletes a disk.</summary>
+    /// <summary>Removes the disks of the members up to <paramref name="lastOwner"/>, with those that are set aside.</summary>
     /// <inheritdoc cref="EarlierDisks.Drop" path="/param"/>
     internal Task ClearAsync(int lastOwner, CopyHistory? successor = null) => log.AskAsync(files =>
     {
         foreach (StreamState disk in EarlierDisks.Of(files, stream).Where(disk => disk.Head.Owner <= lastOwner))
         {
             Report(EarlierDisks.Drop(files, disk, successor));
+        }
+
+        return true;
+    });
+
+    /// <summary>Removes the disks of lives that a command has deleted, and leaves all others as they are.</summary>
+    internal Task ClearLivesAsync(long[] deleted) => log.AskAsync(files =>
+    {
+        foreach (StreamState disk in EarlierDisks.Of(files, stream).Where(disk => deleted.Contains(disk.Head.Life)))
+        {
+            Report(EarlierDisks.Drop(files, disk, CopyHistory.AllOf(disk.Head.Life)));
         }
 
         return true;

@@ -30,7 +30,7 @@ internal static class StateEngines
     {
         foreach (string stores in AllIn(files.Path))
         {
-            Directory.Move(stores, Path.Combine(files.Path, subdirectory, Path.GetFileName(stores)));
+            DiskSync.Move(stores, Path.Combine(files.Path, subdirectory, Path.GetFileName(stores)));
         }
     }
 

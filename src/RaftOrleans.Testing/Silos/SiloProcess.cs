@@ -33,6 +33,9 @@ internal sealed class SiloProcess : IFatalErrorHandler
     /// <summary>Completes when the host has released its ports and files. It has the exception of a failed stop.</summary>
     public Task Ended { get; private set; } = Task.CompletedTask;
 
+    /// <summary>The exit code that a refusal after the start has set; 0 without one.</summary>
+    public int RefusalCode { get; private set; }
+
     public bool IsRunning => _started.Task.IsCompletedSuccessfully && _cause is null;
 
     /// <summary>Is complete unless the silo is paused.</summary>
@@ -68,6 +71,7 @@ internal sealed class SiloProcess : IFatalErrorHandler
     public Task StartAsync(IHost host)
     {
         (Host, _grains) = (host, new HeldGrains(host.Services));
+        host.Services.GetService<LateRefusal>()?.SetExitCode = code => RefusalCode = code;
 
         // The few threads of a test framework's context would delay the silo.
         Ended = Task.Run(RunAsync);

@@ -68,6 +68,49 @@ public sealed class BackupScheduleTests
     }
 
     [Fact]
+    public async Task A_schedule_keeps_saving_and_keeps_the_latest_backup_while_the_clock_jumps()
+    {
+        using TemporaryDirectory directory = new();
+        await using BackedUpCluster cluster = await new BackedUpCluster(
+            1, ("Raft:Backup:Directory", directory.Path), ("Raft:Backup:Interval", "1s"), ("Raft:Backup:Keep", "1")).StartAsync();
+
+        foreach (TimeSpan offset in (TimeSpan[])[TimeSpan.FromHours(2), TimeSpan.FromHours(-2), DateTime.UnixEpoch - DateTime.UtcNow])
+        {
+            cluster.Time.WallOffset = offset;
+            await Repeated.UntilAsync(ReadKeptTimeAsync, saved => (cluster.Time.GetUtcNow() - saved)?.Duration() < TimeSpan.FromHours(1));
+        }
+
+        await cluster.StopAsync();
+
+        async Task<DateTimeOffset?> ReadKeptTimeAsync()
+        {
+            try
+            {
+                return Directory.GetFiles(directory.Path, "*.backup") is [var only] ? (await BackupInfo.InspectAsync(only)).Time : null;
+            }
+            catch (FileNotFoundException)
+            {
+                return null;
+            }
+        }
+    }
+
+    [Fact]
+    public void A_backup_from_the_future_counts_only_if_the_schedule_has_seen_it_appear()
+    {
+        (ManualTime time, TimeSpan interval) = (new(), TimeSpan.FromHours(1));
+        (BackupAges ages, BackupTimes times) = (new(time, interval), new(interval));
+
+        ages.Note(time.GetUtcNow().AddHours(8));
+        Assert.True(times.IsDue(time.GetUtcNow(), ages.Newest));
+
+        ages.Note(ages.NextName);
+        Assert.False(times.IsDue(time.GetUtcNow(), ages.Newest));
+        time.Advance(interval);
+        Assert.True(times.IsDue(time.GetUtcNow(), ages.Newest));
+    }
+
+    [Fact]
     public async Task Overdue_backups_degrade_the_cluster_until_one_is_saved_and_hold_neither_traffic_nor_a_rollout()
     {
         using TemporaryDirectory directory = new();

@@ -137,8 +137,11 @@ public sealed class BackupTests
 
         await cluster.StopAsync();
         await using BackedUpCluster foreign = await new BackedUpCluster(1) { AddSum = static services => services.AddRaftGroup(new() { Name = "sum" }) }.StartAsync();
-        Assert.Contains("of another application", (await Assert.ThrowsAsync<LabException>(() => foreign.Backups.RestoreAsync(file))).Message, StringComparison.Ordinal);
+        LabException refused = await Assert.ThrowsAsync<LabException>(() => foreign.Backups.RestoreAsync(file));
+        Assert.Matches("of another application.* Name the groups to restore if you want the others", refused.Message);
         Assert.False((await foreign.ReadAsync(0)).RecordExists);
+        await foreign.Backups.RestoreAsync(file, new() { Groups = result.Restored });
+        Assert.Equal([1], (await foreign.ReadAsync(0)).State);
     }
 
     [Fact]

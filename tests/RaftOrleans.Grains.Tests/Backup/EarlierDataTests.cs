@@ -105,7 +105,7 @@ public sealed class EarlierDataTests
     }
 
     [Fact]
-    public async Task A_restore_that_never_ends_keeps_the_earlier_data_of_its_finished_groups_for_a_day()
+    public async Task A_restore_that_never_ends_keeps_the_earlier_data_of_its_finished_groups_for_a_day_of_running()
     {
         await using BackedUpCluster cluster = await new BackedUpCluster(1).StartAsync();
         await cluster.WriteAsync(1);
@@ -119,9 +119,22 @@ public sealed class EarlierDataTests
         cluster.Time.Skip(EarlierData.KeptFor);
         await cluster.StartAsync(0);
 
-        await cluster.UntilAsync(() => EarlierDisksIn(cluster, 0) == 3, "only the waiting group has earlier disks");
+        await cluster.UntilAsync(static report => report.GroupsWithoutLeader == 1, "the restored groups run again");
+        Assert.Equal(4 * 3, await SweepAsync());
+        cluster.Time.WallOffset = 2 * EarlierData.KeptFor;
+        Assert.Equal(4 * 3, await SweepAsync());
+
+        await cluster.Time.SkipUntilAsync(
+            EarlierData.KeptFor, () => Task.FromResult(EarlierDisksIn(cluster, 0) == 3), "only the waiting group has earlier disks");
         Assert.Equal(["sum"], await cluster.Backups.UndoRestoreAsync());
         Assert.Equal((1, "1"), await cluster.ValuesAsync());
+
+        async Task<int> SweepAsync()
+        {
+            IReadOnlyList<string> groups = await cluster.Any.Get<IRaftGroups>().GetGroupsAsync();
+            await Task.WhenAll(groups.Select(group => cluster.Any.Get<IGrainFactory>().GetControl(group).Wake()));
+            return EarlierDisksIn(cluster, 0);
+        }
     }
 
     [Fact]

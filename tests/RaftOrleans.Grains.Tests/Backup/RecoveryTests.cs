@@ -76,7 +76,7 @@ public sealed class RecoveryTests : IDisposable
     {
         string data = await WriteLogAsync("data", entries: 3);
         string aside = await (await RaftRecovery.PlanAsync([data])).ApplyAsync();
-        await WriteLogAsync("data", entries: 5);
+        await WriteLogAsync("data", entries: 0);
 
         Assert.Equal(aside, await (await RaftRecovery.PlanAsync([data])).ApplyAsync());
         Assert.Equal(3, (await BackupInfo.InspectAsync(RecoveryFiles.FindArchive(data)!)).Groups[0].Index);
@@ -106,8 +106,10 @@ public sealed class RecoveryTests : IDisposable
         async Task<string> RefusalAsync() => (await Assert.ThrowsAsync<OrleansConfigurationException>(() => cluster.StartAsync(0, []))).Message;
     }
 
-    [Fact]
-    public async Task A_group_that_was_skipped_without_the_shared_directory_is_recovered_from_the_old_files()
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task A_group_that_is_not_registered_is_recovered_with_the_shared_directory(bool hasMoved)
     {
         (string, string)[] shared = [("Raft:Cluster", _directory.At("shared")), ("Raft:Silos", "1")];
         await using BackedUpCluster cluster = new(1, shared) { Application = static host => host.Services.AddSingleton<OrleansLab>() };
@@ -117,15 +119,11 @@ public sealed class RecoveryTests : IDisposable
         ProposalAnswer written = await Lab().Group("own").ProposeAsync(KeyValueCommand.Set("x", "42"), within: timeout);
         Assert.Equal(ProposalOutcome.Applied, written.Outcome);
         await cluster.StopAsync();
-        string oldFiles = await (await RaftRecovery.PlanAsync([cluster.DataOf(0)])).ApplyAsync();
+        RaftRecovery recovery = await RaftRecovery.PlanAsync([cluster.DataOf(0)]);
         Directory.Move(_directory.At("shared"), _directory.At("old"));
+        await (hasMoved ? await RaftRecovery.PlanAsync([cluster.DataOf(0)], _directory.At("old")) : recovery).ApplyAsync();
         await cluster.StartAsync();
         await cluster.WriteAsync(2);
-        await Assert.ThrowsAsync<LabException>(() => Lab().Group("own").GetStatusAsync());
-
-        string rest = _directory.At("rest.backup");
-        await (await RaftRecovery.PlanAsync([oldFiles], _directory.At("old"))).SaveAsync(rest);
-        await cluster.Backups.RestoreAsync(rest, new() { Groups = ["own"], Replace = true });
 
         Assert.Equal("42", (await new KeyValueClient(Lab(), Lab().Group("own")).GetAsync("x", within: timeout)).Value);
         Assert.Equal((2, "2"), await cluster.ValuesAsync());

@@ -21,7 +21,7 @@ public sealed class ClusterWatchTests
     }
 
     [Fact]
-    public async Task A_group_whose_deletion_waits_for_a_silo_does_not_make_the_cluster_unhealthy()
+    public async Task A_deletion_ends_without_an_absent_silo_which_deletes_only_those_disks_when_it_returns()
     {
         await using KeptApplication application = new();
         await application.StartAsync(0, 1, 2);
@@ -34,15 +34,22 @@ public sealed class ClusterWatchTests
         await application.StopAsync(2);
         await application.UntilAsync(report => report is { Health: ClusterHealth.Degraded } && report.GroupsInTrouble == all, "all groups miss a node");
 
-        Assert.Equal(LabFailure.Unavailable, (await Assert.ThrowsAsync<LabException>(() => groups.DeleteGroupAsync(leaving.Name))).Reason);
-        Assert.Contains("repeat the deletion", (await Assert.ThrowsAsync<LabException>(() => groups.DeleteGroupAsync(returning.Name))).Message, StringComparison.Ordinal);
+        await groups.DeleteGroupAsync(leaving.Name);
+        await groups.DeleteGroupAsync(returning.Name);
 
         await application.UntilAsync(report => report is { Health: ClusterHealth.Degraded } && report.Groups == all - 2, "health omits the groups");
-        await application.StartAsync(2);
-        await application.UntilHealthyAsync();
-        await groups.DeleteGroupAsync(leaving.Name);
-        await groups.CreateGroupAsync(leaving);
         await groups.CreateGroupAsync(returning);
+        Assert.Contains(DisksOfAbsent(), IsOfLeaving);
+
+        await application.StartAsync(2);
+        await application.UntilAsync(() => !DisksOfAbsent().Any(IsOfLeaving), "the silo has deleted its disk");
+        await groups.CreateGroupAsync(leaving);
         await application.UntilAsync(report => report is { Health: ClusterHealth.Healthy } && report.Groups == all, "the new group counts");
+        Assert.DoesNotContain(DisksOfAbsent(), EarlierDisks.IsKept);
+        Assert.All(KeptApplication.Groups, sum => Assert.Equal(0, application[2].Get<SiloNodes>().FindAny(sum)!.Core!.Id.Incarnation));
+
+        IEnumerable<string> DisksOfAbsent() => LogInspection.Of(application.DataOf(2)).Nodes.Select(static node => node.Name);
+
+        static bool IsOfLeaving(string disk) => disk.StartsWith("leaving/", StringComparison.Ordinal);
     }
 }

@@ -33,6 +33,16 @@ public sealed class GrainCallTests
     }
 
     [Fact]
+    public async Task A_failure_of_the_shared_records_is_not_taken_for_one_of_the_callers_files()
+    {
+        Task call = Task.FromException(new IOException("the founders do not answer"));
+
+        LabException failure = await Assert.ThrowsAsync<LabException>(() => GrainCall.Run(call, "the cluster", new ManualTime(), default));
+
+        Assert.Equal(LabFailure.Unavailable, failure.Reason);
+    }
+
+    [Fact]
     public async Task A_silo_without_memory_is_unavailable_and_does_not_end_its_caller()
     {
         Task call = Task.FromException(new InsufficientMemoryException());

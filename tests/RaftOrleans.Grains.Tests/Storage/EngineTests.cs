@@ -219,8 +219,9 @@ public sealed class EngineTests
         refusal = (await Assert.ThrowsAsync<OrleansConfigurationException>(() => cluster.StartAsync(0, [InMemory]))).Message;
         Assert.Matches(@"^Raft:Engine is Memory, and its states need \d+ MiB of the disk while they move, which has room for 0 MiB", refusal);
 
+        // The first hint of both refusals is to give the silo room.
         cluster.Application = null;
-        await cluster.StartAsync();
+        await cluster.StartAsync(InMemory);
         await CheckAsync(cluster.Any);
         Assert.Equal((1, "1"), await cluster.ValuesAsync());
     }

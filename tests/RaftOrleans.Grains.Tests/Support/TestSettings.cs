@@ -2,6 +2,8 @@ using RaftOrleans.Grains.Tests;
 using RaftOrleans.Grains.Tests.Backup;
 using RaftOrleans.Grains.Tests.Cluster;
 using RaftOrleans.Grains.Tests.Founders;
+using RaftOrleans.Grains.Tests.Interruptions;
+using RaftOrleans.Grains.Tests.Providers;
 using RaftOrleans.Grains.Tests.Storage;
 using RaftOrleans.Grains.Tests.Typed;
 
@@ -14,4 +16,5 @@ using RaftOrleans.Grains.Tests.Typed;
 [assembly: LongCollections(
     nameof(SelfRepairTests), nameof(SiloOnFiles), nameof(ContractSilos), nameof(SilosFromOutside), nameof(BackupTests), nameof(UpgradeTests),
     nameof(ThreeSilos), nameof(SeatTests), nameof(FoundingGroupTests), nameof(RolloutTests), nameof(GroupContractSilo), nameof(FaultContractSilo),
-    nameof(PastTests), nameof(EngineTests), LastFolder = "Hosting")]
+    nameof(PastTests), nameof(EngineTests), nameof(RandomFaultTests), nameof(BankTests),
+    nameof(InterruptedGroupTests), nameof(InterruptedClusterTests), nameof(InterruptedRestoreTests), LastFolder = "Hosting")]

@@ -21,6 +21,10 @@ public sealed class RestoredStateTests
     }
 
     [Fact]
+    public void A_restore_with_a_clock_at_1970_continues_above_the_tokens_of_the_weeks_after_its_backup() =>
+        Assert.True(RestoreFloor.At(DateTimeOffset.UnixEpoch, Saved).Above(1_000) > Saved.AddDays(29).ToUnixTimeMilliseconds() * 1_000);
+
+    [Fact]
     public void A_storage_that_is_spread_anew_still_knows_which_states_came_before_its_mark()
     {
         RestoredState state = new(

@@ -30,4 +30,29 @@ public sealed class RecoveredHostTests : IDisposable
         await recovered.ReadyAsync();
         Assert.Equal(42, (await recovered.GetAsync("/api/get/k")).GetProperty("value").GetInt32());
     }
+
+    [UnixFact]
+    public async Task Without_its_shared_directory_the_host_restores_its_configured_groups_or_exits_with_2()
+    {
+        (string data, string shared) = (Path.Combine(_data.Path, "data"), Path.Combine(_data.Path, "shared"));
+        string arguments = $"--data {data} --Raft:Cluster={shared} --Raft:Silos=1";
+        await using (TestProcess first = Programs.StartFree(arguments))
+        {
+            await first.ReadyAsync();
+            await first.Client.WriteAsync("/api/set", new { key = "k", value = 42 });
+            await first.KillAsync();
+        }
+
+        Directory.Delete(shared, recursive: true);
+        await TestProcess.SucceedAsync(Programs.Command("RaftOrleans.Client", $"recover {data} --yes"));
+        await using (TestProcess refused = Programs.StartFree($"{arguments} --Groups:0:Name=other"))
+        {
+            Assert.Equal(2, await refused.ExitAsync());
+            Assert.Contains("unknown: default; add them", refused.Errors, StringComparison.Ordinal);
+        }
+
+        await using TestProcess recovered = Programs.StartFree(arguments);
+        await recovered.ReadyAsync();
+        Assert.Equal(42, (await recovered.GetAsync("/api/get/k")).GetProperty("value").GetInt32());
+    }
 }

@@ -5,6 +5,13 @@ using System.Text.Json;
 
 namespace RaftOrleans.Lab;
 
+/// <summary>The image of a group in an open archive.</summary>
+/// <param name="Number">Its place in the manifest.</param>
+internal sealed record ArchivedCopy(string Path, ArchiveReader Reader, int Number)
+{
+    public SavedGroup Saved => Reader.Manifest.Groups[Number];
+}
+
 /// <summary>
 /// Reads an archive (see <see cref="BackupManifest"/>). Whatever is wrong with it gives a <see cref="LabException"/> with <see cref="LabFailure.Invalid"/>.
 /// </summary>

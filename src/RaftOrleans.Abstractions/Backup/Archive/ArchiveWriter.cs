@@ -53,6 +53,15 @@ internal sealed class ArchiveWriter(Stream output) : IAsyncDisposable
         _groups.Add(new SavedGroup(name, specification, index, file.Length, file.Sha256) { Life = Lives.GetValueOrDefault(name) });
     }
 
+    /// <summary>Copies the image of a group from another archive.</summary>
+    public async Task AddAsync(ArchivedCopy copy, GroupSpecification? specification, CancellationToken cancellationToken)
+    {
+        Stream entry = await CreateAsync(BackupManifest.FileOf(_groups.Count), cancellationToken);
+        await using ImageFile file = new(entry, Progress, cancellationToken);
+        await copy.Reader.ReadAsync(copy.Number, piece => file.WriteAsync(piece, cancellationToken).AsTask(), cancellationToken);
+        _groups.Add(copy.Saved with { Specification = specification });
+    }
+
     public async Task<BackupManifest> FinishAsync(Guid id, Guid cluster, DateTimeOffset time, TimeSpan maxPause, CancellationToken cancellationToken)
     {
         BackupManifest manifest = new(BackupManifest.FormatAt(Version), id, cluster, time, maxPause, _groups)

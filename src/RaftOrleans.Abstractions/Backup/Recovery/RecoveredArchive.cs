@@ -9,6 +9,15 @@ internal sealed record SurvivingGroup(string Name, GroupSpecification? Specifica
     public long Life { get; init; }
 
     public bool HasLosses { get; init; }
+
+    /// <summary>What an earlier recovery has saved. It stands in for a missing <see cref="Copy"/>.</summary>
+    public ArchivedCopy? Archived { get; init; }
+
+    public bool HasData => Copy is not null || Archived is not null;
+
+    public long Index => Copy?.Image.Last.Index ?? Archived?.Saved.Index ?? 0;
+
+    public long Bytes => Copy?.Image.EstimatedBytes ?? Archived?.Saved.Bytes ?? 0;
 }
 
 /// <summary>Writes the images of surviving disks as a backup, so that a recovery ends like any restore.</summary>
@@ -19,19 +28,26 @@ internal static class RecoveredArchive
         IReadOnlyList<SurvivingGroup> groups, bool areAll, Stream output, Guid id, Guid origin, int version, DateTimeOffset now,
         ByteProgress? progress, CancellationToken cancellationToken, IReadOnlyList<string>? losses = null)
     {
-        progress?.Begin("wrote", groups.Sum(static group => group.Copy?.Image.EstimatedBytes ?? 0));
+        progress?.Begin("wrote", groups.Sum(static group => group.Bytes));
         await using ArchiveWriter archive = new(output)
         {
             Version = version,
             RecoveredFrom = origin,
-            LacksGroups = !areAll || groups.Any(static group => group.Copy is null),
+            LacksGroups = !areAll || groups.Any(static group => !group.HasData),
             Losses = losses,
             Progress = progress,
             Lives = groups.ToDictionary(static group => group.Name, static group => group.Life),
         };
-        foreach (SurvivingGroup group in groups.Where(static group => group.Copy is not null))
+        foreach (SurvivingGroup group in groups)
         {
-            await archive.AddAsync(group.Name, group.Specification, group.Copy!.Image, cancellationToken);
+            if (group.Copy is { } copy)
+            {
+                await archive.AddAsync(group.Name, group.Specification, copy.Image, cancellationToken);
+            }
+            else if (group.Archived is { } archived)
+            {
+                await archive.AddAsync(archived, group.Specification, cancellationToken);
+            }
         }
 
         return (await archive.FinishAsync(id, cluster: Guid.Empty, now, maxPause: TimeSpan.Zero, cancellationToken)).ToInfo();

@@ -50,7 +50,8 @@ internal interface IFirstRestoreHost
 internal sealed class FirstRestore(IFirstRestoreHost host, BackupRules rules)
 {
     public const string Remedy =
-        "Stop all silos, run raft recover once with all directories that have survived, and start the other silos with empty directories, and an empty Raft:Cluster if you use one";
+        "Stop all silos, run raft recover once with all directories that have survived, and start the other silos with new directories,"
+        + " and all with a new Raft:Cluster if you use one";
 
     private static readonly TimeSpan LookAgainAfter = TimeSpan.FromMilliseconds(250);
 

@@ -26,7 +26,7 @@ internal sealed partial class RestoreJob
 
         if (!replaces)
         {
-            await RequireEmptyAsync(Array.FindAll(fresh, static group => group.Standing is not null));
+            await RequireEmptyAsync(fresh);
         }
 
         return own;
@@ -71,8 +71,10 @@ internal sealed partial class RestoreJob
             uploads);
     }
 
-    private async Task RequireEmptyAsync(Work[] groups)
+    private async Task RequireEmptyAsync(Work[] all)
     {
+        Work[] groups = Array.FindAll(all, static group => group.Standing is not null);
+
         // A group that waits for another restore has no leader to ask.
         if (groups.Where(static group => group.Standing!.Mark is { IsDone: false }).Select(static group => group.Target.Name).ToArray() is [_, ..] waiting)
         {
@@ -84,9 +86,12 @@ internal sealed partial class RestoreJob
 
         if (groups.Length > 0 && await _steps.RetryAsync(() => FindUsedAsync(groups)) is [_, ..] used)
         {
+            // After a mistaken deletion, --replace would also take the other groups back.
+            string[] missing = [.. all.Where(static group => group.Standing is null).Select(static group => group.Target.Name)];
+            string first = missing.Length == 0 ? "" : $"name the missing {ClusterCut.NameSome(missing)} with --only, or ";
             throw new LabException(
                 LabFailure.Conflict,
-                $"the cluster has data in {ClusterCut.NameSome(used)}, so nothing was restored; "
+                $"the cluster has data in {ClusterCut.NameSome(used)}, so nothing was restored; {first}"
                 + "save a backup if you may need that data, and then restore with --replace");
         }
     }

@@ -69,19 +69,20 @@ internal sealed partial class RestoreJob(IBackupCluster cluster, Guid run, TimeP
     private async Task RestoreAsync(Source source, Work[] all, Guid own)
     {
         Work[] groups = Array.FindAll(all, group => !group.IsDoneBy(own));
+        SortedSet<int> unsure = [];
         try
         {
             // A silo that starts meanwhile takes the highest group of a storage for its last.
             await ForEachAsync(Array.FindAll(groups, group => _steps.Site.Storages.Any(storage => storage.NumberOf(group.Target.Name) == storage.Count)), BeginAsync);
             RestoreMark[] marks = await ForEachAsync(groups, BeginAsync);
-            foreach ((Work group, RestoreMark mark) in groups.Zip(marks))
+            foreach (int place in Enumerable.Range(0, groups.Length))
             {
-                await _steps.RetryAsync(() => AdvanceAsync(source, group, mark));
+                await _steps.RetryAsync(() => AdvanceAsync(marks, place));
             }
 
-            foreach ((Work group, RestoreMark mark) in groups.Zip(marks))
+            foreach (int place in Enumerable.Range(0, groups.Length))
             {
-                await WaitForMajorityAsync(source, group, mark);
+                await WaitForMajorityAsync(groups[place], () => AdvanceAsync(marks, place));
             }
 
             await ReleaseAsync(all.Where(group => group.IsDoneBy(own)).Select(static group => (group, group.Standing!.Mark!)).Concat(groups.Zip(marks)));
@@ -89,21 +90,48 @@ internal sealed partial class RestoreJob(IBackupCluster cluster, Guid run, TimeP
         catch (LabException failure) when (failure.Reason is LabFailure.Unavailable or LabFailure.TimedOut or LabFailure.Invalid)
         {
             string remedy = source.Id == NoBackup ? ""
-                : ". If a silo or a disk is lost for good, repeat it with --replace, which starts over"
+                : ". If most nodes of a group are lost for good, repeat it with --replace, which starts over"
                 + (KnowsLimits ? ". To put the earlier data back, run `raft backup undo`" : "");
             string what = $"the {(source.Id == NoBackup ? "undo" : "restore")} is incomplete";
             throw new LabException(
-                failure.Reason, $"{Diagnostic.Because(what, failure.Message)}; repeat it when all nodes run{remedy}", failure);
+                failure.Reason,
+                $"{Diagnostic.Because(what, failure.Message)}; repeat it through a running silo when most nodes run{remedy}",
+                failure);
         }
 
         Task<RestoreMark> BeginAsync(Work group) =>
             cluster.BeginAsync(new RestoreOrder(group.Target.Group, source.Id, own, group.Standing?.Identity) { KeepsEarlier = KnowsLimits });
+
+        // Seeds a group if it needs that.
+        async Task<RestoreProgress> AdvanceAsync(RestoreMark[] marks, int place)
+        {
+            (Work group, RestoreMark mark) = (groups[place], marks[place]);
+            if (unsure.Contains(place))
+            {
+                // The control chooses another seed if that one is lost.
+                mark = marks[place] = await BeginAsync(group);
+                unsure.Remove(place);
+            }
+
+            RestoreProgress progress = await cluster.FollowAsync(group.Target.Name, mark);
+            if (progress is { IsSeeded: false, SeedSilo: { } silo })
+            {
+                await BuildAsync(source, group, _steps.Silo(silo), mark);
+            }
+            else if (!progress.IsSeeded)
+            {
+                unsure.Add(place);
+                throw new LabException(LabFailure.Unavailable, $"node {mark.Seed} of group '{group.Target.Name}' does not run");
+            }
+
+            return progress;
+        }
     }
 
-    private async Task WaitForMajorityAsync(Source source, Work group, RestoreMark mark)
+    private async Task WaitForMajorityAsync(Work group, Func<Task<RestoreProgress>> advance)
     {
         (long movedAt, long highest) = (time.GetTimestamp(), 0);
-        while (await _steps.RetryAsync(() => AdvanceAsync(source, group, mark)) is { IsDone: false } progress)
+        while (await _steps.RetryAsync(advance) is { IsDone: false } progress)
         {
             if (progress.Copied?.Received > highest)
             {
@@ -123,19 +151,6 @@ internal sealed partial class RestoreJob(IBackupCluster cluster, Guid run, TimeP
         }
 
         Progress.EndWait();
-    }
-
-    /// <summary>Seeds a group if it needs that.</summary>
-    private async Task<RestoreProgress> AdvanceAsync(Source source, Work group, RestoreMark mark)
-    {
-        RestoreProgress progress = await cluster.FollowAsync(group.Target.Name, mark);
-        if (!progress.IsSeeded)
-        {
-            string silo = progress.SeedSilo ?? throw new LabException(LabFailure.Unavailable, $"node {mark.Seed} of group '{group.Target.Name}' does not run");
-            await BuildAsync(source, group, _steps.Silo(silo), mark);
-        }
-
-        return progress;
     }
 
     private async Task<bool> BuildAsync(Source source, Work group, IBackupSilo silo, RestoreMark? mark)

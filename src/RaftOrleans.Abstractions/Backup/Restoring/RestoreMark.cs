@@ -20,6 +20,14 @@ internal sealed record RestoreMark(Guid Backup, Guid Run, long Identity, NodeId[
         ? null
         : new StorageWrite(1, new HardState(disk.HardState.Term + snapshot.Last.Term, NodeId.None), snapshot, new LogStart(snapshot.Last, IsReset: true), 0, []);
 
+    /// <summary>Whether most members have opened their disks, and none that answers has a state. No write can be committed then.</summary>
+    public bool HasEmptyMajorityIn(GroupStatus status)
+    {
+        NodeStatus[] open =
+            [.. status.Nodes.Where(node => node is { Health: NodeHealth.Running, Membership: not null } && Members.Contains(node.Id))];
+        return 2 * open.Length > Members.Length && Array.TrueForAll(open, static node => node.LastIndex == 0);
+    }
+
     /// <summary>How far the restore has come, by the status of the group's nodes.</summary>
     public RestoreProgress ProgressIn(GroupStatus status)
     {
@@ -79,15 +87,21 @@ internal sealed record RestoreOrder(GroupSpecification Group, Guid Backup, Guid 
 /// A group uses less than one number in a microsecond, and clients raise its numbers to their wall clocks. A restored group thus stays below the floor of any
 /// later restore, also of an older backup. The lead covers wall clocks of the old cluster that were ahead.
 /// </remarks>
-/// <param name="Now">The wall clock of the restore.</param>
+/// <param name="Now">The wall clock of the restore, or the time of the backup if that is later.</param>
 /// <param name="Age">The time since the backup.</param>
 internal sealed record RestoreFloor(long Now, long Age)
 {
     private const long Second = 1_000_000;
-    private const long Lead = 30 * 24 * 3_600 * Second;
+    public const long Lead = 30 * 24 * 3_600 * Second;
 
-    public static RestoreFloor At(DateTimeOffset now, DateTimeOffset saved) =>
-        new((now - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond, Math.Max(0, (now - saved).Ticks / TimeSpan.TicksPerMicrosecond));
+    public static RestoreFloor At(DateTimeOffset now, DateTimeOffset saved)
+    {
+        // A clock that is behind the backup is wrong, as after a power cut with a flat battery.
+        DateTimeOffset latest = now > saved ? now : saved;
+        return new RestoreFloor(
+            (latest - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond,
+            (latest - saved).Ticks / TimeSpan.TicksPerMicrosecond);
+    }
 
     public long Above(long highestSaved) => Math.Max(highestSaved + Age + Second, Now + Lead);
 }

@@ -13,6 +13,8 @@ internal sealed record RestoreTarget(GroupSpecification Group, int[] Sources, St
 /// <param name="Skipped">Recovered groups whose state machine is unknown.</param>
 internal sealed record RestorePlan(RestoreTarget[] Targets, string[] Skipped)
 {
+    private const string OthersRemedy = " Name the groups to restore if you want the others";
+
     /// <param name="wanted">The groups to restore; empty for all.</param>
     /// <exception cref="LabException">The backup does not fit the application, or lacks a wanted group.</exception>
     public static RestorePlan Of(BackupManifest backup, BackupSite site, IReadOnlyList<string> wanted)
@@ -42,7 +44,8 @@ internal sealed record RestorePlan(RestoreTarget[] Targets, string[] Skipped)
         foreach (int place in open)
         {
             SavedGroup saved = backup.Groups[place];
-            if ((registered.GetValueOrDefault(saved.Name) ?? saved.Specification) is { } group)
+            if ((registered.GetValueOrDefault(saved.Name) ?? saved.Specification
+                ?? site.Configured?.FirstOrDefault(one => one.Name == saved.Name)) is { } group)
             {
                 targets.Add(new RestoreTarget(group, [place]));
             }
@@ -65,7 +68,7 @@ internal sealed record RestorePlan(RestoreTarget[] Targets, string[] Skipped)
             ? throw new LabException(
                 LabFailure.Invalid,
                 $"the backup is of another application: group '{foreign.Name}' has the state machine '{foreign.Group.StateMachine}', which the silos do not know."
-                + " Name the groups to restore if you want the others")
+                + OthersRemedy)
             : new RestorePlan([.. targets], wanted.Count > 0 ? [] : [.. skipped]);
     }
 
@@ -77,7 +80,8 @@ internal sealed record RestorePlan(RestoreTarget[] Targets, string[] Skipped)
         {
             throw new LabException(
                 LabFailure.Invalid,
-                $"the backup is of another application: group '{target.Name}' has the state machine '{other}' in the backup, and '{machine}' in the cluster");
+                $"the backup is of another application: group '{target.Name}' has the state machine '{other}' in the backup,"
+                + $" and '{machine}' in the cluster.{OthersRemedy}");
         }
     }
 }

@@ -7,7 +7,13 @@ namespace RaftOrleans.Grains;
 /// <remarks>The start waits only a short time for the cluster, which may need this silo to recover. A later finding stops the application.</remarks>
 internal sealed partial class LateRefusal(ILogger<LateRefusal> logger, [Clock] TimeProvider time, IHostApplicationLifetime? host = null)
 {
+    /// <summary>The host also ends with it after <see cref="AtStart"/>.</summary>
+    public const int ExitCode = 2;
+
     private readonly ILogger _logger = new GuardedLogger(logger);
+
+    /// <summary>A test cluster replaces it, because the process is that of the tests.</summary>
+    public Action<int> SetExitCode { get; set; } = static code => Environment.ExitCode = code;
 
     public static OrleansConfigurationException AtStart(string reason) => new($"the silo cannot start, because {reason}");
 
@@ -30,6 +36,7 @@ internal sealed partial class LateRefusal(ILogger<LateRefusal> logger, [Clock] T
         if (await check is { } reason)
         {
             LogRefused(_logger, reason);
+            SetExitCode(ExitCode);
             host?.StopApplication();
         }
     }

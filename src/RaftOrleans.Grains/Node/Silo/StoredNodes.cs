@@ -2,19 +2,26 @@ namespace RaftOrleans.Grains;
 
 /// <summary>Starts the nodes whose disks this silo has. Their controls would do that too, but may be out of reach.</summary>
 internal sealed class StoredNodes(
-    WriteAheadLog log, IGroupRecords records, SiloNodes nodes, IGrainFactory grains, ILocalSiloDetails silo, [Clock] TimeProvider time)
+    WriteAheadLog log,
+    FileDisks files,
+    IGroupRecords records,
+    SiloNodes nodes,
+    IGrainFactory grains,
+    ILocalSiloDetails silo,
+    [Clock] TimeProvider time)
 {
     private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(1);
 
     public async Task StartAsync(CancellationToken stop)
     {
-        string[] disks = records.AreAtHome ? await log.AskAsync<string[]>(static files => [.. files.Streams.Where(IsOfNode)]) : [];
+        string[] disks = records.AreAtHome ? await log.AskAsync<string[]>(static all => [.. all.Streams.Where(IsOfNode)]) : [];
         ParallelOptions atOnce = new() { MaxDegreeOfParallelism = GroupWaker.AtOnce, CancellationToken = stop };
         await Parallel.ForEachAsync(disks.OrderByDescending(FileDisks.IsOfStorage), atOnce, async (key, _) =>
         {
+            Backoff backoff = new(time, RetryAfter);
             while (!await TryStartAsync(key).WaitAsync(stop))
             {
-                await Task.Delay(RetryAfter, time, stop);
+                await Task.Delay(backoff.Pause, time, stop);
             }
         });
     }
@@ -28,9 +35,18 @@ internal sealed class StoredNodes(
     {
         try
         {
-            // The node may have been replaced while this silo was away.
+            // The node may have been replaced, or its group deleted, while this silo was away.
             (string group, NodeId node) = GrainKeys.Parse(key);
-            if (nodes.Find(key) is null && await records.GetPlaceAsync(group, node) == silo.Name)
+            if (nodes.Find(key) is { Shape: not null })
+            {
+                return true;
+            }
+
+            if (await records.GetPlaceAsync(group, node) != silo.Name)
+            {
+                await files.DropDeletedAsync(key);
+            }
+            else if (nodes.Find(key) is null)
             {
                 await grains.GetNode(key).Wake(planVersion: 0);
             }

@@ -170,6 +170,14 @@ public sealed class PastTests(ITestOutputHelper output)
         Assert.Empty(recovery.Losses);
         Assert.Contains(recovery.Unused, line =>
             line.Contains(older, StringComparison.Ordinal) && line.Contains("a later snapshot", StringComparison.Ordinal));
+
+        // The same doubt about a log that its silo has kept is a loss.
+        string[] twin = [past.CopyStopped()[survivor]];
+        string damaged = Path.Combine(twin[0], DamagedLog.DirectoryName);
+        WrittenDirectory.Copy(older, damaged);
+        RaftRecovery withKept = await RaftRecovery.PlanAsync(twin);
+        withKept.CloseFiles();
+        Assert.Contains(withKept.Losses, line => line.Contains(damaged, StringComparison.Ordinal));
         await past.ApplyAsync(recovery, survivor);
     }
 

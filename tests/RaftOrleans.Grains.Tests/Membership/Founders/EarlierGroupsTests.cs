@@ -10,12 +10,14 @@ public sealed class EarlierGroupsTests
         using WriteAheadLog ownLog = WriteAheadLog.Open(directory.At("own"));
         using WriteAheadLog sharedLog = WriteAheadLog.Open(directory.At("shared"));
         (LogDocuments own, LogDocuments shared) = (new(ownLog), new(sharedLog));
+        await own.WriteAsync("group/0", 0, "harmless"u8.ToArray());
         await own.WriteAsync("group/a", 0, "own"u8.ToArray());
         await shared.WriteAsync("group/a", 0, "other"u8.ToArray());
 
         Exception refusal = await Assert.ThrowsAsync<OrleansConfigurationException>(() => EarlierGroups.HandOverAsync(own, shared));
 
-        Assert.Contains("groups that the cluster has too ('group/a'): move its files away", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains("groups that the cluster has too ('group/a'); save them", refusal.Message, StringComparison.Ordinal);
+        Assert.Equal("harmless"u8.ToArray(), (await own.ReadAsync("group/0")).Bytes.ToArray());
         Assert.Equal("own"u8.ToArray(), (await own.ReadAsync("group/a")).Bytes.ToArray());
         Assert.Equal("other"u8.ToArray(), (await shared.ReadAsync("group/a")).Bytes.ToArray());
     }

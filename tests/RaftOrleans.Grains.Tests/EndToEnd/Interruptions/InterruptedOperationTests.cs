@@ -1,0 +1,172 @@
+using RaftOrleans.Grains.Tests.Backup;
+using RaftOrleans.Lab;
+using Xunit.Abstractions;
+
+namespace RaftOrleans.Grains.Tests.Interruptions;
+
+/// <summary>Interrupts each operation on three silos with default settings, and gives the same command once more.</summary>
+/// <remarks>
+/// A run without a mishap finds the steps. <c>RAFT_LONG_TESTS=all</c> tries each kind of step, and otherwise the seed draws some.
+/// <c>RAFT_INTERRUPTION_SEED</c> sets it. The derived classes run side by side.
+/// </remarks>
+[Trait("Category", "Slow")]
+public abstract class InterruptedOperationTests(ITestOutputHelper output)
+{
+    private static readonly int Seed = int.TryParse(Environment.GetEnvironmentVariable("RAFT_INTERRUPTION_SEED"), out int seed) ? seed : 1;
+
+    private enum Mishap
+    {
+        PowerCut,
+        SiloIsLost,
+    }
+
+    protected async Task InterruptAtDrawnStepsAsync(string name)
+    {
+        (Operation operation, Random random) = (Operation.All[name], new Random(Seed));
+        Step[][] kinds = [.. (await FindStepsAsync(operation)).GroupBy(static step => step.Name).Select(static kind => kind.ToArray())
+            .OrderBy(static kind => kind[0].Name, StringComparer.Ordinal)];
+        Assert.NotEmpty(kinds);
+        foreach (Mishap mishap in Enum.GetValues<Mishap>())
+        {
+            random.Shuffle(kinds);
+            foreach (Step[] kind in kinds.Take(LongTests.Count(1, 4, int.MaxValue)))
+            {
+                await InterruptAsync(operation, kind[random.Next(kind.Length)], mishap);
+            }
+        }
+    }
+
+    protected Task LoseSiloAsync(string name, string step, int repetition = 0) =>
+        InterruptAsync(Operation.All[name], new Step(step, repetition), Mishap.SiloIsLost);
+
+    private static async Task<Step[]> FindStepsAsync(Operation operation)
+    {
+        await using OperatedCluster cluster = new(operation.FirstProgram);
+        await cluster.StartAsync();
+        await operation.Prepare(cluster);
+        cluster.Steps.Begin(step: null, static _ => { });
+        await operation.Command(cluster, CancellationToken.None);
+        Step[] steps = cluster.Steps.Taken;
+        await operation.Check(cluster);
+        Assert.Equal(operation.Values, await cluster.Silos.ValuesAsync());
+        return steps;
+    }
+
+    private async Task ExchangeAsync(OperatedCluster cluster, int lost)
+    {
+        await cluster.AddAsync();
+        await cluster.UntilListedAsync();
+        await UnlessDoneAsync(cluster.RemoveAsync(lost, CancellationToken.None), LabFailure.NotFound);
+    }
+
+    private async Task UnlessDoneAsync(Task command, LabFailure? whenDone)
+    {
+        try
+        {
+            await command;
+        }
+        catch (LabException refusal) when (refusal.Reason == whenDone)
+        {
+            // The checks show whether that is true.
+            output.WriteLine($"  {refusal.Message}");
+        }
+    }
+
+    private async Task InterruptAsync(Operation operation, Step step, Mishap mishap)
+    {
+        output.WriteLine($"seed {Seed}: {mishap} at {step}");
+        await using OperatedCluster cluster = new(operation.FirstProgram);
+        using WatchedDisk? disk = mishap == Mishap.PowerCut ? new(cluster.Root, Seed) : null;
+        await cluster.StartAsync();
+        await operation.Prepare(cluster);
+
+        (int lost, PowerCut? cut) = await StrikeAsync(cluster, operation, step, disk);
+        await (cut is null ? cluster.UntilListedAsync() : cluster.RestartAsync(cut));
+        if (mishap == Mishap.SiloIsLost && operation.NeedsThreeSilos)
+        {
+            await ExchangeAsync(cluster, lost);
+            await cluster.UntilHealthyAsync();
+        }
+
+        await cluster.Silos.UntilAsync(report => !operation.NeedsLeaders || report.GroupsWithoutLeader == 0, "all groups have leaders");
+        await UnlessDoneAsync(operation.Command(cluster, CancellationToken.None), operation.WhenDone);
+        await operation.Check(cluster);
+        Assert.Equal(operation.Values, await cluster.Silos.ValuesAsync());
+        if (mishap == Mishap.SiloIsLost && !operation.NeedsThreeSilos)
+        {
+            await ExchangeAsync(cluster, lost);
+        }
+
+        await cluster.UntilHealthyAsync();
+        Assert.Equal(operation.Values, await cluster.Silos.ValuesAsync());
+    }
+
+    /// <summary>Cuts the power of the <paramref name="disk"/> of all silos, or without one kills a single silo.</summary>
+    /// <returns>The silo that has taken the step, and what the power cut has left.</returns>
+    private async Task<(int, PowerCut?)> StrikeAsync(OperatedCluster cluster, Operation operation, Step step, WatchedDisk? disk)
+    {
+        TaskCompletionSource<(int, PowerCut?)> struck = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        int strikes = 0;
+        using CancellationTokenSource stop = new();
+        cluster.Steps.Begin(step, Strike);
+        Task command = operation.Command(cluster, stop.Token);
+        command.Ignore();
+        if (await Task.WhenAny(command, struck.Task) == command && Volatile.Read(ref strikes) == 0)
+        {
+            output.WriteLine("  this run had fewer steps, so the mishap follows its end");
+            await command;
+            Strike(OperatedCluster.ChosenSilo);
+        }
+
+        // A step that this run has not reached must not interrupt the repeated command.
+        cluster.Steps.Begin(step: null, static _ => { });
+        await stop.CancelAsync();
+        return await struck.Task;
+
+        void Strike(int silo)
+        {
+            if (Interlocked.Increment(ref strikes) == 1)
+            {
+                int victim = operation.LosesChosen ? OperatedCluster.ChosenSilo : silo;
+                PowerCut? cut = disk?.Cut(step.Name, share: 0.5);
+                disk?.Dispose();
+                cluster.Silos.Kill(cut is null ? [victim] : cluster.Silos.Silos);
+                struck.SetResult((victim, cut));
+            }
+        }
+    }
+}
+
+public sealed class InterruptedGroupTests(ITestOutputHelper output) : InterruptedOperationTests(output)
+{
+    [Theory]
+    [InlineData("create")]
+    [InlineData("delete")]
+    [InlineData("backup")]
+    [InlineData("import")]
+    public Task The_same_command_finishes_an_interrupted_operation(string name) => InterruptAtDrawnStepsAsync(name);
+
+    [Fact]
+    public Task A_deletion_ends_without_the_silo_of_a_node() => LoseSiloAsync("delete", "before IRaftNodeGrain.Delete");
+}
+
+public sealed class InterruptedClusterTests(ITestOutputHelper output) : InterruptedOperationTests(output)
+{
+    [Theory]
+    [InlineData("replace")]
+    [InlineData("remove a silo")]
+    [InlineData("upgrade")]
+    public Task The_same_command_finishes_an_interrupted_operation(string name) => InterruptAtDrawnStepsAsync(name);
+}
+
+public sealed class InterruptedRestoreTests(ITestOutputHelper output) : InterruptedOperationTests(output)
+{
+    [Theory]
+    [InlineData("restore with replace")]
+    [InlineData("restore a group whose deletion was interrupted")]
+    [InlineData("undo")]
+    public Task The_same_command_finishes_an_interrupted_operation(string name) => InterruptAtDrawnStepsAsync(name);
+
+    [Fact]
+    public Task An_undo_ends_without_the_silo_of_its_seed() => LoseSiloAsync("undo", "before IBackupGrain.Seed");
+}
