@@ -160,6 +160,26 @@ CSHARP
 quietly dotnet build --output out
 expect "orleans simulated" dotnet out/app.dll
 
+# follow <page>: saves the files of a page of the guide, and runs its blocks marked 'sh' with the packages of this build.
+follow() {
+  awk -v version="$version" '
+    /^<!-- file: / { file = $3 }
+    /^```$/ { if (file) print "END-OF-FILE"; file = copying = "" }
+    copying { print $0 (/^dotnet add package/ ? " --version " version : "") }
+    /^```[a-z]/ { copying = file || /^```sh$/; if (file) print "cat >" file " <<\"END-OF-FILE\"" }
+  ' "$top/docs/guide/$1" >page.sh
+  bash -e page.sh
+}
+
+mkdir "$work/guide"
+cd "$work/guide"
+project Microsoft.NET.Sdk
+sed '/<OutputType>\|<TargetFramework>/d; s/<Project .*/<Project>/' app.csproj >Directory.Build.props
+rm app.csproj
+expect "$(grep -o '^Passed!.*Total: *1,' "$top/docs/guide/04-test-on-testinghost.md" || echo 'a result in the page')" \
+  follow 04-test-on-testinghost.md
+expect "out/Tickets.dll" follow 08-first-application.md
+
 # A sample with the package in place of the project, and with the dashboard. The silo before has left its port.
 cd "$work/app"
 cp "$top"/samples/Tickets/*.cs .

@@ -51,6 +51,31 @@ public partial class DocumentationTests
     }
 
     [Theory]
+    [InlineData("src", "*.cs")]
+    [InlineData("docs/packages", "*.md")]
+    [InlineData("samples", "*.y*ml")]
+    public void Every_page_that_a_message_a_comment_or_a_package_names_is_there(string directory, string pattern)
+    {
+        string[] pages =
+        [
+            .. Repository.Files(directory, pattern)
+                .SelectMany(file => NamedPages().Matches(File.ReadAllText(file)))
+                .Select(match => match.Groups[1].Value),
+        ];
+
+        Assert.NotEmpty(pages);
+        Assert.DoesNotContain(pages, page => !File.Exists(Path.Combine(Repository.Top, "docs", page)));
+    }
+
+    [Theory]
+    [InlineData("docs/storage.md", "When files are damaged")]
+    [InlineData("docs/library/storage.md", "## When files are damaged")]
+    [InlineData("docs/library/clustering.md", "`Members`")]
+    [InlineData("docs/library/testing.md", "RunScenarioAsync")]
+    public void A_page_that_a_released_message_or_package_names_keeps_its_subject(string page, string subject) =>
+        Assert.Contains(subject, Read(page), StringComparison.Ordinal);
+
+    [Theory]
     [InlineData("# One\r\n\r\n## The host's `raft-silo`, 2.0\r\n", "one the-hosts-raft-silo-20")]
     [InlineData("## See [this](page.md)\n## Again\n## Again\n", "see-this again again-1")]
     [InlineData("```sh\n# a comment\n```\n    # code\n# Heading\n", "heading")]
@@ -58,15 +83,15 @@ public partial class DocumentationTests
         Assert.Equal(anchors.Split(' '), Anchors.Of(page));
 
     [Fact]
-    public void Only_the_guarantees_and_the_internals_name_tests()
+    public void Only_the_internals_name_tests()
     {
         string[] pages =
         [
             .. Repository.Files("docs", "*.md").Select(Repository.Relative)
-                .Where(page => page != "docs/library/guarantees.md" && !page.StartsWith("docs/internals/", StringComparison.Ordinal)),
+                .Where(page => !page.StartsWith("docs/internals/", StringComparison.Ordinal)),
         ];
 
-        Assert.Contains("docs/library/start.md", pages);
+        Assert.Contains("docs/guide/10-guarantees.md", pages);
         Assert.Empty(pages.SelectMany(page => TestsNamedIn(Read(page)).Select(test => $"{page}: {test}")));
     }
 
@@ -90,6 +115,9 @@ public partial class DocumentationTests
 
     [GeneratedRegex(@"`(\w+)`")]
     private static partial Regex Names();
+
+    [GeneratedRegex(@"(?:docs/|Programs\.Page\("")([\w/.-]+\.md)")]
+    private static partial Regex NamedPages();
 
     /// <summary>A test class, or a method whose words are joined by underscores.</summary>
     [GeneratedRegex(@"\b[A-Z](\w+(Tests|Contract)|[a-z]*(_[A-Za-z0-9]+){2,})\b")]

@@ -16,6 +16,11 @@ public class DocumentedCodeTests
     }
 
     [Fact]
+    public void All_code_of_the_guide_is_from_the_source() => Assert.All(
+        Repository.Files("docs/guide", "*.md").Select(File.ReadAllText),
+        page => Assert.Equal(page.AsSpan().Count("```csharp"), DocumentedCode.In(page).Count));
+
+    [Fact]
     public void The_counter_is_shown_whole() => Assert.Contains((Counter, Read(Counter)!), DocumentedCode.In(Read("docs/library/state-machines.md")!));
 
     [Theory]

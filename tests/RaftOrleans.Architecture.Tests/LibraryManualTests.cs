@@ -17,7 +17,8 @@ public partial class LibraryManualTests
                 .Where(match => match.Success)
                 .Select(match => match.Groups[1].Value),
         ];
-        string[] firstCells = [.. Page("exceptions.md").Split('\n').Where(line => line.StartsWith('|')).Select(row => row.Split('|')[1])];
+        string[] firstCells =
+            [.. Page("library/exceptions.md").Split('\n').Where(line => line.StartsWith('|')).Select(row => row.Split('|')[1])];
 
         Assert.Contains("LabException", exceptions);
         Assert.Empty(exceptions.Except(firstCells.SelectMany(cell => cell.Split('`'))));
@@ -26,7 +27,7 @@ public partial class LibraryManualTests
     [Fact]
     public void Every_guarantee_names_tests_that_exist()
     {
-        string[] guarantees = Page("guarantees.md").Split("\n## ")[1..];
+        string[] guarantees = Page("internals/guarantee-tests.md").Split("\n## ")[1..];
         string[] sources = [.. Repository.Files("tests", "*.cs").Select(File.ReadAllText)];
 
         Assert.Equal(8, guarantees.Length);
@@ -38,7 +39,17 @@ public partial class LibraryManualTests
             source.Contains($" {test.Groups[2].Value}(", StringComparison.Ordinal) && Regex.IsMatch(source, $@"\bclass {test.Groups[1].Value}\b"));
     }
 
-    private static string Page(string name) => File.ReadAllText(Path.Combine(Repository.Top, "docs", "library", name));
+    [Theory]
+    [InlineData("reference/limits.md")]
+    [InlineData("internals/guarantee-tests.md")]
+    public void Each_guarantee_of_the_guide_has_its_section(string page)
+    {
+        Assert.Equal(Numbered("guide/10-guarantees.md"), Numbered(page));
+
+        static IEnumerable<string> Numbered(string name) => Anchors.Of(Page(name)).Where(anchor => char.IsAsciiDigit(anchor[0]));
+    }
+
+    private static string Page(string name) => File.ReadAllText(Path.Combine(Repository.Top, "docs", name));
 
     [GeneratedRegex(@"^[\w.]+\.(\w+Exception)$")]
     private static partial Regex ExceptionType();

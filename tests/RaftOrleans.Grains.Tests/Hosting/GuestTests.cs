@@ -26,7 +26,7 @@ public sealed class GuestTests : IDisposable
         IEnumerable<string> changed = Subjects(after.Services.Except(before.Services).Concat(before.Services.Except(after.Services)))
             .Intersect(Subjects(before.Services)).Except(["IConfigureOptions", "IPostConfigureOptions"])
             .Union(Subjects(after.Options.Except(before.Options))).Union(rows == 3 ? ["AdvertisedIPAddress"] : []);
-        IEnumerable<string> listed = File.ReadLines(Path.Combine(RepositoryTop.Find(), "docs", "library", "start.md"))
+        IEnumerable<string> listed = File.ReadLines(Path.Combine(RepositoryTop.Find(), "docs", "library", "hosting.md"))
             .SkipWhile(static line => !line.StartsWith("| with |", StringComparison.Ordinal)).Skip(2).Take(rows)
             .SelectMany(static row => row[row.IndexOf('|', 1)..].Split('`').Where(static (_, place) => place % 2 == 1));
         Assert.Empty(changed.Except(listed).Select(static name => $"not listed: {name}").Concat(listed.Except(changed)));

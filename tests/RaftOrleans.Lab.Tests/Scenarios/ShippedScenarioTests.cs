@@ -94,11 +94,11 @@ public sealed class ShippedScenarioTests
     [Fact]
     public void The_example_of_the_documentation_runs_and_holds()
     {
-        string docs = File.ReadAllText(RepositoryFiles.Path("docs", "laboratory", "scenarios.md")).ReplaceLineEndings("\n");
+        string docs = File.ReadAllText(RepositoryFiles.Path("docs", "guide", "03-write-a-scenario.md")).ReplaceLineEndings("\n");
         int begin = docs.IndexOf("```yaml\n", StringComparison.Ordinal) + "```yaml\n".Length;
         string example = docs[begin..docs.IndexOf("\n```", begin, StringComparison.Ordinal)];
 
-        ScenarioResult result = ScenarioRunner.RunSimulated(ScenarioFile.Parse(example, "scenarios.md"));
+        ScenarioResult result = ScenarioRunner.RunSimulated(ScenarioFile.Parse(example, "crash.yaml"));
 
         Assert.True(result.Held, string.Join('\n', result.Expectations));
     }

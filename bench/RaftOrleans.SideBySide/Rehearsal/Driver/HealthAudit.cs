@@ -5,7 +5,7 @@ namespace RaftOrleans.Rehearsal;
 /// <summary>Samples <c>raft-cluster</c> on all silos in turn, and compares each <c>Healthy</c> with the <see cref="Redundancy"/> of that moment.</summary>
 internal sealed class HealthAudit
 {
-    /// <summary>The delay that docs/library/operations.md states.</summary>
+    /// <summary>The delay that docs/reference/limits.md states.</summary>
     private const double MaxDelaySeconds = 5;
 
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(300);

@@ -6,7 +6,7 @@ using static RaftOrleans.Grains.TransferFields;
 
 namespace RaftOrleans.Grains;
 
-/// <summary>Reads an export file, or one that a user has made. docs/library/export.md has the format.</summary>
+/// <summary>Reads an export file, or one that a user has made. docs/reference/file-formats.md has the format.</summary>
 internal static class RecordReader
 {
     private const string AfterEditing = "if you have changed the file on purpose, remove the lines with 'format' and 'records'";

@@ -12,7 +12,7 @@ public sealed class RecordFormatTests
     private const string Valid = State + "\"json\":1}";
     private const string Header = """{"format":"RaftOrleans states","version":1}""";
 
-    private static readonly string Manual = File.ReadAllText(Path.Combine(RepositoryTop.Find(), "docs", "library", "export.md"))
+    private static readonly string Manual = File.ReadAllText(Path.Combine(RepositoryTop.Find(), "docs", "reference", "file-formats.md"))
         .ReplaceLineEndings("\n").Split("```json\n")[1].Split("```")[0];
 
     private static readonly string HandMade = $$$"""

@@ -8,7 +8,7 @@ using RaftOrleans.Testing;
 
 namespace RaftOrleans.Grains.Tests.Application;
 
-/// <summary>The code of docs/library/moving-in.md, on the older <see cref="IHostBuilder"/>.</summary>
+/// <summary>The code of docs/guide/09-move-grains-in.md, on the older <see cref="IHostBuilder"/>.</summary>
 [Trait("Category", "Slow")]
 public sealed class MovingInTests
 {
