@@ -27,7 +27,7 @@ internal sealed partial record RecoveryOutcome(int Wrong, int Listed, IReadOnlyL
         var wrong = Array.FindAll(all, state => found.GetValueOrDefault(state) != written.Expected.GetValueOrDefault(state));
         var listed = Array.FindAll(all, state => recovery.Groups.Any(group => group.Name == state.Group)
             ? info.Losses.Any(loss => Covers(loss, state.Group, state.Name))
-            : info.Losses.Any(static loss => loss.StartsWith("any group", StringComparison.Ordinal)));
+            : info.Losses.Any(static loss => loss.StartsWith("whole groups", StringComparison.Ordinal)));
         Assert.Equal(recovery.Losses, info.Losses);
         Assert.DoesNotContain(found.Keys, state => !written.Sent.Contains((state.Group, state.Name, found[state])));
         Assert.True(!wrong.Except(listed).Any(), $"{wrong.Except(listed).FirstOrDefault()} is not in: {string.Join('\n', info.Losses)}");
