@@ -108,6 +108,32 @@ public sealed class ReplicationSituationTests(SharedCluster shared) : IClassFixt
         bool IsHeartbeat(PendingStep step) => step.Type == MessageTypes.Heartbeat && step.Node == follower.Id;
     }
 
+    [Theory]
+    [InlineData(true, 0)]
+    [InlineData(false, 1)]
+    public async Task A_delayed_message_is_lost_by_a_cut_that_has_healed_but_not_by_a_clog(bool isCut, int newEntries)
+    {
+        (RaftTestGroup group, NodeStatus leader, NodeStatus follower, _) = await shared.ElectAsync();
+        long before = (await group.GetStatusAsync()).Node(follower.Id).LastIndex;
+        Task<ProposalAnswer> write = group.SetOnAsync(leader, "x", 1);
+        PendingStep delayed = await group.Steps.DelayAsync(
+            await group.Steps.UntilPendingAsync(step => step.Type == MessageTypes.Entries && step.Node == follower.Id));
+        if (isCut)
+        {
+            await group.Control.CutAsync(leader, follower, MessageTypes.Entries);
+            await group.Control.HealAsync();
+        }
+        else
+        {
+            await group.Control.ClogAsync(leader, follower, MessageTypes.Entries);
+        }
+
+        await group.Steps.DeliverAsync(delayed);
+
+        Assert.Equal(before + newEntries, (await group.GetStatusAsync()).Node(follower.Id).LastIndex);
+        await group.Steps.UntilAnsweredAsync(write);
+    }
+
     [Fact]
     public async Task A_follower_that_gets_no_entries_answers_no_read_even_if_an_old_permission_arrives_twice()
     {
