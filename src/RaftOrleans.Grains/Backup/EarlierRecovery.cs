@@ -50,6 +50,7 @@ internal sealed class EarlierRecovery(string data, string? preferred) : IDisposa
         foreach (string place in KeptFiles.LogsIn(data).Append(data))
         {
             await NoteFormerClusterAsync(Path.Combine(place, RecoveryFiles.ArchiveName));
+            await NoteFormerClusterAsync(Path.Combine(place, KeptFiles.RestoredArchive));
         }
 
         _hasServed = !_isPending && preferred != _oldLog && (!RecoveryFiles.IsFailedStart(data)
@@ -146,7 +147,7 @@ internal sealed class EarlierRecovery(string data, string? preferred) : IDisposa
     /// <summary>An archive does not store which groups its losses belong to, so they count for each.</summary>
     private bool HasLost() => Manifest!.Losses is [_, ..];
 
-    /// <summary>A repeated command still names the directories that its first attempt has left out.</summary>
+    /// <summary>A repeated command may name the directories of any cluster that an earlier recovery has replaced.</summary>
     private async Task NoteFormerClusterAsync(string archive)
     {
         try

@@ -152,11 +152,13 @@ internal sealed class SurvivingFiles(string? preferred) : IDisposable
         }
 
         Cluster = known.Select(static directory => directory.Cluster).FirstOrDefault();
-        if (known.Find(directory => directory.Cluster != Cluster) is { } other)
+        if (known.Exists(directory => directory.Cluster != Cluster))
         {
+            IEnumerable<string> clusters = known.GroupBy(static one => one.Cluster, static one => $"'{one.Place}'")
+                .Select(static places => $"[{string.Join(", ", places)}]");
             throw new LabException(
                 LabFailure.Invalid,
-                $"'{other.Place}' and '{known[0].Place}' belong to different clusters; name only those of the lost one");
+                $"{Prose.List(clusters)} belong to different clusters; name only those of the cluster that has served last");
         }
     }
 

@@ -130,7 +130,7 @@ public sealed class AdviceTests
         await using SmallCluster cluster = new(), other = new();
         await Task.WhenAll(cluster.ServeAsync(), other.ServeAsync());
         Assert.Matches("; name the directory of the setting Raft:Data", await RefusalAsync(RaftRecovery.PlanAsync([cluster.PathOf("")])));
-        Assert.Matches("; name only those of the lost one", await RefusalAsync(RaftRecovery.PlanAsync([cluster.Data, other.Data])));
+        Assert.Matches("; name only those of the cluster", await RefusalAsync(RaftRecovery.PlanAsync([cluster.Data, other.Data])));
         RaftRecovery outdated = await RaftRecovery.PlanAsync([cluster.Data]);
         await cluster.RefusesAsync("To use that data, set Orleans:ServiceId .* to 'default'", ("Orleans:ServiceId", "typo"));
         await cluster.ServeAsync(("Orleans:ServiceId", "default"));

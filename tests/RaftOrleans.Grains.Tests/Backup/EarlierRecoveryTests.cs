@@ -37,6 +37,24 @@ public sealed class EarlierRecoveryTests
     }
 
     [Fact]
+    public async Task A_repeated_recovery_leaves_out_a_directory_from_before_the_last_finished_one()
+    {
+        await using SmallCluster cluster = new();
+        string first = cluster.PathOf("first");
+        await cluster.ServeAsync();
+        WrittenDirectory.Copy(cluster.Data, first);
+        await SmallCluster.RecoverAsync(cluster.Data);
+        await cluster.ServeAsync();
+        await SmallCluster.RecoverAsync(cluster.Data);
+
+        RaftRecovery recovery = await RaftRecovery.PlanAsync([cluster.Data, first]);
+        await recovery.ApplyAsync();
+
+        Assert.Contains(recovery.Unused, line => line.StartsWith(first, StringComparison.Ordinal));
+        await SmallCluster.RequireWritesAsync(RecoveryFiles.FindArchive(cluster.Data)!, writes: 4);
+    }
+
+    [Fact]
     public async Task The_log_of_another_cluster_is_offered_only_if_it_has_a_group()
     {
         await using SmallCluster cluster = new(founders: 1), empty = new(founders: 1) { Registered = [] };

@@ -68,7 +68,7 @@ public sealed class RecoveryTests : IDisposable
 
         LabException refusal = await Assert.ThrowsAsync<LabException>(() => RaftRecovery.PlanAsync(directories));
 
-        Assert.Contains("belong to different clusters; name only those of the lost one", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains("belong to different clusters; name only those of the cluster", refusal.Message, StringComparison.Ordinal);
     }
 
     [Fact]
