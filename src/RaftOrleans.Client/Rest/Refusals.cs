@@ -102,19 +102,17 @@ internal static class Refusals
     };
 
     /// <summary>The message for a user of the console; null if it is the problem's one string.</summary>
-    private static Diagnostic? Reword(RequestFailure reason, Problem problem)
+    private static Diagnostic? Reword(RequestFailure reason, Problem problem) => reason switch
     {
-        // The advice names the step of the server's hint in the terms of the console.
-        Diagnostic bare = (problem.Parts ?? Diagnostic.Parse(problem.Text)) with { Hint = null };
-        return reason switch
-        {
-            RequestFailure.NotLeader when problem.Node is { } node => new Diagnostic($"{node} is not the leader"),
-            RequestFailure.Unknown when problem.Code is not (FailureCode.CommandUnknown or FailureCode.ChangeUnknown) =>
-                bare with { What = $"{bare.What}, {MayHaveBeenApplied}" },
-            RequestFailure.Unknown or RequestFailure.NoLeader => bare,
-            _ => problem.Parts,
-        };
-    }
+        RequestFailure.NotLeader when problem.Node is { } node => new Diagnostic($"{node} is not the leader"),
+        RequestFailure.Unknown when problem.Code is not (FailureCode.CommandUnknown or FailureCode.ChangeUnknown)
+            && WithoutHint(problem) is var bare => bare with { What = $"{bare.What}, {MayHaveBeenApplied}" },
+        RequestFailure.Unknown or RequestFailure.NoLeader => WithoutHint(problem),
+        _ => problem.Parts,
+    };
+
+    /// <summary>The advice names the step of the server's hint in the terms of the console.</summary>
+    private static Diagnostic WithoutHint(Problem problem) => (problem.Parts ?? Diagnostic.Parse(problem.Text)) with { Hint = null };
 
     private static string? Advice(RequestFailure reason, Problem problem) => reason switch
     {
