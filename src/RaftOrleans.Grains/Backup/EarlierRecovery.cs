@@ -11,7 +11,7 @@ internal sealed class EarlierRecovery(string data, string? preferred) : IDisposa
 {
     private readonly string? _oldLog = RecoveryFiles.FindOldLog(data);
     private readonly bool _isPending = File.Exists(Path.Combine(data, RecoveryFiles.PendingName));
-    private readonly HashSet<Guid> _formerClusters = [];
+    private readonly HashSet<(string Directory, Guid Cluster)> _formerClusters = [];
     private Dictionary<string, ArchivedCopy> _copies = [];
     private Stream? _file;
     private ArchiveReader? _reader;
@@ -31,6 +31,15 @@ internal sealed class EarlierRecovery(string data, string? preferred) : IDisposa
     /// <param name="named">All directories of the new recovery. Another silo may have served while this one was behind.</param>
     public async Task ReadAsync(string[] named)
     {
+        foreach (string directory in named)
+        {
+            foreach (string place in KeptFiles.LogsIn(directory).Append(directory))
+            {
+                await NoteFormerClusterAsync(directory, Path.Combine(place, RecoveryFiles.ArchiveName));
+                await NoteFormerClusterAsync(directory, Path.Combine(place, KeptFiles.RestoredArchive));
+            }
+        }
+
         if (!Exists)
         {
             return;
@@ -47,12 +56,6 @@ internal sealed class EarlierRecovery(string data, string? preferred) : IDisposa
             Damages.Add(Diagnostic.Because($"{Archive} is not used", failure.Message));
         }
 
-        foreach (string place in KeptFiles.LogsIn(data).Append(data))
-        {
-            await NoteFormerClusterAsync(Path.Combine(place, RecoveryFiles.ArchiveName));
-            await NoteFormerClusterAsync(Path.Combine(place, KeptFiles.RestoredArchive));
-        }
-
         _hasServed = !_isPending && preferred != _oldLog && (!RecoveryFiles.IsFailedStart(data)
             || named.Except([data]).Concat(named.SelectMany(DamagedLog.AllIn)).SelectMany(ServedCopies.In).Any(node =>
                 _copies.TryGetValue(node.Group!, out ArchivedCopy? copy) && MayContinue(copy.Saved, node.Life, node.Mark.Last.Index)));
@@ -67,8 +70,12 @@ internal sealed class EarlierRecovery(string data, string? preferred) : IDisposa
     /// <summary>Whether a directory gives way to those of another cluster: the new one has served, or has failed to start.</summary>
     public bool GivesWay(SurvivingDirectory directory) => Exists && (directory.Cluster == Manifest?.RecoveredFrom
         ? _hasServed
-        : _formerClusters.Contains(directory.Cluster)
+        : _formerClusters.Contains((data, directory.Cluster))
             || !(directory.Files.HasGaps || directory.Files.Nodes.Exists(ServedCopies.HasServed)));
+
+    /// <summary>Whether a recovery of the directory around a log has replaced that log's cluster. It has then read the log.</summary>
+    public bool HasRead(SurvivingDirectory aside) =>
+        aside.Cluster != Guid.Empty && _formerClusters.Contains((Path.GetDirectoryName(aside.Place)!, aside.Cluster));
 
     /// <summary>Takes a group from the archive if that has more than the files.</summary>
     /// <param name="losses">Those of the files; they become those of the result.</param>
@@ -148,17 +155,17 @@ internal sealed class EarlierRecovery(string data, string? preferred) : IDisposa
     private bool HasLost() => Manifest!.Losses is [_, ..];
 
     /// <summary>A repeated command may name the directories of any cluster that an earlier recovery has replaced.</summary>
-    private async Task NoteFormerClusterAsync(string archive)
+    private async Task NoteFormerClusterAsync(string directory, string archive)
     {
         try
         {
             await using Stream file = ReadableFile.OpenShared(archive);
             using ArchiveReader reader = await ArchiveReader.OpenAsync(file, CancellationToken.None);
-            _formerClusters.Add(reader.Manifest.RecoveredFrom);
+            _formerClusters.Add((directory, reader.Manifest.RecoveredFrom));
         }
-        catch (Exception failure) when (failure is LabException or IOException)
+        catch (Exception failure) when (failure is LabException or IOException or UnauthorizedAccessException)
         {
-            // The recovery then refuses directories of that cluster.
+            // The recovery then refuses directories of that cluster, and counts its damaged logs as losses.
         }
     }
 

@@ -127,7 +127,7 @@ internal sealed class SurvivingFiles(string? preferred) : IDisposable
         Cluster = isDamaged && Cluster == Guid.Empty && !hasData ? found.Cluster : Cluster;
         if (found.Cluster == Guid.Empty || Cluster == Guid.Empty ? !isDamaged : found.Cluster != Cluster)
         {
-            (isDamaged ? Losses : Unused).Add(WhyLeftOut(found));
+            (isDamaged && !_earlier.HasRead(found) ? Losses : Unused).Add(WhyLeftOut(found));
             _directories.RemoveAt(_directories.Count - 1);
             found.Files.Dispose();
         }

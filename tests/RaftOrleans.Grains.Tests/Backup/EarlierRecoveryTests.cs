@@ -55,6 +55,49 @@ public sealed class EarlierRecoveryTests
     }
 
     [Fact]
+    public async Task A_damaged_log_of_a_replaced_cluster_is_a_loss_only_if_no_recovery_has_read_it()
+    {
+        await using SmallCluster cluster = new();
+        (string copy, string other) = (cluster.PathOf("copy"), cluster.PathOf("other"));
+        (string read, string unread) = (Path.Combine(cluster.Data, "damaged"), Path.Combine(other, "damaged"));
+        await cluster.ServeAsync();
+        WrittenDirectory.Copy(cluster.Data, copy);
+        Directory.Move(copy, read);
+        string aside = await SmallCluster.RecoverAsync(cluster.Data);
+        await cluster.ServeAsync();
+
+        // This is the directory of a silo that the first recovery was not given.
+        WrittenDirectory.Copy(cluster.Data, other);
+        Directory.Delete(Path.Combine(other, Path.GetFileName(aside)), recursive: true);
+        RaftRecovery recovery = await RaftRecovery.PlanAsync([other, cluster.Data]);
+        recovery.CloseFiles();
+
+        Assert.StartsWith(unread, Assert.Single(recovery.Losses), StringComparison.Ordinal);
+        Assert.Contains(recovery.Unused, line => line.StartsWith(read, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task All_that_is_set_aside_can_be_deleted_when_the_recovered_cluster_has_served()
+    {
+        await using SmallCluster cluster = new();
+        await cluster.ServeAsync();
+        WrittenDirectory.Copy(cluster.Data, cluster.PathOf("copy"));
+        Directory.Move(cluster.PathOf("copy"), Path.Combine(cluster.Data, "damaged"));
+        string aside = await SmallCluster.RecoverAsync(cluster.Data);
+        await cluster.ServeAsync();
+
+        KeptItem[] kept = KeptFiles.List(cluster.Data);
+        foreach (KeptItem item in kept)
+        {
+            await KeptFiles.DeleteAsync(cluster.Data, item);
+        }
+
+        Assert.Equal(["damaged", Path.GetFileName(aside)], kept.Select(static item => item.Name));
+        Assert.Empty(KeptFiles.List(cluster.Data));
+        await cluster.ServeAsync();
+    }
+
+    [Fact]
     public async Task The_log_of_another_cluster_is_offered_only_if_it_has_a_group()
     {
         await using SmallCluster cluster = new(founders: 1), empty = new(founders: 1) { Registered = [] };

@@ -64,11 +64,14 @@ public sealed class RecoveryTests : IDisposable
     [Fact]
     public async Task Directories_of_different_clusters_are_not_mixed()
     {
-        string[] directories = [await WriteLogAsync("one", entries: 1, Guid.NewGuid()), await WriteLogAsync("other", entries: 1, Guid.NewGuid())];
+        Guid cluster = Guid.NewGuid();
+        (string one, string two) = (await WriteLogAsync("one", entries: 1, cluster), await WriteLogAsync("two", entries: 1, cluster));
+        string other = await WriteLogAsync("other", entries: 1, Guid.NewGuid());
 
-        LabException refusal = await Assert.ThrowsAsync<LabException>(() => RaftRecovery.PlanAsync(directories));
+        LabException refusal = await Assert.ThrowsAsync<LabException>(() => RaftRecovery.PlanAsync([one, other, two]));
 
-        Assert.Contains("belong to different clusters; name only those of the cluster", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains($"['{one}', '{two}']", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains($"['{other}']", refusal.Message, StringComparison.Ordinal);
     }
 
     [Fact]
