@@ -24,45 +24,57 @@ internal sealed class SiloHost(SiloSettings settings, TextWriter output, TextWri
         WebApplication app = Build(world, listeners);
         try
         {
-            CancellationToken stopping = app.Lifetime.ApplicationStopping;
-            if (!await StartAsync(app))
-            {
-                return;
-            }
-
-            ILab lab = app.Services.GetRequiredService<ILab>();
-            EventPrinter events = new(lab, settings, lab.Now, output);
-            Task telling = Task.CompletedTask;
-            try
-            {
-                await WaitForSilosAsync(lab, stopping);
-                await WaitForRestoreAsync(lab, app.Services.GetService<Grains.StartRestore>(), stopping);
-                Dictionary<string, GroupStatus> kept = await CreateGroupsAsync(lab, stopping);
-                Banner.Write(output, settings, kept, $"{world.Name} ({why})", lab.Capabilities.Storage, listeners);
-                foreach (GroupSpecification group in settings.Groups)
-                {
-                    IReadOnlyList<string> differences = await WaitForLeaderAsync(lab, group, stopping);
-                    Banner.WriteKept(output, kept.ContainsKey(group.Name) ? differences : []);
-                }
-
-                await output.WriteLineAsync($"ready {listeners.Main}");
-                await output.FlushAsync(CancellationToken.None);
-                telling = events.RunAsync(stopping);
-            }
-            catch (OperationCanceledException) when (stopping.IsCancellationRequested)
-            {
-                // The user stopped the host before it was ready.
-            }
-
-            await app.WaitForShutdownAsync();
-
-            // A pipe that nobody reads must not keep the host from ending.
-            await telling.WaitAsync(DisposeTimeout, CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await ServeAsync(app, listeners, $"{world.Name} ({why})");
         }
-        finally
+        catch
         {
-            await DisposeAsync(app);
+            // The error must be the first line, also where a busy machine is slow to clean up.
+            await TryDisposeAsync(app);
+            throw;
         }
+
+        if (!await TryDisposeAsync(app))
+        {
+            await error.WriteLineAsync($"the world did not stop within {Duration.Format(DisposeTimeout)}; exiting anyway");
+        }
+    }
+
+    private async Task ServeAsync(WebApplication app, Listeners listeners, string world)
+    {
+        CancellationToken stopping = app.Lifetime.ApplicationStopping;
+        if (!await StartAsync(app))
+        {
+            return;
+        }
+
+        ILab lab = app.Services.GetRequiredService<ILab>();
+        EventPrinter events = new(lab, settings, lab.Now, output);
+        Task telling = Task.CompletedTask;
+        try
+        {
+            await WaitForSilosAsync(lab, stopping);
+            await WaitForRestoreAsync(lab, app.Services.GetService<Grains.StartRestore>(), stopping);
+            Dictionary<string, GroupStatus> kept = await CreateGroupsAsync(lab, stopping);
+            Banner.Write(output, settings, kept, world, lab.Capabilities.Storage, listeners);
+            foreach (GroupSpecification group in settings.Groups)
+            {
+                IReadOnlyList<string> differences = await WaitForLeaderAsync(lab, group, stopping);
+                Banner.WriteKept(output, kept.ContainsKey(group.Name) ? differences : []);
+            }
+
+            await output.WriteLineAsync($"ready {listeners.Main}");
+            await output.FlushAsync(CancellationToken.None);
+            telling = events.RunAsync(stopping);
+        }
+        catch (OperationCanceledException) when (stopping.IsCancellationRequested)
+        {
+            // The user stopped the host before it was ready.
+        }
+
+        await app.WaitForShutdownAsync();
+
+        // A pipe that nobody reads must not keep the host from ending.
+        await telling.WaitAsync(DisposeTimeout, CancellationToken.None).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     private WebApplication Build(IWorld world, Listeners listeners)
@@ -258,15 +270,16 @@ internal sealed class SiloHost(SiloSettings settings, TextWriter output, TextWri
         }
     }
 
-    private async Task DisposeAsync(WebApplication app)
+    private static async Task<bool> TryDisposeAsync(WebApplication app)
     {
         try
         {
             await app.DisposeAsync().AsTask().WaitAsync(DisposeTimeout);
+            return true;
         }
         catch (TimeoutException)
         {
-            await error.WriteLineAsync($"the world did not stop within {Duration.Format(DisposeTimeout)}; exiting anyway");
+            return false;
         }
     }
 }
