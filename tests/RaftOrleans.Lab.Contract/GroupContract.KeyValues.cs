@@ -45,7 +45,9 @@ public abstract partial class GroupContract
         Assert.Equal("2", await group.GetAsync("x"));
 
         CommandOptions unknown = Patient with { Session = new SessionCommand(session + 1_000_000, 1, 1, default) };
-        Assert.Contains("is not known", (await client.SetAsync("x", "3", unknown)).Describe(), StringComparison.Ordinal);
+        KeyValueAnswer expired = await client.SetAsync("x", "3", unknown);
+        Assert.Equal(ProposalOutcome.SessionExpired, expired.Answer.Outcome);
+        Assert.Contains(Diagnoses.Expired(session + 1_000_000).What, expired.Describe(), StringComparison.Ordinal);
     });
 
     [Fact]

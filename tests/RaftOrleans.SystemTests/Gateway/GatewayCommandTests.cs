@@ -73,7 +73,7 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
         await silo.UntilAsync("another node leads", async () =>
             (await silo.Lab.Group(group).GetStatusAsync()).Leader is { IsNone: false } leader && leader.ToString() != crashed);
         Assert.Equal("1", (await silo.RaftAsync(group, "get", "x")).Succeeds().Out.Trim());
-        (await silo.RaftAsync(group, "get", "x", "--node", crashed!)).EndsWith(1).Says($"node {crashed} of group '{group}' has crashed");
+        (await silo.RaftAsync(group, "get", "x", "--node", crashed!)).EndsWith(1).Says($"node {crashed} of group '{group}'");
         (await silo.RaftAsync(group, "set", "x", "2", "--node", crashed!)).EndsWith(1).Says($"{crashed} is crashed, so it answers nothing");
         (await silo.RaftAsync(group, "restart", crashed!)).Succeeds();
         await silo.UntilAsync($"{crashed} runs", async () =>
@@ -151,7 +151,7 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
                 return !set.Error.Contains("answers at gateway", StringComparison.Ordinal)
                     && !set.Error.Contains("accepts connections", StringComparison.Ordinal);
             });
-            set.EndsWith(3).Says($"group '{group}' had no leader in time");
+            set.EndsWith(3).Says($"group '{group}'", "raft status");
         }
     }
 
@@ -232,7 +232,8 @@ public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFi
         (await silo.RaftAsync("doors", "call", "acquire", "front")).EndsWith(1).Says("a lock belongs to a session");
         Assert.Contains($"\"session\":{one},", (await silo.RaftAsync("doors", "ask", "holder", "front")).Succeeds().Out, StringComparison.Ordinal);
         await group.RequestAsync(new CloseSessionRequest(long.Parse(one, System.Globalization.CultureInfo.InvariantCulture)));
-        (await silo.RaftAsync("doors", "call", "release", "front", "--session", one, "--sequence", "3")).EndsWith(1).Says($"session {one} is not known");
+        (await silo.RaftAsync("doors", "call", "release", "front", "--session", one, "--sequence", "3")).EndsWith(1)
+            .Says($"session {one}", "raft session open");
         (await silo.RaftAsync("doors", "call", "acquire", "front", "--session", other, "--sequence", "4")).Succeeds();
         (await silo.RaftAsync("doors", "groups", "delete", "doors")).Succeeds();
 

@@ -18,9 +18,8 @@ public sealed class GatewaySessionTests(SiloFixture silo) : IClassFixture<SiloFi
         (await silo.RaftAsync(group, "session", "close", session)).Succeeds();
 
         Assert.Equal("[1]", (await silo.RaftAsync(group, "get", "list")).Succeeds().Out.Trim());
-        (await silo.RaftAsync(group, append)).EndsWith(1)
-            .Says($"session {session} is not known", "this request did not apply the command", "raft session open");
-        (await silo.RaftAsync(group, "session", "keep", session)).EndsWith(1).Says($"session {session} is not known");
+        (await silo.RaftAsync(group, append)).EndsWith(1).Says($"session {session}", "raft session open");
+        (await silo.RaftAsync(group, "session", "keep", session)).EndsWith(1).Says($"session {session}", "raft session open");
         Assert.Equal("[1]", (await silo.RaftAsync(group, "get", "list")).Succeeds().Out.Trim());
     }
 

@@ -19,8 +19,8 @@ public sealed class SessionRoutesTests : ApiTest
         Assert.Equal("30s", opened.GetProperty("timeout").GetString());
         Assert.Equal(session, kept.GetProperty("session").GetInt64());
         Assert.Equal("session 1 is closed", closed.GetProperty("message").GetString());
-        Assert.Contains("session 1 is not known (it has expired, was closed, or never existed", gone.Detail(), StringComparison.Ordinal);
-        Assert.Contains("open a new session", gone.Detail(), StringComparison.Ordinal);
+        Assert.Equal("session_expired", gone.Reason());
+        Assert.NotEmpty(gone.GetProperty("hint").GetString()!);
         Assert.Contains(Lab.Default.Calls, call => call.Contains("Timeout = 00:00:30", StringComparison.Ordinal));
     }
 
@@ -75,8 +75,9 @@ public sealed class SessionRoutesTests : ApiTest
             "/api/set", """{"key": "x", "value": 1, "session": 7, "sequence": 1}""", HttpStatusCode.Gone);
 
         Assert.Equal("session", problem.GetProperty("field").GetString());
-        Assert.Contains("session 7 is not known", problem.Detail(), StringComparison.Ordinal);
-        Assert.Contains("this request did not apply the command", problem.Detail(), StringComparison.Ordinal);
+        Assert.Equal("session_expired", problem.Reason());
+        Assert.Matches(@"\bsession 7\b", problem.GetProperty("cause").GetString());
+        Assert.NotEmpty(problem.GetProperty("hint").GetString()!);
         Assert.False((await Host.GetAsync("/api/get/x")).GetProperty("found").GetBoolean());
     }
 
@@ -106,8 +107,8 @@ public sealed class SessionRoutesTests : ApiTest
         JsonElement problem = await Host.SendAsync(
             "/api/set", """{"key": "x", "value": 1, "session": 1, "sequence": 4}""", HttpStatusCode.GatewayTimeout);
 
-        Assert.Contains(
-            "send it again in session 1 as command 4 to have it applied exactly once", problem.Detail(), StringComparison.Ordinal);
+        Assert.Equal("command_unknown", problem.Reason());
+        Assert.Matches(@"\b1\b.*\b4\b", problem.GetProperty("hint").GetString());
     }
 
     [Fact]
