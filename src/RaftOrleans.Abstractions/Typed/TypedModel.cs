@@ -103,6 +103,7 @@ internal sealed class TypedModel<TState>
     /// <exception cref="RaftCommandException">A hot reload has changed a type of the group.</exception>
     public ReadOnlyMemory<byte> ToJson(object message)
     {
+        Values.State.Types.Reloads.LookForNewFields();
         if (ReloadRefusal is { } refusal)
         {
             throw new RaftCommandException($"the message was not sent: {refusal}");

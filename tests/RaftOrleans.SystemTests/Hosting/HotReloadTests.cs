@@ -10,19 +10,32 @@ public sealed class HotReloadTests : IDisposable
         using Orleans.Storage;
 
         [assembly: ApplicationPart("Orleans.Runtime"), ApplicationPart("Orleans.Core"), ApplicationPart("RaftOrleans.Grains")]
+        [assembly: System.Reflection.Metadata.MetadataUpdateHandler(typeof(BeforeReport))]
 
         var builder = WebApplication.CreateBuilder(args);
         builder.AddRaftSilo();
         builder.Services.AddRaftGroup<OfCommand>("command").AddRaftGroup<OfState>("state").AddRaftGroup<OfQuery>("query")
-            .AddRaftGroup<OfResult>("result").AddRaftGroup<OfSubtype>("subtype").AddRaftGroup<OfCode>("code");
+            .AddRaftGroup<OfResult>("result").AddRaftGroup<OfSubtype>("subtype").AddRaftGroup<OfCode>("code")
+            .AddRaftGroup<OfAttribute>("attribute").AddRaftGroup<OfEarly>("early");
         builder.Services.Configure<Orleans.Serialization.Configuration.TypeManifestOptions>(types => types.AllowAllTypes = true);
         var app = builder.Build();
-        app.MapGet("/{what}", async (string what) =>
+        BeforeReport.Call = async what =>
         {
             try { return $"{await new Calls(app.Services).Call(what)}"; }
             catch (Exception failure) { return failure.Message; }
-        });
+        };
+        app.MapGet("/{what}", async (string what) => BeforeReport.Answers.GetValueOrDefault(what) ?? await BeforeReport.Call(what));
         app.Run();
+
+        // .NET calls ClearCache when the edited code already runs, and before it reports the reload.
+        public static class BeforeReport
+        {
+            public static Func<string, Task<string>> Call;
+            public static Dictionary<string, string> Answers = [];
+
+            public static void ClearCache(Type[] _) =>
+                Answers = new[] { "early", "early-grain" }.ToDictionary(what => what, what => Call(what).Result);
+        }
 
         public partial class Calls(IServiceProvider services)
         {
@@ -53,6 +66,9 @@ public sealed class HotReloadTests : IDisposable
                 "subtype" => Group<OfSubtype>().SendAsync(new Use(new «Cash|Card»())),
                 "code" => Group<OfCode>().SendAsync(new Touch()),
                 "grain" => Store(new Cart { Items = [new Book { Amount = 10«|, Tip = 3» }] }, cart => ((Book)cart.Items[0]).Sum),
+                "attribute" => Group<OfAttribute>().SendAsync(new Mark { Amount = «10|13» }),
+                "early" => Group<OfEarly>().SendAsync(new Rush { Amount = 10«|, Tip = 3» }),
+                "early-grain" => Store(new Slip { Amount = 10«|, Tip = 3» }, slip => slip.Sum),
                 "grain-code" => Store(new Note { Amount = 10 }, note => note.Sum),
                 _ => Task.FromResult(«10|13»),
             };
@@ -75,12 +91,19 @@ public sealed class HotReloadTests : IDisposable
         public record Use(Means Means) : ICommand<int>;
         public class OfSubtype : IApply<Use, int> { public int Apply(Use use, long index) => use.Means is Cash ? 10 : 13; }
         public class OfCode : IApply<Touch, int> { «|int Tip => 3;» public int Apply(Touch touch, long index) => 10«| + Tip»; }
+        public class Mark : ICommand<int> { «|[System.ComponentModel.Description("")]» public int Amount { get; init; } }
+        public class OfAttribute : IApply<Mark, int> { public int Apply(Mark mark, long index) => mark.Amount; }
+        public class Rush : ICommand<int> { public int Amount { get; init; } «|public int Tip { get; init; }» }
+        public class OfEarly : IApply<Rush, int> { public int Apply(Rush rush, long index) => rush.Amount«| + rush.Tip»; }
+        public class Slip { public int Amount { get; set; } «|public int Tip { get; set; }» public int Sum => Amount«| + Tip»; }
         public class Cart { public List<object> Items { get; set; } }
         public class Book { public int Amount { get; set; } «|public int Tip { get; set; }» public int Sum => Amount«| + Tip»; }
         public class Note { public int Amount { get; set; } public int Sum => Amount«| + 3»; }
         """;
 
-    private static readonly string[] ChangedData = ["command", "state", "query", "result", "subtype", "grain"];
+    private static readonly string[] ChangedData =
+        ["command", "state", "query", "result", "subtype", "grain", "attribute", "early", "early-grain"];
+
     private static readonly string[] ChangedCode = ["code", "grain-code"];
 
     private readonly string _top = Directory.CreateTempSubdirectory("reload-").FullName;

@@ -19,6 +19,7 @@ internal sealed class ReloadWatch
 
     private readonly Lock _lock = new();
     private readonly Dictionary<Type, HashSet<string>> _declarations = [];
+    private readonly Dictionary<Assembly, AddedFields> _addedFields = [];
     private readonly HashSet<Type> _seen = [];
     private readonly ConcurrentDictionary<Type, FieldInfo[]> _partsByType = new();
     private volatile Type? _changed;
@@ -34,6 +35,31 @@ internal sealed class ReloadWatch
 
     /// <summary>The runtime calls it by this name, after it has cleared the caches of reflection.</summary>
     public static void UpdateApplication(Type[]? _) => Interlocked.Increment(ref _reloads);
+
+    /// <summary>Notices a new field before .NET reports it. Call it before a value is written, which the edited code may have made.</summary>
+    public void LookForNewFields()
+    {
+        // Each look ends with an exception, which a debugger would print, and make slow.
+        if (!MetadataUpdater.IsSupported || Debugger.IsAttached)
+        {
+            return;
+        }
+
+        lock (_lock)
+        {
+            foreach (AddedFields added in _addedFields.Values)
+            {
+                while (added.TakeNext() is { } field)
+                {
+                    if (field is { IsStatic: false, DeclaringType: { } type }
+                        && _declarations.TryGetValue(type, out HashSet<string>? known) && !known.Contains(DeclarationOf(field)))
+                    {
+                        _changed ??= type;
+                    }
+                }
+            }
+        }
+    }
 
     /// <summary>Watches a type, and those that it declares for its parts.</summary>
     public void Add(Type? type)
@@ -57,6 +83,7 @@ internal sealed class ReloadWatch
             else if (IsEditable(type))
             {
                 _declarations[type] = DeclarationsOf(type);
+                _addedFields.TryAdd(type.Assembly, new AddedFields(type.Assembly));
                 Array.ForEach([type.BaseType, .. type.GetFields(OfInstance).Select(static field => field.FieldType)], Add);
             }
         }
@@ -114,8 +141,10 @@ internal sealed class ReloadWatch
             .. type.IsEnum ? type.GetFields() : type.GetFields(OfInstance),
             .. type.GetProperties(OfInstance).Where(static property => property.CanWrite || AttributesOf(property).Length > 0),
         ];
-        return [.. members.Select(static member => $"{member} {AttributesOf(member)}")];
+        return [.. members.Select(DeclarationOf)];
     }
+
+    private static string DeclarationOf(MemberInfo member) => $"{member} {AttributesOf(member)}";
 
     private static string AttributesOf(MemberInfo member) => string.Concat(member.CustomAttributes
         .Where(static one => one.AttributeType.Namespace != typeof(CompilerGeneratedAttribute).Namespace)

@@ -157,6 +157,7 @@ internal sealed class DocumentGrainStorage(
         public static void RequireUnchanged(T? state)
         {
             Reloads.AddTypesIn(state);
+            Reloads.LookForNewFields();
             if (Reloads.Refusal is { } refusal)
             {
                 throw new InvalidOperationException(refusal);
