@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using System.Diagnostics.CodeAnalysis;
 using System.Reflection;
 using System.Reflection.Metadata;
 using System.Runtime.CompilerServices;
@@ -15,6 +16,9 @@ internal sealed class ReloadWatch
     private const BindingFlags OfInstance =
         BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
 
+    /// <summary>A look costs as much as a whole call, so calls in quick succession share one.</summary>
+    private static readonly TimeSpan BetweenLooks = TimeSpan.FromMilliseconds(1);
+
     private static volatile int _reloads;
 
     private readonly Lock _lock = new();
@@ -24,6 +28,7 @@ internal sealed class ReloadWatch
     private readonly ConcurrentDictionary<Type, FieldInfo[]> _partsByType = new();
     private volatile Type? _changed;
     private volatile int _comparedReloads;
+    private long _lastLook;
 
     /// <summary>Ends the message about a type that is not found; empty unless this process was edited.</summary>
     public static string Hint => _reloads == 0 ? "" : "; if a hot reload has added it, restart the application";
@@ -37,6 +42,7 @@ internal sealed class ReloadWatch
     public static void UpdateApplication(Type[]? _) => Interlocked.Increment(ref _reloads);
 
     /// <summary>Notices a new field before .NET reports it. Call it before a value is written, which the edited code may have made.</summary>
+    [SuppressMessage("ApiDesign", "RS0030", Justification = "Code is edited in real time, even if the application's clock stands still.")]
     public void LookForNewFields()
     {
         // Each look ends with an exception, which a debugger would print, and make slow.
@@ -47,6 +53,12 @@ internal sealed class ReloadWatch
 
         lock (_lock)
         {
+            if (Stopwatch.GetElapsedTime(_lastLook) < BetweenLooks)
+            {
+                return;
+            }
+
+            _lastLook = Stopwatch.GetTimestamp();
             foreach (AddedFields added in _addedFields.Values)
             {
                 while (added.TakeNext() is { } field)
