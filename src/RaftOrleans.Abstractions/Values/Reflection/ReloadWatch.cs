@@ -42,7 +42,7 @@ internal sealed class ReloadWatch
     public static void UpdateApplication(Type[]? _) => Interlocked.Increment(ref _reloads);
 
     /// <summary>Notices a new field before .NET reports it. Call it before a value is written, which the edited code may have made.</summary>
-    [SuppressMessage("ApiDesign", "RS0030", Justification = "Code is edited in real time, even if the application's clock stands still.")]
+    [SuppressMessage("ApiDesign", "RS0030", Justification = "Code is edited in real time, even if the application has a fake clock.")]
     public void LookForNewFields()
     {
         // Each look ends with an exception, which a debugger would print, and make slow.
