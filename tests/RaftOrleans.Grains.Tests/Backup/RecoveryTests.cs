@@ -70,6 +70,7 @@ public sealed class RecoveryTests : IDisposable
 
         LabException refusal = await Assert.ThrowsAsync<LabException>(() => RaftRecovery.PlanAsync([one, other, two]));
 
+        Assert.Contains("belong to different clusters; name only those of the cluster", refusal.Message, StringComparison.Ordinal);
         Assert.Contains($"['{one}', '{two}']", refusal.Message, StringComparison.Ordinal);
         Assert.Contains($"['{other}']", refusal.Message, StringComparison.Ordinal);
     }
