@@ -23,7 +23,8 @@ internal sealed class AddedFields(Assembly assembly)
             _nextToken++;
             return field;
         }
-        catch (Exception absent) when (absent is ArgumentException or MissingMemberException or TypeLoadException or BadImageFormatException)
+        catch (Exception absent)
+            when (absent is ArgumentException or MissingMemberException or TypeLoadException or BadImageFormatException)
         {
             // Only an exception tells that a token is unused, or that the runtime is still adding its field.
             return null;

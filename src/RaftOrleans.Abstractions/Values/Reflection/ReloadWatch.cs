@@ -41,7 +41,8 @@ internal sealed class ReloadWatch
     /// <summary>The runtime calls it by this name, after it has cleared the caches of reflection.</summary>
     public static void UpdateApplication(Type[]? _) => Interlocked.Increment(ref _reloads);
 
-    /// <summary>Notices a new field before .NET reports it. Call it before a value is written, which the edited code may have made.</summary>
+    /// <summary>Notices a new field before .NET reports it.</summary>
+    /// <remarks>Call it before a value is written, which the edited code may have made.</remarks>
     [SuppressMessage("ApiDesign", "RS0030", Justification = "Code is edited in real time, even if the application has a fake clock.")]
     public void LookForNewFields()
     {
