@@ -2,6 +2,7 @@
 # Takes three silos under load from one commit to another, back, and forward again, and then raises the version of the cluster.
 #   eng/upgrade.sh <old commit> <new commit> [options of the rehearsal, such as --logs <directory>]
 #   eng/upgrade.sh <old commit> <new commit> --only-build    builds the programs, which stay in artifacts/upgrade for later runs
+# In place of the new commit, 'built' takes the last debug build of bench/RaftOrleans.SideBySide. --one-way leaves out the way back.
 # It exits with 1 if a typed command fails, a write is lost or doubled, or the history is not linearizable. The driver is that of the new commit.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
@@ -13,7 +14,13 @@ fi
 
 export DOTNET_NOLOGO=1 DOTNET_CLI_TELEMETRY_OPTOUT=1
 
-program_of() { echo "$root/artifacts/upgrade/$(git -C "$root" rev-parse "$1^{commit}")"; }
+program_of() {
+  if [ "$1" = built ]; then
+    echo "$root/artifacts/bin/RaftOrleans.SideBySide/debug"
+  else
+    echo "$root/artifacts/upgrade/$(git -C "$root" rev-parse "$1^{commit}")"
+  fi
+}
 
 # Builds the rehearsals of a commit, unless an earlier run has. Older commits have a project of their own for them.
 build() {
@@ -32,7 +39,9 @@ build() {
 }
 
 for commit in "$1" "$2"; do
-  if ! git -C "$root" rev-parse --quiet --verify "$commit^{commit}" >/dev/null; then
+  if [ "$commit" = built ]; then
+    [ -d "$(program_of built)" ] || { echo "there is no build yet; run: dotnet build bench/RaftOrleans.SideBySide" >&2; exit 2; }
+  elif ! git -C "$root" rev-parse --quiet --verify "$commit^{commit}" >/dev/null; then
     echo "'$commit' is not a commit" >&2
     exit 2
   elif ! git -C "$root" grep --quiet 'class VersionGate' "$commit" -- src; then

@@ -11,13 +11,13 @@ internal sealed class UpgradeScenario(Cluster cluster, Findings findings, string
     private readonly List<string[]> _steps = [];
 
     /// <remarks>The new build is in <see cref="Setup.Binaries"/>.</remarks>
-    public static async Task RunAsync(Workspace workspace, Setup setup, string oldBuild)
+    public static async Task RunAsync(Workspace workspace, Setup setup, string oldBuild, bool isOneWay)
     {
         Findings findings = new(workspace);
         using Cluster cluster = await Cluster.StartOnRaftAsync(workspace, setup with { Binaries = oldBuild });
         UpgradeScenario scenario = new(cluster, findings, oldBuild, setup.Binaries);
         CounterHistory history = new(setup.Groups);
-        Task operating = scenario.OperateAsync();
+        Task operating = scenario.OperateAsync(isOneWay);
         findings.Add(await history.ReadAsync(cluster, operating));
         await operating;
         await Task.WhenAll(cluster.Up.Select(static silo => silo.TellAsync(Question.StopLoad)));
@@ -42,12 +42,15 @@ internal sealed class UpgradeScenario(Cluster cluster, Findings findings, string
 
     private static bool IsCommand(CallRecord call) => call.Kind is CallKind.Command;
 
-    private async Task OperateAsync()
+    private async Task OperateAsync(bool isOneWay)
     {
         ClusterReport first = await NoteAsync("old");
-        await RollAsync("new", newBuild, first.ActiveVersion);
-        await RollAsync("back to old", oldBuild, first.ActiveVersion);
-        ClusterReport upgraded = await RollAsync("new again", newBuild, first.ActiveVersion);
+        ClusterReport upgraded = await RollAsync("new", newBuild, first.ActiveVersion);
+        if (!isOneWay)
+        {
+            await RollAsync("back to old", oldBuild, first.ActiveVersion);
+            upgraded = await RollAsync("new again", newBuild, first.ActiveVersion);
+        }
 
         int version = upgraded.Silos[0].Versions!.Max;
         await cluster.UntilHealthyAsync(cluster.Up[0], RaftHealthChecks.Cluster);
