@@ -2,13 +2,14 @@
 # Packs the working tree, installs the tools into an empty directory, does the main things with them, and builds an application and a test.
 #   eng/packages.sh [<dir>]     does all of it; the packages stay in that directory, or in artifacts/feed
 #   eng/packages.sh pack | try  does only the first step, or only the others
+#   eng/packages.sh try-main    tries only the tools and one application
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 top=$PWD
 work=$(mktemp -d)
 case ${1:-} in
-  pack | try) steps=$1 feed=$top/artifacts/feed ;;
+  pack | try | try-main) steps=$1 feed=$top/artifacts/feed ;;
   *) steps="pack try" feed=$(realpath -m "${1:-artifacts/feed}") ;;
 esac
 server=""
@@ -57,7 +58,7 @@ if [[ $steps == pack* ]]; then
   quietly dotnet pack -p:Version="$version" --output "$feed"
   echo "$version" >"$feed/version"
 fi
-[[ $steps == *try ]] || exit 0
+[[ $steps == *try* ]] || exit 0
 
 version=$(<"$feed/version")
 for package in RaftOrleans RaftOrleans.{Abstractions,Consensus,Dashboard,Lab,RocksDb,Simulation,Storage,Testing,Verification,Host,Tool}; do
@@ -117,6 +118,26 @@ $(for package in "${@:2}"; do echo "    <PackageReference Include=\"$package\" V
 </Project>
 XML
 }
+
+# A sample with the package in place of the project, and with the dashboard. The silo before has left its port.
+cd "$work/app"
+cp "$top"/samples/Tickets/*.cs .
+sed 's/^app\.Run();/app.MapRaftDashboard().AllowAnonymous();\n&/' "$top"/samples/Tickets/Program.cs >Program.cs
+project Microsoft.NET.Sdk.Web RaftOrleans RaftOrleans.Dashboard
+quietly dotnet build --output "$work/app/out"
+[ ! -e out/RaftOrleans.Lab.dll ] || fail "the dashboard brings the laboratory into an application"
+if grep -q '"assetType": "native"' obj/project.assets.json; then fail "the package RaftOrleans brings native code into an application"; fi
+start "Application started" dotnet out/app.dll --urls http://127.0.0.1:0 --Raft:Port="$silo_port" --Raft:GatewayPort=0
+address=$(grep -o 'http://127.0.0.1:[0-9]*' <<<"$printed" | head -1)
+expect '"ok":true' curl --silent --show-error --max-time 60 --request POST "$address/A1/eve"
+expect '"ok":false' curl --silent --show-error --max-time 60 --request POST "$address/A1/bob"
+expect '<h2>Silos</h2>' curl --silent --show-error --max-time 60 "$address/raft"
+stop
+
+if [ "$steps" = try-main ]; then
+  echo "packages: the tools and one application work"
+  exit 0
+fi
 
 # A test of a class with a bug: its failing run opens in the console, which does not have the class.
 cd "$work/test"
@@ -179,21 +200,6 @@ rm app.csproj
 expect "$(grep -o '^Passed!.*Total: *1,' "$top/docs/guide/04-test-on-testinghost.md" || echo 'a result in the page')" \
   follow 04-test-on-testinghost.md
 expect "out/Tickets.dll" follow 08-first-application.md
-
-# A sample with the package in place of the project, and with the dashboard. The silo before has left its port.
-cd "$work/app"
-cp "$top"/samples/Tickets/*.cs .
-sed 's/^app\.Run();/app.MapRaftDashboard().AllowAnonymous();\n&/' "$top"/samples/Tickets/Program.cs >Program.cs
-project Microsoft.NET.Sdk.Web RaftOrleans RaftOrleans.Dashboard
-quietly dotnet build --output "$work/app/out"
-[ ! -e out/RaftOrleans.Lab.dll ] || fail "the dashboard brings the laboratory into an application"
-if grep -q '"assetType": "native"' obj/project.assets.json; then fail "the package RaftOrleans brings native code into an application"; fi
-start "Application started" dotnet out/app.dll --urls http://127.0.0.1:0 --Raft:Port="$silo_port" --Raft:GatewayPort=0
-address=$(grep -o 'http://127.0.0.1:[0-9]*' <<<"$printed" | head -1)
-expect '"ok":true' curl --silent --show-error --max-time 60 --request POST "$address/A1/eve"
-expect '"ok":false' curl --silent --show-error --max-time 60 --request POST "$address/A1/bob"
-expect '<h2>Silos</h2>' curl --silent --show-error --max-time 60 "$address/raft"
-stop
 
 # An application in one file serves. Built for native AOT, with trimming or without reflection in JSON, it names the property to change.
 mkdir "$work/file"
