@@ -23,6 +23,12 @@ public class HouseRuleTests
         Check("src", "*.cs", static (file, text) =>
             text.Contains("FlushToDisk", StringComparison.OrdinalIgnoreCase) || text.Contains("Flush(true)", StringComparison.Ordinal) ? [file] : []));
 
+    /// <summary>It counts them for the limits of the tiers. The other file tests that an uncounted process is noticed.</summary>
+    [Fact]
+    public void Only_one_class_of_the_tests_starts_processes() => Assert.Equal(
+        ["TierGuardTests.cs", "TestProcess.cs"],
+        Check("tests", "*.cs", static (file, text) => HouseRules.StartsProcess(text) ? [Path.GetFileName(file)] : []));
+
     /// <summary>Kubernetes does not count a drained machine, so two would otherwise look enough.</summary>
     [Fact]
     public void The_Kubernetes_sample_demands_a_machine_for_each_founding_silo() => Assert.Matches(

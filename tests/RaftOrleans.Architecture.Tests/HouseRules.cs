@@ -20,12 +20,17 @@ internal static partial class HouseRules
     /// <summary>Whether a type of this file has a field of its own.</summary>
     public static bool DeclaresField(string text) => Field().IsMatch(text);
 
+    public static bool StartsProcess(string text) => ProcessStart().IsMatch(text);
+
     /// <summary>The repository speaks of itself alone: no directory of somebody's machine, no package source.</summary>
     public static IEnumerable<string> ForeignNames(string file, string text) =>
         ForeignName().Matches(text).Select(match => $"{file} mentions {match.Value}.");
 
     [GeneratedRegex(@"^    private (?:readonly )?[^(=;\r\n]* _\w+(?: =|;)", RegexOptions.Multiline)]
     private static partial Regex Field();
+
+    [GeneratedRegex(@"\bProcess\.Start\(|\bProcess(?:Start)Info\b")]
+    private static partial Regex ProcessStart();
 
     // Written so that this file does not mention them either.
     [GeneratedRegex(@"(?<![\w.~}>])/(?:work|root|home)/[\w.]+|\bnuget\.(?:org)\b")]

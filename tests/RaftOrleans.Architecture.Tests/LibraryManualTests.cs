@@ -35,8 +35,14 @@ public partial class LibraryManualTests
         string[] missing = [.. TestName().Matches(string.Concat(guarantees)).Where(test => !Exists(test)).Select(test => test.Value)];
         Assert.Empty(missing);
 
-        bool Exists(Match test) => sources.Any(source =>
-            source.Contains($" {test.Groups[2].Value}(", StringComparison.Ordinal) && Regex.IsMatch(source, $@"\bclass {test.Groups[1].Value}\b"));
+        bool Exists(Match test) => Declares(test.Groups[1].Value, test.Groups[2].Value);
+
+        // A class may inherit the test from a contract.
+        bool Declares(string type, string method) => sources
+            .Where(source => source.Contains($"class {type}", StringComparison.Ordinal))
+            .Select(source => (Text: source, Head: Regex.Match(source, $@"\bclass {type}\b(?:.* : (\w+Contract)\b)?")))
+            .Any(file => file.Head.Success && (file.Text.Contains($" {method}(", StringComparison.Ordinal)
+                || (file.Head.Groups[1].Success && Declares(file.Head.Groups[1].Value, method))));
     }
 
     [Theory]

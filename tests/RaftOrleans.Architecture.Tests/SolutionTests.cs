@@ -1,5 +1,3 @@
-using System.Xml.Linq;
-
 namespace RaftOrleans.Architecture.Tests;
 
 /// <summary>Lists that have to be kept in step by hand.</summary>
@@ -22,17 +20,16 @@ public class SolutionTests
         Assert.All(outside, directory => Assert.Matches($"(analyze|dotnet build) .*{directory}", script));
     }
 
-    /// <summary>The stage of the quick tests leaves them out, so they would never run.</summary>
+    /// <summary><c>dotnet test</c> skips such a project as a whole, so the test would never run.</summary>
     [Fact]
-    public void Every_project_with_slow_tests_has_a_stage_in_CI()
+    public void A_project_that_names_a_later_tier_has_no_quick_test()
     {
-        string script = File.ReadAllText(Path.Combine(Repository.Top, ".ci", "run"));
-        string[] marks = ["Trait(\"Category\", \"Slow\")", new XElement("TestCategory", "Slow").ToString()];
-        string[] projects = [.. Repository.Files("tests", "*.cs*")
-            .Where(file => marks.Any(File.ReadAllText(file).Contains))
-            .Select(static file => Repository.Relative(file).Split('/')[1]).Distinct()];
+        string[] projects = [.. Repository.Files("tests", "*.csproj")
+            .Where(static project => File.ReadAllText(project).Contains("<TestTier>", StringComparison.Ordinal))];
 
         Assert.NotEmpty(projects);
-        Assert.All(projects, project => Assert.Contains($"dotnet test tests/{project}", script, StringComparison.Ordinal));
+        Assert.DoesNotContain(
+            projects.SelectMany(static project => Repository.Files(Path.GetDirectoryName(project)!, "*.cs")),
+            static file => File.ReadAllText(file).Contains("Tier.Quick", StringComparison.Ordinal));
     }
 }

@@ -3,6 +3,7 @@ using RaftOrleans.Consensus;
 
 namespace RaftOrleans.Testing.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class DefaultTimeoutTests
 {
     [Fact]

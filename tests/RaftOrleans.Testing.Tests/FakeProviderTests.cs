@@ -9,6 +9,7 @@ using Orleans.TestingHost;
 
 namespace RaftOrleans.Testing.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class FakeProviderTests
 {
     [Fact]

@@ -3,6 +3,7 @@ using Microsoft.Extensions.Hosting;
 namespace RaftOrleans.Testing.Tests;
 
 /// <summary>This project is an application without the package for RocksDB.</summary>
+[Tier(Tier.Gate)]
 public sealed class MissingEngineTests
 {
     [Fact]

@@ -2,6 +2,7 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Testing.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class OwnGrainTests
 {
     [Fact]

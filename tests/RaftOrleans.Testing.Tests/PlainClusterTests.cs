@@ -7,6 +7,7 @@ using Orleans.TestingHost;
 
 namespace RaftOrleans.Testing.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class PlainClusterTests
 {
     [Theory]

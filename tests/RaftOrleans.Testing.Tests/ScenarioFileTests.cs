@@ -7,13 +7,16 @@ public sealed class ScenarioFileTests : IDisposable
     private readonly string _file = Path.GetTempFileName();
 
     [Fact]
+    [Tier(Tier.Gate)]
     public Task A_follower_catches_up() => RaftTestCluster.RunScenarioAsync("follower-crash.yaml");
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_built_in_scenario_that_needs_the_simulator_runs_there() =>
         Assert.Equal("simulated", (await RaftTestCluster.RunScenarioAsync("lying-fsync")).World);
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task An_exact_scenario_is_the_same_run_on_one_silo_and_on_three()
     {
         ScenarioResult one = await RaftTestCluster.RunScenarioAsync("figure-8-broken");
@@ -25,6 +28,7 @@ public sealed class ScenarioFileTests : IDisposable
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task An_exact_run_refuses_a_second_activation_before_it_starts()
     {
         await File.WriteAllTextAsync(_file, "{ name: twice, exact: true, steps: [{ duplicate: n1 }] }");
@@ -33,6 +37,7 @@ public sealed class ScenarioFileTests : IDisposable
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_state_that_polling_misses_gets_a_hint_and_an_exact_run_finds_it()
     {
         await File.WriteAllTextAsync(_file, """
@@ -54,6 +59,7 @@ public sealed class ScenarioFileTests : IDisposable
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_scenario_that_does_not_hold_fails_the_test_with_its_line_and_its_steps()
     {
         await WriteAsync("value: { key: x, is: 1 }, within: 100ms");

@@ -25,6 +25,7 @@ public sealed class InputLimitTests : ApiTest
 
     /// <summary>Many senders escape every letter beyond ASCII, which takes three times as many bytes.</summary>
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task The_limit_of_a_body_counts_letters_and_not_their_escapes()
     {
         string text = string.Concat(Enumerable.Repeat("\\u00e9", 250_000));

@@ -5,6 +5,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Web.Tests;
 
 /// <summary>The API of a group whose nodes are 1, 2 and 3, beside a group of n1, n2 and n3.</summary>
+[Tier(Tier.Gate)]
 public sealed class NumberedNodesTests : IAsyncLifetime
 {
     private SimulatedLab _lab = null!;

@@ -6,6 +6,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Web.Tests;
 
 /// <summary>The API over a simulated world with real elections. Waits are in that world's time.</summary>
+[Tier(Tier.Gate)]
 public sealed class SimulatedWorldTests : IAsyncLifetime
 {
     private SimulatedLab _lab = null!;

@@ -23,6 +23,7 @@ public sealed class SlowWorldTests : ApiTest
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_read_of_a_world_that_crawls_ends_and_says_so()
     {
         Lab.FakeClock.Status = Lab.FakeClock.Status with { Speed = 0.01 };

@@ -28,6 +28,7 @@ public sealed class GroupSpecificationTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void Nodes_begin_with_the_logs_that_are_given_in_the_highest_term_of_all() => SimulatedLab.Run(new SimulatedLabOptions(), async lab =>
     {
         Dictionary<int, IReadOnlyList<long>> logs = new() { [1] = [1, 1, 3], [2] = [1, 2] };

@@ -6,6 +6,7 @@ public sealed class PreciseWaitTests
 {
     /// <summary>Load delays some waits. On Windows, the tick of 15.6 ms would delay all that follow the first.</summary>
     [Fact]
+    [Tier(Tier.Gate)]
     public void A_short_wait_does_not_last_until_the_next_tick_of_the_system()
     {
         using PreciseWait pause = new();

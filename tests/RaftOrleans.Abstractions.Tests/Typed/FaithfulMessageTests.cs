@@ -11,6 +11,7 @@ namespace RaftOrleans.Abstractions.Tests.Typed;
 public sealed class FaithfulMessageTests
 {
     [Fact]
+    [Tier(Tier.Gate)]
     public void Everyday_classes_arrive_as_they_were()
     {
         Assert.Equal(["a", "b"], Echo(new Tagged { Tags = { "a", "b" } }).Tags);

@@ -26,6 +26,7 @@ public abstract class Scripted : IApply<Do, string>
 public sealed class FaithfulStateTests
 {
     [Fact]
+    [Tier(Tier.Gate)]
     public void A_chain_of_any_length_is_kept_in_JSON_that_any_parser_reads()
     {
         Node<Chained> node = new();

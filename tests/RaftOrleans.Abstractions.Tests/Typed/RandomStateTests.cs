@@ -30,25 +30,29 @@ public sealed class RandomState<TFirst, TSecond> : IApply<Change, bool>
     }
 }
 
+[Tier(Tier.Gate)]
 public sealed class RandomStateTests(ITestOutputHelper output)
 {
     private const int Commands = 25;
 
     private enum Fate { Kept, RefusedByType, RefusedAtCommand }
 
-    /// <summary><c>RAFT_STATE_SEEDS</c> asks for more seeds.</summary>
     [Fact]
     public void A_state_is_refused_or_behaves_the_same_with_and_without_a_snapshot_at_any_point()
     {
         Assert.InRange(MemberPool.Count, 40, int.MaxValue);
-        int seeds = int.TryParse(Environment.GetEnvironmentVariable("RAFT_STATE_SEEDS"), out int asked) ? asked : LongTests.Count(25, 200, 2_000);
-        Dictionary<Fate, int> fates = Enumerable.Range(1, seeds).CountBy(Run).ToDictionary();
+        int seeds = LongTests.Count(25, 200, 2_000);
+        Dictionary<Fate, int> fates = Enumerable.Range(LongTests.Seed, seeds).CountBy(Run).ToDictionary();
 
         output.WriteLine($"{MemberPool.Count} types of members: {string.Join(", ", fates)}");
         Assert.InRange(fates[Fate.Kept], seeds * 3 / 4, seeds);
         Assert.InRange(fates[Fate.RefusedByType], 1, seeds);
         Assert.InRange(fates[Fate.RefusedAtCommand], 1, seeds);
     }
+
+    [Fact]
+    [Tier(Tier.Long)]
+    public void So_are_the_states_of_further_seeds() => Assert.Contains(Fate.Kept, Array.ConvertAll(LongTests.Seeds(25, 200, 2_000), Run));
 
     private static Fate Run(int seed)
     {

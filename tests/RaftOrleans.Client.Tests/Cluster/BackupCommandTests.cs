@@ -30,6 +30,7 @@ public sealed class BackupCommandTests : IDisposable
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task Recover_says_what_may_be_lost_and_changes_nothing_without_a_confirmation_or_while_the_silo_runs()
     {
         string data = PathOf("data");
@@ -64,6 +65,7 @@ public sealed class BackupCommandTests : IDisposable
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task Kept_lists_what_is_set_aside_and_deletes_only_what_it_is_named()
     {
         string data = PathOf("data");

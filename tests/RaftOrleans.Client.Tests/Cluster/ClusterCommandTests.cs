@@ -149,6 +149,7 @@ public sealed class ClusterCommandTests(ScriptedClusterHost host) : IClassFixtur
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_short_outage_is_survived_and_a_long_one_gives_exit_code_3()
     {
         Cluster.Script(Draining(1), Unreachable, Unreachable, Draining(1), Unreachable, Unreachable, Drained());

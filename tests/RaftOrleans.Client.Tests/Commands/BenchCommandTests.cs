@@ -2,6 +2,7 @@ using System.Text.Json;
 
 namespace RaftOrleans.Client.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class BenchCommandTests
 {
     [Fact]

@@ -44,6 +44,7 @@ public sealed class CourseCommandTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task All_rules_are_broken_in_turn_and_tests_that_never_fail_are_named()
     {
         JsonElement table = (await RunAsync("course", "mit-6.5840", "--only", "TestBasicAgree3B", "--break", "all", "--json")).Succeeds().Json;

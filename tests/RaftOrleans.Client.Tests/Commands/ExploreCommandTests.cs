@@ -33,6 +33,7 @@ public sealed class ExploreCommandTests : IDisposable
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_search_that_gives_up_claims_nothing()
     {
         Raft run = await RunAsync("explore", "--states", "50", "--json");

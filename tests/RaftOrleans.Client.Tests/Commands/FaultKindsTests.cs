@@ -4,7 +4,9 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Client.Tests;
 
 /// <summary>Follows every kind of fault from the console to a grain, into the status and into a saved scenario.</summary>
-public sealed class FaultKindsTests(GrainHost host) : IClassFixture<GrainHost>
+[Collection(nameof(GrainHost))]
+[Tier(Tier.Gate)]
+public sealed class FaultKindsTests(GrainHost host)
 {
     private static readonly Type[] Kinds =
         Array.FindAll(typeof(Fault).Assembly.GetTypes(), static type => type.IsSubclassOf(typeof(Fault)) && !type.IsAbstract);

@@ -23,6 +23,7 @@ public sealed class FigureCommandTests : IDisposable
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_figure_is_a_table_and_files()
     {
         string csv = Path.Combine(_directory, "trials.csv");
@@ -40,6 +41,7 @@ public sealed class FigureCommandTests : IDisposable
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_figure_is_a_JSON_document_of_rows_with_published_values_beside()
     {
         JsonElement figure = (await RunAsync("figure", "split-votes", "--trials", "300", "--seed", "3", "--json")).Json;

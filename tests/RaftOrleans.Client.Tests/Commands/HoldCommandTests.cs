@@ -9,6 +9,7 @@ public sealed class HoldCommandDefinition;
 /// <summary>The console holds, steps and aims at a group of grains.</summary>
 /// <remarks>They run alone, because an error gives its look at the group only a moment.</remarks>
 [Collection(nameof(HoldCommandTests))]
+[Tier(Tier.Gate)]
 public sealed class HoldCommandTests(GrainHost host) : IClassFixture<GrainHost>
 {
     [Fact]

@@ -3,6 +3,7 @@ using System.Text.Json;
 namespace RaftOrleans.Client.Tests;
 
 /// <summary>The options of a scenario on the host, through the real API.</summary>
+[Tier(Tier.Gate)]
 public sealed class HostScenarioTests : IAsyncLifetime, IDisposable
 {
     private const string Text = """

@@ -4,6 +4,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace RaftOrleans.Client.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class InspectionCommandTests
 {
     [Fact]

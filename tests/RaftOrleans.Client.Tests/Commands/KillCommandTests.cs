@@ -8,6 +8,7 @@ public sealed class KillCommandTests
     private static readonly RunOptions Nobody = new("http://127.0.0.1:1");
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_bug_is_found_and_its_smallest_run_is_written_and_can_be_replayed()
     {
         string directory = Path.Combine(Path.GetTempPath(), Path.GetRandomFileName());
@@ -30,6 +31,7 @@ public sealed class KillCommandTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_bug_that_is_not_found_is_a_failure()
     {
         Raft run = await RunAsync("kills", "--only", "commit-earlier-term,12", "--masters", "1", "--max-runs", "1", "--json");

@@ -1,5 +1,6 @@
 namespace RaftOrleans.Client.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class LibrarySearchCommandTests : IDisposable
 {
     // A server that must never be asked.

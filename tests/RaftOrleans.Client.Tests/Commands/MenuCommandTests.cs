@@ -1,6 +1,7 @@
 namespace RaftOrleans.Client.Tests;
 
 /// <summary>The chooser, driven by lines of standard input.</summary>
+[Tier(Tier.Gate)]
 public sealed class MenuCommandTests
 {
     // A server that must never be asked.

@@ -6,6 +6,7 @@ using RaftOrleans.Verification;
 namespace RaftOrleans.Client.Tests;
 
 /// <summary>Reports, traces, and diagrams of them.</summary>
+[Tier(Tier.Gate)]
 public sealed class ReportCommandTests : IDisposable
 {
     private static readonly RunOptions Nobody = new("http://127.0.0.1:1");

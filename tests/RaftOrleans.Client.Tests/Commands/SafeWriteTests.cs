@@ -4,6 +4,7 @@ using Microsoft.AspNetCore.Http;
 namespace RaftOrleans.Client.Tests;
 
 /// <summary>Writes that are sent again where their outcome is unknown, and are the same writes then.</summary>
+[Tier(Tier.Gate)]
 public sealed class SafeWriteTests
 {
     private const string NoAnswer = "no answer in time: the command may have been applied";

@@ -22,6 +22,7 @@ public sealed class ScenarioCommandTests
         """;
 
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData("scenario")]
     [InlineData("scenario", "list")]
     public async Task The_scenarios_are_listed(params string[] command)
@@ -34,6 +35,7 @@ public sealed class ScenarioCommandTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task The_list_is_a_JSON_document()
     {
         JsonElement scenarios = (await Raft.RunAsync(Nobody, "scenario", "list", "--json")).Succeeds().Json.GetProperty("scenarios");
@@ -76,6 +78,7 @@ public sealed class ScenarioCommandTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task The_same_seed_gives_the_same_document_and_another_seed_another()
     {
         string[] command = ["scenario", "run", "4", "--json", "--seed"];
@@ -92,6 +95,7 @@ public sealed class ScenarioCommandTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task An_expectation_that_does_not_hold_ends_with_1_and_the_fact_that_broke_it()
     {
         Raft run = await Raft.RunAsync(Nobody, "scenario", "run", "returning-follower-prevote", "--set", "preVote=false");
@@ -199,6 +203,7 @@ public sealed class ScenarioCommandTests
         (await Raft.RunAsync(Nobody, ["scenario", .. arguments])).EndsWith(2).Says(message);
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_run_can_be_interrupted()
     {
         using var interrupt = new CancellationTokenSource();

@@ -4,6 +4,7 @@ using RaftOrleans.Verification;
 
 namespace RaftOrleans.Client.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class ScenarioSaveTests : IDisposable
 {
     private readonly TemporaryDirectory _directory = new();
@@ -28,6 +29,7 @@ public sealed class ScenarioSaveTests : IDisposable
     }
 
     [Theory]
+    [Tier(Tier.Long)]
     [InlineData("link all all --delay 5ms; set x 1; mend all all", "link: { from: all, to: all, delay: 5ms }")]
     [InlineData("crash leader; crash leader; set x 1; crash follower; set x 2 --timeout 1 # fails; restart crashed", "restart: [")]
     [InlineData("isolate leader; isolate leader; set x 1; isolate leader; set x 2 --timeout 1 # fails; heal; delete x", "add: true")]

@@ -11,6 +11,7 @@ public sealed class SearchCommandTests : IDisposable
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_search_of_the_real_node_finds_nothing_and_says_where_to_go_on()
     {
         Raft run = (await RunAsync("fuzz", "--runs", "10", "--seed", "7")).Succeeds();
@@ -32,6 +33,7 @@ public sealed class SearchCommandTests : IDisposable
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_broken_rule_is_found_shrunk_and_shown_again()
     {
         Raft found = await RunAsync("fuzz", "--break", "11", "--seed", "38", "--runs", "5", "--shrink-runs", "60", "--out", _directory);
@@ -84,6 +86,7 @@ public sealed class SearchCommandTests : IDisposable
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task Kinds_of_faults_are_listed_with_their_place_in_the_model_and_can_be_chosen()
     {
         JsonElement list = (await RunAsync("fuzz", "--list-faults", "--json")).Succeeds().Json.GetProperty("faults");

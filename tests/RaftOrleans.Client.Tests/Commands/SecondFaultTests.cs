@@ -4,6 +4,7 @@ namespace RaftOrleans.Client.Tests;
 public sealed class SecondFaultTests
 {
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData("n1", 4, "succeeded for n2, n3, n4 and n5")]
     [InlineData("n1,n3", 3, "also failed for n3, but succeeded for n2, n4 and n5")]
     public async Task Damaged_disks_do_not_keep_the_other_nodes_from_restarting(string damaged, int running, string outcome)
@@ -33,6 +34,7 @@ public sealed class SecondFaultTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_stale_read_of_a_paused_node_names_that_node()
     {
         await using SimulatedHost host = await SimulatedHost.StartAsync();
@@ -44,6 +46,7 @@ public sealed class SecondFaultTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_replacement_that_lacks_a_crashed_voter_works_after_the_restart_that_it_advises()
     {
         await using SimulatedHost host = await SimulatedHost.StartAsync();

@@ -2,6 +2,7 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Client.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class SeveralNodesTests
 {
     [Theory]

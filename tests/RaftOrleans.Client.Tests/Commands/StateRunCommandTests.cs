@@ -19,6 +19,7 @@ public sealed class Account : IApply<Deposit, int>
 }
 
 /// <summary>The console shows a failing run of a class that it does not have.</summary>
+[Tier(Tier.Gate)]
 public sealed class StateRunCommandTests : IDisposable
 {
     private readonly string _directory = Directory.CreateTempSubdirectory("raft-runs").FullName;

@@ -90,6 +90,7 @@ public sealed class StatusCommandTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task Into_a_pipe_there_are_no_colours_no_borders_and_no_line_breaks()
     {
         await using StubServer server = await StubServer.StartAsync();
@@ -190,6 +191,7 @@ public sealed class StatusCommandTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task On_a_terminal_watch_redraws()
     {
         await using StubServer server = await Canned.ServerAsync();

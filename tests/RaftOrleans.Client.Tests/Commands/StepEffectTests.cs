@@ -3,7 +3,9 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Client.Tests;
 
 /// <summary>Each step with the effect that proves it, and each way in which one can fall short. Grains run them exactly.</summary>
-public sealed class StepEffectTests(GrainHost host) : IClassFixture<GrainHost>
+[Collection(nameof(GrainHost))]
+[Tier(Tier.Gate)]
+public sealed class StepEffectTests(GrainHost host)
 {
     private const string Set = "set: { key: x, value: 1 }, wait: 60ms";
     private const string Misses = $"{Set}, get: {{ key: x, via: n2, consistency: stale, absent: true }}";

@@ -4,6 +4,7 @@ using RaftOrleans.Consensus;
 namespace RaftOrleans.Client.Tests;
 
 /// <summary>The tour of the README, pasted as it stands.</summary>
+[Tier(Tier.Gate)]
 public sealed class TourTests
 {
     internal static readonly string[] Tour =

@@ -5,6 +5,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Client.Tests;
 
 /// <summary>No command and no route gives a part of a state as if it were the whole.</summary>
+[Tier(Tier.Gate)]
 public sealed class WholeStateTests
 {
     private const int Documents = 7;

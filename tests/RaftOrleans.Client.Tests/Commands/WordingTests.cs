@@ -1,6 +1,7 @@
 namespace RaftOrleans.Client.Tests;
 
 /// <summary>What users may type, and the words that they get back.</summary>
+[Tier(Tier.Gate)]
 public sealed class WordingTests
 {
     private static readonly RunOptions NoHost = new(null);

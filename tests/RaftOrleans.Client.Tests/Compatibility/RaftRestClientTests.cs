@@ -11,6 +11,7 @@ using RaftOrleans.Web;
 namespace RaftOrleans.Client.Tests;
 
 /// <summary>The obsolete client and its records against today's API, on a real server with a simulated world.</summary>
+[Tier(Tier.Gate)]
 public sealed class RaftRestClientTests : IAsyncLifetime, IDisposable
 {
     private static readonly TimeSpan Within = TimeSpan.FromSeconds(30);

@@ -7,6 +7,7 @@ using RaftOrleans.Storage;
 namespace RaftOrleans.Client.Tests;
 
 /// <summary><c>raft log --dir</c>: the logs of a data directory without a host.</summary>
+[Tier(Tier.Gate)]
 public sealed class LogDirectoryTests : IDisposable
 {
     private readonly TemporaryDirectory _directory = new();

@@ -3,15 +3,17 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Client.Tests;
 
 /// <summary>No value in a file or on the command line crashes the console or the host.</summary>
+[Tier(Tier.Gate)]
 public sealed class DamagedValueTests
 {
     [Fact]
+    [Tier(Tier.Long)]
     public async Task Each_damaged_value_of_each_shipped_file_gives_a_run_or_an_error_with_its_line()
     {
         List<(int Refused, int Ran)> counts = [];
         foreach (string file in DamagedScenarios.Files)
         {
-            for (int seed = 1; seed <= LongTests.Count(1, 2, 20); seed++)
+            foreach (int seed in LongTests.Seeds(1, 2, 20))
             {
                 counts.Add(await DamagedScenarios.DamageEachAsync(file, seed, shareToRun: LongTests.Count(5, 100) / 100.0));
             }

@@ -3,9 +3,11 @@ using System.Text.RegularExpressions;
 namespace RaftOrleans.Client.Tests;
 
 /// <summary>Features stay right where they meet.</summary>
+[Tier(Tier.Gate)]
 public sealed class DrawnScenarioTests
 {
     [Fact]
+    [Tier(Tier.Long)]
     public void Every_pair_of_keys_meets_in_a_run_that_keeps_the_rules()
     {
         string[] keys = [.. GrammarDraw.Keys];

@@ -238,6 +238,7 @@ public sealed class FailureTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_server_that_stays_silent_is_given_up()
     {
         await using StubServer server = await StubServer.StartAsync();

@@ -4,7 +4,9 @@ using System.Text.RegularExpressions;
 namespace RaftOrleans.Client.Tests;
 
 /// <summary>Groups, keys and scenarios that are named with the program's own words get the results of neutral names.</summary>
-public sealed partial class MisleadingNameTests(GrainHost host) : IClassFixture<GrainHost>
+[Collection(nameof(GrainHost))]
+[Tier(Tier.Gate)]
+public sealed partial class MisleadingNameTests(GrainHost host)
 {
     private const string Key = "<key>";
 

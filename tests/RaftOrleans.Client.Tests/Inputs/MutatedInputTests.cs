@@ -7,6 +7,7 @@ namespace RaftOrleans.Client.Tests;
 public sealed class MutatedInputTests
 {
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData("scenarios", 60)]
     [InlineData("traces", 100)]
     [InlineData("recordings", 40)]

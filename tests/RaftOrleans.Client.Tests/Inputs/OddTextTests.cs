@@ -6,6 +6,7 @@ using RaftOrleans.Storage;
 namespace RaftOrleans.Client.Tests;
 
 /// <summary>Every printer and picture takes any valid key and value.</summary>
+[Tier(Tier.Gate)]
 public sealed class OddTextTests : IDisposable
 {
     /// <summary>Characters that mean something to a terminal, to markup, to XML or to code that measures or cuts text.</summary>

@@ -6,6 +6,7 @@ namespace RaftOrleans.Client.Tests;
 public sealed class ScriptTests
 {
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_script_has_comments_blank_lines_and_the_options_of_its_command_line()
     {
         await using SimulatedHost host = await SimulatedHost.StartAsync();
@@ -31,6 +32,7 @@ public sealed class ScriptTests
     }
 
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData("get missing", 1)]
     [InlineData("get missing # fails, because it is not set; see above", 1)]
     [InlineData("crash n9", 2)]
@@ -65,6 +67,7 @@ public sealed class ScriptTests
     }
 
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData("menu")]
     [InlineData("scenario run leader-crash --step")]
     public async Task A_command_that_asks_does_not_read_the_script(string command) =>

@@ -1,5 +1,6 @@
 namespace RaftOrleans.Client.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class ReportNameTests : IDisposable
 {
     private readonly TemporaryDirectory _directory = new();

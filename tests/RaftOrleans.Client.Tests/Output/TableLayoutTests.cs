@@ -3,6 +3,7 @@ using Spectre.Console;
 namespace RaftOrleans.Client.Tests;
 
 /// <summary>Tables on a terminal of 80 columns have the same words as in a pipe, where nothing wraps.</summary>
+[Tier(Tier.Gate)]
 public sealed class TableLayoutTests
 {
     private static readonly Dictionary<string, string> Plain = new() { ["TERM"] = "dumb" };

@@ -19,6 +19,7 @@ public sealed class StudyCommandTests : IDisposable
     public void Dispose() => _directory.Dispose();
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_row_has_plain_numbers_replays_alone_and_does_not_depend_on_the_cores()
     {
         const string study =
@@ -39,6 +40,7 @@ public sealed class StudyCommandTests : IDisposable
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task The_table_has_the_medians_of_the_rows_and_counts_runs_without_a_leader()
     {
         Raft raft = await RunAsync(Crash, "--vary nodes=3,2 --runs 6 --csv CSV");
@@ -105,6 +107,7 @@ public sealed class StudyCommandTests : IDisposable
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task The_report_has_charts_file_and_command_and_text_stays_text()
     {
         const string text =
@@ -126,6 +129,7 @@ public sealed class StudyCommandTests : IDisposable
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task An_interruption_keeps_the_finished_rows_and_leaves_no_group()
     {
         await using SimulatedHost host = await SimulatedHost.StartAsync();
@@ -146,6 +150,7 @@ public sealed class StudyCommandTests : IDisposable
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task The_studies_of_two_consoles_take_turns_on_the_host()
     {
         await using SimulatedHost host = await SimulatedHost.StartAsync();
@@ -168,6 +173,7 @@ public sealed class StudyCommandTests : IDisposable
     }
 
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData("election-timeout", "election_ms", 0, 2)]
     [InlineData("prevote-flapping", "elections", 1, 0)]
     [InlineData("commit-latency", "write_p50_ms", 2, 3)]
@@ -204,6 +210,7 @@ public sealed class StudyCommandTests : IDisposable
         Assert.Contains("1 run: 1 held", (await RunAsync(text, "--runs 1")).Lines);
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task Mean_and_tail_stand_beside_the_median()
     {
         Raft raft = await RunAsync(Crash, "--runs 10 --show mean,p90 --csv CSV");

@@ -55,3 +55,6 @@ public sealed class GrainHost : IAsyncLifetime
         return output;
     }
 }
+
+[CollectionDefinition(nameof(GrainHost))]
+public sealed class GrainHostDefinition : ICollectionFixture<GrainHost>;

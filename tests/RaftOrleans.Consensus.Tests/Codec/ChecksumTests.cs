@@ -17,6 +17,7 @@ public class ChecksumTests
     public void It_is_crc32c(string data, uint checksum) => Assert.Equal(checksum, Checksum.Compute(Convert.FromHexString(data)));
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void Checksums_can_be_computed_in_pieces() =>
         Prop.ForAll<byte[], byte[]>(static (first, second) =>
         {

@@ -7,6 +7,7 @@ namespace RaftOrleans.Consensus.Tests.Codec;
 public class MessageBatchTests
 {
     [Fact]
+    [Tier(Tier.Gate)]
     public void Messages_are_decoded_in_order() =>
         Prop.ForAll(Gen.ArrayOf(CodecGenerators.Message).ToArbitrary(), static messages =>
         {

@@ -8,6 +8,7 @@ namespace RaftOrleans.Consensus.Tests.Codec;
 public class MessageCodecTests
 {
     [Fact]
+    [Tier(Tier.Gate)]
     public void Every_message_survives_a_round_trip_with_all_its_fields() =>
         Prop.ForAll(CodecGenerators.Message.ToArbitrary(), static message =>
         {
@@ -86,6 +87,7 @@ public class MessageCodecTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void Values_just_within_the_limits_are_encoded_and_decoded()
     {
         NodeId n1 = NodeId.Of(1);

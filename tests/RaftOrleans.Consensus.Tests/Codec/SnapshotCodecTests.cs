@@ -10,6 +10,7 @@ public class SnapshotCodecTests
         new LogPosition(300, 6), Samples.InstallSnapshot.Membership, membershipIndex: 290, new byte[] { 0xAA, 0xBB, 0xCC });
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void A_snapshot_survives_a_round_trip_with_all_its_fields() => ForAll.Of(CodecGenerators.Snapshot, static snapshot =>
     {
         byte[] bytes = Encode(snapshot);

@@ -51,6 +51,7 @@ public class GoldenTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void A_written_script_gives_the_same_trace_again() => Assert.All(GoldenScripts.Names, name =>
     {
         string once = Run(name, GoldenScripts.Read(name));

@@ -76,6 +76,7 @@ public class RaftLogCompactionTests
         24);
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void A_log_behaves_like_a_base_and_a_list_of_entries_after_any_change() => ForAll.Of(Changes, static changes =>
     {
         RaftLog log = new();

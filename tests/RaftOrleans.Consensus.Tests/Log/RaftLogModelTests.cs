@@ -33,6 +33,7 @@ public class RaftLogModelTests
     }, tests: 60);
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void Runs_of_terms_equal_those_of_the_list() => ForAll.Of(Changes, static changes =>
     {
         RaftLog log = new();

@@ -34,6 +34,7 @@ public class RetriesTests
     }
 
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData(false, 8)]
     [InlineData(true, 30)]
     public void A_follower_with_a_full_disk_gets_little_and_catches_up_when_it_has_room(bool needsSnapshot, int maxMegabytes)

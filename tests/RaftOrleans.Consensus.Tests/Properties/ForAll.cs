@@ -1,6 +1,5 @@
 using FsCheck;
 using FsCheck.Fluent;
-using Microsoft.FSharp.Core;
 
 namespace RaftOrleans.Consensus.Tests.Properties;
 
@@ -13,9 +12,5 @@ internal static class ForAll
     /// <param name="tests">The number of values.</param>
     /// <param name="size">The size of the largest value.</param>
     public static void Of<T>(Gen<T> values, Action<T> check, int tests = 200, int size = 100) =>
-        Prop.ForAll(values.ToArbitrary(), check).Check(
-            Quiet.Config
-                .WithMaxTest(tests)
-                .WithEndSize(size)
-                .WithReplay(FSharpOption<Replay>.Some(new Replay(new Rnd(20140619, 7), FSharpOption<int>.None))));
+        Prop.ForAll(values.ToArbitrary(), check).Check(Quiet.Config.WithMaxTest(tests).WithEndSize(size));
 }

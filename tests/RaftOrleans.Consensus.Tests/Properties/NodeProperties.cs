@@ -9,6 +9,7 @@ namespace RaftOrleans.Consensus.Tests.Properties;
 /// once per term, and only durably; it answers each call at most once; and waking it at its deadline makes progress.
 /// </summary>
 /// <remarks><see cref="NodeRun"/> checks all this after every input.</remarks>
+[Tier(Tier.Gate)]
 public class NodeProperties
 {
     private static readonly string[] Words =

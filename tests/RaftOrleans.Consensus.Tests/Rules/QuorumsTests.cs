@@ -56,6 +56,7 @@ public class QuorumsTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void Memberships_that_differ_by_one_voter_exclude_each_other_s_decisions() => ForAll.Of(Cases, static one =>
     {
         Membership before = one.Membership with { Outgoing = [] };

@@ -1,5 +1,6 @@
 namespace RaftOrleans.Consensus.Tests.Sessions;
 
+[Tier(Tier.Gate)]
 public class KeptAnswersTests
 {
     [Fact]

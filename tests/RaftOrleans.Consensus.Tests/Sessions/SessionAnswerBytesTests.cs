@@ -69,6 +69,7 @@ public class SessionAnswerBytesTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void A_node_that_started_from_a_snapshot_omits_the_same_answers()
     {
         ReplicatedState other = new(new AnsweringMachine(), SafetyRules.Standard);

@@ -29,6 +29,7 @@ public class StorageQueueModelTests
     }, tests: 300);
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void A_ticket_is_durable_exactly_when_its_content_is() => ForAll.Of(Steps, static steps =>
     {
         Model model = new();

@@ -21,6 +21,7 @@ public class StorageQueueSnapshotModelTests
         50);
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void Durable_entries_survive_a_crash_after_any_part_of_any_write() => ForAll.Of(Steps, static steps =>
     {
         Model model = new();

@@ -8,6 +8,7 @@ namespace RaftOrleans.Dashboard.Tests;
 public sealed class ClusterTests : DashboardTest
 {
     [BrowserFact]
+    [Tier(Tier.Gate)]
     public async Task One_click_crashes_the_leader_and_a_new_one_is_seen_to_win()
     {
         NodeId old = (await OpenAsync()).Leader;

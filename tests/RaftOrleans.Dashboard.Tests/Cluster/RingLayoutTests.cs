@@ -4,6 +4,7 @@ using RaftOrleans.Web.Dashboard;
 
 namespace RaftOrleans.Dashboard.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class RingLayoutTests
 {
     [Theory]

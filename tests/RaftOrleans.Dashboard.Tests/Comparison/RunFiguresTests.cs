@@ -3,6 +3,7 @@ using RaftOrleans.Web.Dashboard;
 
 namespace RaftOrleans.Dashboard.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class RunFiguresTests
 {
     [Fact]

@@ -1,5 +1,6 @@
 namespace RaftOrleans.Dashboard.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class FramingTests
 {
     [Theory]

@@ -5,6 +5,7 @@ using RaftOrleans.Web.Dashboard;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>The lesson of each broken rule is compared with its run, sentence by sentence.</summary>
+[Tier(Tier.Gate)]
 public sealed class BrokenRuleTruthTests
 {
     /// <summary>The step that leads to the violation, where the ordinary sentences would hide it.</summary>

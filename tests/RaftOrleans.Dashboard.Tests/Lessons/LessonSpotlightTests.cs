@@ -5,6 +5,7 @@ using RaftOrleans.Web.Dashboard;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>The picture of a lesson marks what its sentences name.</summary>
+[Tier(Tier.Gate)]
 public sealed class LessonSpotlightTests
 {
     /// <summary>An entry is written as its node and its index.</summary>

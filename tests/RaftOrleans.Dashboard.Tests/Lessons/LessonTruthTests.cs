@@ -8,6 +8,7 @@ namespace RaftOrleans.Dashboard.Tests;
 /// Every sentence of a lesson is compared with the events that it speaks of. A sentence of a kind that has no rule here fails, too, so a new
 /// kind needs one.
 /// </summary>
+[Tier(Tier.Gate)]
 public sealed class LessonTruthTests
 {
     private const long OtherSeed = 9_001;

@@ -6,6 +6,7 @@ using RaftOrleans.Web.Dashboard;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>The static site plays a run as a picture until its program is loaded.</summary>
+[Tier(Tier.Gate)]
 public sealed class IntroTests
 {
     [Fact]

@@ -6,6 +6,7 @@ using RaftOrleans.Web.Dashboard;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>What is shown of known bugs.</summary>
+[Tier(Tier.Gate)]
 public sealed class FindingTests
 {
     private readonly SavedRuns _runs = new();

@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace RaftOrleans.Dashboard.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class StyleTests
 {
     /// <summary>The build joins the styles, and takes a backslash for a part of a path: users saw "/2713" instead of a check mark.</summary>

@@ -1,5 +1,6 @@
 namespace RaftOrleans.Dashboard.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class MemoryTrendTests
 {
     private const int Minutes = 60;

@@ -4,6 +4,7 @@ using RaftOrleans.Web.Dashboard;
 namespace RaftOrleans.Dashboard.Tests;
 
 /// <summary>What is remembered of a group that nobody watches for a while.</summary>
+[Tier(Tier.Gate)]
 public sealed class GroupWatchTests
 {
     [Theory]

@@ -3,7 +3,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Backup;
 
 /// <summary>Follows the first hint of each refusal. <see cref="SmallCluster.ServeAsync"/> then checks all acknowledged writes.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class AdviceTests
 {
     private const string RecoverAgain = "Stop all silos, run raft recover once with all directories that have survived";
@@ -35,6 +35,7 @@ public sealed class AdviceTests
     }
 
     [Fact]
+    [Tier(Tier.Long)]
     public async Task Founders_that_wait_with_damaged_logs_advise_a_recovery_first()
     {
         await using SmallCluster cluster = new(founders: 3);

@@ -6,7 +6,7 @@ using RaftOrleans.Testing;
 
 namespace RaftOrleans.Grains.Tests.Backup;
 
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class BackupScheduleTests
 {
     [Fact]

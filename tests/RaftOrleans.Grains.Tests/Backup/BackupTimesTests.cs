@@ -1,6 +1,5 @@
 namespace RaftOrleans.Grains.Tests.Backup;
 
-[Trait("Category", "Slow")]
 public sealed class BackupTimesTests
 {
     private static readonly DateTimeOffset Started = DateTimeOffset.UnixEpoch;

@@ -5,7 +5,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Backup;
 
 /// <summary>A backup or undo lists the groups while another command waits for the control of one.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class ChangingGroupTests
 {
     [Theory]

@@ -5,7 +5,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Backup;
 
 /// <summary>Nothing goes before its successor is safe.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class EarlierDataTests
 {
     [Fact]

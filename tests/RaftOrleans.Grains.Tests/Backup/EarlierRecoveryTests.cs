@@ -1,6 +1,6 @@
 namespace RaftOrleans.Grains.Tests.Backup;
 
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class EarlierRecoveryTests
 {
     [Fact]

@@ -7,7 +7,7 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Backup;
 
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class RecoveryTests : IDisposable
 {
     private readonly TemporaryDirectory _directory = new();

@@ -7,7 +7,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Backup;
 
 /// <summary>Follows the first hint of each refused restore. The refusal itself must have changed nothing.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class RestoreAdviceTests
 {
     private static readonly RestoreOptions Replacing = new() { Replace = true };

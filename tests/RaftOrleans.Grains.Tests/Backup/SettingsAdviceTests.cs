@@ -3,7 +3,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace RaftOrleans.Grains.Tests.Backup;
 
 /// <summary>Follows the first hint of a start that is refused for its settings, and checks all acknowledged writes.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class SettingsAdviceTests
 {
     [Fact]

@@ -4,7 +4,6 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Hosting;
 
-[Trait("Category", "Slow")]
 public class HandoverTests
 {
     private readonly IRaftGroup _group = Substitute.For<IRaftGroup>();

@@ -3,7 +3,7 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Cluster;
 
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class ClusterWatchTests
 {
     [Fact]

@@ -1,6 +1,5 @@
 namespace RaftOrleans.Grains.Tests.Silos;
 
-[Trait("Category", "Slow")]
 public class GroupWakerTests
 {
     private static readonly string[] Groups = [.. Enumerable.Range(0, 3 * GroupWaker.PerRound).Select(static group => $"g{group}")];

@@ -4,7 +4,6 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Cluster;
 
-[Trait("Category", "Slow")]
 public sealed class RepairQueueTests
 {
     private readonly Channel<(NodeRepair Repair, TaskCompletionSource<RepairResult> Outcome)> _begun = Channel.CreateUnbounded<(NodeRepair, TaskCompletionSource<RepairResult>)>();

@@ -7,7 +7,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Cluster;
 
 /// <summary>An operator who only starts and stops processes, and believes what health says.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class SelfRepairTests
 {
     [Fact]
@@ -74,6 +74,7 @@ public sealed class SelfRepairTests
     }
 
     [Fact]
+    [Tier(Tier.Long)]
     public async Task A_silo_that_stays_away_is_replaced_by_one_that_takes_nodes_and_a_stalled_move_gives_way()
     {
         StalledMove move = new();
@@ -111,6 +112,7 @@ public sealed class SelfRepairTests
     }
 
     [Fact]
+    [Tier(Tier.Long)]
     public async Task A_cluster_grows_to_five_silos_in_three_zones_shrinks_to_three_others_and_restarts()
     {
         await using KeptApplication application = new() { Zones = "xxyzz" };

@@ -3,7 +3,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Cluster;
 
 /// <summary>Real silos whose programs claim different ranges of versions.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class UpgradeTests
 {
     private static readonly VersionRange Old = new(1, 1), New = new(1, 2), Later = new(3, 3);
@@ -34,6 +34,7 @@ public sealed class UpgradeTests
     }
 
     [Fact]
+    [Tier(Tier.Long)]
     public async Task A_silo_with_the_default_time_raises_the_version_for_all_after_that_time()
     {
         TimeSpan after = new RaftSiloOptions().UpgradeAfter;

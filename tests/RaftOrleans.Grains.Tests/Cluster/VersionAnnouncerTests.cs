@@ -6,7 +6,7 @@ using RaftOrleans.Testing;
 
 namespace RaftOrleans.Grains.Tests.Cluster;
 
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class VersionAnnouncerTests
 {
     [Fact]

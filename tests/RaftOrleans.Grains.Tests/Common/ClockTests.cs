@@ -4,7 +4,6 @@ using Microsoft.Extensions.Hosting;
 
 namespace RaftOrleans.Grains.Tests.Hosting;
 
-[Trait("Category", "Slow")]
 public sealed class ClockTests
 {
     /// <summary>The container would pass the silo's own provider to a parameter without the attribute, which no analyzer sees.</summary>

@@ -2,7 +2,6 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Labs;
 
-[Trait("Category", "Slow")]
 public sealed class GrainCallTests
 {
     [Fact]

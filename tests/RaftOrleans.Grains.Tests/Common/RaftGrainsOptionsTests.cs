@@ -1,6 +1,5 @@
 namespace RaftOrleans.Grains.Tests.Silos;
 
-[Trait("Category", "Slow")]
 public class RaftGrainsOptionsTests
 {
     [Fact]

@@ -2,7 +2,6 @@ using System.Runtime.InteropServices;
 
 namespace RaftOrleans.Grains.Tests.Storage;
 
-[Trait("Category", "Slow")]
 public sealed class WholeFileTests : IDisposable
 {
     private readonly TemporaryDirectory _directory = new();

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace RaftOrleans.Grains.Tests.Serialization;
 
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class EarlierJournalTests
 {
     [Fact]

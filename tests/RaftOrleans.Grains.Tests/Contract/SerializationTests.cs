@@ -7,7 +7,6 @@ using RaftOrleans.Simulation;
 namespace RaftOrleans.Grains.Tests.Serialization;
 
 /// <summary>What grain calls carry between silos, through Orleans' own serializer.</summary>
-[Trait("Category", "Slow")]
 public sealed class SerializationTests : IDisposable
 {
     private static readonly NodeId N1 = NodeId.Of(1);

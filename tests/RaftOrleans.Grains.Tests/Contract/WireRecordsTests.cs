@@ -7,7 +7,6 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Serialization;
 
 /// <summary>A record that is missing from <see cref="WireRecords"/> would only fail in a call between two silos.</summary>
-[Trait("Category", "Slow")]
 public sealed class WireRecordsTests
 {
     private static readonly Type[] Own = typeof(WireRecords).Assembly.GetTypes();

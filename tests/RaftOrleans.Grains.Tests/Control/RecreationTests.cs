@@ -43,6 +43,7 @@ public class RecreationTests(ThreeSilos silos)
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_group_is_created_again_while_callers_keep_asking_for_it()
     {
         OrleansLab lab = silos.Cluster.Lab;

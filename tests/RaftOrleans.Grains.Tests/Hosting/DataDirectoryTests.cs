@@ -3,7 +3,6 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace RaftOrleans.Grains.Tests.Storage;
 
-[Trait("Category", "Slow")]
 public sealed class DataDirectoryTests
 {
     [Theory]

@@ -6,7 +6,6 @@ using NSubstitute;
 
 namespace RaftOrleans.Grains.Tests.Hosting;
 
-[Trait("Category", "Slow")]
 public sealed class DirectoryStopTests : IDisposable
 {
     private readonly Channel<ClusterMembershipSnapshot> _updates = Channel.CreateUnbounded<ClusterMembershipSnapshot>();

@@ -9,7 +9,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Hosting;
 
 /// <summary>Code of the application that the library runs outside state machines stops neither a node nor the silo.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class FailingApplicationTests
 {
     private const string Group = "watched";

@@ -6,7 +6,7 @@ using RaftOrleans.Grains.Tests.Typed;
 
 namespace RaftOrleans.Grains.Tests.Hosting;
 
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class GroupFitTests
 {
     [Fact]

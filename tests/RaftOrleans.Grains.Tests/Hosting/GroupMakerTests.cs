@@ -3,10 +3,11 @@ using RaftOrleans.Testing;
 
 namespace RaftOrleans.Grains.Tests.Hosting;
 
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class GroupMakerTests
 {
     [Fact]
+    [Tier(Tier.Long)]
     public async Task A_silo_that_waits_for_others_does_not_keep_activating_the_control_of_a_missing_group()
     {
         int toControl = 0, toList = 0;

@@ -5,7 +5,7 @@ using static RaftOrleans.Grains.Tests.Hosting.ExistingApplication;
 namespace RaftOrleans.Grains.Tests.Hosting;
 
 /// <summary>An application keeps its settings, services and filters.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class GuestTests : IDisposable
 {
     private readonly ExistingApplication _application = new();

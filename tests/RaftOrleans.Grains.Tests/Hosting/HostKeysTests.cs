@@ -8,7 +8,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Hosting;
 
 /// <summary>An application takes the keys of <c>raft-silo</c>, too.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class HostKeysTests
 {
     [Theory]

@@ -3,7 +3,6 @@ using NSubstitute;
 
 namespace RaftOrleans.Grains.Tests.Silos;
 
-[Trait("Category", "Slow")]
 public sealed class LoneSiloGuardTests
 {
     private readonly OtherSilo _other = new();

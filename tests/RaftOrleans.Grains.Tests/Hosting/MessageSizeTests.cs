@@ -7,7 +7,6 @@ namespace RaftOrleans.Grains.Tests.Hosting;
 
 /// <summary>Orleans closes the connection between two silos over a message that is larger than it allows.</summary>
 [Collection(nameof(OneSilo))]
-[Trait("Category", "Slow")]
 public sealed class MessageSizeTests(OneSilo silo)
 {
     [Fact]

@@ -9,7 +9,7 @@ using RaftOrleans.Grains.Tests.Providers;
 namespace RaftOrleans.Grains.Tests.Hosting;
 
 /// <summary>A silo has one distributed grain directory, which the application and the Raft groups share.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class NodeDirectoryTests
 {
     [Theory]

@@ -4,7 +4,7 @@ using static RaftOrleans.Grains.Tests.Hosting.ExistingApplication;
 namespace RaftOrleans.Grains.Tests.Hosting;
 
 /// <summary>The way and order of the set-up do not matter, and the start reports what does not fit.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class OneStartTests : IDisposable
 {
     private readonly ExistingApplication _application = new();

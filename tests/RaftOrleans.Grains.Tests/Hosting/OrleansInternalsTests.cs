@@ -16,7 +16,7 @@ using RaftOrleans.Testing;
 namespace RaftOrleans.Grains.Tests.Silos;
 
 /// <summary>A later Orleans may lack what it does not publish.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class OrleansInternalsTests
 {
     [Fact]

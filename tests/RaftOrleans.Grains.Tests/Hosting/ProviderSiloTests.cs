@@ -9,7 +9,6 @@ using Orleans.GrainDirectory;
 namespace RaftOrleans.Grains.Tests.Hosting;
 
 /// <summary>A provider is only a provider: the silo stays as the application has set it up.</summary>
-[Trait("Category", "Slow")]
 public sealed class ProviderSiloTests
 {
     private static readonly (string, string) Storage = ("Orleans:GrainStorage:Default:ProviderType", "Raft");

@@ -8,7 +8,7 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Hosting;
 
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class QuotaTests
 {
     private const int Value = 20_000;

@@ -7,7 +7,7 @@ using RaftOrleans.Grains.Tests.Typed;
 namespace RaftOrleans.Grains.Tests.Hosting;
 
 /// <summary>The sample <c>Tickets.Tests</c> shows the usual way.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class RaftTestHostTests
 {
     [Fact]

@@ -3,7 +3,7 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Hosting;
 
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class RegisteredGroupTests
 {
     private static readonly GroupSpecification Notes = new()

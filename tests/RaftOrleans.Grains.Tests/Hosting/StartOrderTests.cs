@@ -6,10 +6,11 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Hosting;
 
 /// <summary>Groups exist before the application's startup tasks need them.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class StartOrderTests
 {
     [Fact]
+    [Tier(Tier.Long)]
     public async Task At_the_first_start_of_three_silos_a_startup_task_finds_all_groups_and_registers_a_reminder()
     {
         await using DiarySilos silos = new(founders: 3);

@@ -7,7 +7,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Hosting;
 
 /// <summary>No start or stop hangs in silence.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class StepWatchTests : IDisposable
 {
     private readonly WatchedLog _log = new();

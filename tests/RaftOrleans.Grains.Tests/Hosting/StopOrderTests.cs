@@ -5,7 +5,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Hosting;
 
 /// <summary>Groups serve until the last grain of the application is deactivated.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class StopOrderTests
 {
     [Fact]
@@ -36,6 +36,7 @@ public sealed class StopOrderTests
     }
 
     [Theory]
+    [Tier(Tier.Long)]
     [InlineData(3)]
     [InlineData(0)]
     public async Task Silos_that_stop_together_keep_their_majority_for_a_slower_one_without_nodes(int founders)

@@ -3,7 +3,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Hosting;
 
 /// <summary>Silos stop at staggered times in virtual time, while others are killed or cut off.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class StopRulesTests
 {
     private const int Seeds = 1_000;

@@ -6,7 +6,7 @@ using Microsoft.Extensions.Options;
 
 namespace RaftOrleans.Grains.Tests.Hosting;
 
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class UsualDeploymentTests : IDisposable
 {
     private const string Secret = "only-for-this-test-0123";

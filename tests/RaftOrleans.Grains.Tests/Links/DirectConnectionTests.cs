@@ -11,7 +11,7 @@ using RaftOrleans.Consensus;
 namespace RaftOrleans.Grains.Tests.Links;
 
 [Collection(nameof(ThreeSilos))]
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public class DirectConnectionTests(ThreeSilos silos)
 {
     [Fact]

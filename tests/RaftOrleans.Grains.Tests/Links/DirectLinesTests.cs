@@ -1,6 +1,5 @@
 namespace RaftOrleans.Grains.Tests.Links;
 
-[Trait("Category", "Slow")]
 public sealed class DirectLinesTests
 {
     private readonly DirectLines _lines = new();

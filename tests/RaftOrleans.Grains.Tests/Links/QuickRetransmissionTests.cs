@@ -8,7 +8,7 @@ using Orleans.Configuration;
 
 namespace RaftOrleans.Grains.Tests.Hosting;
 
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class QuickRetransmissionTests
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);

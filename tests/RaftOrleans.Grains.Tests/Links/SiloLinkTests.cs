@@ -2,7 +2,6 @@ using System.Net;
 
 namespace RaftOrleans.Grains.Tests.Links;
 
-[Trait("Category", "Slow")]
 public class SiloLinkTests
 {
     [Theory]

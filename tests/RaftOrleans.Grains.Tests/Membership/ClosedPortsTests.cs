@@ -4,7 +4,6 @@ using Microsoft.Extensions.Hosting;
 namespace RaftOrleans.Grains.Tests.Silos;
 
 /// <summary>A running silo declares another one dead only with evidence that its process has ended.</summary>
-[Trait("Category", "Slow")]
 public sealed class ClosedPortsTests
 {
     /// <summary>Each witness is a letter: yes, no, failed, or silent.</summary>

@@ -5,7 +5,6 @@ using NSubstitute;
 
 namespace RaftOrleans.Grains.Tests.Silos;
 
-[Trait("Category", "Slow")]
 public sealed class DeadSiloStopTests
 {
     [Fact]

@@ -5,7 +5,6 @@ using Orleans.Configuration;
 namespace RaftOrleans.Grains.Tests.Silos;
 
 /// <summary>The list of silos in a directory, as several silos use it: each has a table of its own over the same files.</summary>
-[Trait("Category", "Slow")]
 public sealed class DocumentMembershipTableTests : IDisposable
 {
     private static readonly DateTime Start = new(2030, 1, 1, 0, 0, 0, DateTimeKind.Utc);

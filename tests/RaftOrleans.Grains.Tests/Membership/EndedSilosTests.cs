@@ -8,7 +8,7 @@ using Orleans.Configuration;
 namespace RaftOrleans.Grains.Tests.Silos;
 
 /// <summary>A silo that starts declares another one dead only with proof.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class EndedSilosTests : IDisposable
 {
     private readonly TemporaryDirectory _directory = new();

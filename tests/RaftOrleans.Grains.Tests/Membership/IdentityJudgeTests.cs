@@ -3,7 +3,6 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Silos;
 
 /// <summary>Each case changes the facts of a plain restart of the silo 'one', beside 'two' and 'three'.</summary>
-[Trait("Category", "Slow")]
 public sealed class IdentityJudgeTests
 {
     private static readonly Guid Cluster = new("11111111-0000-0000-0000-000000000000"), Other = new("22222222-0000-0000-0000-000000000000");

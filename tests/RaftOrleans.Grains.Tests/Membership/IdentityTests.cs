@@ -8,7 +8,7 @@ using RaftOrleans.Testing;
 namespace RaftOrleans.Grains.Tests.Silos;
 
 /// <summary>Slips of an operator on real silos, each followed by the legitimate step that looks most like it.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class IdentityTests
 {
     [Fact]
@@ -92,6 +92,7 @@ public sealed class IdentityTests
     }
 
     [Theory]
+    [Tier(Tier.Long)]
     [InlineData(false)]
     [InlineData(true)]
     public async Task Another_cluster_ID_is_refused_until_all_silos_have_stopped(bool isOfReleasedVersion)

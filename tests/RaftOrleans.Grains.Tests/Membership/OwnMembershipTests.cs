@@ -3,7 +3,6 @@ using NSubstitute;
 
 namespace RaftOrleans.Grains.Tests.Silos;
 
-[Trait("Category", "Slow")]
 public sealed class OwnMembershipTests
 {
     private static readonly SiloAddress Address = SiloAddress.New(IPAddress.Loopback, 1, 1);

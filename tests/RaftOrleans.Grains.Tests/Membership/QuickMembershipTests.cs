@@ -7,7 +7,6 @@ using Orleans.Configuration;
 
 namespace RaftOrleans.Grains.Tests.Silos;
 
-[Trait("Category", "Slow")]
 public sealed class QuickMembershipTests
 {
     [Theory]

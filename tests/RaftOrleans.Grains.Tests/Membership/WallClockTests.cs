@@ -9,7 +9,7 @@ using RaftOrleans.Testing;
 namespace RaftOrleans.Grains.Tests.Silos;
 
 /// <summary>Orleans reads the system's clock directly, so these tests supply the values that a wrong one gives.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class WallClockTests : IDisposable
 {
     private static readonly DateTime Now = new(2030, 1, 1, 0, 0, 0, DateTimeKind.Utc);
@@ -29,6 +29,7 @@ public sealed class WallClockTests : IDisposable
     public void Dispose() => _directory.Dispose();
 
     [Fact]
+    [Tier(Tier.Long)]
     public async Task A_silo_restarts_with_a_corrected_clock_two_hours_behind_and_twice_at_1970()
     {
         int right = SiloAddress.AllocateNewGeneration(), generation = right + 7_200;

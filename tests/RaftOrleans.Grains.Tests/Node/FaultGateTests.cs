@@ -14,6 +14,7 @@ public sealed class FaultGateTests
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_silo_in_production_refuses_each_fault_and_allows_operations()
     {
         HostApplicationBuilder builder = TestApplication.Lone();
@@ -49,6 +50,7 @@ public sealed class FaultGateTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_cluster_of_an_earlier_version_refuses_holds_and_filters_and_takes_other_faults()
     {
         HostApplicationBuilder builder = TestApplication.Lone();

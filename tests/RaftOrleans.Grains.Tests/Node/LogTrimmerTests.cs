@@ -2,6 +2,7 @@ using RaftOrleans.Consensus;
 
 namespace RaftOrleans.Grains.Tests.Silos;
 
+[Tier(Tier.Gate)]
 public class LogTrimmerTests
 {
     [Fact]

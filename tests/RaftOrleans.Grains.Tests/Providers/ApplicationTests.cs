@@ -1,7 +1,7 @@
 namespace RaftOrleans.Grains.Tests.Providers;
 
 /// <summary>Grains with states and reminders, in an application whose configuration names Raft for all three.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public class ApplicationTests
 {
     private static readonly (string, string)[] Settings =

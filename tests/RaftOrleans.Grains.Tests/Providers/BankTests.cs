@@ -8,7 +8,7 @@ using Xunit.Abstractions;
 namespace RaftOrleans.Grains.Tests.Providers;
 
 /// <summary>Tellers on all silos move money in Orleans transactions, under random faults.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Long)]
 public sealed class BankTests(ITestOutputHelper output)
 {
     private const int Branches = 4;

@@ -7,7 +7,7 @@ using RaftOrleans.Testing;
 
 namespace RaftOrleans.Grains.Tests.Providers;
 
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class CancellationTests
 {
     [Fact]

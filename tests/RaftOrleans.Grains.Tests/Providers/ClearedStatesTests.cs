@@ -6,7 +6,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Providers;
 
 /// <summary>Short-lived grains fill the quota of a storage with cleared states.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class ClearedStatesTests
 {
     private const string Group = "orleans-storage-Default-1";

@@ -2,7 +2,6 @@ using System.Net;
 
 namespace RaftOrleans.Grains.Tests.Providers;
 
-[Trait("Category", "Slow")]
 public class FairSharesTests
 {
     /// <summary>A leader is the number of its silo, which may have gone, or -1 for none.</summary>

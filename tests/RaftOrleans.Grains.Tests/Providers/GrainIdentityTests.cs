@@ -6,7 +6,7 @@ namespace RaftOrleans.Grains.Tests.Providers;
 
 /// <summary>Each identity that Orleans accepts works in all three providers, and stays apart from all others.</summary>
 [Collection(nameof(OneApplication))]
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class GrainIdentityTests(OneApplication application)
 {
     private static readonly string Long = new('x', 1_100);

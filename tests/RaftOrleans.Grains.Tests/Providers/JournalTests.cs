@@ -9,7 +9,7 @@ using RaftOrleans.Testing;
 namespace RaftOrleans.Grains.Tests.Providers;
 
 /// <summary>The test reads and writes what a second activation of a journaled grain would.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class JournalTests
 {
     [Theory]

@@ -9,7 +9,7 @@ using RaftOrleans.Testing;
 namespace RaftOrleans.Grains.Tests.Providers;
 
 /// <summary>The write of an activation waits in a split, and arrives after the next activation has loaded the state.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class LateWriteTests
 {
     private readonly TaskCompletionSource<Func<IGrainStorage, Task>> _held = new(TaskCreationOptions.RunContinuationsAsynchronously);

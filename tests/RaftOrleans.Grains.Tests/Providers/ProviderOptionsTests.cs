@@ -7,7 +7,7 @@ using Orleans.Storage;
 namespace RaftOrleans.Grains.Tests.Providers;
 
 /// <summary>The options of providers, and what they say about those that do not fit.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public class ProviderOptionsTests
 {
     [Fact]

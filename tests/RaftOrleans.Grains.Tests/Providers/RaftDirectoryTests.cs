@@ -6,7 +6,7 @@ namespace RaftOrleans.Grains.Tests.Providers;
 
 /// <summary>Where grains are active, in a Raft group.</summary>
 [Collection(nameof(OneApplication))]
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class RaftDirectoryTests(OneApplication application)
 {
     private readonly IServiceProvider _silo = application.Cluster.Host.Silos[0].ServiceProvider;

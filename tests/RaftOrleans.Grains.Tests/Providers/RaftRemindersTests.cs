@@ -2,7 +2,7 @@ namespace RaftOrleans.Grains.Tests.Providers;
 
 /// <summary>The table in which Orleans keeps reminders, in a Raft group.</summary>
 [Collection(nameof(OneApplication))]
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class RaftRemindersTests(OneApplication application)
 {
     private readonly IReminderTable _table = application.Cluster.Service<IReminderTable>();

@@ -5,7 +5,7 @@ namespace RaftOrleans.Grains.Tests.Providers;
 
 /// <summary>What Orleans promises about ETags, with states in Raft groups.</summary>
 [Collection(nameof(OneApplication))]
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class RaftStorageTests(OneApplication application)
 {
     private readonly GrainId _grain = GrainId.Create("notebook", Guid.NewGuid().ToString("N"));

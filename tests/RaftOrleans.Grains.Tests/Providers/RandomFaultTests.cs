@@ -6,8 +6,8 @@ using Xunit.Abstractions;
 namespace RaftOrleans.Grains.Tests.Providers;
 
 /// <summary>Storage, journals, reminders, directory, typed groups and locks under the random faults that users get.</summary>
-/// <remarks><c>RAFT_FAULT_SEEDS=100-120</c> tries these seeds. <see cref="BankTests"/> does the same for transactions.</remarks>
-[Trait("Category", "Slow")]
+/// <remarks><see cref="BankTests"/> does the same for transactions.</remarks>
+[Tier(Tier.Gate)]
 public sealed class RandomFaultTests(ITestOutputHelper output)
 {
     private const int Keys = 10;
@@ -19,16 +19,14 @@ public sealed class RandomFaultTests(ITestOutputHelper output)
     private readonly RisingNumbers _activations = new(), _tokens = new();
     private int _lastCall;
 
-    public static TheoryData<int> Seeds()
-    {
-        int[] range = Environment.GetEnvironmentVariable("RAFT_FAULT_SEEDS") is { } text
-            ? Array.ConvertAll(text.Split('-'), int.Parse)
-            : [1, LongTests.Count(2, 6, 20)];
-        return [.. Enumerable.Range(range[0], range[^1] - range[0] + 1)];
-    }
+    public static TheoryData<int> Seeds => [.. LongTests.Seeds(2, 6, 20)];
+
+    [Fact]
+    public Task The_first_seed_loses_and_doubles_no_call() => No_acknowledged_call_is_lost_or_doubled(seed: 1);
 
     /// <summary>Odd seeds have the Raft directory, and every fourth one has five silos.</summary>
     [Theory]
+    [Tier(Tier.Long)]
     [MemberData(nameof(Seeds))]
     public async Task No_acknowledged_call_is_lost_or_doubled(int seed)
     {

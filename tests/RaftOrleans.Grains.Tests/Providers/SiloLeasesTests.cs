@@ -8,7 +8,7 @@ using RaftOrleans.Consensus;
 namespace RaftOrleans.Grains.Tests.Providers;
 
 /// <summary>The lease has its default length. A stall of the machine would end it, so the silos have a clock that does not see stalls.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class SiloLeasesTests : IAsyncLifetime, IDisposable
 {
     private readonly ManualTime _time = new();

@@ -9,7 +9,7 @@ using RaftOrleans.Testing;
 
 namespace RaftOrleans.Grains.Tests.Providers;
 
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public class StatePlacementTests
 {
     private const int Grains = 300;
@@ -27,6 +27,7 @@ public class StatePlacementTests
     }
 
     [Fact]
+    [Tier(Tier.Long)]
     public async Task Leaders_even_out_without_a_failed_call_and_grains_start_at_them_and_stay()
     {
         await using FoundedCluster silos = new(founders: 3, TestPorts.Take, Storage, ("Raft:PlaceGrainsWithState", "true"));
@@ -72,6 +73,7 @@ public class StatePlacementTests
     }
 
     [Fact]
+    [Tier(Tier.Long)]
     public async Task A_follower_that_could_not_win_an_election_asks_for_no_leadership()
     {
         const string section = "Orleans:GrainStorage:Default";

@@ -6,7 +6,7 @@ using Orleans.Storage;
 namespace RaftOrleans.Grains.Tests.Providers;
 
 /// <summary>The documents of a grain storage over several groups. Here each group is a log of its own.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class StorageGroupsTests : IDisposable
 {
     private readonly TemporaryDirectory _directory = new();

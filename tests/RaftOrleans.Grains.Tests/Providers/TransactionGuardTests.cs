@@ -11,7 +11,7 @@ using Account = Orleans.GrainState<Orleans.Transactions.TransactionalStateRecord
 namespace RaftOrleans.Grains.Tests.Providers;
 
 /// <summary>An account pays 10 to another, and one of them is asked about a transaction that it does not know.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class TransactionGuardTests
 {
     private const string Payer = "0-0";
@@ -65,6 +65,7 @@ public sealed class TransactionGuardTests
     }
 
     [Fact]
+    [Tier(Tier.Long)]
     public async Task A_grain_is_deactivated_although_a_confirmation_waits_for_an_earlier_transaction()
     {
         await using RaftTestSilos silos = await StartAsync(static silo => silo.AddRaftGrainStorageAsDefault());

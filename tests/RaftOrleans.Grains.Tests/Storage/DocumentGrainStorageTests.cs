@@ -7,7 +7,6 @@ using Orleans.Storage;
 namespace RaftOrleans.Grains.Tests.Storage;
 
 /// <summary>What grains know, in the log that holds the nodes' disks.</summary>
-[Trait("Category", "Slow")]
 public sealed class DocumentGrainStorageTests : IDisposable
 {
     private static readonly IActivatorProvider Activators =

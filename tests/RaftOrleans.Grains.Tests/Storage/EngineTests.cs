@@ -11,7 +11,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Storage;
 
 /// <summary>Silos whose grain storage is in RocksDB. Each group gets more bytes than it keeps in its log.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class EngineTests
 {
     private const int States = 100, StateBytes = 50_000;
@@ -19,6 +19,7 @@ public sealed class EngineTests
     private static readonly (string, string) OnDisk = ("Raft:Engine", "rocksdb"), InMemory = ("Raft:Engine", "Memory"), LeastMemory = ("Raft:EngineMemory", "33554432");
 
     [Fact]
+    [Tier(Tier.Long)]
     public async Task A_silo_changes_its_engine_in_both_directions_under_load()
     {
         await using KeptApplication application = new(LeastMemory);
@@ -43,6 +44,7 @@ public sealed class EngineTests
     }
 
     [Fact]
+    [Tier(Tier.Long)]
     public async Task A_node_whose_store_loses_a_file_is_refilled_under_load_and_its_silo_alone_has_all_states()
     {
         await using KeptApplication application = new(OnDisk, LeastMemory);
@@ -126,6 +128,7 @@ public sealed class EngineTests
     }
 
     [Theory]
+    [Tier(Tier.Long)]
     [InlineData("Memory")]
     [InlineData("RocksDb")]
     public async Task An_idle_silo_frees_the_log_of_cleared_states(string engine)
@@ -250,6 +253,7 @@ public sealed class EngineTests
     }
 
     [Fact]
+    [Tier(Tier.Long)]
     public async Task A_node_that_cannot_fit_into_memory_stays_behind_and_says_why_until_its_silo_has_the_engine()
     {
         await using KeptApplication application = new(OnDisk, LeastMemory);
@@ -274,6 +278,7 @@ public sealed class EngineTests
     }
 
     [Fact]
+    [Tier(Tier.Long)]
     public async Task A_full_disk_is_named_and_stops_the_growth_of_states_only_while_its_silo_runs()
     {
         await using KeptApplication application = new(OnDisk);

@@ -6,7 +6,7 @@ using RaftOrleans.Grains.Tests.Typed;
 
 namespace RaftOrleans.Grains.Tests.Storage;
 
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class FileWatchTests
 {
     private const long MiB = 1 << 20;

@@ -4,7 +4,7 @@ using static RaftOrleans.Grains.Tests.Storage.DiskSamples;
 
 namespace RaftOrleans.Grains.Tests.Storage;
 
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public class GrainNodeStorageClearTests
 {
     [Fact]

@@ -7,7 +7,7 @@ namespace RaftOrleans.Grains.Tests.Storage;
 /// Random histories of a disk against a plain model. The provider fails at some call, with or without effect, or another host opens the
 /// disk there; then the next one finds all changes that were reported done, and of the one under way all or nothing.
 /// </summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public class GrainNodeStorageModelTests
 {
     private const int Changes = 15;

@@ -4,7 +4,6 @@ using static RaftOrleans.Grains.Tests.Storage.DiskSamples;
 
 namespace RaftOrleans.Grains.Tests.Storage;
 
-[Trait("Category", "Slow")]
 public class GrainNodeStorageTests
 {
     [Fact]

@@ -6,7 +6,7 @@ using static RaftOrleans.Grains.Tests.Storage.DiskSamples;
 namespace RaftOrleans.Grains.Tests.Storage;
 
 /// <summary>A disk in the memory of its node's silo, as an owner that only has the provider finds it.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class LocalHeadTests : IAsyncLifetime
 {
     private static readonly GrainId Node = GrainId.Create("node", "group/n1");

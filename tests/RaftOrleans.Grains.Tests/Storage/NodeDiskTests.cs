@@ -2,7 +2,6 @@ using RaftOrleans.Simulation;
 
 namespace RaftOrleans.Grains.Tests;
 
-[Trait("Category", "Slow")]
 public sealed class NodeDiskTests
 {
     private static readonly TimeSpan Second = TimeSpan.FromSeconds(1);

@@ -3,7 +3,6 @@ using RaftOrleans.Consensus;
 namespace RaftOrleans.Grains.Tests.Storage;
 
 /// <summary>Many providers find a record by the type and the key of its grain, so these never change.</summary>
-[Trait("Category", "Slow")]
 public sealed class RecordIdsTests
 {
     [Fact]

@@ -3,7 +3,6 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Storage;
 
-[Trait("Category", "Slow")]
 public sealed class RefillTests
 {
     [Fact]

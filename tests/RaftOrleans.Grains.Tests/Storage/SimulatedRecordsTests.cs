@@ -4,7 +4,7 @@ using RaftOrleans.Simulation;
 namespace RaftOrleans.Grains.Tests.Storage;
 
 /// <summary>Nodes of the simulated world whose disks are records of a grain storage provider, as in a silo.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public class SimulatedRecordsTests
 {
     [Fact]

@@ -4,6 +4,7 @@ using RaftOrleans.Verification;
 
 namespace RaftOrleans.Lab.Tests.Clients;
 
+[Tier(Tier.Gate)]
 public sealed class LiveClientsTests
 {
     private static readonly ReadRequest Linearizable = new(default, ReadConsistency.Linearizable);

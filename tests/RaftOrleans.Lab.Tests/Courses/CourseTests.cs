@@ -27,6 +27,7 @@ public sealed class CourseTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void The_node_passes_all_of_them()
     {
         IReadOnlyList<CourseTestResult> results = CourseRunner.Run(new CourseRunOptions { Tests = Course.Tests, FirstSeed = 100, Seeds = 2 });
@@ -38,6 +39,7 @@ public sealed class CourseTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void A_test_depends_on_its_name_and_seed_alone()
     {
         CourseRunOptions options = new() { Tests = Course.Select("3B"), Seeds = 2 };
@@ -50,6 +52,7 @@ public sealed class CourseTests
     }
 
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData("always-truncate", "TestUnreliableAgree3C TestSnapshotBasic3D", "TestReElection3A")]
     [InlineData("up-to-date-by-index", "TestRejoin3B TestFigure8Unreliable3C", "TestBasicAgree3B")]
     [InlineData("quorum-too-small", "TestReElection3A TestFollowerFailure3B TestFailNoAgree3B TestBackup3B TestPersist33C", "TestBasicAgree3B")]

@@ -31,6 +31,7 @@ public sealed class ConfidenceIntervalTests
     }
 
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData(0.5, ConfidenceIntervals.FewestForMedian, 0.98)]
     [InlineData(0.5, 30, 0.97)]
     [InlineData(0.5, 200, 0.97)]
@@ -44,6 +45,7 @@ public sealed class ConfidenceIntervalTests
         atMost);
 
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData(3)]
     [InlineData(30)]
     public void A_mean_is_covered(int count) =>

@@ -2,6 +2,7 @@ using RaftOrleans.Simulation;
 
 namespace RaftOrleans.Lab.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class ElectionFigureTests
 {
     private static readonly Figure Lan = FigureCatalog.Find("election-lan")!;

@@ -2,6 +2,7 @@ using System.Xml.Linq;
 
 namespace RaftOrleans.Lab.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class FigureReportTests
 {
     [Fact]

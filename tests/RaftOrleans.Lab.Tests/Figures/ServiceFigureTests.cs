@@ -3,6 +3,7 @@ namespace RaftOrleans.Lab.Tests;
 public sealed class ServiceFigureTests
 {
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData("sweep-find-leader", 5, 200)]
     [InlineData("sweep-first-commit", 2, 50)]
     [InlineData("sweep-commit-followers", 2, 300)]
@@ -20,6 +21,7 @@ public sealed class ServiceFigureTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void Compaction_is_noticed_only_where_a_majority_does_it_at_once()
     {
         FigureRowResult[] rows = Make("sweep-compaction", 100, 0, 2, 3);

@@ -29,6 +29,7 @@ public sealed class SplitVotesTests
         Assert.Throws<ArgumentOutOfRangeException>(() => SplitVotes.Probability(members, servers, latency));
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void Measured_with_real_nodes_the_closed_forms_hold()
     {
         Figure figure = FigureCatalog.Find("split-votes")!;

@@ -18,6 +18,7 @@ public sealed class TrialSampleTests
     }
 
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData("p10", .5)]
     [InlineData("p50", .5)]
     [InlineData("p99", .5)]

@@ -18,6 +18,7 @@ public sealed class SafetyWatchTests
     private static readonly NodeId N4 = NodeId.Of(4);
 
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(3)]

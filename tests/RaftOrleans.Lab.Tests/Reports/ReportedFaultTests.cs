@@ -76,6 +76,7 @@ public sealed class ReportedFaultTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void In_runs_of_the_search_a_network_fault_is_listed_exactly_while_the_network_has_one()
     {
         int compared = 0;

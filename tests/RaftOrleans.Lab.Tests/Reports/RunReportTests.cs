@@ -5,6 +5,7 @@ using RaftOrleans.Verification;
 
 namespace RaftOrleans.Lab.Tests.Reports;
 
+[Tier(Tier.Gate)]
 public sealed class RunReportTests
 {
     private static readonly Lazy<(Scenario Scenario, ScenarioResult Result)> Crash = new(() =>

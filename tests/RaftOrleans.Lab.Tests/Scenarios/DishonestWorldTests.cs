@@ -32,6 +32,7 @@ public sealed class DishonestWorldTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void A_write_that_is_acknowledged_beyond_the_end_of_the_log_is_missed()
     {
         ScenarioResult result = TamperedLab.Run(

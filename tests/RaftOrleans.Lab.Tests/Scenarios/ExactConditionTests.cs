@@ -3,6 +3,7 @@ using RaftOrleans.Simulation;
 namespace RaftOrleans.Lab.Tests.Scenarios;
 
 /// <summary>In the simulated world a condition is seen at the very event at which it comes to hold, and nothing happens before the step.</summary>
+[Tier(Tier.Gate)]
 public sealed class ExactConditionTests
 {
     private const int Seeds = 30;

@@ -1,6 +1,7 @@
 namespace RaftOrleans.Lab.Tests;
 
 /// <summary>Stalls and stops, in virtual time.</summary>
+[Tier(Tier.Gate)]
 public sealed class InterruptedRunTests
 {
     private static readonly Scenario Returning = ScenarioLibrary.Shipped.Load("returning-follower-prevote");

@@ -25,6 +25,7 @@ public sealed class MeasureTests
         Measure("wait: 30s", $"{Writer}, group: {{ nodes: 2 }}, network: {{ delay: 10ms, jitter: 4ms }}").WriteP50Ms!.Value, 24.1, 25);
 
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData(3)]
     [InlineData(7)]
     public void An_election_takes_the_earliest_timer_and_one_round_trip(int nodes)
@@ -78,6 +79,7 @@ public sealed class MeasureTests
         2_600);
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void Half_the_time_without_a_majority_is_half_the_availability()
     {
         RunMeasures run = Measure("wait: 5s, crash: followers, wait: 5s", "workload: { clients: 3 }");
@@ -111,6 +113,7 @@ public sealed class MeasureTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void A_report_does_not_change_the_measures()
     {
         Scenario scenario = ScenarioLibrary.Shipped.Load("leader-crash");

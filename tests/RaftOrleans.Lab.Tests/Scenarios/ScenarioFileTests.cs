@@ -64,6 +64,7 @@ public sealed class ScenarioFileTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void Every_action_is_read()
     {
         const string head = "model: { crash: covered, pause: covered, partition: covered, cut: covered, loss: covered, duplication: covered, reordering: covered, delay: covered, diskLoss: beyond, slowDisk: covered, wrongClock: covered }\n";

@@ -32,6 +32,7 @@ public sealed class ScenarioLibraryTests : IDisposable
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void A_scenario_is_found_by_the_label_that_lists_show() => Assert.Equal("returning-follower-prevote", ScenarioLibrary.Shipped.Load("10B").Name);
 
     [Theory]

@@ -222,6 +222,7 @@ public sealed class ScenarioRunnerTests
     });
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_scenario_runs_in_a_live_world_too()
     {
         await using SimulatedLab lab = SimulatedLab.Start();

@@ -47,6 +47,7 @@ public sealed class ScenarioSchemaTests
             key => Assert.EndsWith(".", key.Value!["description"]!.GetValue<string>(), StringComparison.Ordinal));
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void Every_shipped_scenario_validates() =>
         Assert.All(ScenarioLibrary.Shipped.Files, file => Assert.Empty(Validate(File.ReadAllText(file))));
 

@@ -13,6 +13,7 @@ public sealed class SessionScenarioTests
     private const string Expect = "- logs: equal\n- writes: kept\n- history: linearizable";
 
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData(true)]
     [InlineData(false)]
     public void Clients_with_sessions_leave_fewer_outcomes_open_than_clients_without(bool hasSessions)
@@ -31,6 +32,7 @@ public sealed class SessionScenarioTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void A_group_that_applies_them_again_is_found_out_by_the_history()
     {
         SafetyRules rules = BrokenRule.Find("no-duplicate-suppression")!.Rules;

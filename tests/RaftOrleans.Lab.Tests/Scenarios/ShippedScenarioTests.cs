@@ -11,6 +11,7 @@ public sealed class ShippedScenarioTests
         [.. ScenarioLibrary.Shipped.LoadAll().Where(scenario => scenario.Worlds.Contains("simulated")).Select(scenario => scenario.Name)];
 
     [Theory]
+    [Tier(Tier.Gate)]
     [MemberData(nameof(SimulatedNames))]
     public void It_holds_with_its_own_seed_and_with_others_and_the_same_seed_gives_the_same_run(string name)
     {
@@ -60,6 +61,7 @@ public sealed class ShippedScenarioTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void The_experiments_are_there() => Assert.Empty(
         Enumerable.Range(1, 52).Except(ScenarioLibrary.Shipped.LoadAll().Select(scenario => scenario.Number)));
 
@@ -80,6 +82,7 @@ public sealed class ShippedScenarioTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void The_documentation_lists_every_scenario_and_every_key()
     {
         string docs = File.ReadAllText(RepositoryFiles.Path("docs", "laboratory", "scenarios.md"));

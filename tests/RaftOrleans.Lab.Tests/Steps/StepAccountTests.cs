@@ -3,6 +3,7 @@ using RaftOrleans.Consensus;
 namespace RaftOrleans.Lab.Tests;
 
 /// <summary>Three nodes with the paper's preset, in which nothing happens but what a test delivers.</summary>
+[Tier(Tier.Gate)]
 public sealed class StepAccountTests : IAsyncLifetime
 {
     private const string Name = GroupSpecification.DefaultName;

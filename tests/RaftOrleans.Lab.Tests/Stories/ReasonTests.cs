@@ -83,6 +83,7 @@ public sealed class ReasonTests
     });
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void The_words_are_those_of_the_Golden_file()
     {
         string file = Path.Combine(RepositoryTop.Find(), "tests", "RaftOrleans.Lab.Tests", "Stories", "Golden", "reasons.txt");

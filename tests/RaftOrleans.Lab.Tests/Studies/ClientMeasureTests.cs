@@ -3,6 +3,7 @@ using static RaftOrleans.Lab.Tests.Studies.Measured;
 namespace RaftOrleans.Lab.Tests.Studies;
 
 /// <summary>What clients experience under a fault, against arithmetic.</summary>
+[Tier(Tier.Gate)]
 public sealed class ClientMeasureTests
 {
     private const string Near = "network: { delay: 5ms }";
@@ -125,6 +126,7 @@ public sealed class ClientMeasureTests
     }
 
     [Theory]
+    [Tier(Tier.Long)]
     [InlineData(1, 10, 0.75)]
     [InlineData(3, 300, 0.84375)]
     [InlineData(5, 300, 0.89648)]

@@ -4,6 +4,7 @@ using static RaftOrleans.Lab.Tests.Studies.Measured;
 namespace RaftOrleans.Lab.Tests.Studies;
 
 /// <summary>A stronger or longer fault of all nodes never improves what clients experience beyond its interval.</summary>
+[Tier(Tier.Gate)]
 public sealed class HarsherFaultTests
 {
     private static readonly string[] LowerIsBetter = ["outage_ms", "failed", "write_p50_ms", "write_p99_ms", "read_p50_ms", "read_p99_ms"];

@@ -6,6 +6,7 @@ namespace RaftOrleans.Lab.Tests.Studies;
 public sealed class PublishedResultTests
 {
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData("partial-quorum-loss", 300, 800)]
     [InlineData("partial-constrained", 10_000, 10_000)]
     [InlineData("partial-chained", 10, 12)]
@@ -13,6 +14,7 @@ public sealed class PublishedResultTests
         Assert.InRange(Study(ScenarioLibrary.Shipped.Load(name), runs: 3).Of("outage_ms", variant: 1).Value, least, most);
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void Votes_split_if_a_request_travels_for_longer_than_the_timers_differ()
     {
         StudySummary study = Study(

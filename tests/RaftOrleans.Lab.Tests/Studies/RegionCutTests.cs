@@ -11,6 +11,7 @@ public sealed class RegionCutTests
     private const string Between = "from: [n1, n2, n3], to: [n4, n5]";
 
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData("region: b", "partition: [[n4, n5]]", 0.6)]
     [InlineData("region: b", $"cut: {{ {Between}, oneWay: true }}", 0.6)]
     [InlineData("region: b", $"clog: {{ {Between} }}", 0.6)]

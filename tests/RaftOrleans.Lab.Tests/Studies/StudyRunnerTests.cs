@@ -30,6 +30,7 @@ public sealed class StudyRunnerTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task Runs_in_real_time_take_turns_and_every_trouble_is_counted()
     {
         StudyPlan plan = Plan("host");

@@ -32,6 +32,7 @@ public sealed class StudySizeTests
         Assert.EndsWith(advice, Assert.Throws<LabException>(() => Variation.Parse(list, [])).Message, StringComparison.Ordinal);
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void Mean_times_of_days_give_the_share_of_time_in_which_a_node_is_up()
     {
         Scenario file = File(
@@ -77,6 +78,7 @@ public sealed class StudySizeTests
         new StudyPlan([], _ => File($"workload: {{ {workload} }}", "wait: 5s"), [StudyPlan.Simulated], 30, 1).MaxAtOnce, least, most);
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void A_history_has_no_padding_and_is_still_checked()
     {
         ScenarioResult run = ScenarioRunner.RunSimulated(File(
@@ -95,6 +97,7 @@ public sealed class StudySizeTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void The_table_has_the_measures_that_differ_and_one_line_the_rest()
     {
         StudySummary study = Study(File("workload: { rate: 50 }", "measure, wait: 1s"), runs: 6, "delay=5ms,20ms");

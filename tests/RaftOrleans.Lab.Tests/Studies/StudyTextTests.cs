@@ -26,6 +26,7 @@ public sealed class StudyTextTests
     }
 
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData("linearizable", 1)]
     [InlineData("lease", 0)]
     public void A_value_without_effect_gets_a_hint(string consistency, int hints)
@@ -70,6 +71,7 @@ public sealed class StudyTextTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void A_report_leads_with_what_differs_and_marks_a_variant_that_never_elects()
     {
         Scenario file = File("group: { nodes: 3 }, workload: {}", "measure, wait: 1s");

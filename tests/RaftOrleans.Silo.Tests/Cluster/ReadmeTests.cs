@@ -7,6 +7,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Silo.Tests;
 
 /// <summary>A silo that an application sets up by itself, with the laboratory and the key-value store.</summary>
+[Tier(Tier.Gate)]
 public sealed class ReadmeTests
 {
     [Fact]

@@ -11,6 +11,7 @@ public sealed class EventPrinterTests : IDisposable
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     [Fact]
+    [Tier(Tier.Gate)]
     public Task A_new_group_is_told_beside_the_configured_one_however_many_there_are() => WithPrinterAsync([], async (lab, terminal) =>
     {
         for (int i = 0; i < EventPrinter.MaxGroups; i++)
@@ -26,6 +27,7 @@ public sealed class EventPrinterTests : IDisposable
     });
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task One_node_is_followed_alone_and_each_has_a_file_of_limited_size()
     {
         string file = Path.Combine(_directory, "n1.log");

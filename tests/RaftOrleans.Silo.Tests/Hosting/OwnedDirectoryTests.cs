@@ -2,6 +2,7 @@ using RaftOrleans.Storage;
 
 namespace RaftOrleans.Silo.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class OwnedDirectoryTests : IDisposable
 {
     private readonly string _directory = Directory.CreateTempSubdirectory("raft-owned-").FullName;

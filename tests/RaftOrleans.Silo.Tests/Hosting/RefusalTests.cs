@@ -55,6 +55,7 @@ public sealed class RefusalTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_port_that_is_taken_during_the_start_is_named()
     {
         int port = TestPorts.Take(1)[0];

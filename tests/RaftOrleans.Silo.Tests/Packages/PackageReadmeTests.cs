@@ -36,6 +36,7 @@ public sealed class PackageReadmeTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task Storage_a_node_finds_again_what_it_wrote()
     {
         string directory = Directory.CreateTempSubdirectory("package-test-").FullName;

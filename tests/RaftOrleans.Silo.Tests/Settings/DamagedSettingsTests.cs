@@ -8,6 +8,7 @@ public sealed class DamagedSettingsTests : IDisposable
     private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("silo-damaged-");
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void Each_damaged_value_of_the_shipped_file_gives_groups_that_run_or_an_error_with_its_line()
     {
         string text = File.ReadAllText(Path.Combine(RepositoryTop.Find(), "silo.json"));

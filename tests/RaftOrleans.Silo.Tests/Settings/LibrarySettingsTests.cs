@@ -26,6 +26,7 @@ public sealed class LibrarySettingsTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void The_settings_of_an_application_describe_the_same_cluster()
     {
         DirectoryInfo data = Directory.CreateTempSubdirectory();

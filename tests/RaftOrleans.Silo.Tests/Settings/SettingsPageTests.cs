@@ -9,6 +9,7 @@ public sealed class SettingsPageTests
     private static readonly string File = Path.Combine(RepositoryTop.Find(), "docs", "reference", "settings.md");
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void The_tables_are_those_of_the_code()
     {
         string page = System.IO.File.ReadAllText(File);

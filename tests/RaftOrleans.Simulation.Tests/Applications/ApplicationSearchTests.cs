@@ -3,6 +3,7 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Simulation.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class ApplicationSearchTests
 {
     private static readonly ConcurrentDictionary<string, SwarmReport> FirstReports = new();
@@ -20,6 +21,20 @@ public sealed class ApplicationSearchTests
 
         Assert.Empty(first.Failures.Concat(rest.Failures).Select(static run => $"seed {run.Plan.Seed}: {run.Violations[0]}"));
         Assert.True(first.Committed + rest.Committed > first.Totals.Runs + rest.Totals.Runs);
+    }
+
+    [Theory]
+    [Tier(Tier.Long)]
+    [MemberData(nameof(Workloads))]
+    public void It_keeps_them_with_further_seeds(string name)
+    {
+        ApplicationWorkload workload = ApplicationCatalog.All.Single(one => one.Name == name);
+        SwarmSearchOptions options = new() { FirstSeed = LongTests.Seed, Runs = workload.Weight * LongTests.Count(2, 10, 500) };
+
+        SwarmReport report = ApplicationSearch.Run(options, workload);
+
+        Assert.Empty(report.Failures.Select(static run => $"seed {run.Plan.Seed}: {run.Violations[0]}"));
+        Assert.True(report.Committed > report.Totals.Runs);
     }
 
     /// <summary>In these runs a snapshot waits in a narrow link while its group is deleted and created again.</summary>

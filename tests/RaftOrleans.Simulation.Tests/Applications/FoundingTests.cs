@@ -4,6 +4,7 @@ using RaftOrleans.Consensus;
 namespace RaftOrleans.Simulation.Tests;
 
 /// <summary>Cases of founding that the search meets too rarely to guard them.</summary>
+[Tier(Tier.Gate)]
 public sealed class FoundingTests
 {
     [Fact]

@@ -1,6 +1,7 @@
 namespace RaftOrleans.Simulation.Tests;
 
 /// <summary>The corners of the guarantee that overload makes calls wait. The search draws what lies between them.</summary>
+[Tier(Tier.Gate)]
 public sealed class OverloadTests
 {
     [Theory]

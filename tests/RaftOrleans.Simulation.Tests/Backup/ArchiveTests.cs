@@ -7,6 +7,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Simulation.Tests;
 
 /// <summary>Whatever happens to an archive, its reader gives the bytes that were written, or a message.</summary>
+[Tier(Tier.Gate)]
 public sealed class ArchiveTests
 {
     private static readonly DateTimeOffset Time = new(2026, 1, 2, 3, 4, 5, TimeSpan.Zero);

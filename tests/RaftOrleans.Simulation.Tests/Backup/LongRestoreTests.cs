@@ -52,6 +52,7 @@ public sealed class LongRestoreTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void A_follower_that_has_finished_still_counts_as_progress()
     {
         NodeStatus seed = new() { Id = NodeId.Of(1), Health = NodeHealth.Running, DurableIndex = 1, Membership = Membership.Of(Mark.Members) };

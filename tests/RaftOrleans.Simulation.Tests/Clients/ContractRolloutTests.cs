@@ -4,6 +4,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Simulation.Tests;
 
 /// <summary>Three simulated nodes get another build of their application, while both builds send.</summary>
+[Tier(Tier.Gate)]
 public sealed class ContractRolloutTests
 {
     private const string Group = "till";

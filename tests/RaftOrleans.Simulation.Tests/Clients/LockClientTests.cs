@@ -33,6 +33,7 @@ public sealed class LockClientTests
     });
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void Many_holders_and_waiters_share_one_keep_alive_and_an_idle_process_sends_none() => Run(async () =>
     {
         IRaftLocks locks = NewProcess().Locks;

@@ -4,6 +4,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Simulation.Tests;
 
 /// <summary>The clients of 500 groups in one process, in virtual time.</summary>
+[Tier(Tier.Gate)]
 public sealed class SearchBudgetTests
 {
     private const int Groups = 500;

@@ -3,6 +3,7 @@ using RaftOrleans.Lab.Contract;
 
 namespace RaftOrleans.Simulation.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class SimulatedTypedGroupTests : TypedGroupContract
 {
     protected override Task RunAsync(Func<IRaftGroup<Till>, ILabGroup, ILab, Task> test)

@@ -19,6 +19,7 @@ public class LeaderSpreadTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void Any_layout_comes_to_rest_where_no_voter_has_two_leaders_fewer_than_its_leader()
     {
         Random random = new(1);

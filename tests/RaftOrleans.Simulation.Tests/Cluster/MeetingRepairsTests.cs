@@ -4,6 +4,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Simulation.Tests.Cluster;
 
 /// <summary>Two reasons to change a group meet, and neither may hold up the other.</summary>
+[Tier(Tier.Gate)]
 public sealed class MeetingRepairsTests
 {
     [Theory]

@@ -4,6 +4,7 @@ using RaftOrleans.Lab.Contract;
 
 namespace RaftOrleans.Simulation.Tests.Copies;
 
+[Tier(Tier.Gate)]
 public class ComparedCopiesTests
 {
     private static readonly TimeSpan Seconds = TimeSpan.FromSeconds(12);

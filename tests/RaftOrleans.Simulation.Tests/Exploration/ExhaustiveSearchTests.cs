@@ -7,6 +7,7 @@ public class ExhaustiveSearchTests
     private static readonly ExplorationBounds Small = new() { Terms = 2, Crashes = 0 };
 
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData(1)]
     [InlineData(2)]
     public void A_small_group_is_explored_to_the_end(int cores)

@@ -32,6 +32,7 @@ public class ExploredGroupTests
     /// What the search leaves out must not keep it from any combination of roles, terms, votes and logs, nor from committing as much there.
     /// </summary>
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData(1, 0, 1, false)]
     [InlineData(1, 1, 1, true)]
     [InlineData(2, 0, 0, true)]

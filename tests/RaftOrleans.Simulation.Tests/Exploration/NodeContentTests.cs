@@ -2,6 +2,7 @@ using RaftOrleans.Consensus;
 
 namespace RaftOrleans.Simulation.Tests;
 
+[Tier(Tier.Gate)]
 public class NodeContentTests
 {
     private const int Walks = 400;

@@ -10,6 +10,7 @@ public sealed class GuestNodeTests
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void The_node_of_this_project_keeps_all_promises_behind_the_interface_too()
     {
         for (long seed = 1; seed <= LongTests.Count(10, 60); seed++)

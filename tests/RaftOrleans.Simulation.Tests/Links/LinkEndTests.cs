@@ -45,6 +45,7 @@ public class LinkEndTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void Heartbeats_votes_and_small_entries_of_other_groups_overtake_the_largest_command()
     {
         byte[] command = new byte[16 * Megabyte];

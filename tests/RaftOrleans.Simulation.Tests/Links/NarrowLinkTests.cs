@@ -13,6 +13,7 @@ public class NarrowLinkTests
     private readonly World _world = new(seed: 1, WorldOptions.Default with { NarrowLinks = new NarrowLinks(Rate) });
 
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData(1, 16 * Megabyte)]
     [InlineData(48, 100_000)]
     public void Bulk_data_uses_the_link_once_and_starts_no_election(int commands, int bytes)
@@ -38,6 +39,7 @@ public class NarrowLinkTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void A_follower_gets_a_snapshot_once_and_starts_no_election()
     {
         SimulatedGroup group = Create(HostDuties.Standard);
@@ -56,6 +58,7 @@ public class NarrowLinkTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void The_search_finds_no_violation_behind_narrow_links()
     {
         SwarmSearchOptions search = new();

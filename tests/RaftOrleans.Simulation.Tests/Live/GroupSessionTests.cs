@@ -3,6 +3,7 @@ using RaftOrleans.Consensus;
 
 namespace RaftOrleans.Lab.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class GroupSessionTests
 {
     [Fact]

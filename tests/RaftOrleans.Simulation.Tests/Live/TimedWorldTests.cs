@@ -4,6 +4,7 @@ using RaftOrleans.Consensus;
 namespace RaftOrleans.Lab.Tests;
 
 /// <summary>A live world where the program has one thread, as in a browser.</summary>
+[Tier(Tier.Gate)]
 public sealed class TimedWorldTests
 {
     [Fact]

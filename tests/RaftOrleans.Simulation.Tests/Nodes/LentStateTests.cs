@@ -149,6 +149,7 @@ public class LentStateTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void The_search_finds_no_violation_with_slow_states()
     {
         SwarmSearchOptions search = new();

@@ -8,6 +8,7 @@ namespace RaftOrleans.Simulation.Tests;
 public class SimulatedLogTests
 {
     [Fact]
+    [Tier(Tier.Gate)]
     public void Groups_on_logs_keep_what_they_promised_whatever_crashes()
     {
         const FaultKinds faults = FaultKinds.Crashes | FaultKinds.Pauses | FaultKinds.DiskErrors | FaultKinds.Loss;

@@ -154,6 +154,7 @@ public class StandbyTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void The_search_finds_no_violation_with_standbys()
     {
         SwarmSearchOptions search = new();
@@ -163,6 +164,7 @@ public class StandbyTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void A_typed_group_keeps_its_guarantees_with_standbys()
     {
         IEnumerable<ApplicationPlan> plans = Enumerable.Range(1, int.MaxValue).Select(static seed => ApplicationCatalog.Draw(seed)).Where(static plan => HasStandby(plan.Nodes));

@@ -11,6 +11,7 @@ public sealed class CollectionTests
     private CollectionAnswer Look => CollectionAnswer.Decode(_store.Query(new CollectionRequest(CollectionStep.Look).Encode()));
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void A_collection_removes_only_cleared_states_from_before_its_announcement_and_continues_after_a_snapshot()
     {
         Apply(DocumentQuota.Encode(new LoggedQuota(2 << 20, 0)));

@@ -40,6 +40,7 @@ public sealed class HeapSizeTests
 
     /// <summary>Drives a group as a silo does, and compares its last state with the budget.</summary>
     [Theory]
+    [Tier(Tier.Long)]
     [InlineData("texts")]
     [InlineData("counts")]
     [InlineData("objects")]

@@ -77,6 +77,7 @@ public sealed class QuotaPolicyTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void A_store_keeps_its_quota_in_a_snapshot_and_does_not_list_it()
     {
         DocumentStore first = new();

@@ -5,6 +5,7 @@ using RaftOrleans.Simulation;
 
 namespace RaftOrleans.Lab.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class RunRecordingTests
 {
     [Fact]

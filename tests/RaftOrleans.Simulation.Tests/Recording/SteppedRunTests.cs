@@ -88,6 +88,7 @@ public sealed class SteppedRunTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void A_run_of_the_search_goes_on_with_its_clients_and_faults()
     {
         BrokenRule rule = BrokenRule.Find("quorum-too-small")!;
@@ -108,6 +109,7 @@ public sealed class SteppedRunTests
     }
 
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData("deposed-leader-appends")]
     [InlineData("prevote-answers-own-term")]
     public void A_run_of_the_search_is_opened_at_its_violation_also_where_that_comes_after_healing(string bug)

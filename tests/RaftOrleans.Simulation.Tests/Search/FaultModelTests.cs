@@ -36,6 +36,7 @@ public sealed class FaultModelTests
 
     /// <summary>The seeds were found by the search.</summary>
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData(FaultKinds.LyingFsync, 2, SafetyProperty.CommittedOnQuorum)]
     [InlineData(FaultKinds.QuorumBitRot, 2, SafetyProperty.Liveness)]
     [InlineData(FaultKinds.OldNames, 2, SafetyProperty.Monotonicity)]
@@ -50,6 +51,7 @@ public sealed class FaultModelTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void Clocks_beyond_the_bound_of_leases_make_reads_stale() => Assert.Contains(
         Enumerable.Range(1, 300).Select(seed => SearchRun.Execute(SearchPlan.Draw(seed).WithFaults(FaultKinds.WildClocks))),
         result => result.Violations is [{ Property: SafetyProperty.Linearizability }, ..]);

@@ -8,6 +8,7 @@ public sealed class KillTableTests
     private static readonly BrokenRule HardToFind = BrokenRule.Find("commit-earlier-term")!;
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void Each_master_seed_searches_seeds_of_its_own_and_the_smallest_kill_is_kept()
     {
         KillTableOptions options = new() { Masters = 2, MaxRuns = 200, ShrinkRuns = 20, Cores = 1 };
@@ -53,6 +54,7 @@ public sealed class KillTableTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void The_page_tells_what_was_found_and_what_was_not()
     {
         KillTableOptions options = new() { Masters = 1, MaxRuns = 200, ShrinkRuns = 20 };

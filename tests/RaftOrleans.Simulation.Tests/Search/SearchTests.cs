@@ -6,17 +6,20 @@ namespace RaftOrleans.Simulation.Tests;
 
 public sealed class SearchTests
 {
-    /// <summary>Set to a number of seeds for a longer search.</summary>
-    private const string SeedsVariable = "RAFT_SEARCH_SEEDS";
+    [Fact]
+    [Tier(Tier.Gate)]
+    public void The_real_node_breaks_no_property() => Search(LongTests.Count(150, 1_000));
 
     [Fact]
-    public void The_real_node_breaks_no_property()
+    [Tier(Tier.Long)]
+    public void Nor_does_it_with_further_seeds() => Search(LongTests.Count(500, 5_000, 50_000));
+
+    private static void Search(int seeds)
     {
-        long seeds = long.TryParse(Environment.GetEnvironmentVariable(SeedsVariable), out long asked) ? asked : LongTests.Count(150, 1_000);
         long committed = 0;
         long answered = 0;
         long unjudged = 0;
-        Parallel.ForEach(Enumerable.Range(1, (int)seeds), seed =>
+        Parallel.ForEach(Enumerable.Range(LongTests.Seed, seeds), seed =>
         {
             SearchResult result = SearchRun.Execute(SearchPlan.Draw(seed));
             Assert.True(result.Violations.Count == 0, $"seed {seed}: {string.Join(Environment.NewLine, result.Violations)}");
@@ -32,6 +35,7 @@ public sealed class SearchTests
     }
 
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData(1_510_816)] // A slow leader adds a node whose disk is gone by then.
     [InlineData(1_804_071)] // Clients write more than the link to a new member carries.
     [InlineData(1_931_922)]
@@ -44,6 +48,7 @@ public sealed class SearchTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void The_faults_really_happen()
     {
         Assert.All(
@@ -96,6 +101,7 @@ public sealed class SearchTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void Every_plan_is_one_that_nodes_accept() =>
         Assert.DoesNotContain(
             Enumerable.Range(1, LongTests.Count(100_000, 1_000_000)), seed => SearchPlan.Draw(seed).Options.Validate().Count > 0);
@@ -104,6 +110,7 @@ public sealed class SearchTests
     /// The seeds were found by the search; the test keeps them, so that a change which makes the search blind is noticed.
     /// </summary>
     [Theory]
+    [Tier(Tier.Gate)]
     [MemberData(nameof(Kills))]
     public void Every_broken_rule_is_found(int number, long seed)
     {
@@ -166,6 +173,7 @@ public sealed class SearchTests
     };
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void The_search_finds_a_healed_group_that_elects_and_agrees_but_serves_no_client()
     {
         SearchPlan plan = SearchPlan.Draw(1) with { Nodes = 3, Faults = FaultKinds.None, LeaseReads = 0 };

@@ -5,6 +5,7 @@ namespace RaftOrleans.Simulation.Tests;
 public sealed class SearchTraceTests
 {
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData(1)]
     [InlineData(5)]
     [InlineData(9)]
@@ -34,6 +35,7 @@ public sealed class SearchTraceTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void A_trace_comes_back_from_its_file()
     {
         List<TraceStep> steps = [];

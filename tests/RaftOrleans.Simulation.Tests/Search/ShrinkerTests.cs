@@ -7,6 +7,7 @@ public sealed class ShrinkerTests
     private static readonly BrokenRule Broken = BrokenRule.Find("up-to-date-by-index")!;
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void A_shrunk_run_fails_alike_and_is_smaller()
     {
         SearchPlan plan = SearchPlan.Draw(39);
@@ -19,6 +20,7 @@ public sealed class ShrinkerTests
 
     /// <summary>With fewer than three nodes and a stuck disk no group serves anybody, whatever is broken.</summary>
     [Fact]
+    [Tier(Tier.Gate)]
     public void A_shrunk_run_with_a_broken_rule_still_needs_that_rule()
     {
         SearchPlan small = Shrinker.Shrink(SearchPlan.Draw(40), BrokenRule.Find("stuck-disk-leads"), maxRuns: 100);

@@ -20,6 +20,7 @@ public class SleepingGroupTests
     }
 
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData(246_072)] // It loses its disk while its last heartbeats are under way.
     [InlineData(310_730)]
     [InlineData(566_067)]
@@ -29,6 +30,7 @@ public class SleepingGroupTests
         Assert.Empty(SearchRun.Execute(new SwarmSearchOptions { Faults = FaultKinds.Sleep, DrawsFaultsToo = true }.PlanOf(seed)).Violations);
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void The_search_finds_nothing_in_groups_that_sleep_while_faults_happen()
     {
         SwarmSearchOptions search = new() { Faults = FaultKinds.Sleep, DrawsFaultsToo = true };

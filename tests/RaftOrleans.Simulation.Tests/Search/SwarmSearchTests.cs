@@ -3,6 +3,7 @@ using RaftOrleans.Verification;
 
 namespace RaftOrleans.Lab.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class SwarmSearchTests
 {
     private static readonly BrokenRule Broken = BrokenRule.Find("up-to-date-by-index")!;

@@ -5,6 +5,7 @@ using RaftOrleans.Verification;
 namespace RaftOrleans.Simulation.Tests.Testing;
 
 /// <summary>Ordinary async code runs in simulated time, with the groups that an application would have.</summary>
+[Tier(Tier.Gate)]
 public sealed class AsyncRunTests : IDisposable
 {
     private readonly string _traces = Directory.CreateTempSubdirectory("traces-").FullName;

@@ -25,6 +25,7 @@ public sealed class FailureFileTests : IDisposable
 
     /// <summary>Snapshots travel in pieces whose number depends on the state, and contain the answers of sessions.</summary>
     [Fact]
+    [Tier(Tier.Gate)]
     public void Every_run_repeats_exactly_without_the_class()
     {
         int seeds = LongTests.Count(6, 25);
@@ -33,6 +34,7 @@ public sealed class FailureFileTests : IDisposable
     }
 
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData("\"Answer\":", "\"Answer\": null, \"Old\":", "Old")]
     [InlineData("\"Numbers\": ", "\"Numbers\": -", "random numbers")]
     [InlineData("\"After\": ", "\"After\": 9", "does not follow from the one before")]

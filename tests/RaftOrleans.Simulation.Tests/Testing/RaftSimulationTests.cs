@@ -2,6 +2,7 @@ using RaftOrleans.Verification;
 
 namespace RaftOrleans.Simulation.Tests.Testing;
 
+[Tier(Tier.Gate)]
 public sealed class RaftSimulationTests : IDisposable
 {
     private readonly string _traces = Directory.CreateTempSubdirectory("traces-").FullName;

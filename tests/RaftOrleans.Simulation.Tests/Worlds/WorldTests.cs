@@ -7,6 +7,7 @@ public sealed class WorldTests
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void The_same_seed_gives_the_same_trace_byte_for_byte()
     {
         for (long seed = 1; seed <= 20; seed++)

@@ -38,6 +38,7 @@ public sealed class SharedDocumentsTests : IDisposable
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task Concurrent_increments_are_never_lost()
     {
         const int processes = 4;

@@ -13,6 +13,7 @@ public sealed class LogInspectionTests : IDisposable
     public void Dispose() => _directory.Dispose();
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task Every_inspection_during_writes_finds_a_complete_log()
     {
         using WriteAheadLog log = WriteAheadLog.Open(_directory.Path, Small);

@@ -7,6 +7,7 @@ namespace RaftOrleans.Storage.Tests;
 /// A log whose process ends at any call to its files, or whose machine loses power. The next opening finds all acknowledged changes, and
 /// all or none of each frame under way.
 /// </summary>
+[Tier(Tier.Gate)]
 public sealed class CrashTests
 {
     private const int Lives = 6;
@@ -29,6 +30,7 @@ public sealed class CrashTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void Without_synchronisation_a_crash_leaves_the_state_of_some_moment()
     {
         for (int run = 0; run < Runs; run++)

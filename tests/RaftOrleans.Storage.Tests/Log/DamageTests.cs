@@ -9,6 +9,7 @@ public sealed class DamageTests
     private static readonly WriteAheadLogOptions Small = new() { SegmentBytes = WriteAheadLogOptions.MinSegmentBytes };
 
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData(1)]
     [InlineData(2)]
     [InlineData(3)]

@@ -9,6 +9,7 @@ public sealed class DamagedLogTests
     private static readonly WriteAheadLogOptions Small = new() { SegmentBytes = WriteAheadLogOptions.MinSegmentBytes };
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void A_crash_during_the_move_never_leaves_a_part_of_the_log_readable()
     {
         CrashingFiles written = new();

@@ -9,6 +9,7 @@ public sealed class LogVerifierTests
     private static readonly WriteAheadLogOptions Small = new() { SegmentBytes = WriteAheadLogOptions.MinSegmentBytes, Fsync = FsyncPolicy.Never };
 
     [OpenDeletionFact]
+    [Tier(Tier.Gate)]
     public async Task Damage_to_any_file_is_repaired_before_the_next_opening()
     {
         for (ulong seed = 1; seed <= (ulong)LongTests.Count(8, 60, 1_000); seed++)

@@ -130,6 +130,7 @@ public sealed class ReclaimingTests
     }
 
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData(100_000, 1.0, 1.3)]
     [InlineData(10_000, 2.0, 2.4)]
     public void Only_the_files_of_small_frames_are_filled_first_and_all_survive_a_loss_of_power(int bytes, double minWrites, double maxWrites)

@@ -12,6 +12,7 @@ public sealed class EarlierDisksTests : IDisposable
     public void Dispose() => _directory.Dispose();
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task The_two_first_disks_and_the_latest_stay_through_restarts_until_they_are_dropped()
     {
         DiskModel[] models = new DiskModel[6];

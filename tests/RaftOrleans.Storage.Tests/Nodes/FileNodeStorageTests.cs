@@ -12,6 +12,7 @@ public sealed class FileNodeStorageTests : IDisposable
     public void Dispose() => _directory.Dispose();
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task Written_data_is_there_after_the_next_opening()
     {
         DiskModel model = new();
@@ -152,6 +153,7 @@ public sealed class FileNodeStorageTests : IDisposable
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task After_a_failure_an_owner_must_open_its_disk_again()
     {
         CrashingFiles files = new() { GoesOn = true };
@@ -244,6 +246,7 @@ public sealed class FileNodeStorageTests : IDisposable
     }
 
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData(FsyncPolicy.Interval)]
     [InlineData(FsyncPolicy.Never)]
     public async Task Closing_makes_everything_durable_with_any_policy(FsyncPolicy policy)

@@ -3,6 +3,7 @@ using RaftOrleans.Consensus;
 namespace RaftOrleans.Storage.Tests;
 
 /// <summary>A node cannot tell from answers or bytes which engine another one has.</summary>
+[Tier(Tier.Gate)]
 public sealed class BothEnginesTests : IDisposable
 {
     /// <summary>The last two sort in UTF-16 the other way round than in UTF-8.</summary>

@@ -17,6 +17,7 @@ public sealed class RocksDbEngineTests : StateEngineContract
     private string Stores => _disk.At("Zustände 状態 IO error");
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void A_flipped_bit_in_a_table_is_damage_and_never_other_content()
     {
         string many = string.Join(' ', Enumerable.Range(100, 300).Select(static key => $"{key}={new string('v', 100)}"));
@@ -41,6 +42,7 @@ public sealed class RocksDbEngineTests : StateEngineContract
     }
 
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData("MANIFEST-*", 17)]
     [InlineData("CURRENT", 1)]
     public void A_cut_or_flipped_list_of_files_is_damage_or_a_state_that_the_store_once_had(string pattern, int step)
@@ -101,6 +103,7 @@ public sealed class RocksDbEngineTests : StateEngineContract
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task Compactions_are_no_damage_for_the_owner_or_for_a_reader()
     {
         using IStateStore store = Engine.Create();
@@ -194,6 +197,7 @@ public sealed class RocksDbEngineTests : StateEngineContract
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void Batches_beyond_the_budget_leave_memory_without_a_flush()
     {
         using IStateStore store = Engine.Create();
@@ -268,6 +272,7 @@ public sealed class RocksDbEngineTests : StateEngineContract
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task Calls_that_race_with_the_close_of_the_engine_end_with_an_IOException()
     {
         for (int round = 0; round < 10; round++)

@@ -3,6 +3,7 @@ using RaftOrleans.Consensus;
 namespace RaftOrleans.Storage.Tests;
 
 /// <summary>How the stores of RocksDB belong to the disks in a log.</summary>
+[Tier(Tier.Gate)]
 public sealed class StateStoresTests : IDisposable
 {
     private readonly TemporaryDirectory _directory = new();

@@ -5,6 +5,7 @@ using RaftOrleans.RocksDb;
 namespace RaftOrleans.Storage.Tests;
 
 /// <summary>The verification, repair and compaction of real stores.</summary>
+[Tier(Tier.Gate)]
 public sealed class StoreMaintenanceTests : IDisposable
 {
     private readonly TemporaryDirectory _directory = new();

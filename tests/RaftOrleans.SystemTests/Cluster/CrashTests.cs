@@ -11,6 +11,7 @@ namespace RaftOrleans.SystemTests;
 /// cluster and the nodes' disks.
 /// </summary>
 [Collection(Clusters.OnLoopback)]
+[Tier(Tier.Long)]
 public sealed partial class CrashTests(ITestOutputHelper output)
 {
     private const int Clients = 6;
@@ -40,6 +41,7 @@ public sealed partial class CrashTests(ITestOutputHelper output)
     }
 
     [UnixFact]
+    [Tier(Tier.Gate)]
     public async Task Nor_is_it_where_an_application_holds_groups_through_the_library()
     {
         string directory = Directory.CreateTempSubdirectory("silo-library-").FullName;

@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using System.Globalization;
 using RaftOrleans.Verification;
 using Xunit.Abstractions;
 
@@ -12,11 +11,8 @@ internal static class FaultRounds
 {
     private static readonly string? ReportFile = Environment.GetEnvironmentVariable("RAFT_CRASH_REPORT");
 
-    /// <summary>The number of rounds: at least one for each kind of fault, and more if <c>RAFT_CRASH_ROUNDS</c> or the size says so.</summary>
-    public static int For(int faults) =>
-        int.TryParse(Environment.GetEnvironmentVariable("RAFT_CRASH_ROUNDS"), CultureInfo.InvariantCulture, out int rounds)
-            ? Math.Max(rounds, faults)
-            : faults * LongTests.Count(1, 1, 4);
+    /// <summary>The number of rounds: at least one for each kind of fault, and more if the size says so.</summary>
+    public static int For(int faults) => faults * LongTests.Count(1, 1, 4);
 
     /// <summary>Writes a line into the output of a test and into the report.</summary>
     public static void Tell(ITestOutputHelper output, string line)

@@ -7,6 +7,7 @@ namespace RaftOrleans.SystemTests;
 
 /// <summary>Three silos that have nothing but files: a directory that they share, and one of its own for each.</summary>
 [Collection(Clusters.OnLoopback)]
+[Tier(Tier.Long)]
 public sealed class FilesTests : IDisposable
 {
     private readonly string _directory = Directory.CreateTempSubdirectory("silo-files-").FullName;

@@ -6,6 +6,7 @@ namespace RaftOrleans.SystemTests;
 
 /// <summary>An application that uses the library with its defaults, files, and Orleans' clustering for development.</summary>
 [Collection(Clusters.OnLoopback)]
+[Tier(Tier.Long)]
 public sealed class LibraryTests
 {
     [UnixFact]

@@ -7,6 +7,7 @@ using RaftOrleans.Silo;
 namespace RaftOrleans.SystemTests;
 
 /// <summary>An application moves its grain states between Orleans' ADO.NET provider and Raft.</summary>
+[Tier(Tier.Long)]
 public sealed class DatabaseCopyTests
 {
     [PostgreSqlFact]

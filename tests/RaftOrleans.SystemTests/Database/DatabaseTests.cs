@@ -4,6 +4,7 @@ using RaftOrleans.Silo;
 namespace RaftOrleans.SystemTests;
 
 /// <summary>What a host finds in its database, and what it leaves alone.</summary>
+[Tier(Tier.Long)]
 public sealed class DatabaseTests
 {
     /// <summary>As the scripts of Orleans make it, with one of their statements.</summary>

@@ -4,6 +4,7 @@ using RaftOrleans.Testing;
 namespace RaftOrleans.SystemTests.Debugging;
 
 /// <summary>A process stands still for five minutes, as at a breakpoint.</summary>
+[Tier(Tier.Long)]
 public sealed class HaltTests : IDisposable
 {
     /// <summary>It is real time, because the timeouts of Orleans and of the kernel are part of the test.</summary>

@@ -2,6 +2,7 @@ using System.Text.Json;
 
 namespace RaftOrleans.SystemTests.Debugging;
 
+[Tier(Tier.Long)]
 public sealed class IdeBuildTests
 {
     /// <summary>The constant makes the compiler run again over the output of the other kind of build.</summary>

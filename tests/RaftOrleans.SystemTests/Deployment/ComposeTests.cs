@@ -5,6 +5,7 @@ using Npgsql;
 namespace RaftOrleans.SystemTests.Deployment;
 
 [Collection(Clusters.InContainers)]
+[Tier(Tier.Long)]
 public sealed partial class ComposeTests
 {
     private const string Value = "a-value-from-the-env-file";
@@ -42,6 +43,7 @@ public sealed partial class ComposeTests
     }
 
     [Fact]
+    [Tier(Tier.Quick)]
     public void The_connection_to_PostgreSQL_needs_no_Kerberos_library()
     {
         string text = Manifest.Read("compose.postgresql.yaml").Single().Text("services.silo-1.environment.RAFT_ConnectionStrings__raft");

@@ -2,10 +2,12 @@ using System.Text.Json.Nodes;
 
 namespace RaftOrleans.SystemTests.Deployment;
 
+[Tier(Tier.Long)]
 public sealed class ManifestTests
 {
     /// <summary>The API server checks each object alone, so it accepts names that lead nowhere.</summary>
     [Fact]
+    [Tier(Tier.Quick)]
     public void The_objects_of_the_manifest_refer_to_each_other()
     {
         ILookup<string, JsonNode> objects = Manifest.Read(Manifest.Shop).Concat(Manifest.Read(Manifest.Secret)).ToLookup(static item => item.Text("kind"));

@@ -8,6 +8,7 @@ namespace RaftOrleans.SystemTests.Deployment;
 
 /// <summary>Plays the controller and the service for the StatefulSet of the sample.</summary>
 [Collection(Clusters.InContainers)]
+[Tier(Tier.Long)]
 public sealed class StatefulSetTests(ITestOutputHelper output)
 {
     /// <summary>Below the 15 minutes after which the sample stops waiting, so a pod that only gives up fails the test.</summary>

@@ -2,6 +2,7 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.SystemTests;
 
+[Tier(Tier.Gate)]
 public sealed class GatewayBackupTests : IDisposable
 {
     private readonly TemporaryDirectory _directory = new();

@@ -6,6 +6,7 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.SystemTests;
 
+[Tier(Tier.Gate)]
 public sealed class GatewayCommandTests(SiloFixture silo) : IClassFixture<SiloFixture>
 {
     [GatewayFact]

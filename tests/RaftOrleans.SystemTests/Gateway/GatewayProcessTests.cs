@@ -5,6 +5,7 @@ namespace RaftOrleans.SystemTests;
 
 /// <summary>What the console leaves on the machine while it serves its own API over a gateway, and afterwards.</summary>
 [UnsupportedOSPlatform("windows")]
+[Tier(Tier.Long)]
 public sealed class GatewayProcessTests(SiloFixture silo) : IClassFixture<SiloFixture>
 {
     private const string Listening = "0A";

@@ -2,6 +2,7 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.SystemTests;
 
+[Tier(Tier.Long)]
 public sealed class GatewaySaveTests(SiloFixture silo) : IClassFixture<SiloFixture>, IDisposable
 {
     private readonly string _file = Path.GetTempFileName();

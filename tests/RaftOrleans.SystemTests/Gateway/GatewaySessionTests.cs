@@ -2,6 +2,7 @@ using System.Globalization;
 
 namespace RaftOrleans.SystemTests;
 
+[Tier(Tier.Gate)]
 public sealed class GatewaySessionTests(SiloFixture silo) : IClassFixture<SiloFixture>
 {
     [GatewayFact]

@@ -4,6 +4,7 @@ using Orleans.Connections.Security;
 
 namespace RaftOrleans.SystemTests;
 
+[Tier(Tier.Long)]
 public sealed class ProtectedGatewayTests : IDisposable
 {
     private const string Secret = "the secret of this cluster";

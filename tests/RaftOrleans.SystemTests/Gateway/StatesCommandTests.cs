@@ -3,6 +3,7 @@ using System.Text.Json;
 
 namespace RaftOrleans.SystemTests;
 
+[Tier(Tier.Long)]
 public sealed class StatesCommandTests : IDisposable
 {
     private const string Reminder = """{"reminder":"r","type":"cart","key":"eve","start":"2999-01-01T00:00:00Z","period":"1.00:00:00"}""";

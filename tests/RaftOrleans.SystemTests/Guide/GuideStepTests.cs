@@ -1,5 +1,6 @@
 namespace RaftOrleans.SystemTests.Guide;
 
+[Tier(Tier.Long)]
 public sealed class GuideStepTests
 {
     [Theory]

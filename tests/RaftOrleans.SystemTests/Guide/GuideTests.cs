@@ -3,6 +3,7 @@ using Xunit.Abstractions;
 namespace RaftOrleans.SystemTests.Guide;
 
 /// <summary>The commands of the guide print what its pages show. eng/packages.sh runs those that need the packages.</summary>
+[Tier(Tier.Long)]
 public sealed class GuideTests(ITestOutputHelper output)
 {
     internal static readonly string Folder = Path.Combine(RepositoryTop.Find(), "docs", "guide");
@@ -17,12 +18,14 @@ public sealed class GuideTests(ITestOutputHelper output)
         ["11-run-three-silos.md", "12-when-something-fails.md", "13-back-up-and-restore.md", "14-upgrade.md"];
 
     [Fact]
+    [Tier(Tier.Quick)]
     public void No_page_with_commands_is_left_out() => Assert.Empty(Directory.GetFiles(Folder, "*.md")
         .Where(static page => File.ReadLines(page).Contains("```console"))
         .Select(Path.GetFileName)
         .Except([.. Laboratory, FirstApplication, MovingIn, .. Cluster]));
 
     [NetworkNamespaceFact]
+    [Tier(Tier.Gate)]
     public Task The_laboratory_works_as_shown() => FollowAsync(output, Laboratory);
 
     [NetworkNamespaceFact]
@@ -42,6 +45,7 @@ public sealed class GuideTests(ITestOutputHelper output)
 }
 
 [Collection(Clusters.InContainers)]
+[Tier(Tier.Long)]
 public sealed class GuideClusterTests(ITestOutputHelper output)
 {
     [NetworkNamespaceFact]

@@ -2,6 +2,7 @@ namespace RaftOrleans.SystemTests;
 
 /// <summary>An application runs under <c>dotnet watch</c>. In its source, <c>«old|new»</c> stands for one edit.</summary>
 [Collection(nameof(Alone))]
+[Tier(Tier.Long)]
 public sealed class HotReloadTests : IDisposable
 {
     private const string Program = """

@@ -5,6 +5,7 @@ using System.Text.Json;
 namespace RaftOrleans.SystemTests;
 
 /// <summary><c>Logs:Path</c>: files with the nodes' logs that are current while the host runs.</summary>
+[Tier(Tier.Long)]
 public sealed class LogFilesTests : IDisposable
 {
     private readonly string _directory = Directory.CreateTempSubdirectory("silo-logs-").FullName;

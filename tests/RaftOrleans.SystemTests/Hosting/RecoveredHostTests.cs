@@ -2,6 +2,7 @@ using System.Runtime.InteropServices;
 
 namespace RaftOrleans.SystemTests;
 
+[Tier(Tier.Gate)]
 public sealed class RecoveredHostTests : IDisposable
 {
     private readonly TemporaryDirectory _data = new();

@@ -9,9 +9,11 @@ using System.Text.Json;
 namespace RaftOrleans.SystemTests;
 
 /// <summary>The host as its users see it: a process that gets ready, serves, and stops when it is told to.</summary>
+[Tier(Tier.Long)]
 public sealed class RunningTests
 {
     [UnixFact]
+    [Tier(Tier.Gate)]
     public async Task It_gets_ready_with_one_line_serves_and_stops_on_SIGTERM()
     {
         await using TestProcess silo = Programs.StartFree();

@@ -1,5 +1,6 @@
 namespace RaftOrleans.SystemTests;
 
+[Tier(Tier.Long)]
 public sealed class SecondSittingTests : IDisposable
 {
     private readonly DirectoryInfo _data = Directory.CreateTempSubdirectory("second-sitting-");

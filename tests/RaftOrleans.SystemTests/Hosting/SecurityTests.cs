@@ -10,6 +10,7 @@ using System.Text.Json;
 namespace RaftOrleans.SystemTests;
 
 /// <summary>HTTPS, connections, and what nobody may be told.</summary>
+[Tier(Tier.Long)]
 public sealed class SecurityTests : IDisposable
 {
     private const string Token = "token-that-nobody-sees";

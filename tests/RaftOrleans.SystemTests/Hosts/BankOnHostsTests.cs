@@ -6,6 +6,7 @@ namespace RaftOrleans.SystemTests;
 
 /// <summary>Tellers on three hosts move money in Orleans transactions. Each fault lasts until its silo is declared dead.</summary>
 [Collection(nameof(Alone))]
+[Tier(Tier.Gate)]
 public sealed class BankOnHostsTests(ITestOutputHelper output)
 {
     private const int Tellers = 9;

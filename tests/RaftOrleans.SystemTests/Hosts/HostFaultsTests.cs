@@ -8,6 +8,7 @@ namespace RaftOrleans.SystemTests;
 /// Silos on three hosts are killed, frozen and cut off while clients on each host use ordinary grains and a group.
 /// </summary>
 [Collection(nameof(Alone))]
+[Tier(Tier.Long)]
 public sealed class HostFaultsTests(ITestOutputHelper output)
 {
     /// <summary>The kinds of fault in <see cref="StrikeAsync"/>.</summary>

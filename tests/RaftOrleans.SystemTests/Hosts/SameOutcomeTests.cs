@@ -6,6 +6,7 @@ namespace RaftOrleans.SystemTests;
 
 /// <summary>Five situations have the same outcome in the test cluster as in three processes on three hosts.</summary>
 [Collection(Clusters.OnHosts)]
+[Tier(Tier.Long)]
 public sealed class SameOutcomeTests(ITestOutputHelper output)
 {
     private static readonly TimeSpan Silence = TimeSpan.FromSeconds(3);

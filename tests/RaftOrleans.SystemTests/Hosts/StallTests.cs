@@ -5,6 +5,7 @@ namespace RaftOrleans.SystemTests;
 
 /// <summary>Silos on three hosts, with default settings and the Raft directory.</summary>
 [Collection(Clusters.OnHosts)]
+[Tier(Tier.Long)]
 public sealed class StallTests
 {
     /// <summary>Enough for each silo to have some.</summary>

@@ -18,6 +18,8 @@ internal static class SimulatedWorlds
     };
 }
 
+[Tier(Tier.Long)]
 public sealed class PacedGroupContractTests() : GroupContract(SimulatedWorlds.Paced);
 
+[Tier(Tier.Long)]
 public sealed class PacedFaultContractTests() : FaultContract(SimulatedWorlds.Paced);

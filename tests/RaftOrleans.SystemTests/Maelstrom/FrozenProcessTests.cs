@@ -4,6 +4,7 @@ using RaftOrleans.Simulation;
 
 namespace RaftOrleans.SystemTests;
 
+[Tier(Tier.Gate)]
 public class FrozenProcessTests
 {
     [FreezeFact]

@@ -2,6 +2,7 @@ using System.Text.Json;
 
 namespace RaftOrleans.SystemTests;
 
+[Tier(Tier.Gate)]
 public sealed class MaelstromCommandTests : IDisposable
 {
     private static readonly RunOptions Nobody = new("http://127.0.0.1:1");

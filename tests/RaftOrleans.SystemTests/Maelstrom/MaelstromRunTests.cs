@@ -6,6 +6,7 @@ using RaftOrleans.Verification;
 namespace RaftOrleans.SystemTests;
 
 /// <summary>Real processes in real time: runs are short, and what they find may take a few of them.</summary>
+[Tier(Tier.Long)]
 public class MaelstromRunTests
 {
     private static readonly MaelstromOptions Short = new()

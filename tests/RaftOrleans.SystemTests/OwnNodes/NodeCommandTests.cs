@@ -5,6 +5,7 @@ using RaftOrleans.Verification;
 
 namespace RaftOrleans.SystemTests;
 
+[Tier(Tier.Long)]
 public sealed class NodeCommandTests : IDisposable
 {
     private static readonly RunOptions Nobody = new("http://127.0.0.1:1");
@@ -30,6 +31,7 @@ public sealed class NodeCommandTests : IDisposable
     public Task A_node_in_CSharp_takes_part_without_electing_a_leader() => TakesPartAsync("csharp");
 
     [Fact]
+    [Tier(Tier.Quick)]
     public async Task It_says_how_to_go_on()
     {
         Raft run = (await NewAsync("go")).Succeeds();
@@ -50,6 +52,7 @@ public sealed class NodeCommandTests : IDisposable
     }
 
     [Fact]
+    [Tier(Tier.Quick)]
     public async Task A_file_is_never_overwritten()
     {
         (await NewAsync("python")).Succeeds();
@@ -62,6 +65,7 @@ public sealed class NodeCommandTests : IDisposable
     }
 
     [Fact]
+    [Tier(Tier.Quick)]
     public async Task An_unknown_language_is_rejected() =>
         (await NewAsync("cobol")).EndsWith(2).Says("the language is 'cobol'; it must be one of python, go, rust, javascript and csharp");
 

@@ -5,6 +5,7 @@ using RaftOrleans.Client;
 namespace RaftOrleans.SystemTests;
 
 /// <summary>Commands with a program of the user in place of the node of this project.</summary>
+[Tier(Tier.Long)]
 public sealed class OwnNodeCommandTests : IDisposable
 {
     private static readonly string Sample = string.Join(' ', Python.Own("raft.py").Select(static word => $"'{word}'"));

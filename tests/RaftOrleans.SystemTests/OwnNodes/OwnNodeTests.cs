@@ -3,6 +3,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.SystemTests;
 
 /// <summary>The sample nodes in virtual time.</summary>
+[Tier(Tier.Long)]
 public class OwnNodeTests
 {
     [PythonFact]

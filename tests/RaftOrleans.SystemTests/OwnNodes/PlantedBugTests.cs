@@ -4,6 +4,7 @@ using RaftOrleans.Simulation;
 namespace RaftOrleans.SystemTests;
 
 /// <summary>The search finds the known bugs in a program, too.</summary>
+[Tier(Tier.Long)]
 public sealed class PlantedBugTests : IDisposable
 {
     private readonly string _directory = Directory.CreateTempSubdirectory("planted-").FullName;
@@ -15,6 +16,7 @@ public sealed class PlantedBugTests : IDisposable
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     [Fact]
+    [Tier(Tier.Quick)]
     public void Every_known_bug_is_planted_or_has_a_reason() => Assert.Equal(
         BrokenRule.All.Select(rule => rule.Number),
         PlantedBugs.All.Select(bug => bug.Rule).Concat(PlantedBugs.Missing.Keys).Order());

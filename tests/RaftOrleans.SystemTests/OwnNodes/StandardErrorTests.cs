@@ -3,6 +3,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.SystemTests;
 
 /// <summary>Every failure of a user's node shows what the node has written to standard error.</summary>
+[Tier(Tier.Long)]
 public sealed class StandardErrorTests : IDisposable
 {
     /// <summary>All nodes claim to lead term 1 at their first timer. They write a byte order mark and CRLF, as Windows programs may.</summary>

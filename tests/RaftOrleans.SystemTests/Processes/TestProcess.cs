@@ -57,6 +57,7 @@ internal sealed partial class TestProcess : IAsyncDisposable
         _process.OutputDataReceived += (_, line) => ReadOutput(line.Data);
         _process.ErrorDataReceived += (_, line) => ReadError(line.Data);
         _process.Start();
+        Starts.Current?.CountProcess();
         _process.BeginOutputReadLine();
         _process.BeginErrorReadLine();
     }

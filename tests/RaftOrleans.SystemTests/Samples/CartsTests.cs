@@ -3,6 +3,7 @@ using System.Text.Json;
 namespace RaftOrleans.SystemTests.Samples;
 
 /// <summary>The sample whose code does not speak of Raft.</summary>
+[Tier(Tier.Long)]
 public sealed class CartsTests
 {
     [Fact]

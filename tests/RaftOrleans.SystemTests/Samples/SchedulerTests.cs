@@ -3,6 +3,7 @@ using System.Text.Json;
 namespace RaftOrleans.SystemTests.Samples;
 
 /// <summary>The sample with a leader service and shared configuration.</summary>
+[Tier(Tier.Long)]
 public sealed class SchedulerTests
 {
     [Fact]

@@ -2,6 +2,7 @@ namespace RaftOrleans.SystemTests;
 
 /// <summary>Clusters across network namespaces.</summary>
 [Collection(Clusters.OnHosts)]
+[Tier(Tier.Long)]
 public class ThreeHostsTests
 {
     [NetworkNamespaceFact]

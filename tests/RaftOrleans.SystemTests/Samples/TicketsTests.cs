@@ -5,6 +5,7 @@ namespace RaftOrleans.SystemTests.Samples;
 
 /// <summary>The sample with a replicated object.</summary>
 [Collection(Clusters.OnLoopback)]
+[Tier(Tier.Long)]
 public sealed class TicketsTests
 {
     [Fact]

@@ -8,6 +8,7 @@ namespace RaftOrleans.SystemTests;
 
 /// <summary>Scenarios from the real console on real hosts, each a process of its own.</summary>
 [Collection(nameof(Alone))]
+[Tier(Tier.Long)]
 public sealed class ConsoleOnHostTests : IDisposable
 {
     private readonly string _directory = Directory.CreateTempSubdirectory("scenario-test-").FullName;
@@ -58,6 +59,7 @@ public sealed class ConsoleOnHostTests : IDisposable
     }
 
     [UnixFact]
+    [Tier(Tier.Gate)]
     public async Task A_host_that_stalls_in_each_run_gives_no_verdict()
     {
         const string token = "a-token-of-some-length";

@@ -23,6 +23,7 @@ public sealed class ScenarioSiloFixture : IAsyncLifetime
 
 /// <summary>The built-in scenarios also hold on a silo in real time, run as the console runs them.</summary>
 [Collection(nameof(OrleansScenarioTests))]
+[Tier(Tier.Long)]
 public sealed class OrleansScenarioTests(ScenarioSiloFixture silo)
 {
     /// <summary>A scenario mostly waits for its timeouts, so several run at once.</summary>

@@ -5,6 +5,7 @@ namespace RaftOrleans.SystemTests;
 
 /// <summary>A trace of nodes that are grains goes together as one of simulated nodes does.</summary>
 [Collection(nameof(OrleansScenarioTests))]
+[Tier(Tier.Gate)]
 public sealed class OrleansTraceTests(ScenarioSiloFixture silo)
 {
     [Theory]

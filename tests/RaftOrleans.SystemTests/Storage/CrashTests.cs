@@ -1,26 +1,26 @@
 using System.Diagnostics;
-using System.Globalization;
 using Xunit.Abstractions;
 
 namespace RaftOrleans.SystemTests.Storage;
 
 /// <summary>The host with its disks in files, killed, frozen, and out of space while clients write: what it has acknowledged stays.</summary>
+[Tier(Tier.Long)]
 public sealed class CrashTests(ITestOutputHelper output) : IDisposable
 {
     private const int Clients = 8;
 
-    /// <summary>How often the host is killed: few times, which keep the usual run short, or <c>RAFT_KILLS=200</c>.</summary>
-    private static readonly int Kills =
-        int.TryParse(Environment.GetEnvironmentVariable("RAFT_KILLS"), CultureInfo.InvariantCulture, out int kills) ? kills : LongTests.Count(1, 2, 20);
+    /// <summary>How often the host is killed.</summary>
+    private static readonly int Kills = LongTests.Count(1, 2, 20);
 
     private readonly string _directory = Directory.CreateTempSubdirectory("silo-data-").FullName;
 
     public void Dispose() => Directory.Delete(_directory, recursive: true);
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task However_often_it_is_killed_every_acknowledged_write_is_there()
     {
-        Random random = new();
+        Random random = new(LongTests.Seed);
         List<AppendingClient> all = [];
         TimeSpan longest = TimeSpan.Zero;
         long killed = 0;

@@ -5,6 +5,7 @@ using RaftOrleans.Silo;
 namespace RaftOrleans.SystemTests.Storage;
 
 /// <summary>A host whose files have changed while it was stopped.</summary>
+[Tier(Tier.Gate)]
 public sealed class DamageTests : IDisposable
 {
     private const string Settings = """{ "Raft": { "SnapshotEntries": 10, "SnapshotTrailing": 0 } }""";

@@ -8,6 +8,7 @@ namespace RaftOrleans.SystemTests.Storage;
 /// Two silos that know nothing of each other have the same nodes, over one database: every node lives twice. The disk belongs to who opened it
 /// last, so whatever either of them acknowledges is there.
 /// </summary>
+[Tier(Tier.Gate)]
 public sealed class FenceTests(ITestOutputHelper output)
 {
     private const int Wanted = 20;

@@ -2,6 +2,7 @@ using System.Text.Json;
 
 namespace RaftOrleans.SystemTests.Storage;
 
+[Tier(Tier.Long)]
 public sealed class NumberedNodesTests : IDisposable
 {
     private readonly string _data = Directory.CreateTempSubdirectory("silo-numbered-").FullName;

@@ -3,6 +3,7 @@ using RaftOrleans.Storage;
 
 namespace RaftOrleans.SystemTests.Storage;
 
+[Tier(Tier.Gate)]
 public sealed class RocksDbFullDiskTests
 {
     [SmallDiskFact]

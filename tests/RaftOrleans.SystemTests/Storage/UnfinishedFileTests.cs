@@ -4,6 +4,7 @@ using RaftOrleans.Storage;
 namespace RaftOrleans.SystemTests.Storage;
 
 /// <summary>A file that was not finished must not be what keeps a disk full.</summary>
+[Tier(Tier.Gate)]
 public sealed class UnfinishedFileTests
 {
     [SmallDiskFact]

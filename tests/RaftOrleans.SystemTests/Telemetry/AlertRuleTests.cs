@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 namespace RaftOrleans.SystemTests;
 
 /// <summary>The alert rules in samples/Prometheus.</summary>
+[Tier(Tier.Long)]
 public sealed partial class AlertRuleTests
 {
     private const string Rules = "raft.rules.yml";
@@ -18,6 +19,7 @@ public sealed partial class AlertRuleTests
     }
 
     [Fact]
+    [Tier(Tier.Quick)]
     public void Every_alert_fires_in_a_test_and_is_in_the_manual()
     {
         string[] alerts = NamesIn(Read(Rules), Alert());

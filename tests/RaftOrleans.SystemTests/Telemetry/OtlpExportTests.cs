@@ -5,6 +5,7 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.SystemTests;
 
+[Tier(Tier.Long)]
 public sealed class OtlpExportTests
 {
     [UnixFact]

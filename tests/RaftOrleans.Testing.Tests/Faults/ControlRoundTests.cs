@@ -24,6 +24,7 @@ public sealed class ClerkGrain : Grain, IClerkGrain
     public Task GiveUp() => throw new TimeoutException("the supplier is late");
 }
 
+[Tier(Tier.Gate)]
 public sealed class ControlRoundTests : IAsyncLifetime
 {
     private RaftTestSilos _silos = null!;

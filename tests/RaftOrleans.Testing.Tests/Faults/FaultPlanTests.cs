@@ -73,6 +73,7 @@ public sealed class FaultPlanTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void The_printed_code_of_every_kind_compiles()
     {
         PlannedFault[] faults = [.. Draw(seed: 1, silos: 5).SelectMany(static round => round)];

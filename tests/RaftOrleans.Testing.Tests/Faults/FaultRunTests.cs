@@ -8,6 +8,7 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Testing.Tests;
 
+[Tier(Tier.Gate)]
 public sealed partial class FaultRunTests
 {
     [Fact]
@@ -49,6 +50,7 @@ public sealed partial class FaultRunTests
     }
 
     [Fact]
+    [Tier(Tier.Long)]
     public async Task A_retry_that_counts_twice_is_found_by_a_sum()
     {
         await using RaftTestSilos silos = await RaftTestSilos.StartAsync(3, static silo => silo.AddRaftGrainStorageAsDefault()

@@ -5,37 +5,27 @@ using Xunit.Abstractions;
 namespace RaftOrleans.Testing.Tests;
 
 /// <summary>Tests <see cref="CustomerGrain"/> as a user would: with retries, and with a check that follows each order by its ID.</summary>
-/// <remarks><c>RAFT_FAULT_SEEDS=1-5</c> runs these seeds on three silos with the default settings, where a seed can miss a bug.</remarks>
+/// <remarks><c>RAFT_LONG_TESTS</c> runs it on three silos with the default settings. There a seed can miss a bug, so it takes several.</remarks>
+[Tier(Tier.Long)]
 public sealed class ShopTests(ITestOutputHelper output)
 {
     private const int Customers = 20;
     private const int Attempts = 3;
 
-    private static readonly int[]? Seeds = Environment.GetEnvironmentVariable("RAFT_FAULT_SEEDS")?.Split('-').Select(int.Parse).ToArray();
-
     private readonly ConcurrentBag<(int Customer, int Id)> _confirmed = [];
     private int _lastId;
 
-    public static TheoryData<ShopBug, int> Cases()
-    {
-        TheoryData<ShopBug, int> cases = [];
-        foreach (int seed in Seeds is null ? [1] : Enumerable.Range(Seeds[0], Seeds[^1] - Seeds[0] + 1))
-        {
-            Array.ForEach(Enum.GetValues<ShopBug>(), bug => cases.Add(bug, seed));
-        }
-
-        return cases;
-    }
+    public static TheoryData<ShopBug> Cases => [.. Enum.GetValues<ShopBug>()];
 
     [Theory]
     [MemberData(nameof(Cases))]
-    public async Task A_run_fails_if_and_only_if_the_shop_has_a_bug(ShopBug bug, int seed)
+    public async Task A_run_fails_if_and_only_if_the_shop_has_a_bug(ShopBug bug)
     {
-        bool isAlone = Seeds is null && bug is not (ShopBug.None or ShopBug.ConflictIsOverwritten);
+        bool isAlone = !LongTests.IsEnlarged && bug is not (ShopBug.None or ShopBug.ConflictIsOverwritten);
         await using RaftTestSilos silos = await RaftTestSilos.StartAsync(
             isAlone ? 1 : 3, silo => silo.AddRaftGrainStorageAsDefault().UseRaftReminders().Services.AddSingleton(new ShopBuild(bug)));
 
-        Task run = Seeds is null ? RunBrieflyAsync(silos, bug) : silos.RunUnderFaultsAsync(OrderAsync, CheckAsync, seed);
+        Task run = LongTests.IsEnlarged ? RunWithDefaultsAsync(silos) : RunBrieflyAsync(silos, bug);
 
         if (bug == ShopBug.None)
         {
@@ -49,12 +39,20 @@ public sealed class ShopTests(ITestOutputHelper output)
         Assert.NotEqual(0, failure.Round);
     }
 
+    private async Task RunWithDefaultsAsync(RaftTestSilos silos)
+    {
+        foreach (int seed in Enumerable.Range(LongTests.Seed, 5))
+        {
+            await silos.RunUnderFaultsAsync(OrderAsync, CheckAsync, seed);
+        }
+    }
+
     /// <summary>It ends at the first finding, usually in the first round. The further rounds leave chance no say.</summary>
     private async Task RunBrieflyAsync(RaftTestSilos silos, ShopBug bug)
     {
         // A single silo cannot split, and its pause loses nothing. So only the failed writes can show a bug there.
         RaftTestFaults faults = RaftTestFaults.Split | (silos.Count == 1 ? RaftTestFaults.Pause : RaftTestFaults.Kill);
-        for (int seed = 1; seed <= (bug == ShopBug.None ? 1 : 30); seed++)
+        foreach (int seed in Enumerable.Range(LongTests.Seed, bug == ShopBug.None ? 1 : 30))
         {
             await silos.RunUnderFaultsAsync(OrderAsync, CheckAsync, seed, rounds: 1, faults);
         }

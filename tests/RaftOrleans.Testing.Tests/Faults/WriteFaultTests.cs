@@ -5,6 +5,7 @@ using Orleans.Transactions;
 
 namespace RaftOrleans.Testing.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class WriteFaultTests : IAsyncLifetime
 {
     /// <summary>For each write that has timed out, whether it was stored.</summary>

@@ -3,6 +3,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace RaftOrleans.Testing.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class CrashTests
 {
     [Theory]

@@ -98,6 +98,7 @@ public sealed class DeadSiloTests
     public void The_scheduler_of_Orleans_can_be_held() => Assert.True(HeldGrains.IsPossible);
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_killed_grain_catches_nothing_and_retries_nothing()
     {
         await using RaftTestSilos silos = await StartAsync(1);
@@ -116,6 +117,7 @@ public sealed class DeadSiloTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_stateless_worker_that_a_late_call_has_started_does_not_keep_a_killed_silo_from_ending()
     {
         await using RaftTestSilos silos =
@@ -127,6 +129,7 @@ public sealed class DeadSiloTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_test_that_waits_for_a_lock_through_a_killed_silo_gets_a_failure()
     {
         await using RaftTestSilos silos = await StartAsync(1, static silo => silo.Services.AddRaftLocks());
@@ -143,6 +146,7 @@ public sealed class DeadSiloTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task The_call_of_a_killed_hosted_service_stays_unanswered()
     {
         await using RaftTestSilos silos = await StartAsync(1, static silo => silo.Services.AddHostedService<Buyer>());
@@ -154,6 +158,7 @@ public sealed class DeadSiloTests
     }
 
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData(ServiceLifecycleStage.BecomeActive - 2)]
     [InlineData(ServiceLifecycleStage.Active)]
     public async Task A_start_that_has_failed_stops_its_steps_and_logs_no_more(int stage)
@@ -176,6 +181,7 @@ public sealed class DeadSiloTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_paused_silo_runs_no_turn_and_answers_after_the_healing()
     {
         await using RaftTestSilos silos = await StartAsync(3);
@@ -199,6 +205,7 @@ public sealed class DeadSiloTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task The_timeouts_after_a_kill_say_that_no_majority_is_left()
     {
         await using RaftTestSilos silos = await StartAsync(2, static silo => silo

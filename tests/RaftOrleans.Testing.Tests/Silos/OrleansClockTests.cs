@@ -9,6 +9,7 @@ using Orleans.Streams;
 namespace RaftOrleans.Testing.Tests;
 
 /// <summary>Each user of Orleans' clocks follows the clock that the manual names.</summary>
+[Tier(Tier.Gate)]
 public sealed class OrleansClockTests
 {
     private const BindingFlags Fields = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;

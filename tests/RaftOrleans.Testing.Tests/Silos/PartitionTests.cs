@@ -6,9 +6,11 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Testing.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class PartitionTests
 {
     [Fact]
+    [Tier(Tier.Long)]
     public async Task The_Raft_directory_prevents_the_second_activation()
     {
         IGrainContext? lastCalled = null;
@@ -162,6 +164,7 @@ public sealed class PartitionTests
     }
 
     [Fact]
+    [Tier(Tier.Long)]
     public async Task A_client_leaves_a_silo_that_is_declared_dead_and_finds_one_that_was_added()
     {
         await using RaftTestSilos silos = await RaftTestSilos.StartAsync(3, new FakeDatabase().AddTo);

@@ -5,6 +5,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Testing.Tests;
 
 /// <summary>Orleans' default probes take about a minute. The other classes run meanwhile.</summary>
+[Tier(Tier.Long)]
 public sealed class ProbeTests
 {
     [Fact]

@@ -19,6 +19,7 @@ public sealed class SetupTests
     };
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_set_up_can_differ_between_silos_in_both_clusters()
     {
         RaftTestOptions options = new() { ConfigureSilo = static (silo, number) => silo.Services.AddSingleton(new Version(number, 0)) };
@@ -32,6 +33,7 @@ public sealed class SetupTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task Startup_code_runs_without_its_ports_disks_and_clustering_and_with_a_fake_provider()
     {
         string production = Path.Combine(Path.GetTempPath(), Guid.NewGuid().ToString());
@@ -53,6 +55,7 @@ public sealed class SetupTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task Options_and_configuration_reach_the_groups_of_silos()
     {
         await using RaftTestSilos silos = await RaftTestSilos.StartAsync(1, AddProviders, Changed);
@@ -60,6 +63,7 @@ public sealed class SetupTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task Options_and_configuration_reach_the_groups_on_the_TestingHost()
     {
         await using RaftTestCluster cluster = await RaftTestCluster.StartAsync(Changed, configureSilo: AddProviders);
@@ -96,6 +100,7 @@ public sealed class SetupTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task Invalid_options_stop_the_start()
     {
         RaftTestOptions argument = new() { Raft = static raft => raft with { HeartbeatInterval = TimeSpan.FromHours(1) } };
@@ -108,6 +113,7 @@ public sealed class SetupTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_start_that_hangs_ends_at_its_timeout_with_the_cause()
     {
         string[] failures = await Task.WhenAll(
@@ -136,6 +142,7 @@ public sealed class SetupTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task Neither_a_silo_nor_a_client_takes_the_signals_of_the_process()
     {
         await using RaftTestSilos silos = await RaftTestSilos.StartAsync(1);
@@ -145,6 +152,7 @@ public sealed class SetupTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_restart_without_a_majority_names_the_missing_silos_and_the_cuts()
     {
         await using RaftTestSilos silos = await RaftTestSilos.StartAsync(3);

@@ -4,6 +4,7 @@ using Microsoft.Extensions.Hosting;
 namespace RaftOrleans.Testing.Tests;
 
 /// <summary>The services of these silos and clients wait until the test is over.</summary>
+[Tier(Tier.Long)]
 public sealed class StuckServiceTests : IDisposable
 {
     private readonly TaskCompletionSource _reached = new(TaskCreationOptions.RunContinuationsAsynchronously);

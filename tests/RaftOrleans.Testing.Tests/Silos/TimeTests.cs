@@ -5,6 +5,7 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Testing.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class TimeTests
 {
     private readonly Inbox _inbox = new();

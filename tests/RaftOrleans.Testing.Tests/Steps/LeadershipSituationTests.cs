@@ -3,7 +3,9 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Testing.Tests;
 
-public sealed class LeadershipSituationTests(SharedCluster shared) : IClassFixture<SharedCluster>
+[Collection(nameof(SharedCluster))]
+[Tier(Tier.Gate)]
+public sealed class LeadershipSituationTests(SharedCluster shared)
 {
     [Fact]
     public async Task A_leader_needs_both_remaining_nodes_to_remove_itself()

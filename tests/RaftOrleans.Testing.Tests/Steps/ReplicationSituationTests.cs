@@ -3,7 +3,9 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Testing.Tests;
 
-public sealed class ReplicationSituationTests(SharedCluster shared) : IClassFixture<SharedCluster>
+[Collection(nameof(SharedCluster))]
+[Tier(Tier.Gate)]
+public sealed class ReplicationSituationTests(SharedCluster shared)
 {
     [Fact]
     public async Task A_follower_counts_for_the_majority_again_although_its_receipt_for_a_snapshot_was_lost()

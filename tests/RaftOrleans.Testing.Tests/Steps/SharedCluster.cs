@@ -2,7 +2,7 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Testing.Tests;
 
-/// <summary>Three silos for all tests of a class.</summary>
+/// <summary>Three silos for all tests of steps.</summary>
 public sealed class SharedCluster : IAsyncLifetime
 {
     public RaftTestCluster Cluster { get; private set; } = null!;
@@ -20,3 +20,6 @@ public sealed class SharedCluster : IAsyncLifetime
         return (group, status.Node(status.Leader), followers[0], followers[1]);
     }
 }
+
+[CollectionDefinition(nameof(SharedCluster))]
+public sealed class SharedClusterDefinition : ICollectionFixture<SharedCluster>;

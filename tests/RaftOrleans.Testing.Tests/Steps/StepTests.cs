@@ -3,7 +3,9 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Testing.Tests;
 
-public sealed class StepTests(SharedCluster shared) : IClassFixture<SharedCluster>
+[Collection(nameof(SharedCluster))]
+[Tier(Tier.Gate)]
+public sealed class StepTests(SharedCluster shared)
 {
     [Fact]
     public async Task A_write_takes_two_messages_and_one_sync_of_the_groups_time()

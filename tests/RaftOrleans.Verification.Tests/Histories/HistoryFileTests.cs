@@ -198,6 +198,7 @@ public class HistoryFileTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void An_endless_line_is_rejected()
     {
         using var stream = new EndlessStream();

@@ -27,6 +27,7 @@ public sealed class GroupInvariantsTests : IDurableLogs
     public bool Holds(NodeId node, LogPosition position) => _isOnDisks;
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void A_correct_group_has_no_violations()
     {
         Elect(N1, voter: N2);
@@ -65,6 +66,7 @@ public sealed class GroupInvariantsTests : IDurableLogs
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void An_entry_after_two_different_ones_is_reported()
     {
         Append(N2, N1, term: 3, 0, [Entry(1, 1, "1"), Entry(2, 3, "1")]);

@@ -1,10 +1,12 @@
 using FsCheck;
 using FsCheck.Fluent;
+using Microsoft.FSharp.Core;
 using RaftOrleans.Verification.Tests.Support;
 
 namespace RaftOrleans.Verification.Tests.Linearizability;
 
 /// <summary>The checker against the definition, on thousands of small histories of all kinds.</summary>
+[Tier(Tier.Gate)]
 public class AgreementTests
 {
     private const int HistoriesPerFlavour = 1500;
@@ -60,7 +62,8 @@ public class AgreementTests
                 CheckViolation(result.Violation!, input.NullIsAbsent);
             }
         });
-        Check.One(Config.QuickThrowOnFailure.WithQuietOnSuccess(true).WithMaxTest(HistoriesPerFlavour), property);
+        FSharpOption<Replay> seed = new Replay(new Rnd((ulong)LongTests.Seed), FSharpOption<int>.None);
+        Check.One(Config.QuickThrowOnFailure.WithQuietOnSuccess(true).WithMaxTest(HistoriesPerFlavour).WithReplay(seed), property);
 
         // A test in which a verdict never occurs would not check it. The rarest one occurs in a tenth of the histories on average.
         Assert.True(yes > HistoriesPerFlavour / 20, $"only {yes} of {HistoriesPerFlavour} histories were linearizable");

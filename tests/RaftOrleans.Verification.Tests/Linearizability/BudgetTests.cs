@@ -4,6 +4,7 @@ using static RaftOrleans.Verification.Tests.Support.HistoryBuilder;
 namespace RaftOrleans.Verification.Tests.Linearizability;
 
 /// <summary>A limit leads to the verdict unknown, never to a yes.</summary>
+[Tier(Tier.Gate)]
 public class BudgetTests
 {
     private static readonly OperationHistory History =

@@ -5,6 +5,7 @@ namespace RaftOrleans.Verification.Tests.Linearizability;
 
 /// <summary>The sizes that the laboratory must check while a user waits.</summary>
 [Collection(PerformanceCollection.Name)]
+[Tier(Tier.Gate)]
 public class PerformanceTests
 {
     private static readonly TimeSpan ManyKeysBound = TimeSpan.FromSeconds(2);

@@ -146,6 +146,7 @@ public sealed class GuaranteeCheckerTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void An_append_of_unknown_outcome_may_be_in_the_list_or_not()
     {
         Operation unknown = Append(1, "1", 0, 1) with { Outcome = OperationOutcome.Info, Return = null };
@@ -177,6 +178,7 @@ public sealed class GuaranteeCheckerTests
     }
 
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData(false)]
     [InlineData(true)]
     public void A_linearizable_history_violates_nothing(bool lists)
@@ -195,6 +197,7 @@ public sealed class GuaranteeCheckerTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void A_small_linearizable_history_of_all_functions_violates_nothing()
     {
         // There are few values, so that writes, cas and appends produce the same ones, before and after deletions.

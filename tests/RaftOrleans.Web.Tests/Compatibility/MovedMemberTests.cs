@@ -41,6 +41,7 @@ public class MovedMemberTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task The_extensions_that_take_a_lab_group_work()
     {
         await using SimulatedLab lab = SimulatedLab.Start();

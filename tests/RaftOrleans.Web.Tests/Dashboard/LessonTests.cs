@@ -9,6 +9,7 @@ namespace RaftOrleans.Web.Tests;
 public sealed class LessonTests
 {
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData("leader-crash", 1)]
     [InlineData("leader-crash", 5)]
     [InlineData("figure-8", 1)]
@@ -75,6 +76,7 @@ public sealed class LessonTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void Nodes_that_begin_with_logs_are_not_said_to_be_empty()
     {
         string first = Make("figure-7", 1).Lesson.Moments[0].Lines[0].Words;
@@ -95,6 +97,7 @@ public sealed class LessonTests
             StringComparison.Ordinal);
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void Nothing_is_shown_of_what_comes_later()
     {
         (Lesson lesson, _) = Make("leader-crash", 1);

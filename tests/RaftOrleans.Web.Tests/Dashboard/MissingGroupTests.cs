@@ -4,6 +4,7 @@ using RaftOrleans.Web.Dashboard;
 namespace RaftOrleans.Web.Tests;
 
 /// <summary>A group that was made later than the moment to which time was taken back is not there, and that is said.</summary>
+[Tier(Tier.Gate)]
 public sealed class MissingGroupTests
 {
     [Fact]

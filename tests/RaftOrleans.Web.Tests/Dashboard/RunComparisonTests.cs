@@ -6,6 +6,7 @@ using RaftOrleans.Web.Dashboard;
 namespace RaftOrleans.Web.Tests;
 
 /// <summary>Two runs with the same commands are compared step by step.</summary>
+[Tier(Tier.Gate)]
 public sealed class RunComparisonTests
 {
     private static readonly RunVariant WithoutPreVote = new(null, [new("PreVote", "false")]);

@@ -11,6 +11,7 @@ namespace RaftOrleans.Web.Tests;
 public sealed class RunTextTests
 {
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_short_run_stands_in_the_address_itself_and_a_long_one_is_kept()
     {
         await using SimulatedLab lab = SimulatedLab.Start(new SimulatedLabOptions { Seed = 42 });
@@ -34,6 +35,7 @@ public sealed class RunTextTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_link_goes_on_after_the_end_of_its_run_but_not_for_hours()
     {
         RunOpener opener = new(new SavedRuns(), new StateMachineRegistry());

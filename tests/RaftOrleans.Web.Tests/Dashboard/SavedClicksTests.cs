@@ -4,6 +4,7 @@ using RaftOrleans.Web.Dashboard;
 
 namespace RaftOrleans.Web.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class SavedClicksTests
 {
     [Fact]

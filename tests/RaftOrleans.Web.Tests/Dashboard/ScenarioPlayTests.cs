@@ -4,6 +4,7 @@ using RaftOrleans.Web.Dashboard;
 namespace RaftOrleans.Web.Tests;
 
 /// <summary>Scenarios as the dashboard lists and runs them.</summary>
+[Tier(Tier.Gate)]
 public sealed class ScenarioPlayTests
 {
     [Fact]

@@ -5,6 +5,7 @@ using RaftOrleans.Web.Dashboard;
 namespace RaftOrleans.Web.Tests;
 
 /// <summary>All groups share the world's time: whoever slows it to show something gives it back as soon as there is nothing to be seen.</summary>
+[Tier(Tier.Gate)]
 public sealed class SharedTimeTests : IAsyncLifetime
 {
     /// <summary>Far less than an election is waited for.</summary>

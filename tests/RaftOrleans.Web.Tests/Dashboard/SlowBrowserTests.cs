@@ -36,6 +36,7 @@ public sealed class SlowBrowserTests : IAsyncLifetime
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_link_wins_over_a_moment_that_is_still_on_its_way_to_the_browser()
     {
         await NoteAsync();
@@ -49,6 +50,7 @@ public sealed class SlowBrowserTests : IAsyncLifetime
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_moment_does_not_replace_a_run_that_the_user_has_just_chosen()
     {
         State.SetParameters(LessonAddress.Of("leader-crash", stop: "9"));

@@ -36,6 +36,7 @@ public sealed class StepHistoriesTests
 
     /// <summary>Two panels of one page watch. One leaves in the moment in which the other is told.</summary>
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_panel_that_leaves_does_not_wait_for_another_one_of_its_page()
     {
         Dispatcher page = Dispatcher.CreateDefault();

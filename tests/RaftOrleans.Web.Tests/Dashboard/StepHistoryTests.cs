@@ -8,6 +8,7 @@ namespace RaftOrleans.Web.Tests;
 public sealed class StepHistoryTests
 {
     [Fact]
+    [Tier(Tier.Gate)]
     public void A_busy_group_drowns_nobody_and_its_elections_are_not_lost()
     {
         StepHistory history = new();
@@ -41,6 +42,7 @@ public sealed class StepHistoryTests
 
     /// <summary>The world tells its steps on its own thread, so an exception here would end it.</summary>
     [Fact]
+    [Tier(Tier.Gate)]
     public void A_group_that_is_written_to_for_hours_can_be_remembered_all_the_time()
     {
         StepHistory history = new();

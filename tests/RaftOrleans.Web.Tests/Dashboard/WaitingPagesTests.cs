@@ -11,6 +11,7 @@ namespace RaftOrleans.Web.Tests;
 /// Pages wait for work that others share or that has few places. One that leaves holds up no other, and work for which no page waits ends.
 /// <see cref="StepHistoriesTests"/> and <see cref="SharedTimeTests"/> test the same for messages and for slow time.
 /// </summary>
+[Tier(Tier.Gate)]
 public sealed class WaitingPagesTests
 {
     [Fact]

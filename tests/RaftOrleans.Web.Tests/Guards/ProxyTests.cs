@@ -16,6 +16,7 @@ public sealed class ProxyTests : ApiTest
         Assert.Equal(HttpStatusCode.OK, (await AskAsync(path, prefix)).StatusCode);
 
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData(null, "http://127.0.0.1:{port}/lab")]
     [InlineData("/raft", "https://127.0.0.1:{port}/raft")]
     public async Task The_description_names_the_address_of_the_proxy(string? prefix, string address)

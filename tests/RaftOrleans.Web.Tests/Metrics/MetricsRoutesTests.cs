@@ -102,6 +102,7 @@ public sealed class MetricsRoutesTests : ApiTest
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task Observed_amounts_beyond_the_limit_are_added_up_anew_for_each_request()
     {
         using Meter meter = new(_name);

@@ -3,6 +3,7 @@ using System.Text.Json;
 
 namespace RaftOrleans.Web.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class OpenApiTests : ApiTest
 {
     private static readonly string[] GroupRoutes =

@@ -7,6 +7,7 @@ namespace RaftOrleans.Web.Tests;
 public sealed class BenchRoutesTests : ApiTest
 {
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData("/api/bench")]
     [InlineData("/api/groups/default/bench")]
     public async Task Every_number_of_callers_gets_a_row(string path)
@@ -30,6 +31,7 @@ public sealed class BenchRoutesTests : ApiTest
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task Writes_that_are_not_committed_are_counted_apart()
     {
         Lab.Default.OnPropose = _ => Task.FromResult(ProposalAnswer.Busy(NodeId.Of(1)));
@@ -43,6 +45,7 @@ public sealed class BenchRoutesTests : ApiTest
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task Two_measurements_do_not_measure_each_other()
     {
         TaskCompletionSource asked = new(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -106,6 +106,7 @@ public sealed class EventRoutesTests : ApiTest
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task More_streams_than_allowed_are_refused_until_one_closes()
     {
         using EventReader first = await EventReader.OpenAsync(Host, "/api/events");

@@ -7,6 +7,7 @@ namespace RaftOrleans.Web.Tests;
 public sealed class HeadTests : ApiTest
 {
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task HEAD_works_wherever_GET_does()
     {
         List<string> addresses = ["/docs", "/docs/docs.js", "/openapi/v1.json"];

@@ -30,6 +30,7 @@ public sealed class TimeoutTests : ApiTest
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_request_that_hangs_ends_soon_after_its_time()
     {
         Lab.Default.OnRead = async cancellation =>

@@ -49,6 +49,7 @@ public sealed class UnknownNamesTests(SharedApi api) : SharedApiTest<SharedApi>(
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task Every_route_rejects_unknown_fields_and_parameters()
     {
         JsonElement paths = (await ApiDocument.GetAsync()).GetProperty("paths");

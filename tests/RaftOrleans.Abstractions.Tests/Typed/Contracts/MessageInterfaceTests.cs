@@ -1,6 +1,7 @@
 namespace RaftOrleans.Abstractions.Tests.Typed.Contracts;
 
 /// <summary>A command, a query and a result declare their collection by an interface. The handler notes class and elements.</summary>
+[Tier(Tier.Gate)]
 public sealed class MessageInterfaceTests
 {
     private const string Pairs = "{ [\"b\"] = 1, [\"a\"] = 2 }";

@@ -2,8 +2,9 @@ namespace RaftOrleans.Abstractions.Tests.Typed.Contracts;
 
 /// <summary>
 /// The other direction of <see cref="RandomVersionTests"/>: builds that keep all values are accepted. Each seed draws a tree of versions,
-/// and deploys along its branches. <c>RAFT_VERSION_SEEDS</c> asks for more seeds.
+/// and deploys along its branches.
 /// </summary>
+[Tier(Tier.Gate)]
 public sealed class RandomHistoryTests
 {
     private const int Versions = 5;
@@ -12,8 +13,7 @@ public sealed class RandomHistoryTests
     [Fact]
     public void Builds_that_keep_all_values_are_accepted_after_any_updates_rollbacks_and_snapshots()
     {
-        string? asked = Environment.GetEnvironmentVariable("RAFT_VERSION_SEEDS");
-        foreach (int[] seeds in Enumerable.Range(1, int.TryParse(asked, out int count) ? count : LongTests.Count(8, 20, 200)).Chunk(40))
+        foreach (int[] seeds in LongTests.Seeds(8, 20, 200).Chunk(40))
         {
             Tree[] trees = [.. seeds.Select(Draw)];
             Build[][] builds = [.. Build.Compile([.. trees.SelectMany(static tree => tree.Sources)]).Chunk(Versions)];

@@ -3,14 +3,11 @@ using Xunit.Abstractions;
 
 namespace RaftOrleans.Abstractions.Tests.Typed.Contracts;
 
-/// <summary>Pairs of versions of a state, drawn from seeds and compiled. <c>RAFT_VERSION_SEEDS</c> asks for more seeds.</summary>
+/// <summary>Pairs of versions of a state, drawn from seeds and compiled.</summary>
+[Tier(Tier.Gate)]
 public sealed class RandomVersionTests(ITestOutputHelper output) : IDisposable
 {
-    private static readonly Lazy<Pair[]> Pairs = new(static () =>
-    {
-        int seeds = int.TryParse(Environment.GetEnvironmentVariable("RAFT_VERSION_SEEDS"), out int asked) ? asked : LongTests.Count(60, 400, 3_000);
-        return [.. Enumerable.Range(1, seeds).Chunk(100).SelectMany(Compile)];
-    });
+    private static readonly Lazy<Pair[]> Pairs = new(static () => [.. LongTests.Seeds(60, 400, 3_000).Chunk(100).SelectMany(Compile)]);
 
     private readonly string _file = Path.Combine(Path.GetTempPath(), $"{Guid.NewGuid():N}.contract.json");
 

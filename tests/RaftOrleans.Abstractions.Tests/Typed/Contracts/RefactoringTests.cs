@@ -4,6 +4,7 @@ using Microsoft.CodeAnalysis;
 namespace RaftOrleans.Abstractions.Tests.Typed.Contracts;
 
 /// <summary>Each everyday change of a class keeps the stored values, or is refused with its old form, its new form and a remedy.</summary>
+[Tier(Tier.Gate)]
 public sealed class RefactoringTests
 {
     private const string Basket = "public sealed class Basket { public List<int> Prices { get; init; } = []; }";

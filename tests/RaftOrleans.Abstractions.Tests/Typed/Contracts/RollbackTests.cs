@@ -3,6 +3,7 @@ using RaftOrleans.Consensus;
 namespace RaftOrleans.Abstractions.Tests.Typed.Contracts;
 
 /// <summary>A feature binds later builds until the group is rolled back, which is possible while no data needs the feature.</summary>
+[Tier(Tier.Gate)]
 public sealed class RollbackTests
 {
     private const string Gone = "Shelf.Refunds was stored as 'refunds' and is gone";

@@ -81,6 +81,7 @@ public class KeyValueListTests
 
     // The number of changes between two lists goes from a few to more than there are keys.
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData(10)]
     [InlineData(300)]
     [InlineData(5000)]

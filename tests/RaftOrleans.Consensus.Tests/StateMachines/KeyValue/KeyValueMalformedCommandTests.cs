@@ -104,6 +104,7 @@ public class KeyValueMalformedCommandTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void Random_bodies_with_a_correct_checksum_never_throw_and_give_the_same_result_everywhere()
     {
         Gen<byte> small = Gen.Choose(0, 3).Select(static value => (byte)value);

@@ -23,6 +23,7 @@ public class KeyValueModelTests
         select new Step(kind, key, value, expected);
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void The_store_behaves_like_a_dictionary() =>
         Prop.ForAll(Gen.ArrayOf(Steps).ToArbitrary(), static steps =>
         {

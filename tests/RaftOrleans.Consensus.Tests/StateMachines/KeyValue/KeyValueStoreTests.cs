@@ -35,6 +35,7 @@ public class KeyValueStoreTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public void The_size_limit_counts_characters_without_their_escapes()
     {
         const int letters = (KeyValueCommand.MaxValueBytes - 2) / 2;

@@ -6,6 +6,7 @@ namespace RaftOrleans.Consensus.Tests.StateMachines.KeyValue;
 public class KeyValueTreeTests
 {
     [Theory]
+    [Tier(Tier.Gate)]
     [InlineData(1, 50)]
     [InlineData(2, 3_000)]
     [InlineData(3, 20_000)]

@@ -5,7 +5,7 @@ using Xunit.Abstractions;
 namespace RaftOrleans.Grains.Tests.Backup;
 
 /// <summary>One of three silos restarts with a damaged file. <c>RAFT_LONG_TESTS=1</c> tries every case instead of a sample.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Long)]
 public sealed class DamagedCopyTests(ITestOutputHelper output)
 {
     private const int Victim = 2;
@@ -18,7 +18,7 @@ public sealed class DamagedCopyTests(ITestOutputHelper output)
         await using KeptApplication application = new(("Raft:Engine", engine), ("Raft:VerifyInterval", "1s"));
         await application.StartAsync(0, 1, 2);
         await application.UntilHealthyAsync();
-        (string data, Random random) = (application.DataOf(Victim), new Random(1));
+        (string data, Random random) = (application.DataOf(Victim), new Random(LongTests.Seed));
         IEnumerable<(string, Harm)> cases = kinds.Split(' ').SelectMany(static kind => Enum.GetValues<Harm>().Select(harm => (kind, harm)));
         foreach ((string kind, Harm harm) in cases.Where(static (_, number) => number % LongTests.Count(30, 1) == 0))
         {
@@ -42,6 +42,7 @@ public sealed class DamagedCopyTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_damaged_log_stays_while_it_has_the_last_copy_of_a_group_and_for_good_if_it_is_of_another_cluster()
     {
         await using KeptApplication application = new();

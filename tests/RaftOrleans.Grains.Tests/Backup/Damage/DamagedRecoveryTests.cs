@@ -3,22 +3,22 @@ using Xunit.Abstractions;
 namespace RaftOrleans.Grains.Tests.Backup;
 
 /// <summary>Recoveries of damaged directories. <see cref="RecoveryOutcome"/> has the checks that hold for all of them.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class DamagedRecoveryTests(ITestOutputHelper output)
 {
     private static readonly string[] LogFiles = ["*.log", "log.end", "*.snapshot"], StoreFiles = ["*.sst", "MANIFEST-*", "CURRENT", "NODE"];
 
-    /// <summary><c>RAFT_RECOVERY_SEEDS=20</c> tries every case with 20 seeds. Without it, one seed tries every third case.</summary>
+    /// <summary><c>RAFT_LONG_TESTS</c> tries every case with several seeds. Without it, one seed tries every third case.</summary>
     [Theory]
     [InlineData(RaftEngine.Memory)]
     [InlineData(RaftEngine.RocksDb)]
     public async Task Any_damage_costs_only_listed_states_and_none_beside_a_sound_copy(RaftEngine engine)
     {
-        bool triesAll = int.TryParse(Environment.GetEnvironmentVariable("RAFT_RECOVERY_SEEDS"), out int seeds);
+        bool triesAll = LongTests.IsEnlarged;
         string[] kinds = engine == RaftEngine.Memory ? LogFiles : [.. LogFiles, .. StoreFiles];
         (string, Harm)[] cases = [.. kinds.SelectMany(static kind => Enum.GetValues<Harm>().Select(harm => (kind, harm)))];
         List<(string Case, double Wrong, double Listed)> rows = [];
-        for (int seed = 1; seed <= Math.Max(1, seeds); seed++)
+        foreach (int seed in LongTests.Seeds(1, 2, 20))
         {
             using WrittenDirectory written = await WrittenDirectory.WriteAsync(engine, seed);
             Random random = new(seed);

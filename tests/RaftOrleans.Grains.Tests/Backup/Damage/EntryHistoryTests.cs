@@ -2,7 +2,6 @@ using RaftOrleans.Consensus;
 
 namespace RaftOrleans.Grains.Tests.Backup;
 
-[Trait("Category", "Slow")]
 public sealed class EntryHistoryTests
 {
     /// <summary>Each digit is the term of an entry, and a dot is an entry that the piece lacks.</summary>

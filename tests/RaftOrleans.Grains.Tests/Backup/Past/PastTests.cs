@@ -6,20 +6,21 @@ namespace RaftOrleans.Grains.Tests.Backup;
 
 /// <summary>
 /// Real directories get a seeded past of backups, restores, deleted groups, snapshots and copies, and then an accident. No silo may serve
-/// a wrong value, and a recovery must find the last copy. <c>RAFT_PAST_SEEDS=10</c> tries 10 seeds.
+/// a wrong value, and a recovery must find the last copy.
 /// </summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Long)]
 public sealed class PastTests(ITestOutputHelper output)
 {
     public static TheoryData<int, int> Runs(int[] sizes, int firstSeed)
     {
-        int seeds = int.TryParse(Environment.GetEnvironmentVariable("RAFT_PAST_SEEDS"), out int count) ? count : LongTests.Count(1, 1, 6);
+        int[] seeds = LongTests.Seeds(1, 1, 6);
         TheoryData<int, int> runs = [];
-        Array.ForEach(sizes, silos => Enumerable.Range(firstSeed + (silos / 3), seeds).ToList().ForEach(seed => runs.Add(silos, seed)));
+        Array.ForEach(sizes, silos => Array.ForEach(seeds, seed => runs.Add(silos, firstSeed + (silos / 3) + seed - 1)));
         return runs;
     }
 
     [Theory]
+    [Tier(Tier.Gate)]
     [MemberData(nameof(Runs), new[] { 1 }, 100)]
     public async Task A_damaged_log_outlives_a_restore(int silos, int seed)
     {
@@ -43,6 +44,7 @@ public sealed class PastTests(ITestOutputHelper output)
     }
 
     [Theory]
+    [Tier(Tier.Gate)]
     [MemberData(nameof(Runs), new[] { 1 }, 201)]
     public async Task A_damaged_log_outlives_an_older_directory_that_overtakes_it(int silos, int seed)
     {
@@ -64,6 +66,7 @@ public sealed class PastTests(ITestOutputHelper output)
     }
 
     [Theory]
+    [Tier(Tier.Gate)]
     [MemberData(nameof(Runs), new[] { 3 }, 800)]
     public async Task A_damaged_log_outlives_older_directories_whose_snapshots_overtake_it(int silos, int seed)
     {
@@ -182,6 +185,7 @@ public sealed class PastTests(ITestOutputHelper output)
     }
 
     [Theory]
+    [Tier(Tier.Gate)]
     [MemberData(nameof(Runs), new[] { 1, 3 }, 300)]
     public async Task A_recovery_does_not_take_a_deleted_group_for_the_present_one(int silos, int seed)
     {
@@ -201,6 +205,7 @@ public sealed class PastTests(ITestOutputHelper output)
     }
 
     [Theory]
+    [Tier(Tier.Gate)]
     [MemberData(nameof(Runs), new[] { 1 }, 400)]
     public async Task A_recovery_accepts_older_copies_from_before_and_after_a_restore(int silos, int seed)
     {
@@ -256,6 +261,7 @@ public sealed class PastTests(ITestOutputHelper output)
     }
 
     [Theory]
+    [Tier(Tier.Gate)]
     [MemberData(nameof(Runs), new[] { 3 }, 701)]
     public async Task A_silo_that_returns_with_a_deleted_group_is_repaired_and_keeps_that_disk(int silos, int seed)
     {

@@ -1,12 +1,12 @@
 namespace RaftOrleans.Grains.Tests.Backup;
 
 /// <summary>Cuts the power after each step of the operations on files, and then gives the same command again.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class PowerCutTests
 {
     private const string Need = "syncs of directories";
 
-    private static readonly int Seed = LongTests.Count(1, 2, 3);
+    private static readonly int Seed = LongTests.Seed;
 
     [UnixFact(Need)]
     public async Task A_recovery_its_first_start_and_further_recoveries_keep_all_acknowledged_writes()

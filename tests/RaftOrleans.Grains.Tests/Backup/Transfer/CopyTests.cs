@@ -8,7 +8,7 @@ namespace RaftOrleans.Grains.Tests.Transfer;
 
 /// <summary>Copies between a Raft storage and Orleans' memory storage, which checks ETags of its own.</summary>
 [Collection(nameof(TransferCluster))]
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class CopyTests(TransferCluster cluster)
 {
     [Fact]

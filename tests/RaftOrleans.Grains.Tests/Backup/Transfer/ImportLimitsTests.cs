@@ -6,7 +6,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Transfer;
 
 /// <summary>Wrong and oversized files, without a cluster.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class ImportLimitsTests
 {
     private const long Heap = 192 << 20;

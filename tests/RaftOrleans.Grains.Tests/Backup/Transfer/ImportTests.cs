@@ -10,7 +10,7 @@ namespace RaftOrleans.Grains.Tests.Transfer;
 
 /// <summary>What an import does to a cluster that is in use.</summary>
 [Collection(nameof(TransferCluster))]
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class ImportTests(TransferCluster cluster)
 {
     [Fact]

@@ -4,7 +4,6 @@ using RaftOrleans.Client.Tests;
 namespace RaftOrleans.Grains.Tests.Transfer;
 
 /// <summary>The file of an export, without a cluster.</summary>
-[Trait("Category", "Slow")]
 public sealed class RecordFormatTests
 {
     private const string State = """{"state":"s","type":"t","key":"k",""";
@@ -47,6 +46,7 @@ public sealed class RecordFormatTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task Any_name_and_any_bytes_come_back_exactly()
     {
         for (int seed = 1; seed <= LongTests.Count(300, 1_000, 30_000); seed++)
@@ -63,6 +63,7 @@ public sealed class RecordFormatTests
     }
 
     [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_mutated_file_gives_records_that_survive_an_export_or_an_error_with_its_line()
     {
         int seeds = LongTests.Count(600, 2_000, 30_000);

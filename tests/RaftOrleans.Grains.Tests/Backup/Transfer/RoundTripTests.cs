@@ -7,7 +7,7 @@ namespace RaftOrleans.Grains.Tests.Transfer;
 
 /// <summary>What an export has, an import brings back.</summary>
 [Collection(nameof(TransferCluster))]
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class RoundTripTests(TransferCluster cluster)
 {
     private static readonly GrainId Binary = new(GrainType.Create("t"), new IdSpan([0xFF]));

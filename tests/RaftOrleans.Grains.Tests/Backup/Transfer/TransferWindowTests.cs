@@ -1,6 +1,5 @@
 namespace RaftOrleans.Grains.Tests.Transfer;
 
-[Trait("Category", "Slow")]
 public sealed class TransferWindowTests
 {
     [Theory]

@@ -12,7 +12,7 @@ using RaftOrleans.Testing;
 namespace RaftOrleans.Grains.Tests.Transfer;
 
 /// <summary>Orleans wraps transactional and event-sourced state in classes of its own. The manual names them for the copy.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class WrappedStateTests
 {
     [Fact]

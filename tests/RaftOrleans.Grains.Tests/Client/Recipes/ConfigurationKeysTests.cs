@@ -4,7 +4,7 @@ namespace RaftOrleans.Grains.Tests.Recipes;
 
 /// <summary>The shared configuration treats keys as <c>IConfiguration</c> does.</summary>
 [Collection(nameof(OneSilo))]
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class ConfigurationKeysTests(OneSilo silo)
 {
     /// <summary>A step sets a key (<c>key=json</c>), removes it (<c>-key</c>), or stores it as the console and earlier versions do (<c>!key=json</c>).</summary>

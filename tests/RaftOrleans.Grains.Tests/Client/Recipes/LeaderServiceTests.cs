@@ -7,7 +7,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Recipes;
 
 [Collection(nameof(OneSilo))]
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class LeaderServiceTests(OneSilo silo)
 {
     [Fact]

@@ -10,7 +10,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Recipes;
 
 /// <summary>The shared configuration in the host of an application.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class RaftConfigurationTests : IDisposable
 {
     private readonly TemporaryDirectory _directory = new();
@@ -33,10 +33,11 @@ public sealed class RaftConfigurationTests : IDisposable
             Assert.Equal((bad, 7), (host.Get<IConfiguration>()["Limits:Seats"], limits.CurrentValue.Seats));
         }
 
-        using (limits.OnChange(static _ => throw new InvalidOperationException("my callback")))
+        // Health names a rejected value before the callbacks of that change run, so this callback may also get the earlier options.
+        using (limits.OnChange(static seen => throw new InvalidOperationException($"my callback got {seen.Seats}")))
         {
             await shared.SetAsync("Limits:Seats", 8);
-            await UntilHealthAsync(host, HealthStatus.Degraded, "my callback");
+            await UntilHealthAsync(host, HealthStatus.Degraded, "my callback got 8");
             Assert.Equal(8, limits.CurrentValue.Seats);
         }
 

@@ -3,7 +3,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Recipes;
 
 [Collection(nameof(OneSilo))]
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class RaftLocksTests(OneSilo silo)
 {
     [Fact]

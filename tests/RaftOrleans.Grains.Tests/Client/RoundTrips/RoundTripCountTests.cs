@@ -7,7 +7,7 @@ using RaftOrleans.Consensus;
 namespace RaftOrleans.Grains.Tests;
 
 /// <summary>Holds the round trips and syncs that each call of an application waits for.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class RoundTripCountTests
 {
     private static readonly CallCost Write = new(Leader: 1, Follower: 2, WithoutNode: 2, Syncs: 1);

@@ -2,7 +2,7 @@ namespace RaftOrleans.Grains.Tests.Application;
 
 /// <summary>An application names its grains as it likes.</summary>
 [Collection(nameof(OneSilo))]
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class EverydayGrainsTests(OneSilo silo)
 {
     [Theory]

@@ -9,7 +9,7 @@ using RaftOrleans.Testing;
 namespace RaftOrleans.Grains.Tests.Application;
 
 /// <summary>The code of docs/guide/09-move-grains-in.md, on the older <see cref="IHostBuilder"/>.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class MovingInTests
 {
     [Fact]

@@ -9,7 +9,7 @@ namespace RaftOrleans.Grains.Tests.Chaos;
 /// The whole Orleans world under random faults, with clients whose histories are checked for linearizability. What it finds need not come again
 /// with the same seed, for time is real; what it did and what was answered is told.
 /// </summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public class ChaosTests
 {
     [Theory]

@@ -7,7 +7,7 @@ using RaftOrleans.Lab.Contract;
 namespace RaftOrleans.Grains.Tests.Copies;
 
 [Collection(nameof(OneSilo))]
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class CopiesInGrainStorageTests(OneSilo silo)
 {
     [Fact]

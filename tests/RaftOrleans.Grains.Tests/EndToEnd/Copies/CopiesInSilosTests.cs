@@ -6,7 +6,7 @@ using RaftOrleans.Lab.Contract;
 
 namespace RaftOrleans.Grains.Tests.Copies;
 
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class CopiesInSilosTests(SharedApplications shared) : IClassFixture<SharedApplications>
 {
     private static readonly byte[] Add = "add"u8.ToArray();

@@ -6,13 +6,12 @@ namespace RaftOrleans.Grains.Tests.Interruptions;
 
 /// <summary>Interrupts each operation on three silos with default settings, and gives the same command once more.</summary>
 /// <remarks>
-/// A run without a mishap finds the steps. <c>RAFT_LONG_TESTS=all</c> tries each kind of step, and otherwise the seed draws some.
-/// <c>RAFT_INTERRUPTION_SEED</c> sets it. The derived classes run side by side.
+/// <c>RAFT_LONG_TESTS=all</c> tries each kind of the <see cref="ListedSteps"/>, and otherwise the seed draws some. The derived classes run side by side.
 /// </remarks>
-[Trait("Category", "Slow")]
+[Tier(Tier.Long)]
 public abstract class InterruptedOperationTests(ITestOutputHelper output)
 {
-    private static readonly int Seed = int.TryParse(Environment.GetEnvironmentVariable("RAFT_INTERRUPTION_SEED"), out int seed) ? seed : 1;
+    private static readonly int Seed = LongTests.Seed;
 
     private enum Mishap
     {
@@ -23,8 +22,7 @@ public abstract class InterruptedOperationTests(ITestOutputHelper output)
     protected async Task InterruptAtDrawnStepsAsync(string name)
     {
         (Operation operation, Random random) = (Operation.All[name], new Random(Seed));
-        Step[][] kinds = [.. (await FindStepsAsync(operation)).GroupBy(static step => step.Name).Select(static kind => kind.ToArray())
-            .OrderBy(static kind => kind[0].Name, StringComparer.Ordinal)];
+        Step[][] kinds = ListedSteps.KindsOf(name);
         Assert.NotEmpty(kinds);
         foreach (Mishap mishap in Enum.GetValues<Mishap>())
         {
@@ -38,19 +36,6 @@ public abstract class InterruptedOperationTests(ITestOutputHelper output)
 
     protected Task LoseSiloAsync(string name, string step, int repetition = 0) =>
         InterruptAsync(Operation.All[name], new Step(step, repetition), Mishap.SiloIsLost);
-
-    private static async Task<Step[]> FindStepsAsync(Operation operation)
-    {
-        await using OperatedCluster cluster = new(operation.FirstProgram);
-        await cluster.StartAsync();
-        await operation.Prepare(cluster);
-        cluster.Steps.Begin(step: null, static _ => { });
-        await operation.Command(cluster, CancellationToken.None);
-        Step[] steps = cluster.Steps.Taken;
-        await operation.Check(cluster);
-        Assert.Equal(operation.Values, await cluster.Silos.ValuesAsync());
-        return steps;
-    }
 
     private async Task ExchangeAsync(OperatedCluster cluster, int lost)
     {
@@ -147,6 +132,7 @@ public sealed class InterruptedGroupTests(ITestOutputHelper output) : Interrupte
     public Task The_same_command_finishes_an_interrupted_operation(string name) => InterruptAtDrawnStepsAsync(name);
 
     [Fact]
+    [Tier(Tier.Gate)]
     public Task A_deletion_ends_without_the_silo_of_a_node() => LoseSiloAsync("delete", "before IRaftNodeGrain.Delete");
 }
 
@@ -168,5 +154,6 @@ public sealed class InterruptedRestoreTests(ITestOutputHelper output) : Interrup
     public Task The_same_command_finishes_an_interrupted_operation(string name) => InterruptAtDrawnStepsAsync(name);
 
     [Fact]
+    [Tier(Tier.Gate)]
     public Task An_undo_ends_without_the_silo_of_its_seed() => LoseSiloAsync("undo", "before IBackupGrain.Seed");
 }

@@ -5,8 +5,8 @@ using Xunit.Abstractions;
 namespace RaftOrleans.Grains.Tests.EndToEnd.Majority;
 
 /// <summary>The eighth guarantee while two random faults are in force.</summary>
-/// <remarks><c>RAFT_LONG_TESTS=all</c> tries every pair of kinds; <c>RAFT_FAULT_PAIRS=40-59</c> tries a part of them.</remarks>
-[Trait("Category", "Slow")]
+/// <remarks><c>RAFT_LONG_TESTS=all</c> tries every pair of kinds. Otherwise the seed draws some.</remarks>
+[Tier(Tier.Long)]
 public sealed class FaultPairTests(ITestOutputHelper output)
 {
     private static readonly RaftTestFaults[] Kinds = [.. Enum.GetValues<RaftTestFaults>().Where(static kind => int.IsPow2((int)kind))];
@@ -22,12 +22,9 @@ public sealed class FaultPairTests(ITestOutputHelper output)
                where one < other || (one == other && one is not (RaftTestFaults.Join or RaftTestFaults.Wipe))
                select (silos, one, other),
         ];
-        new Random(8).Shuffle(all);
-        int[] range = Environment.GetEnvironmentVariable("RAFT_FAULT_PAIRS") is { } text
-            ? Array.ConvertAll(text.Split('-'), int.Parse)
-            : [0, LongTests.Count(4, 20, all.Length) - 1];
+        new Random(LongTests.Seed).Shuffle(all);
         TheoryData<int, RaftTestFaults, RaftTestFaults> pairs = [];
-        all.Take(range[0]..(range[^1] + 1)).ToList().ForEach(pair => pairs.Add(pair.Silos, pair.One, pair.Other));
+        all.Take(LongTests.Count(4, 20, all.Length)).ToList().ForEach(pair => pairs.Add(pair.Silos, pair.One, pair.Other));
         return pairs;
     }
 

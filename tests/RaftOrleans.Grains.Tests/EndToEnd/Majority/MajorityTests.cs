@@ -9,7 +9,7 @@ using static RaftOrleans.Grains.Tests.Providers.RandomFaultTests;
 namespace RaftOrleans.Grains.Tests.EndToEnd.Majority;
 
 /// <summary>A group needs only its own nodes, and links repair themselves.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class MajorityTests
 {
     private volatile bool _areControlsLost;
@@ -31,6 +31,7 @@ public sealed class MajorityTests
     }
 
     [Fact]
+    [Tier(Tier.Long)]
     public async Task The_first_call_of_a_new_silo_needs_neither_a_control_nor_the_first_group()
     {
         await using RaftTestSilos silos = await StartAsync(3);
@@ -119,6 +120,7 @@ public sealed class MajorityTests
     }
 
     [Fact]
+    [Tier(Tier.Long)]
     public async Task When_a_firewall_forgets_all_connections_groups_and_grains_get_new_ones()
     {
         await using RaftTestSilos silos = await StartAsync(3);
@@ -157,6 +159,7 @@ public sealed class MajorityTests
     }
 
     [Fact]
+    [Tier(Tier.Long)]
     public async Task Health_names_a_cut_link_on_every_silo_and_its_step_brings_the_grains_back()
     {
         await using RaftTestSilos silos = await StartAsync(3);

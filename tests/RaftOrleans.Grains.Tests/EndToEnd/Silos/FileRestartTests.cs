@@ -6,7 +6,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Silos;
 
 /// <summary>A silo with its nodes' disks in files ends, and another begins on the same directory.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class FileRestartTests : IDisposable
 {
     private readonly TemporaryDirectory _directory = new();

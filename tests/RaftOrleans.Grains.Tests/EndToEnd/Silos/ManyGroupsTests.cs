@@ -3,7 +3,7 @@ using RaftOrleans.Consensus;
 namespace RaftOrleans.Grains.Tests.Silos;
 
 [Collection(nameof(OneSilo))]
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public class ManyGroupsTests(OneSilo silo)
 {
     [Fact]

@@ -8,7 +8,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Silos;
 
 /// <summary>Which silo a node is on, when silos come, go, and are told to stop.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public class PlacementTests
 {
     private const string Shared = "shared";

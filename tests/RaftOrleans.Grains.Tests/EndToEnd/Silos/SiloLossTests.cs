@@ -10,7 +10,7 @@ namespace RaftOrleans.Grains.Tests.Silos;
 /// Silos come and go, disks stay. The test host stops a silo in an orderly way also when it kills it, so this is the loss of activations,
 /// not of power.
 /// </summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public class SiloLossTests
 {
     private const string Shared = "shared";

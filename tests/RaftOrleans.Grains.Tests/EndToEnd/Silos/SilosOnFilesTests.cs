@@ -6,7 +6,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Silos;
 
 /// <summary>Several silos, each with files of its own for the disks of its nodes.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class SilosOnFilesTests : IDisposable
 {
     private const string Shared = "shared";

@@ -6,7 +6,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Silos;
 
 [Collection(nameof(ThreeSilos))]
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public class SleepingGroupsTests(ThreeSilos silos)
 {
     [Theory]
@@ -49,6 +49,7 @@ public class SleepingGroupsTests(ThreeSilos silos)
     }
 
     [Fact]
+    [Tier(Tier.Long)]
     public async Task Groups_sleep_without_a_lost_silo_and_give_it_leaders_when_it_is_back()
     {
         const int groups = 45;

@@ -4,7 +4,6 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Telemetry;
 
-[Trait("Category", "Slow")]
 public sealed class ClusterMetricsTests : IDisposable
 {
     private static readonly Membership Three = Membership.Of(NodeId.Of(1), NodeId.Of(3), NodeId.Of(4));

@@ -11,7 +11,7 @@ namespace RaftOrleans.Grains.Tests.Telemetry;
 /// <summary>A listener hears the whole process, so no other test may run meanwhile.</summary>
 [CollectionDefinition(nameof(IdleTraceTests), DisableParallelization = true)]
 [Collection(nameof(IdleTraceTests))]
-[Trait("Category", "Slow")]
+[Tier(Tier.Long)]
 public sealed class IdleTraceTests
 {
     private static readonly ActivitySource Requests = new(nameof(IdleTraceTests));

@@ -5,7 +5,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Typed;
 
 /// <summary>A version that renames everything, and keeps the stored names as the manual says.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class RenameTests
 {
     [Fact]

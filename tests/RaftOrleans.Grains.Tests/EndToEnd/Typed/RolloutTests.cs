@@ -7,7 +7,7 @@ using RaftOrleans.Testing;
 namespace RaftOrleans.Grains.Tests.Typed;
 
 /// <summary>Three silos of an application, with files and default options, are updated and rolled back one by one.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class RolloutTests : IAsyncLifetime
 {
     private const string Group = "ledger";

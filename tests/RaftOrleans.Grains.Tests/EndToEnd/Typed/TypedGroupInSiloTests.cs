@@ -4,7 +4,7 @@ using RaftOrleans.Lab.Contract;
 namespace RaftOrleans.Grains.Tests.Typed;
 
 [Collection(nameof(SiloOfApplication))]
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class TypedGroupInSiloTests(SiloOfApplication silo) : TypedGroupContract
 {
     protected override async Task RunAsync(Func<IRaftGroup<Till>, ILabGroup, ILab, Task> test)

@@ -22,7 +22,7 @@ public sealed class SiloOfApplication() : SharedCluster(1)
 public sealed class SiloOfApplicationDefinition : ICollectionFixture<SiloOfApplication>;
 
 [Collection(nameof(SiloOfApplication))]
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class TypedGroupTests(SiloOfApplication silo)
 {
     private IServiceProvider Services => silo.Cluster.Host.Silos[0].ServiceProvider;

@@ -6,7 +6,7 @@ using RaftOrleans.Lab.Contract;
 namespace RaftOrleans.Grains.Tests.Typed;
 
 /// <summary>The contract of state machines for one that is made of a class.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class TypedMachineContractTests : StateMachineContract
 {
     protected override StateMachineDefinition Definition => TypedMachine.Define<Hall>();
@@ -26,7 +26,6 @@ public sealed class TypedMachineContractTests : StateMachineContract
 }
 
 /// <summary>What keeps logs readable and nodes equal over versions of an application.</summary>
-[Trait("Category", "Slow")]
 public sealed class TypedMachineTests
 {
     private readonly IStateMachine _hall = TypedMachine.Define<Hall>().Create();

@@ -10,7 +10,6 @@ using Microsoft.Extensions.Logging;
 namespace RaftOrleans.Grains.Tests.Security;
 
 /// <summary>Both ends of the handshake, joined by pipes.</summary>
-[Trait("Category", "Slow")]
 public sealed class PortHandshakeTests
 {
     private const string Secret = "the secret of this cluster";

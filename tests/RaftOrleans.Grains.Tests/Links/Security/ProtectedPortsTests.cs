@@ -10,7 +10,7 @@ using RaftOrleans.Testing;
 
 namespace RaftOrleans.Grains.Tests.Security;
 
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class ProtectedPortsTests : IDisposable
 {
     private const string Secret = "the secret of this cluster";

@@ -1,6 +1,6 @@
 namespace RaftOrleans.Grains.Tests.Founders;
 
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class EarlierGroupsTests
 {
     [Fact]

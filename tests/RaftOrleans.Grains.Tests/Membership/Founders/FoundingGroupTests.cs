@@ -5,7 +5,7 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Founders;
 
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public class FoundingGroupTests
 {
     [Fact]

@@ -1,6 +1,5 @@
 namespace RaftOrleans.Grains.Tests.Founders;
 
-[Trait("Category", "Slow")]
 public class FoundingMembersTests
 {
     private const string Secret = "sixteen letters!";

@@ -3,7 +3,6 @@ using System.Threading.Channels;
 namespace RaftOrleans.Grains.Tests.Founders;
 
 /// <summary>What a founder does before its first start; the other founders are played by the test.</summary>
-[Trait("Category", "Slow")]
 public sealed class FoundingTests
 {
     private static readonly string[] Addresses = ["127.0.0.1:1", "127.0.0.1:2"];
@@ -65,6 +64,7 @@ public sealed class FoundingTests
         await _other.AnswerAsync(second with { HasDamagedLog = true });
         Question again = await _other.NextAsync();
         Assert.False(joining.IsCompleted);
+        Assert.Matches(@"hide that loss\. [^.]*raft recover once with all their directories", _other.LastDetail);
 
         again.Answer(second);
 
@@ -191,9 +191,9 @@ public sealed class FoundingTests
 
         public Task StartNodeAsync(FoundingRecord record) => Task.FromResult(Started = record);
 
-        public void Report(FoundingNotice notice, string detail = "")
-        {
-        }
+        public string LastDetail { get; private set; } = "";
+
+        public void Report(FoundingNotice notice, string detail = "") => LastDetail = detail;
 
         /// <summary>Waits for a question whose asker still waits.</summary>
         public async Task<Question> NextAsync()

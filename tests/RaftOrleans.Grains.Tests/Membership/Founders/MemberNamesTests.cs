@@ -10,7 +10,7 @@ using RaftOrleans.Testing;
 namespace RaftOrleans.Grains.Tests.Founders;
 
 /// <summary>Founding silos that are given by name. All listen on loopback, and none connects to another address.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class MemberNamesTests : IDisposable
 {
     private const string Members = "a:5001, b:5001,c:5001";
@@ -162,6 +162,7 @@ public sealed class MemberNamesTests : IDisposable
     }
 
     [Fact]
+    [Tier(Tier.Long)]
     public async Task Founders_whose_names_appear_one_by_one_and_a_further_silo_become_one_cluster()
     {
         TestNetwork network = new("host0=127.0.0.1");

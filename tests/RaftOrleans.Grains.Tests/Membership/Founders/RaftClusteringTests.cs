@@ -5,7 +5,7 @@ using RaftOrleans.Testing;
 
 namespace RaftOrleans.Grains.Tests.Founders;
 
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public class RaftClusteringTests
 {
     [Fact]

@@ -5,7 +5,7 @@ using RaftOrleans.Testing;
 namespace RaftOrleans.Grains.Tests.Founders;
 
 /// <summary>Seats that move between real founders.</summary>
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class SeatTests
 {
     [Fact]
@@ -35,6 +35,7 @@ public sealed class SeatTests
     }
 
     [Fact]
+    [Tier(Tier.Long)]
     public async Task The_cluster_outlives_all_silos_of_its_settings()
     {
         await using TestFounders silos = new(7) { Count = 3 };

@@ -5,7 +5,7 @@ using System.Security.Authentication;
 
 namespace RaftOrleans.Grains.Tests.Founders;
 
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class SharedSecretTests : IDisposable
 {
     private readonly SharedSecret _secret = new(TestFounders.Secret);

@@ -3,7 +3,7 @@ using Orleans.Configuration;
 
 namespace RaftOrleans.Grains.Tests.Founders;
 
-[Trait("Category", "Slow")]
+[Tier(Tier.Gate)]
 public sealed class SlowStartTests
 {
     [Fact]

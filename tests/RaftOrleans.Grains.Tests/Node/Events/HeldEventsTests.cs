@@ -4,6 +4,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Events;
 
 /// <summary>On a silo with many nodes, further groups keep their events to themselves.</summary>
+[Tier(Tier.Gate)]
 public class HeldEventsTests
 {
     [Fact]
