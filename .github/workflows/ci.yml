@@ -5,8 +5,8 @@ on:
     branches: [main]
   pull_request:
   schedule:
-    # A dependency can get an advisory or a new version without a commit here.
-    - cron: '17 4 * * 1'
+    # The long tier runs every night. A dependency can also get an advisory or a new version without a commit here.
+    - cron: '17 4 * * *'
   workflow_dispatch:
 
 permissions:
@@ -33,9 +33,12 @@ jobs:
       - run: dotnet test --no-build
 
   # The script installs Debian's packages, and its tests create network namespaces.
-  all:
+  # A scheduled or manual run adds the long tier.
+  tiers:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 180
+    env:
+      TIERS: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && 'all' || '' }}
     container:
       image: debian:12
       options: --privileged --init
@@ -54,7 +57,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
-      - run: git config --global --add safe.directory "$PWD" && .ci/run
+      - run: git config --global --add safe.directory "$PWD" && .ci/run $TIERS
 
   # The packages accept any later 10.x. A release of Orleans must not fail an unrelated pull request.
   newest-orleans:
