@@ -22,13 +22,15 @@ public sealed class RandomFaultTests(ITestOutputHelper output)
     public static TheoryData<int> Seeds => [.. LongTests.Seeds(2, 6, 20)];
 
     [Fact]
-    public Task The_first_seed_loses_and_doubles_no_call() => No_acknowledged_call_is_lost_or_doubled(seed: 1);
+    public Task A_short_run_loses_and_doubles_no_call() => RunAsync(seed: 1, rounds: 3);
 
-    /// <summary>Odd seeds have the Raft directory, and every fourth one has five silos.</summary>
     [Theory]
     [Tier(Tier.Long)]
     [MemberData(nameof(Seeds))]
-    public async Task No_acknowledged_call_is_lost_or_doubled(int seed)
+    public Task No_acknowledged_call_is_lost_or_doubled(int seed) => RunAsync(seed, rounds: 10);
+
+    /// <summary>Odd seeds have the Raft directory, and every fourth one has five silos.</summary>
+    private async Task RunAsync(int seed, int rounds)
     {
         bool hasRaftDirectory = seed % 2 == 1;
         await using RaftTestSilos silos = await RaftTestSilos.StartAsync(seed % 4 == 0 ? 5 : 3, silo =>
@@ -43,7 +45,7 @@ public sealed class RandomFaultTests(ITestOutputHelper output)
             }
         });
 
-        RaftTestCalls calls = await silos.RunUnderFaultsAsync(WorkAsync, CheckAsync, seed);
+        RaftTestCalls calls = await silos.RunUnderFaultsAsync(WorkAsync, CheckAsync, seed, rounds);
 
         output.WriteLine($"{calls}");
         Assert.DoesNotContain(0, (int[])[_entries.Count, _events.Count, _reminders.Count, _places.Count, _tokens.Count]);
