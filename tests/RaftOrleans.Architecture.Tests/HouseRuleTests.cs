@@ -25,9 +25,15 @@ public class HouseRuleTests
 
     /// <summary>It counts them for the limits of the tiers. The other file tests that an uncounted process is noticed.</summary>
     [Fact]
-    public void Only_one_class_of_the_tests_starts_processes() => Assert.Equal(
-        ["TierGuardTests.cs", "TestProcess.cs"],
-        Check("tests", "*.cs", static (file, text) => HouseRules.StartsProcess(text) ? [Path.GetFileName(file)] : []));
+    public void Only_one_class_of_the_tests_starts_processes()
+    {
+        string[] allowed = ["TierGuardTests.cs", "TestProcess.cs"];
+        List<string> files = Check("tests", "*.cs", static (file, text) => HouseRules.StartsProcess(text) ? [Path.GetFileName(file)] : []);
+
+        Assert.True(
+            files.SequenceEqual(allowed),
+            $"{string.Join(", ", files.Except(allowed))} starts a process; use TestProcess in SystemTests, in the gate or the long tier");
+    }
 
     /// <summary>Kubernetes does not count a drained machine, so two would otherwise look enough.</summary>
     [Fact]

@@ -14,7 +14,8 @@ internal sealed class TierBudget(string project, TierLimits limits, bool hasMaxi
     private readonly HashSet<Tier> _exceeded = [];
 
     /// <summary>Why a test fails that has seen a child process end, in a run that has only quick tests.</summary>
-    public static string UncountedProcess => Misplaced("This quick test, or one that ran beside it, has started a process.");
+    public static string UncountedProcess =>
+        Misplaced("This quick test, or one that ran beside it, has started a process. Run it alone; if it fails again, it is the one.");
 
     /// <summary>Adds what a finished test and its fixtures have started.</summary>
     /// <returns>Why the test fails; null if it stays within its tier.</returns>

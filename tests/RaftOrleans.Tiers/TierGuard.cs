@@ -21,8 +21,15 @@ internal sealed class TierGuard(IMessageBus inner, TierBudget budget, CostTable 
             case ITestClassStarting testClass:
                 Begin(testClass.TestClass.Class.Name, testClass.TestCases, Starts.Current);
                 break;
+            case ITestCaseStarting method:
+                // A theory computes its rows now, unless the discovery has.
+                Begin($"{method.TestClass.Class.Name}.{method.TestMethod.Method.Name}", method.TestCases, Starts.Current);
+                break;
             case ITestStarting test:
-                costs.Enter(Begin($"{test.TestClass.Class.Name}.{test.TestMethod.Method.Name}", [test.TestCase], Starts.Current));
+                Starts rows = Starts.Current!;
+                Starts row = Begin(rows.Name, test.TestCases, rows.Parent);
+                row.IsSweep = rows.IsSweep;
+                costs.Enter(row);
                 _childrenBefore.Value = ReadEndedChildren();
                 break;
             case ITestResultMessage result:
