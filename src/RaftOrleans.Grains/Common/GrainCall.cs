@@ -28,6 +28,11 @@ internal static class GrainCall
             // The shared records fail like a disk while the founders are slow, and the caller would take that for its own file.
             throw new LabException(LabFailure.Unavailable, Diagnostic.Because($"{whom} is not available", error.Message), error);
         }
+        catch (OperationCanceledException error) when (!cancellation.IsCancellationRequested)
+        {
+            // A silo that stops, or the driver of its database, has given up. The caller would take that for its own cancellation.
+            throw new LabException(LabFailure.Unavailable, $"{whom} has cancelled the call", error);
+        }
         catch (OutOfMemoryException error)
         {
             // Orleans hands the silo's exception over as it is, and the caller would take it for its own.

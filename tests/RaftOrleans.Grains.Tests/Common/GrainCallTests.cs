@@ -42,6 +42,25 @@ public sealed class GrainCallTests
     }
 
     [Fact]
+    public async Task A_call_that_the_other_side_has_cancelled_is_unavailable()
+    {
+        Task call = Task.FromCanceled(new CancellationToken(canceled: true));
+
+        LabException failure = await Assert.ThrowsAsync<LabException>(() => GrainCall.Run(call, "the cluster", new ManualTime(), default));
+
+        Assert.Equal((LabFailure.Unavailable, "the cluster has cancelled the call"), (failure.Reason, failure.Message));
+    }
+
+    [Fact]
+    public async Task A_caller_that_cancels_gets_its_cancellation()
+    {
+        CancellationToken cancelled = new(canceled: true);
+
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(
+            () => GrainCall.Run(Task.FromCanceled(cancelled), "the cluster", new ManualTime(), cancelled));
+    }
+
+    [Fact]
     public async Task A_silo_without_memory_is_unavailable_and_does_not_end_its_caller()
     {
         Task call = Task.FromException(new InsufficientMemoryException());
