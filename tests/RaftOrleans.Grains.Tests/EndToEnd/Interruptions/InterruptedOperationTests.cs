@@ -66,7 +66,7 @@ public abstract class InterruptedOperationTests(ITestOutputHelper output)
         await operation.Prepare(cluster);
 
         (int lost, PowerCut? cut) = await StrikeAsync(cluster, operation, step, disk);
-        await (cut is null ? cluster.UntilListedAsync() : cluster.RestartAsync(cut));
+        await (cut is null ? cluster.UntilLostAsync(lost) : cluster.RestartAsync(cut));
         if (mishap == Mishap.SiloIsLost && operation.NeedsThreeSilos)
         {
             await ExchangeAsync(cluster, lost);
@@ -143,6 +143,10 @@ public sealed class InterruptedClusterTests(ITestOutputHelper output) : Interrup
     [InlineData("remove a silo")]
     [InlineData("upgrade")]
     public Task The_same_command_finishes_an_interrupted_operation(string name) => InterruptAtDrawnStepsAsync(name);
+
+    /// <summary>The seat moves at about this step.</summary>
+    [Fact]
+    public Task A_removal_ends_although_another_founder_is_lost() => LoseSiloAsync("remove a silo", "after IControlGrain.Repair", 4);
 }
 
 public sealed class InterruptedRestoreTests(ITestOutputHelper output) : InterruptedOperationTests(output)

@@ -76,13 +76,29 @@ internal sealed class OperatedCluster(VersionRange program) : IAsyncDisposable
         await UntilListedAsync();
     }
 
+    /// <summary>Waits until the others have given up a silo that was killed.</summary>
+    /// <remarks>
+    /// While a seat moves, the founders need both other silos. One that is lost then has to return until the move has ended.
+    /// </remarks>
+    public async Task UntilLostAsync(int lost)
+    {
+        await Silos.UntilAsync(async () => KnowEachOther() || await IsNeededByFoundersAsync(lost), "the silos know each other");
+        if (!KnowEachOther())
+        {
+            await Silos.ProcessOf(lost)!.Ended;
+            await Silos.StartAsync(lost, []);
+            await Silos.UntilAsync(async () => (await FounderVotersAsync(lost)).Count >= 3, "the seat has moved");
+            await UntilHealthyAsync();
+            Silos.Kill([lost]);
+        }
+
+        await UntilListedAsync();
+    }
+
     /// <summary>Waits until all running silos know which ones run, and reach the list of groups.</summary>
     public async Task UntilListedAsync()
     {
-        await Silos.UntilAsync(
-            () => Silos.Running.All(silo =>
-                Silos[silo].Get<SiloNodes>().ActiveSilos.Order().SequenceEqual(Silos.Running.Select(NameOf).Order())),
-            "the silos know each other");
+        await Silos.UntilAsync(KnowEachOther, "the silos know each other");
         await Silos.UntilAsync(async () => (await Silos.Any.Get<ClusterWatch>().SurveyAsync()).Doubt is null, "the cluster answers");
     }
 
@@ -99,7 +115,10 @@ internal sealed class OperatedCluster(VersionRange program) : IAsyncDisposable
     {
         using CancellationTokenSource stop = new();
         Steps.Begin(step, _ => stop.Cancel());
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => command(stop.Token));
+        Exception? failure = await Record.ExceptionAsync(() => command(stop.Token));
+
+        // A command that does not take the token learns of the interruption from the silo.
+        Assert.IsAssignableFrom<OperationCanceledException>(failure is LabException ? failure.InnerException : failure);
     }
 
     public ValueTask DisposeAsync()
@@ -115,6 +134,15 @@ internal sealed class OperatedCluster(VersionRange program) : IAsyncDisposable
             await Task.WhenAll((await group.GetStatusAsync()).Nodes.Select(node => group.TakeSnapshotAsync(node.Id)));
         }
     }
+
+    private bool KnowEachOther() => Silos.Running.All(silo =>
+        Silos[silo].Get<SiloNodes>().ActiveSilos.Order().SequenceEqual(Silos.Running.Select(NameOf).Order()));
+
+    /// <summary>Only the seat of the <see cref="ChosenSilo"/> moves, so the silos before it are the two that remain.</summary>
+    private async Task<bool> IsNeededByFoundersAsync(int lost) => lost < ChosenSilo && (await FounderVotersAsync(1 - lost)).Count == 2;
+
+    private async Task<IReadOnlyList<NodeId>> FounderVotersAsync(int silo) =>
+        Silos[silo].Get<FoundingGroup>().Node is { } node ? (await node.ReportAsync(SeatTable.Empty))?.Membership?.Voters ?? [] : [];
 
     private string NameOf(int silo) => $"silo-{Silos.PortOf(silo)}";
 
