@@ -131,6 +131,15 @@ internal sealed class ClusterWithPast : IAsyncDisposable
         }
     }
 
+    /// <summary>Deletes the stores that restores have replaced, as the silo does after a while. A damaged log with one of them is kept.</summary>
+    public async Task SweepStoresAsync(int silo)
+    {
+        for (int sweep = 0; sweep <= StateStores.IdleSweeps; sweep++)
+        {
+            await Silos[silo].Get<WriteAheadLog>().SweepStoresAsync();
+        }
+    }
+
     public Task UntilAllIsStoredAsync() => Silos.UntilAsync(
         () => Nodes().Where(static one => BackupSites.IsSaved(one.Node.Group))
             .GroupBy(static one => one.Node.Group, static one => one.Node.Core?.DurableIndex)

@@ -89,11 +89,13 @@ public sealed class PastTests(ITestOutputHelper output)
 
     [Theory]
     [MemberData(nameof(Runs), new[] { 3 }, 901)]
+    [InlineData(3, 148_239_177)]
     public async Task A_damaged_log_is_deleted_if_the_snapshots_that_overtake_it_have_its_writes(int silos, int seed)
     {
         await using ClusterWithPast past = new(silos, seed, output.WriteLine);
         await past.LiveAsync();
         await past.Silos.UntilHealthyAsync();
+        await past.SweepStoresAsync(silo: 0);
         await past.Silos.StopAsync(0);
         string damaged = Damage(past, silo: 0);
         await past.WriteAsync();
