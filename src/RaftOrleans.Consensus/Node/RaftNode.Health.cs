@@ -25,7 +25,9 @@ public partial class RaftNode
     /// <summary>Leader: whether a member has lost entries that it had acknowledged in this leadership.</summary>
     internal bool HasForgotten(NodeId member) => FindPeer(member) is { HasForgotten: true };
 
-    private bool Lags(long durable) => durable < CommitIndex && (durable < _log.Base.Index || LogTime - _log[durable + 1].Timestamp >= Slowed(MaxLag));
+    /// <summary>A planted bug can leave the commit index beyond the log, and the status must still answer then.</summary>
+    private bool Lags(long durable) => durable < Math.Min(CommitIndex, _log.LastIndex)
+        && (durable < _log.Base.Index || LogTime - _log[durable + 1].Timestamp >= Slowed(MaxLag));
 
     /// <summary>
     /// A refusal of an acknowledged entry may be a late answer from before the acknowledgement. So the leader opens a round, and a refusal in that round is
