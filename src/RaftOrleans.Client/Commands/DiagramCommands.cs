@@ -51,17 +51,17 @@ internal sealed class DiagramCommands : ICommandGroup
         yield return scope.Handle(
             new Command("diagram", "Draw a trace: who sent what to whom, and what became of it. No server is needed")
             {
-                _file, _from, _to, _format, _out, _messages, _node,
+                _file, _from, _to, _format, _out, _messages, _node, NodeProgramOption.CreateLag(),
             },
-            (run, _) => Task.FromResult(Run(run)));
+            (run, cancellation) => Task.FromResult(Run(run, cancellation)));
     }
 
-    private int Run(Invocation run)
+    private int Run(Invocation run, CancellationToken cancellation)
     {
         DiagramOptions options = Options(run);
         string? path = run.Get(_out);
         string format = run.Get(_format) ?? (Path.GetExtension(path) is ".mmd" or ".md" or ".mermaid" ? Mermaid : Svg);
-        IReadOnlyList<TraceStep> steps = Steps(run);
+        IReadOnlyList<TraceStep> steps = Steps(run, cancellation);
         string text = format == Svg ? SvgText.Document(SpaceTimeDiagram.Draw(steps, options)) : MermaidDiagram.Write(steps, options);
         IReadOnlyList<string> leftOut = SpaceTimeDiagram.LeftOut(steps, options);
         if (path is not null)
@@ -107,11 +107,11 @@ internal sealed class DiagramCommands : ICommandGroup
     }
 
     /// <summary>The steps of a trace, or of a run, which is made again for them.</summary>
-    private IReadOnlyList<TraceStep> Steps(Invocation run)
+    private IReadOnlyList<TraceStep> Steps(Invocation run, CancellationToken cancellation)
     {
         string path = run.Get(_file);
         FailingRun? recorded = Path.GetExtension(path) == ".json" ? SearchCommands.Load(path) : null;
-        using NodePool? nodes = NodeProgramOption.Open(run, _node);
+        using NodePool? nodes = NodeProgramOption.Open(run, _node, cancellation);
         return recorded is null && nodes is not null ? throw CommandException.Usage($"--node replays a run, but {path} is a trace")
             : recorded is null ? Read(path)
             : (nodes is null ? recorded : new GuestSearch(nodes).Explain(recorded.Plan, 0).Run).Record().Trace;

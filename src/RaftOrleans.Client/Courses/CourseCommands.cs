@@ -51,7 +51,10 @@ internal sealed class CourseCommands : ICommandGroup
         foreach (Course course in Course.All)
         {
             command.Add(scope.Handle(
-                new Command(course.Name, $"{course.Title}; exit code 1 if one fails") { _only, _seed, _seeds, _break, _cores, _node, _out },
+                new Command(course.Name, $"{course.Title}; exit code 1 if one fails")
+                {
+                    _only, _seed, _seeds, _break, _cores, _node, NodeProgramOption.CreateLag(), _out,
+                },
                 (run, cancellation) => RunAsync(run, course, cancellation)));
         }
 
@@ -66,7 +69,7 @@ internal sealed class CourseCommands : ICommandGroup
 
     private Task<int> RunAsync(Invocation run, Course course, CancellationToken cancellation)
     {
-        using NodePool? nodes = NodeProgramOption.Open(run, _node);
+        using NodePool? nodes = NodeProgramOption.Open(run, _node, cancellation);
         CourseRunOptions options = Options(run, course) with { Nodes = nodes };
         if (nodes is not null)
         {
@@ -82,14 +85,47 @@ internal sealed class CourseCommands : ICommandGroup
         }
 
         long begin = Stopwatch.GetTimestamp();
-        IReadOnlyList<CourseTestResult> results = CourseTeller.Running(
-            run.Terminal, options.Tests.Count * options.Seeds, "runs", progress => CourseRunner.Run(options, progress, cancellation));
+        IReadOnlyList<CourseTestResult> results = RunTests(run, options, cancellation);
         TimeSpan elapsed = Stopwatch.GetElapsedTime(begin);
         Dictionary<CourseTest, StandardErrorReport> errors = nodes is null ? [] : CourseTeller.FirstFailures(results).ToDictionary(
             failed => failed.Test,
             failed => StandardErrorReport.Save(run.Terminal, failed.StandardError, Path.Combine(run.Get(_out)!, $"{failed.Test.Name}-{failed.Seed}")));
         CourseTeller.Tell(run.Terminal, run.Json, course, options, results, elapsed, errors);
+
+        // The results so far are printed, but the course is not complete.
+        cancellation.ThrowIfCancellationRequested();
         return Task.FromResult(results.All(result => result.HasPassed) ? ExitCode.Done : ExitCode.Failed);
+    }
+
+    /// <returns>The runs that have ended before any interruption.</returns>
+    private static IReadOnlyList<CourseTestResult> RunTests(Invocation run, CourseRunOptions options, CancellationToken cancellation)
+    {
+        CourseResults results = new(options);
+        if (options.Nodes is null)
+        {
+            return CourseTeller.Running(
+                run.Terminal, options.Tests.Count * options.Seeds, "runs", progress => Run(_ => progress?.Invoke(results.Count)));
+        }
+
+        CourseRows rows = new(run.Narration, options);
+        rows.Begin();
+        IReadOnlyList<CourseTestResult> finished = Run(rows.Add);
+        rows.End();
+        return finished;
+
+        IReadOnlyList<CourseTestResult> Run(Action<CourseTestResult> ended)
+        {
+            try
+            {
+                CourseRunner.Run(options, results, ended, cancellation);
+            }
+            catch (OperationCanceledException) when (cancellation.IsCancellationRequested)
+            {
+                // The caller prints what is finished.
+            }
+
+            return results.Finished;
+        }
     }
 
     /// <summary>Leaves out the tests of snapshots, which nodes of users take by themselves.</summary>

@@ -50,6 +50,7 @@ internal static class CourseTeller
         TimeSpan elapsed,
         IReadOnlyDictionary<CourseTest, StandardErrorReport> errors)
     {
+        int planned = options.Tests.Count * options.Seeds;
         IGrouping<CourseTest, CourseTestResult>[] tests = [.. results.GroupBy(result => result.Test)];
         if (json)
         {
@@ -59,35 +60,24 @@ internal static class CourseTeller
                 Seed = options.FirstSeed,
                 options.Seeds,
                 Broken = options.Broken?.Name,
-                HasPassed = results.All(result => result.HasPassed),
+                HasPassed = results.Count(result => result.HasPassed) == planned,
                 Rows = tests.Select(runs => Row(runs, errors.GetValueOrDefault(runs.Key))),
             });
             return;
         }
 
-        terminal.Table(
-            [
-                "test", "part", Column.Right("time"), Column.Right("peers"),
-                Column.Right("RPCs"), Column.Right("bytes"), Column.Right("commits"), "verdict",
-            ],
-            tests,
-            runs =>
-            [
-                runs.Key.Name,
-                runs.Key.Part,
-                $"{runs.Average(run => run.Time.TotalSeconds):F1} s",
-                $"{runs.Key.Servers}",
-                Mean(runs, run => run.Rpcs),
-                Mean(runs, run => run.Bytes),
-                Mean(runs, run => run.Commits),
-                Verdict([.. runs]),
-            ]);
+        if (options.Nodes is null)
+        {
+            CourseRows.Print(terminal, results);
+        }
+
         TellFailures(terminal, results, errors);
         double simulated = results.Sum(result => result.Time.TotalSeconds);
+        string unfinished = results.Count < planned ? $"; {planned - results.Count} more did not finish" : "";
         string broken = options.Broken is { } rule ? $"; broken rule: {rule.Broken}" : "";
         terminal.Line(
             $"{results.Count(result => result.HasPassed)} of {Words.Count(results.Count, "run")} passed, from seed {options.FirstSeed}: "
-            + $"{simulated:N0} s simulated in {elapsed.TotalSeconds:N1} s{broken}");
+            + $"{simulated:N0} s simulated in {elapsed.TotalSeconds:N1} s{broken}{unfinished}");
     }
 
     /// <summary>Prints which tests notice which broken rule, and which notice none.</summary>
@@ -182,15 +172,4 @@ internal static class CourseTeller
             terminal.Line($"{result.Test.Name}, seed {result.Seed}: warning: {result.Warnings[0]}");
         }
     }
-
-    private static string Verdict(CourseTestResult[] runs)
-    {
-        int passed = runs.Count(run => run.HasPassed);
-        return runs.Length > 1 ? $"{passed}/{runs.Length} passed"
-            : passed == 1 ? "passed"
-            : runs[0].Failure is null ? "passed, but unsafe"
-            : "FAILED";
-    }
-
-    private static string Mean(IEnumerable<CourseTestResult> runs, Func<CourseTestResult, long> value) => $"{runs.Average(value):F0}";
 }

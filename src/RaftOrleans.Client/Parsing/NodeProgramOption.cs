@@ -6,11 +6,18 @@ namespace RaftOrleans.Client;
 internal static class NodeProgramOption
 {
     private const string Out = "--out";
+    private const string Lag = "--node-lag";
 
     public static Option<string?> Create() => new("--node")
     {
         Description = "Use your own node: a program that speaks lines of JSON, such as \"python3 node.py\"",
         HelpName = "command",
+    };
+
+    public static Option<string?> CreateLag() => new(Lag)
+    {
+        Description = "With --node: how much longer than its virtual time a run may wait for the program [default: 60s]",
+        HelpName = "time",
     };
 
     /// <summary>The option <c>--out</c> of a command that writes no other files.</summary>
@@ -23,7 +30,7 @@ internal static class NodeProgramOption
 
     /// <summary>The programs that the option names, or null where it is absent.</summary>
     /// <exception cref="CommandException">The program cannot be started.</exception>
-    public static NodePool? Open(Invocation run, Option<string?> option)
+    public static NodePool? Open(Invocation run, Option<string?> option, CancellationToken cancellation)
     {
         if (run.Get(option) is not { } text)
         {
@@ -32,7 +39,10 @@ internal static class NodeProgramOption
 
         // Commands read it only after a failed run, but it is not given in vain.
         run.Use.NoteUsed(run.Parsed.CommandResult.Command.Options.Where(static other => other.Name == Out));
-        NodePool pool = new(LineTokenizer.SplitProgram(text));
+        Option<string?> lag = run.Parsed.CommandResult.Command.Options.OfType<Option<string?>>().Single(static other => other.Name == Lag);
+        TimeSpan maxLag = run.Duration(lag, "s", "above 0 and at most 24h, for example 5m", DurationArgument.UpTo(TimeSpan.FromDays(1)))
+            ?? ProgramLimits.DefaultMaxLag;
+        NodePool pool = new(LineTokenizer.SplitProgram(text)) { Limits = new ProgramLimits(maxLag, cancellation) };
         try
         {
             pool.Check();

@@ -47,6 +47,8 @@ internal sealed class ScenarioArguments
 
     public Option<string?> Node { get; } = NodeProgramOption.Create();
 
+    public Option<string?> NodeLag { get; } = NodeProgramOption.CreateLag();
+
     public IReadOnlyList<SettingValue> Settings(Invocation run, Scenario file) =>
         CommandException.AsUsage(() => ScenarioChanges.Read(file, run.Get(Set) ?? []), Set.Name);
 
@@ -83,10 +85,10 @@ internal sealed class ScenarioArguments
         Break: run.Get(Break) is null ? null : scenario.Group.BrokenRule);
 
     /// <summary>Opens the user's own nodes, or returns null.</summary>
-    public NodePool? OpenNodes(Invocation run, Scenario scenario, IReadOnlyList<string> places) =>
+    public NodePool? OpenNodes(Invocation run, Scenario scenario, IReadOnlyList<string> places, CancellationToken cancellation) =>
         run.Get(Node) is not null && (places is not [ScenarioPlaces.Simulated] || scenario.Group.BrokenRule is not null)
             ? throw CommandException.Usage("--node needs the simulated world and no broken rule")
-            : NodeProgramOption.Open(run, Node);
+            : NodeProgramOption.Open(run, Node, cancellation);
 
     /// <summary>The command that repeats one run. It never contains a token or secret.</summary>
     public string CommandOf(Invocation run, IReadOnlyList<string> places, long seed, IReadOnlyList<SettingValue> varied)

@@ -28,7 +28,7 @@ internal sealed class ScenarioCommands : ICommandGroup
                 _arguments.Name, _arguments.Places.On, _arguments.Seed, _arguments.Set,
                 _study.Vary, _study.Runs, _study.Show, _study.Csv, _arguments.Report,
                 _arguments.Places.Step, _arguments.Places.Keep, _arguments.Break, _arguments.Off, _arguments.Trace, _study.Cores,
-                _arguments.Node, _out,
+                _arguments.Node, _arguments.NodeLag, _out,
             },
             Telling(RunAsync)));
         scenario.Add(new ScenarioSaveCommand().Create(scope));
@@ -113,7 +113,8 @@ internal sealed class ScenarioCommands : ICommandGroup
         ScenarioPlayer player = new(run, _arguments.Places);
         var files = new RunFiles(run.Get(_arguments.Report), run.Get(_arguments.Trace));
         files.Prepare();
-        using NodePool? nodes = _arguments.OpenNodes(run, scenario, [world]);
+        using NodePool? nodes = _arguments.OpenNodes(run, scenario, [world], cancellation);
+        scenario = nodes is null ? scenario : scenario with { Changes = [.. scenario.Changes, $"the node '{nodes.Name}'"] };
         ScenarioRequest request = _arguments.Request(run, scenario, seed, varied: []) with { Record = files.AreWanted };
         (ScenarioResult result, StandardErrorLog? errors) = nodes is null
             ? (await player.RunAsync(scenario, request, null, cancellation), null)

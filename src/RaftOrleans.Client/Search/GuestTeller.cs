@@ -16,6 +16,15 @@ internal static class GuestTeller
         ("", "the order of a hash table, random numbers without the seed of 'start', the clock of the machine, a thread"),
     ];
 
+    /// <summary>Names the failures at once, because a user's program can take minutes to repeat and shrink them.</summary>
+    public static void Announce(Terminal terminal, IEnumerable<SearchResult> failures)
+    {
+        foreach (SearchResult failure in failures)
+        {
+            terminal.Line($"seed {failure.Plan.Seed} fails; `--seed {failure.Plan.Seed} --runs 1` finds it again");
+        }
+    }
+
     public static void Tell(Terminal terminal, bool json, string node, GuestDifference? difference)
     {
         if (difference is null)

@@ -73,16 +73,21 @@ internal sealed class SearchCommands : ICommandGroup
             new Command("fuzz", "Search seeds for a run that violates a property; exit code 1 if one is found. No server is needed")
             {
                 _seeds.Runs, _seeds.Seed, _seeds.Time, _break, _faults, _listFaults, _seeds.Cores, _seeds.KeepGoing, _out, _shrinkRuns, _report, _node,
+                NodeProgramOption.CreateLag(),
             },
             FuzzAsync);
         yield return scope.Handle(
             new Command("replay", "Replay a run of the search and show how it ends; exit code 1 if it violates a property")
             {
-                _file, _until, _last, _trace, _events, _report, _node,
+                _file, _until, _last, _trace, _events, _report, _node, NodeProgramOption.CreateLag(),
             },
             ReplayAsync);
         yield return scope.Handle(
-            new Command("shrink", "Make a failing run smaller, and write it beside the file") { _file, _out, _shrinkRuns, _node }, ShrinkAsync);
+            new Command("shrink", "Make a failing run smaller, and write it beside the file")
+            {
+                _file, _out, _shrinkRuns, _node, NodeProgramOption.CreateLag(),
+            },
+            ShrinkAsync);
     }
 
     private Task<int> FuzzAsync(Invocation run, CancellationToken cancellation)
@@ -105,7 +110,7 @@ internal sealed class SearchCommands : ICommandGroup
         FileOutput.Write(directory, () => Directory.CreateDirectory(directory));
         var files = new RunFiles(run.Get(_report), null);
         files.Prepare();
-        using NodePool? nodes = NodeProgramOption.Open(run, _node);
+        using NodePool? nodes = NodeProgramOption.Open(run, _node, cancellation);
         if (nodes is not null && options.Broken is not null)
         {
             throw CommandException.Usage("--break applies only to the built-in node, so it cannot be combined with --node");
@@ -115,6 +120,7 @@ internal sealed class SearchCommands : ICommandGroup
         SwarmReport report = SearchTeller.Searching(run.Terminal, options, progress => guests is null
             ? SwarmSearch.Run(options, progress, cancellation)
             : guests.Run(options, progress, cancellation));
+        GuestTeller.Announce(run.Narration, guests is null ? [] : report.Failures);
         List<(SearchResult Result, FailingRun Small, string File)> saved = [];
         List<(GuestExplanation? Guest, string File)> explained = [];
         foreach (SearchResult failure in report.Failures)
@@ -138,7 +144,7 @@ internal sealed class SearchCommands : ICommandGroup
     private Task<int> ReplayAsync(Invocation run, CancellationToken cancellation)
     {
         FailingRun recorded = Load(run);
-        using NodePool? nodes = NodeProgramOption.Open(run, _node);
+        using NodePool? nodes = NodeProgramOption.Open(run, _node, cancellation);
 
         // Without the program, the answers that the file holds are repeated.
         GuestExplanation? guest = nodes is null ? null : Explained(run, new GuestSearch(nodes), recorded.Plan, 0);
@@ -167,16 +173,18 @@ internal sealed class SearchCommands : ICommandGroup
     {
         FailingRun recorded = Load(run);
         int runs = Math.Max(1, ShrinkRuns(run));
-        using NodePool? nodes = NodeProgramOption.Open(run, _node);
+        using NodePool? nodes = NodeProgramOption.Open(run, _node, cancellation);
         GuestExplanation? guest = nodes is null ? null : Explained(run, new GuestSearch(nodes), recorded.Plan, runs);
         FailingRun small = guest?.Run ?? Shrunk(run, recorded, runs);
         string name = $"{Path.GetFileNameWithoutExtension(run.Get(_file))}.small.json";
         string file = Save(run, small, name);
         GuestTeller.ShowStandardError(run, guest, file);
-        return Task.FromResult(run.Done(
+        int exitCode = run.Done(
             $"{Words.Count(recorded.Plan.Schedule!.Count, "fault")} became {small.Plan.Schedule!.Count}, "
             + $"{Words.Count(recorded.Plan.Nodes, "node")} {small.Plan.Nodes}: {Terminal.Clean(file)}",
-            new { file, faults = small.Plan.Schedule.Count, nodes = small.Plan.Nodes, violation = small.Violation }));
+            new { file, faults = small.Plan.Schedule.Count, nodes = small.Plan.Nodes, violation = small.Violation });
+        cancellation.ThrowIfCancellationRequested();
+        return Task.FromResult(exitCode);
     }
 
     private static int ListBugs(Invocation run) => run.Show(

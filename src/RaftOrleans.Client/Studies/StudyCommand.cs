@@ -10,7 +10,7 @@ internal sealed class StudyCommand(Invocation run, ScenarioArguments arguments, 
 
     public async Task<int> RunAsync(CancellationToken cancellation)
     {
-        using NodePool? nodes = arguments.OpenNodes(run, plan.Variants[0].Scenario, plan.Places);
+        using NodePool? nodes = arguments.OpenNodes(run, plan.Variants[0].Scenario, plan.Places, cancellation);
         if (plan.Places.Contains(ScenarioPlaces.Host))
         {
             await CheckHostAsync(cancellation);

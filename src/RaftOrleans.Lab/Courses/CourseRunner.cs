@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Runtime.Versioning;
 
 namespace RaftOrleans.Lab;
@@ -40,13 +41,25 @@ public static class CourseRunner
         CourseRunOptions options, Action<int>? progress = null, CancellationToken cancellation = default)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Seeds, 1, nameof(options));
+        CourseResults results = new(options);
+        Run(options, results, _ => progress?.Invoke(results.Count), cancellation);
+        return results.Finished;
+    }
+
+    /// <param name="results">Keeps the finished runs, also if the others are cancelled.</param>
+    /// <param name="finished">Told of each run when it has ended, by one thread at a time.</param>
+    internal static void Run(
+        CourseRunOptions options, CourseResults results, Action<CourseTestResult> finished, CancellationToken cancellation)
+    {
         ArgumentOutOfRangeException.ThrowIfLessThan(options.Cores, 1, nameof(options));
-        CourseTestResult[] results = new CourseTestResult[options.Tests.Count * options.Seeds];
-        Dictionary<CourseTest, int> firstFailed = [];
         Lock turn = new();
-        int ended = 0;
-        Parallel.For(
-            0, results.Length, new ParallelOptions { MaxDegreeOfParallelism = options.Cores, CancellationToken = cancellation }, run =>
+
+        // In order, so that the first tests are the first to end.
+        IEnumerable<int> runs = Enumerable.Range(0, options.Tests.Count * options.Seeds);
+        Parallel.ForEach(
+            Partitioner.Create(runs, EnumerablePartitionerOptions.NoBuffering),
+            new ParallelOptions { MaxDegreeOfParallelism = options.Cores, CancellationToken = cancellation },
+            run =>
             {
                 CourseTest test = options.Tests[run / options.Seeds];
                 long seed = options.FirstSeed + (run % options.Seeds);
@@ -55,16 +68,10 @@ public static class CourseRunner
                     : Run(test, seed, options.Broken);
                 lock (turn)
                 {
-                    results[run] = result;
-                    if (!result.HasPassed)
-                    {
-                        KeepFirstStandardError(results, firstFailed, run);
-                    }
-
-                    progress?.Invoke(++ended);
+                    results.Add(run, result);
+                    finished(result);
                 }
             });
-        return results;
     }
 
     [UnsupportedOSPlatform("browser")]
@@ -73,18 +80,6 @@ public static class CourseRunner
         CourseTestResult result = Run(test, seed, null, null, new CourseTampering(), node => programs.Of("", node));
         return result.HasPassed ? result : result with { StandardError = programs.ReadStandardError() };
     });
-
-    /// <summary>Drops the standard error of the later of two failed runs of a test. That of thousands of seeds would fill the memory.</summary>
-    private static void KeepFirstStandardError(CourseTestResult[] results, Dictionary<CourseTest, int> firstFailed, int run)
-    {
-        CourseTest test = results[run].Test;
-        if (!firstFailed.TryAdd(test, run))
-        {
-            int later = Math.Max(firstFailed[test], run);
-            firstFailed[test] = Math.Min(firstFailed[test], run);
-            results[later] = results[later] with { StandardError = StandardErrorLog.Empty };
-        }
-    }
 }
 
 public sealed record CourseRunOptions

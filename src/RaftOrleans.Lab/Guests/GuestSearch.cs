@@ -36,37 +36,73 @@ public sealed class GuestSearch(NodePool pool)
     public GuestExplanation Examine(SearchPlan plan, int maxRuns, Action<int, SearchPlan>? progress = null)
     {
         ArgumentNullException.ThrowIfNull(plan);
-        GuestExplanation first = Repeat(plan);
-        if (first.Difference is not null || maxRuns == 0 || first.Run.Violation is null)
+        (GuestExplanation first, bool isRepeatable) = Repeat(plan);
+        if (!isRepeatable || maxRuns == 0 || first.Run.Violation is null)
         {
             return first;
         }
 
+        try
+        {
+            return Repeat(Shrink(first.Run.Plan, maxRuns, progress)).Explanation;
+        }
+        catch (OperationCanceledException)
+        {
+            // The user keeps the failure, although it is not smaller.
+            return first;
+        }
+    }
+
+    private SearchPlan Shrink(SearchPlan plan, int maxRuns, Action<int, SearchPlan>? progress)
+    {
         long begin = Stopwatch.GetTimestamp();
-        return Repeat(Shrinker.Shrink(first.Run.Plan, null, maxRuns, progress, (smaller, _) =>
+        return Shrinker.Shrink(plan, null, maxRuns, progress, (smaller, _) =>
         {
             // Groups that are too small for such nodes count as sound, and so does all that comes too late.
             bool isTried = smaller.Nodes >= SearchPlan.FewestGuests && Stopwatch.GetElapsedTime(begin) < ShrinkTime;
             return isTried ? Execute(smaller) : new SearchResult(smaller, [], [], 0, 0, 0, TimeSpan.Zero, 0, IsHistoryJudged: true);
-        }));
+        });
     }
 
     /// <summary>Both runs get new processes, which remember nothing of other runs.</summary>
-    private GuestExplanation Repeat(SearchPlan plan)
+    private (GuestExplanation Explanation, bool IsRepeatable) Repeat(SearchPlan plan)
     {
         (GuestRecorder answers, GuestRecorder again) = (new GuestRecorder(keepsInputs: true), new GuestRecorder(keepsInputs: true));
-        (SearchResult result, StandardErrorLog errors) =
-            pool.Use(programs => (Execute(plan, programs, answers), programs.ReadStandardError()), isNew: true);
-        pool.Use(programs => Execute(plan, programs, again), isNew: true);
-        return new GuestExplanation(FailingRun.Of(result, null) with { Guest = answers.End(pool.Name) }, answers.CompareWith(again), errors);
+        (SearchResult result, StandardErrorLog errors, bool isOver) =
+            pool.Use(programs => (Execute(plan, programs, answers), programs.ReadStandardError(), programs.Time!.IsOver), isNew: true);
+
+        // A run that real time has ended would end elsewhere, which is not the program's nondeterminism.
+        bool isCompared = !isOver && RunsToItsEnd(plan, again);
+        FailingRun run = FailingRun.Of(result, null) with { Guest = answers.End(pool.Name) };
+        GuestDifference? difference = isCompared ? answers.CompareWith(again) : null;
+        return (new GuestExplanation(run, difference, errors), isCompared && difference is null);
+    }
+
+    private bool RunsToItsEnd(SearchPlan plan, GuestRecorder answers)
+    {
+        try
+        {
+            return !pool.Use(programs => (Execute(plan, programs, answers), programs.Time!.IsOver), isNew: true).IsOver;
+        }
+        catch (OperationCanceledException)
+        {
+            return false;
+        }
     }
 
     /// <summary>Makes a run of the search, or gives null where an interrupt has spoilt it: a terminal sends that to the programs, too, and ends them.</summary>
     private SearchResult? Try(SearchPlan plan, CancellationToken cancellation)
     {
-        SearchResult result = Execute(plan);
-        bool hasFailed = result.Violations is [{ Property: SafetyProperty.NodeIntegrity }, ..];
-        return hasFailed && cancellation.WaitHandle.WaitOne(InterruptTime) ? null : result;
+        try
+        {
+            SearchResult result = Execute(plan);
+            bool hasFailed = result.Violations is [{ Property: SafetyProperty.NodeIntegrity }, ..];
+            return hasFailed && cancellation.WaitHandle.WaitOne(InterruptTime) ? null : result;
+        }
+        catch (OperationCanceledException)
+        {
+            return null;
+        }
     }
 
     private SearchResult Execute(SearchPlan plan) => pool.Use(programs => Execute(plan, programs, recorder: null));

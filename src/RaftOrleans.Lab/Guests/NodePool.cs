@@ -14,6 +14,8 @@ public sealed class NodePool(IReadOnlyList<string> command) : IDisposable
     /// <summary>The command as a line.</summary>
     public string Name { get; } = string.Join(' ', command);
 
+    internal ProgramLimits Limits { get; init; } = new(ProgramLimits.DefaultMaxLag, CancellationToken.None);
+
     /// <summary>Finds out whether the program can be started at all.</summary>
     /// <exception cref="LabException">It cannot; the message says why.</exception>
     public void Check()
@@ -26,6 +28,7 @@ public sealed class NodePool(IReadOnlyList<string> command) : IDisposable
     public T Use<T>(Func<NodePrograms, T> run, bool isNew = false)
     {
         ArgumentNullException.ThrowIfNull(run);
+        Limits.Cancellation.ThrowIfCancellationRequested();
         if (!_idle.TryTake(out NodePrograms? programs))
         {
             programs = new NodePrograms(command);
@@ -37,10 +40,14 @@ public sealed class NodePool(IReadOnlyList<string> command) : IDisposable
             programs.Restart();
         }
 
-        programs.BeginRun();
+        programs.BeginRun(Limits);
         try
         {
-            return run(programs);
+            T result = run(programs);
+
+            // An interrupted run has lost its nodes, so its result says nothing about them.
+            Limits.Cancellation.ThrowIfCancellationRequested();
+            return result;
         }
         finally
         {

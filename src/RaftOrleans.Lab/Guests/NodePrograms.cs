@@ -1,4 +1,5 @@
 using System.Buffers;
+using System.Diagnostics;
 using System.Runtime.Versioning;
 using System.Text;
 using System.Text.Json;
@@ -25,6 +26,9 @@ public sealed class NodePrograms(IReadOnlyList<string> command) : IDisposable
 
     private readonly Dictionary<(string Group, int Node), NodeProgram> _programs = [];
 
+    /// <summary>The time of the current run; null outside a <see cref="NodePool"/>.</summary>
+    internal ProgramTime? Time { get; private set; }
+
     /// <summary>What the nodes have written to standard error in this run.</summary>
     public StandardErrorLog ReadStandardError() => StandardErrorLog.Merge([.. _programs.Values.Select(static program => program.Errors)]);
 
@@ -33,7 +37,7 @@ public sealed class NodePrograms(IReadOnlyList<string> command) : IDisposable
     {
         if (!_programs.TryGetValue((group, node.Number), out NodeProgram? program))
         {
-            program = new NodeProgram(command, $"{node}");
+            program = new NodeProgram(command, $"{node}", () => Time);
             _programs.Add((group, node.Number), program);
         }
 
@@ -49,9 +53,10 @@ public sealed class NodePrograms(IReadOnlyList<string> command) : IDisposable
         }
     }
 
-    /// <summary>Forgets the standard error of the run before.</summary>
-    internal void BeginRun()
+    /// <summary>Forgets the time and the standard error of the run before.</summary>
+    internal void BeginRun(ProgramLimits limits)
     {
+        Time = new ProgramTime(limits);
         foreach (NodeProgram program in _programs.Values)
         {
             program.Errors.Clear();
@@ -77,6 +82,7 @@ internal sealed class NodeProgram : IGuestNode, IDisposable
     private static readonly TimeSpan Glance = TimeSpan.FromSeconds(1);
 
     private readonly IReadOnlyList<string> _command;
+    private readonly Func<ProgramTime?> _time;
     private readonly ArrayBufferWriter<byte> _line = new();
     private readonly Utf8JsonWriter _json;
     private readonly Timer _watch;
@@ -92,10 +98,11 @@ internal sealed class NodeProgram : IGuestNode, IDisposable
     /// <summary>The time of the run at the latest input.</summary>
     private TimeSpan _now;
 
-    public NodeProgram(IReadOnlyList<string> command, string name)
+    public NodeProgram(IReadOnlyList<string> command, string name, Func<ProgramTime?> time)
     {
         Errors = new StandardErrorBuffer(name);
         _command = command;
+        _time = time;
         _json = new Utf8JsonWriter(_line);
         _watch = new Timer(static program => ((NodeProgram)program!).Watch(), this, Glance, Glance);
     }
@@ -104,6 +111,25 @@ internal sealed class NodeProgram : IGuestNode, IDisposable
 
     /// <exception cref="GuestFailedException">There is no answer, or one that cannot be read.</exception>
     public GuestOutput Handle(GuestInput input)
+    {
+        ProgramTime? time = _time();
+        if (time?.Refusal(input.RunTime) is { } refusal)
+        {
+            throw new GuestFailedException($"'{string.Join(' ', _command)}' {refusal}");
+        }
+
+        long begin = Stopwatch.GetTimestamp();
+        try
+        {
+            return Ask(input);
+        }
+        finally
+        {
+            time?.Add(Stopwatch.GetElapsedTime(begin));
+        }
+    }
+
+    private GuestOutput Ask(GuestInput input)
     {
         _patience = _child is null ? NodePrograms.StartPatience : NodePrograms.Patience;
         _now = input.RunTime;
@@ -123,6 +149,7 @@ internal sealed class NodeProgram : IGuestNode, IDisposable
             _child.Write(_line.WrittenSpan);
             if (_child.ReadLine() is { } answer)
             {
+                _time()?.Limits.NoteAnswer();
                 _child.FlushErrors();
                 return GuestJson.ReadOutput(answer.Span);
             }
@@ -158,9 +185,15 @@ internal sealed class NodeProgram : IGuestNode, IDisposable
 
     private void Watch()
     {
-        if (Volatile.Read(ref _askedAt) is var since and > 0 && Environment.TickCount64 - since > _patience.TotalMilliseconds)
+        long since = Volatile.Read(ref _askedAt);
+        if (since > 0 && Environment.TickCount64 - since > _patience.TotalMilliseconds)
         {
             _isLate = true;
+            _time()?.Limits.NoteTimeout();
+            _child?.Kill();
+        }
+        else if (since > 0 && _time()?.Limits.Cancellation.IsCancellationRequested == true)
+        {
             _child?.Kill();
         }
     }
@@ -168,6 +201,7 @@ internal sealed class NodeProgram : IGuestNode, IDisposable
     private GuestFailedException Ended(string how)
     {
         string what = _isLate ? FormattableString.Invariant($"has not answered for {_patience.TotalSeconds} s") : how;
+        what += _isLate && _time()?.Limits.IsSilent == true ? $"; {ProgramTime.SilenceHint}" : "";
         _isLate = false;
         End();
         string input = GuestJson.Shorten(Encoding.UTF8.GetString(_line.WrittenSpan).TrimEnd());
