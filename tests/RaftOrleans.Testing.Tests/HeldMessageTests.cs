@@ -21,7 +21,7 @@ public sealed class HeldMessageTests
         var write = group.SetOnAsync(leader, "x", 1);
         var first = await group.Steps.UntilPendingAsync(step => step.Type == MessageTypes.Entries && step.Node == followers[0].Id);
         var second = await group.Steps.UntilPendingAsync(step => step.Type == MessageTypes.Entries && step.Node == followers[1].Id);
-        var held = await group.Steps.DelayAsync(first);
+        var delayed = await group.Steps.DelayAsync(first);
         await group.Steps.DropAsync(second);
 
         // The leader's own disk is no majority.
@@ -29,7 +29,7 @@ public sealed class HeldMessageTests
         Assert.Equal(1, status.Node(leader.Id).CommitIndex);
         Assert.False(write.IsCompleted);
 
-        await group.Steps.DeliverAsync(held);
+        await group.Steps.DeliverAsync(delayed);
         Assert.Equal(ProposalOutcome.Applied, (await group.Steps.UntilAnsweredAsync(write)).Outcome);
         Assert.Equal(1, (await group.GetStatusAsync()).Node(followers[1].Id).LastIndex);
         Assert.Empty(await group.Steps.GetViolationsAsync());

@@ -4,7 +4,7 @@ using System.Text.Json;
 namespace RaftOrleans.Client;
 
 /// <summary>
-/// What happens next in either world: <c>pending</c>, <c>deliver</c>, <c>drop</c>, <c>hold</c>, <c>duplicate</c>, <c>fire</c>,
+/// What happens next in either world: <c>pending</c>, <c>deliver</c>, <c>drop</c>, <c>delay</c>, <c>duplicate</c>, <c>fire</c>,
 /// <c>seek</c>, <c>rewind</c>, and <c>record</c>, its run as a file.
 /// </summary>
 internal sealed class SteppingCommands : ICommandGroup
@@ -30,9 +30,11 @@ internal sealed class SteppingCommands : ICommandGroup
         yield return scope.Handle(
             new Command("drop", "Drop a message in flight") { _event },
             (run, token) => StepAsync(run, "drop", new PendingRequest(run.Get(_event)), "dropped ", token));
+        Command delay = new("delay", "Delay a message, so that others overtake it") { _event, _by };
+        delay.Aliases.Add("hold");
         yield return scope.Handle(
-            new Command("hold", "Delay a message, so that others overtake it") { _event, _by },
-            (run, token) => StepAsync(run, "hold", new HoldRequest(run.Get(_event), By(run).TotalMilliseconds), "held back, now ", token));
+            delay,
+            (run, token) => StepAsync(run, "hold", new HoldRequest(run.Get(_event), By(run).TotalMilliseconds), "delayed, now ", token));
         yield return scope.Handle(
             new Command("duplicate", "Duplicate a message in flight") { _event },
             (run, token) => StepAsync(run, "duplicate", new PendingRequest(run.Get(_event)), "duplicated as ", token));

@@ -64,7 +64,7 @@ internal sealed partial class OpenedSession
         terminal.Line("pending                  list pending events: messages in flight, timers, writes");
         terminal.Line("deliver <event> ...      deliver messages or complete writes now");
         terminal.Line("drop <event> ...         drop messages");
-        terminal.Line("hold <event> [time]      delay a message");
+        terminal.Line("delay <event> [time]     delay a message");
         terminal.Line("duplicate <event> ...    send messages twice");
         terminal.Line("fire <node>              fire a node's timer now: its clock jumps ahead");
         terminal.Line("step [n]                 handle the next events");

@@ -20,7 +20,7 @@ internal sealed partial class OpenedSession(OpenedRun run, TraceTail events, Ter
     /// <summary>The words it knows, for the completion.</summary>
     public static IReadOnlyList<string> Known { get; } =
     [
-        "pending", "deliver", "drop", "hold", "duplicate", "fire", "step", "until", "status", "log", "events", "set", "get", "crash", "restart", "pause", "resume",
+        "pending", "deliver", "drop", "delay", "duplicate", "fire", "step", "until", "status", "log", "events", "set", "get", "crash", "restart", "pause", "resume",
         "isolate", "partition", "cut", "mend", "heal", "campaign", "stepdown", "snapshot", "group", "save", "help", "exit",
     ];
 
@@ -131,10 +131,10 @@ internal sealed partial class OpenedSession(OpenedRun run, TraceTail events, Ter
             case ["drop", .. { Length: > 0 } ids]:
                 Each(ids, id => new WorldCommand.Drop(GroupOf(id), id));
                 break;
-            case ["hold", var id]:
+            case ["delay" or "hold", var id]:
                 Each([id], each => new WorldCommand.Hold(GroupOf(each), each, IWorldStepping.LongestHold));
                 break;
-            case ["hold", var id, var by]:
+            case ["delay" or "hold", var id, var by]:
                 Each([id], each => new WorldCommand.Hold(GroupOf(each), each, HoldTime(by)));
                 break;
             case ["duplicate", .. { Length: > 0 } ids]:
@@ -190,7 +190,7 @@ internal sealed partial class OpenedSession(OpenedRun run, TraceTail events, Ter
             string done = command switch
             {
                 WorldCommand.Drop => "lost",
-                WorldCommand.Hold => "held back",
+                WorldCommand.Hold => "delayed",
                 WorldCommand.Duplicate => "duplicated:",
                 _ => "delivered",
             };

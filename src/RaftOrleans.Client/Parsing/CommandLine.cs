@@ -15,18 +15,6 @@ internal sealed class CommandLine
         ResponseFileTokenReplacer = null,
     };
 
-    /// <summary>What other tools call some commands. Their nearest names here do something else: that of <c>put</c> is <c>cut</c>.</summary>
-    private static readonly Dictionary<string, string> OtherNames = new(StringComparer.OrdinalIgnoreCase)
-    {
-        ["put"] = "set",
-        ["del"] = "delete",
-        ["rm"] = "delete",
-        ["kill"] = "crash",
-        ["stop"] = "crash",
-        ["start"] = "restart",
-        ["restore"] = "backup restore",
-    };
-
     private readonly CommandScope _scope;
 
     /// <summary>Makes the command line.</summary>
@@ -138,12 +126,11 @@ internal sealed class CommandLine
         string? unknown = parsed.UnmatchedTokens.Count > 0 ? parsed.UnmatchedTokens[0] : null;
         if (unknown is not null && command.Subcommands.Count > 0 && !unknown.StartsWith('-'))
         {
-            string? meant = (command == Root ? OtherNames.GetValueOrDefault(unknown) : null)
-                ?? RequestNames.Nearest(unknown, [.. command.Subcommands.Where(known => !known.Hidden).Select(known => known.Name)]);
+            string? meant = NearMisses.OfCommand(command, unknown);
             string scope = command == Root ? "" : $"{command.Name} ";
             return _scope.Complain(
                 ExitCode.Usage,
-                $"there is no command '{scope}{unknown}'" + (meant is null ? "" : $"; did you mean '{scope}{meant}'?"),
+                $"there is no command '{scope}{unknown}'" + (meant is null ? "" : $"; did you mean '{meant}'?"),
                 help);
         }
 
@@ -156,13 +143,14 @@ internal sealed class CommandLine
         if (unknown is not null && unknown.StartsWith('-'))
         {
             IEnumerable<Option> known = Upwards(parsed.CommandResult).SelectMany(static each => each.Options);
-            string? meant = RequestNames.Nearest(unknown, [.. known.Where(static option => !option.Hidden).Select(static option => option.Name)]);
+            string? meant = NearMisses.OfOption(unknown, [.. known.Where(static option => !option.Hidden).Select(static option => option.Name)]);
             return _scope.Complain(
                 ExitCode.Usage, $"{path} has no option '{unknown}'" + (meant is null ? "" : $"; did you mean '{meant}'?"), help);
         }
 
         string message = parsed.Errors.Count == 0 ? "a command is missing" : Reword(parsed.Errors[0].Message);
-        return _scope.Complain(ExitCode.Usage, message, help);
+        bool isBare = !parsed.CommandResult.Children.OfType<ArgumentResult>().Any(static argument => argument.Tokens.Count > 0);
+        return _scope.Complain(ExitCode.Usage, message, (isBare ? NearMisses.OfBare(command) : null) ?? help);
     }
 
     /// <summary>The command and those above it, up to the root.</summary>

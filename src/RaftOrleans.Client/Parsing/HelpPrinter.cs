@@ -47,7 +47,7 @@ internal sealed class HelpPrinter(CommandScope scope) : SynchronousCommandLineAc
         ("Break the network", "partition isolate cut link clog release mend heal"),
         ("Elect leaders and change the group", "force transfer members replace snapshot options groups"),
         ("Operate a cluster of silos", "cluster silos states upgrade backup recover kept"),
-        ("Hold and step", "world pause-world resume-world step pending deliver drop hold duplicate fire"),
+        ("Hold and step", "world pause-world resume-world step pending deliver drop delay duplicate fire"),
         ("Control time in the simulated world", "speed seek rewind record"),
         (WithoutHost, "menu scenario fuzz fuzz-library replay shrink kills explore open figure course node maelstrom check diagram"),
         ("Demonstrate and measure", "demo bench"),

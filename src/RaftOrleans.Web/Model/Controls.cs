@@ -53,7 +53,7 @@ internal sealed record CutRequest([Node] string From, [Node] string To, bool One
 /// <param name="To">The other end, or several; <c>others</c> for the remaining nodes.</param>
 /// <param name="Drop">Share of messages that are lost, 0 to 1.</param>
 /// <param name="Duplicate">Share of messages that come twice, 0 to 1.</param>
-/// <param name="Reorder">Share of messages that are held back so that later ones overtake them, 0 to 1.</param>
+/// <param name="Reorder">Share of messages that are delayed so that later ones overtake them, 0 to 1.</param>
 /// <param name="DelayMs">Milliseconds added to every message.</param>
 /// <param name="JitterMs">Random milliseconds added as well: up to these, or with half of them as their mean.</param>
 /// <param name="Distribution">How those are spread: <c>uniform</c>, <c>exponential</c> or <c>heavy_tail</c>.</param>
@@ -168,7 +168,7 @@ internal sealed record NetworkAnswer([property: JsonRequired] IReadOnlyList<Link
 /// <param name="IsCut">Whether nothing passes.</param>
 /// <param name="Drop">Share of messages that are lost, 0 to 1.</param>
 /// <param name="Duplicate">Share of messages that come twice, 0 to 1.</param>
-/// <param name="Reorder">Share of messages that are held back so that later ones overtake them, 0 to 1.</param>
+/// <param name="Reorder">Share of messages that are delayed so that later ones overtake them, 0 to 1.</param>
 /// <param name="DelayMs">Milliseconds added to every message.</param>
 /// <param name="JitterMs">Random milliseconds added as well.</param>
 /// <param name="Distribution">How those are spread.</param>

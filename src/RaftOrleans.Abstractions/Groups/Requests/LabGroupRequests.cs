@@ -16,9 +16,10 @@ public static partial class LabGroupRequests
             bool isMember = change.Removed.Contains(node) && status.Nodes.Any(known => known.Membership?.Contains(node) == true);
             if (!isMember && !status.Nodes.Any(known => known.Id == node))
             {
+                string advice = change.Removed.Contains(node) ? "" : "; start a node first, in the console with `raft members new`";
                 throw new LabException(
                     LabFailure.NotFound,
-                    $"group '{status.Group}' has no node {node}; it has {string.Join(", ", status.Nodes.Select(known => known.Id))}");
+                    $"group '{status.Group}' has no node {node}; it has {string.Join(", ", status.Nodes.Select(known => known.Id))}{advice}");
             }
         }
 
