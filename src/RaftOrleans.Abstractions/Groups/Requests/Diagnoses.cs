@@ -13,7 +13,7 @@ internal static class Diagnoses
         ProposalOutcome.Applied => new(FormattableString.Invariant($"the command is applied at index {answer.Index}")),
         ProposalOutcome.NotLeader when options.Via is { } node => NotLeader(node, answer.Leader),
         ProposalOutcome.NotLeader => NoLeaderInTime(NotAccepted, group) with { Hint = SendAgain },
-        ProposalOutcome.Busy => Coded(FailureCode.Busy, NotAccepted, "the leader has too many uncommitted entries", SendAgain),
+        ProposalOutcome.Busy => Coded(FailureCode.Busy, NotAccepted, "the group is busy", SendAgain),
         ProposalOutcome.Dropped =>
             Coded(FailureCode.Dropped, "the command was certainly not applied", "it was lost in a change of leaders", SendAgain),
         ProposalOutcome.SessionExpired when options.Session?.Id is { } id => Coded(
@@ -42,14 +42,18 @@ internal static class Diagnoses
         ReadOutcome.Answered => new(FormattableString.Invariant($"answered from the state at index {answer.Index}")),
         ReadOutcome.NotLeader when via is { } node => Coded(
             FailureCode.NoLeaderForRead,
-            $"{node} knows of no leader that could confirm the read",
+            answer.Leader.IsNone
+                ? $"{node} knows of no leader that could confirm the read"
+                : $"{node} did not get the read confirmed, and believes that {answer.Leader} leads",
             hint: "use consistency=stale to read its own state"),
         ReadOutcome.NotLeader => NoLeaderInTime(NotAnswered, group) with
         {
             Code = FailureCode.NoLeaderForReadInTime,
             Hint = "use consistency=stale with node= to read without one",
         },
-        _ => ReadTimedOut("the leader could not confirm in time that it still leads"),
+
+        // The answer does not say what the read was waiting for: a majority, the leader, an entry or the network.
+        _ => Coded(FailureCode.ReadTimedOut, $"{NotAnswered} in time", hint: "try again"),
     };
 
     public static Diagnostic ReadTimedOut(string cause) => Coded(FailureCode.ReadTimedOut, NotAnswered, cause, "try again");
