@@ -1,6 +1,6 @@
 namespace RaftOrleans.Client;
 
-/// <summary>The steps of a run that explain a violation: faults, elections, commits and removed entries.</summary>
+/// <summary>The steps of a run that explain a violation: faults, elections, commits, removed entries, members and snapshots.</summary>
 internal static class ReplayStory
 {
     /// <summary>A run that was not shrunk has thousands of lines, and the last ones lead to the violation.</summary>
@@ -9,17 +9,39 @@ internal static class ReplayStory
     /// <param name="end">The time of the violation; null for a run without one.</param>
     public static void Print(Terminal terminal, IEnumerable<TraceStep> trace, TimeSpan? end)
     {
-        List<(TimeSpan Time, string Text)> lines = Lines([.. trace.TakeWhile(step => end is null || (step.Time <= end && step.Event != TraceEvents.Violation))]);
+        List<TraceStep> steps = [.. trace.TakeWhile(step => end is null || (step.Time <= end && step.Event != TraceEvents.Violation))];
+        List<(TimeSpan Time, string Text)> lines = Lines(steps);
         if (lines.Count > MaxLines)
         {
             terminal.Line($"  ({Words.Count(lines.Count - MaxLines, "earlier line")} left out)");
+
+            // The members decide what a majority is in all later lines.
+            if (GroupChanges(steps).LastOrDefault(step => IsOfMembers(step) && step.Time < lines[^MaxLines].Time) is { } change)
+            {
+                Print(terminal, (change.Time, Narrator.Members(change)));
+            }
         }
 
-        foreach ((TimeSpan time, string text) in lines.TakeLast(MaxLines))
+        foreach ((TimeSpan Time, string Text) line in lines.TakeLast(MaxLines))
         {
-            terminal.Wrapped(Terminal.Clean(text), $"{time.TotalSeconds,10:F6} s  ");
+            Print(terminal, line);
         }
     }
+
+    private static void Print(Terminal terminal, (TimeSpan Time, string Text) line) =>
+        terminal.Wrapped(Terminal.Clean(line.Text), $"{line.Time.TotalSeconds,10:F6} s  ");
+
+    private static bool IsOfMembers(TraceStep step) => step.Event == nameof(TraceKind.MembershipChanged);
+
+    /// <summary>Of the steps that many nodes repeat: the first with each membership, and the last snapshot of each node.</summary>
+    private static IEnumerable<TraceStep> GroupChanges(List<TraceStep> trace) =>
+    [
+        .. trace.Where(IsOfMembers).DistinctBy(static step => (step.Index, step.Why)),
+        .. trace.Where(static step => step.Event is nameof(TraceKind.SnapshotTaken) or nameof(TraceKind.SnapshotSent))
+            .Reverse().DistinctBy(static step => (step.Event, step.Node, step.Peer)),
+    ];
+
+    private static string DescribeChange(TraceStep step) => IsOfMembers(step) ? Narrator.Members(step) : Narrator.Snapshot(step);
 
     private static List<(TimeSpan Time, string Text)> Lines(List<TraceStep> trace)
     {
@@ -32,6 +54,7 @@ internal static class ReplayStory
         // Votes are many, and only those of the last leader can have caused the violation just now.
         long lastTerm = trace.Max(static step => step.State is { Role: Role.Leader } state ? state.Term : (long?)null) ?? 0;
         RunWitness witness = new();
+        HashSet<TraceStep> changes = new(GroupChanges(trace), ReferenceEqualityComparer.Instance);
         foreach (TraceStep step in trace)
         {
             witness.Take(step);
@@ -41,7 +64,7 @@ internal static class ReplayStory
                 links.Add(step);
                 lines[^1] = (step.Time, string.Join("; ", Narrator.Network(links)));
             }
-            else if (Describe(step, lastTerm, witness) is { } text)
+            else if ((changes.Contains(step) ? DescribeChange(step) : Describe(step, lastTerm, witness)) is { } text)
             {
                 lines.Add((step.Time, text));
                 network = step.Event == TraceEvents.Network ? (step.Time, lines.Count) : null;
@@ -80,12 +103,15 @@ internal static class ReplayStory
     {
         TraceEvents.Crash => $"{step.Node} crashes",
         TraceEvents.Restart => $"{step.Node} restarts from its disk",
+        TraceEvents.Start when step.Time > TimeSpan.Zero => $"{step.Node} starts with an empty disk",
         TraceEvents.Pause => $"{step.Node} is paused",
         TraceEvents.Resume => $"{step.Node} continues",
         TraceEvents.Wipe => $"{witness.Wiped(step)} loses its disk",
         TraceEvents.Network when witness.HealsNothing(step) => null,
         TraceEvents.Network => Narrator.Network(step),
         TraceEvents.Disk or TraceEvents.Clock => Narrator.Machine(step),
+        nameof(TraceKind.SnapshotInstalled) => Narrator.Snapshot(step),
+        nameof(TraceKind.TransferStarted) or nameof(TraceKind.TransferEnded) => Narrator.Transfer(step),
         nameof(TraceKind.LogTruncated) => witness.ExplainRemoval(step),
         nameof(TraceKind.VoteGranted) when step is { IsPreVote: false, State: { } voter } && voter.Term == lastTerm =>
             $"{step.Node} votes for {step.Peer} in term {voter.Term}; its own log "

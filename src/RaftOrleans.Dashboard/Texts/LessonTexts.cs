@@ -156,27 +156,16 @@ public static partial class LessonTexts
 
     public static string Truncated(TraceStep step) => $"{RunWitness.Removal(step)}.";
 
-    public static string Snapshot(TraceStep step) => step.Event switch
-    {
-        nameof(TraceKind.SnapshotTaken) =>
-            $"{step.Node} takes a snapshot up to entry {step.Index}, and no longer needs the entries before it.",
-        nameof(TraceKind.SnapshotSent) =>
-            $"{step.Node} no longer has the entries that {step.Peer} needs. It sends its snapshot up to entry {step.Index}.",
-        _ => $"{step.Node} has installed {step.Peer}'s snapshot up to entry {step.Index}.",
-    };
+    public static string Snapshot(TraceStep step) => $"{Narrator.Snapshot(step)}.";
 
-    public static string Membership(TraceStep step) =>
-        step.EarlierMembership is { } earlier
-            ? $"{step.Node} loses the entry with the new membership, and returns to the old one: {earlier}."
-            : $"{step.Node} has a new membership in its log, and uses it at once: {step.Why}.";
+    public static string Membership(TraceStep step) => step.EarlierMembership is null
+        ? $"{step.Node} has a new membership in its log, and uses it at once: {step.Why}."
+        : HoldsMembership(step);
 
     /// <summary>The same for nodes with a bug, which may not use the membership that their log holds.</summary>
-    internal static string HoldsMembership(TraceStep step) =>
-        step.EarlierMembership is not null ? Membership(step) : $"{step.Node} has a new membership in its log: {step.Why}.";
+    internal static string HoldsMembership(TraceStep step) => $"{Narrator.Members(step)}.";
 
-    public static string Transfer(TraceStep step) => step.Event == nameof(TraceKind.TransferStarted)
-        ? $"{step.Node} hands its leadership over to {step.Peer}."
-        : $"{step.Node} {(step.Why is null ? "has" : "has not")} handed its leadership over to {step.Peer}{(step.Why is { } why ? $": {why}" : "")}.";
+    public static string Transfer(TraceStep step) => $"{Narrator.Transfer(step)}.";
 
     public static string Ignored(TraceStep step) => step.IgnoredCandidate is { } candidate
         ? $"{step.Node} ignores {candidate}'s request for votes because {Cause(step)}."

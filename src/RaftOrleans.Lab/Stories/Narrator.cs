@@ -11,8 +11,8 @@ internal static class Narrator
         {
             (LabEventKind.Network, "Cut") => $"The link {line.Details} is cut",
             (LabEventKind.Network, "Mended") => $"The link {line.Details} works again",
-            (LabEventKind.Network, "Clogged") => $"Messages are held back on the link {line.Details}",
-            (LabEventKind.Network, "Released") => $"The link {line.Details} is released, and its held-back messages arrive",
+            (LabEventKind.Network, "Clogged") => $"Messages wait on the link {line.Details}",
+            (LabEventKind.Network, "Released") => $"The link {line.Details} is released, and its waiting messages arrive",
             (LabEventKind.Network, "LinkSet") => $"The link {line.Details}",
             (LabEventKind.Network, "Healed") => $"The network is healed, and {line.Details}",
             (LabEventKind.Network, "Partitioned") when !facts.Isolated.IsNone => $"{facts.Isolated} is isolated from the other nodes",
@@ -37,6 +37,28 @@ internal static class Narrator
 
     /// <summary>A change of a disk or a clock.</summary>
     public static string Machine(TraceStep step) => $"{step.Node}'s {ReleasedText.MeaningOfMachineNote(step.Why)}";
+
+    /// <summary>A snapshot that is taken, sent or installed.</summary>
+    public static string Snapshot(TraceStep step) => step.Event switch
+    {
+        nameof(TraceKind.SnapshotTaken) => $"{step.Node} takes a snapshot up to entry {step.Index}, and no longer needs the entries before it",
+        nameof(TraceKind.SnapshotSent) =>
+            $"{step.Node} no longer has the entries that {step.Peer} needs. It sends its snapshot up to entry {step.Index}",
+        _ => $"{step.Node} has installed {step.Peer}'s snapshot up to entry {step.Index}",
+    };
+
+    /// <summary>A change of members. It does not say that the node uses them, because one with a bug may not.</summary>
+    public static string Members(TraceStep step) => step.EarlierMembership is { } earlier
+        ? $"{step.Node} loses the entry with the new membership, and returns to the old one: {earlier}"
+        : $"{step.Node} has a new membership in its log: {step.Why}";
+
+    /// <summary>The start or the end of a transfer of leadership.</summary>
+    public static string Transfer(TraceStep step) => (step.Event, step.Why) switch
+    {
+        (nameof(TraceKind.TransferStarted), _) => $"{step.Node} hands its leadership over to {step.Peer}",
+        (_, null) => $"{step.Node} has handed its leadership over to {step.Peer}",
+        (_, var why) => $"{step.Node} has not handed its leadership over to {step.Peer}: {why}",
+    };
 
     public static string Network(TraceStep step) => Network([step])[0];
 

@@ -60,6 +60,7 @@ public sealed class SearchCommandTests : IDisposable
     }
 
     [Theory]
+    [InlineData("34-removed-leader-counts-itself", "has a new membership in its log", "uses it at once")]
     [InlineData("10-always-truncate", "n3 receives entries 2 to 5 from n1 once more", "they conflict")]
     [InlineData("29-deposed-leader-appends", "n2 appends entry 6 for a client although it does not lead", "all links are restored")]
     [InlineData("43-copy-differs", "differ after entry 1", "probably")]

@@ -77,8 +77,8 @@ public sealed class StoryTextsTests
                 "The group begins with 3 nodes",
                 $"The link {others[0]} <-> {others[1]} is cut",
                 $"The link {others[0]} <-> {others[1]} works again",
-                $"Messages are held back on the link {others[0]} -> {others[1]}",
-                $"The link {others[0]} -> {others[1]} is released, and its held-back messages arrive",
+                $"Messages wait on the link {others[0]} -> {others[1]}",
+                $"The link {others[0]} -> {others[1]} is released, and its waiting messages arrive",
                 $"The network is split: {before.Leader} (alone) | {others[0]}, {others[1]} (a majority)",
             ],
             told);
