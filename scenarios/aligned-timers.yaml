@@ -8,6 +8,7 @@ lesson: |
   same moment, each votes for itself, none gets a majority, and all wait the same amount of time again. Raft stays safe, but never
   elects a leader. Random timeouts solve the problem (paper, sections 5.2 and 9.3). With a range that is wide compared with the message
   delay, an election or two is enough. An even wider range would only make every node wait longer.
+narrated: true
 model:
   delay: covered
   crash: covered
@@ -23,6 +24,7 @@ steps:
     say: The first leader is chosen by hand, before any timer runs out.
   - when: { leader: agreed }
     say: n1 leads. All followers hear from it at nearly the same moment, and all of them wait for 300 ms from then on.
+    if: { leader: n1 }
   - set: { key: choice, value: juice }
     say: The group is working normally.
   - mark: before
@@ -33,6 +35,7 @@ steps:
     say: The leader crashes.
   - wait: 4s
     say: All four start an election at once, again and again. Each votes for itself, so none gets three votes.
+    if: [{ elections: { since: before, exactly: 0 } }, { term: { since: before, atLeast: 8 } }]
   - expect: { leader: none }
     within: 0s
     say: There is no leader after four seconds, more than ten timeouts.
@@ -50,10 +53,10 @@ steps:
       Section 5.2 of the paper: random timeouts. One node times out first, and wins before the others wake up.
   - mark: wide
   - expect: { leader: agreed }
-    say: Soon one node times out alone, and wins.
+    say: Now a node wins an election.
   - expect: { term: { since: wide, atMost: 10 } }
     within: 0s
-    say: It took only a few elections.
+    say: It took at most ten terms.
   - restart: L
     stop: return
     ask: The old leader is about to restart. Will there be another election?

@@ -7,6 +7,7 @@ lesson: |
   records what it knows about the logs. A committed entry is on a majority of the disks, so every later leader holds it (paper, section
   5.4.1). As soon as that leader commits one entry of its own term, it knows that all earlier entries are committed, and tells the
   followers. A commitIndex that is too low delays the state machine briefly, but no data is lost.
+narrated: true
 model:
   crash: covered
 group:
@@ -24,6 +25,7 @@ steps:
   - campaign: n1
   - when: { leader: agreed }
     say: n1 leads term 1. Watch commitIndex and lastApplied.
+    if: [{ role: { of: n1, is: leader } }, { term: { of: n1, exactly: 1 } }]
   - set: { key: choice, value: tea }
   - when: { logs: equal }
   - expect: { commit: { exactly: 2 } }

@@ -9,6 +9,7 @@ lesson: |
   which deposes a healthy leader. Leadership keeps changing hands for as long as the links are down. With PreVote and CheckQuorum the
   bridge answers that it still has a leader, so the leader stays in place. The other pair gets nothing new until the links are back,
   because Raft followers do not forward entries.
+narrated: true
 model:
   crash: covered
   partition: covered
@@ -44,7 +45,7 @@ steps:
   - restart: B
     say: The bridge is back.
   - expect: { leader: any }
-    say: One of the pairs elects a leader with the bridge's help.
+    say: With the bridge there is a majority again, and it elects a leader.
   - mark: bridge-up
   - expect: { acknowledged: { since: bridge-up, atLeast: 50 } }
     say: Writes continue.

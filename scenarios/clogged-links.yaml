@@ -8,6 +8,7 @@ lesson: |
   from an older term, an acknowledgement names the last entry that it covers, and an append that arrives late or twice removes only
   conflicting entries (paper, sections 5.1 and 5.3). A clogged link is slow but not dangerous, although nothing can be committed while a
   majority is out of reach.
+narrated: true
 model:
   clog: covered
 group:
@@ -32,16 +33,17 @@ steps:
     say: All links are released in random order, and the messages of the old term arrive.
   - expect: { leader: agreed }
     say: The old messages change nothing, and L is now a follower.
+    if: { role: { of: L, is: follower } }
   - clog: { from: all, to: all, share: 0.4 }
-    say: Four in ten links clog, in one direction each, in random order.
+    say: Each direction of each link clogs with a probability of 40 %.
   - wait: 400ms
   - release: { from: all, to: all, share: 0.5 }
-    say: Half of the links are released.
+    say: Each link is released with a probability of 50 %.
   - clog: { from: all, to: all, share: 0.3 }
-    say: Then three in ten links clog, including some that were still clogged.
+    say: Then each link clogs with a probability of 30 %.
   - wait: 400ms
   - release: { from: all, to: all, share: 0.5 }
-    say: Half of the links are released again.
+    say: Again each link is released with a probability of 50 %.
   - wait: 400ms
   - release: { from: all, to: all }
     say: The remaining links are released.

@@ -9,6 +9,7 @@ lesson: |
   nothing is wrong with it, and writes stall until a new leader is elected. If the winner is again at one end of the missing link, the
   cycle repeats; it ends only if the node in the middle happens to win. Compare this with cloudflare-prevote, which cuts the same link
   but uses PreVote and CheckQuorum.
+narrated: true
 model:
   cut: covered
 group:
@@ -33,7 +34,7 @@ steps:
   - expect: { term: { since: cut, atLeast: 2 } }
     stop: term
     ask: F no longer hears from a leader. What will it do, and what does that mean for L?
-    say: F keeps starting elections, each in a higher term. L learns the new term from M and steps down.
+    say: The term has risen. A node without a leader starts elections, and a leader that sees their higher term must step down.
     notes: |
       A higher term always wins. That is what keeps Raft safe, and here it costs a good leader.
   - expect: { elections: { since: cut, atLeast: 1 } }
@@ -43,7 +44,7 @@ steps:
     ask: There will be a new leader, and the link is still cut. Is that the end of it?
     say: It depends on the winner. If M wins, it can reach both L and F. If L or F wins, the other is cut off from the leader again.
   - expect: { gap: { since: cut, atLeast: 200ms } }
-    say: For a while there was no leader, and writes had to wait.
+    say: For at least 200 ms, no write was acknowledged.
   - mark: healing
   - heal: network
     stop: heal
@@ -58,7 +59,7 @@ expect:
   - leader: agreed
   - logs: equal
   - writes: kept
-    say: Despite all the elections, no acknowledged write is lost.
+    say: No acknowledged write is lost.
   - safety: holds
   - history: linearizable
 off: { options: { preVote: true } }

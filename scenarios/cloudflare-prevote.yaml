@@ -8,6 +8,7 @@ lesson: |
   changes. CheckQuorum is the other half of the solution. It makes a leader step down when it loses its majority, so ignoring candidates
   cannot keep a useless leader in place. The price is that the disconnected node lags behind until the link is restored, but clients do
   not notice.
+narrated: true
 model:
   cut: covered
 group:
@@ -30,11 +31,13 @@ steps:
   - mark: cut
   - wait: 6s
     say: F asks M again and again whether it could win an election. M still hears from L, so it ignores F.
+    if: [{ role: { of: F, is: preCandidate } }, { leader: L }]
   - expect: { leader: L }
     within: 0s
     stop: leader
     ask: Six seconds have passed. Who leads, and in which term?
     say: L has been the leader the whole time.
+    if: { elections: { since: cut, exactly: 0 } }
   - expect: { term: { since: cut, exactly: 0 } }
     say: No node has entered a new term, not even F.
   - expect: { elections: { since: cut, exactly: 0 } }
@@ -47,13 +50,14 @@ steps:
   - heal: network
     stop: heal
     ask: The link is about to be restored. What will F do when it comes back?
-    say: The link is restored, and F will get the next heartbeat.
+    say: The link is restored, so heartbeats can reach F again.
   - wait: 1s
   - expect: { leader: L }
     within: 0s
     say: L is still the leader.
   - expect: { term: { since: cut, exactly: 0 } }
     say: F rejoins as a follower, without an election.
+    if: { role: { of: F, is: follower } }
 
 expect:
   - leader: agreed

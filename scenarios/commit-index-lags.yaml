@@ -7,6 +7,7 @@ lesson: |
   follower that misses that message has the entry but cannot apply it, so its state is behind even though its log is complete. So every
   heartbeat carries the leader's commit index (paper, figure 2), and a follower catches up within one heartbeat after a short outage.
   Without that, the follower would stay behind until the next write.
+narrated: true
 model:
   delay: covered
   cut: covered
@@ -32,6 +33,7 @@ steps:
     say: A client writes "milk".
   - when: { copies: { entry: start+1, exactly: 3 } }
     say: Every node has the entry, and no node knows that it is committed.
+    if: { commit: { since: start, exactly: 0 } }
   - cut: { from: L, to: F, oneWay: true }
     say: At that moment, F stops hearing from L.
   - when: { commit: { of: L, since: start, atLeast: 1 } }

@@ -9,6 +9,7 @@ lesson: |
   committed entry (Protocol-aware recovery; Alagappan and others, 2018). So the node refuses to start and reports why. To the rest of
   the group it is simply down, which Raft is designed to handle. It comes back when the disk is repaired, or with an empty disk as a new
   member that gets everything from the leader.
+narrated: true
 model:
   corruption: covered
   diskLoss: covered
@@ -47,7 +48,7 @@ steps:
   - expect: { voters: [L, G, N] }
     say: There are three voters again.
   - expect: { commit: { of: N, atLeast: 100 } }
-    say: N has the whole log, and with it everything that was acknowledged.
+    say: N has received the log from its first entry on.
 
 expect:
   - leader: agreed

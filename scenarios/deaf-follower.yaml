@@ -7,6 +7,7 @@ lesson: |
   starts an election, but no votes ever reach it. In plain Raft its term grows with each attempt and spreads to every node, so it
   deposes leaders for as long as the fault lasts, although it can never win. With PreVote (dissertation, section 9.6) it asks for
   support first, and because it never gets an answer, it disrupts nothing.
+narrated: true
 model:
   cut: covered
 group:
@@ -25,6 +26,7 @@ steps:
     say: From now on F receives nothing, but its own messages still get through.
   - wait: 5s
     say: F starts one election after another.
+    if: { term: { of: F, since: start, atLeast: 5 } }
   - expect: { term: { since: start, atLeast: 5 } }
     within: 0s
     say: The terms keep rising.
@@ -34,10 +36,11 @@ steps:
   - options: { preVote: true }
     say: From now on F asks for a pre-vote before it starts an election.
   - wait: 2s
-    say: Elections in progress finish.
+    say: Elections in progress get time to finish.
   - mark: calm
   - wait: 3s
     say: F asks for pre-votes but receives no replies.
+    if: { role: { of: F, is: preCandidate } }
   - expect: { elections: { since: calm, exactly: 0 } }
     within: 0s
     say: The leader has not changed.
@@ -46,7 +49,7 @@ steps:
     say: No node's term has changed.
   - expect: { acknowledged: { since: calm, atLeast: 100 } }
     within: 0s
-    say: Clients notice nothing.
+    say: Clients keep writing.
   - heal: network
     say: F receives messages again.
 

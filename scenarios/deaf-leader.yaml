@@ -7,6 +7,7 @@ lesson: |
   reason to start an election, and the leader, which gets no acknowledgement, commits nothing. Plain Raft stays stuck forever, because
   the leader looks healthy. With CheckQuorum (dissertation, section 6.2) a leader that has not heard from a majority for an election
   timeout steps down, and the others elect a leader that can hear them.
+narrated: true
 model:
   cut: covered
 group:
@@ -27,6 +28,7 @@ steps:
   - mark: deaf
   - wait: 3s
     say: L sends heartbeats, and no follower times out.
+    if: [{ leader: L }, { role: { of: rest, is: follower } }]
   - expect: { leader: L }
     within: 0s
     say: L is still the leader.

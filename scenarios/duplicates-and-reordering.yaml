@@ -7,6 +7,7 @@ lesson: |
   nothing. A follower that already has the entries simply acknowledges them again. It removes entries only if they conflict with the
   leader's, never because an old message does not include them (paper, section 5.3 and figure 2, AppendEntries 3). A follower that
   truncates on every append loses acknowledged entries here.
+narrated: true
 model:
   duplication: covered
   reordering: covered
@@ -21,15 +22,16 @@ steps:
     say: Five nodes have elected a leader, and four clients read and write.
   - mark: start
   - link: { from: all, to: all, duplicate: 0.3, reorder: 0.3, drop: 0.02 }
-    say: From now on a third of all messages are duplicated, a third are held back for up to 50 ms, and some are lost.
+    say: From now on three in ten messages are duplicated, as many are delayed by up to 50 ms, and some are lost.
   - expect: { acknowledged: { since: start, atLeast: 200 } }
     within: 30s
     say: Writes continue.
   - stepDown: leader
     as: L
-    say: The leader steps down, so messages from the old term arrive during the new one.
+    say: The leader steps down, so messages from the old term can arrive during the new one.
   - when: { leader: any }
     say: There is a leader again, perhaps the same one, in a higher term.
+    if: { term: { since: start, atLeast: 1 } }
   - mark: second
   - expect: { acknowledged: { since: second, atLeast: 200 } }
     within: 30s

@@ -7,6 +7,7 @@ lesson: |
   entry copies it to the others and commits it. But the three nodes without the entry are a majority and can elect one of themselves,
   which overwrites it (paper, sections 5.3 and 5.4.1). Both endings are correct, because the entry was not committed and the client got
   no answer. For a client, a timeout therefore means "unknown", never "not written".
+narrated: true
 model:
   partition: covered
   crash: covered
@@ -27,6 +28,7 @@ steps:
   - when: { logs: equal }
   - when: { leader: agreed }
     say: n1 leads term 1. The same failure will happen twice, with different endings.
+    if: [{ role: { of: n1, is: leader } }, { term: { of: n1, exactly: 1 } }]
   - partition: [[n1, n2], [n3, n4, n5]]
   - set: { key: choice, value: tea, via: n1, timeout: 1s, outcome: unknown }
     stop: tea
@@ -39,7 +41,7 @@ steps:
   - campaign: n2
     stop: kept
     ask: Suppose that n2 is the first to start an election. What happens to "tea"?
-    say: n2 has the most up-to-date log, so it wins. A leader keeps all its entries and copies them to the others.
+    say: n2 has the most up-to-date log, so it can win. A leader keeps all its entries and copies them to the others.
   - when: { leader: n2 }
   - restart: n1
   - when: { logs: equal }
@@ -55,7 +57,7 @@ steps:
   - campaign: n5
     stop: lost
     ask: This time n5 times out first, and n5 lacks "milk". Can it win?
-    say: Yes. n1 refuses to vote for n5, but n3, n4 and n5 are a majority without it.
+    say: Yes. n1 must refuse to vote for n5, but n3, n4 and n5 are a majority without it.
   - when: { leader: n5 }
   - restart: n2
   - when: { logs: equal }

@@ -8,6 +8,7 @@ lesson: |
   steps back through the log until it finds the last entry they agree on, then replaces everything after that with its own entries
   (paper, section 5.3). This cannot lose a committed entry, because entry 9 is on a majority and every node that can be elected holds
   it. Not every node votes for the node at the top, but five of seven have logs that are no more up to date than its own.
+narrated: true
 exact: true
 group:
   nodes: 7
@@ -35,14 +36,16 @@ steps:
     stop: longest
     ask: n7's log is longer than most. Can n7 win an election?
     say: n7 starts an election in term 8.
+    if: { term: { of: n7, exactly: 8 } }
   - wait: 50ms
   - expect: { leader: none }
     within: 0s
-    say: No other node votes for n7. Its last entry is from term 3, and theirs are from later terms, however short their logs are.
+    say: n7 is not elected. Its last entry is from term 3, and theirs are from later terms, however short their logs are.
   - campaign: { node: top, forced: true }
     stop: leader
     ask: Now n1 is about to start an election. Which nodes will vote for it?
     say: n1 starts an election in term 9.
+    if: { term: { of: n1, exactly: 9 } }
   - expect: { leader: top }
     say: n2, n3, n6 and n7 can vote for n1. n4 and n5 cannot, because their own logs are more up to date.
   - expect: { term: { of: top, exactly: 9 } }

@@ -8,6 +8,7 @@ lesson: |
   nodes can elect it even though one of them holds the entry. It then makes the other logs match its own, overwriting an entry that was
   already committed and applied. Leader Completeness, from which everything else in Raft follows, does not hold any more (paper,
   sections 5.4.2 and 5.4.3).
+narrated: true
 model:
   partition: covered
   crash: covered
@@ -24,6 +25,7 @@ steps:
   - campaign: { node: n1, forced: true }
   - when: { leader: agreed }
     say: Five nodes have elected n1. They have a bug that makes a leader count copies of entries from any term.
+    if: { leader: n1 }
   - set: { key: choice, value: juice }
   - when: { logs: equal }
     say: A client has written "juice". All five logs are equal, and all entries are committed.
@@ -38,8 +40,10 @@ steps:
   - crash: n1
   - campaign: { node: n5, forced: true }
     say: (b) n1 crashes, and n5 starts an election in term 2.
+    if: { term: { of: n5, exactly: 2 } }
   - when: { leader: n5 }
     say: n5 leads term 2. It has appended an entry of its own, at the index where n1 has "tea".
+    if: { term: { of: n5, exactly: 2 } }
   - isolate: n5
     add: false
   - wait: 10ms
@@ -53,6 +57,7 @@ steps:
   - campaign: { node: n1, forced: true }
   - when: { leader: n1 }
     say: n1 is elected in term 3, and continues to copy "tea" to the others.
+    if: { term: { of: n1, exactly: 3 } }
   - cut: { from: n1, to: n4 }
   - when: { copies: { entry: a+1, term: 1, exactly: 3 } }
     say: The "tea" entry is on n1, n2 and n3. Three of five are a majority.
@@ -77,9 +82,10 @@ steps:
   - campaign: { node: n5, forced: true }
     stop: d
     ask: n1 and n2 are down, and a client has read "tea". Can n5, which lacks "tea", still win an election?
-    say: (d) Yes. The last entry on n5 is from term 2, and those on n3 and n4 are from term 1. So they vote for n5 in term 4.
+    say: (d) Yes. The last entry on n5 is from term 2, and those on n3 and n4 are from term 1. So they may vote for n5.
   - when: { leader: n5 }
     say: n5 leads term 4, and does not hold "tea".
+    if: { term: { of: n5, exactly: 4 } }
   - expect: { safety: { violated: leaderCompleteness } }
     stop: promise
     ask: n5 leads, and lacks an entry that was treated as committed. Which of Raft's guarantees is broken?
@@ -87,7 +93,7 @@ steps:
   - expect: { safety: { violated: committedOnQuorum } }
     say: n5 replaces "tea" on n3, and commits its own entry there.
   - restart: [n1, n2]
-    say: n1 and n2 come back and follow n5.
+    say: n1 and n2 restart.
 
 expect:
   - logs: equal

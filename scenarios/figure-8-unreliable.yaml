@@ -7,6 +7,7 @@ lesson: |
   between. Here that happens many times over: messages are lost, duplicated, or held back for longer than a short election timeout, so
   that acknowledgements and votes of one term arrive in the next, and each leader crashes before much is committed. Every committed
   entry must survive, and all logs must converge once the network heals.
+narrated: true
 model:
   loss: covered
   duplication: covered
@@ -24,12 +25,12 @@ steps:
     say: Five nodes have elected a leader, and five clients send requests to any node.
   - mark: start
   - link: { from: all, to: all, drop: 0.1, duplicate: 0.1, reorder: 0.4, jitter: 10ms }
-    say: One message in ten is lost, and four in ten are held back for up to 50 ms, nearly an election timeout.
+    say: One message in ten is lost, and four in ten are delayed by up to 50 ms, nearly an election timeout.
   - when: { leader: any }
     within: 30s
-    say: A leader is elected.
+    say: There is a leader.
   - wait: 30ms
-    say: The leader replicates its entries to some of the others.
+    say: The leader gets a moment to replicate its entries.
   - when: { leader: any }
     within: 30s
     crash: leader
@@ -37,64 +38,64 @@ steps:
     say: The leader crashes.
   - when: { leader: any }
     within: 30s
-    say: A leader is elected.
+    say: There is a leader.
   - wait: 40ms
-    say: The leader replicates its entries to some of the others.
+    say: The leader gets a moment to replicate its entries.
   - when: { leader: any }
     within: 30s
     crash: leader
     as: L2
     say: The leader crashes.
   - restart: L1
-    say: The previous leader comes back with its log intact.
+    say: The previous leader restarts from its disk.
   - when: { leader: any }
     within: 30s
-    say: A leader is elected.
+    say: There is a leader.
   - wait: 50ms
-    say: The leader replicates its entries to some of the others.
+    say: The leader gets a moment to replicate its entries.
   - when: { leader: any }
     within: 30s
     crash: leader
     as: L3
     say: The leader crashes.
   - restart: L2
-    say: The previous leader comes back with its log intact.
+    say: The previous leader restarts from its disk.
   - when: { leader: any }
     within: 30s
-    say: A leader is elected.
+    say: There is a leader.
   - wait: 60ms
-    say: The leader replicates its entries to some of the others.
+    say: The leader gets a moment to replicate its entries.
   - when: { leader: any }
     within: 30s
     crash: leader
     as: L4
     say: The leader crashes.
   - restart: L3
-    say: The previous leader comes back with its log intact.
+    say: The previous leader restarts from its disk.
   - when: { leader: any }
     within: 30s
-    say: A leader is elected.
+    say: There is a leader.
   - wait: 70ms
-    say: The leader replicates its entries to some of the others.
+    say: The leader gets a moment to replicate its entries.
   - when: { leader: any }
     within: 30s
     crash: leader
     as: L5
     say: The leader crashes.
   - restart: L4
-    say: The previous leader comes back with its log intact.
+    say: The previous leader restarts from its disk.
   - when: { leader: any }
     within: 30s
-    say: A leader is elected.
+    say: There is a leader.
   - wait: 80ms
-    say: The leader replicates its entries to some of the others.
+    say: The leader gets a moment to replicate its entries.
   - when: { leader: any }
     within: 30s
     crash: leader
     as: L6
     say: The leader crashes.
   - restart: L5
-    say: The previous leader comes back with its log intact.
+    say: The previous leader restarts from its disk.
   - restart: L6
     say: All five nodes are running.
   - heal: network
@@ -105,7 +106,7 @@ steps:
   - expect: { acknowledged: { since: whole, atLeast: 50 } }
     say: Writes continue.
   - expect: { term: { since: start, atLeast: 3 } }
-    say: The group has gone through many terms.
+    say: The group has gone through at least three more terms.
 
 expect:
   - leader: agreed

@@ -8,6 +8,7 @@ lesson: |
   though it is healthy and has a majority. So in plain Raft every flap of one link costs the whole group an election. A node that first
   asks whether it could win (PreVote, dissertation, section 9.6) does not raise its term while its link is down, so it simply returns as
   a follower.
+narrated: true
 model:
   partition: covered
 group:
@@ -42,7 +43,7 @@ steps:
   - wait: 600ms
   - expect: { term: { since: plain, atLeast: 3 } }
     within: 0s
-    say: F came back with a higher term each time.
+    say: The term has risen by three or more.
   - expect: { elections: { since: plain, atLeast: 2 } }
     within: 0s
     say: Healthy leaders were deposed.
@@ -50,6 +51,7 @@ steps:
     say: From now on nodes ask for a pre-vote before they start an election.
   - when: { leader: agreed }
     say: There is a leader, and F is a follower.
+    if: { role: { of: F, is: follower } }
   - wait: 1s
   - when: { leader: agreed }
     say: The group is stable.
@@ -79,7 +81,7 @@ steps:
     within: 0s
     say: The leader has not changed.
   - expect: { acknowledged: { since: calm, atLeast: 100 } }
-    say: Clients have noticed nothing.
+    say: Clients have kept writing.
 
 expect:
   - leader: agreed

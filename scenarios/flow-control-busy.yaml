@@ -8,6 +8,7 @@ lesson: |
   limits uncommitted data (maxUncommittedBytes) and answers that it is busy once the limit is reached. This means that the command was
   not appended and may be sent again later. A single command always fits, however large it is, because otherwise a limit that is too
   small would stop the group for good. Reads that need no log entry are answered as usual (dissertation, section 6.4).
+narrated: true
 model:
   slowDisk: covered
 group:

@@ -8,6 +8,7 @@ lesson: |
   and answers from its own state (dissertation, section 6.4). That spares the leader the work of answering, though not the round of
   messages. Without a leader, the follower cannot answer. A client that can tolerate old data can ask any node for a stale read and get
   an immediate answer.
+narrated: true
 model:
   partition: covered
   delay: covered
@@ -29,7 +30,7 @@ steps:
   - set: { key: choice, value: milk }
     say: The leader commits "milk" with the help of the other follower.
   - get: { key: choice, via: F, value: milk }
-    say: The very next read on F returns "milk". Its answer is slower than the leader's, but just as fresh.
+    say: The very next read on F returns "milk". F has to wait for the entry, but its answer is as fresh as the leader's.
   - isolate: F
     say: F is cut off.
   - set: { key: choice, value: tea }

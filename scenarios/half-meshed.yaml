@@ -8,6 +8,7 @@ lesson: |
   reaches only one other node. In plain Raft its term reaches n2, and through n2 the leader, which steps down, so that no leader lasts.
   With PreVote, n4 asks n2 first, cannot get more than two of the five votes, and disrupts nothing. Partial failures like this are more
   common than clean partitions, and they are the reason PreVote exists.
+narrated: true
 model:
   cut: covered
 group:
@@ -18,7 +19,7 @@ workload: { clients: 2, keys: 4, think: 20ms, reads: 0.3, timeout: 500ms }
 
 steps:
   - campaign: { node: n3, forced: true }
-    say: n3 will lead.
+    say: n3 is told to start an election.
   - when: { leader: agreed }
     say: Five nodes have elected a leader.
   - mark: start
@@ -27,20 +28,22 @@ steps:
   - cut: { from: n5, to: [n1, n2] }
     say: n5 can reach only n3.
   - wait: 5s
-    say: n4 starts an election, and its new term spreads.
+    say: Nodes that hear from no leader start elections, and their new terms spread.
+    if: { term: { since: start, atLeast: 2 } }
   - expect: { term: { since: start, atLeast: 5 } }
     within: 0s
     say: The terms keep rising.
   - expect: { elections: { since: start, atLeast: 2 } }
     within: 0s
-    say: No leader lasts.
+    say: At least two more leaders were elected.
   - options: { preVote: true }
     say: From now on nodes ask first whether they could win.
   - wait: 2s
-    say: Elections in progress finish.
+    say: Elections in progress get time to finish.
   - mark: calm
   - wait: 3s
     say: n4 asks n2 again and again. Two of five are not a majority.
+    if: { role: { of: n4, is: preCandidate } }
   - expect: { leader: any }
     within: 0s
     say: There is a leader.

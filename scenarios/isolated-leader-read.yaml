@@ -9,6 +9,7 @@ lesson: |
   and correctly gives no answer. CheckQuorum is off here, so that the old leader still believes that it leads. Otherwise it would have
   stepped down. Scenario 5 shows a third approach, in which a lease lets the leader answer immediately as long as the clocks can be
   trusted.
+narrated: true
 model:
   partition: covered
 group:
@@ -20,7 +21,7 @@ steps:
   - when: { leader: agreed }
     say: Five nodes have elected a leader.
   - set: { key: choice, value: juice }
-    say: The key 'choice' holds "juice", and every node will soon have it.
+    say: The key 'choice' holds "juice".
   - isolate: leader
     as: L
     stop: cut
@@ -50,9 +51,10 @@ steps:
   - heal: network
     stop: heal
     ask: The network is about to heal. How will L learn that it no longer leads?
-    say: The network is healed. L will see the higher term in the first replies to its heartbeats.
+    say: The network is healed. Any reply to L's heartbeats now carries the higher term.
   - when: { leader: agreed }
     say: L follows the new leader.
+    if: { role: { of: L, is: follower } }
   - get: { key: choice, via: L, value: milk }
     say: Now L asks the leader before it answers, and the client reads "milk".
 

@@ -8,6 +8,7 @@ lesson: |
   not the old one. Without the joint membership it could continue alone, while the old majority elects a leader of its own, and both
   would commit. With joint membership, the smaller side cannot decide anything, and its membership entry is rolled back when the network
   heals.
+narrated: true
 model:
   crash: covered
   partition: covered
@@ -51,11 +52,11 @@ steps:
   - expect: { commit: { of: [L, N, M], since: split, atMost: 3 } }
     say: L's side has committed at most what was already in flight, because it has only one of the five old voters.
   - heal: network
-    say: The network is healed. L's entries are replaced, which rolls back the membership change.
+    say: The network is healed.
   - when: { leader: agreed }
     say: All seven follow the new leader.
   - expect: { voters: [L, B, C, D, E] }
-    say: The original five nodes are still the voters.
+    say: The original five nodes are the voters, so L's change was rolled back.
   - members: { add: [N, M], remove: [D, E], atOnce: true }
     say: The same change is requested again, on a healthy network.
   - expect: { voters: [L, B, C, N, M] }

@@ -7,6 +7,7 @@ lesson: |
   a different term. Then the follower removes its own entry and all later ones (paper, section 5.3). A message that merely ends before
   the follower's log does is not a conflict. It may be an old message that others have overtaken, and the leader may have committed the
   later entries because this follower acknowledged them. This run shows both cases.
+narrated: true
 model:
   partition: covered
   delay: covered
@@ -29,15 +30,16 @@ steps:
   - when: { logs: equal }
   - when: { leader: agreed }
     say: n1 leads term 1. Watch n2's log.
+    if: [{ role: { of: n1, is: leader } }, { term: { of: n1, exactly: 1 } }]
   - partition: [[n1, n2], [n3]]
     say: n3 is cut off from n1 and n2, so every commit depends on n2.
   - link: { from: n1, to: n2, oneWay: true, delay: 1s, reorder: 1 }
   - set: { key: choice, value: tea, background: true }
-    say: n1 sends "tea" to n2, and the network holds this one message back.
+    say: n1 sends "tea" to n2, and the network delays this one message.
   - wait: 1ms
   - link: { from: n1, to: n2, oneWay: true }
   - set: { key: choice, value: milk, timeout: 500ms }
-    say: A client writes "milk". n2 will report the gap in its log, and n1 will send both entries again.
+    say: A client writes "milk". A follower reports a gap in its log, and its leader then sends the missing entries again.
   - expect: { copies: { entry: "3", term: 1, exactly: 2 } }
     say: n1 and n2 hold "tea" and "milk", and both are committed. The first message is still in flight.
   - wait: 3s

@@ -7,6 +7,7 @@ lesson: |
   without a heartbeat, one of them starts an election in a new term and wins with the votes of a majority. An entry that was committed
   is on a majority, and the winner needs votes from a majority, so at least one voter holds it and refuses a candidate that lacks it
   (paper, section 5.4.1). Clients see a pause of about one election timeout and lose nothing that was acknowledged.
+narrated: true
 model:
   crash: covered
 group:
@@ -34,8 +35,11 @@ steps:
     notes: |
       Let people guess from the arcs around the nodes.
       The candidate votes for itself, so it needs two more votes.
+  - pick: { N: leader }
+    say: N has won an election.
   - expect: { elections: { since: before, exactly: 1 } }
     say: One election was enough. Random timeouts make it unlikely that two nodes time out at the same time.
+    if: { term: { since: before, exactly: 1 } }
   - expect: { term: { since: before, atLeast: 1 } }
     say: The new leader has a higher term, so no node can mistake it for the old one.
   - expect: { acknowledged: { since: before, atLeast: 50 } }
@@ -44,16 +48,18 @@ steps:
     say: Yes. Four of five nodes are a majority, and clients keep writing.
   - expect: { gap: { since: before, atMost: 5s } }
     say: Clients had to wait for about one election timeout.
+    if: { gap: { since: before, atLeast: 100ms, atMost: 400ms } }
   - restart: L
     stop: return
     ask: The old leader restarts. Will it lead or follow?
-    say: It starts as a follower, and learns the new term from the new leader.
+    say: It starts as a follower, as every node does. Any message from the leader tells it the new term.
     notes: |
       A node never starts as a leader. It remembers its term, its vote and its log, and nothing else.
 
 expect:
   - leader: agreed
     say: All five follow the new leader.
+    if: { leader: N }
   - logs: equal
     say: The old leader has caught up, and all five logs are equal.
   - writes: kept

@@ -9,6 +9,7 @@ lesson: |
   only node that could. Safety is not at risk, but the group is stuck for as long as the network stays that way. The other half of the
   solution is CheckQuorum (section 6.2), which makes a leader step down if it does not hear from a majority. So these options belong
   together.
+narrated: true
 model:
   cut: covered
 group:
@@ -29,6 +30,7 @@ steps:
   - mark: stuck
   - wait: 3s
     say: C, D and E ask B whether they could win. B still hears from L, so it ignores them.
+    if: [{ leader: L }, { role: { of: [C, D, E], is: preCandidate } }]
   - expect: { leader: L }
     within: 0s
     say: L is still the leader.
@@ -41,7 +43,7 @@ steps:
   - options: { checkQuorum: true }
     say: From now on a leader steps down if it does not hear from a majority.
   - expect: { leader: B }
-    say: L has stepped down. B stops receiving heartbeats, starts an election, and is elected by all the others.
+    say: L has stepped down. Without its heartbeats, B has started an election and won.
   - mark: free
   - expect: { acknowledged: { since: free, atLeast: 30 } }
     say: Writes continue, through B.

@@ -8,6 +8,7 @@ lesson: |
   its inbox that are long out of date. Its messages are refused, because their term is over (paper, section 5.1). The danger lies in
   reads that it answers from its lease. The lease must start when the leader sent its message, not when it read the reply, or any pause
   would renew the lease (dissertation, section 6.4.1).
+narrated: true
 model:
   pause: covered
   delay: covered
@@ -28,7 +29,7 @@ steps:
     say: Messages take 100 ms to reach L, so some answers are always in flight.
   - wait: 500ms
   - get: { key: choice, via: L, consistency: lease, value: juice }
-    say: L has a lease and answers at once.
+    say: A lease read on L returns "juice". With a lease, a leader need not ask the others.
   - pause: L
     say: L is frozen.
   - wait: 150ms
@@ -41,12 +42,14 @@ steps:
     say: The new leader acknowledges the write of "milk". From now on no client may read "juice".
   - resume: L
     say: L resumes. It reads the answers to what it sent long ago, and believes that it leads.
+    if: { role: { of: L, is: leader } }
   - get: { key: choice, via: L, consistency: lease, timeout: 1s, unanswered: true }
     say: Its clock kept running, so it knows that its lease has expired. It tries to ask the others, but cannot reach them.
   - heal: network
-    say: The network is healed. The first answer to L carries the higher term.
+    say: The network is healed. Any answer to L now carries the higher term.
   - when: { leader: agreed }
     say: L is now a follower.
+    if: { role: { of: L, is: follower } }
   - get: { key: choice, via: L, value: milk }
     say: A read on L returns "milk".
 

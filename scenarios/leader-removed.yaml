@@ -7,6 +7,7 @@ lesson: |
   keeps leading until a quorum of the other nodes has committed that entry (dissertation, section 4.2.2). Then it steps down, and one of
   the others is elected after an election timeout. Transferring leadership first would avoid even that delay. Nothing that was
   acknowledged is lost, because every quorum of the four shares a node with every quorum of the five.
+narrated: true
 model:
   crash: covered
 group:
@@ -31,6 +32,7 @@ steps:
     say: L follows no leader, and starts no election.
   - expect: { elections: { since: before, exactly: 1 } }
     say: One election was enough.
+    if: { term: { since: before, exactly: 1 } }
   - mark: removal
   - expect: { acknowledged: { since: removal, atLeast: 50 } }
     say: Writes continue.
@@ -38,6 +40,7 @@ steps:
     say: L no longer receives any entries.
   - expect: { gap: { since: before, atMost: 5s } }
     say: Clients waited for about one election timeout.
+    if: { gap: { since: before, atLeast: 100ms, atMost: 400ms } }
   - crash: L
     say: L is switched off.
   - crash: leader

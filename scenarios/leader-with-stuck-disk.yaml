@@ -10,6 +10,7 @@ lesson: |
   copies count. Here a leader whose write hangs for too long (diskStallTimeout) steps down, just like a leader that has lost its
   majority, and starts no election until its disk recovers. It makes no promises in the meantime, because votes and acknowledgements
   wait for the disk.
+narrated: true
 model:
   slowDisk: covered
 group:
@@ -37,11 +38,13 @@ steps:
   - wait: 2s
   - expect: { leader: { not: L } }
     say: Nor does L start an election while its disk is stalled.
+    if: { role: { of: L, is: follower } }
   - disk: { node: L, latency: 20ms }
     add: false
     say: The disk recovers, but every write now takes 20 ms longer.
   - expect: { log: { of: L, since: led, atLeast: 30 } }
     say: The pending writes complete, and L is a normal follower.
+    if: { role: { of: L, is: follower } }
   - disk: { node: L }
     say: The disk is back to normal.
 

@@ -7,6 +7,7 @@ lesson: |
   copies of entries from earlier terms (paper, section 5.4.2). Only an entry of its own term can move its commitIndex, and if no client
   writes, there is none. So it appends an empty one, the no-op (paper, section 8). Here a stalled disk holds the no-op back, which shows
   what a leader without it would be like: it can neither apply an acknowledged write nor answer a read.
+narrated: true
 model:
   cut: covered
   crash: covered
@@ -30,6 +31,7 @@ steps:
   - when: { logs: equal }
   - when: { leader: agreed }
     say: n1 leads term 1. Watch commitIndex.
+    if: [{ role: { of: n1, is: leader } }, { term: { of: n1, exactly: 1 } }]
   - cut: { from: n1, to: n3 }
   - set: { key: choice, value: tea, background: true }
   - when: { copies: { entry: "2", exactly: 2 } }
@@ -45,6 +47,7 @@ steps:
     stop: elected
     ask: n2 leads term 2 and holds "tea". Does it know that "tea" is committed?
     say: No, its commitIndex is 1. It has appended a no-op as entry 3 to find out.
+    if: { log: { of: n2, exactly: 3 } }
   - when: { matchIndex: { of: n3, exactly: 2 } }
   - disk: { node: n3, stall: true }
     say: n2 has copied "tea" to n3. Now n3's disk stalls before it stores the no-op, so n2 has to do without one.

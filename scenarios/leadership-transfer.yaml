@@ -8,6 +8,7 @@ lesson: |
   timeout and PreVote, and the others consider its request even though they still have a leader. Clients therefore wait for only one
   round of votes. If the successor does not answer, the leader resumes work after an election timeout, so a transfer is always safe to
   try.
+narrated: true
 model:
   crash: covered
 group:
@@ -33,6 +34,7 @@ steps:
     say: F is the leader.
   - expect: { elections: { since: before, exactly: 1 } }
     say: It took one election.
+    if: { term: { since: before, exactly: 1 } }
   - expect: { term: { since: before, exactly: 1 } }
     say: The term has increased by one.
   - wait: 500ms
@@ -53,7 +55,7 @@ steps:
   - expect: { elections: { since: again, exactly: 0 } }
     say: There was no election. Trying a transfer is never dangerous.
   - expect: { acknowledged: { since: again, atLeast: 10 } }
-    say: The writes that arrived in the meantime had to wait, and have now completed.
+    say: Clients can write again.
   - restart: G
     say: The follower comes back.
 

@@ -9,6 +9,7 @@ lesson: |
   much clocks differ (leaseDriftBound). If a clock drifts more than that, the promise expires before the lease does. The others then
   elect a new leader and acknowledge a new value, while the old leader still returns the previous one. Leases are the only part of Raft
   whose safety depends on clocks. A ReadIndex read asks a majority, so it is not affected, and neither are the logs.
+narrated: true
 model:
   partition: covered
   wrongClock: beyond
@@ -23,7 +24,7 @@ steps:
   - set: { key: choice, value: juice }
     say: The key 'choice' holds "juice".
   - get: { key: choice, consistency: lease, value: juice }
-    say: The leader has a lease and answers at once, which is correct.
+    say: A lease read returns "juice", which is correct.
   - clock: { node: leader, drift: -0.9 }
     as: L
     stop: clock
@@ -31,6 +32,7 @@ steps:
     say: From now on the clock of the leader, L, runs at a tenth of normal speed. Leases allow for a drift of only 10 %.
   - wait: 2s
     say: L still leads. Its heartbeats are infrequent, but still arrive in time to prevent an election and renew the lease.
+    if: { leader: L }
   - isolate: L
     stop: cut
     ask: L is about to be cut off. How long will it believe that its lease is good?
@@ -53,6 +55,7 @@ steps:
     say: The network is healed.
   - when: { leader: agreed }
     say: L is now a follower.
+    if: { role: { of: L, is: follower } }
   - get: { key: choice, via: L, value: milk }
     say: A read on L returns "milk".
 

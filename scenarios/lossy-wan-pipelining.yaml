@@ -9,6 +9,7 @@ lesson: |
   the leader resends from exactly that point. Two things can go wrong. A leader that answers every refusal by sending everything again
   puts more and more messages in flight (a livelock), and one without a limit uses unbounded memory. Here the leader limits the number
   of messages in flight to each follower (maxInflightMessages), and progress does not stop.
+narrated: true
 model:
   loss: covered
   delay: covered
@@ -40,7 +41,7 @@ steps:
   - mark: lossy
   - expect: { acknowledged: { since: lossy, atLeast: 300 } }
     within: 60s
-    say: Replication is slower, but it continues. A rejected message does not cause a flood of retries.
+    say: Replication continues.
   - expect: { inflight: { atMost: 8 } }
     say: The leader is still within its in-flight limit.
   - heal: network

@@ -9,6 +9,7 @@ lesson: |
   any disk, and it is lost when those nodes crash. The group continues as if nothing had happened: it has a leader, its logs are equal,
   and a linearizable read answers with the previous value. Raft cannot prevent this, because it has to trust its disks. The scenario
   expects this data loss.
+narrated: true
 model:
   crash: covered
   partition: covered
@@ -49,7 +50,7 @@ steps:
   - set: { key: size, value: 1 }
     say: The group commits entries as usual.
   - get: { key: choice, stale: true }
-    say: A linearizable read returns "tea". The acknowledged write is lost, and no node knows that it ever existed.
+    say: A linearizable read misses "juice". The acknowledged write is lost, and no node knows that it ever existed.
   - expect: { value: { key: choice, is: tea } }
     say: The write stays lost.
 

@@ -8,6 +8,7 @@ lesson: |
   there is never more than one leader in a term, and never two that can commit. The leader commits with its two neighbours. The other
   two do not hear it and time out again and again, but PreVote makes them ask first. Each of them needs the support of a neighbour that
   still hears from the leader, and that neighbour refuses. So the leader stays, and clients notice nothing (dissertation, section 9.6).
+narrated: true
 model:
   partition: covered
 group:
@@ -32,12 +33,12 @@ steps:
   - expect: { acknowledged: { since: ring, atLeast: 100 } }
     say: Writes continue.
   - stepDown: L
-    say: Now L gives up its leadership, and the ring has to elect a new leader.
+    say: Now L gives up its leadership, and the ring has to hold an election.
   - expect: { leader: any }
     say: One node can form a majority with its neighbours.
   - mark: second
   - expect: { acknowledged: { since: second, atLeast: 50 } }
-    say: Writes continue under the new leader.
+    say: Writes continue.
   - heal: network
     say: All links are restored.
 

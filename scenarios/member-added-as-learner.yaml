@@ -7,6 +7,7 @@ lesson: |
   of its four nodes, so one more crash would stop it until the new node has caught up. So a new node joins as a learner, which receives
   the log but does not vote, and becomes a voter when it has caught up (dissertation, section 4.2.1). A membership is a log entry like
   any other. The quorums of two consecutive memberships always overlap, so there are never two separate majorities.
+narrated: true
 model:
   crash: covered
 group:
@@ -26,6 +27,7 @@ steps:
   - wait: 500ms
   - expect: { log: { of: N, exactly: 0 } }
     say: N gets no entries, and does not start an election.
+    if: { term: { of: N, exactly: 0 } }
   - members: { learn: N }
     stop: learn
     ask: N has an empty log. Should it vote at once?

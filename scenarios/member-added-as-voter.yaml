@@ -7,6 +7,7 @@ lesson: |
   down, every entry needs three of the four nodes, including the new one. Nothing is committed until it has received the whole log, and
   after that its link sets the pace. Clients see a dip in throughput. A learner receives the same entries over the same link without
   making any client wait (dissertation, section 4.2.1). The member-added-as-learner scenario shows how it becomes a voter afterwards.
+narrated: true
 model:
   delay: covered
   crash: covered
@@ -26,14 +27,14 @@ steps:
   - link: { from: N, to: all, delay: 400ms }
     say: It is far away, 400 ms in each direction.
   - crash: G
-    say: One of the three is down. L and F are a majority, and clients notice nothing.
+    say: One of the three is down. L and F are a majority.
   - wait: 500ms
   - mark: voter
   - members: { add: N, atOnce: true, timeout: 10s }
     say: N is added directly as a voter. The change needs three of four nodes to commit, so it has to wait for N.
   - expect: { gap: { since: voter, atLeast: 700ms } }
     within: 0s
-    say: No client got an answer until N had caught up.
+    say: For at least 700 ms no write was acknowledged, because every commit needed N.
   - restart: G
     say: The node that was down comes back.
   - members: { remove: N }
@@ -51,7 +52,7 @@ steps:
   - members: { learn: M, timeout: 10s }
     say: This time the new node joins as a learner first.
   - wait: 2s
-    say: It receives the log in the background.
+    say: It gets time to receive the log in the background.
   - expect: { gap: { since: learner, atMost: 500ms } }
     within: 0s
     say: No client had to wait for the new node.

@@ -8,6 +8,7 @@ lesson: |
   grows, and the leader uses it to decide what is committed (paper, section 5.3). One number cannot do both jobs: an optimistic one
   would commit entries that no follower holds, and a cautious one would send every follower the whole log. figure-7 shows the same
   repair with six followers.
+narrated: true
 model:
   delay: covered
 exact: true

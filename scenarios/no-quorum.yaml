@@ -7,6 +7,7 @@ lesson: |
   Nothing is committed, no node can be elected, and a leader that has not heard from a majority for an election timeout steps down
   (CheckQuorum; dissertation, section 6.2), so that its clients learn that it cannot serve them. Nothing has to be repaired when the
   network heals. The first majority to form elects a leader and picks up where the group left off.
+narrated: true
 model:
   partition: covered
 group:
@@ -30,14 +31,14 @@ steps:
   - mark: split
   - set: { key: choice, value: tea, via: L, timeout: 1s, outcome: [unknown, dropped, notLeader] }
     stop: write
-    ask: L still leads. A client asks it to write "tea". What will happen?
-    say: L appends the write but cannot commit it.
+    ask: A client asks L to write "tea". What will happen?
+    say: L cannot commit the write.
   - expect: { leader: none }
     say: No majority has answered L for an election timeout, so L does not lead any more.
   - wait: 2s
     stop: election
     ask: Five nodes are running, but none of them leads. Why does no node become the leader?
-    say: All nodes ask whether they could win an election. None of them gets three votes.
+    say: A candidate needs three votes, and no part has three nodes.
   - expect: { elections: { since: split, exactly: 0 } }
     say: So no node was elected.
   - expect: { commit: { since: split, exactly: 0 } }
@@ -55,7 +56,7 @@ steps:
     ask: The network is about to heal. Does the group have to be restarted by hand?
     say: The network is healed.
   - expect: { leader: agreed }
-    say: No. The next node that starts an election gets a majority of the votes and wins.
+    say: No. The nodes have elected a leader by themselves.
   - expect: { acknowledged: { since: healing, atLeast: 30 } }
     say: Clients can write again.
 

@@ -7,6 +7,7 @@ lesson: |
   created it has replicated it on a majority; from then on it is permanent. The leader learns this from the replies and raises
   commitIndex, and followers learn it from a later AppendEntries. An entry is applied on a node when that node's state machine has
   executed it, which lastApplied records (paper, section 5.3). Here the network holds every message back until a step releases it.
+narrated: true
 model:
   clog: covered
 group:
@@ -27,6 +28,7 @@ steps:
   - when: { logs: equal }
   - when: { leader: agreed }
     say: n1 leads term 1. Watch the logs, commitIndex and lastApplied.
+    if: [{ role: { of: n1, is: leader } }, { term: { of: n1, exactly: 1 } }]
   - clog: { from: n1, to: [n2, n3, n4, n5] }
     say: Messages between n1 and n2, n3, n4 and n5 now wait until a step releases them.
   - set: { key: choice, value: tea, via: n1, background: true, timeout: 10m }

@@ -9,6 +9,7 @@ lesson: |
   leader that answers reads from a lease counts on every voter to ignore candidates for an election timeout (dissertation, section
   6.4.1). If a voter stopped doing so, clients could get two conflicting answers. Such changes are refused with an explanation. A change
   survives crashes and restarts, and applies to nodes that join later.
+narrated: true
 model:
   crash: covered
 group:
@@ -47,11 +48,12 @@ steps:
     as: L
     say: The leader crashes.
   - wait: 700ms
-    say: With the usual timeouts, a new leader would have been elected long ago.
+    say: With the usual timeouts, the followers would have timed out by now.
   - expect: { elections: { since: patient, exactly: 0 } }
     say: No node starts an election yet. The new timeouts are in force.
+    if: { term: { since: patient, exactly: 0 } }
   - expect: { leader: { not: L } }
-    say: Eventually one node starts an election.
+    say: Eventually another node is elected.
   - options: { electionTimeoutMin: 150ms, electionTimeoutMax: 300ms }
     say: The usual timeouts are restored while the group is running.
   - restart: L

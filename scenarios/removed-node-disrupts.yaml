@@ -8,6 +8,7 @@ lesson: |
   behind. But until the new membership reaches the others, their logs are no newer than its own (dissertation, section 4.2.3, which
   explains why section 9.6 is not enough). Here the entry is delayed, so the removed node is elected even though the leader is healthy
   and every node can hear it. The fix is for nodes to ignore candidates while they hear from a leader, as removed-node-sticky shows.
+narrated: true
 model:
   delay: covered
 group:
@@ -46,8 +47,8 @@ steps:
   - expect: { leader: R }
     within: 0s
     stop: elected
-    ask: R leads now, although PreVote is on and L never failed. Why did the others vote for R?
-    say: The others did not have the new entry yet, so R's log was as good as theirs. They voted for it.
+    ask: PreVote is on, and L has not failed. Can R be elected?
+    say: Yes, R leads now. The others did not have the new entry yet, so R's log was as good as theirs.
   - expect: { elections: { since: before, atLeast: 1 } }
     within: 0s
     say: It was a needless election.

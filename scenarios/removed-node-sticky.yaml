@@ -7,6 +7,7 @@ lesson: |
   timeout ignores candidates and does not adopt their terms (paper, section 6, last paragraph; dissertation, section 4.2.3). The removed
   node asks whether it could win. The nodes that could vote for it hear the leader and do not answer, however their logs compare. The
   membership is committed as soon as its entry has arrived, and the node can be switched off.
+narrated: true
 model:
   delay: covered
 group:
@@ -40,6 +41,7 @@ steps:
     say: L appends a membership entry without R, and stops sending to R. The entry reaches the other two and is committed.
   - wait: 3s
     say: R asks whether it could win, and no node answers.
+    if: { role: { of: R, is: preCandidate } }
   - expect: { elections: { since: before, exactly: 0 } }
     within: 0s
     say: There was no election.

@@ -9,6 +9,7 @@ lesson: |
   stores the answers along with its state. When a command is repeated, the current leader returns the original answer instead of
   applying it again. An idle session expires based on the timestamps that leaders write into the log. Its later commands are rejected,
   and it does not reopen automatically, because no node remembers which of its commands were applied.
+narrated: true
 model:
   crash: covered
   delay: covered

@@ -7,6 +7,7 @@ lesson: |
   climbs. When it comes back, its term is the highest of all, and Raft's first rule about terms does the rest: a node that sees a higher
   term becomes a follower (paper, section 5.1). So a node that cannot win deposes a healthy leader. Nothing is lost, but the clients
   wait for a needless election. Compare this with returning-follower-prevote, which turns PreVote on.
+narrated: true
 model:
   partition: covered
 group:
@@ -24,7 +25,7 @@ steps:
     as: F
     stop: cut
     ask: A follower is about to be cut off from all the other nodes. What will it do?
-    say: F is cut off. It receives no heartbeats and keeps starting elections.
+    say: F is cut off, and receives no heartbeats.
   - expect: { term: { of: F, since: before, atLeast: 4 } }
     stop: term
     ask: F cannot win, because no vote reaches it. What happens to its term?
@@ -40,6 +41,7 @@ steps:
     say: The leader sees the higher term and steps down. There has to be an election, although nothing was wrong with the leader.
   - expect: { leader: agreed }
     say: A node whose log is complete wins; F, whose log is behind, cannot.
+    if: { leader: { not: F } }
   - expect: { acknowledged: { since: return, atLeast: 30 } }
     say: Writes continue.
 

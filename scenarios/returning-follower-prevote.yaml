@@ -7,6 +7,7 @@ lesson: |
   says yes. While it is cut off, it gets no answers, so its term stays the same. When it returns, the other nodes ignore its request
   because they still have a leader, and the next heartbeat tells it which node to follow. Compare this with returning-follower-plain,
   which turns PreVote off.
+narrated: true
 model:
   partition: covered
 group:
@@ -27,6 +28,7 @@ steps:
     say: F is cut off and receives no heartbeats.
   - wait: 4s
     say: It asks again and again whether it could win an election, and no node answers.
+    if: { role: { of: F, is: preCandidate } }
   - expect: { role: { of: F, is: preCandidate } }
     say: It has not become a candidate.
   - expect: { term: { of: F, since: before, exactly: 0 } }
@@ -36,6 +38,7 @@ steps:
     say: F comes back.
   - expect: { leader: agreed }
     say: F receives a heartbeat and follows L again.
+    if: { leader: L }
   - wait: 2s
   - expect: { leader: L }
     say: L is still the leader.
@@ -44,7 +47,7 @@ steps:
   - expect: { term: { since: before, exactly: 0 } }
     say: No node's term has changed.
   - expect: { acknowledged: { since: return, atLeast: 30 } }
-    say: The clients have not noticed.
+    say: Clients keep writing.
 
 expect:
   - leader: agreed

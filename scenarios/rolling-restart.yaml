@@ -7,6 +7,7 @@ lesson: |
   acknowledged write is on the disks of a majority at every moment. The clients wait for an election each time it is the leader's turn.
   Each node loses all it had in memory, commit index and state included, and gets it back from its log and from the leader. Wait for
   each node to rejoin before you stop the next, or two of the three will be down at once.
+narrated: true
 model:
   crash: covered
 group:
@@ -76,7 +77,7 @@ expect:
   - leader: agreed
   - logs: equal
   - acknowledged: { since: start, atLeast: 100 }
-    say: Clients kept writing the whole time.
+    say: At least 100 writes were acknowledged meanwhile.
   - writes: kept
     say: Every acknowledged value has survived.
   - safety: holds

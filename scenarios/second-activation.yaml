@@ -10,6 +10,7 @@ lesson: |
   older activation is therefore rejected, and that activation stops. Votes and entries count only once they are written, so an
   activation that cannot write can neither vote nor lead. In this scenario, a second process that uses the same records plays the part
   of the second activation.
+narrated: true
 model:
   secondActivation: beyond
   crash: covered

@@ -9,6 +9,7 @@ lesson: |
   majority that holds a write, B loses its records, and B and C are a majority that knows nothing of it. So this storage is suitable
   only for a single silo or for demonstrations. To avoid the problem, use files or a storage provider that outlives silos. A silo that
   is lost takes arbitrary records with it; here only those of B are lost.
+narrated: true
 model:
   partition: covered
   diskLoss: beyond

@@ -7,6 +7,7 @@ lesson: |
   those two nodes know that. n2 is unaware of the change and removes n1. So n2 needs two of three nodes, and n1 needs three of five.
   These two majorities need not overlap, and from then on both continue alone and commit (Ongaro, raft-dev, July 2015; the rule that was
   missing in section 4.1 of the dissertation).
+narrated: true
 model:
   partition: covered
   cut: covered
@@ -22,6 +23,7 @@ steps:
     say: Timeouts are so long here that no node starts an election by itself. n1 is told to start one.
   - when: { leader: agreed }
     say: n1 leads term 1.
+    if: [{ role: { of: n1, is: leader } }, { term: { of: n1, exactly: 1 } }]
   - when: { leader: n1 }
     say: The group has four nodes, so a majority is three.
   - set: { key: choice, value: juice }
@@ -39,9 +41,11 @@ steps:
     within: 0s
     say: n5 has the whole log, and the entry with the new membership.
   - campaign: { node: n2, forced: true }
-    say: The other three of the four voters elect a leader in term 2.
+    say: On the other side, n2 starts an election in term 2.
+    if: { term: { of: n2, exactly: 2 } }
   - when: { leader: n2 }
     say: n2 leads term 2. n3 and n4 have voted for it.
+    if: { term: { of: n2, exactly: 2 } }
   - cut: { from: n2, to: n4 }
     say: At that moment, n4 stops hearing from n2, so it holds no entry of term 2.
   - members: { remove: n1, via: n2, timeout: 500ms }
@@ -51,11 +55,12 @@ steps:
   - partition: [[n1, n4, N], [n2, n3]]
     say: Now n4 is on the same side of the partition as n1 and n5.
   - stepDown: n1
-    say: n1, which still leads term 1, becomes a follower.
+    say: n1 steps down, still in term 1.
+    if: { term: { of: n1, exactly: 1 } }
   - campaign: { node: n1, forced: true }
     say: n4 has already voted for n2 in term 2.
   - campaign: { node: n1, forced: true }
-    say: In term 3, n4 votes for n1, whose log is longer than its own.
+    say: In term 3, n4 may vote for n1, whose log is longer than its own.
   - when: { role: { of: n1, is: leader } }
     say: n1, n4 and n5 are a majority of the five voters in n1's membership. That majority does not overlap with n2's.
   - expect: { safety: { violated: leaderCompleteness } }

@@ -9,6 +9,7 @@ lesson: |
   and three of the five need not share a node. In 2015 Ongaro found this mistake in the algorithm of his dissertation (section 4.1) and
   added a rule: a leader changes the membership only when it has committed an entry of its own term, so that no membership of an earlier
   leader can come back. single-change-broken shows what happens without this rule.
+narrated: true
 model:
   partition: covered
   cut: covered
@@ -23,6 +24,7 @@ steps:
     say: Timeouts are so long here that no node starts an election by itself. n1 is told to start one.
   - when: { leader: agreed }
     say: n1 leads term 1.
+    if: [{ role: { of: n1, is: leader } }, { term: { of: n1, exactly: 1 } }]
   - when: { leader: n1 }
     say: The group has four nodes, so a majority is three.
   - set: { key: choice, value: juice }
@@ -40,9 +42,11 @@ steps:
     within: 0s
     say: n5 has the whole log, and the entry with the new membership.
   - campaign: { node: n2, forced: true }
-    say: The other three of the four voters elect a leader in term 2.
+    say: On the other side, n2 starts an election in term 2.
+    if: { term: { of: n2, exactly: 2 } }
   - when: { leader: n2 }
     say: n2 leads term 2. n3 and n4 have voted for it.
+    if: { term: { of: n2, exactly: 2 } }
   - cut: { from: n2, to: n4 }
     say: At that moment, n4 stops hearing from n2, so it holds no entry of term 2.
   - members: { remove: n1, via: n2, timeout: 500ms, outcome: refused }
@@ -53,11 +57,12 @@ steps:
   - partition: [[n1, n4, N], [n2, n3]]
     say: Now n4 is on the same side of the partition as n1 and n5.
   - stepDown: n1
-    say: n1, which still leads term 1, becomes a follower.
+    say: n1 steps down, still in term 1.
+    if: { term: { of: n1, exactly: 1 } }
   - campaign: { node: n1, forced: true }
     say: n4 has already voted for n2 in term 2.
   - campaign: { node: n1, forced: true }
-    say: In term 3, n4 votes for n1, whose log is longer than its own.
+    say: In term 3, n4 may vote for n1, whose log is longer than its own.
   - when: { leader: n1 }
     say: n1, n4 and n5 are a majority of the five voters.
   - set: { key: choice, value: tea, via: n1 }
@@ -65,7 +70,7 @@ steps:
   - set: { key: choice, value: milk, via: n2, timeout: 200ms, outcome: unknown }
     say: n2 and n3 are only two of four voters, so they cannot commit anything.
   - heal: network
-    say: The network is healed. n2 and n3 follow the new leader.
+    say: The network is healed.
 
 expect:
   - leader: agreed

@@ -7,6 +7,7 @@ lesson: |
   that has been away for a long time may then need an entry that the leader does not have any more, and gets the snapshot instead. The
   snapshot arrives in pieces, alongside the heartbeats, and takes effect only when it is complete. The follower then receives the later
   entries.
+narrated: true
 model:
   crash: covered
 group:
@@ -38,7 +39,7 @@ steps:
   - restart: F
     stop: return
     ask: F is about to come back, and the entries that it needs are gone. What can the leader send?
-    say: F restarts. The entry that it needs next is no longer in any log.
+    say: F restarts. The entry that it needs next is no longer in the leader's log.
   - expect: { snapshot: { of: F, atLeast: 100 } }
     say: The leader sends its snapshot, in pieces of 64 bytes.
   - expect: { value: { key: choice, is: juice, of: F } }

@@ -7,6 +7,7 @@ lesson: |
   every piece. If the leader crashes partway through, the next leader starts over with its own snapshot, which may end at a different
   index. Pieces of different snapshots are never combined. The follower's state jumps once, from what it had to the end of the snapshot,
   and never back.
+narrated: true
 model:
   crash: covered
 group:
@@ -31,13 +32,13 @@ steps:
   - expect: { snapshot: { of: leader, atLeast: 200 } }
     say: The leader's snapshot covers everything that was applied.
   - wait: 200ms
-    say: The other node has written its snapshot too.
+    say: The other node gets time to write its snapshot too.
   - restart: F
     say: F comes back and needs the snapshot.
   - wait: 400ms
   - expect: { snapshot: { of: F, exactly: 0 } }
     within: 0s
-    say: F has received some pieces, but cannot use an incomplete snapshot.
+    say: F has no snapshot yet. It cannot use the pieces of an incomplete one.
   - mark: half
   - crash: leader
     as: L

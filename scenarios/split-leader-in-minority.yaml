@@ -7,6 +7,7 @@ lesson: |
   appends them to its log, but it can commit nothing, so it acknowledges nothing. The larger side elects a leader in a higher term and
   continues. When the network is healed the old leader sees the higher term, becomes a follower, and the entries that only the smaller
   side had are replaced (paper, section 5.3). No acknowledged write is lost.
+narrated: true
 model:
   partition: covered
 group:
@@ -25,6 +26,7 @@ steps:
     stop: split
     ask: The network is about to split, with L and F on one side. Which side can continue?
     say: The network splits. L does not know it yet, and still accepts commands.
+    if: { role: { of: L, is: leader } }
     notes: |
       Count: two of five here, three of five there. Only one side can be a majority.
   - wait: 100ms
@@ -33,9 +35,10 @@ steps:
   - set: { key: choice, value: tea, via: L, timeout: 50ms, outcome: [unknown, dropped, notLeader] }
     stop: tea
     ask: A client asks L to write "tea". What answer will it get?
-    say: L appends "tea" to its log. It cannot reach a majority, so the client gets no answer.
+    say: L cannot reach a majority, so it cannot tell the client that "tea" is written.
   - expect: { log: { of: L, since: split, atLeast: 1 } }
     say: The "tea" entry is in L's log all the same. Being in a log does not mean being committed.
+    if: { role: { of: L, is: leader } }
   - expect: { leader: { not: L } }
     stop: election
     ask: Three nodes no longer hear from a leader. Can they elect one without L?
@@ -50,8 +53,8 @@ steps:
     say: The smaller side has committed nothing since the split.
   - heal: network
     stop: heal
-    ask: The network is about to heal. L has "tea" in its log, and the majority has "milk". Which entry survives?
-    say: The network is healed. L and F see the higher term and adopt the new leader's log.
+    ask: The network is about to heal. L was asked for "tea", and the majority has "milk". Which write survives?
+    say: The network is healed. The higher term wins, and with it the log of its leader.
     notes: |
       No client was told that tea is written, so Raft may replace it.
   - when: { leader: agreed }

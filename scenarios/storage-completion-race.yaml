@@ -8,6 +8,7 @@ lesson: |
   different entry, which is not on disk yet. A node that remembers only 'durable up to this index' acknowledges it now, and the leader
   counts a copy that a crash would take away (an ABA problem; dissertation, section 10.2.1 for writing in parallel). A completed write
   counts only for the entries it contained, and only if they are still in the log. storage-completion-race-broken shows the mistake.
+narrated: true
 model:
   partition: covered
   slowDisk: covered
@@ -20,9 +21,10 @@ seed: 1
 
 steps:
   - campaign: { node: n1, forced: true }
-    say: Timeouts are so long here that no node starts an election by itself. E is told to start one.
+    say: Timeouts are so long here that no node starts an election by itself. n1 is told to start one.
   - when: { leader: agreed }
-    say: E leads term 1.
+    say: n1 leads term 1.
+    if: [{ role: { of: n1, is: leader } }, { term: { of: n1, exactly: 1 } }]
   - pick: { E: n1, F: n2, B: n3, C: n4, D: n5 }
     say: The group has five nodes. Watch F's disk.
   - set: { key: choice, value: juice }
@@ -46,6 +48,7 @@ steps:
     say: F is back with the others, and E is alone.
   - campaign: { node: B, forced: true }
     say: B starts an election in term 2.
+    if: { term: { of: B, exactly: 2 } }
   - when: { term: { of: F, atLeast: 2 } }
     say: F has seen the new term, and will write it to disk together with "tea".
   - cut: { from: F, to: B }
@@ -55,14 +58,14 @@ steps:
   - cut: { from: B, to: D }
     say: D is cut off before it gets anything from B. So B and C are only two of five nodes, and need F for a majority.
   - wait: 550ms
-    say: F's disk has stored "coffee", and is now writing "tea" and the new term together.
+    say: 550 ms are enough for F's disk to store "coffee". Its next write has "tea" and the new term together.
   - partition: [[E], [F, B, C], [D]]
     say: F hears from B again.
   - when: { copies: { entry: start+1, term: 2, exactly: 3 } }
     say: F has replaced "coffee" and "tea" with the first entry of term 2. It is waiting for the disk.
   - mark: race
   - wait: 470ms
-    say: F's disk has stored "tea" and the term, and has begun to write the new leader's entry.
+    say: 470 ms more are enough for that write, but not for the next, which has the new leader's entry.
   - expect: { commit: { of: B, since: race, exactly: 0 } }
     within: 0s
     say: F has acknowledged nothing. B and C alone are not a majority.
@@ -72,7 +75,7 @@ steps:
   - disk: { node: F }
     say: The disk is back to normal speed.
   - heal: network
-    say: The network is healed. E and D follow the new leader.
+    say: The network is healed.
 
 expect:
   - leader: agreed

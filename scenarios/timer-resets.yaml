@@ -7,6 +7,7 @@ lesson: |
   section 5.2). Both mean that the group has a leader or may soon have one. A RequestVote that it refuses does not reset the timer, even if
   it brings a higher term, and neither does AppendEntries from an earlier term. Otherwise a node that cannot lead could keep the others from
   ever starting an election. The timeout here is almost exactly one second, so you can tell when each timer was last reset.
+narrated: true
 model:
   crash: covered
   cut: covered
@@ -25,6 +26,7 @@ steps:
   - campaign: n1
   - when: { leader: agreed }
     say: n1 leads term 1. The election timeout is one second.
+    if: [{ role: { of: n1, is: leader } }, { term: { of: n1, exactly: 1 } }]
   - wait: 3s
   - expect: { term: { exactly: 1 } }
     stop: heartbeat
@@ -48,6 +50,7 @@ steps:
   - restart: n1
   - when: { logs: equal }
     say: n3 leads term 3, and n1 is back. Now watch n2's timer.
+    if: [{ role: { of: n3, is: leader } }, { term: { of: n3, exactly: 3 } }]
   - cut: { from: n3, to: [n1, n2] }
   - cut: { from: n2, to: n1, oneWay: true }
     say: n3 is cut off, so n2's timer runs down. Messages from n2 to n1 are lost too, so no election can succeed.

@@ -7,6 +7,7 @@ lesson: |
   An even number simply adds no fault tolerance. Four nodes need three for a majority, so they survive one failure, as three nodes do.
   If they split into two against two, neither side can commit or elect a leader. Five nodes also need three, so they survive two
   failures.
+narrated: true
 model:
   crash: covered
   partition: covered
@@ -27,6 +28,7 @@ steps:
   - when: { logs: equal }
   - when: { leader: agreed }
     say: Four nodes have elected n1. A majority of four is three.
+    if: { leader: n1 }
   - crash: n4
   - set: { key: choice, value: tea }
     stop: one-down

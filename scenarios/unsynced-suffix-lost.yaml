@@ -9,6 +9,7 @@ lesson: |
   end of its log when it starts. Here the disks of the followers are slow, so that many writes are in flight, and the whole group loses
   power. One follower loses all its unsynced data, and the other finds a torn record. Every acknowledged write survives. A node that
   acknowledges before the sync (known bug 4) loses writes here.
+narrated: true
 model:
   crash: covered
   slowDisk: covered
@@ -32,13 +33,13 @@ steps:
     say: On T a crash will leave a record half written.
   - mark: load
   - expect: { acknowledged: { since: load, atLeast: 40 } }
-    say: Writes are acknowledged when two disks have them, and more are in flight.
+    say: Writes are acknowledged when two disks have them.
   - crash: all
     say: The power fails.
   - restart: all
     say: The power is back, and every node starts with what its disk holds.
   - expect: { leader: agreed }
-    say: They elect a leader, and its log holds everything that was acknowledged.
+    say: They elect a leader.
   - mark: again
   - expect: { acknowledged: { since: again, atLeast: 40 } }
     say: Writes continue.

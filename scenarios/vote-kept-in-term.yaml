@@ -7,6 +7,7 @@ lesson: |
   gives the node a second vote. A node can step down because it sees a higher term, in which it has not voted yet. But it can also step
   down for a leader of its current term, in which it may already have voted. The bug appears only in an unusual sequence of events like
   this one, and CCF had it for years. vote-kept-in-term-broken shows the consequences.
+narrated: true
 model:
   partition: covered
 exact: true
@@ -26,18 +27,22 @@ steps:
     say: Z is cut off.
   - campaign: { node: X, forced: true }
     say: X starts an election in term 2.
+    if: { term: { of: X, exactly: 2 } }
   - when: { leader: X }
     say: Y has voted for X, and X leads term 2.
+    if: { term: { of: X, exactly: 2 } }
   - campaign: Y
     say: Before it hears from X, Y asks whether it could win an election itself. Asking does not change its term.
   - when: { role: { of: Y, is: follower } }
     say: Y learns that X leads term 2 and becomes a follower again. It rejected the first entries, because it lacks the one before them.
+    if: [{ role: { of: X, is: leader } }, { term: { of: X, exactly: 2 } }]
   - partition: [[X], [Y, Z]]
     say: At that moment, X is cut off, and Z is back.
   - campaign: { node: Z, forced: true }
     say: Z was in term 1 and starts an election in term 2. Its log is as up to date as Y's.
+    if: { term: { of: Z, exactly: 2 } }
   - wait: 100ms
-    say: Y knows that it has voted for X in this term.
+    say: A node votes once in a term, and Y has voted for X.
   - expect: { role: { of: Z, is: candidate } }
     within: 0s
     say: Z has no vote but its own.
@@ -48,8 +53,9 @@ steps:
     say: In term 3, Y can vote again.
   - expect: { leader: Z }
     say: Z leads term 3.
+    if: { term: { of: Z, exactly: 3 } }
   - heal: network
-    say: The network is healed, and X learns that Z is the new leader.
+    say: The network is healed.
   - set: { key: choice, value: juice }
     say: The group is working normally.
 

@@ -7,6 +7,7 @@ lesson: |
   storage before responding'; dissertation, section 3.8). A node that answers first and writes later may forget its promise after a
   restart. Here its disk stalls when it votes for C, it crashes and comes back quickly, and votes for L in the same term. If the node
   followed the rule, C would get no answer while the disk was stalled, and so would not win a majority.
+narrated: true
 model:
   slowDisk: covered
   crash: covered
@@ -22,9 +23,10 @@ workload: { clients: 8, keys: 8, think: 1ms, reads: 0, timeout: 500ms }
 
 steps:
   - campaign: { node: n1, forced: true }
-    say: Timeouts are so long here that no node starts an election by itself. L is told to start one.
+    say: Timeouts are so long here that no node starts an election by itself. n1 is told to start one.
   - when: { leader: agreed }
-    say: L leads term 1, and eight clients write.
+    say: n1 leads term 1, and eight clients write.
+    if: [{ role: { of: n1, is: leader } }, { term: { of: n1, exactly: 1 } }]
   - pick: { L: n1, B: n2, C: n3 }
     say: The group has three nodes.
   - mark: usual
@@ -48,9 +50,11 @@ steps:
     stop: vote
     ask: C is about to ask B for its vote, and B's disk is still stalled. What should B do?
     say: C starts an election in term 2.
+    if: { term: { of: C, exactly: 2 } }
   - when: { role: { of: C, is: leader } }
     within: 1s
     say: B has granted C its vote, although its disk is stalled. That is the mistake. C leads term 2.
+    if: { term: { of: C, exactly: 2 } }
   - crash: B
     stop: crash
     ask: B has sent C its vote, and is about to crash. What will B remember?
@@ -62,15 +66,20 @@ steps:
     say: B's disk recovers.
   - restart: B
     say: B restarts with no record of term 2.
+    if: { term: { of: B, exactly: 1 } }
   - stepDown: L
     say: L has not heard of term 2 either. It steps down in term 1.
+    if: { term: { of: L, exactly: 1 } }
   - campaign: { node: L, forced: true }
     say: L starts an election in term 2.
+    if: { term: { of: L, exactly: 2 } }
   - expect: { role: { of: L, is: leader } }
     say: B votes once more in term 2, this time for L. L leads term 2.
+    if: { term: { of: L, exactly: 2 } }
   - expect: { role: { of: C, is: leader } }
     within: 0s
     say: C still leads term 2, too.
+    if: { term: { of: C, exactly: 2 } }
 
 expect:
   - safety: { violated: electionSafety }

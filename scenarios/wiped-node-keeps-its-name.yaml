@@ -7,6 +7,7 @@ lesson: |
   entries it once held. Here Y and X are the majority that holds a write, Y forgets it, and Y and Z are a majority that knows nothing of
   it. Two of three nodes never failed, yet the write is gone, even though the client was told that it was safe. In wiped-node-rejoins
   the node comes back as a new member, which has promised nothing, and the write is safe. Jepsen found the mistake in RethinkDB 2.2.3.
+narrated: true
 model:
   partition: covered
   diskLoss: beyond
@@ -19,9 +20,10 @@ seed: 1
 
 steps:
   - campaign: { node: n1, forced: true }
-    say: Timeouts are so long here that no node starts an election by itself. X is told to start one.
+    say: Timeouts are so long here that no node starts an election by itself. n1 is told to start one.
   - when: { leader: agreed }
-    say: X leads term 1.
+    say: n1 leads term 1.
+    if: [{ role: { of: n1, is: leader } }, { term: { of: n1, exactly: 1 } }]
   - pick: { X: n1, Y: n2, Z: n3 }
     say: The group has three nodes.
   - isolate: Z

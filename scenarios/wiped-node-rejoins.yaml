@@ -7,6 +7,7 @@ lesson: |
   forgotten them. If it came back as the same member, it could vote a second time in a term, and entries that only it and a minority
   held could be lost although they were acknowledged. So it comes back under another name, its next incarnation, which is not a member.
   The group removes the old member and adds the new one, which catches up before it votes.
+narrated: true
 model:
   crash: covered
   diskLoss: beyond

@@ -92,13 +92,13 @@ public sealed class RaftTestCluster : RaftTestGroup, IAsyncDisposable
         Scenario scenario = ScenarioTest.Load(nameOrFile, sourceFile);
         if (LiveScenario.WhyNotLive(scenario) is not null)
         {
-            return ScenarioTest.RequireHeld(scenario, ScenarioRunner.RunSimulated(scenario, cancellation: cancellationToken));
+            return ScenarioTest.RequireHeld(scenario, ScenarioRunner.RunSimulated(scenario, ScenarioTest.Options, cancellationToken));
         }
 
         await using RaftTestCluster cluster = await DeployAsync(silos, configureSilo);
 
         // The few threads of a test framework's context would delay the steps.
-        LiveScenario live = new(cluster.Lab, scenario, new ScenarioRunOptions());
+        LiveScenario live = new(cluster.Lab, scenario, ScenarioTest.Options);
         return ScenarioTest.RequireHeld(scenario, await Task.Run(() => live.RunAsync(cancellationToken), cancellationToken));
     }
 

@@ -3,6 +3,9 @@ namespace RaftOrleans.Testing;
 /// <summary>Finds the scenario that a test names, and turns its result into the outcome of the test.</summary>
 internal static class ScenarioTest
 {
+    /// <summary>A run draws its pictures only for a reader.</summary>
+    public static ScenarioRunOptions Options { get; } = new() { Narrate = static _ => { } };
+
     /// <remarks>Tests run in their output folder, to which a project copies no file unless it is told to.</remarks>
     public static Scenario Load(string nameOrFile, string sourceFile)
     {
@@ -25,15 +28,13 @@ internal static class ScenarioTest
             return result;
         }
 
+        RunTranscript transcript = new();
         string details = string.Join('\n', (IEnumerable<string>)
         [
             .. result.Expectations.Where(static one => one.Verdict == ScenarioVerdict.Broken).Select(one => $"{scenario.Source}, {one}"),
             .. result.Hint is { } hint ? [$"Hint: {hint}"] : (string[])[],
             "Steps:",
-            .. result.Timeline.Select(static step =>
-                FormattableString.Invariant($"{step.Time.TotalSeconds,9:0.000} s  {step.Verdict,-6}  {step.What}: {step.Found}")
-                    .TrimEnd(':', ' ')
-                + string.Concat(step.Remarks.Select(static remark => $" ({remark})"))),
+            .. result.Timeline.SelectMany(step => transcript.Of(step)).Select(static line => $"{line}"),
         ]);
         throw result.Undecided is { } stall
             ? new TimeoutException($"{scenario.Name} has no verdict: {stall}. Run fewer tests in parallel.\n{details}")

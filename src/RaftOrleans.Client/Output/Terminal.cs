@@ -82,12 +82,21 @@ internal sealed class Terminal
     }
 
     /// <summary>Writes a text behind a label. On a terminal it wraps between words, and further lines begin below the first.</summary>
-    public void Wrapped(string text, string label = "")
+    /// <param name="style">A style of Spectre for the text, or null.</param>
+    public void Wrapped(string text, string label = "", string? style = null)
     {
         string indent = new(' ', label.Length);
         foreach (string line in _host.OutputIsTerminal ? TextWidth.Wrap(text, _host.Columns - label.Length) : [text])
         {
-            Line(label + line);
+            if (style is not null && HasColours)
+            {
+                MarkupLine($"{Markup.Escape(label)}[{style}]{Markup.Escape(line)}[/]");
+            }
+            else
+            {
+                Line(label + line);
+            }
+
             label = indent;
         }
     }

@@ -22,7 +22,7 @@ internal static class HostScenario
                             scenario, start.World, request.Seed!.Value, Watch(run.Settings, start), $"{host.Target}");
                         break;
                     case { Step: { } step }:
-                        teller?.Tell(step);
+                        teller?.Tell(step with { Telling = update.Telling });
                         break;
                     case { Repeat: { } reason }:
                         teller?.Repeat(reason);

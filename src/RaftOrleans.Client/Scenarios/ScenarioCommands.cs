@@ -29,6 +29,7 @@ internal sealed class ScenarioCommands : ICommandGroup
                 _study.Vary, _study.Runs, _study.Show, _study.Csv, _arguments.Report,
                 _arguments.Places.Step, _arguments.Places.Keep, _arguments.Break, _arguments.Off, _arguments.Trace, _study.Cores,
                 _arguments.Node, _arguments.NodeLag, _out,
+                _arguments.Places.Verbose,
             },
             Telling(RunAsync)));
         scenario.Add(new ScenarioSaveCommand().Create(scope));
@@ -223,7 +224,10 @@ internal sealed class MenuCommands : ICommandGroup
     public IEnumerable<Command> Create(CommandScope scope)
     {
         yield return scope.Handle(
-            new Command("menu", "Choose scenarios by number, and run them with or without the rule that they need") { _places.On, _places.Step, _places.Keep },
+            new Command("menu", "Choose scenarios by number, and run them with or without the rule that they need")
+            {
+                _places.On, _places.Step, _places.Keep, _places.Verbose,
+            },
             RunAsync);
     }
 
@@ -252,7 +256,7 @@ internal sealed class MenuCommands : ICommandGroup
 
         // They have their effect on each choice, and the user may make none.
         run.Use.WarnIf(_places.Chosen(run) != ScenarioPlaces.Host, "without --on host", _places.Keep);
-        run.Use.NoteUsed(_places.Step, _places.Keep);
+        run.Use.NoteUsed(_places.Step, _places.Keep, _places.Verbose);
         if (_places.Chosen(run) == ScenarioPlaces.Host)
         {
             // A missing host must end the menu, and not only each choice.

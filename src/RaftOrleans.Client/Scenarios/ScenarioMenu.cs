@@ -144,8 +144,12 @@ internal sealed class ScenarioMenu
     private async Task<bool> PlayAsync(bool isOff, CancellationToken cancellation)
     {
         Scenario scenario = ScenarioChanges.Apply(Chosen, isOff, []);
-        _run.Terminal.Lines(scenario.Lesson);
-        _run.Terminal.Line();
+        if (!isOff)
+        {
+            _run.Terminal.Lines(scenario.Lesson);
+            _run.Terminal.Line();
+        }
+
         await _player.RunAsync(scenario, new ScenarioRequest(scenario.Text, _seed, isOff), null, cancellation);
         return true;
     }

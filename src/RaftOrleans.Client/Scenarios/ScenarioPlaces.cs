@@ -24,6 +24,8 @@ internal sealed class ScenarioPlaces
 
     public Option<bool> Step { get; } = new("--step") { Description = "Wait for Enter at each stop" };
 
+    public Option<bool> Verbose { get; } = new("--verbose") { Description = "List every step with what it has found, and the statistics" };
+
     public Option<bool> Keep { get; } = new("--keep") { Description = "Leave the group on the host for further commands" };
 
     /// <summary>The places that the user has chosen, if any.</summary>

@@ -11,7 +11,7 @@ internal sealed class ScenarioPlayer(Invocation run, ScenarioPlaces places)
     {
         string place = places.Of(scenario, run);
         run.Use.WarnIf(place != ScenarioPlaces.Host, "without --on host", places.Keep);
-        ScenarioTeller teller = new(run);
+        ScenarioTeller teller = new(run, run.Get(places.Verbose));
         long seed = request.Seed!.Value;
         bool steps = run.Get(places.Step);
         ScenarioRunOptions options = new() { Seed = seed, Narrate = teller.Tell, RecordsAll = request.Record, Guests = guests };

@@ -3,11 +3,10 @@ using Spectre.Console;
 namespace RaftOrleans.Client;
 
 /// <summary>Prints a run of a scenario while it happens, except where a JSON document is wanted.</summary>
-internal sealed class ScenarioTeller(Invocation run)
+/// <param name="isVerbose">Whether to list every step, and the statistics of any run.</param>
+internal sealed class ScenarioTeller(Invocation run, bool isVerbose)
 {
-    private const string Indent = "             ";
-    private const string BelowVerdict = Indent + "        ";
-
+    private readonly RunTranscript _transcript = new(isVerbose);
     private bool _hasAsked;
 
     public static string Heading(Scenario scenario) => Terminal.Clean(scenario.Heading);
@@ -31,6 +30,13 @@ internal sealed class ScenarioTeller(Invocation run)
             (false, _) => $"in the simulator of the host at {host}",
         };
         run.Narration.Line($"running {Words.Count(scenario.Group.Nodes, "node")} {place}, with seed {seed}{broken}{network}");
+        if (scenario.ChangeText is { } change)
+        {
+            bool hasText = scenario.Steps.Concat(scenario.Expectations).Any(static step => step.Say is not null);
+            string notice = hasText ? $"{change} The file's comments are about the unchanged run, and are left out." : change;
+            run.Narration.Wrapped(Terminal.Clean(notice), style: "yellow");
+        }
+
         if (hint is not null)
         {
             run.Narration.Line(Terminal.Clean(hint));
@@ -42,6 +48,7 @@ internal sealed class ScenarioTeller(Invocation run)
     /// <summary>Asks the question of a stop, and waits for Enter. At the end of the input the run continues.</summary>
     public async Task WaitAsync(ScenarioStop stop, CancellationToken cancellation)
     {
+        Print(_transcript.OfStop(question: null, stop.Logs));
         string question = Terminal.Clean($"stop {stop.Number} of {stop.Count}: {stop.Question}".TrimEnd()) + " [Enter]";
         (run.Json ? run.Host.Error : run.Host.Out).WriteLine(question);
         _hasAsked = true;
@@ -65,31 +72,8 @@ internal sealed class ScenarioTeller(Invocation run)
 
     public void Tell(TimelineEntry entry)
     {
-        string time = $"{entry.Time.TotalSeconds,9:0.000} s  ";
-        foreach (string said in new[] { _hasAsked ? null : entry.Question, entry.Say }.OfType<string>())
-        {
-            run.Narration.MarkupLine($"{Indent}[italic]{Markup.Escape(Terminal.Clean(said))}[/]");
-        }
-
+        Print(_transcript.Of(entry, _hasAsked));
         _hasAsked = false;
-        switch (entry.Verdict)
-        {
-            case null when entry.What.Length == 0:
-                break;
-            case null:
-                run.Narration.Line(time + Terminal.Clean(entry.What));
-                break;
-            default:
-                string verdict = entry.Verdict == ScenarioVerdict.Held ? "[green]held[/]  " : "[bold red]BROKEN[/]";
-                run.Narration.MarkupLine($"{time}{verdict}  {Markup.Escape(Terminal.Clean(entry.What))}");
-                run.Narration.Lines($"found: {entry.Found}", BelowVerdict);
-                break;
-        }
-
-        foreach (string remark in entry.Remarks)
-        {
-            run.Narration.MarkupLine($"{Indent}[yellow]{Escape(remark)}[/]");
-        }
     }
 
     public void End(Scenario scenario, ScenarioResult result)
@@ -97,7 +81,7 @@ internal sealed class ScenarioTeller(Invocation run)
         int held = result.Expectations.Count(expectation => expectation.Verdict == ScenarioVerdict.Held);
         string verdict = $"[bold {(result.Held ? "green" : result.Undecided is null ? "red" : "yellow")}]{result.Verdict}[/]";
         run.Narration.Line();
-        if (result.Measures is { } measures)
+        if (result.Measures is { } measures && (isVerbose || scenario.HasMeasureStep))
         {
             foreach (string sentence in MeasureSentences.Of(measures, result.Elections, isByTime: scenario.Workload is { Rate: null }))
             {
@@ -135,7 +119,32 @@ internal sealed class ScenarioTeller(Invocation run)
         }
     }
 
-    /// <summary>Facts may have several lines: those after the first are set below it.</summary>
-    private static string Escape(string? found) =>
-        string.Join('\n' + Indent, (found ?? "").ReplaceLineEndings("\n").Split('\n').Select(line => Markup.Escape(Terminal.Clean(line))));
+    private void Print(IEnumerable<TranscriptLine> lines)
+    {
+        foreach (TranscriptLine line in lines)
+        {
+            string margin = line.Margin;
+            foreach (string text in line.Text.ReplaceLineEndings("\n").Split('\n').Select(Terminal.Clean))
+            {
+                if (line.Kind == LineKind.Picture)
+                {
+                    run.Narration.Line(margin + text);
+                }
+                else
+                {
+                    run.Narration.Wrapped(text, margin, StyleOf(line.Kind));
+                }
+
+                margin = new string(' ', margin.Length);
+            }
+        }
+    }
+
+    private static string? StyleOf(LineKind kind) => kind switch
+    {
+        LineKind.Question => "bold",
+        LineKind.Broken => "bold red",
+        LineKind.Hint => "yellow",
+        _ => null,
+    };
 }

@@ -32,7 +32,7 @@ internal sealed partial class LessonBuilder
         _result = result;
         _narrator = new LessonNarrator(isBusy: scenario.Workload is not null, isBroken: scenario.Group.BrokenRule is not null);
         _names = new LessonNames(result.Names);
-        _sayings = [scenario.Title];
+        _sayings = [scenario.ChangeText ?? scenario.Title];
     }
 
     /// <param name="result">A run of the simulated world with all its steps.</param>
@@ -58,9 +58,9 @@ internal sealed partial class LessonBuilder
 
         // Until the author's first notes the speaker sees what the scenario is about.
         int start = Math.Min(builder._start, builder._moments.Count - 1);
-        builder._moments[start] = builder._moments[start] with { Notes = builder._moments[start].Notes ?? builder._names.Resolve(scenario.Lesson) };
+        builder._moments[start] = builder._moments[start] with { Notes = builder._moments[start].Notes ?? builder._names.Resolve(scenario.Introduction) };
         return LessonFolding.Fold(
-            scenario.Steps.Concat(scenario.Expectations).Any(static step => step.Stop is not null)
+            builder._moments.Exists(static moment => moment.Stop is not null)
                 ? builder._moments
                 : LessonStops.Add(builder._moments, result, start, builder._end ?? builder._moments.Count - 1),
             start);
@@ -77,11 +77,11 @@ internal sealed partial class LessonBuilder
             _end ??= _moments.Count;
         }
 
-        if (step.Question is { } question)
+        if (entry.Question is { } question)
         {
             _sayings = [_names.Resolve(question)];
             Add(begun, []);
-            Mark(step, isQuestion: true);
+            Mark(step, entry, isQuestion: true);
         }
 
         // What the step does at once belongs to its sentence. What it waits for comes after that.
@@ -108,10 +108,10 @@ internal sealed partial class LessonBuilder
 
         if (entry.Say is { } say)
         {
-            _sayings = [_names.Resolve(say)];
+            _sayings = [say == step.Say ? _names.Resolve(say) : _names.Strip(say)];
             lines.RemoveAll(line => IsSaid(line, _sayings[0]));
             Add(now, lines, isSaidNow: true);
-            Mark(step, isQuestion: false);
+            Mark(step, entry, isQuestion: false);
         }
         else if (lines.Count > 0)
         {
@@ -206,13 +206,13 @@ internal sealed partial class LessonBuilder
     }
 
     /// <summary>Makes the latest moment the stop of a step, or the answer to its question.</summary>
-    private void Mark(ScenarioStep step, bool isQuestion)
+    private void Mark(ScenarioStep step, TimelineEntry entry, bool isQuestion)
     {
         _moments[^1] = _moments[^1] with
         {
-            Stop = isQuestion || step.Question is null ? step.Stop : null,
+            Stop = isQuestion || entry.Question is null ? step.Stop : null,
             Question = isQuestion ? _sayings[0] : null,
-            Notes = step.Notes is { } notes ? _names.Resolve(notes) : null,
+            Notes = step.Notes is { } notes && entry.Say == step.Say ? _names.Resolve(notes) : null,
         };
     }
 

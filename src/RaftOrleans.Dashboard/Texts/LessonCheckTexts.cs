@@ -18,21 +18,13 @@ internal static class LessonCheckTexts
             return Of(action, outcome, rename);
         }
 
-        return entry.Verdict is null
-            ? Done(action, rename(entry.Report is { What: [_, ..] deed } ? deed : entry.What))
-            : Found(action, found);
+        return entry.Verdict is null ? Prose.Sentence(rename(entry.Report?.Deed ?? entry.What)) : Found(action, found);
     }
 
     private static string Of(ScenarioAction action, StepOutcome outcome, Func<string, string> rename) => outcome switch
     {
-        StepOutcome.Partitioned([var here, var there]) => $"{Subject(here)} cut off from {Names(there)}.",
-        StepOutcome.Partitioned(var sides) => $"The network splits into parts: {string.Join("; ", sides.Select(Names))}.",
-        StepOutcome.Isolated(var nodes) => $"{Subject(nodes)} cut off from all others.",
-        StepOutcome.Cut(var direction, var messages) => $"Messages {rename(direction)}{messages.Suffix()} are lost.",
         StepOutcome.Written(var index) => $"The client is told that its write was applied as entry {index}.",
         StepOutcome.WriteTimedOut => "The client gets no answer in time. It cannot know whether its write was applied.",
-
-        // A client only guesses why its read has timed out.
         StepOutcome.ReadTimedOut => "The read times out, so the client gets no value.",
         StepOutcome.Changed => action is ScenarioAction.Transfer ? "Leadership has been transferred." : "The new membership is in force.",
         StepOutcome.Leads(var node, var term) => $"{node} leads in term {term}.",
@@ -42,26 +34,13 @@ internal static class LessonCheckTexts
         _ => throw new ArgumentException($"{outcome.GetType().Name} has no words", nameof(outcome)),
     };
 
-    /// <summary>A change of the surroundings, which the steps of nodes do not tell.</summary>
-    private static string Done(ScenarioAction? action, string what) => action switch
-    {
-        ScenarioAction.Heal => "All links work again.",
-        _ => what.Length == 0 ? "" : $"{Words.Sentence(what)}.",
-    };
-
     private static string Found(ScenarioAction? action, string found) => action switch
     {
         ScenarioAction.Expect { Fact: ScenarioFact.Leader { State: LeaderState.None } } => "No node leads.",
-        ScenarioAction.Expect { Fact: ScenarioFact.Measure { IsForEach: true, IsOfOne: false } fact } =>
-            Prose.Sentence($"{fact.Statement}: {found}"),
         ScenarioAction.ChangeOptions { IsRefused: false } => "The options are in force.",
         ScenarioAction.ChangeOptions => $"The options are refused, because {found}.",
         _ => Prose.Sentence(found),
     };
-
-    private static string Names(IReadOnlyList<NodeId> nodes) => nodes.Count == 0 ? "no node" : string.Join(", ", nodes);
-
-    private static string Subject(IReadOnlyList<NodeId> nodes) => $"{Names(nodes)} {(nodes.Count > 1 ? "are" : "is")}";
 
     /// <summary>Fractions of milliseconds say nothing to readers.</summary>
     private static string Rough(TimeSpan time) =>

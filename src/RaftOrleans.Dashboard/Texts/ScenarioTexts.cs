@@ -50,10 +50,10 @@ public static class ScenarioTexts
     public static string Verdict(ScenarioResult result)
     {
         int held = result.Expectations.Count(static expectation => expectation.Verdict == ScenarioVerdict.Held);
-        string verdict = result.Held ? "Everything held"
+        string verdict = result.Held ? "The scenario holds"
             : result.Undecided is { } excuse ? $"No verdict, because {excuse}"
-            : "Not everything held";
-        return $"{verdict}: {held} of {Plural.Of(result.Expectations.Count, "expectation")}";
+            : "The scenario does not hold";
+        return $"{verdict}: {held} of {Plural.Of(result.Expectations.Count, "expectation")} met";
     }
 
     public static string Facts(ScenarioResult result) =>
@@ -63,8 +63,8 @@ public static class ScenarioTexts
 
     public static string Name(ScenarioVerdict verdict) => verdict switch
     {
-        ScenarioVerdict.Held => "held",
-        ScenarioVerdict.Broken => "did not hold",
+        ScenarioVerdict.Held => "met",
+        ScenarioVerdict.Broken => "broken",
         _ => "not reached",
     };
 

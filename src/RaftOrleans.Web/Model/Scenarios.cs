@@ -44,6 +44,9 @@ internal sealed record ScenarioUpdate
 
     public TimelineEntry? Step { get; init; }
 
+    /// <summary>It belongs to <see cref="Step"/>.</summary>
+    public StepTelling? Telling { get; init; }
+
     public ScenarioStop? Stop { get; init; }
 
     /// <summary>Why the scenario starts again.</summary>

@@ -25,7 +25,7 @@ internal sealed class ScenarioStream
             Seed = request.Seed,
             KeepGroup = request.Keep,
             RecordsAll = request.Record,
-            Narrate = step => Send(new ScenarioUpdate { Step = step }),
+            Narrate = step => Send(new ScenarioUpdate { Step = step, Telling = step.Telling }),
             AtStop = request.Step ? WaitAsync : null,
         };
         _records = request.Record;

@@ -78,7 +78,7 @@ public sealed class HostScenarioTests : IAsyncLifetime, IDisposable
     {
         Raft raft = (await RunAsync("--on", place, "--step")).Succeeds();
 
-        Assert.Matches(@"as 'before'.*\nstop 1 of 1: Will its term rise\? \[Enter\]\n +It will not\.\n.* isolate ", raft.Out);
+        Assert.Matches(@" leads in term .*\nstop 1 of 1: Will its term rise\? \[Enter\]\n.* s  It will not\.\n.* is cut off ", raft.Out);
     }
 
     [Fact]

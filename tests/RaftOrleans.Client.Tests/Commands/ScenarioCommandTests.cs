@@ -64,13 +64,13 @@ public sealed class ScenarioCommandTests
     [Fact]
     public async Task A_run_is_printed_step_by_step_and_ends_with_a_verdict()
     {
-        Raft run = (await Raft.RunAsync(Nobody, "scenario", "run", "isolated-leader-read")).Succeeds();
+        Raft run = (await Raft.RunAsync(Nobody, "scenario", "run", "isolated-leader-read", "--verbose")).Succeeds();
 
         Assert.Equal("4 isolated-leader-read: A client reads from an isolated leader", run.Lines[0]);
         Assert.Equal("running 5 nodes in the simulator, with seed 1", run.Lines[1]);
         Assert.Contains(run.Lines, line => line.EndsWith("and is not notified.", StringComparison.Ordinal));
         Assert.Contains(run.Lines, line => line.EndsWith(" s  isolate n2 (L)", StringComparison.Ordinal));
-        Assert.Contains(run.Lines, line => line.Contains(" s  held    'set", StringComparison.Ordinal) || line.Contains(" s  held    set", StringComparison.Ordinal));
+        Assert.Contains(run.Lines, line => line.Contains(" s  met     set", StringComparison.Ordinal));
         Assert.Equal("isolated-leader-read holds: 12 of 12 expectations met", run.Lines[^2]);
         Assert.Matches(
             @"^the run took [0-9.]+ s of virtual time, with 2 elections and 2 acknowledged writes \(seed 1, event hash [0-9a-f]{16}\)$",

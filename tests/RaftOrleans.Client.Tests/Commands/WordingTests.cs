@@ -91,7 +91,7 @@ public sealed class WordingTests
 
         Raft run = (await Raft.RunAsync(NoHost, "scenario", "run", file, "--report", directory.Path)).Succeeds();
 
-        Assert.Matches(@"(?s)Is it lost\?\s+No\. It is kept\..*it's Zoë.*1 acknowledged write is in", run.Out);
+        Assert.Matches(@"(?s)Is it lost\?\s+[\d.]+ s  No\. It is kept\..*it's Zoë.*1 acknowledged write is in", run.Out);
         string report = await File.ReadAllTextAsync(Directory.GetFiles(directory.Path, "*.html").Single());
         Assert.Contains("Is it lost? No. It is kept.", report, StringComparison.Ordinal);
     }

@@ -13,7 +13,7 @@ public sealed class DrawnScenarioTests
         string[] keys = [.. GrammarDraw.Keys];
         HashSet<(string, string)> apart = [.. keys.SelectMany(_ => keys, static (one, other) => (one, other))];
         (int timed, int hopeless) = (0, 0);
-        for (int seed = 1; seed <= LongTests.Count(160, 1_000, 10_000); seed++)
+        for (int seed = 1; seed <= LongTests.Count(240, 1_000, 10_000); seed++)
         {
             DrawnRun run = DrawnRun.Of(seed);
             string[] used = [.. keys.Intersect(Regex.Matches(run.Scenario.Text, @"\w+(?=:)").Select(static key => key.Value))];

@@ -133,6 +133,7 @@ internal sealed class GrammarDraw(long seed)
         {
             { IsRequired: true } or { Name: "within" or "regions" or "delays" } when map != Step => 1,
             { Name: "say" or "stop" or "ask" or "notes" } => isStop ? 1 : 0,
+            { Name: "if" } => isStop ? 0.5 : 0,
             { Name: "when" or "within" } => waits && (field.Name, choice) != ("when", "expect") ? 1 : 0,
             { Name: "region" } => 0.8,
             { Name: "for" or "rate" or "timeout" } => 0.6,

@@ -12,6 +12,7 @@ public sealed class GoldenOutputTests
     [InlineData("mistakes.txt")]
     [InlineData("scenario-holds.txt")]
     [InlineData("scenario-broken.txt")]
+    [InlineData("scenario-logs.txt")]
     public async Task The_console_prints_the_transcript(string name)
     {
         string file = Path.Combine(RepositoryTop.Find(), "tests", "RaftOrleans.Client.Tests", "Golden", name);

@@ -34,7 +34,7 @@ public sealed class ScenarioPageTests : DashboardTest
         await Page.GetByRole(AriaRole.Spinbutton, new() { Name = "Seed" }).FillAsync("7");
         await ClickAsync("Run");
         ScenarioResult expected = ScenarioRunner.RunSimulated(ScenarioLibrary.Shipped.Load("leader-crash"), new ScenarioRunOptions { Seed = 7 });
-        await Assertions.Expect(Page.Locator(".verdict")).ToContainTextAsync($"Everything held: {expected.Expectations.Count} of");
+        await Assertions.Expect(Page.Locator(".verdict")).ToContainTextAsync($"The scenario holds: {expected.Expectations.Count} of");
         await Assertions.Expect(Page.Locator(".facts")).ToContainTextAsync($"event hash {expected.EventHash}");
         await Assertions.Expect(Steps).ToHaveCountAsync(expected.Timeline.Count);
 
@@ -59,7 +59,7 @@ public sealed class ScenarioPageTests : DashboardTest
         await VisitAsync("?view=scenarios&show=figure-8");
         await Page.GetByLabel("without its safeguard").CheckAsync();
         await ClickAsync("Run");
-        await Assertions.Expect(Page.Locator(".verdict")).ToContainTextAsync("Not everything held");
+        await Assertions.Expect(Page.Locator(".verdict")).ToContainTextAsync("The scenario does not hold");
         await Steps.First.GetByRole(AriaRole.Link).ClickAsync();
         await Assertions.Expect(Page.Locator("g.node")).ToHaveCountAsync(5);
     }

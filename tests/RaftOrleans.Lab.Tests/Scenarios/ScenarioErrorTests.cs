@@ -68,7 +68,7 @@ public sealed class ScenarioErrorTests
     [Theory]
     [InlineData("- wait", "5:5: steps[1] is 'wait'; did you mean { wait: ... }?")]
     [InlineData(
-        "- { explode: n1 }", "5:7: steps[1].explode is not a valid key here; use one of at, when, within, say, stop, ask, notes, as,")]
+        "- { explode: n1 }", "5:7: steps[1].explode is not a valid key here; use one of at, when, within, say, if, stop, ask, notes,")]
     [InlineData("- { wait: 1ms, crash: n1 }", "5:18: steps[1].crash cannot be combined with 'wait'; put it in an item of its own")]
     [InlineData("- {}", "5:5: steps[1] does nothing; it needs when, at, say, steps or an action (mark, pick, set, delete, append, cas,")]
     [InlineData("- { wait: 1ms, within: 1s }", "5:26: steps[1].within needs a 'when' or 'expect' beside it; operations have a")]

@@ -45,7 +45,7 @@ public sealed class ShippedScenarioTests
 
         Assert.StartsWith($"# yaml-language-server: $schema={ScenarioFile.SchemaName}\n", text.ReplaceLineEndings("\n"), StringComparison.Ordinal);
         Assert.Equal(name, scenario.Name);
-        Assert.True(scenario.Number > 0);
+        Assert.True(scenario is { Number: > 0, IsNarrated: true });
         Assert.True(scenario.Lesson.Length > 200, "the lesson is short");
 
         // A sentence may speak for a few steps before it.

@@ -43,7 +43,7 @@ public sealed class ClientMeasureTests
         Assert.Contains(("write_p99_ms", "failed"), run.Texts());
         Assert.Contains(("read_p99_ms", "failed"), run.Texts());
         Assert.Matches(
-            "may be longer.*of the writes failed.*of the reads failed",
+            "may be longer.*of the writes were unanswered.*of the reads were unanswered",
             string.Join(' ', MeasureSentences.Of(run, run.Elections, isByTime: false)));
     }
 

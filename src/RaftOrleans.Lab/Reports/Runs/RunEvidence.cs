@@ -82,10 +82,10 @@ public sealed record RunEvidence
         return new RunEvidence
         {
             Title = scenario.Heading,
-            Lead = Unwrapped(scenario.Lesson),
+            Lead = Unwrapped(scenario.Introduction),
             Held = result.Held,
             Verdict =
-                $"{scenario.Name} {result.Verdict}: {held} of {Plural.Of(result.Expectations.Count, "expectation")}{stopped}",
+                $"{scenario.Name} {result.Verdict}: {held} of {Plural.Of(result.Expectations.Count, "expectation")} met{stopped}",
             Facts = facts,
             Expectations = result.Expectations,
             Timeline = result.Timeline,

@@ -241,7 +241,7 @@ public sealed class RunReport
 
     private static HtmlCell Verdict(ScenarioVerdict verdict) => verdict switch
     {
-        ScenarioVerdict.Held => new HtmlCell("held", HtmlTone.Good),
+        ScenarioVerdict.Held => new HtmlCell("met", HtmlTone.Good),
         ScenarioVerdict.Broken => new HtmlCell("broken", HtmlTone.Bad),
         _ => new HtmlCell("not reached", HtmlTone.Unsure),
     };

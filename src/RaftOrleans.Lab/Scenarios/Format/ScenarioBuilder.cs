@@ -42,6 +42,7 @@ internal sealed partial class ScenarioBuilder(ScenarioProblems problems)
             Steps = steps,
             Expectations = root["expect"] is YamlList expected ? BuildExpectations(expected) : [],
             SaysExact = IsSet(root, "exact"),
+            IsNarrated = IsSet(root, "narrated"),
             IsNamed = root["name"] is not null,
             Parameters = parameters,
             Study = root["study"] is YamlMap study ? BuildStudy(study, parameters) : null,
@@ -85,6 +86,10 @@ internal sealed partial class ScenarioBuilder(ScenarioProblems problems)
     /// <summary>A single text, or those of a list.</summary>
     public static string[] Texts(YamlItem? item) =>
         item is YamlText one ? [one.Text] : [.. (item as YamlList)?.Items.Select(static text => ((YamlText)text).Text) ?? []];
+
+    /// <summary>One mapping, or those of a list. An invalid one has lost its entries.</summary>
+    private static IEnumerable<YamlMap> Maps(YamlItem item) =>
+        (item is YamlList list ? list.Items : [item]).OfType<YamlMap>().Where(static map => map.Entries.Count > 0);
 
     private ScenarioStudy BuildStudy(YamlMap map, IReadOnlyList<string> parameters)
     {
@@ -259,7 +264,7 @@ internal sealed partial class ScenarioBuilder(ScenarioProblems problems)
     /// <summary>Reads what a step or an expectation tells people who watch the run.</summary>
     private ScenarioStep BuildTelling(YamlMap map, string path)
     {
-        foreach ((string key, string needed) in new[] { ("stop", "say"), ("ask", "stop"), ("notes", "say") })
+        foreach ((string key, string needed) in new[] { ("stop", "say"), ("ask", "stop"), ("notes", "say"), ("if", "say") })
         {
             if (map[key] is { } item && map.Lacks(needed))
             {
@@ -276,6 +281,7 @@ internal sealed partial class ScenarioBuilder(ScenarioProblems problems)
         {
             Line = map.Line,
             Say = map.TextOrNull("say")?.Trim(),
+            SaysIf = map["if"] is { } facts ? [.. Maps(facts).Select(fact => BuildFact(fact, $"{path}.if"))] : null,
             Stop = map.TextOrNull("stop"),
             Question = map.TextOrNull("ask")?.Trim(),
             Notes = map.TextOrNull("notes")?.Trim(),

@@ -103,7 +103,12 @@ public static class ScenarioFile
         bool fitsGrains = group.BeyondGrains is null && !scenario.Model.ContainsKey(ScenarioFault.SecondActivation);
         return group.Validate() is [var error, ..]
             ? throw new LabException(LabFailure.Invalid, error)
-            : scenario with { Group = group, Worlds = [.. scenario.Worlds.Except(fitsGrains ? [] : ["orleans"])] };
+            : scenario with
+            {
+                Group = group,
+                Worlds = [.. scenario.Worlds.Except(fitsGrains ? [] : ["orleans"])],
+                Changes = [.. scenario.Changes, $"the planted bug '{BrokenRule.Find(rule)!.Name}'"],
+            };
     }
 
     /// <exception cref="LabException">There is no such option, or the value is not allowed.</exception>
@@ -112,6 +117,6 @@ public static class ScenarioFile
         GroupSpecification group = scenario.Group with { Options = GroupOptions.With(scenario.Group.Options, key, value) };
         return group.Options.Validate() is [var error, ..]
             ? throw new LabException(LabFailure.Invalid, error)
-            : scenario with { Group = group };
+            : scenario with { Group = group, Changes = [.. scenario.Changes, $"{key}={value}"] };
     }
 }

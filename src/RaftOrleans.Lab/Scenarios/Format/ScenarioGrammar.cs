@@ -85,6 +85,8 @@ internal static class ScenarioGrammar
     private static readonly YamlMapField[] Telling =
     [
         new("say", YamlTextShape.Prose(1_000), "A comment for people who watch the run."),
+        new("if", new YamlEitherShape(Fact, new YamlListShape("facts", Fact, MaxNamed)),
+            "What the comment states. If that is not true after the step, the run says what it has found instead."),
         new("stop", YamlTextShape.Matching("^[a-z0-9][a-z0-9-]{0,23}$", "1 to 24 lowercase letters, digits or '-'"),
             "The name of this step as a stop of the lesson, to which people can jump."),
         new("ask", YamlTextShape.Prose(300), "A question that the lesson asks at this stop, before it tells the step."),
@@ -146,7 +148,7 @@ internal static class ScenarioGrammar
         new("link", new YamlMapShape("link", From, To, OneWay, Messages,
             new YamlMapField("drop", YamlTextShape.Share(), "Share of messages that are lost.") { Alias = "loss" },
             new YamlMapField("duplicate", YamlTextShape.Share(), "Share of messages that come twice."),
-            new YamlMapField("reorder", YamlTextShape.Share(), "Share of messages that are held back, so that later ones overtake them."),
+            new YamlMapField("reorder", YamlTextShape.Share(), "Share of messages that are delayed, so that later ones overtake them."),
             new YamlMapField("delay", FaultTime, "Added to the time of every message."),
             new YamlMapField("jitter", FaultTime, "A random time is added as well: up to this, or with half of this as its mean."),
             new YamlMapField("distribution", WordOf<LatencyDistribution>(),
@@ -255,6 +257,7 @@ internal static class ScenarioGrammar
         new YamlMapField("number", YamlTextShape.Whole(1, 999), "Its number in the list of experiments; variants of one experiment share it."),
         new YamlMapField("title", YamlTextShape.Prose(100), "A summary in one line."),
         new YamlMapField("lesson", YamlTextShape.Prose(4_000), "What the scenario teaches."),
+        new YamlMapField("narrated", YamlTextShape.Flag(), "The comments tell the whole run, so the console prints nothing else of its steps."),
         new YamlMapField(
             "model",
             new YamlTableShape(WordOf<ScenarioFault>(), YamlTextShape.Word("covered", "beyond"), Enum.GetNames<ScenarioFault>().Length),

@@ -5,6 +5,9 @@ namespace RaftOrleans.Lab;
 /// <summary>The measures of a run as the console prints them.</summary>
 internal static class MeasureSentences
 {
+    /// <summary>A write without an answer has not failed: it may have been applied.</summary>
+    private const string Unserved = "were unanswered or refused";
+
     /// <param name="allElections">Those of the whole run, which the console prints anyway.</param>
     /// <param name="isByTime">Whether the requests are weighted by <see cref="RequestSample.ByTime"/>.</param>
     public static IEnumerable<string> Of(RunMeasures run, long allElections, bool isByTime)
@@ -37,7 +40,7 @@ internal static class MeasureSentences
                 yield return "in the figures below, each request is weighted by how long its client was busy with it";
             }
 
-            yield return $"{Percent(answered)} of the requests were answered {deadline}, and {Percent(run.Failed ?? 0)} failed";
+            yield return $"{Percent(answered)} of the requests were answered {deadline}, and {Percent(run.Failed ?? 0)} {Unserved}";
         }
 
         if (run.WriteP50Ms is not null || run.HasFailedWrites)
@@ -65,12 +68,12 @@ internal static class MeasureSentences
     {
         if (medianMs is not { } median)
         {
-            return $"at least half of the {request}s failed";
+            return $"at least half of the {request}s {Unserved}";
         }
 
         string tail = p99Ms is { } p99
             ? $"and the 99th percentile was {FigureText.Number(p99)} ms"
-            : $"but at least 1 % of the {request}s failed";
+            : $"but at least 1 % of the {request}s {Unserved}";
         return $"the median {request} took {FigureText.Number(median)} ms, {tail}";
     }
 }

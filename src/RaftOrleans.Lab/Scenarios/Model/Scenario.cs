@@ -84,6 +84,24 @@ public sealed record Scenario
     /// <summary>Its number, name and title, as far as it has them.</summary>
     internal string Heading => (Number == 0 ? "" : $"{Number} ") + (Title == Name ? Name : $"{Name}: {Title}");
 
+    /// <summary>How the user has changed it, as in <c>preVote=false</c>. Its prepared text is then about another run.</summary>
+    internal IReadOnlyList<string> Changes { get; init; } = [];
+
+    /// <summary>The <see cref="Changes"/> as a sentence; null without any.</summary>
+    internal string? ChangeText => Changes.Count == 0 ? null : $"This run differs from its file: {Prose.List(Changes)}.";
+
+    /// <summary>What to read before the run.</summary>
+    internal string Introduction => ChangeText ?? Lesson;
+
+    /// <summary>Whether its comments tell the whole run, so that the console need not add sentences of its own.</summary>
+    internal bool IsNarrated { get; init; }
+
+    internal bool HasNamedStops => Steps.Concat(Expectations).Any(static step => step.Stop is not null);
+
+    /// <summary>Whether it sets or checks single entries. A workload would push them out of a picture.</summary>
+    internal bool IsAboutLogs => Workload is null && (Group.Logs is not null || Steps.Concat(Expectations).Any(static step =>
+        step.When?.IsAboutEntries == true || step.Action is ScenarioAction.Expect { Fact.IsAboutEntries: true }));
+
     internal bool HasMeasureStep => Steps.Any(static step => step.Action is ScenarioAction.Measure);
 
     /// <summary>The time within which a request must be answered to count for the availability.</summary>
@@ -181,6 +199,9 @@ public sealed record ScenarioStep
 
     /// <summary>Notes for the speaker, or null.</summary>
     public string? Notes { get; init; }
+
+    /// <summary>The facts that <see cref="Say"/> states, or null. They are checked after the action, and do not count for the verdict.</summary>
+    internal IReadOnlyList<ScenarioFact>? SaysIf { get; init; }
 
     /// <summary>Whether its fault adds to those in force; null if the file does not say.</summary>
     internal bool? Adds { get; init; }

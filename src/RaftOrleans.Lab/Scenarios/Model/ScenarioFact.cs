@@ -12,6 +12,13 @@ public abstract record ScenarioFact
     /// <summary>Whether it can be seen cheaply from outside. Then the simulated world checks it after every event.</summary>
     public virtual bool IsSeen => false;
 
+    /// <summary>Whether a picture of the logs shows it.</summary>
+    internal bool IsAboutEntries => this is Copies or Measure
+    {
+        Quantity: ScenarioQuantity.Log or ScenarioQuantity.Commit or ScenarioQuantity.Applied or ScenarioQuantity.NextIndex
+            or ScenarioQuantity.MatchIndex,
+    };
+
     /// <param name="State">The expectation about the leader.</param>
     /// <param name="Node">The node it is about, where it is about one.</param>
     public sealed record Leader(LeaderState State, NodeSet? Node) : ScenarioFact

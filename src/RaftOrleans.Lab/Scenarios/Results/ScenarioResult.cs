@@ -131,7 +131,7 @@ public sealed record ExpectationResult(
 
 /// <param name="Place">Which: <c>step 3</c> or <c>expectation 2</c>.</param>
 /// <param name="Time">When it was done, since the beginning, in the world's time.</param>
-/// <param name="Say">The author's comment, or null.</param>
+/// <param name="Say">The author's comment if it is true of this run, or what was found instead; or null.</param>
 /// <param name="Verdict">Whether what it expects held; null where it expects nothing.</param>
 /// <param name="Found">The facts that held or broke it, or null.</param>
 public sealed record TimelineEntry(
@@ -141,6 +141,10 @@ public sealed record TimelineEntry(
     internal const string SafetyPlace = "safety";
 
     private readonly Uncompared<StepReport> _report;
+    private readonly Uncompared<StepTelling> _telling;
+
+    /// <summary>Null in a result that has passed through JSON.</summary>
+    internal StepTelling? Telling { get => _telling.Value; init => _telling = new(value); }
 
     /// <summary>What the step itself did, without the condition for which it has waited; null outside of the runner's process.</summary>
     internal StepReport? Report { get => _report.Value; init => _report = new(value); }

@@ -26,7 +26,7 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
             case ScenarioAction.AddNode added:
                 return await AddNodeAsync(step, added.Name);
             case ScenarioAction.OpenSession session:
-                return new StepReport(await _sessions.OpenAsync(session));
+                return new StepReport(await _sessions.OpenAsync(session)) { Deed = $"a client opens the session '{session.Name}'" };
             case ScenarioAction.ChangeOptions options:
                 return await ChangeAsync(options);
             case ScenarioAction.Duplicate duplicate:
@@ -34,7 +34,8 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
             case ScenarioAction.LoseRecords lose:
                 NodeId forgetful = await NodeAsync(lose.Node, step.As);
                 await run.Group.LoseRecordsAsync(forgetful, run.Cancellation);
-                return new StepReport($"lose the records of {run.Roles.Describe(forgetful)}");
+                string owner = run.Roles.Describe(forgetful);
+                return new StepReport($"lose the records of {owner}") { Deed = $"{owner} loses its records" };
             case ScenarioAction.StepDown or ScenarioAction.Campaign or ScenarioAction.TakeSnapshot:
                 return await CommandAsync(step.Action, step.As);
             case ScenarioAction.Wait wait:
@@ -43,7 +44,7 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
                 return new StepReport($"wait {ScenarioDuration.Format(time)}");
             case ScenarioAction.Measure:
                 await run.Meter.StartAsync();
-                return new StepReport("start the measurement");
+                return new StepReport("start the measurement") { Deed = "the measurement starts" };
             case ScenarioAction.Expect expect:
                 Finding finding = await run.WaitForAsync(expect.Fact, step.Within);
                 return new StepReport("", expect.Fact.Statement, finding) { Hint = finding.Hint };
@@ -81,15 +82,19 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
             is ScenarioAction.Link or ScenarioAction.Cut or ScenarioAction.Partition or ScenarioAction.Isolate;
         string? gap = isCovered ? null : Effects.OfNewNode(node, await run.Group.GetNetworkAsync(run.Cancellation));
         gap ??= faults.HasRandomFailures ? $"the random failures spare {node}; add it before they begin" : null;
-        return new StepReport($"start one more node, {run.Roles.Describe(node)}") { Hint = gap };
+        string who = run.Roles.Describe(node);
+        return new StepReport($"start one more node, {who}") { Deed = $"a new node, {who}, starts", Hint = gap };
     }
 
     private async Task<string> MarkAsync(ScenarioAction.Mark mark)
     {
         Moment moment = await run.MarkAsync(mark.Name);
-        string leader = moment.Status.Leader.IsNone ? "no node" : run.Roles.Describe(moment.Status.Leader);
-        return $"mark this moment as '{mark.Name}' ({leader} leads in term {moment.Status.Nodes.Max(node => node.Term)}, "
-            + $"the commit index is {moment.Status.Nodes.Max(node => node.CommitIndex)}, "
+        GroupStatus status = moment.Status;
+        string leader = status.Leader.IsNone
+            ? "no node leads"
+            : $"{run.Roles.Describe(status.Leader)} leads in term {status.Node(status.Leader).Term}";
+        return $"mark this moment as '{mark.Name}' ({leader}, "
+            + $"the highest commit index is {status.Nodes.Max(node => node.CommitIndex)}, "
             + $"and {Plural.Of(moment.Acknowledged, "write")} {(moment.Acknowledged == 1 ? "has" : "have")} been acknowledged)";
     }
 
@@ -133,6 +138,7 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
 
         return new StepReport(what, $"'{what}' is {wanted}", new Finding(holds, words))
         {
+            Deed = $"a client asks {run.Roles.Asked(via)} to {Describe(write)}{place}",
             Outcome = result.Answer?.Answer switch
             {
                 { Outcome: ProposalOutcome.Applied, Index: var index } => new StepOutcome.Written(index),
@@ -150,7 +156,10 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
         // A client of its own: what one client asks is never under way twice.
         Operation call = OperationRecorder.Call(run.NewClient(), write.Function, write.Key, write.Value, write.From);
         run.Begun(run.Operations.WriteAsync(call, OptionsOf(write, via), run.Cancellation));
-        return new StepReport($"{Describe(write)}{run.Roles.Via(via)}, without waiting for the answer");
+        return new StepReport($"{Describe(write)}{run.Roles.Via(via)}, without waiting for the answer")
+        {
+            Deed = $"a client asks {run.Roles.Asked(via)} to {Describe(write)}",
+        };
     }
 
     private async Task<StepReport> DuplicateAsync(NodeId node)
@@ -160,21 +169,25 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
         return new StepReport(
             $"activate {who} a second time",
             $"the first activation of {who} is fenced",
-            new Finding(isFenced, $"the first activation {(isFenced ? "could not write and has stopped" : "keeps running")}"));
+            new Finding(isFenced, $"the first activation {(isFenced ? "could not write and has stopped" : "keeps running")}"))
+        {
+            Deed = $"{who} is activated a second time",
+        };
     }
 
     private async Task<StepReport> ChangeAsync(ScenarioAction.ChangeOptions change)
     {
         string what = $"change {Prose.List(change.Changes.Select(option => $"{option.Key} to {option.Value}"))}";
         string statement = $"'{what}' is {(change.IsRefused ? "refused" : "applied")}";
+        string deed = $"the nodes are asked to {what}";
         try
         {
             await GroupOptions.ChangeAsync(run.Group, change.Changes, run.Cancellation);
-            return new StepReport(what, statement, new Finding(!change.IsRefused, "the new options are in force"));
+            return new StepReport(what, statement, new Finding(!change.IsRefused, "the new options are in force")) { Deed = deed };
         }
         catch (LabException e) when (e.Reason == LabFailure.Invalid)
         {
-            return new StepReport(what, statement, new Finding(change.IsRefused, e.Message));
+            return new StepReport(what, statement, new Finding(change.IsRefused, e.Message)) { Deed = deed };
         }
     }
 
@@ -202,6 +215,7 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
         string found = result.Json is null ? Outcome(result.Words) : $"the client reads {result.Json}";
         return new StepReport($"read {what}", $"the read of {what} {wanted}", new Finding(holds, found))
         {
+            Deed = $"a client asks {run.Roles.Asked(via)} to read '{read.Key}'{how}",
             Outcome = result.Words.Code == FailureCode.ReadTimedOut ? new StepOutcome.ReadTimedOut() : null,
         };
     }
@@ -229,12 +243,17 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
             case ScenarioAction.StepDown stepDown:
                 NodeId leader = run.Roles.Named(run.Roles.ResolveOne(stepDown.Node, status), name);
                 await run.Group.StepDownAsync(leader, run.Cancellation);
-                return new StepReport($"make {run.Roles.Describe(leader)} step down") { Hint = Effects.OfStepDown(status.Node(leader)) };
+                return new StepReport($"make {run.Roles.Describe(leader)} step down")
+                {
+                    Deed = $"{run.Roles.Describe(leader)} is told to step down",
+                    Hint = Effects.OfStepDown(status.Node(leader)),
+                };
             case ScenarioAction.Campaign campaign:
                 NodeId candidate = run.Roles.Named(run.Roles.ResolveOne(campaign.Node, status), name);
                 await run.Group.CampaignAsync(candidate, campaign.IsForced, run.Cancellation);
                 return new StepReport($"{(campaign.IsForced ? "force" : "ask")} {run.Roles.Describe(candidate)} to start an election")
                 {
+                    Deed = $"{run.Roles.Describe(candidate)} is told to start an election",
                     Hint = Effects.OfCampaign(status.Node(candidate), await StatusAsync(), options, campaign.IsForced),
                 };
             case ScenarioAction.TakeSnapshot snapshot:
@@ -245,7 +264,11 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
                 }
 
                 string? gap = Effects.OfSnapshot(writers.Select(status.Node), options);
-                return new StepReport($"take a snapshot on {run.Roles.List(writers)}") { Hint = gap };
+                return new StepReport($"take a snapshot on {run.Roles.List(writers)}")
+                {
+                    Deed = $"{run.Roles.Subject(writers, "is", "are")} told to take a snapshot",
+                    Hint = gap,
+                };
             default:
                 throw new ArgumentException($"{action.GetType().Name} is not supported", nameof(action));
         }

@@ -108,25 +108,30 @@ internal sealed class FaultRunner(ScenarioRun run)
         {
             case ScenarioAction.Process(var kind, var nodes, _):
                 string processes = await ForEachAsync(nodes, node => kind.On(node.Id), node => kind.AppliesTo(node));
-                return new($"{kind.ToString().ToLowerInvariant()} {processes}");
+                NodeId[] hit = [.. injected.Select(static fault => fault.Node)];
+                return new($"{kind.ToString().ToLowerInvariant()} {processes}") { Deed = DeedOf(kind, hit) };
             case { Machine: { } machine, Subject: { } nodes }:
                 string changed = await ForEachAsync(nodes, node => (adds ? machine.AddedTo(node) : machine) with { Node = node.Id });
-                return new(machine.Narrate(changed, adds));
+                return new(machine.Narrate(changed, adds)) { Deed = machine.Narrate(changed, adds) };
             case ScenarioAction.Wipe wipe:
                 NodeId lost = run.Roles.ResolveOne(wipe.Node, state.Status, static _ => true);
                 string who = run.Roles.Describe(lost);
                 NodeId next = run.Roles.Named(await group.WipeAsync(lost, cancellation), step.As);
                 run.Members = next == lost ? run.Members : [.. run.Members.Except([lost.WithoutIncarnation()])];
-                return new($"wipe the disk of {who}, which {(next == lost ? "keeps its name" : $"returns as {run.Roles.Describe(next)}")}");
+                string successor = next == lost ? "keeps its name" : $"returns as {run.Roles.Describe(next)}";
+                return new($"wipe the disk of {who}, which {successor}") { Deed = $"{who} loses its disk, and {successor}" };
             case ScenarioAction.Failures(var nodes, var up, var down):
                 string means = $"after {ScenarioDuration.Format(up)} and for {ScenarioDuration.Format(down)}";
-                return new($"let {nodes} fail at random, on average {means}");
+                return new($"let {nodes} fail at random, on average {means}")
+                {
+                    Deed = $"random crashes of {nodes.InWords} begin, on average {means}",
+                };
             case ScenarioAction.EndFault:
                 FaultChange fault = _timed.Pop();
                 string lasted = ScenarioDuration.Format(Since(fault));
                 await _network.SetAsync(state, fault.Undo);
                 await group.InjectAsync(fault.UndoOnNodes(state.Status, Since(fault)), cancellation);
-                return new($"end '{fault.What}' after {lasted}");
+                return new($"end '{fault.What}' after {lasted}") { Deed = $"the fault '{fault.What}' ends after {lasted}" };
             default:
                 return await _network.ChangeAsync(step, state);
         }
@@ -139,6 +144,14 @@ internal sealed class FaultRunner(ScenarioRun run)
             return nodes.Count == 0 ? "no node" : run.Roles.List(nodes);
         }
     }
+
+    private string DeedOf(ProcessAction kind, IReadOnlyList<NodeId> nodes) => kind switch
+    {
+        ProcessAction.Crash => run.Roles.Subject(nodes, "crashes", "crash"),
+        ProcessAction.Restart => run.Roles.Subject(nodes, "restarts", "restart"),
+        ProcessAction.Pause => run.Roles.Subject(nodes, "is paused", "are paused"),
+        _ => run.Roles.Subject(nodes, "resumes", "resume"),
+    };
 
     /// <summary>Starts nodes that are expected not to start.</summary>
     private async Task<StepReport> RestartInVainAsync(ScenarioAction.Process restart, GroupStatus status)
@@ -162,6 +175,9 @@ internal sealed class FaultRunner(ScenarioRun run)
         return new StepReport(
             what,
             $"'{what}' is refused",
-            new Finding(refusals.Count == nodes.Count, refusals.Count == 0 ? "it has started" : string.Join("; ", refusals)));
+            new Finding(refusals.Count == nodes.Count, refusals.Count == 0 ? "it has started" : string.Join("; ", refusals)))
+        {
+            Deed = $"{run.Roles.Subject(nodes, "is", "are")} told to restart",
+        };
     }
 }

@@ -22,6 +22,9 @@ internal sealed record StepReport(string What, string? Statement = null, Finding
 {
     public StepOutcome? Outcome { get; init; } = Finding.Outcome;
 
+    /// <summary>The action as a clause of a story; null for bookkeeping.</summary>
+    public string? Deed { get; init; }
+
     /// <inheritdoc cref="TimelineEntry.Ended"/>
     public string? Ended { get; init; }
 

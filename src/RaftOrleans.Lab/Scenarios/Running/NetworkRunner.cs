@@ -16,27 +16,30 @@ internal sealed class NetworkRunner(ScenarioRun run)
             case ScenarioAction.Partition partition:
                 return await PartitionAsync(partition, state, adds);
             case ScenarioAction.Shaped shaped:
-                return new(await PartitionAsync(shaped, state, adds));
+                return await PartitionAsync(shaped, state, adds);
             case ScenarioAction.Isolate isolate:
                 return await IsolateAsync(isolate.Nodes, step.As, state, adds);
             case ScenarioAction.Reconnect reconnect:
-                return new(await ReconnectAsync(reconnect.Nodes, state));
+                return await ReconnectAsync(reconnect.Nodes, state);
             case ScenarioAction.Cut(var from, var to, var isOneWay):
                 Ends cut = Resolve(from, to, isOneWay, messages, state.Status);
                 await run.Group.InjectAsync(cut.Links.Select(static link => new LinkFault.Cut(link)), run.Cancellation);
-                return new($"cut {cut.Words}{messages.Suffix()}") { Outcome = new StepOutcome.Cut(cut.Direction, messages) };
+                return new($"cut {cut.Words}{messages.Suffix()}") { Deed = $"messages {cut.Direction}{messages.Suffix()} are lost" };
             case ScenarioAction.Mend(var from, var to, var isOneWay):
                 Ends mended = Resolve(from, to, isOneWay, messages, state.Status);
                 LinkFault.Mend mend = new(mended.Links.First());
                 await SetAsync(state, link => mended.Has(link) ? mend.Change(link) : link);
-                return new($"restore {mended.Words}{messages.Suffix()}");
+                return new($"restore {mended.Words}{messages.Suffix()}")
+                {
+                    Deed = $"messages {mended.Direction}{messages.Suffix()} flow normally again",
+                };
             case ScenarioAction.Link(var from, var to, var faults, var isOneWay):
-                return new(await DisturbAsync(Resolve(from, to, isOneWay, messages, state.Status), faults, state, adds));
+                return await DisturbAsync(Resolve(from, to, isOneWay, messages, state.Status), faults, state, adds);
             case ScenarioAction.Clogging clogging:
-                return new(await ClogAsync(clogging, state.Status));
+                return await ClogAsync(clogging, state.Status);
             case ScenarioAction.Heal:
                 await run.Group.HealAsync(run.Cancellation);
-                return new("heal the network");
+                return new("heal the network") { Deed = "all links work again" };
             default:
                 throw new ArgumentException($"{step.Action?.GetType().Name} is not supported", nameof(step));
         }
@@ -107,7 +110,12 @@ internal sealed class NetworkRunner(ScenarioRun run)
         NodeId[] rest = [.. state.Status.Nodes.Select(static node => node.Id).Except(sides.SelectMany(static side => side))];
         IReadOnlyList<NodeId>[] all = [.. sides.Append(rest).Where(static side => side.Count > 0)];
         IEnumerable<string> parts = all.Select(side => $"[{run.Roles.Describe(side)}]");
-        return new($"partition the network into {Prose.List(parts)}") { Outcome = new StepOutcome.Partitioned(all) };
+        return new($"partition the network into {Prose.List(parts)}")
+        {
+            Deed = all is [var here, var there]
+                ? $"{run.Roles.Subject(here, "is", "are")} cut off from {run.Roles.List(there)}"
+                : $"the network splits into {Prose.List(parts)}",
+        };
     }
 
     /// <summary>Cuts the links that a partition cuts, and restores none.</summary>
@@ -118,7 +126,7 @@ internal sealed class NetworkRunner(ScenarioRun run)
         return SetAsync(state, link => link with { Cut = link.Cut | alone[link.From, link.To].Cut });
     }
 
-    private async Task<string> PartitionAsync(ScenarioAction.Shaped shaped, FaultState state, bool adds)
+    private async Task<StepReport> PartitionAsync(ScenarioAction.Shaped shaped, FaultState state, bool adds)
     {
         NodeId? around = shaped.Around is { } set ? run.Roles.ResolveOne(set, state.Status, static _ => true) : null;
         NodeId[] nodes = [.. state.Status.Nodes.Select(static node => node.Id)];
@@ -135,7 +143,7 @@ internal sealed class NetworkRunner(ScenarioRun run)
         }
 
         string center = run.Roles.Describe(around.Value);
-        return "partition the network " + shaped.Shape switch
+        string how = shaped.Shape switch
         {
             PartitionShape.Halves => $"into two halves, with {center} in the larger one",
             PartitionShape.Minority => $"so that {center} is in the minority",
@@ -144,6 +152,7 @@ internal sealed class NetworkRunner(ScenarioRun run)
             PartitionShape.Isolated => $"so that {center} reaches no other node",
             _ => $"partially, by cutting one link of {center}",
         };
+        return new($"partition the network {how}") { Deed = $"the network splits {how}" };
     }
 
     private async Task<StepReport> IsolateAsync(NodeSet set, string? name, FaultState state, bool adds)
@@ -153,22 +162,22 @@ internal sealed class NetworkRunner(ScenarioRun run)
             set, state.Status, [], node => node.Health == NodeHealth.Running && !(adds && _isolated.Contains(node.Id.Number)));
         await run.Group.IsolateAsync([.. nodes.Select(node => run.Roles.Named(node, name))], replacesCuts: !adds, run.Cancellation);
         _isolated.UnionWith(nodes.Select(static node => node.Number));
-        return new($"isolate {run.Roles.Describe(nodes)}") { Outcome = new StepOutcome.Isolated(nodes) };
+        return new($"isolate {run.Roles.Describe(nodes)}") { Deed = $"{run.Roles.Subject(nodes, "is", "are")} cut off from all others" };
     }
 
-    private async Task<string> ReconnectAsync(NodeSet set, FaultState state)
+    private async Task<StepReport> ReconnectAsync(NodeSet set, FaultState state)
     {
         IReadOnlyList<NodeId> nodes = run.Roles.Resolve(
             set, state.Status, [], node => _isolated.Count == 0 || set.Words is ["all"] || _isolated.Contains(node.Id.Number));
         HashSet<int> numbers = [.. nodes.Select(static node => node.Number)];
         _isolated.ExceptWith(numbers);
         await SetAsync(state, link => Touches(link, numbers) && !Touches(link, _isolated) ? link with { Cut = MessageTypes.None } : link);
-        return $"reconnect {run.Roles.Describe(nodes)}";
+        return new($"reconnect {run.Roles.Describe(nodes)}") { Deed = $"{run.Roles.Subject(nodes, "is", "are")} reconnected" };
 
         static bool Touches(LinkStatus link, HashSet<int> nodes) => nodes.Contains(link.From.Number) || nodes.Contains(link.To.Number);
     }
 
-    private async Task<string> DisturbAsync(Ends ends, LinkFaults faults, FaultState state, bool adds)
+    private async Task<StepReport> DisturbAsync(Ends ends, LinkFaults faults, FaultState state, bool adds)
     {
         if (adds)
         {
@@ -181,11 +190,13 @@ internal sealed class NetworkRunner(ScenarioRun run)
 
         int nodes = state.Status.Nodes.Count;
         string links = (ends.From.Count == nodes && ends.To.Count == nodes ? "all links" : ends.Words) + ends.Messages.Suffix();
-        return faults.IsNone ? $"clear the faults of {links}" : $"inject {InWords(faults)} on {links}";
+        return faults.IsNone
+            ? new($"clear the faults of {links}") { Deed = $"the faults of {links} end" }
+            : new($"inject {InWords(faults)} on {links}") { Deed = $"from now on there is {InWords(faults)} on {links}" };
     }
 
     /// <summary>Clogs or releases links, each with some probability, in random order.</summary>
-    private async Task<string> ClogAsync(ScenarioAction.Clogging clogging, GroupStatus status)
+    private async Task<StepReport> ClogAsync(ScenarioAction.Clogging clogging, GroupStatus status)
     {
         IReadOnlyList<NodeId>[] ends = run.Roles.ResolveSides([clogging.From, clogging.To], status, static _ => true);
         List<(NodeId From, NodeId To)> drawn = run.Roles.Draw(
@@ -196,7 +207,9 @@ internal sealed class NetworkRunner(ScenarioRun run)
 
         string what = drawn.Count == 0 ? "no link"
             : $"the link{(drawn.Count == 1 ? "" : "s")} {Prose.List(drawn.Select(link => $"{link.From} -> {link.To}"))}";
-        return $"{(clogging.IsRelease ? "release" : "clog")} {what}{clogging.Messages.Suffix()}";
+        (string verb, string done) = clogging.IsRelease ? ("release", "released") : ("clog", "clogged");
+        string kinds = clogging.Messages.Suffix();
+        return new($"{verb} {what}{kinds}") { Deed = $"{what} {(drawn.Count > 1 ? "are" : "is")} {done}{kinds}" };
     }
 
     private Ends Resolve(NodeSet fromSet, NodeSet toSet, bool isOneWay, MessageTypes messages, GroupStatus status)

@@ -34,6 +34,6 @@ internal static class ScenarioChanges
         Scenario changed = settings.Count == 0 ? scenario : ScenarioFile.Draft(scenario.Text, scenario.Source!, settings);
         return scenario.Errors.Count == 0 && changed.Errors is [var first, ..]
             ? throw new LabException(LabFailure.Invalid, $"with {string.Join(" ", settings)}, {first.Key} {first.Message}")
-            : changed.Valid();
+            : changed.Valid() with { Changes = [.. scenario.Changes, .. settings.Select(static setting => $"{setting}")] };
     }
 }

@@ -5,13 +5,16 @@ namespace RaftOrleans.Lab;
 /// It polls, because in a driven world a script may wait only for the world's time. It also takes leaders from the status, since events may
 /// be late.
 /// </remarks>
-internal sealed class ScenarioEventWatcher(ILab lab, ILabGroup group)
+/// <param name="keepsStory">Whether it keeps the last events for a reader.</param>
+internal sealed class ScenarioEventWatcher(ILab lab, ILabGroup group, bool keepsStory = false)
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(20);
 
     private readonly Lock _lock = new();
     private readonly SortedSet<(long Term, NodeId Node)> _leaders = [];
     private readonly List<(string Property, string Words)> _violations = [];
+    private readonly GroupStory? _story = keepsStory ? new() : null;
+    private IReadOnlyList<LabEvent>? _beforeViolation;
     private Task _loop = Task.CompletedTask;
 
     /// <summary>The events themselves, where they are in this process: whether there are new ones is then seen without asking.</summary>
@@ -76,6 +79,16 @@ internal sealed class ScenarioEventWatcher(ILab lab, ILabGroup group)
 
     /// <summary>In the simulator, our own nodes report an election at once, so the status cannot show an unknown leader.</summary>
     private bool IsUpToDate => lab is SimulatedLab { HasGuestNodes: false } && _feed?.Last == Volatile.Read(ref _last);
+
+    /// <summary>The last events that are worth telling, oldest first.</summary>
+    /// <param name="untilViolation">Whether they end with the first violation, if there is one.</param>
+    public IReadOnlyList<LabEvent> Story(bool untilViolation)
+    {
+        lock (_lock)
+        {
+            return (untilViolation ? _beforeViolation : null) ?? _story?.Past ?? [];
+        }
+    }
 
     public async Task StartAsync()
     {
@@ -149,10 +162,12 @@ internal sealed class ScenarioEventWatcher(ILab lab, ILabGroup group)
             }
 
             _last = labEvent.Number;
+            _story?.Add(labEvent);
             switch (labEvent.Kind)
             {
                 case LabEventKind.Violation:
                     FirstViolation ??= labEvent;
+                    _beforeViolation ??= _story?.Past;
                     _violations.Add((labEvent.Name, labEvent.Details));
                     break;
                 case LabEventKind.Lost:

@@ -171,15 +171,15 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
         {
             long value = ValueOf(fact, node, status);
             long start = before?.Nodes.FirstOrDefault(old => old.Id == node.Id) is { } earlier ? ValueOf(fact, earlier, before) : 0;
-            string found = before is null ? $"has {value}" : $"went from {start} to {value}";
+            string found = before is null ? $"{value}" : $"from {start} to {value}";
             string health = node.Health == NodeHealth.Crashed ? " (crashed)" : "";
-            findings.Add(Judge(fact, value - start, $"{run.Roles.Describe(node.Id)} {found}{health}"));
+            findings.Add(Judge(fact, value - start, $"{found} for {run.Roles.Describe(node.Id)}{health}"));
         }
 
         // A follower's log can shrink, so one value that is too high is worth waiting for.
         bool isFinal = fact.Quantity != ScenarioQuantity.Log && findings.Exists(static one => one.IsFinal);
-        return new Finding(
-            findings.TrueForAll(static one => one.Holds), string.Join(", ", findings.Select(static one => one.Words)), isFinal);
+        string words = $"the {fact.Noun} {(before is null ? "is" : "went")} {Prose.List(findings.Select(static one => one.Words))}";
+        return new Finding(findings.TrueForAll(static one => one.Holds), words, isFinal);
     }
 
     /// <summary>How often something has happened; it only becomes more.</summary>
@@ -277,7 +277,7 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
 
         static string InWords(ReadResult read) => read switch
         {
-            { Answered: null } => $"fails ({read.Words})",
+            { Answered: null } => $"gets no value ({read.Words})",
             { Json: null } => "finds no such key",
             _ => $"returns {read.Json}",
         };

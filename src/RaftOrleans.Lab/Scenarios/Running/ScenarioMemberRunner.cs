@@ -57,11 +57,13 @@ internal sealed class ScenarioMemberRunner(ScenarioRun run)
             },
             call.Timeout,
             run.Cancellation);
+        string deed = $"a client asks {run.Roles.Asked(via)} to {what}";
         what += run.Roles.Via(via);
         string wanted = string.Join(" or ", call.Outcomes.Select(InWords));
         string found = outcome == ChangeOutcome.Unknown ? "the outcome of the change is unknown" : $"the change was {InWords(outcome)}";
         return new StepReport(what, $"'{what}' is {wanted}", new Finding(call.Outcomes.Contains(outcome), found + reason))
         {
+            Deed = deed,
             Outcome = outcome == ChangeOutcome.Applied ? new StepOutcome.Changed() : null,
         };
     }

@@ -76,9 +76,15 @@ internal sealed class ScenarioRoles(Random random)
         return names.Length == 0 ? node.ToString() : $"{node} ({string.Join(", ", names)})";
     }
 
-    /// <summary>The node that a step asks, for the end of its description; empty for the leader.</summary>
     public string List(IEnumerable<NodeId> nodes) => Prose.List(nodes.Select(Describe));
 
+    /// <summary>Nodes with the form of a verb that fits their number.</summary>
+    public string Subject(IReadOnlyList<NodeId> nodes, string singular, string plural) =>
+        $"{(nodes.Count == 0 ? "no node" : List(nodes))} {(nodes.Count > 1 ? plural : singular)}";
+
+    public string Asked(NodeId? node) => node is { } asked ? Describe(asked) : "the group";
+
+    /// <summary>The node that a step asks, for the end of its description; empty for the leader.</summary>
     public string Via(NodeId? node) => node is { } asked ? $" via {Describe(asked)}" : "";
 
     public string Describe(IReadOnlyList<NodeId> nodes) => nodes.Count == 0 ? "no node" : string.Join(", ", nodes.Select(Describe));

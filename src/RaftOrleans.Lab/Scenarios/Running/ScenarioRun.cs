@@ -29,6 +29,7 @@ internal sealed class ScenarioRun
     private readonly StepPacer _pacer;
     private readonly ActionRunner _actions;
     private readonly ScenarioFactChecker _facts;
+    private readonly StepNarrator _narrator;
     private WorkloadRunner? _workload;
 
     public ScenarioRun(ILab lab, Scenario scenario, ScenarioRunOptions options, CancellationToken cancellation)
@@ -45,12 +46,14 @@ internal sealed class ScenarioRun
         Chance = RandomFor(ChancePurpose);
         Members = [.. Enumerable.Range(1, scenario.Group.Nodes).Select(NodeId.Of)];
         Operations = new OperationRecorder(Lab, Group, scenario.Workload?.Size);
-        Events = new ScenarioEventWatcher(Lab, Group);
+        Events = new ScenarioEventWatcher(Lab, Group, keepsStory: options.Narrate is not null);
         Meter = new RunMeter(this);
         _faults = new FaultRunner(this);
         _pacer = new StepPacer(this, _seed);
         _actions = new ActionRunner(this, _faults);
         _facts = new ScenarioFactChecker(this);
+        bool isChanged = scenario.Changes.Count > 0 || options.Guests is not null;
+        _narrator = new StepNarrator(this, _facts, isChanged, isRead: options.Narrate is not null);
     }
 
     public ILab Lab { get; }
@@ -233,7 +236,7 @@ internal sealed class ScenarioRun
 
     private async Task<string?> RunAsync(ScenarioStep step, string place)
     {
-        string condition = "";
+        string? condition = null;
         string? hint = null;
         RunPoint? begun = Point;
         StepReport report;
@@ -249,7 +252,7 @@ internal sealed class ScenarioRun
                 Finding found = await WaitForAsync(when, step.Within);
                 if (!found.Holds)
                 {
-                    return Stop(step, place, when.Statement, $"{found.Words}, after {ScenarioDuration.Format(step.Within)}");
+                    return await StopAsync(step, place, when.Statement, $"{found.Words}, after {ScenarioDuration.Format(step.Within)}");
                 }
 
                 condition = found.Words;
@@ -258,7 +261,7 @@ internal sealed class ScenarioRun
 
             await _pacer.PrepareAsync(step, _workload);
             hint ??= _pacer.HintIfLate(step);
-            await _pacer.WaitAtStopAsync(step, _options.AtStop, _workload);
+            await _pacer.WaitAtStopAsync(await _narrator.BeginAsync(step, waits: _options.AtStop is not null), _options.AtStop, _workload);
             begun = Point;
             report = await _actions.DoAsync(step);
         }
@@ -270,7 +273,7 @@ internal sealed class ScenarioRun
         catch (LabException e)
         {
             bool isEarly = e.Reason == LabFailure.Unavailable && Events.Elections == 0 && e.Diagnostic?.Hint is null;
-            return Stop(
+            return await StopAsync(
                 step,
                 place,
                 "the step can run",
@@ -286,16 +289,16 @@ internal sealed class ScenarioRun
         }
 
         string done = report.What.Length == 0 && report.Statement is not null ? report.Statement : report.What;
-        string what = done.Length > 0 && condition.Length > 0 ? $"{done}, now that {condition}" : done + condition;
+        string what = done.Length > 0 && condition is not null ? $"{done}, now that {condition}" : done + condition;
         string? facts = verdict is null ? null : report.Finding.Words;
-        Tell(new TimelineEntry(place, step.Line, Elapsed, step.Say, what, verdict, facts)
+        TimelineEntry entry = new(place, step.Line, Elapsed, null, what, verdict, facts)
         {
-            Question = step.Question,
             Begun = begun,
             Report = report,
             Ended = report.Ended,
             Hint = report.Hint ?? hint,
-        });
+        };
+        await TellAsync(step, entry, condition);
         return null;
     }
 
@@ -316,30 +319,28 @@ internal sealed class ScenarioRun
         bool isDecided = found.Holds || (found.IsViolation && !Scenario.TeachesViolation);
         if (!isDecided)
         {
-            Tell(entry with { Hint = $"the file does not expect 'safety: holds', so the verdict ignores this finding ({found.Words})" });
+            string hint = $"the file does not expect 'safety: holds', so the verdict ignores this finding ({found.Words})";
+            await TellAsync(new ScenarioStep(), entry with { Hint = hint });
         }
         else if (!found.Holds || Scenario.Expectations.Count == 0)
         {
             ScenarioVerdict verdict = found.Holds ? ScenarioVerdict.Held : ScenarioVerdict.Broken;
             _expectations.Add(new(entry.Place, entry.Line, Elapsed, verdict, safe.Statement, found.Words) { IsViolation = !found.Holds });
-            Tell(entry with { What = safe.Statement, Verdict = verdict, Found = found.Words });
+            entry = entry with { What = safe.Statement, Verdict = verdict, Found = found.Words, Report = new("", safe.Statement, found) };
+            await TellAsync(new ScenarioStep { Action = new ScenarioAction.Expect(safe) }, entry);
         }
     }
 
-    private string Stop(ScenarioStep step, string place, string statement, string words, string? hint = null)
+    private async Task<string> StopAsync(ScenarioStep step, string place, string statement, string words, string? hint = null)
     {
         _expectations.Add(new ExpectationResult(place, step.Line, Elapsed, ScenarioVerdict.Broken, statement, words));
-        Tell(new TimelineEntry(place, step.Line, Elapsed, step.Say, statement, ScenarioVerdict.Broken, words)
-        {
-            Question = step.Question,
-            Hint = hint,
-        });
+        await TellAsync(step, new TimelineEntry(place, step.Line, Elapsed, null, statement, ScenarioVerdict.Broken, words) { Hint = hint });
         return $"{place}: {words}";
     }
 
-    private void Tell(TimelineEntry entry)
+    private async Task TellAsync(ScenarioStep step, TimelineEntry entry, string? condition = null)
     {
-        entry = entry with { Begun = entry.Begun ?? Point, Done = Point };
+        entry = await _narrator.TellAsync(step, entry with { Begun = entry.Begun ?? Point, Done = Point }, condition);
         _timeline.Add(entry);
         _options.Narrate?.Invoke(entry);
     }

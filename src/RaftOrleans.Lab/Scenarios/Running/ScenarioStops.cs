@@ -5,7 +5,11 @@ namespace RaftOrleans.Lab;
 /// <summary>A place at which a run waits for the user.</summary>
 /// <param name="Number">Its position among the <paramref name="Count"/> stops, from 1.</param>
 /// <param name="Question">The question that the next step answers, or null.</param>
-internal sealed record ScenarioStop(int Number, int Count, string? Question);
+internal sealed record ScenarioStop(int Number, int Count, string? Question)
+{
+    /// <inheritdoc cref="StepTelling.Logs"/>
+    public IReadOnlyList<string>? Logs { get; init; }
+}
 
 internal static class ScenarioStops
 {

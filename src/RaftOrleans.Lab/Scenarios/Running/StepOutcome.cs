@@ -3,13 +3,6 @@ namespace RaftOrleans.Lab;
 /// <summary>What a step of a scenario did or found, where a lesson says it in other words than the timeline.</summary>
 internal abstract record StepOutcome
 {
-    public sealed record Partitioned(IReadOnlyList<IReadOnlyList<NodeId>> Sides) : StepOutcome;
-
-    public sealed record Isolated(IReadOnlyList<NodeId> Nodes) : StepOutcome;
-
-    /// <param name="Direction">Words such as <c>from n1 to n2</c>.</param>
-    public sealed record Cut(string Direction, MessageTypes Messages) : StepOutcome;
-
     public sealed record Written(long Index) : StepOutcome;
 
     public sealed record WriteTimedOut : StepOutcome;

@@ -20,9 +20,9 @@ internal sealed class StepPacer(ScenarioRun run, long seed)
             ? "this fault came later than its 'at', because earlier steps took longer; give it its length with 'for'"
             : null;
 
-    public async Task WaitAtStopAsync(ScenarioStep step, Func<ScenarioStop, CancellationToken, Task>? wait, WorkloadRunner? workload)
+    public async Task WaitAtStopAsync(ScenarioStop? stop, Func<ScenarioStop, CancellationToken, Task>? wait, WorkloadRunner? workload)
     {
-        if (wait is null || ScenarioStops.At(run.Scenario, step) is not { } stop)
+        if (wait is null || stop is null)
         {
             return;
         }

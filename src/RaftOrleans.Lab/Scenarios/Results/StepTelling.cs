@@ -1,0 +1,17 @@
+namespace RaftOrleans.Lab;
+
+/// <summary>How a step is told to a reader, besides the author's text. All of it comes from the run.</summary>
+internal sealed record StepTelling
+{
+    /// <summary>What the step did or found; null for bookkeeping, and where the author's text stands for the step.</summary>
+    public string? Sentence { get; init; }
+
+    /// <summary>The nodes behind the names that the step has given, such as <c>L is n2</c>; or null.</summary>
+    public string? Names { get; init; }
+
+    /// <summary>The <see cref="LogRows"/> at a stop, before its action; or null.</summary>
+    public IReadOnlyList<string>? Logs { get; init; }
+
+    /// <summary>The <see cref="FailureScene"/> of the run's first broken expectation; or null.</summary>
+    public IReadOnlyList<string>? Failure { get; init; }
+}

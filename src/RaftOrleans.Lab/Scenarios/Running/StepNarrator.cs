@@ -1,0 +1,126 @@
+namespace RaftOrleans.Lab;
+
+/// <summary>Adds to each finished step what a reader is told of it: the author's text as far as it is true, or the run's own.</summary>
+/// <param name="isRead">Whether a reader follows the run. Otherwise no log is read for a picture.</param>
+internal sealed class StepNarrator(ScenarioRun run, ScenarioFactChecker facts, bool isChanged, bool isRead)
+{
+    private readonly PreparedText _text = new(isChanged);
+    private readonly bool _hasStops = run.Scenario.HasNamedStops;
+    private readonly bool _drawsLogs = isRead && run.Scenario.IsAboutLogs;
+    private IReadOnlyList<string>? _logs;
+    private bool _hasShownFailure;
+
+    /// <summary>Looks at the group before the action of a step.</summary>
+    /// <returns>The stop at which a user who steps through the run waits, or null.</returns>
+    public async Task<ScenarioStop?> BeginAsync(ScenarioStep step, bool waits)
+    {
+        bool isEnd = !_hasStops && run.Scenario.Expectations is [var first, ..] && ReferenceEquals(first, step);
+        _logs = _drawsLogs && (step.Stop is not null || isEnd) ? await ReadLogsAsync() : null;
+        return waits && ScenarioStops.At(run.Scenario, step) is { } stop
+            ? stop with { Question = _text.QuestionOf(step), Logs = _logs }
+            : null;
+    }
+
+    /// <param name="condition">What the step has waited for, as it was found; or null.</param>
+    public async Task<TimelineEntry> TellAsync(ScenarioStep step, TimelineEntry entry, string? condition)
+    {
+        string? question = _text.QuestionOf(step);
+        string? say = _text.SayOf(step, entry.Verdict, await FindContraryAsync(step));
+        bool isBroken = entry.Verdict == ScenarioVerdict.Broken;
+        StepTelling telling = new()
+        {
+            Sentence = isBroken ? Broken(step, entry) : IsToldByAuthor(step, say) ? null : Done(step, entry, condition),
+            Names = isBroken ? null : NamesOf(step),
+            Logs = _logs,
+            Failure = isBroken ? await FailureAsync(entry) : null,
+        };
+        _logs = null;
+        return entry with { Question = question, Say = say, Telling = telling };
+    }
+
+    private string Broken(ScenarioStep step, TimelineEntry entry) =>
+        Prose.Sentence($"expected that {entry.Report?.Statement ?? entry.What}, but {entry.Found}{Since(step, entry)}");
+
+    /// <summary>The reader has not seen the mark that an expectation compares with.</summary>
+    private string Since(ScenarioStep step, TimelineEntry entry) =>
+        entry.Report is not null && step.Action is ScenarioAction.Expect(ScenarioFact.Measure { Since: { } mark })
+            ? FormattableString.Invariant($" (since {(run.Moment(mark).Time - run.Begin).TotalSeconds:0.000} s)")
+            : "";
+
+    /// <summary>A comment of a narrated file stands for its step, and for the silent steps before it.</summary>
+    private bool IsToldByAuthor(ScenarioStep step, string? say) =>
+        run.Scenario.IsNarrated && (step.Say is null ? _text.IsAsWritten : say == step.Say);
+
+    private string? Done(ScenarioStep step, TimelineEntry entry, string? condition)
+    {
+        if (step.Action is ScenarioAction.Expect)
+        {
+            return Prose.Sentence($"as expected, {entry.Found}{Since(step, entry)}");
+        }
+
+        string? ended = entry.Ended is { } fault && step.Action!.Faults.Any() ? $"this clears an earlier fault ({fault})" : null;
+        return Prose.Sentences(condition, entry.Report?.Deed, entry.Found, ended) is { Length: > 0 } sentences ? sentences : null;
+    }
+
+    private string? NamesOf(ScenarioStep step)
+    {
+        IEnumerable<string> names = step.Action switch
+        {
+            ScenarioAction.Pick(var picked) => picked.Select(static one => one.Key),
+            ScenarioAction.AddNode(var name) => [name],
+            _ => step.As is { } name ? [name] : [],
+        };
+        IReadOnlyDictionary<string, NodeId> nodes = run.Roles.Names;
+        string text = string.Join(", ", names.Where(nodes.ContainsKey).Select(name => $"{name} is {nodes[name]}"));
+        return text.Length == 0 ? null : text;
+    }
+
+    /// <summary>Every run checks these facts, so that one which reads a key has the same events whether or not its text is shown.</summary>
+    private async Task<string?> FindContraryAsync(ScenarioStep step)
+    {
+        foreach (ScenarioFact fact in step.SaysIf ?? [])
+        {
+            try
+            {
+                if (await facts.CheckAsync(fact) is { Holds: false } found)
+                {
+                    return found.Words;
+                }
+            }
+            catch (LabException unknown)
+            {
+                // The step has failed before it could name a node or a mark.
+                return unknown.Message;
+            }
+        }
+
+        return null;
+    }
+
+    private async Task<IReadOnlyList<string>?> FailureAsync(TimelineEntry entry)
+    {
+        if (!isRead || _hasShownFailure)
+        {
+            return null;
+        }
+
+        _hasShownFailure = true;
+        return await ReadLogsAsync() is { } logs
+            ? FailureScene.Of(run.Events.Story(untilViolation: entry.Report?.Finding.IsViolation == true), run.Begin, logs)
+            : null;
+    }
+
+    private async Task<IReadOnlyList<string>?> ReadLogsAsync()
+    {
+        try
+        {
+            await run.Events.CatchUpAsync(run.Cancellation);
+            return await LogRows.ReadAsync(run.Group, run.Roles.Describe, run.Cancellation);
+        }
+        catch (LabException)
+        {
+            // The verdict does not depend on a picture.
+            return null;
+        }
+    }
+}
