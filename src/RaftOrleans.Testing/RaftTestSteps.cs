@@ -80,11 +80,15 @@ public sealed class RaftTestSteps
     /// <summary>Fires the timer of a node now. Only its own clock jumps ahead.</summary>
     public Task FireAsync(NodeStatus node) => Hold.FireAsync(_group.Name, node.Id);
 
-    /// <summary>The first violation of each of Raft's safety properties.</summary>
+    /// <summary>The first violation of each of Raft's safety properties. Its time counts from the start of the group.</summary>
     /// <exception cref="InvalidOperationException">Some steps were not judged, because the group has run by itself.</exception>
-    public async Task<IReadOnlyList<Violation>> GetViolationsAsync() =>
-        (await Hold.SteerAsync(new HoldOrder(HoldVerb.Look), CancellationToken.None)).Violations ?? throw new InvalidOperationException(
+    public async Task<IReadOnlyList<Violation>> GetViolationsAsync()
+    {
+        HoldState state = await Hold.SteerAsync(new HoldOrder(HoldVerb.Look), CancellationToken.None);
+        IReadOnlyList<Violation> violations = state.Violations ?? throw new InvalidOperationException(
             $"group '{_group.Name}' is not judged, because it has run by itself or lost a silo; use CreateHeldGroupAsync");
+        return await GroupReport.ExplainAsync(_group.Lab.Group(_group.Name), violations, state.Since ?? state.Now);
+    }
 
     private long IdOf(PendingStep step) => step.Group == _group.Name
         ? step.Id
@@ -93,7 +97,15 @@ public sealed class RaftTestSteps
     private async Task<T> FindAsync<T>(string what, Func<Task<T?>> find)
         where T : class => await TryFindAsync(Limit, find) ?? throw new TimeoutException(
         $"Group '{_group.Name}' was stepped for {Limit.TotalSeconds:0.###} s of its time without reaching {what}.\n"
-        + await GroupReport.WriteAsync(_group.Lab, _group.Name, CancellationToken.None));
+        + await GroupReport.WriteAsync(_group.Lab, _group.Name, CancellationToken.None)
+        + await DescribeDelayedAsync());
+
+    /// <summary>A wait often times out because the test has set aside the message that it needs.</summary>
+    private async Task<string> DescribeDelayedAsync()
+    {
+        string[] delayed = [.. (await GetPendingAsync()).Where(step => _delayed.Contains((step.Id, step.At))).Select(step => step.What)];
+        return delayed.Length == 0 ? "" : GroupReport.Section("Messages that the test has delayed", delayed);
+    }
 
     private async Task<T?> TryFindAsync<T>(TimeSpan time, Func<Task<T?>> find)
         where T : class

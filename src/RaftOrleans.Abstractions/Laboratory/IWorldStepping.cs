@@ -1,3 +1,4 @@
+using System.Runtime.CompilerServices;
 using System.Text.Json;
 
 namespace RaftOrleans.Lab;
@@ -69,11 +70,20 @@ public interface IWorldStepping
 /// <param name="IsLost">Whether the message will not arrive: its link was cut, or its receiver does not run.</param>
 public sealed record PendingStep(long Id, TimeSpan At, string Kind, string Group, NodeId Node, NodeId From, string What, bool IsLost)
 {
+    private readonly Uncompared<StrongBox<TimeSpan>> _start;
+
+    /// <summary>When the hold of its group began. The times of grains count from 1970, which is of no use to a reader.</summary>
+    internal TimeSpan Start { get => _start.Value?.Value ?? TimeSpan.Zero; init => _start = new(new(value)); }
+
     /// <summary>The purpose of the message; null for other events.</summary>
     public MessageKind? Message { get; init; }
 
     /// <summary>The kind of the message, as faults name it; <see cref="MessageTypes.None"/> for other events.</summary>
     public MessageTypes Type { get; init; }
+
+    /// <inheritdoc/>
+    public override string ToString() =>
+        FormattableString.Invariant($"event {Id} at {(At - Start).TotalSeconds:F6} s for {Node}: {What}{(IsLost ? " (lost)" : "")}");
 
     /// <summary>Describes a pending event of a world.</summary>
     public static PendingStep Of(PendingEvent pending)

@@ -43,8 +43,14 @@ public enum SafetyProperty
 /// <summary>A violated property, with the two facts that conflict and the time when this was noticed.</summary>
 public sealed record Violation(SafetyProperty Property, TimeSpan Time, string Fact, string Conflict)
 {
+    private readonly Uncompared<string> _scene;
+
+    /// <summary>The events and the state behind it, which a failed assertion should print; or null.</summary>
+    internal string? Scene { get => _scene.Value; init => _scene = new(value); }
+
     /// <inheritdoc/>
-    public override string ToString() => $"{Property} at {Time.TotalSeconds:F6} s: {Fact}; but {Conflict}";
+    public override string ToString() =>
+        $"{Property} at {Time.TotalSeconds:F6} s: {Fact}; but {Conflict}{(Scene is null ? "" : $"\n{Scene}\n")}";
 }
 
 /// <summary>The disks of a group, seen from outside.</summary>

@@ -74,6 +74,32 @@ public sealed class StepTests(SharedCluster shared)
     }
 
     [Fact]
+    public async Task A_violation_has_the_groups_own_time_and_shows_its_events_and_logs()
+    {
+        RaftTestGroup group = await shared.Cluster.CreateHeldGroupAsync(logs: [[1, 1], [1], [1]], bug: "quorum-too-small");
+        await group.Control.CampaignAsync((await group.GetStatusAsync()).Nodes[0]);
+        await group.Steps.ForAsync(TimeSpan.FromMilliseconds(10));
+
+        string told = $"{(await group.Steps.GetViolationsAsync())[0]}";
+
+        Assert.Matches(@"^CommittedOnQuorum at 0\.00\d+ s: .*entry \d of term \d", told);
+        Assert.Matches(@"(?s) 0\.00\d s  n1 is the leader in term 2.*n1  leader +term 2   1  1  2\]", told);
+    }
+
+    [Fact]
+    public async Task A_wait_that_fails_lists_the_delayed_messages()
+    {
+        (RaftTestGroup group, _) = await ElectAsync();
+        PendingStep delayed = await group.Steps.DelayAsync(await group.Steps.UntilPendingAsync(static step => step.Message is not null));
+        group.Steps.Limit = TimeSpan.FromMilliseconds(1);
+
+        TimeoutException failure = await Assert.ThrowsAsync<TimeoutException>(() => group.Steps.UntilAsync(static _ => false));
+
+        Assert.Contains($"has delayed:\n  {delayed.What}", failure.Message, StringComparison.Ordinal);
+        Assert.Matches(@" at 360\d\.\d+ s ", $"{delayed}");
+    }
+
+    [Fact]
     public async Task Impossible_logs_and_unknown_bugs_are_refused()
     {
         await Assert.ThrowsAsync<LabException>(() => shared.Cluster.CreateHeldGroupAsync(logs: [[2, 1]]));

@@ -61,7 +61,7 @@ internal sealed class GroupHold(string name, IControlGrain control, TimeProvider
     }
 
     public async Task<IReadOnlyList<PendingStep>> GetPendingAsync(CancellationToken cancellation = default) =>
-        (await SteerAsync(new HoldOrder(HoldVerb.List), cancellation)).Pending;
+        [.. (await SteerAsync(new HoldOrder(HoldVerb.List), cancellation)).Pending.Select(step => step with { Start = Since })];
 
     public Task<PendingStep> DeliverAsync(long id, CancellationToken cancellation = default) =>
         PickAsync(new HoldOrder(HoldVerb.Deliver) { Event = id }, cancellation);
@@ -99,7 +99,7 @@ internal sealed class GroupHold(string name, IControlGrain control, TimeProvider
         SteerAsync(order with { IsWatched = true }, cancellation);
 
     private async Task<PendingStep> PickAsync(HoldOrder order, CancellationToken cancellation) =>
-        (await WatchAsync(order, cancellation)).Step!;
+        (await WatchAsync(order, cancellation)).Step! with { Start = Since };
 
     private async Task<bool> StepUntilAsync(Func<PendingStep, bool> isLast, int limit, CancellationToken cancellation)
     {
