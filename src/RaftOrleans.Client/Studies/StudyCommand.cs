@@ -19,6 +19,12 @@ internal sealed class StudyCommand(Invocation run, ScenarioArguments arguments, 
         new RunFiles(_report, trace: null).Prepare();
         await using TextWriter csv = OpenCsv();
         run.Narration.Line(ScenarioTeller.Heading(file));
+        StudyVariant first = plan.Variants[0];
+        if (first.Scenario.Changes.Except(first.Settings.Select(static varied => $"{varied}")).ToArray() is [_, ..] changes)
+        {
+            run.Narration.Line(Terminal.Clean($"These runs differ from their file: {Prose.List(changes)}."));
+        }
+
         run.Narration.Line($"{Plural.Of(plan.Variants.Count, "variant")}, {Plural.Of(plan.Runs, "run")} each from seed {plan.FirstSeed}");
         try
         {
@@ -126,6 +132,12 @@ internal sealed class StudyCommand(Invocation run, ScenarioArguments arguments, 
         run.Show(StudyReport.Document(summary, file, files), () =>
         {
             run.Terminal.Line();
+            if (StudyAnswer.Of(summary) is { } answer)
+            {
+                run.Terminal.Wrapped(Terminal.Clean(answer), style: "bold");
+                run.Terminal.Line();
+            }
+
             run.Terminal.Table([.. summary.Header.Select(static title => new Column(title))], summary.Table());
             run.Terminal.Line();
             foreach (string line in lines.Concat(files.Select(static one => $"written: {one}")))

@@ -75,13 +75,14 @@ internal sealed class StudyPlay(Scenario file, StudyPlan plan, string command) :
         string html = StudyReport.Html(summary, file, command, file.Name);
         string csv = string.Concat(_rows.Select(row => row.Values(plan)).Prepend(StudyRow.Names(plan)).Select(StudyReport.CsvLine));
         StudyCharts charts = new(summary);
-        (string, string)[] pictures =
+        (string, string, string)[] pictures =
         [
-            .. summary.Leading.Union(summary.Measures).OrderBy(measure => measure != summary.Headline).SelectMany(charts.Main)
-                .Select(static one => (one.Name, ChartSvg.Element(one.Chart))),
+            .. summary.Leading.Union(summary.Measures).OrderBy(measure => measure != summary.Headline)
+                .SelectMany(measure => charts.Main(measure).Select((one, place) =>
+                    (one.Name, place == 0 ? measure.Noun : $"{measure.Noun}, chart {place + 1}", ChartSvg.Element(one.Chart)))),
         ];
         return new StudyFiles(
-            summary.Verdict,
+            Prose.Sentences(StudyAnswer.Of(summary), summary.Verdict),
             pictures,
             [.. new StudyNotes(summary).Hints()],
             html,
@@ -94,4 +95,4 @@ internal sealed class StudyPlay(Scenario file, StudyPlan plan, string command) :
 /// <param name="Report">The address of <paramref name="Html"/>.</param>
 /// <param name="Csv">The address of the rows.</param>
 internal sealed record StudyFiles(
-    string Verdict, (string Name, string Svg)[] Charts, string[] Hints, string Html, string Report, string Csv);
+    string Verdict, (string Name, string Label, string Svg)[] Charts, string[] Hints, string Html, string Report, string Csv);

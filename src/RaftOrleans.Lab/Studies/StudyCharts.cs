@@ -53,7 +53,7 @@ internal sealed class StudyCharts(StudySummary summary)
         return new Chart
         {
             Title = TitleOf(measure),
-            X = new ChartAxis(measure.Name, IsWide(all.Min(), all.Max())),
+            X = new ChartAxis(measure.Label, IsWide(all.Min(), all.Max())),
             Y = new ChartAxis("share of runs", Minimum: 0, Maximum: 1),
             Series = curves,
             Height = Height,
@@ -78,7 +78,7 @@ internal sealed class StudyCharts(StudySummary summary)
         }
     }
 
-    private static string EndlessText(RunMeasure measure) => measure == RunMeasure.Election ? "never elected" : "failed";
+    private static string EndlessText(RunMeasure measure) => measure == RunMeasure.Election ? "never elected" : "unanswered";
 
     private Chart Estimates(RunMeasure measure, IGrouping<string, StudyVariant>[] lines)
     {
@@ -112,7 +112,7 @@ internal sealed class StudyCharts(StudySummary summary)
     {
         ChartPoint[] points = [.. series.SelectMany(static one => one.Points).Where(static at => double.IsFinite(at.Y)).DefaultIfEmpty()];
         (double low, double high) = (points.Min(static at => at.Low ?? at.Y), points.Max(static at => at.High ?? at.Y));
-        ChartAxis axis = new($"{measure.Name}: {Statistic.Name}, 95 % interval", Minimum: 0, Maximum: high == 0 ? 1 : 1.1 * high);
+        ChartAxis axis = new($"{measure.Label}: {Statistic.Name}, 95 % interval", Minimum: 0, Maximum: high == 0 ? 1 : 1.1 * high);
         if (measure == RunMeasure.Availability && low < 1)
         {
             return axis with { Minimum = Math.Max(0, 1 - (1.2 * (1 - low))), Maximum = 1 + (0.05 * (1 - low)) };

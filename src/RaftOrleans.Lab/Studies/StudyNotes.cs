@@ -42,7 +42,7 @@ internal sealed class StudyNotes(StudySummary summary)
 
         if (Count(static run => run.Failed > 0) is { } failing)
         {
-            yield return $"{failing} had requests that failed or timed out; these count as the slowest, and appear as 'failed'";
+            yield return $"{failing} had requests that were refused or timed out; these count as the slowest, and appear as 'unanswered'";
         }
 
         if (Count(static run => run.NoLeader) is { } unelected)
@@ -53,10 +53,10 @@ internal sealed class StudyNotes(StudySummary summary)
         if (Count(static run => run.EndsInOutage) is { } cut)
         {
             string advice = First.Steps is [.., { Action: ScenarioAction.Wait }] ? "" : "; end with a wait";
-            yield return $"{cut} had no leader at the last step, so the outage may be longer than outage_ms says{advice}";
+            yield return $"{cut} had no leader at the last step, so the outage may be longer than measured{advice}";
         }
 
-        if (Rows.Count > 0 && RunMeasure.All.Except(summary.Measures).Select(static one => one.Name).ToArray() is [_, ..] missing)
+        if (Rows.Count > 0 && RunMeasure.All.Except(summary.Measures).Select(static one => one.Noun).ToArray() is [_, ..] missing)
         {
             string why = First.Workload is null ? "; the measures of clients need a workload" : "";
             yield return $"there is nothing to measure for {string.Join(", ", missing)}{why}";

@@ -12,7 +12,7 @@ internal static class StudyReport
     public static string Html(StudySummary summary, Scenario scenario, string command, string name)
     {
         HtmlPage page = new(scenario.Heading, scenario.Lesson.Length == 0 ? null : scenario.Lesson.ReplaceLineEndings(" "));
-        page.Banner(summary.Verdict, summary.IsClean ? HtmlTone.Good : HtmlTone.Unsure);
+        page.Banner(Prose.Sentences(StudyAnswer.Of(summary), summary.Verdict), summary.IsClean ? HtmlTone.Good : HtmlTone.Unsure);
         StudyCharts charts = new(summary);
         AddCharts(summary.Headline is { } headline ? charts.Main(headline) : []);
         foreach (string note in summary.Notes())
@@ -21,12 +21,12 @@ internal static class StudyReport
         }
 
         RunMeasure[] others = [.. summary.Measures.Except(summary.Leading)];
-        page.Section(others.Length == 0 ? "Measures" : "Measures that differ between the variants");
+        page.Section(others.Length == 0 ? "Measures" : "Main measures");
         AddMeasures(summary.Leading);
         if (others.Length > 0)
         {
             page.Section("Measures without a clear difference");
-            page.Details(string.Join(", ", others.Select(static measure => measure.Name)), _ => AddMeasures(others));
+            page.Details(string.Join(", ", others.Select(static measure => measure.Noun)), _ => AddMeasures(others));
         }
 
         return page.Section("Command").Code(command).Section("File").Code(scenario.Text).ToString();
@@ -39,7 +39,7 @@ internal static class StudyReport
                 AddCharts(measure == summary.Headline ? [] : charts.Main(measure));
                 if (charts.Spread(measure).ToArray() is [_, ..] spread)
                 {
-                    page.Details($"Distribution of {measure.Name} over the runs", _ => AddCharts(spread));
+                    page.Details($"Distribution of the {measure.Noun} over the runs", _ => AddCharts(spread));
                 }
             }
         }
@@ -116,7 +116,7 @@ internal static class StudyReport
         foreach (StudyStatistic statistic in summary.Plan.Statistics)
         {
             page.Table(
-                [$"{statistic.Name} (95 % interval)", "on", .. measures.Select(static one => new HtmlColumn(one.Name)), "result"],
+                [$"{statistic.Name} (95 % interval)", "on", .. measures.Select(static one => new HtmlColumn(one.Label)), "result"],
                 summary.Plan.Variants.SelectMany(variant => summary.Plan.Places.Select(HtmlCell[] (place) =>
                 [
                     SettingValue.InWords(variant.Values),

@@ -26,6 +26,9 @@ internal sealed record StudyRow(
     /// <summary>Whether the machine was too slow for the rate or the timers.</summary>
     public bool IsLate => Measures?.Warnings().Any() == true;
 
+    /// <summary>A result for readers. "Held" would be taken for a group whose time is stopped.</summary>
+    public static string InWords(string result) => result == Held ? "passed" : result;
+
     public static bool IsFixedName(string name) =>
         name is "on" or "seed" or "result" || RunMeasure.All.Any(measure => measure.Name == name);
 

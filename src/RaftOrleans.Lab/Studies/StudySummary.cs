@@ -6,6 +6,8 @@ internal sealed class StudySummary(StudyPlan plan, IReadOnlyList<StudyRow> rows)
     /// <summary>Simulated intervals can be so narrow that they separate variants which no user could tell apart.</summary>
     private const double MinRatio = 1.05;
 
+    private const int RangesPerLine = 3;
+
     private readonly ILookup<(IReadOnlyList<int>, string), StudyRow> _cells = rows.ToLookup(static row => (row.Variant.Levels, row.Place));
 
     public StudyPlan Plan => plan;
@@ -15,26 +17,14 @@ internal sealed class StudySummary(StudyPlan plan, IReadOnlyList<StudyRow> rows)
     /// <summary>The measures that any run has.</summary>
     public IEnumerable<RunMeasure> Measures => RunMeasure.All.Where(measure => rows.Any(row => ValueOf(measure, row) is not null));
 
-    /// <summary>The measures in which two variants differ beyond their intervals; all measures if there are none such.</summary>
-    public IReadOnlyList<RunMeasure> Leading => field ??= Measures.Where(Differs).ToArray() is [_, ..] some ? some : [.. Measures];
+    /// <summary>The measures that the file is about, and then those in which variants differ; all measures if there are none such.</summary>
+    public IReadOnlyList<RunMeasure> Leading =>
+        field ??= Subjects.Union(Measures.Where(Differs)).ToArray() is [_, ..] some ? some : [.. Measures];
 
-    /// <summary>The measure that the file most likely asks for; null without any.</summary>
-    public RunMeasure? Headline
-    {
-        get
-        {
-            string? asked = plan.Variants[0].Scenario switch
-            {
-                var file when file.Steps.Any(static step => step.Action is ScenarioAction.Failures) => RunMeasure.Availability.Name,
-                { Workload: { Rate: null, Think.Ticks: 0 } } => "ops_per_s",
-                { Model.Count: 0 } => "write_p50_ms",
-                _ => null,
-            };
+    /// <summary>The measure that answers the file's question; null without any.</summary>
+    public RunMeasure? Headline => Subjects.Where(Differs).Concat(Leading).FirstOrDefault();
 
-            // Nearly every change shows in the number of messages.
-            return Measures.MinBy(measure => (measure.Name == "messages", !Leading.Contains(measure), measure.Name != asked));
-        }
-    }
+    private IEnumerable<RunMeasure> Subjects => StudyAnswer.SubjectsOf(plan.Variants[^1].Scenario).Intersect(Measures);
 
     public string Verdict => rows.Count == plan.AllRuns
         ? $"{Plural.Of(rows.Count, "run")}: {Results(rows)}"
@@ -55,7 +45,7 @@ internal sealed class StudySummary(StudyPlan plan, IReadOnlyList<StudyRow> rows)
     {
         StudyRow[] all = [.. some];
         string late = all.Count(static row => row.IsLate) is > 0 and var count ? $" ({count} late)" : "";
-        return string.Join(", ", all.CountBy(row => row.Result).Select(one => $"{one.Value} {one.Key}").DefaultIfEmpty("none")) + late;
+        return string.Join(", ", all.CountBy(row => row.Result).Select(one => $"{one.Value} {StudyRow.InWords(one.Key)}").DefaultIfEmpty("none")) + late;
     }
 
     public IEnumerable<StudyRow> RowsOf(StudyVariant variant, string place) => _cells[(variant.Levels, place)];
@@ -72,19 +62,21 @@ internal sealed class StudySummary(StudyPlan plan, IReadOnlyList<StudyRow> rows)
     public IEnumerable<string[]> Table() =>
     [
         .. Leading.SelectMany(measure => plan.Statistics.OrderBy(static one => one != StudyStatistic.Median).SelectMany(statistic => Block(
-            statistic == StudyStatistic.Median ? measure.Name : $"{measure.Name} {statistic.Name}",
+            statistic == StudyStatistic.Median ? measure.Label : $"{measure.Label}, {statistic.Name}",
             (variant, place) => Cell(measure, variant, place, statistic)))),
         .. Block("result", (variant, place) => Results(RowsOf(variant, place))),
     ];
 
-    /// <summary>For each place, a line with the range of each measure that the <see cref="Table"/> leaves out.</summary>
+    /// <summary>For each place, a few lines with the range of each measure that the <see cref="Table"/> leaves out.</summary>
     public IEnumerable<string> Rest()
     {
         StudyStatistic statistic = plan.Statistics[0];
         return from place in plan.Places
                let ranges = Measures.Except(Leading).Select(measure => RangeOf(measure, place)).OfType<string>().ToArray()
                where ranges.Length > 0
-               select $"no clear difference ({statistic.Name}, {place}): {string.Join("; ", ranges)}";
+               from line in ranges.Chunk(RangesPerLine).Select(static some => $"  {string.Join("; ", some)}")
+                   .Prepend($"{(plan.Variants.Count == 1 ? "other measures" : "no clear difference")} ({statistic.Name}, {place}):")
+               select line;
 
         string? RangeOf(RunMeasure measure, string place)
         {
@@ -92,8 +84,8 @@ internal sealed class StudySummary(StudyPlan plan, IReadOnlyList<StudyRow> rows)
             return values.Order().Select(measure.Format).Distinct().ToArray() switch
             {
                 [] => null,
-                [var only] => $"{measure.Name} {only}",
-                [var low, .., var high] => $"{measure.Name} {low} to {high}",
+                [var only] => $"{measure.Label} {only}",
+                [var low, .., var high] => $"{measure.Label} {low} to {high}",
             };
         }
     }
@@ -125,7 +117,7 @@ internal sealed class StudySummary(StudyPlan plan, IReadOnlyList<StudyRow> rows)
 
     private bool Differs(RunMeasure measure) => plan.Places.Any(place => plan.Statistics.Any(one => Differs(measure, place, one)));
 
-    private bool Differs(RunMeasure measure, string place, StudyStatistic statistic)
+    public bool Differs(RunMeasure measure, string place, StudyStatistic statistic)
     {
         Estimate[] all = [.. plan.Variants.Select(variant => EstimateOf(measure, variant, place, statistic)).OfType<Estimate>()];
         if (all.Length < plan.Variants.Count)

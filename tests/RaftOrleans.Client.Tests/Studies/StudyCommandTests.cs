@@ -47,15 +47,15 @@ public sealed class StudyCommandTests : IDisposable
 
         string[][] rows = [.. File.ReadLines(Csv).Select(static row => row.Split(','))];
         double[] times = [.. rows.Where(static row => row[2] == "3").Select(static row => double.Parse(row[4], null)).Order()];
-        Assert.Matches($@"election_ms +3 +{(times[2] + times[3]) / 2:0} \({times[0]:0} to {times[5]:0}\)\n +2 +never", raft.Out);
+        Assert.Matches($@"without a leader \(ms\) +3 +{(times[2] + times[3]) / 2:0} \({times[0]:0} to {times[5]:0}\)\n +2 +never", raft.Out);
         Assert.Equal(["2", "no_leader", ""], rows[2][2..5]);
-        Assert.Contains("12 runs: 6 held, 6 no_leader", raft.Lines);
+        Assert.Contains("12 runs: 6 passed, 6 no_leader", raft.Lines);
         raft.Says("simulated: 0 of 12 runs");
     }
 
     [Theory]
     [InlineData("\nexpect: [elections: { exactly: 1 }]", "--runs 2", "2 runs: 2 broken")]
-    [InlineData("", "--vary loss=0,100%", "2 runs: 1 held, 1 no_leader")]
+    [InlineData("", "--vary loss=0,100%", "2 runs: 1 passed, 1 no_leader")]
     public async Task A_failed_run_fails_the_study_and_its_replay(string more, string options, string verdict)
     {
         Raft raft = await RunAsync(Crash + more, options, ExitCode.Failed);
@@ -141,7 +141,7 @@ public sealed class StudyCommandTests : IDisposable
         Assert.True(await host.Lab.WaitUntilAsync(HasSecondRunAsync, TimeSpan.FromMinutes(20)));
         await interruption.CancelAsync();
 
-        Assert.Contains("only 1 of 2 runs finished: 1 held", (await study).Says("interrupted").Lines);
+        Assert.Contains("only 1 of 2 runs finished: 1 passed", (await study).Says("interrupted").Lines);
         Assert.StartsWith("host,1,1000,1,held,", File.ReadLines(Csv).Last(), StringComparison.Ordinal);
         Assert.Equal(["default"], await host.Lab.GetGroupsAsync());
 
@@ -162,7 +162,7 @@ public sealed class StudyCommandTests : IDisposable
         Task<Raft[]> both = Task.WhenAll(Raft.RunAsync(host.Options, command), Raft.RunAsync(host.Options, command));
         await host.Lab.WaitUntilAsync(CountGroupsAsync, TimeSpan.FromMinutes(20));
 
-        Assert.All(await both, static raft => Assert.Contains("2 runs: 2 held", raft.Lines));
+        Assert.All(await both, static raft => Assert.Contains("2 runs: 2 passed", raft.Lines));
         Assert.Equal(1, most);
 
         async Task<bool> CountGroupsAsync()
@@ -192,7 +192,7 @@ public sealed class StudyCommandTests : IDisposable
     [InlineData("{ crash: leader, for: 2s, steps: [set: { key: x, value: 1 }] }", "the fault lasts longer", false)]
     [InlineData("wait: 1s, crash: leader", "the outage may be longer", true)]
     [InlineData("crash: leader, wait: 2s", "the outage may be longer", false)]
-    [InlineData("{ disk: { node: all, latency: 2s }, for: 1s }", "requests that failed or timed out", true)]
+    [InlineData("{ disk: { node: all, latency: 2s }, for: 1s }", "requests that were refused or timed out", true)]
     public async Task A_study_says_when_its_numbers_are_not_what_the_file_suggests(string steps, string text, bool isPrinted)
     {
         Raft raft = await RunAsync($"workload: {{ clients: 2 }}\nsteps: [when: {{ leader: agreed }}, {steps}]", "--runs 1");
@@ -207,7 +207,7 @@ public sealed class StudyCommandTests : IDisposable
     [InlineData(
         "parameters: { v: a }\nstudy: { vary: { v: ['007'] } }\nsteps: [set: { key: x, value: $v }, get: { key: x, value: '007' }]")]
     public async Task A_file_means_what_its_author_expects(string text) =>
-        Assert.Contains("1 run: 1 held", (await RunAsync(text, "--runs 1")).Lines);
+        Assert.Contains("1 run: 1 passed", (await RunAsync(text, "--runs 1")).Lines);
 
     [Fact]
     [Tier(Tier.Gate)]
@@ -216,7 +216,7 @@ public sealed class StudyCommandTests : IDisposable
         Raft raft = await RunAsync(Crash, "--runs 10 --show mean,p90 --csv CSV");
 
         double[] times = [.. File.ReadLines(Csv).Skip(1).Select(static row => double.Parse(row.Split(',')[3], null)).Order()];
-        Assert.Matches($@"\nelection_ms mean +{times.Average():0} \(.*\nelection_ms p90 +{times[8]:0}\n", raft.Out);
+        Assert.Matches($@"leader \(ms\), mean +{times.Average():0} \(.*\n.*leader \(ms\), p90 +{times[8]:0}\n", raft.Out);
     }
 
     [Fact]

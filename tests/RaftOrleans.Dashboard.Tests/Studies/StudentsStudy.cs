@@ -21,7 +21,7 @@ internal static class StudentsStudy
         await page.GetByLabel("Vary").FillAsync("delay=5ms,20ms");
         await page.GetByLabel("Runs", new() { Exact = true }).FillAsync("1");
         await ClickAsync(page, "Run");
-        await Assertions.Expect(page.Locator(".verdict")).ToContainTextAsync("2 runs: 2 held");
+        await Assertions.Expect(page.Locator(".verdict")).ToContainTextAsync("2 runs: 2 passed");
         await Assertions.Expect(page.FrameLocator(".study iframe").Locator("svg").First).ToBeVisibleAsync();
         await Assertions.Expect(page.Locator(".answer svg")).ToBeInViewportAsync(new() { Ratio = 1 });
         await editor.FillAsync($"{Text} # typed");

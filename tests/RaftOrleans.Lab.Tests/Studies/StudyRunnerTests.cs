@@ -15,7 +15,7 @@ public sealed class StudyRunnerTests
             () => StudyRunner.RunAsync(Plan("simulated"), "simulated", RunAsync, cores: 2, _rows.Add, interruption.Token));
 
         Assert.Equal([1, 3, 4], _rows.Select(static row => row.Seed));
-        Assert.Equal("only 3 of 6 runs finished: 3 held", new StudySummary(Plan("simulated"), _rows).Verdict);
+        Assert.Equal("only 3 of 6 runs finished: 3 passed", new StudySummary(Plan("simulated"), _rows).Verdict);
 
         async Task<ScenarioResult> RunAsync(StudyVariant variant, long seed, CancellationToken token)
         {
@@ -38,7 +38,7 @@ public sealed class StudyRunnerTests
         await StudyRunner.RunAsync(plan, "host", RunAsync, cores: 8, _rows.Add, CancellationToken.None);
 
         StudySummary summary = new(plan, _rows);
-        Assert.Equal("6 runs: 2 held, 2 stalled, 2 error", summary.Verdict);
+        Assert.Equal("6 runs: 2 passed, 2 stalled, 2 error", summary.Verdict);
         Assert.Equal([true, true, null, null, null, true], _rows.Select(static row => row.Holds));
         Assert.EndsWith(" in 4 of 6 runs", summary.Table().First()[1], StringComparison.Ordinal);
         Assert.Contains(
@@ -67,7 +67,7 @@ public sealed class StudyRunnerTests
         _rows.AddRange(new double?[] { 10, 20, 30, 40, null, null }.Select(time => StudyRow.Of(
             "simulated", plan.Variants[0], run with { Measures = run.Measures! with { ElectionMs = time, NoLeader = time is null } })));
 
-        Assert.Equal(["election_ms", "35 (10 to never)"], new StudySummary(plan, _rows).Table().First());
+        Assert.Equal(["time without a leader (ms)", "35 (10 to never)"], new StudySummary(plan, _rows).Table().First());
     }
 
     private static StudyPlan Plan(string place) => new([], static _ => Crash, [place], runs: 6, firstSeed: 1);

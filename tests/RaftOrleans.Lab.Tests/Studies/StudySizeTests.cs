@@ -98,12 +98,12 @@ public sealed class StudySizeTests
 
     [Fact]
     [Tier(Tier.Gate)]
-    public void The_table_has_the_measures_that_differ_and_one_line_the_rest()
+    public void The_table_has_the_measures_that_differ_and_a_few_lines_the_rest()
     {
         StudySummary study = Study(File("workload: { rate: 50 }", "measure, wait: 1s"), runs: 6, "delay=5ms,20ms");
 
         Assert.Equal("write_p50_ms", study.Headline!.Name);
         Assert.DoesNotContain(study.Table(), static row => row[0] == "availability");
-        Assert.Contains("availability 1; elections 0", Assert.Single(study.Rest()), StringComparison.Ordinal);
+        Assert.Contains("availability 1; number of elections 0", study.Rest().ElementAt(1), StringComparison.Ordinal);
     }
 }

@@ -66,7 +66,7 @@ public sealed class StudyTextTests
         StudySummary late =
             new(exact.Plan, [exact.Rows[0], row with { Measures = row.Measures! with { SendLagMs = 80, TimerLagMs = 15 } }]);
 
-        Assert.Equal((true, false, "2 runs: 2 held (1 late)"), (exact.IsClean, late.IsClean, late.Verdict));
+        Assert.Equal((true, false, "2 runs: 2 passed (1 late)"), (exact.IsClean, late.IsClean, late.Verdict));
         Assert.Matches("could not keep the rate.*80 ms.*timers fired at least 15.0 ms late", late.Notes().First());
     }
 
@@ -82,7 +82,7 @@ public sealed class StudyTextTests
         Chart latency = new StudyCharts(delays).Main(RunMeasure.WriteP50).Single().Chart;
 
         string[] leading = [.. page.Descendants("table").First().Descendants().Select(static cell => cell.Value)];
-        Assert.Contains("write_p50_ms", leading);
+        Assert.Contains("write latency (ms)", leading);
         Assert.DoesNotContain("availability", leading);
         Assert.Contains("delay 50ms, without preVote", leading);
         Assert.Equal(("delay (logarithmic)", true), (latency.X.Title, latency.Y.IsLogarithmic));

@@ -58,7 +58,7 @@ internal sealed record RunMeasures
         foreach (RunMeasure measure in RunMeasure.All.Where(measure => measure.Of(this) is not null))
         {
             string deadline = measure == RunMeasure.Availability && DeadlineMs is { } ms ? $" within {ms:0.###} ms" : "";
-            yield return (measure.Name, measure.Format(measure.Of(this)!.Value) + deadline);
+            yield return (measure.Label, measure.Format(measure.Of(this)!.Value) + deadline);
         }
     }
 

@@ -1,0 +1,37 @@
+using static RaftOrleans.Lab.Tests.Studies.Measured;
+
+namespace RaftOrleans.Lab.Tests.Studies;
+
+/// <summary>A study begins with the measure that its file is about.</summary>
+public sealed class StudyAnswerTests
+{
+    [Theory]
+    [InlineData("workload: { rate: 20 }", "crash: leader", "outage")]
+    [InlineData("seed: 1", "crash: leader", "time without a leader")]
+    [InlineData("workload: { rate: 20 }", "wait: 1s", "write latency")]
+    [InlineData("workload: { think: 0 }", "wait: 1s", "throughput")]
+    [InlineData("workload: { rate: 20 }", "failures: { mttf: 9s, mttr: 1s }", "availability")]
+    public void The_steps_decide_the_subject(string head, string steps, string noun) =>
+        Assert.Equal(noun, StudyAnswer.SubjectsOf(File(head, steps))[0].Noun);
+
+    /// <summary>A write takes one round trip and two syncs, which is twice the delay and at most 6 ms.</summary>
+    [Fact]
+    public void The_answer_names_the_lowest_and_the_highest_variant() => Assert.Matches(
+        @"^In the simulator, the write latency ranges from 2[0-6](\.\d)? ms \(delay 10ms\) to 8[0-6](\.\d)? ms \(delay 40ms\)\.$",
+        StudyAnswer.Of(Study(File("seed: 1", "when: { logs: equal }, set: { key: x, value: 1 }"), runs: 1, "delay=40ms,10ms")));
+
+    [Fact]
+    public void A_subject_stays_in_the_table_although_it_does_not_differ()
+    {
+        StudySummary study = Study(File("seed: 1", "set: { key: x, value: 1 }"), runs: 1, "snapshotEntries=1000,2000");
+
+        Assert.EndsWith(", with no clear difference between the variants.", StudyAnswer.Of(study), StringComparison.Ordinal);
+        Assert.Equal("write latency (ms)", study.Table().First()[0]);
+    }
+
+    [Fact]
+    public void The_answer_does_not_hide_broken_runs() => Assert.EndsWith(
+        ", but the scenario does not hold in 2 runs.",
+        StudyAnswer.Of(Study(File("seed: 1", "set: { key: x, value: 1 }, { expect: { leader: none }, within: 0s }"), runs: 2)),
+        StringComparison.Ordinal);
+}
