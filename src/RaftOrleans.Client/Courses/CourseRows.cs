@@ -63,6 +63,8 @@ internal sealed class CourseRows(Terminal terminal, CourseRunOptions options)
         _ => $"{runs.Count(static run => run.HasPassed)}/{runs.Count} passed",
     };
 
-    private void Print(string[] cells) => terminal.Line(string.Join(
-        ' ', cells.Select((cell, place) => Columns[place].Alignment is null ? cell.PadRight(_widths[place]) : cell.PadLeft(_widths[place]))));
+    private void Print(string[] cells) => terminal.Line(string.Join(' ', cells.Select(Pad)));
+
+    private string Pad(string cell, int column) =>
+        Columns[column].Alignment is null ? cell.PadRight(_widths[column]) : cell.PadLeft(_widths[column]);
 }

@@ -73,8 +73,7 @@ internal static class NearMisses
             return other ?? (isOfScenarios ? scenario : null) ?? (near is null ? null : $"{parent.Name} {near}");
         }
 
-        string[] inner =
-            [.. known.Where(one => one.Subcommands.Any(sub => word.IsWord(sub.Name))).Select(one => $"{one.Name} {word.ToLowerInvariant()}")];
+        string[] inner = [.. from one in known from sub in one.Subcommands where word.IsWord(sub.Name) select $"{one.Name} {sub.Name}"];
         return OtherNames.GetValueOrDefault(word) ?? scenario ?? (inner.Length > 0 ? string.Join("' or '", inner) : near);
     }
 

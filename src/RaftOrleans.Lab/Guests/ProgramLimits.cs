@@ -44,7 +44,7 @@ internal sealed class ProgramTime(ProgramLimits limits)
         _ when limits.Cancellation.IsCancellationRequested => "was interrupted",
         _ when limits.IsSilent => $"has never answered; {SilenceHint}",
         _ when _waited - now > limits.MaxLag => FormattableString.Invariant(
-            $"is too slow: it needed {_waited.TotalSeconds:0.#} s for the first {now.TotalSeconds:0.###} s of the run; --node-lag allows more"),
+            $"is too slow: it needed {_waited.TotalSeconds:0.#} s for {now.TotalSeconds:0.###} s of the run; --node-lag allows more"),
         _ => null,
     };
 }

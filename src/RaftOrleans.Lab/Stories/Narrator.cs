@@ -41,7 +41,8 @@ internal static class Narrator
     /// <summary>A snapshot that is taken, sent or installed.</summary>
     public static string Snapshot(TraceStep step) => step.Event switch
     {
-        nameof(TraceKind.SnapshotTaken) => $"{step.Node} takes a snapshot up to entry {step.Index}, and no longer needs the entries before it",
+        nameof(TraceKind.SnapshotTaken) =>
+            $"{step.Node} takes a snapshot up to entry {step.Index}, and no longer needs the entries before it",
         nameof(TraceKind.SnapshotSent) =>
             $"{step.Node} no longer has the entries that {step.Peer} needs. It sends its snapshot up to entry {step.Index}",
         _ => $"{step.Node} has installed {step.Peer}'s snapshot up to entry {step.Index}",

@@ -45,7 +45,7 @@ public sealed class RunTranscriptTests
     {
         string[] lines = Tell(Plain + Elect + "- crash: n1\n- { expect: { leader: n1 }, within: 0s, repeat: 2 }");
 
-        Assert.Equal(2, lines.Count(static line => line.StartsWith("BROKEN: Expected that n1 is the leader, but", StringComparison.Ordinal)));
+        Assert.Equal(2, lines.Count(static line => line.StartsWith("BROKEN: Expected that n1 is the leader", StringComparison.Ordinal)));
         Assert.Single(lines, static line => line.Contains(" s  n1 is the leader in term 1", StringComparison.Ordinal));
         Assert.Single(lines, static line => line.StartsWith("  n1  crashed   term 1   1", StringComparison.Ordinal));
     }

@@ -17,9 +17,8 @@ public static partial class LabGroupRequests
             if (!isMember && !status.Nodes.Any(known => known.Id == node))
             {
                 string advice = change.Removed.Contains(node) ? "" : "; start a node first, in the console with `raft members new`";
-                throw new LabException(
-                    LabFailure.NotFound,
-                    $"group '{status.Group}' has no node {node}; it has {string.Join(", ", status.Nodes.Select(known => known.Id))}{advice}");
+                string nodes = string.Join(", ", status.Nodes.Select(known => known.Id));
+                throw new LabException(LabFailure.NotFound, $"group '{status.Group}' has no node {node}; it has {nodes}{advice}");
             }
         }
 

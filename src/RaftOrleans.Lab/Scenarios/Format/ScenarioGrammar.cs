@@ -257,7 +257,7 @@ internal static class ScenarioGrammar
         new YamlMapField("number", YamlTextShape.Whole(1, 999), "Its number in the list of experiments; variants of one experiment share it."),
         new YamlMapField("title", YamlTextShape.Prose(100), "A summary in one line."),
         new YamlMapField("lesson", YamlTextShape.Prose(4_000), "What the scenario teaches."),
-        new YamlMapField("narrated", YamlTextShape.Flag(), "The comments tell the whole run, so the console prints nothing else of its steps."),
+        new YamlMapField("narrated", YamlTextShape.Flag(), "The comments tell the whole run, so the console adds no sentences."),
         new YamlMapField(
             "model",
             new YamlTableShape(WordOf<ScenarioFault>(), YamlTextShape.Word("covered", "beyond"), Enum.GetNames<ScenarioFault>().Length),

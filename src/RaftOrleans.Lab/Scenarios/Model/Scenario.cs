@@ -200,7 +200,7 @@ public sealed record ScenarioStep
     /// <summary>Notes for the speaker, or null.</summary>
     public string? Notes { get; init; }
 
-    /// <summary>The facts that <see cref="Say"/> states, or null. They are checked after the action, and do not count for the verdict.</summary>
+    /// <summary>The facts that <see cref="Say"/> states, or null. They do not count for the verdict.</summary>
     internal IReadOnlyList<ScenarioFact>? SaysIf { get; init; }
 
     /// <summary>Whether its fault adds to those in force; null if the file does not say.</summary>

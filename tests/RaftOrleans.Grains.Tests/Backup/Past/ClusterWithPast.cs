@@ -131,7 +131,7 @@ internal sealed class ClusterWithPast : IAsyncDisposable
         }
     }
 
-    /// <summary>Deletes the stores that restores have replaced, as the silo does after a while. A damaged log with one of them is kept.</summary>
+    /// <summary>Deletes the stores that restores have replaced, as the silo does later. A damaged log with one is kept.</summary>
     public async Task SweepStoresAsync(int silo)
     {
         for (int sweep = 0; sweep <= StateStores.IdleSweeps; sweep++)
