@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using System.Text.Json;
+using System.Text.Json.Serialization;
 
 namespace RaftOrleans.Lab;
 
@@ -71,6 +72,7 @@ public interface IWorldStepping
 public sealed record PendingStep(long Id, TimeSpan At, string Kind, string Group, NodeId Node, NodeId From, string What, bool IsLost)
 {
     private readonly Uncompared<StrongBox<TimeSpan>> _start;
+    private readonly Uncompared<TraceMessage> _fields;
 
     /// <summary>When the hold of its group began. The times of grains count from 1970, which is of no use to a reader.</summary>
     internal TimeSpan Start { get => _start.Value?.Value ?? TimeSpan.Zero; init => _start = new(new(value)); }
@@ -80,6 +82,10 @@ public sealed record PendingStep(long Id, TimeSpan At, string Kind, string Group
 
     /// <summary>The kind of the message, as faults name it; <see cref="MessageTypes.None"/> for other events.</summary>
     public MessageTypes Type { get; init; }
+
+    /// <summary>The fields of the message; null for other events, for a user's nodes, and from an older silo.</summary>
+    [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal TraceMessage? Fields { get => _fields.Value; init => _fields = new(value); }
 
     /// <inheritdoc/>
     public override string ToString() =>
@@ -107,6 +113,7 @@ public sealed record PendingStep(long Id, TimeSpan At, string Kind, string Group
         {
             Message = pending.Message is { } message ? MessageKinds.Of(message) : null,
             Type = pending.Message is null ? MessageTypes.None : MessageFilter.TypeOf(pending.Message),
+            Fields = MessageWords.FieldsOf(pending.Message),
         };
     }
 }

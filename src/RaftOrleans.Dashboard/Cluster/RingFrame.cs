@@ -18,7 +18,13 @@ internal sealed record RingFrame(
             .. sample.Status.Nodes.SelectMany(static node => node.Received.Select(
                 message => new RingMessage(0, message.From, node.Id, message.Kind, message.IsRefusal, message.At, message.What))),
             .. sample.UnderWay.Select(static step => new RingMessage(
-                step.Id, step.From, step.Node, step.Message ?? MessageKind.Read, false, step.At, step.What)),
+                step.Id,
+                step.From,
+                step.Node,
+                step.Message ?? MessageKind.Read,
+                step.Fields is { Type: "RVR" or "PVR" or "AER", Ok: false },
+                step.At,
+                TimeTexts.Message(step))),
         ]);
 }
 

@@ -40,19 +40,22 @@ public static class TimeTexts
         ? $"in {Math.Max(0, time.TotalMilliseconds):0.0} ms"
         : $"in {time.TotalSeconds:0.0} s";
 
-    public static string Arrives(TimeSpan time) => time >= IWorldStepping.LongestHold / 2 ? "It is held back." : $"It arrives {In(time)}.";
+    public static string Arrives(TimeSpan time) =>
+        time >= IWorldStepping.LongestHold / 2 ? "It is delayed until you deliver it." : $"It arrives {In(time)}.";
 
     public static string More(int count) => $"and {count} more";
 
     /// <param name="node">The node of the event, or null.</param>
     public static string What(PendingStep step, NodeStatus? node) => step.Kind switch
     {
-        "message" => $"{step.What}{(step.IsLost ? " (will be lost)" : "")}",
+        "message" => $"{Message(step)}{(step.IsLost ? " (will be lost)" : "")}",
         "timer" when node?.Role == Role.Leader => $"{step.Node} sends its next heartbeat, or checks whether it still has a majority",
         "timer" => $"{step.Node} times out waiting for a leader and starts an election",
         "disk_sync" => $"{step.Node}'s disk finishes a write",
         _ => "a client, a fault, or the end of a disk's stall",
     };
+
+    internal static string Message(PendingStep step) => step.Fields is { } fields ? MessageWords.Travelling(fields) : step.What;
 
     internal static string EventsOf(StepAccount step) =>
         step.Events.Count == 1 ? "" : $"{(step.IsComplete ? "" : "the last ")}{step.Events.Count} events, newest first";

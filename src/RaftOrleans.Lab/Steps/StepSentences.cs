@@ -1,6 +1,6 @@
 namespace RaftOrleans.Lab;
 
-/// <summary>The events of a step as sentences. The fields of messages have the names of the paper's figure 2.</summary>
+/// <summary>The events of a step as sentences.</summary>
 internal static class StepSentences
 {
     public static string What(WatchedEvent happened) => happened.Cause is { } cause ? Of(cause, happened.Node?.Before.Status) : OfUnhandled(happened);
@@ -10,7 +10,7 @@ internal static class StepSentences
     {
         IEnumerable<string> messages = happened.Effects
             .Where(static effect => effect.Message is not null)
-            .GroupBy(static effect => (effect.Event, Words: Of(effect.Message!)), static effect => effect.Message!.To)
+            .GroupBy(static effect => (effect.Event, Words: MessageWords.Of(effect.Message!)), static effect => effect.Message!.To)
             .Select(static same => same.Key.Event switch
             {
                 TraceEvents.Send => $"sends {same.Key.Words} to {string.Join(", ", same)}",
@@ -22,9 +22,9 @@ internal static class StepSentences
 
     private static string Of(TraceStep cause, NodeStatus? before) => cause.Event switch
     {
-        TraceEvents.Recv => $"{cause.Node} receives {Of(cause.Message!)} from {cause.Message!.From}",
-        TraceEvents.Drop when cause.State is null => $"{Travelling(cause.Message!)} is lost, because {cause.Node} has crashed",
-        TraceEvents.Drop => $"{Travelling(cause.Message!)} is lost, because {cause.Why}",
+        TraceEvents.Recv => $"{cause.Node} receives {MessageWords.Of(cause.Message!)} from {cause.Message!.From}",
+        TraceEvents.Drop when cause.State is null => $"{MessageWords.Travelling(cause.Message!)} is lost, because {cause.Node} has crashed",
+        TraceEvents.Drop => $"{MessageWords.Travelling(cause.Message!)} is lost, because {cause.Why}",
         TraceEvents.Timeout => $"The election timer of {cause.Node} expires",
         TraceEvents.Tick => before?.Role == Role.Leader ? $"The timer of leader {cause.Node} fires" : $"The timer of {cause.Node} fires",
         TraceEvents.Synced => $"The disk of {cause.Node} finishes a write",
@@ -54,7 +54,7 @@ internal static class StepSentences
         };
         return pending.Kind switch
         {
-            PendingKind.Message => Travelling(pending.Message!) + happened.Fate switch
+            PendingKind.Message => MessageWords.Travelling(pending.Message!) + happened.Fate switch
             {
                 EventFate.Dropped => " is dropped",
                 EventFate.Delayed => " is delayed",
@@ -86,32 +86,4 @@ internal static class StepSentences
         TraceEvents.Role when remark.State?.Role == Role.Follower => $"becomes a follower, because {Narrator.OwnCause(remark)}",
         _ => null,
     };
-
-    private static string Travelling(TraceMessage message) => $"{Of(message)} from {message.From} to {message.To}";
-
-    private static string Of(TraceMessage message)
-    {
-        string? ok = message.Ok?.ToString().ToLowerInvariant();
-        (string Name, object? Value)[] lastLog = [("lastLogIndex", message.LastLogIndex), ("lastLogTerm", message.LastLogTerm)];
-        return message.Type switch
-        {
-            "RV" => With("RequestVote", lastLog),
-            "PV" => With("PreVote", lastLog),
-            "RVR" => With("RequestVote reply", ("voteGranted", ok)),
-            "PVR" => With("PreVote reply", ("voteGranted", ok)),
-            "AE" => With(
-                "AppendEntries", ("prevLogIndex", message.Previous), ("prevLogTerm", message.PreviousTerm), ("entries", message.Count), ("leaderCommit", message.Commit)),
-            "AER" => With("AppendEntries reply", ("success", ok)),
-            "IS" => With("InstallSnapshot", ("lastIncludedIndex", message.LastLogIndex), ("offset", message.Bytes)),
-            "ISR" => With("InstallSnapshot reply"),
-            "RI" => With("ReadIndex"),
-            "RIR" => With("ReadIndex reply"),
-            "TN" => With("TimeoutNow"),
-            var own => With(own),
-        };
-
-        // The messages of a user's nodes have no known fields.
-        string With(string name, params (string Name, object? Value)[] fields) =>
-            $"{name} (term {message.Term}{string.Concat(fields.Where(static field => field.Value is not null).Select(static field => $", {field.Name} {field.Value}"))})";
-    }
 }

@@ -1,6 +1,7 @@
 using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 using RaftOrleans.Lab;
+using RaftOrleans.Web.Dashboard;
 
 namespace RaftOrleans.Dashboard.Tests;
 
@@ -39,11 +40,11 @@ public sealed class MessageByHandTests : DashboardTest
         await ClickAsync("Delay it by 50 ms");
         PendingStep late = await FindLateAsync(message, TimeSpan.FromMilliseconds(50));
         await Assertions.Expect(Page).ToHaveURLAsync(new Regex($"[?&]message={late.Id}(&|$)", default, TimeSpan.FromSeconds(1)));
-        await Assertions.Expect(What).ToHaveTextAsync(message.What);
+        await Assertions.Expect(What).ToHaveTextAsync(TimeTexts.What(message, null));
         await ClickAsync("Hold it back");
         PendingStep held = await FindLateAsync(late, IWorldStepping.LongestHold);
 
-        await Assertions.Expect(Page.Locator(".selection")).ToContainTextAsync("It is held back.");
+        await Assertions.Expect(Page.Locator(".selection")).ToContainTextAsync("It is delayed until you deliver it.");
         await Host.Lab.Clock.ResumeAsync();
         await OpenAsync();
         await Page.Locator($"[data-message='{held.Id}']").ClickAsync();
@@ -72,7 +73,8 @@ public sealed class MessageByHandTests : DashboardTest
             "() => new Promise(done => { const look = () => { const one = document.querySelector('.ring .message.heartbeat');"
             + " if (one) { one.dispatchEvent(new MouseEvent('click', { bubbles: true })); done(); } else { requestAnimationFrame(look); } }; look(); })");
         await Assertions.Expect(Page.Locator(".selection")).ToContainTextAsync("This message said");
-        await Assertions.Expect(What).ToContainTextAsync("AppendEntries");
+        await Assertions.Expect(What)
+            .ToContainTextAsync(new Regex(@"AppendEntries \(term \d+, prevLogIndex", default, TimeSpan.FromSeconds(1)));
     }
 
     /// <summary>Stops time while heartbeats are under way, and clicks one of them.</summary>
@@ -87,7 +89,7 @@ public sealed class MessageByHandTests : DashboardTest
 
         PendingStep message = (await Stepping.GetPendingAsync()).First(step => step.Message is not null);
         await Page.Locator($"[data-message='{message.Id}']").ClickAsync();
-        await Assertions.Expect(What).ToHaveTextAsync(message.What);
+        await Assertions.Expect(What).ToHaveTextAsync(TimeTexts.What(message, null));
         return message;
     }
 

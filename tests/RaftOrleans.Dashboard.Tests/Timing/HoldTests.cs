@@ -27,7 +27,8 @@ public sealed class HoldTests : DashboardTest, IAsyncLifetime
         await Assertions.Expect(Page.Locator("g.node.candidate").First).ToBeVisibleAsync();
         NodeStatus next = await ClickUntilAsync(Role.Leader);
         await Assertions.Expect(Node(next.Id)).ToContainClassAsync("leader");
-        await Assertions.Expect(Page.Locator(".pending li.message", new() { HasText = $"AppendEntries {next.Id}->" })).ToHaveCountAsync(2);
+        ILocator appends = Page.Locator(".pending li.message", new() { HasText = $"AppendEntries (term {next.Term}, prevLogIndex" });
+        await Assertions.Expect(appends.Filter(new() { HasText = $"from {next.Id} to" })).ToHaveCountAsync(2);
 
         await ClickAsync("Let time run");
         await _cluster.SetAsync("x", 1);

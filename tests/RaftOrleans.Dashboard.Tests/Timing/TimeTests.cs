@@ -42,7 +42,8 @@ public sealed class TimeTests : DashboardTest
             .GetByText("Fire").ClickAsync();
 
         // It asks the others whether they would vote for it. One of these messages is lost, the other one arrives.
-        ILocator questions = Page.Locator(".pending li.message", new() { HasText = $"PreVote {follower}->" });
+        ILocator questions = Page.Locator(".pending li.message", new() { HasText = "PreVote (term" })
+            .Filter(new() { HasText = $"from {follower} to" });
         await Assertions.Expect(questions).ToHaveCountAsync(2);
         (string lost, string arrived) = (await EventAsync(questions.First), await EventAsync(questions.Last));
         await questions.First.GetByText("Drop").ClickAsync();

@@ -39,7 +39,7 @@ public sealed class LatestMessages
                     MessageKinds.Of(known.Message),
                     known.At,
                     MessageKinds.IsRefusal(known.Message),
-                    $"{known.Message}")),
+                    MessageWords.FieldsOf(known.Message) is { } fields ? MessageWords.Travelling(fields) : $"{known.Message}")),
         ];
     }
 
