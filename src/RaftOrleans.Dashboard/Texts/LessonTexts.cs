@@ -43,20 +43,20 @@ public static partial class LessonTexts
 
     public static string Search(long seed) => $"Run {seed} of the search";
 
-    /// <summary>The question at a stop that the run itself has given.</summary>
+    /// <summary>The question at a stop that the run itself has given. The picture still shows the moment before the event.</summary>
     public static string Question(string stop) => stop switch
     {
-        "crash" => "Now a node crashes. What will the others do?",
-        "pause" => "Now a process freezes without noticing. What will the others do?",
-        "wipe" => "Now a node loses its disk. What role can it still play in the group?",
-        "network" => "Now the network has a fault. Which nodes can still reach a majority?",
-        "disk" => "Now a disk has a fault. What can the node still promise the others?",
-        "clock" => "Now a clock goes wrong. Which of the rules depend on time?",
-        "members" => "Now the members of the group change. Whose votes count during the change?",
-        "election" => "Now a node starts an election. Who will vote for it?",
+        "crash" => "A node is about to crash. What will the others do?",
+        "pause" => "A process is about to freeze without noticing. What will the others do?",
+        "wipe" => "A node is about to lose its disk. What role can it still play in the group?",
+        "network" => "The network is about to get a fault. Which nodes will still reach a majority?",
+        "disk" => "A disk is about to get a fault. What can the node still promise the others?",
+        "clock" => "A clock is about to go wrong. Which of the rules depend on time?",
+        "members" => "The members of the group are about to change. Whose votes count during the change?",
+        "election" => "A node is about to start an election. Who will vote for it?",
         "commit" => "The leader has new entries. How many nodes must hold one before it is committed?",
         "snapshot" => "A follower needs entries that the leader no longer has. What can the leader send?",
-        "repair" => "Now a fault is repaired. What does a returning node need to catch up on?",
+        "repair" => "A fault is about to be repaired. What does a returning node need to catch up on?",
         "conflict" => "Two logs differ. Whose entries will be replaced?",
         "violation" => "This bug is about to break one of Raft's guarantees. Which one?",
         _ => "Was any acknowledged write lost?",

@@ -56,6 +56,19 @@ public sealed class LessonTests
     }
 
     [Fact]
+    public void A_stop_before_a_fault_does_not_say_that_it_has_happened()
+    {
+        Scenario scenario = ScenarioFile.Parse(
+            "model: { partition: covered }\nsteps: [{ when: { leader: agreed } }, { wait: 100ms }, { isolate: leader }, { wait: 1s }]",
+            "own.yaml");
+        Lesson lesson = Lesson.Of(scenario, ScenarioRunner.RunSimulated(scenario, new ScenarioRunOptions { RecordsAll = true }));
+
+        string? question = lesson.Moments[lesson.PlaceOf("network")!.Value].Question;
+
+        Assert.StartsWith("The network is about to get a fault.", question, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Figure_8_has_the_stops_of_the_paper_and_asks_before_it_answers()
     {
         (Lesson lesson, _) = Make("figure-8", 1);
