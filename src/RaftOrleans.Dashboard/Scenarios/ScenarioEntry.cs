@@ -14,6 +14,14 @@ public sealed partial record ScenarioEntry(string Number, Scenario Scenario)
     /// <summary>The learner's question that it answers, or null.</summary>
     internal string? Question { get; init; }
 
+    /// <summary>Its name in lists. A title often tells the outcome, so the question comes first.</summary>
+    internal string Heading => Question ?? Scenario.Title;
+
+    /// <summary>The heading of its part of the list.</summary>
+    internal string Part => LearnerQuestions.InLecture(Scenario.Name) is not null ? ScenarioTexts.Lecture
+        : Question is not null ? ScenarioTexts.Questions
+        : ScenarioTexts.Others;
+
     /// <summary>Sections of the paper and the dissertation in the lesson.</summary>
     public IReadOnlyList<string> Sections =>
     [
@@ -63,10 +71,13 @@ public static class ScenarioBook
 {
     private static readonly Lazy<Task<IReadOnlyList<ScenarioEntry>>> Read = new(static () => Task.Run(ReadAll));
 
-    /// <summary>Those that answer a learner's question first, then the others in the order of their numbers.</summary>
+    /// <summary>The first lecture, those that answer a learner's question, then the others in the order of their numbers.</summary>
     /// <exception cref="ScenarioFormatException">A file is no valid scenario.</exception>
     public static Task<IReadOnlyList<ScenarioEntry>> ReadAsync() => Read.Value;
 
     private static IReadOnlyList<ScenarioEntry> ReadAll() =>
-        [.. LearnerQuestions.Arrange(ScenarioLibrary.Shipped.LoadAll()).Select(static row => new ScenarioEntry(row.Label, row.Scenario) { Question = row.Question })];
+    [
+        .. LearnerQuestions.Arrange(ScenarioLibrary.Shipped.LoadAll()).Select(static row =>
+            new ScenarioEntry(row.Label, row.Scenario) { Question = LearnerQuestions.InLecture(row.Scenario.Name) ?? row.Question }),
+    ];
 }

@@ -31,6 +31,14 @@ public static class ScenarioTexts
         "this scenario needs exact control over a disk or the network, which only the simulated world offers";
     public const string NeedsBrokenRule = "this scenario deliberately breaks a rule, which is possible only in the simulated world";
     internal const string OwnFile = "Open your own scenario file as a lesson or study";
+    internal const string Lecture = "A first lecture";
+    internal const string Questions = "Questions";
+    internal const string Others = "More scenarios";
+    internal const string Explanation = "Show the explanation, with the answers";
+
+    internal static string HintOf(string world, Scenario scenario) => world == ScenarioPlays.Simulated ? SimulatedHint
+        : scenario.IsExact ? "The scenario runs one event at a time, in virtual time, in a separate group on this host."
+        : OrleansHint;
 
     internal static string Problem(ScenarioError error) =>
         $"{error.File}, line {error.Line}, column {error.Column}: {error.Statement}";

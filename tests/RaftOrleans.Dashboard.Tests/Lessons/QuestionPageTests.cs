@@ -9,7 +9,7 @@ public sealed class QuestionPageTests : DashboardTest
     private ILocator Stops => Page.Locator(".lesson .stops button");
 
     [BrowserFact]
-    public async Task Each_of_the_first_twelve_scenarios_is_a_question_whose_lesson_answers_it()
+    public async Task Each_of_the_twelve_questions_has_a_lesson_that_answers_it()
     {
         string[] answers =
         [
@@ -20,9 +20,10 @@ public sealed class QuestionPageTests : DashboardTest
         await VisitAsync("?view=scenarios");
         for (int place = 0; place < answers.Length; place++)
         {
-            ILocator question = Page.Locator(".book li .title").Nth(place);
+            // The first one is a part of the lecture, which has five.
+            ILocator question = Page.Locator(".book li .title").Nth(place == 0 ? 3 : place + 4);
             await question.ClickAsync();
-            await Assertions.Expect(Page.Locator(".experiment .lesson-text b")).ToHaveTextAsync(await question.InnerTextAsync());
+            await Assertions.Expect(Page.Locator(".experiment h1")).ToHaveTextAsync(await question.InnerTextAsync());
             await Page.GetByText("Show me, step by step").ClickAsync();
             await Assertions.Expect(Page).ToHaveURLAsync(new Regex("time=", default, TimeSpan.FromSeconds(1)));
             await Stops.Last.ClickAsync();

@@ -27,6 +27,20 @@ public sealed class ScenarioPageTests : DashboardTest
     }
 
     [BrowserFact]
+    public async Task A_card_keeps_its_answers_until_the_user_asks_for_them()
+    {
+        ILocator answers = Page.GetByText("not committed").Filter(new() { Visible = true });
+        await VisitAsync("?view=scenarios&show=figure-8");
+        await Assertions.Expect(Page.Locator(".experiment h1")).ToHaveTextAsync("When is an entry committed? (figure 8)");
+        await Assertions.Expect(Book.First).ToHaveTextAsync("What happens when the leader crashes?");
+        await Assertions.Expect(Page.Locator(".experiment").Locator(answers)).ToHaveCountAsync(0);
+
+        await Page.GetByText("Show the explanation").PressAsync("Enter");
+
+        await Assertions.Expect(Page.Locator(".experiment").Locator(answers).First).ToBeVisibleAsync();
+    }
+
+    [BrowserFact]
     public async Task A_scenario_runs_is_judged_and_can_be_opened_at_each_of_its_moments()
     {
         await VisitAsync("?view=scenarios&show=leader-crash");

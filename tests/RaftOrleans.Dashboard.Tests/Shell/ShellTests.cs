@@ -126,7 +126,8 @@ public sealed class ShellTests : DashboardTest
 
         // What needs no group is there without one.
         await Page.GetByRole(AriaRole.Navigation).GetByText("Scenarios").ClickAsync();
-        await Assertions.Expect(Page.Locator("main a", new() { HasText = "Why is an old entry on a majority not committed?" }).First).ToBeVisibleAsync();
+        await Assertions.Expect(Page.Locator("main a", new() { HasText = "What happens when the leader crashes?" }).First)
+            .ToBeVisibleAsync();
         await Page.GetByRole(AriaRole.Navigation).GetByText("Cluster").ClickAsync();
         await Host.Lab.CreateGroupAsync(new GroupSpecification { Name = "late", Nodes = 1 });
         await Assertions.Expect(Page.Locator("g.node.leader")).ToHaveCountAsync(1);

@@ -79,7 +79,7 @@ public sealed class PublishedSiteTests : PublishedSiteTest
     {
         await using IBrowserContext teacher = await NewOnlineContextAsync();
         IPage page = await OpenAsync(teacher, "?view=scenarios");
-        await Assertions.Expect(page.Locator(".book li.asked")).ToHaveCountAsync(12);
+        await Assertions.Expect(page.Locator(".book li.asked")).ToHaveCountAsync(16);
         await TeachersFile.CorrectAndOpenAsync(page);
     }
 

@@ -29,6 +29,17 @@ public sealed class ScenarioPlayTests
     }
 
     [Fact]
+    public async Task The_list_begins_with_the_first_lecture() => Assert.Equal(
+        ["leader-crash", "split-leader-in-minority", "figure-7", "figure-8", "figure-8-broken", "returning-follower-plain"],
+        (await ScenarioBook.ReadAsync()).Take(6).Select(static entry => entry.Scenario.Name));
+
+    [Theory]
+    [InlineData("leader-crash", "in real time")]
+    [InlineData("figure-8", "in virtual time")]
+    public void The_card_says_in_which_time_a_scenario_runs_on_Orleans(string name, string time) =>
+        Assert.Contains(time, ScenarioTexts.HintOf(ScenarioPlays.Orleans, ScenarioLibrary.Shipped.Load(name)), StringComparison.Ordinal);
+
+    [Fact]
     public async Task Only_a_few_run_at_once_and_one_that_is_stopped_makes_room()
     {
         // In the world of the host, which is live here, so that they take a while.
