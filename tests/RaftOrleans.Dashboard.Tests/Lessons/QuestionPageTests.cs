@@ -36,6 +36,28 @@ public sealed class QuestionPageTests : DashboardTest
     }
 
     [BrowserFact]
+    public async Task A_marked_word_keeps_its_quotes_at_every_width()
+    {
+        await VisitAsync("?view=scenarios&scenario=figure-8&lesson=1&stop=c");
+        ILocator word = Page.Locator(".lesson .question mark", new() { HasText = "tea" }).Last;
+
+        int[] torn = await word.EvaluateAsync<int[]>(
+            """
+            mark => Array.from({ length: 200 }, (_, step) => 200 + 5 * step).filter(width => {
+              mark.parentElement.style.width = `${width}px`;
+              const texts = [...mark.parentElement.childNodes].filter(node => node === mark || (node instanceof Text && node.length > 0));
+              const [before, , after] = texts.slice(texts.indexOf(mark) - 1);
+              const quoted = new Range();
+              quoted.setStart(before, before.length - 1);
+              quoted.setEnd(after, 1);
+              return quoted.getBoundingClientRect().height > 1.5 * mark.getBoundingClientRect().height;
+            })
+            """);
+
+        Assert.Empty(torn);
+    }
+
+    [BrowserFact]
     public async Task The_lesson_on_nextIndex_and_matchIndex_shows_both_for_each_follower()
     {
         await Page.SetViewportSizeAsync(1366, 768);
