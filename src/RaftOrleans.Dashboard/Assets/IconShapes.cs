@@ -5,7 +5,6 @@ namespace RaftOrleans.Web.Dashboard;
 /// <summary>The icons as lines of an SVG with 24 units a side.</summary>
 internal static class IconShapes
 {
-    private const string Envelope = "M21 11V6H3V18H12M3 7L12 13L21 7";
     private const string Frame = "M4 5H20V19H4Z";
     private static readonly string Ring = Circle(12, 12, 9);
 
@@ -27,8 +26,6 @@ internal static class IconShapes
         ["description"] = "M6 3H14L18 7V21H6ZM9 11H15M9 15H15",
         ["download"] = "M12 4V15M7 10.5L12 15.5L17 10.5M5 20H19",
         ["fact_check"] = $"{Frame}M7 9.5H11M7 14.5H11M13 12L15 14L18.5 10",
-        ["format_list_numbered"] = "M9 6H20M9 12H20M9 18H20M4.5 6V6.01M4.5 12V12.01M4.5 18V18.01",
-        ["forward_to_inbox"] = $"{Envelope}M15 17H21M18.5 14.5L21 17L18.5 19.5",
         ["fullscreen"] = "M4 9V4H9M15 4H20V9M20 15V20H15M9 20H4V15",
         ["help"] = $"{Ring}M9.5 9.5A2.5 2.5 0 1 1 12 12V14M12 17V17.01",
         ["history_edu"] = "M5 4H17V20H5ZM8.5 8H13.5M8.5 12H13.5M8.5 16H11.5M20.5 7V17",
@@ -46,7 +43,6 @@ internal static class IconShapes
         ["school"] = "M3 9L12 4.5L21 9L12 13.5ZM7 11.5V16C9 18.5 15 18.5 17 16V11.5M21 9V15",
         ["search_off"] = $"{Circle(10, 10, 6)}M14.5 14.5L20 20M8 8L12 12M12 8L8 12",
         ["skip_next"] = "M18 5V19M6 6L14.5 12L6 18Z",
-        ["skip_previous"] = "M6 5V19M18 6L9.5 12L18 18Z",
         ["speaker_notes"] = "M4 4H20V16H9L4 20ZM8 8.5V8.51M8 12V12.01M11 8.5H16M11 12H16",
         ["stop_circle"] = $"{Ring}M9 9H15V15H9Z",
         ["timeline"] = $"{Circle(4, 16, 1.5)}{Circle(9.5, 10.5, 1.5)}{Circle(14.5, 14, 1.5)}{Circle(20, 7, 1.5)}M5.2 14.8L8.3 11.7M10.8 11.4L13.3 13.1M15.5 12.8L19 8.2",

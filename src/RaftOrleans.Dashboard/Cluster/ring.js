@@ -24,11 +24,14 @@ const circle = "M4.5 0A4.5 4.5 0 1 1 -4.5 0A4.5 4.5 0 1 1 4.5 0Z";
 const diamond = "M0 -9L9 0L0 9L-9 0Z";
 const shapes = { vote: diamond, "vote-reply": diamond, append: "M-8 -6H8V6H-8Z", snapshot: "M-11 -11H11V11H-11Z", transfer: "M-8 8L0 -10L8 8Z" };
 
-// Users who want less motion see states and timers change, and messages under way stand in the middle of their link.
+// Users who want less motion see states and timers change, and messages under way stand still on their link.
 const calm = matchMedia("(prefers-reduced-motion: reduce)");
 
-// Distance of a stopped message from the edge of a node: outside the arc of its timer.
-const besideNode = 16;
+// Distance of a message under way from the edge of a node: outside the arc of its timer and the spotlight.
+const besideNode = 24;
+
+// A message that stands still does not catch the eye, so it is larger.
+const stillScale = 1.5;
 
 // Shortest distance of a drag, and longest distance to another node that the dragged one joins.
 const dragFrom = 60;
@@ -109,9 +112,22 @@ export function attach(svg, page) {
       dot.dataset.message = message.id;
     }
     svg.querySelector(".messages")?.append(dot);
-    const before = [...flights.values()].filter(one => one.started === null && one.message.from === message.from && one.message.to === message.to);
-    const first = 0.12 * (before.length % 4);
+    const first = 0.12 * (onLinkOf(message).length % 4);
     flights.set(key, { message, started, dot, first, seenAt: frame.time, progress: 0 });
+  }
+
+  function onLinkOf({ from, to }) {
+    return [...flights.values()].filter(one => one.started === null && one.message.from === from && one.message.to === to);
+  }
+
+  // How far a message under way has come, from 0 to 1. While nothing moves, those of a link share it evenly, in the order of their arrival.
+  function shareOf(flight, now) {
+    if (frame.speed === 0 || calm.matches) {
+      const queue = onLinkOf(flight.message).sort((one, other) => one.message.at - other.message.at);
+      return 1 - (queue.indexOf(flight) + 0.5) / queue.length;
+    }
+    const whole = Math.max(flight.message.at - flight.seenAt, 1e-6);
+    return flight.first + (1 - flight.first) * Math.min(1, Math.max(0, (timeAt(now) - flight.seenAt) / whole));
   }
 
   // Each write makes the browser paint again, also if the value is the same.
@@ -192,10 +208,8 @@ export function attach(svg, page) {
         flight.progress = Math.max(0, now - flight.started) / 1000 / flightSeconds;
       } else {
         // Users can click this message, so it must not lie under a node.
-        const whole = Math.max(flight.message.at - flight.seenAt, 1e-6);
-        const share = flight.first + (1 - flight.first) * Math.min(1, Math.max(0, (timeAt(now) - flight.seenAt) / whole));
         const edge = Math.min(0.45, (Number(svg.dataset.radius) + besideNode) / length);
-        flight.progress = edge + (1 - 2 * edge) * (calm.matches ? 0.5 : share);
+        flight.progress = edge + (1 - 2 * edge) * shareOf(flight, now);
       }
       if (flight.progress >= 1 || !from || !to) {
         flight.dot.remove();
@@ -205,7 +219,8 @@ export function attach(svg, page) {
       // Each direction has its side of the link, so that request and answer do not cover each other.
       const x = from.x + (to.x - from.x) * flight.progress - (to.y - from.y) / length * 8;
       const y = from.y + (to.y - from.y) * flight.progress + (to.x - from.x) / length * 8;
-      set(flight.dot, "transform", `translate(${x.toFixed(1)} ${y.toFixed(1)})`);
+      const scale = flight.started === null && frame.speed === 0 ? stillScale : 1;
+      set(flight.dot, "transform", `translate(${x.toFixed(1)} ${y.toFixed(1)}) scale(${scale})`);
     }
   }
 

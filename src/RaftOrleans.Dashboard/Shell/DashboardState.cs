@@ -82,6 +82,9 @@ public sealed class DashboardState : IDisposable
     /// <summary>Whether the <see cref="Problem"/> is that the group does not exist.</summary>
     internal bool IsGroupMissing => _watch?.IsMissing == true;
 
+    /// <summary>Whether the Cluster page shows a group whose time the user has stopped, so that a step is the main thing to do.</summary>
+    internal bool IsStepping => View == PanelList.Cluster && Sample is { Speed: 0 } && !ScenarioNotice.IsOfScenario(GroupName);
+
     /// <summary>The parameters with the changes that the browser has not reported yet.</summary>
     private NameValueCollection LatestParameters => _address.LatestQuery == _address.Query ? _parameters : HttpUtility.ParseQueryString(_address.LatestQuery);
 

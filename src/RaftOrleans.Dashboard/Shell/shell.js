@@ -139,6 +139,32 @@ const dashboard = window.dashboard = {
     }).observe(document.body, { subtree: true, childList: true, attributeFilter: ["disabled"] });
   },
 
+  // Enter on a node or link leads to the card with its actions. When the card closes, the focus returns.
+  followSelection() {
+    let origin = null;
+    let isThere = false;
+    const follow = () => {
+      const card = document.querySelector(".selection");
+      if (origin && card && !isThere) {
+        isThere = true;
+        card.focus();
+      } else if (origin && !card && isThere) {
+        if (document.activeElement === document.body) {
+          origin.focus();
+        }
+        origin = null;
+      }
+    };
+    document.addEventListener("pointerdown", () => origin = null, true);
+    document.addEventListener("keydown", ({ key, target }) => {
+      if (key === "Enter" && target.matches?.(".ring [role=button]")) {
+        [origin, isThere] = [target, false];
+        follow();
+      }
+    });
+    new MutationObserver(follow).observe(document.body, { subtree: true, childList: true });
+  },
+
   // The browser keeps the focus in it, and closes it with Escape.
   openDialog(dialog) {
     if (!dialog.open) {
@@ -161,6 +187,7 @@ const dashboard = window.dashboard = {
   listen(page) {
     document.getElementById("connecting")?.remove();
     dashboard.guideFocus();
+    dashboard.followSelection();
 
     // A control loses the focus after a click by mouse or finger: Space must stop time, not crash the next leader.
     let isByHand = false;

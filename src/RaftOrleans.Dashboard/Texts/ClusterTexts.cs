@@ -27,6 +27,9 @@ public static class ClusterTexts
     public const string KeyTimeOutAll = "Align the timers so that all followers start an election at once and split the vote";
     public const string KeyFullScreen = "Show the ring in full screen";
     public const string KeyNothing = "Clear the selection";
+    internal const string KeyScreen = "Fill the screen with this page";
+    internal const string Screen = "Full screen";
+    internal const string Actions = "Actions";
     public const string Legend = "Signs";
     public const string LegendHeartbeat = "heartbeat";
     public const string LegendAppend = "entries";
@@ -65,12 +68,17 @@ public static class ClusterTexts
     public static string NotWritten(ProposalOutcome outcome) => $"the outcome of the write was {outcome}";
 
     /// <summary>In a split network it describes both sides, because a leader on the smaller one decides nothing.</summary>
-    public static string Hint(GroupSample sample, bool isSlow)
+    public static string Hint(GroupSample sample, bool isSlow) => Hint(sample, isSlow, isInviting: true);
+
+    public static string Hint(GroupStatus status, bool isSlow) => Hint(status, isSlow, isInviting: true);
+
+    /// <param name="isInviting">Whether the hint may propose to crash the leader.</param>
+    internal static string Hint(GroupSample sample, bool isSlow, bool isInviting)
     {
         StartGroup group = new(sample);
         if (!group.IsSplit)
         {
-            return Hint(sample.Status, isSlow);
+            return Hint(sample.Status, isSlow, isInviting);
         }
 
         string few = group.LeaderOfFew is { } old ? $" {old.Id} still leads term {old.Term}, without a majority." : "";
@@ -81,15 +89,17 @@ public static class ClusterTexts
         return $"The network is split. {most}{few}";
     }
 
-    public static string Hint(GroupStatus status, bool isSlow)
+    private static string Hint(GroupStatus status, bool isSlow, bool isInviting)
     {
         if (!status.Leader.IsNone)
         {
             // Without another majority the hint must not propose a crash.
             IEnumerable<NodeId> others = GroupMembers.RunningVoters(status).Select(static node => node.Id).Where(node => node != status.Leader);
+            string leads = $"{status.Leader} leads in term {status.Node(status.Leader).Term}.";
             return isSlow ? $"{status.Leader} leads."
-                : $"{status.Leader} leads in term {status.Node(status.Leader).Term}. "
-                    + (GroupMembers.IsMajority(GroupMembers.Of(status.Nodes), others) ? "Crash it and watch." : "Without it there is no majority to elect another.");
+                : !isInviting ? leads
+                : GroupMembers.IsMajority(GroupMembers.Of(status.Nodes), others) ? $"{leads} Crash it and watch."
+                : $"{leads} Without it there is no majority to elect another.";
         }
 
         NodeId[] candidates = [.. GroupMembers.RunningVoters(status).Where(static node => node.Role == Role.Candidate).Select(static node => node.Id).Order()];

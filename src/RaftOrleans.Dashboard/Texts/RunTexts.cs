@@ -10,6 +10,7 @@ public static class RunTexts
     public const string OnlyHere =
         "This run is too long for a link, so this address works only here, and only while this program is running.";
     public const string CopyLink = "Copy a link to this moment";
+    internal const string CopyLinkShort = "Copy a link";
     public const string Copied = "Copied. The link will show this moment, whatever you do next.";
     public const string InAddressBar = "The link to this moment is in the address bar.";
     public const string Private = "This is a world of your own. Nothing you do here affects anyone else.";

@@ -62,6 +62,8 @@ public static class SelectionTexts
     public const string All = "all others";
     public const string AsUsual = "normal";
     public const string More = "Break it";
+    internal const string Isolate = "Isolate";
+    internal const string Reconnect = "Reconnect";
 
     public const string CutBoth = "Cut both ways";
     public const string Cut = "Cut";

@@ -192,7 +192,7 @@ public sealed class LessonPageTests : DashboardTest
             """
             before => {
               const place = parseInt(document.querySelector(".lesson .place").textContent);
-              return place > before && document.querySelector(".time-strip .play").ariaLabel === "Let time run" && place;
+              return place > before && document.querySelector(".time-strip .play").textContent.trim() === "Let time run" && place;
             }
             """,
             place);

@@ -20,18 +20,19 @@ public sealed class PicturesTests : DashboardTest
     [PictureMaker]
     public async Task The_ring_with_two_leaders_to_be()
     {
-        await Page.SetViewportSizeAsync(1366, 680);
-
-        // Both votes have just been sent; a little later they are half way.
-        await VisitAsync(Split + "0.3711");
-        ILocator votes = Page.Locator(".ring .message.vote-reply");
-        await Assertions.Expect(votes).ToHaveCountAsync(2);
-        string? sent = await votes.First.GetAttributeAsync("transform");
-        await Page.EvaluateAsync("address => Blazor.navigateTo(address)", "/" + Split + "0.3715");
-        await Assertions.Expect(votes.First).Not.ToHaveAttributeAsync("transform", sent!);
-        await Assertions.Expect(votes).ToHaveCountAsync(2);
+        await Page.SetViewportSizeAsync(1366, 800);
+        await VisitAsync(Split + "0.3715");
+        await Assertions.Expect(Page.Locator(".ring .message.vote-reply")).ToHaveCountAsync(2);
         await Assertions.Expect(Page.Locator(".story li")).ToHaveCountAsync(44);
         await Page.WaitForFunctionAsync(StandsStill);
+
+        // A picture cannot be scrolled, so it leaves out the lines that do not fit.
+        await Page.Locator(".story").EvaluateAsync(
+            """
+            story => [...story.querySelectorAll(":scope > ol > li")]
+              .filter(line => line.getBoundingClientRect().bottom > story.getBoundingClientRect().bottom)
+              .forEach(line => line.style.display = "none")
+            """);
         await PictureFolder.KeepAsync("ring.png", await Page.Locator(".cluster").ScreenshotAsync());
     }
 

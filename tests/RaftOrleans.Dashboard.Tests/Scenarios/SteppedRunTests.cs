@@ -8,7 +8,7 @@ public sealed class SteppedRunTests : DashboardTest
     private protected override bool HasApi => true;
 
     [BrowserFact]
-    public async Task The_page_shows_the_question_of_the_stop()
+    public async Task The_page_shows_the_question_of_the_stop_with_the_ring_and_proposes_nothing_else()
     {
         using HttpClient console = new();
         using HttpRequestMessage request = new(HttpMethod.Post, $"{Host.Address}api/scenario_runs");
@@ -18,6 +18,14 @@ public sealed class SteppedRunTests : DashboardTest
 
         await Page.Locator(".scenario-notice a").ClickAsync();
 
-        await Assertions.Expect(Page.Locator(".story .stop")).ToContainTextAsync("Is <b> bold? This is stop 1 of 1.");
+        await Assertions.Expect(Page.Locator(".words .stop p")).ToContainTextAsync(["Is <b> bold?", "This is stop 1 of 1."]);
+        await Assertions.Expect(Page.Locator("main .primary")).ToHaveCountAsync(0);
+        await Assertions.Expect(Page.Locator("main")).Not.ToContainTextAsync("and watch");
+        foreach ((int width, int height) in new[] { (1366, 768), (390, 844) })
+        {
+            await Page.SetViewportSizeAsync(width, height);
+            await Assertions.Expect(Page.Locator("svg.ring.placed")).ToBeVisibleAsync();
+            Assert.Empty(await Page.Locator("main").EvaluateAsync<string[]>(PageScripts.Hidden, ".stop p, g.node"));
+        }
     }
 }
