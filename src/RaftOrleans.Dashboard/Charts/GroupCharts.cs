@@ -17,8 +17,7 @@ public sealed class GroupCharts
 
     private GroupCharts(IReadOnlyList<GroupSample> samples, IReadOnlyList<LatencyPoint> latencies, GroupPast past)
     {
-        // Samples with a round number stay the same from one picture to the next.
-        _samples = [.. samples.Where((sample, i) => sample.Number % SamplesPerPoint == 0 || i == samples.Count - 1)];
+        _samples = samples;
         _latencies = latencies;
         _now = samples[^1].Time;
         _nodes = [.. samples[^1].Status.Nodes.Select(node => node.Id).Take(MaxNodes)];
@@ -31,12 +30,14 @@ public sealed class GroupCharts
     /// <returns>No charts before time has passed.</returns>
     public static IReadOnlyList<ChartCard> Draw(IReadOnlyList<GroupSample> samples, IReadOnlyList<LatencyPoint> latencies, GroupPast past)
     {
-        if (samples.Count < 2 || samples[^1].Time <= samples[0].Time)
+        // Samples with a round number stay the same from one picture to the next.
+        GroupSample[] drawn = [.. samples.Where((sample, i) => sample.Number % SamplesPerPoint == 0 || i == samples.Count - 1)];
+        if (drawn.Length < 2 || drawn[^1].Time <= drawn[0].Time)
         {
             return [];
         }
 
-        GroupCharts charts = new(samples, latencies, past);
+        GroupCharts charts = new(drawn, latencies, past);
         return
         [
             charts.Throughput(), charts.Latency(), charts.Elections(), charts.Terms(), charts.Lag(), charts.Inflight(), charts.Storage(),
