@@ -24,8 +24,8 @@ steps:
   # Timeouts are so long that no node stands for election by itself.
   - campaign: { node: n1, forced: true }
   - when: { leader: agreed }
-    say: Five nodes have elected n1, which leads term 1.
-    if: [{ leader: n1 }, { term: { exactly: 1 } }]
+    say: Five nodes have elected n1, which leads term 1. Every new leader appends an empty entry, a no-op: here it is entry 1.
+    if: [{ leader: n1 }, { term: { exactly: 1 } }, { log: { of: n1, exactly: 1 } }]
   - set: { key: choice, value: juice }
   - when: { logs: equal }
     say: A client has written "juice" as entry 2. All five logs are equal, and all entries are committed.
@@ -34,7 +34,8 @@ steps:
   - partition: [[n1, n2], [n3, n4, n5]]
     say: n1 and n2 are cut off from n3, n4 and n5.
   - set: { key: choice, value: tea, via: n1, background: true, timeout: 1s }
-    say: A client asks n1 to write "tea".
+    say: A client asks n1 to write "tea". n1 appends it to its log and sends it to n2.
+    if: { log: { of: n1, exactly: 3 } }
   - when: { copies: { entry: a+1, term: 1, exactly: 2 } }
     stop: a
     ask: (a) "tea" is entry 3 of term 1, and it is on n1 and n2. Is it committed?
@@ -50,9 +51,9 @@ steps:
     if: { term: { of: n5, exactly: 2 } }
   - when: { leader: n5 }
     stop: b
-    ask: (b) n5 leads, and has put an entry of its own at index 3. Why could it be elected without "tea"?
+    ask: (b) n5 leads, and has put an empty entry of its own at index 3, where n1 has "tea". Why could n5 be elected without it?
     say: n3 and n4 lack "tea" too, and three votes of five are enough.
-    if: { copies: { entry: a+1, term: 1, exactly: 2 } }
+    if: [{ copies: { entry: a+1, term: 1, exactly: 2 } }, { copies: { entry: a+1, term: 2, exactly: 1 } }]
     notes: |
       Raft promises nothing for tea, because tea was not on a majority.
   - isolate: n5
@@ -69,18 +70,19 @@ steps:
   - campaign: { node: n1, forced: true }
   - campaign: { node: n1, forced: true }
   - when: { leader: n1 }
-    say: n1 is elected in term 3, and continues to copy "tea" to the others.
-    if: { term: { of: n1, exactly: 3 } }
+    say: n1 is elected in term 3, and appends an empty entry 4. It copies its log to the others, one entry per message.
+    if: [{ term: { of: n1, exactly: 3 } }, { log: { of: n1, exactly: 4 } }]
   - cut: { from: n1, to: n4 }
   - when: { copies: { entry: a+1, term: 1, exactly: 3 } }
-    say: The "tea" entry reaches n3. Further messages from n1 to n3 and n4 are lost.
+    say: The message with "tea" reaches n3. Further messages from n1 to n3 and n4 are lost, so neither gets entry 4.
+    if: [{ log: { of: n3, exactly: 3 } }, { log: { of: n4, exactly: 2 } }]
   # n3 does not get the next entry, which is of term 3. What n3 says about tea still reaches n1.
   - cut: { from: n1, to: n3, oneWay: true }
   - wait: 20ms
   - expect: { commit: { of: n1, atMost: 2 } }
     within: 0s
     stop: c
-    ask: (c) "tea" is on three of five nodes, and n1 knows it. Is "tea" committed?
+    ask: (c) "tea" is on n1, n2 and n3, a majority, and n1 knows it. Is "tea" committed?
     say: No. The "tea" entry is from term 1, and n1 leads term 3. A leader counts copies only for entries from its own term.
     if: [{ role: { of: n1, is: leader } }, { term: { of: n1, exactly: 3 } }]
     notes: |
@@ -93,20 +95,22 @@ steps:
   - crash: n2
   - restart: n5
     say: n1 and n2 crash, and n5 restarts. Its last entry is from term 2.
+    if: [{ log: { of: n5, exactly: 3 } }, { copies: { entry: a+1, term: 2, exactly: 1 } }]
   - heal: network
   # In term 3 n3 and n4 have voted for n1.
   - campaign: { node: n5, forced: true }
   - campaign: { node: n5, forced: true }
   - when: { leader: n5 }
-    say: n5 is elected in term 4.
-    if: { term: { of: n5, exactly: 4 } }
+    say: n5 is elected in term 4, and appends its own empty entry 4.
+    if: [{ term: { of: n5, exactly: 4 } }, { copies: { entry: a+2, term: 4, exactly: 1 } }]
   - expect: { copies: { entry: a+1, term: 1, exactly: 2 } }
   - when: { copies: { entry: a+1, term: 1, exactly: 2 } }
     stop: d
     ask: (d) n5 has replaced "tea" on n3, although "tea" was on a majority. Why could n5 be elected?
-    say: Its last entry was from term 2, and those on n3 and n4 were from term 1. That is why n1 had to wait in (c).
+    say: The log of n5 ended with entry 3 of term 2, and those of n3 and n4 ended in term 1. That is why n1 had to wait in (c).
+    if: [{ leader: n5 }, { copies: { entry: a+1, term: 2, exactly: 2 } }]
     notes: |
-      Compare the last entries in the logs. A voter refuses a candidate only if its own log is more up to date.
+      Compare the last entries that the logs had in (c). A voter refuses a candidate only if its own log is more up to date.
       The last term decides, and the length counts only if the last terms are equal.
   - when: { commit: { of: n5, since: a, atLeast: 2 } }
     say: n5 has an entry of its own term on a majority. That entry is committed, and with it all entries before it.
@@ -117,16 +121,19 @@ steps:
     stop: e
     ask: (e) The entry of term 4 is on a majority. n1 and n2 run again, and still have "tea". Can n1 win, and bring it back?
     say: No. The last entry on n1 is from term 3, and those on n3, n4 and n5 are from term 4. Only n2 may vote for n1.
+    if: [{ copies: { entry: a+2, term: 3, exactly: 2 } }, { copies: { entry: a+2, term: 4, exactly: 3 } }]
     notes: |
       A node that lacks a committed entry cannot be elected any more, because a majority has a log that is more up to date.
+      Part (e) of the paper shows the same rule with the roles swapped: there n1 commits an entry of its own term, and n5 cannot win.
   - wait: 10ms
   - expect: { leader: none }
     within: 0s
-    say: n1 is not elected. In the paper's (e), n1 has the committed entry of its own term, and keeps n5 out in the same way.
+    say: n1 is not elected. But its election has raised the term to 5, so n5 has stepped down, and no node leads.
+    if: [{ role: { of: n5, is: follower } }, { term: { of: n5, exactly: 5 } }]
   - campaign: { node: n5, forced: true }
   - expect: { logs: equal }
-    say: n5 is elected once more, and makes all logs equal. The "tea" entry is gone everywhere.
-    if: [{ leader: n5 }, { copies: { entry: a+1, term: 1, exactly: 0 } }]
+    say: n5 is elected in term 6, and makes all logs equal. The "tea" entry is gone everywhere.
+    if: [{ leader: n5 }, { term: { of: n5, exactly: 6 } }, { copies: { entry: a+1, term: 1, exactly: 0 } }]
 
 expect:
   - value: { key: choice, is: juice, of: all }

@@ -7,6 +7,7 @@ namespace RaftOrleans.Dashboard.Tests;
 public sealed class LessonPageTests : DashboardTest
 {
     private const string Figure8 = "?view=scenarios&scenario=figure-8&lesson=1&stop=";
+    private const string AnswerAtC = "No. The \"tea\" entry is from term 1, and n1 leads term 3.";
 
     /// <summary>What does not fit: cards of the lesson that hide a part of their content, and a page wider than the window.</summary>
     private const string Overflow =
@@ -49,12 +50,12 @@ public sealed class LessonPageTests : DashboardTest
 
         // The remote works in both windows.
         await Page.Keyboard.PressAsync("PageDown");
-        await Assertions.Expect(Told).ToContainTextAsync("(c) No.");
-        await Assertions.Expect(notes.GetByRole(AriaRole.Heading)).ToContainTextAsync("(c) No.");
+        await Assertions.Expect(Told).ToContainTextAsync(AnswerAtC);
+        await Assertions.Expect(notes.GetByRole(AriaRole.Heading)).ToContainTextAsync(AnswerAtC);
         await notes.Keyboard.PressAsync("PageDown");
         await Assertions.Expect(Told).ToContainTextAsync("n1 and n2 crash");
         await Page.Keyboard.PressAsync("PageUp");
-        await Assertions.Expect(Told).ToContainTextAsync("(c) No.");
+        await Assertions.Expect(Told).ToContainTextAsync(AnswerAtC);
         Assert.Empty(await Page.EvaluateAsync<string[]>(Overflow));
         await Page.Keyboard.PressAsync("z");
         await Assertions.Expect(Page.Locator(".lesson.alone")).ToHaveCountAsync(0);
@@ -73,7 +74,7 @@ public sealed class LessonPageTests : DashboardTest
 
         await Page.Keyboard.PressAsync("Tab");
         await Page.Keyboard.PressAsync("Enter");
-        await Assertions.Expect(Told).ToContainTextAsync("(c) No.");
+        await Assertions.Expect(Told).ToContainTextAsync(AnswerAtC);
         await Assertions.Expect(Focused).ToHaveTextAsync("Next");
     }
 
@@ -171,7 +172,7 @@ public sealed class LessonPageTests : DashboardTest
             await Page.SetViewportSizeAsync(width, height);
             await VisitAsync(Figure8 + "a");
             await Assertions.Expect(Page.Locator(".lesson.ready")).ToBeVisibleAsync();
-            await Assertions.Expect(Told).ToContainTextAsync("Can \"tea\" be committed?");
+            await Assertions.Expect(Told).ToHaveTextAsync("(a)\"tea\" is entry 3 of term 1, and it is on n1 and n2. Is it committed?");
             if (isAlone)
             {
                 await Page.Keyboard.PressAsync("z");

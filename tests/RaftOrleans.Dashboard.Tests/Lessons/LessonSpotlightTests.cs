@@ -12,9 +12,10 @@ public sealed class LessonSpotlightTests
     [Theory]
     [InlineData("figure-8", "Is \"tea\" committed?", "n1 n2 n3", "n1:3 n2:3 n3:3", "")]
     [InlineData("figure-8", "sends it to n2", "n1 n2", "n1:3", "n1>n2")]
-    [InlineData("figure-8", "an entry of its own, at the index where", "n1 n5", "n1:3 n2:3 n5:3", "")]
+    [InlineData("figure-8", "entry of its own at index 3, where", "n1 n5", "n1:3 n2:3 n5:3", "")]
     [InlineData("figure-8", "has replaced \"tea\" on n3", "n3 n5", "n1:3 n2:3", "")]
-    [InlineData("figure-8", "(d) Yes. The last entry", "n3 n4 n5", "n3:3 n4:2 n5:3", "")]
+    [InlineData("figure-8", "ended with entry 3 of term 2", "n1 n3 n4 n5", "n3:3 n5:3", "")]
+    [InlineData("figure-8-broken", "(d) Yes. The last entry", "n3 n4 n5", "n3:3 n4:2 n5:3", "")]
     public async Task A_sentence_marks_its_nodes_entries_and_messages(string scenario, string words, string nodes, string entries, string messages)
     {
         await using OpenedWorld world = await OpenAsync(scenario);

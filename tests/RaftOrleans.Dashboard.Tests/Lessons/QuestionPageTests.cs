@@ -13,7 +13,8 @@ public sealed class QuestionPageTests : DashboardTest
     {
         string[] answers =
         [
-            "(e) No.", "raises its term by one", "Yes, if it answers from its own state", "the new leader answers", "Only if a node that holds it",
+            "No. The last entry on n1 is from term 3",
+            "raises its term by one", "Yes, if it answers from its own state", "the new leader answers", "Only if a node that holds it",
             "work it out from the logs", "settles all earlier entries", "whose term differs", "Replicated means", "a RequestVote that the node grants",
             "nextIndex decides what to send", "just as safe",
         ];

@@ -76,7 +76,7 @@ public sealed class LessonTests
         int place = lesson.PlaceOf("c")!.Value;
         LessonMoment question = lesson.Moments[place];
         LessonMoment answer = lesson.Moments[place + 1];
-        Assert.Equal("(c) \"tea\" is on three of five nodes, and n1 knows it. Is \"tea\" committed?", question.Question);
+        Assert.Equal("(c) \"tea\" is on n1, n2 and n3, a majority, and n1 knows it. Is \"tea\" committed?", question.Question);
         Assert.StartsWith("No. The \"tea\" entry is from term 1, and n1 leads term 3.", answer.Sayings[0], StringComparison.Ordinal);
         Assert.Equal(question.Point, answer.Point);
         Assert.Contains("section 5.4.2", question.Notes, StringComparison.Ordinal);
