@@ -36,12 +36,12 @@ steps:
       Let people guess from the arcs around the nodes.
       The candidate votes for itself, so it needs two more votes.
   - pick: { N: leader }
-    say: N has won an election.
+    say: N has won an election. Its term is higher, so no node can mistake it for the old leader.
+    if: { term: { of: N, since: before, atLeast: 1 } }
   - expect: { elections: { since: before, exactly: 1 } }
     say: One election was enough. Random timeouts make it unlikely that two nodes time out at the same time.
     if: { term: { since: before, exactly: 1 } }
   - expect: { term: { since: before, atLeast: 1 } }
-    say: The new leader has a higher term, so no node can mistake it for the old one.
   - expect: { acknowledged: { since: before, atLeast: 50 } }
     stop: writes
     ask: One of five nodes is down. Can clients write again?
