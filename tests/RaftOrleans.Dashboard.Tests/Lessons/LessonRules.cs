@@ -116,12 +116,20 @@ internal static partial class LessonRules
         Rule($"^(?<all>.+) (is|are) cut off from the other nodes{OtherLinks}", static (it, facts) =>
             HasNetworkStep(facts, $"partition {string.Join(',', Nodes(it["all"]))}") || HasNetworkStep(facts, $"isolate {it["all"]}")),
         Rule(@"^(?<all>.+) (is|are) cut off from (?<others>.+)\.$", static (it, facts) => facts.Now.Any(static step => step is { Event: TraceEvents.Network, IsFaulty: true })),
-        Rule(@"^(Messages (from|between) .+ are lost|The network splits into parts: .+|Partition the network .+"
-            + @"|(Inject|Clear) .+ links?( .+)?|Clog .+|Release .+)\.$", static (_, facts) =>
+        Rule(@"^Messages (from|between) .+ are lost\.$", static (_, facts) =>
             facts.Now.Any(static step => step.Event == TraceEvents.Network)),
+        Rule(@"^The network splits into (\[(?<side>[^\]]+)\](, | and )?)+\.$", static (it, facts) =>
+            LinkFacts.AfterChanges(facts).Any(links => IsSplit([.. it["side"].Captures.Select(Nodes)], links))),
+        Rule($"^From now on there is a delay of (?<delay>\\S+) on the link between {X} and {Y}\\.$", static (it, facts) =>
+            HasDelay(it, facts, isBothWays: true)),
+        Rule(@"^From now on there is a delay of (?<delay>\S+) on the links? from (?<x>.+) to (?<y>.+?)(?<both> in both directions)?\.$",
+            static (it, facts) => HasDelay(it, facts, it["both"].Success)),
+        Rule($"^The links? ({X} -> {Y}(, | and )?)+ (is|are) (?<how>clogged|released)\\.$", static (it, facts) =>
+            LinkFacts.AfterChanges(facts).Any(links => it["x"].Captures.Zip(it["y"].Captures)
+                .All(link => links.Has(link.First.Value, link.Second.Value, "clogged") == (Of(it, "how") == "clogged")))),
         Rule($"^The disk of {X} .+\\.$", static (it, facts) => facts.Has(TraceEvents.Disk, Of(it, "x"))),
         Rule($"^The clock of {X} .+\\.$", static (it, facts) => facts.Has(TraceEvents.Clock, Of(it, "x"))),
-        Rule($"^Start one more node, {X}\\.$", static (it, facts) => facts.Has(TraceEvents.Start, Of(it, "x"))),
+        Rule($"^A new node, {X}, starts\\.$", static (it, facts) => facts.Has(TraceEvents.Start, Of(it, "x"))),
         Rule(@"^A safety property does not hold: .+\.$", static (_, facts) => facts.Now.Any(static step => step.Event == TraceEvents.Violation)),
         .. OfBrokenRuns(),
     ];
@@ -137,7 +145,21 @@ internal static partial class LessonRules
 
     private static long Number(GroupCollection it, string name) => long.Parse(it[name].Value);
 
-    private static IEnumerable<string> Nodes(Group list) => list.Value.Split([", ", " and "], StringSplitOptions.RemoveEmptyEntries);
+    private static IEnumerable<string> Nodes(Capture list) => list.Value.Split([", ", " and "], StringSplitOptions.RemoveEmptyEntries);
+
+    /// <summary>Whether the links between the sides are cut, and no others.</summary>
+    private static bool IsSplit(IEnumerable<string>[] sides, LinkFacts links)
+    {
+        (string Node, int Side)[] nodes = [.. sides.SelectMany(static (side, place) => side.Select(node => (node, place)))];
+        return nodes.All(from => nodes.All(to => links.Has(from.Node, to.Node, "cut") == (from.Side != to.Side)));
+    }
+
+    private static bool HasDelay(GroupCollection it, TraceFacts facts, bool isBothWays)
+    {
+        string delay = $"delay {it["delay"]}";
+        return LinkFacts.AfterChanges(facts).Any(links => Nodes(it["x"]).All(from => Nodes(it["y"]).Where(to => to != from)
+            .All(to => links.Has(from, to, delay) && (!isBothWays || links.Has(to, from, delay)))));
+    }
 
     private static bool Asks(GroupCollection it, TraceFacts facts, string type) =>
         facts.Has(TraceEvents.Send, Of(it, "x"), step => step.Message!.Type == type && step.Message.Term == Number(it, "term"));
