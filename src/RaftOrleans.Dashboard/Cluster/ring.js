@@ -90,7 +90,7 @@ export function attach(svg, page) {
       }
       lastSeen.set(link, message.at);
       const now = performance.now();
-      const isTooOften = routine.has(message.kind) && now - (lastShown.get(link) ?? 0) < routineSeconds * 1000;
+      const isTooOften = routine.has(message.kind) && now - (lastShown.get(link) ?? -Infinity) < routineSeconds * 1000;
       if (!isFirst && !calm.matches && !isTooOften && flights.size < mostFlights && frame.speed >= slow) {
         lastShown.set(link, now);
         fly(`${link} ${message.at}`, message, now);

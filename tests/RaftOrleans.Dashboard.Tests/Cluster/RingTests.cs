@@ -85,6 +85,22 @@ public sealed class RingTests : DashboardTest
     }
 
     [BrowserFact]
+    public async Task A_write_in_the_first_second_of_a_page_is_seen_on_its_way()
+    {
+        await Page.AddInitScriptAsync("performance.now = () => 500");
+        await OpenAsync();
+        await Page.Locator(".ring .messages").EvaluateAsync(
+            """
+            messages => new MutationObserver(all => window.hasFlown ||= all.some(one => one.addedNodes[0]?.matches(".append")))
+              .observe(messages, { childList: true })
+            """);
+
+        await ClickAsync("Write");
+
+        await Page.WaitForFunctionAsync("() => window.hasFlown");
+    }
+
+    [BrowserFact]
     public async Task Election_timers_run_down_as_slowly_as_time_runs()
     {
         GroupStatus status = await OpenAsync();
