@@ -28,4 +28,19 @@ public sealed class SteppedRunTests : DashboardTest
             Assert.Empty(await Page.Locator("main").EvaluateAsync<string[]>(PageScripts.Hidden, ".stop p, g.node"));
         }
     }
+
+    [BrowserFact]
+    public async Task The_logs_mark_the_entry_that_the_question_names()
+    {
+        const string text = "steps: [{ set: { key: x, value: tea } }, { when: { logs: equal }, stop: a, ask: 'Who has tea?', say: All. }]";
+        using HttpClient console = new();
+        using HttpRequestMessage request = new(HttpMethod.Post, $"{Host.Address}api/scenario_runs");
+        request.Content = JsonContent.Create(new { text = $"group: {{ nodes: 3 }}\n{text}", step = true });
+        await OpenAsync();
+        using HttpResponseMessage run = await console.SendAsync(request, HttpCompletionOption.ResponseHeadersRead);
+
+        await Page.Locator(".scenario-notice a").ClickAsync();
+
+        await Assertions.Expect(Page.Locator(".variables .place.named .entry span")).ToHaveTextAsync(["x=tea", "x=tea", "x=tea"]);
+    }
 }
