@@ -70,6 +70,9 @@ internal sealed record GroupAction(ActionKind Kind, params NodeId[][] Nodes)
 
     public Fault? Fault { get; init; }
 
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public HandMove? Move { get; init; }
+
     public RaftOptions? OldOptions { get; init; }
 
     public RaftOptions? Options { get; init; }
@@ -92,4 +95,5 @@ internal enum ActionKind
     Options,
     Fault,
     Hold,
+    ByHand,
 }

@@ -11,7 +11,7 @@ internal interface IRealTimeLab
     IGroupHold HoldOf(string group);
 
     /// <summary>A view of this lab for one exact run, which creates the group through it.</summary>
-    IExactLab Exactly(string group, long seed);
+    ExactLab Exactly(string group, long seed);
 }
 
 /// <summary>Watches the silos during a run, and renews the lease of its <see cref="GroupSpecification.IsTemporary">temporary group</see>.</summary>

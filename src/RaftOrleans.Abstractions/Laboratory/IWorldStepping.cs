@@ -83,6 +83,12 @@ public sealed record PendingStep(long Id, TimeSpan At, string Kind, string Group
     /// <summary>The kind of the message, as faults name it; <see cref="MessageTypes.None"/> for other events.</summary>
     public MessageTypes Type { get; init; }
 
+    /// <summary>Whether a disk finishes a write.</summary>
+    internal bool IsWrite => Kind == "disk_sync";
+
+    /// <summary>Whether it is a message, a write or a timer, which a scenario can pick.</summary>
+    internal bool CanBePicked => Kind != "action";
+
     /// <summary>The fields of the message; null for other events, for a user's nodes, and from an older silo.</summary>
     [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal TraceMessage? Fields { get => _fields.Value; init => _fields = new(value); }

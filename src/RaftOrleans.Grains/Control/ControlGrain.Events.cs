@@ -14,22 +14,6 @@ internal sealed partial class ControlGrain
         return new EventBatch([.. events.OrderBy(static happened => happened.Time)]);
     }
 
-    /// <summary>Changes links, and adds that to the trace.</summary>
-    private void Apply(NetworkFault fault, LinkTable links)
-    {
-        if (Steps is not { } trace)
-        {
-            links.Apply(fault);
-            return;
-        }
-
-        LinkStatus[] before = [.. links.Faulty];
-        links.Apply(fault);
-        LinkStatus[] after = [.. links.Faulty];
-        string why = fault is NetworkFault.Heal ? ReleasedText.Heal : $"{fault.EventName}: {fault.Details}";
-        trace.Changed(_clock.Now, NodeId.None, TraceEvents.Network, why, after.Length > 0, TracedFaults.OfChange(before, after));
-    }
-
     private LabEvent[] TakeHeld() => Interlocked.Exchange(ref _held, null) is { } held ? [held] : [];
 
     private async Task ReportAsync(params LabEvent[] events)

@@ -17,6 +17,12 @@ internal sealed partial class ControlGrain
         GroupStepper stepper = _stepper ??= new GroupStepper(_clock, _nodes, () => Plan, judge: null);
         int known = stepper.Judge?.Violations.Count ?? 0;
         HoldState state = await stepper.SteerAsync(order);
+        if (stepper.LastMove is { } move && !State.Group!.IsTemporary)
+        {
+            TimeSpan now = new NodeClock(_clock.Provider).Now;
+            await Journal.RecordAsync(move with { Start = now, End = now });
+        }
+
         foreach (Violation violation in state.Violations?.Skip(known) ?? [])
         {
             Steps?.Violated(_clock.Now, violation);
@@ -65,11 +71,11 @@ internal sealed partial class ControlGrain
 
         // The nodes of an idle group sleep, and have no events to step through. The status gives them time to wake each other.
         await StayAwake();
-        await GetStatus();
+        NodeId leader = (await GetStatus()).Leader;
         await ChangeAsync(static state => state with { IsHeld = true });
         StopClock(judge: null);
         await PutIntoForceAsync(static state => state, LabEvents.Group(_clock.Now, "Held", "the group is held"));
-        await Journal.RecordAsync(new GroupAction(ActionKind.Hold) { Start = _clock.Now, End = _clock.Now });
+        await Journal.RecordAsync(new GroupAction(ActionKind.Hold) { Start = _clock.Now, End = _clock.Now, Leader = leader });
     }
 
     /// <summary>Creates a group whose nodes never run by themselves, so that its seed decides everything.</summary>

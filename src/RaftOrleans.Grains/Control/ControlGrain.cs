@@ -36,7 +36,7 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
         state =>
         {
             LinkTable links = new(Members, state.Links);
-            Array.ForEach(faults, fault => Apply(fault, links));
+            Array.ForEach(faults, fault => links.Apply(fault, Steps, _clock.Now));
             return state with { Links = [.. links.Faulty] };
         },
         [.. faults.Select(fault => fault.EventAt(_clock.Now))]);
@@ -94,6 +94,7 @@ internal sealed partial class ControlGrain : Grain, IControlGrain
     {
         await CarryOutAsync(new ProcessFault.Crash(node));
         await CarryOutAsync(new ProcessFault.LoseRecords(node));
+        Steps?.Done(_clock.Now, node, TraceEvents.Wipe);
     }
 
     /// <summary>For an order that is not stored, and so has no effect on a node that does not answer.</summary>

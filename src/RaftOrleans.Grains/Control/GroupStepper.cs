@@ -17,8 +17,12 @@ internal sealed class GroupStepper(GroupClock clock, ControlProcess nodes, Func<
 
     public RemoteJudge? Judge { get; private set; } = judge;
 
+    /// <summary>What the latest order has done, for the journal; or null.</summary>
+    public GroupAction? LastMove { get; private set; }
+
     public async Task<HoldState> SteerAsync(HoldOrder order)
     {
+        LastMove = null;
         PendingStep? step = null;
         IReadOnlyList<PendingStep> pending = [];
         switch (order.Verb)
@@ -34,6 +38,7 @@ internal sealed class GroupStepper(GroupClock clock, ControlProcess nodes, Func<
                 break;
             case HoldVerb.Fire:
                 await ActAsync(order.Node, new NodeOrder(plan(), HoldVerb.Fire), order);
+                Note(PendingStep.Of(new PendingEvent(0, clock.Now, PendingKind.Timer, "", order.Node, null, IsLost: false)), [], order);
                 break;
             default:
                 step = await PickAsync(order);
@@ -72,18 +77,21 @@ internal sealed class GroupStepper(GroupClock clock, ControlProcess nodes, Func<
         }
 
         await (next is null ? Task.CompletedTask : HappenAsync(next, order));
+        Note(next, [], order);
         return next is null ? null : WithLoss(next);
     }
 
     private async Task<PendingStep> PickAsync(HoldOrder order)
     {
-        PendingStep step = (await ListAsync()).Find(one => NumberOf(one) == order.Event)
+        List<PendingStep> pending = await ListAsync();
+        PendingStep step = pending.Find(one => NumberOf(one) == order.Event)
             ?? throw new LabException(LabFailure.NotFound, $"event {order.Event} is not pending; it may have happened");
-        if (step.Message is null && (order.Verb, step.Kind) is not (HoldVerb.Deliver, "disk_sync"))
+        if (step.Message is null && !(order.Verb == HoldVerb.Deliver && step.IsWrite))
         {
             throw new LabException(LabFailure.Conflict, $"event {order.Event} is not a message; `raft step` lets it happen");
         }
 
+        Note(step, pending.TakeWhile(other => !ReferenceEquals(other, step)), order);
         if (order.Verb == HoldVerb.Deliver)
         {
             await HappenAsync(step, order);
@@ -92,6 +100,18 @@ internal sealed class GroupStepper(GroupClock clock, ControlProcess nodes, Func<
 
         NodeLook? sender = await ActAsync(step.From, new NodeOrder(plan(), order.Verb, step.Id, Delay: order.Delay), order);
         return Numbered(order.Verb == HoldVerb.Drop || sender is null ? step : sender.Pending[0]);
+    }
+
+    private void Note(PendingStep? step, IEnumerable<PendingStep> ahead, HoldOrder order)
+    {
+        MessageVerb verb = order.Verb switch
+        {
+            HoldVerb.Drop => MessageVerb.Drop,
+            HoldVerb.Delay => MessageVerb.Delay,
+            HoldVerb.Duplicate => MessageVerb.Duplicate,
+            _ => MessageVerb.Deliver,
+        };
+        LastMove = order.IsWatched && step is { CanBePicked: true } ? HandMove.Of(step, ahead, clock.Now, verb, order.Delay) : null;
     }
 
     private async Task HappenAsync(PendingStep step, HoldOrder order)
@@ -135,12 +155,13 @@ internal sealed class GroupStepper(GroupClock clock, ControlProcess nodes, Func<
             ? step with { IsLost = true }
             : step;
 
-    /// <returns>The pending events by time, and then by node.</returns>
+    /// <returns>The pending events in the order of the <see cref="ExactSchedule"/>.</returns>
     private async Task<List<PendingStep>> AskAllAsync(HoldVerb verb)
     {
         NodeOrder order = new(plan(), verb);
         NodeLook?[] looks = await Task.WhenAll(nodes.Control.Members.Select(node => AskAsync(node, order)));
-        return [.. looks.SelectMany(static look => look?.Pending ?? []).OrderBy(static step => step.At)];
+        IEnumerable<PendingStep> pending = looks.SelectMany(static look => look?.Pending ?? []);
+        return [.. pending.OrderBy(static step => (step.At, ExactSchedule.PlaceOf(OwnerOf(step), step.Id)))];
     }
 
     /// <returns>Null for a node that has left, or whose silo is down.</returns>

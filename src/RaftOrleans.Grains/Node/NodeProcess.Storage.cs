@@ -62,7 +62,7 @@ internal sealed partial class NodeProcess
             NodeEnvironment environment = _environment;
             IStateMachine machine = Files?.Home is { } home ? new DocumentStore { Home = home } : environment.Machines.Create(environment.Group.StateMachine);
             BrokenRule? bug = environment.Group.PlantedBug;
-            ulong seed = bug?.Host.SeedsApart() == false ? 0 : DeterministicRandom.Derive(environment.Seed, (ulong)_storage.Incarnation);
+            ulong seed = ExactSchedule.SeedOfLife(environment.Seed, _storage.Incarnation, bug?.Host ?? HostDuties.Standard);
             TimeSpan now = environment.LocalClock.Now;
             RaftNode Build() => new(environment.Id, environment.Founders, environment.Group.Options, state, machine, seed, now, bug?.Rules)
             {

@@ -200,25 +200,7 @@ internal sealed partial class NodeServer
     {
         NodeStatus last = (_lastStatus ?? new NodeStatus { Id = _id, Health = NodeHealth.Crashed }) with { Silo = _silo.Name };
         return State is NodeState.Crashed or NodeState.Failed
-            ? last with
-            {
-                Health = NodeHealth.Crashed,
-                Failure = _life.Failure?.Reason,
-                Stop = _life.Failure?.Stop ?? NodeStop.None,
-                CopyDifference = null,
-                SnapshotFailure = null,
-                Role = Role.Follower,
-                Leader = NodeId.None,
-                LastIndex = last.DurableIndex,
-                CommitIndex = 0,
-                LastApplied = 0,
-                Peers = [],
-                SyncTime = null,
-                ElectionAt = null,
-                IsAsleep = false,
-                Votes = [],
-                Received = [],
-            }
+            ? last.AfterCrash() with { Failure = _life.Failure?.Reason, Stop = _life.Failure?.Stop ?? NodeStop.None }
             : last with { Health = NodeHealth.Unreachable };
     }
 

@@ -92,6 +92,7 @@ internal sealed partial class NodeServer : INodeSurroundings<NodeConfiguration?>
 
         if (_life.Member is null && _environment is not null)
         {
+            _leftAt = _environment.Clock.HeldAt;
             (_environment, _lastStatus, _condition, _donor) = (null, null, null, null);
         }
 
@@ -193,10 +194,10 @@ internal sealed partial class NodeServer : INodeSurroundings<NodeConfiguration?>
     private NodeEnvironment NewEnvironment(NodeConfiguration configuration)
     {
         ulong seed = configuration.Group.ExactSeed is { } exact
-            ? DeterministicRandom.Derive((ulong)exact, (ulong)_id.Number)
+            ? ExactSchedule.SeedOfNode(exact, _id)
             : DeterministicRandom.Derive(_options.SeedOrRandom, NameHash.Of(_group), (ulong)_id.Number);
         NodeNetwork network = new(
-            _server, peer => envelope => PeerOf(peer.Number).Send(envelope.Messages, _identity), DeterministicRandom.Derive(seed, 1));
+            _server, peer => envelope => PeerOf(peer.Number).Send(envelope.Messages, _identity), ExactSchedule.SeedOfLinks(seed));
         GroupSpecification group = configuration.Group with { Options = _newestOptions ?? configuration.Group.Options };
         Func<string, long, string?>? findLack = FileDisks.IsOfStorage(_group) ? _services.GetService<FileDisks>()?.FindLack : null;
         FaultPlan plan = _newestPlan.Version > configuration.Plan.Version ? _newestPlan : configuration.Plan;

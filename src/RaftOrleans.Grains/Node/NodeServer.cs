@@ -52,6 +52,7 @@ internal sealed partial class NodeServer
     private volatile bool _isOn;
     private int _watchedVersion;
     private TimeSpan? _awakeUntil;
+    private TimeSpan? _leftAt; // the time of its held group when a wipe took its environment
     private SendOrPostCallback? _deliver;
     private SendOrPostCallback? _propose;
 
@@ -77,7 +78,7 @@ internal sealed partial class NodeServer
         _timer = new GrainNodeTimer(grain, _clock, _turns, OnTimer);
         _reporter = new EventReporter(_group, _grains, _clock, _timer, isHolding: _neighbours.AreMany)
         {
-            HeldAt = () => _environment?.Clock.HeldAt,
+            HeldAt = () => HeldAt,
             Leads = (node, term) => LogLeads(_group, node, term),
             Warns = step => _logger.LogStep(_group, step),
         };
@@ -110,7 +111,9 @@ internal sealed partial class NodeServer
     public NodeProcess? CurrentProcess => _process;
 
     /// <summary>The time of its group.</summary>
-    private TimeSpan Now => _environment?.Clock.Now ?? _clock.Now;
+    private TimeSpan Now => HeldAt ?? _clock.Now;
+
+    private TimeSpan? HeldAt => _environment is { } environment ? environment.Clock.HeldAt : _leftAt;
 
     public void SwitchOn()
     {

@@ -7,9 +7,6 @@ internal sealed class NodeDisk(GroupClock clock)
     /// <summary>Longest wait at once; timers cannot wait for ever.</summary>
     private static readonly TimeSpan LongWait = TimeSpan.FromHours(1);
 
-    /// <summary>In a held group each write is an event, which takes about as long as in the simulator.</summary>
-    private static readonly TimeSpan HeldLatency = TimeSpan.FromMicroseconds(500);
-
     /// <summary>The steady time at which the waiting write began, or null.</summary>
     private TimeSpan? _began;
     private TimeSpan _stalledUntil;
@@ -27,7 +24,8 @@ internal sealed class NodeDisk(GroupClock clock)
     {
         get
         {
-            TimeSpan end = clock.TimeOf(_began + _latency + (clock.IsHeld ? HeldLatency : TimeSpan.Zero) ?? TimeSpan.MaxValue);
+            TimeSpan usual = clock.IsHeld ? ExactSchedule.WriteTime : TimeSpan.Zero;
+            TimeSpan end = clock.TimeOf(_began + _latency + usual ?? TimeSpan.MaxValue);
             return end > _stalledUntil ? end : _stalledUntil;
         }
     }

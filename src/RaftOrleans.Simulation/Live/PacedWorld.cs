@@ -27,6 +27,7 @@ internal abstract class PacedWorld : IWorldTurn
     public void SetPaused(bool isPaused)
     {
         IsPaused = isPaused;
+        _world.Journal?.Begin();
         Anchor();
     }
 

@@ -144,6 +144,7 @@ public sealed partial class SimulatedLab
         }
 
         _known = run;
+        KeepJournal();
         paced.GoOnWith(_world);
         NoteTime();
         KeepFeeds(before);
@@ -184,6 +185,11 @@ public sealed partial class SimulatedLab
         World world = new(_options.Seed, _options.World);
         return (world, new CommandRunner(world, Machines) { Prepare = Observe, Rules = _options.Rules, Guest = BeginGuests() });
     }
+
+    /// <summary>A script has its own text, so only the steps of users are recorded.</summary>
+    private void KeepJournal() => _world.Journal = _turn is PacedWorld paced
+        ? new HandJournal(_world, () => paced.IsPaused, (group, action) => _feeds.GetValueOrDefault(group)?.Journal.Add(action))
+        : null;
 
     /// <summary>A command that the repeated run did not have: from now on this is another run.</summary>
     private void GoAnotherWay()

@@ -25,6 +25,7 @@ public sealed partial class SimulatedLab : ILab, ITracingLab
         StateMachines = new StateMachineCatalog(Machines);
         _turn = turn(_world);
         Clock = _turn is PacedWorld paced ? new SimulatedClock(this, paced) : new UnsupportedClock("a script drives virtual time");
+        KeepJournal();
         Stepping = new SimulatedStepping(this, _turn as PacedWorld);
     }
 
@@ -189,6 +190,10 @@ public sealed partial class SimulatedLab : ILab, ITracingLab
         TellWaiting("the world has ended");
         _metrics.End();
     }
+
+    /// <summary>A view of this lab for one exact run; null if it runs by itself, because its groups then share their time.</summary>
+    internal ExactLab? Exactly(string group, long seed) =>
+        _turn is DrivenWorld ? new ExactLab(this, new HeldSimulation(this, group), group, seed) : null;
 
     /// <summary>Does something between two events of the world.</summary>
     internal Task<T> InTurnAsync<T>(Func<T> action) => _turn.InvokeAsync(() =>

@@ -8,12 +8,17 @@ internal sealed partial class SimulatedLabGroup
     public Task<FaultOrder> InjectAsync(FaultOrder order, CancellationToken cancellation) => InTurnAsync(group =>
     {
         order = order with { Leader = order.Leader ?? group.Leader?.Id };
-        return order with { Faults = [.. order.Faults.Select(fault => Inject(group, Check(group, fault), order))] };
+        int together = group.IsExact && order.Faults.All(static fault => fault is NetworkFault) ? order.Faults.Length : 0;
+        Array.ForEach(order.Faults[..together], fault => Check(group, fault));
+        IEnumerable<Fault> done = order.Faults.Select((fault, place) => Inject(group, Check(group, fault), order, place + 1 < together));
+        return order with { Faults = [.. done] };
     });
 
-    private Fault Inject(SimulatedGroup group, Fault fault, FaultOrder order)
+    /// <param name="isContinued">Whether its links change together with those of the next fault, as on grains.</param>
+    private Fault Inject(SimulatedGroup group, Fault fault, FaultOrder order, bool isContinued)
     {
-        lab.Do(fault.ToCommand(name));
+        bool isPlanned = group.IsExact && fault is NetworkFault;
+        lab.Do(isPlanned ? new WorldCommand.Inject(name, fault) { IsContinued = isContinued } : fault.ToCommand(name));
         SimulatedNode? restarted = fault is ProcessFault.Restart(var node) ? group.Node(node) : null;
         lab.FeedOf(name).Journal.Add(order.Entry(fault, lab.Now, lab.Now, isRefused: restarted?.Failure is not null));
         if (restarted?.Failure is { } why)

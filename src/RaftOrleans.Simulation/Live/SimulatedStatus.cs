@@ -12,17 +12,11 @@ internal static class SimulatedStatus
         };
         if (node.Core is not { } core)
         {
-            PersistentState durable = node.Durable;
-            return node.Injected with
+            return (node.LastStatus ?? OfDisk(node)) with
             {
                 Id = node.Id,
                 Health = health,
-                Term = durable.HardState.Term,
-                VotedFor = durable.HardState.VotedFor,
-                FirstIndex = durable.LogBase.Index + 1,
-                SnapshotIndex = durable.Snapshot?.Last.Index ?? 0,
-                LastIndex = durable.LastIndex,
-                DurableIndex = durable.LastIndex,
+                StepTime = node.StepTime,
                 LastSeen = node.LastSeen,
                 Disk = DiskOf(node),
                 Clock = ClockOf(node),
@@ -40,6 +34,20 @@ internal static class SimulatedStatus
             Clock = ClockOf(node),
             Received = messages?.To(node.Id, now) ?? [],
         }).With(core, node.ElectionTime);
+    }
+
+    private static NodeStatus OfDisk(SimulatedNode node)
+    {
+        PersistentState durable = node.Durable;
+        return node.Injected with
+        {
+            Term = durable.HardState.Term,
+            VotedFor = durable.HardState.VotedFor,
+            FirstIndex = durable.LogBase.Index + 1,
+            SnapshotIndex = durable.Snapshot?.Last.Index ?? 0,
+            LastIndex = durable.LastIndex,
+            DurableIndex = durable.LastIndex,
+        };
     }
 
     public static IReadOnlyList<LogLine> LogOf(SimulatedNode node, IStateMachine machine, long from, int count)

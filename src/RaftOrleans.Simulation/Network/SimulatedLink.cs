@@ -8,14 +8,14 @@ public sealed class SimulatedLink
 
     private readonly World _world;
     private readonly SimulatedGroup _group;
-    private readonly DeterministicRandom _random;
-    private readonly FaultyLink _link;
+    private readonly DeterministicRandom _own;
+    private FaultyLink _link;
 
     internal SimulatedLink(World world, SimulatedGroup group, DeterministicRandom random, NodeId from, NodeId to)
     {
         _world = world;
         _group = group;
-        _random = random;
+        _own = random;
         _link = new FaultyLink(from, to);
         From = from;
         To = to;
@@ -61,6 +61,8 @@ public sealed class SimulatedLink
     internal LinkStatus Status => _link.Status;
 
     private NodeUplink? Uplink => _group.Node(From).Uplink;
+
+    private DeterministicRandom Random => _group.IsExact ? _group.Node(From).LinkRandom : _own;
 
     /// <summary>Lets no message pass any more, and loses those under way.</summary>
     public void Cut() => Change(Status with { Cut = MessageTypes.All });
@@ -113,6 +115,23 @@ public sealed class SimulatedLink
         }
     }
 
+    /// <summary>Changes all its faults in one step, as an exact run does.</summary>
+    internal void ChangeAtOnce(LinkStatus next)
+    {
+        foreach (Message message in _link.Change(next))
+        {
+            Arrange(message, _group.Node(To));
+        }
+    }
+
+    /// <summary>Forgets its messages, and keeps its faults.</summary>
+    internal void Renew()
+    {
+        LinkStatus status = Status;
+        _link = new FaultyLink(From, To);
+        _link.Change(status);
+    }
+
     internal bool HasLost(Message message, long epoch) => _link.HasLost(message, epoch);
 
     /// <summary>Sends a message on its way, or loses it.</summary>
@@ -138,7 +157,7 @@ public sealed class SimulatedLink
             return Carry(message, receiver);
         }
 
-        if (_link.Loses(message, _random) || Uplink?.Loses(_random) == true)
+        if (_link.Loses(message, Random) || Uplink?.Loses(Random) == true)
         {
             return 0;
         }
@@ -160,7 +179,7 @@ public sealed class SimulatedLink
     private int Pass(Message message, SimulatedNode receiver)
     {
         Arrange(message, receiver);
-        if (!_link.Duplicates(message, _random))
+        if (!_link.Duplicates(message, Random))
         {
             return 1;
         }
@@ -185,19 +204,22 @@ public sealed class SimulatedLink
 
     private void Arrange(Message message, SimulatedNode receiver)
     {
+        TimeSpan latency = _group.IsExact ? ExactSchedule.Latency(StatedLatency(message)) : DrawLatency(message);
+        TimeSpan arrival = _link.Arrival(message, Random, _world.Now + latency);
+        _world.Schedule(arrival, ScheduledEventKind.Delivery, receiver, message, _link.Epoch);
+    }
+
+    private TimeSpan DrawLatency(Message message)
+    {
         WorldOptions usual = _world.Options;
-        TimeSpan drawn = usual.Latency.Draw(_random, usual.LatencyMin, usual.LatencyMax);
+        TimeSpan drawn = usual.Latency.Draw(_own, usual.LatencyMin, usual.LatencyMax);
         TimeSpan latency = _group.Settings.Latency?.Invoke(message) ?? drawn;
 
         // The user states the whole latency, so the assumed one of a local network is a part of it and not an addition.
-        if (Uplink?.Send(message, _world.Now, _random) is { } stated && stated > latency)
-        {
-            latency = stated;
-        }
-
-        TimeSpan arrival = _link.Arrival(message, _random, _world.Now + latency);
-        _world.Schedule(arrival, ScheduledEventKind.Delivery, receiver, message, _link.Epoch);
+        return StatedLatency(message) is var stated && stated > latency ? stated : latency;
     }
+
+    private TimeSpan StatedLatency(Message message) => Uplink?.Send(message, _world.Now, Random) ?? TimeSpan.Zero;
 }
 
 /// <summary>The faults of a link under their former name.</summary>

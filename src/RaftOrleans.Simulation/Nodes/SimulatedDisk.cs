@@ -42,6 +42,12 @@ internal sealed class SimulatedDisk(
     /// <summary>Until when no sync ends.</summary>
     public TimeSpan StalledUntil { get; set; }
 
+    /// <summary>Whether it behaves like the disk of a grain: a crash loses all that is not synced, and only a sync ends a lie.</summary>
+    public bool IsExact { get; init; }
+
+    /// <summary>Whether it has acknowledged writes that it has not synced.</summary>
+    public bool HasLied => _cache.Count > 0;
+
     /// <summary>Whether a sync is done but for the stall, and waits for its end.</summary>
     public bool IsHeld { get; set; }
 
@@ -53,9 +59,9 @@ internal sealed class SimulatedDisk(
         {
             _rotPlace = value.IsRotten && !_trouble.IsRotten ? rot.NextDouble() : _rotPlace;
             _trouble = value;
-            while (!value.Lies && _cache.TryDequeue(out StorageWrite? write))
+            if (!IsExact)
             {
-                _content.Apply(write);
+                EndLie();
             }
         }
     }
@@ -125,6 +131,7 @@ internal sealed class SimulatedDisk(
             }
         }
 
+        EndLie();
         _content.WriteLateHardState();
         for (; _inSync > 0; _inSync--)
         {
@@ -218,11 +225,20 @@ internal sealed class SimulatedDisk(
     private static string Describe(PersistentState state) => FormattableString.Invariant(
         $"term {state.HardState.Term} with a snapshot to {state.Snapshot?.Last.Index ?? 0} and entries {state.LogBase.Index + 1} to {state.LastIndex}");
 
+    private void EndLie()
+    {
+        while (!Trouble.Lies && _cache.TryDequeue(out StorageWrite? write))
+        {
+            _content.Apply(write);
+        }
+    }
+
     private void LoseUnsynced()
     {
+        UnsyncedLoss loss = IsExact && Trouble.Unsynced == UnsyncedLoss.Drawn ? UnsyncedLoss.Everything : Trouble.Unsynced;
         _unfenced = host.FencesEarlierLives() ? null : _waiting.FirstOrDefault(static write => write.HardState is not null)?.HardState;
         Queue<StorageWrite> unsynced = new(_cache.Concat(_waiting));
-        int whole = Trouble.Unsynced switch
+        int whole = loss switch
         {
             UnsyncedLoss.Everything => 0,
             UnsyncedLoss.Nothing => unsynced.Count,
@@ -235,9 +251,9 @@ internal sealed class SimulatedDisk(
         }
 
         IsTorn = false;
-        if (Trouble.Unsynced != UnsyncedLoss.Everything && unsynced.TryDequeue(out StorageWrite? torn))
+        if (loss != UnsyncedLoss.Everything && unsynced.TryDequeue(out StorageWrite? torn))
         {
-            int choices = PartsThatFit(torn) + (Trouble.Unsynced == UnsyncedLoss.Torn ? 0 : 1);
+            int choices = PartsThatFit(torn) + (loss == UnsyncedLoss.Torn ? 0 : 1);
             int parts = random.NextInt32(Math.Max(1, choices));
             IsTorn = parts < DiskContent.PartsOf(torn);
             _content.Apply(torn, parts);

@@ -67,6 +67,8 @@ public sealed partial class SimulatedGroup
             ProcessFault.Wipe wipe => () => Wipe(wipe.Node),
             ProcessFault.StepDown(var node) => () => StepDown(node),
             ProcessFault.Campaign(var node, var isForced) => () => Campaign(node, isForced),
+            MachineFault machine when IsExact => () => InjectExactly(machine),
+            NetworkFault network when IsExact => () => InjectExactly(network),
             MachineFault machine => () => Node(machine.Node).Inject(machine),
             NetworkFault network => () => ChangeLinks(network, NoteOf(network)),
             _ => throw new ArgumentException($"the simulated world cannot {fault.Deed}", nameof(fault)),

@@ -17,6 +17,7 @@ public sealed partial class SimulatedGroup : IDurableLogs
     {
         _world = world;
         Settings = settings;
+        IsExact = settings.ExactSeed is not null;
         Watch = new SimulatedWatch(world, this);
         Number = world.Groups.Count == 0 ? 1 : world.Groups[^1].Number + 1;
         Founders = Membership.Of(Enumerable.Range(1, settings.Nodes).Select(NodeId.Of));
@@ -83,6 +84,9 @@ public sealed partial class SimulatedGroup : IDurableLogs
     /// <summary>Null unless its nodes can have stores.</summary>
     internal IStoreChecks? StoreChecks { get; set; }
 
+    /// <summary>Follows what reaches the nodes, or null.</summary>
+    internal IInputWatcher? Inputs { get; set; }
+
     /// <summary>Whether the nodes are to trace.</summary>
     internal bool IsTracing => Tracer is not null || Recorder is not null;
 
@@ -123,45 +127,6 @@ public sealed partial class SimulatedGroup : IDurableLogs
         return isPair ? _links[row][column]! : throw new ArgumentException($"there is no link from {from} to {to}", nameof(to));
     }
 
-    /// <summary>Proposes a command to a node. The answer comes at most once; never where the node is paused for ever.</summary>
-    public void Propose(NodeId node, ReadOnlyMemory<byte> command, Action<ProposalAnswer> answer) => Node(node).Propose(command, answer);
-
-    /// <summary>Asks a node.</summary>
-    public void Read(NodeId node, ReadOnlyMemory<byte> query, ReadConsistency consistency, Action<ReadAnswer> answer) =>
-        Read(node, new ReadRequest(query, consistency), answer);
-
-    /// <summary>Asks a node.</summary>
-    public void Read(NodeId node, ReadRequest request, Action<ReadAnswer> answer) => Node(node).Read(request, answer);
-
-    /// <summary>Proposes a session's command to a node.</summary>
-    public void ProposeOnce(NodeId node, SessionCommand command, Action<ProposalAnswer> answer) =>
-        Node(node).Call("propose once", (core, call, now) => core.ProposeOnce(call, command, now), answer);
-
-    /// <summary>Opens a session; its number is the index in the answer.</summary>
-    public void OpenSession(NodeId node, SessionOptions session, Action<ProposalAnswer> answer) =>
-        Node(node).Call("open session", (core, call, now) => core.OpenSession(call, session, now), answer);
-
-    /// <summary>Says that a session's client is still there.</summary>
-    public void KeepSessionAlive(NodeId node, long session, Action<ProposalAnswer> answer) =>
-        Node(node).Call("keep session alive", (core, call, now) => core.KeepSessionAlive(call, session, now), answer);
-
-    /// <summary>Closes a session.</summary>
-    public void CloseSession(NodeId node, long session, Action<ProposalAnswer> answer) =>
-        Node(node).Call("close session", (core, call, now) => core.CloseSession(call, session, now), answer);
-
-    /// <summary>Asks a leader to change the membership.</summary>
-    public void ChangeMembership(NodeId node, MembershipChange change, Action<ProposalAnswer> answer) =>
-        Node(node).Call("change membership", (core, call, now) => core.ChangeMembership(call, change, now), answer);
-
-    /// <summary>Asks a leader to hand its leadership over.</summary>
-    public void TransferLeadership(NodeId node, NodeId target, Action<ProposalAnswer> answer) =>
-        Node(node).Call("transfer", (core, call, now) => core.TransferLeadership(call, target, now), answer);
-
-    /// <summary>Asks a node for something that is answered like a proposal.</summary>
-    /// <param name="ask">Gets the node, the number of the call, and the time by the node's clock.</param>
-    public void Ask(NodeId node, string what, Action<RaftNode, long, TimeSpan> ask, Action<ProposalAnswer> answer) =>
-        Node(node).Call(what, ask, answer);
-
     /// <summary>Makes a node write its state down and compact its log.</summary>
     public void TakeSnapshot(NodeId node) => Node(node).Input("snapshot", static (core, now) => core.TakeSnapshot(now));
 
@@ -185,6 +150,7 @@ public sealed partial class SimulatedGroup : IDurableLogs
     {
         SimulatedNode node = new(_world, this, NodeId.Of(_nodes.Count + 1), Membership.None);
         Place(node);
+        Inputs?.Added(node);
         node.Start();
         return node;
     }
@@ -194,6 +160,10 @@ public sealed partial class SimulatedGroup : IDurableLogs
     {
         Node(node).Wipe();
         Members = [.. _nodes.Select(known => known.Id)];
+        if (IsExact && Settings.Host.RenamesWiped())
+        {
+            TakePlan();
+        }
     }
 
     /// <summary>Ends a node's process.</summary>
@@ -216,7 +186,11 @@ public sealed partial class SimulatedGroup : IDurableLogs
     public void StepDown(NodeId node) => Node(node).Input("step down", static (core, now) => core.StepDown(now));
 
     /// <summary>Makes a node stand for election.</summary>
-    public void Campaign(NodeId node, bool isForced) => Node(node).Input("campaign", (core, now) => core.Campaign(isForced, now));
+    public void Campaign(NodeId node, bool isForced) => Node(node).Input("campaign", (core, now) =>
+    {
+        Inputs?.Campaigned(Node(node), isForced);
+        core.Campaign(isForced, now);
+    });
 
     /// <summary>Hands a node a message from outside the group, and collects the replies to its sender.</summary>
     /// <param name="message">Its sender must be an address made by <see cref="NodeId.Outside"/>.</param>
@@ -326,6 +300,7 @@ public sealed partial class SimulatedGroup : IDurableLogs
 
     internal void OnFailed(SimulatedNode node, string input, string error)
     {
+        Inputs?.Failed(node);
         _invariants.Failed(node.Id, input, error, _world.Now);
         TellViolations();
     }

@@ -23,6 +23,9 @@ public sealed record SimulatedGroupSettings
     /// <inheritdoc cref="RaftOrleans.Lab.GroupSpecification.BeginsWithoutPromises"/>
     internal bool BeginsWithoutPromises { get; init; }
 
+    /// <summary>The seed of an exact run, whose group follows the <see cref="ExactSchedule"/> as held grains do; otherwise null.</summary>
+    internal long? ExactSeed { get; init; }
+
     /// <summary>The safety rules of its nodes.</summary>
     public SafetyRules Rules { get; init; } = SafetyRules.Standard;
 

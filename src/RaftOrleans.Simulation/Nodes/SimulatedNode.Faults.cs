@@ -115,6 +115,7 @@ public sealed partial class SimulatedNode
         if (_disk.Trouble != trouble)
         {
             _disk.Trouble = trouble;
+            _group.Inputs?.DiskChanged(this);
             NoteDisk($"disk: {trouble}");
         }
     }

@@ -25,7 +25,7 @@ public sealed partial class SimulatedNode
         protected override TimeSpan StepTime => IsStalled ? _stalledUntil - server._world.Now + server.StepTime : server.StepTime;
 
         /// <summary>As in a silo, where the disk is that of a silo.</summary>
-        protected override bool WritesSnapshotsBeside => server._disk.IsLog || HasStores;
+        protected override bool WritesSnapshotsBeside => server._disk.IsLog || HasStores || (server.IsExact && !WaitsForDisk);
 
         /// <summary>As programs do that call fsync.</summary>
         protected override bool WaitsForDisk => server._group.Settings.Guest is not null;
@@ -59,10 +59,21 @@ public sealed partial class SimulatedNode
             }
         }
 
-        protected override void WantTurn(StepCause cause) => Turn(cause);
+        protected override void WantTurn(StepCause cause)
+        {
+            if (server.IsExact)
+            {
+                TurnExactly(cause);
+            }
+            else
+            {
+                Turn(cause);
+            }
+        }
 
         protected override void Took(StepCause cause)
         {
+            server._group.Inputs?.Took(server, cause, null);
             server._group.OnTook(Core!);
             server._group.Recorder?.Met(server._world.Now, Core!, cause.Event, cause.Message, cause.Why);
         }
@@ -75,6 +86,7 @@ public sealed partial class SimulatedNode
             Message? message = cause.What == "receive" ? cause.Message : null;
             server._world.Log.Step(server, cause.What, message, output);
             server.Record(output, cause);
+            server._group.Inputs?.Took(server, cause, output);
             server._group.OnStepped(Core!, output);
             if (Core?.SnapshotFailure is { } failure && IsWatched(Core.StateMachine))
             {
@@ -94,8 +106,19 @@ public sealed partial class SimulatedNode
 
         protected override void Write(StorageWrite write) => server._disk.Write(server.Stored?.WithFile(write) ?? write);
 
-        protected override void Sync() =>
-            server._world.Schedule(server._disk.Sync(), ScheduledEventKind.DiskSync, server, null, server._disk.Generation);
+        protected override void Sync()
+        {
+            TimeSpan end = server._disk.Sync();
+            if (server.IsExact)
+            {
+                server._writeBegan = server._world.Now;
+                server.Reschedule();
+            }
+            else
+            {
+                server._world.Schedule(end, ScheduledEventKind.DiskSync, server, null, server._disk.Generation);
+            }
+        }
 
         protected override void Prepare(Snapshot snapshot, Action prepared) => InThisLife(() =>
         {
@@ -115,7 +138,7 @@ public sealed partial class SimulatedNode
         {
             foreach (Message message in messages)
             {
-                server._group.Recorder?.Sent(server._world.Now, Core!, message);
+                (server.IsExact ? null : server._group.Recorder)?.Sent(server._world.Now, Core!, message);
                 server._group.Send(message);
             }
         }
@@ -124,7 +147,7 @@ public sealed partial class SimulatedNode
 
         protected override int NextBatch(int waiting)
         {
-            if (WaitsForDisk || IsStalled)
+            if (WaitsForDisk || IsStalled || server.IsExact)
             {
                 return 1;
             }
@@ -133,7 +156,17 @@ public sealed partial class SimulatedNode
             return Math.Min(waiting, 1 + _batches.NextInt32(MostInBatch));
         }
 
-        protected override void WorkAfter(TimeSpan time, int inputs) => server._world.After(time, () => Work(inputs));
+        protected override void WorkAfter(TimeSpan time, int inputs)
+        {
+            if (server.IsExact)
+            {
+                WorkExactly(time);
+            }
+            else
+            {
+                server._world.After(time, () => Work(inputs));
+            }
+        }
 
         protected override void Lost(Message message, string why) => server.NoteLost(message, why);
 
@@ -144,6 +177,12 @@ public sealed partial class SimulatedNode
         /// <summary>Does something after the time that long work takes, unless the process has ended.</summary>
         private void InThisLife(Action work)
         {
+            if (server.IsExact)
+            {
+                server._unsettled.Enqueue(work);
+                return;
+            }
+
             long generation = server._disk.Generation;
             server._world.At(server._disk.WorkEnd(), () =>
             {

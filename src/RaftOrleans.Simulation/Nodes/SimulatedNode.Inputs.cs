@@ -9,7 +9,11 @@ public sealed partial class SimulatedNode
     private TimeSpan _lastTimer;
     private int _timersAtOnce;
 
-    internal NodeUplink? Uplink => field ??= NodeUplink.Of(_group.Settings.Network, _group.Settings.Layout);
+    internal NodeUplink? Uplink
+    {
+        get => field ??= NodeUplink.Of(_group.Settings.Network, _group.Settings.Layout);
+        private set;
+    }
 
     /// <inheritdoc cref="NodeHost.View"/>
     internal LeaderView? View => _host.View;
@@ -22,7 +26,7 @@ public sealed partial class SimulatedNode
         Guarded("propose", () => _host.Propose(new Proposer(answer), [command], int.MaxValue));
 
     internal void Propose(IProposer caller, CommandBatch batch) =>
-        _host.Propose(caller, batch.Commands, _group.Settings.Options.MaxCommandBytes, batch.Headers);
+        Guarded("propose", () => _host.Propose(caller, batch.Commands, _group.Settings.Options.MaxCommandBytes, batch.Headers));
 
     /// <param name="call">Gets the node, the number of the call, and the time by the node's clock.</param>
     internal void Call(string what, Action<RaftNode, long, TimeSpan> call, Action<ProposalAnswer> answer)
@@ -50,12 +54,14 @@ public sealed partial class SimulatedNode
     {
         if (_group.IsLost(message, epoch))
         {
-            NoteLost(message, Core is null ? "the receiver is down" : "its link was cut meanwhile");
+            bool isCut = IsExact && message.From.IsMember && _group.Link(message.From, message.To).HasLost(message, epoch);
+            NoteLost(message, Core is null && !isCut ? "the receiver is down" : "its link was cut meanwhile");
             return;
         }
 
         _world.Deliveries++;
         _group.MessageArrived?.Invoke(message);
+        _group.Inputs?.Arrived(message);
         _host.Receive(message);
     }
 
@@ -68,6 +74,11 @@ public sealed partial class SimulatedNode
         }
 
         _timerAt = _timerFor = TimeSpan.MaxValue;
+        Tick(at);
+    }
+
+    private void Tick(TimeSpan at)
+    {
         _timersAtOnce = at == _lastTimer ? _timersAtOnce + 1 : 0;
         _lastTimer = at;
         if (_timersAtOnce < MostTimersAtOnce)

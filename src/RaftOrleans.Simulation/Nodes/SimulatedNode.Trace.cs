@@ -9,8 +9,16 @@ public sealed partial class SimulatedNode
         if (_group.Recorder is { } recorder)
         {
             bool isElection = cause.Event == TraceEvents.Tick && output.Trace.Exists(trace => trace.Kind == TraceKind.ElectionStarted);
-            recorder.Met(_world.Now, Core!, isElection ? TraceEvents.Timeout : cause.Event, cause.Message, cause.Why);
+            if (!IsExact || (cause.Event == TraceEvents.Tick && cause != NewPlan))
+            {
+                recorder.Met(_world.Now, Core!, isElection ? TraceEvents.Timeout : cause.Event, cause.Message, cause.Why);
+            }
+
             recorder.Followed(_world.Now, Core!, output.Trace);
+            if (IsExact)
+            {
+                output.Messages.ForEach(message => recorder.Sent(_world.Now, Core!, message));
+            }
         }
     }
 
@@ -50,7 +58,7 @@ public sealed partial class SimulatedNode
 
     /// <summary>Why no timer of it can fire, or null.</summary>
     public string? WhyNotFire() => Process != ProcessState.Running ? $"{Id} does not run, so its timers cannot fire"
-        : Core!.NextDeadline == TimeSpan.MaxValue ? $"{Id} waits for no deadline"
+        : (IsExact ? _deadline : Core!.NextDeadline) == TimeSpan.MaxValue ? $"{Id} waits for no deadline"
         : null;
 
     internal string GroupName => _group.Settings.Name;
@@ -66,6 +74,7 @@ public sealed partial class SimulatedNode
     /// <summary>Whether a scheduled event still means something to it.</summary>
     internal bool Expects(in ScheduledEvent waiting) => waiting.Kind switch
     {
+        not ScheduledEventKind.Delivery when IsExact => waiting.Number == _own[(int)waiting.Kind].Number,
         ScheduledEventKind.Timer => Process == ProcessState.Running && waiting.At == _timerAt,
         ScheduledEventKind.DiskSync => waiting.Number == _disk.Generation,
         _ => true,
@@ -77,7 +86,8 @@ public sealed partial class SimulatedNode
     /// <summary>Sets its clock forward to its next deadline, where that is not reached yet.</summary>
     internal void JumpToDeadline()
     {
-        TimeSpan deadline = Core!.NextDeadline;
-        SetClockForward(deadline > _clock.Now ? deadline - _clock.Now : TimeSpan.Zero);
+        TimeSpan deadline = IsExact ? _deadline : Core!.NextDeadline;
+        TimeSpan left = deadline > _clock.Now ? deadline - _clock.Now : TimeSpan.Zero;
+        (IsExact ? (Action<TimeSpan>)_clock.Skip : SetClockForward)(left);
     }
 }

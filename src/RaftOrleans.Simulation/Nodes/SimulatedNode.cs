@@ -30,6 +30,8 @@ public sealed partial class SimulatedNode
         _founders = founders;
         _clock = new LocalClock(() => world.Now);
         Id = id;
+        IsExact = group.IsExact;
+        _clock.Skip(IsExact && group.Settings.Guest is null ? AgeOfGrainClocks : TimeSpan.Zero);
         _disk = NewDisk(0);
         _host = new Host(this);
     }
@@ -77,8 +79,9 @@ public sealed partial class SimulatedNode
     {
         SimulatedGroupSettings settings = _group.Settings;
         Failure = null;
+        _group.Inputs?.Starts(this);
         bool isTorn = _disk.IsTorn;
-        if (_disk.Recover() is { } damage)
+        if ((IsExact && _disk.Trouble.Fails ? _disk.WriteFailure : _disk.Recover()) is { } damage)
         {
             Tell(damage);
             return;
@@ -100,8 +103,8 @@ public sealed partial class SimulatedNode
             return;
         }
 
-        ulong seed = settings.Host.SeedsApart()
-            ? _world.SeedFor(RandomPurpose.Node, (_group.Number << 16) + Id.Number, ++_starts)
+        ulong seed = IsExact ? ExactSchedule.SeedOfLife(ExactSeed, ++_starts, settings.Host)
+            : settings.Host.SeedsApart() ? _world.SeedFor(RandomPurpose.Node, (_group.Number << 16) + Id.Number, ++_starts)
             : _world.SeedFor(RandomPurpose.Node, _group.Number << 16);
         IStateMachine machine = Stored?.Home is { } home ? new DocumentStore { Home = home } : settings.StateMachine();
         _stateWork = settings.StateTime <= TimeSpan.Zero || settings.Guest is not null || Stored is not null ? null : new StateWork(
@@ -116,8 +119,8 @@ public sealed partial class SimulatedNode
             (core.IsTracing, core.ChecksMemory) = (_group.IsTracing, settings.ChecksMemory);
             core.LaterRules = _world.Options.Revision == 0 ? EarlierRules.Instance : core.LaterRules;
             core.ReadsAsBefore = _world.Options.Revision < 2;
-            core.MayHavePromised &= Lives > 0 || !settings.BeginsWithoutPromises;
-            if (_disk.IsLog || _stateWork is not null || Stored is not null)
+            core.MayHavePromised &= Lives > 0 || !(IsExact ? settings.Disks.ContainsKey(Id) : settings.BeginsWithoutPromises);
+            if (_disk.IsLog || _stateWork is not null || Stored is not null || (IsExact && settings.Guest is null))
             {
                 core.LeaveSnapshotWorkToHost(_clock.Now);
             }
@@ -169,6 +172,13 @@ public sealed partial class SimulatedNode
         GiveUpStores();
         (_disk, Stored) = (NewDisk(_disk.Generation + 1), null);
         _hasStarted = false;
+        _group.Inputs?.Wiped(this);
+        if (IsExact)
+        {
+            WipeExactly();
+            return;
+        }
+
         Note("wipe", TraceEvents.Wipe);
         if (wasDiskFaulty)
         {
@@ -182,6 +192,7 @@ public sealed partial class SimulatedNode
         {
             LastSeen = _world.Now;
             _host.Pause();
+            Reschedule();
             _group.Watch.Changed();
             Note("pause", TraceEvents.Pause);
         }
@@ -196,7 +207,7 @@ public sealed partial class SimulatedNode
         }
 
         Note("resume", TraceEvents.Resume);
-        _host.Resume();
+        Settle(_host.Resume);
         _group.Watch.Changed();
     }
 
@@ -210,9 +221,12 @@ public sealed partial class SimulatedNode
         LastSeen = _world.Now;
         Note("crash", TraceEvents.Crash);
         Failure = null;
+        LastStatus = IsExact ? new NodeStatus { Id = Id, Health = NodeHealth.Crashed }.With(Core!, ElectionTime).AfterCrash() : null;
         _disk.Crash();
+        _group.Inputs?.Crashed(this);
         Stored?.Close();
         _host.End();
+        EndExactly();
         _group.Watch.Changed();
     }
 
@@ -227,7 +241,10 @@ public sealed partial class SimulatedNode
             generation,
             _group.Settings.Host,
             _group.Settings.HasLogs ? _group.Settings.NewDisk() : null,
-            syncTime);
+            syncTime)
+        {
+            IsExact = IsExact,
+        };
     }
 
     /// <summary>A process that ends by itself, or does not start, says why.</summary>
@@ -247,6 +264,13 @@ public sealed partial class SimulatedNode
     /// <param name="local">The time by its clock.</param>
     private void SetTimer(TimeSpan local)
     {
+        if (IsExact)
+        {
+            _deadline = local;
+            Reschedule();
+            return;
+        }
+
         // A deadline that moves away is noticed when the old one comes; only one that comes nearer needs an event of its own.
         TimeSpan deadline = _clock.WorldTimeOf(local);
         deadline = deadline > _world.Now ? deadline : _world.Now;

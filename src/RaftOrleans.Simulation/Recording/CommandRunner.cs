@@ -50,6 +50,14 @@ internal sealed class CommandRunner(World world, StateMachineRegistry machines)
             case WorldCommand.Propose propose:
                 group.Propose(new NodeId(propose.Node), propose.Command, proposed ?? (static _ => { }));
                 break;
+            case WorldCommand.ProposeTogether batch:
+                group.Node(new NodeId(batch.Node)).Propose(
+                    new BatchAnswers(batch.Commands.Length, reply => Array.ForEach(reply.Answers!, answer => proposed?.Invoke(answer))),
+                    new CommandBatch(batch.Commands, batch.Headers, null));
+                break;
+            case WorldCommand.Inject { IsContinued: true, Fault: NetworkFault links }:
+                group.PlanLinks(links);
+                break;
             case WorldCommand.Read question:
                 ReadRequest asked = new(question.Query, question.Consistency) { MaxAge = question.MaxAge, MinIndex = question.MinIndex };
                 group.Read(new NodeId(question.Node), asked, read ?? (static _ => { }));
@@ -140,6 +148,7 @@ internal sealed class CommandRunner(World world, StateMachineRegistry machines)
             Layout = specification.Layout,
             Disks = InitialLogs.Of(specification),
             BeginsWithoutPromises = specification.BeginsWithoutPromises,
+            ExactSeed = specification.ExactSeed,
         };
         if (specification.BrokenRule is { } name && BrokenRule.Find(name) is { } broken)
         {

@@ -71,6 +71,8 @@ internal static class RunChecks
         WorldCommand.PlannedFaults faults => WhyNot(faults.Plan),
         WorldCommand.ChangeOptions change => FirstOf(change.Options.Validate()),
         WorldCommand.Hold hold => WhyNot(nameof(hold.By), hold.By, TimeSpan.Zero, MaxDuration),
+        WorldCommand.ProposeTogether batch when batch.Commands is [] || batch.Headers?.Length < batch.Commands.Length =>
+            "a proposal lacks its commands or their numbers",
         WorldCommand.Request request => request.Asked.Validate(),
         WorldCommand.Shape shape => WhyNotDefined(nameof(shape.Kind), shape.Kind),
         WorldCommand.Process process => WhyNotDefined(nameof(process.Action), process.Action),

@@ -7,6 +7,7 @@ namespace RaftOrleans.Lab;
 [JsonDerivedType(typeof(CreateGroup), "create-group")]
 [JsonDerivedType(typeof(DeleteGroup), "delete-group")]
 [JsonDerivedType(typeof(Propose), "propose")]
+[JsonDerivedType(typeof(ProposeTogether), "propose-together")]
 [JsonDerivedType(typeof(Read), "read")]
 [JsonDerivedType(typeof(Process), "process")]
 [JsonDerivedType(typeof(Campaign), "campaign")]
@@ -46,6 +47,10 @@ public abstract record WorldCommand(string Group)
     /// <summary>A command is proposed to a node.</summary>
     public sealed record Propose(string Group, int Node, byte[] Command) : WorldCommand(Group);
 
+    /// <summary>Commands are proposed to a node in one turn. They are answered in order, when the last has its answer.</summary>
+    internal sealed record ProposeTogether(string Group, int Node, ReadOnlyMemory<byte>[] Commands, CommandHeader[]? Headers)
+        : WorldCommand(Group);
+
     /// <summary>A node is asked.</summary>
     public sealed record Read(string Group, int Node, byte[] Query, ReadConsistency Consistency, TimeSpan MaxAge, long MinIndex)
         : WorldCommand(Group);
@@ -81,7 +86,12 @@ public abstract record WorldCommand(string Group)
     public sealed record Shape(string Group, PartitionShape Kind, int Around) : WorldCommand(Group);
 
     /// <summary>Any fault that has no command of its own.</summary>
-    internal sealed record Inject(string Group, Fault Fault) : WorldCommand(Group);
+    internal sealed record Inject(string Group, Fault Fault) : WorldCommand(Group)
+    {
+        /// <summary>Whether it changes links of an exact run together with the next command.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+        public bool IsContinued { get; init; }
+    }
 
     /// <summary>All links of a node are cut; other cuts stay.</summary>
     internal sealed record Isolate(string Group, int Node) : WorldCommand(Group);

@@ -24,6 +24,21 @@ internal sealed class EventQueue
         _events.Enqueue(new ScheduledEvent(at, _sequence, kind, node, payload, number), (at.Ticks, _sequence));
     }
 
+    /// <summary>Adds an event of an exact run, whose place among those of its time is given.</summary>
+    /// <param name="due">Its time, which may be over; it then happens now, before all that were due later.</param>
+    public void AddExact(TimeSpan due, TimeSpan now, ScheduledEventKind kind, SimulatedNode node, Message? message, long number)
+    {
+        _sequence++;
+        long place = kind switch
+        {
+            ScheduledEventKind.Delivery => ExactSchedule.PlaceOf(message!.From, _sequence),
+            ScheduledEventKind.DiskSync => ExactSchedule.PlaceOf(node.Id, ExactSchedule.Write),
+            ScheduledEventKind.Timer => ExactSchedule.PlaceOf(node.Id, ExactSchedule.Timer),
+            _ => ExactSchedule.PlaceOf(node.Id, ExactSchedule.Input),
+        };
+        _events.Enqueue(new ScheduledEvent(due > now ? due : now, _sequence, kind, node, message, number), (due.Ticks, place));
+    }
+
     /// <summary>Takes the next event; there must be one.</summary>
     public ScheduledEvent Take() => _events.Dequeue();
 

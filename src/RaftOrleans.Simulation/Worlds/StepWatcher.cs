@@ -34,8 +34,9 @@ internal sealed class StepWatcher
     public static WatchedStep Repeat(World world, long count, Func<bool> step)
     {
         StepWatcher watcher = new(world);
-        Take(count - MaxEvents);
-        return watcher.Follow(() => Take(Math.Min(count, MaxEvents)), isAll: count <= MaxEvents);
+        long followed = world.Journal is not null && count <= HandJournal.MostStepsAtOnce ? count : Math.Min(count, MaxEvents);
+        Take(count - followed);
+        return watcher.Follow(() => Take(followed), isAll: count <= MaxEvents);
 
         void Take(long steps)
         {
@@ -53,9 +54,10 @@ internal sealed class StepWatcher
     }
 
     /// <summary>The world has finished an event. If it has left no trace, no node has handled it.</summary>
-    public void Finished(PendingEvent pending, SimulatedNode? node, EventFate fate)
+    public void Finished(PendingEvent pending, SimulatedNode? node, EventFate fate, TimeSpan delay)
     {
         FinishCrash();
+        _world.Journal?.Add(pending, fate, delay, _isHandled);
         if (!_isHandled)
         {
             Add(new WatchedEvent(_world.Now, pending.Group)
@@ -87,6 +89,7 @@ internal sealed class StepWatcher
     private WatchedStep Follow(Action step, bool isAll)
     {
         (_latest, _isComplete, _world.Watcher) = (Moments(), isAll, this);
+        _world.Journal?.Begin();
         List<SimulatedGroup> groups = [.. Groups];
         groups.ForEach(group => group.WatchSteps(traced => Note(group, traced)));
         try
@@ -95,6 +98,7 @@ internal sealed class StepWatcher
         }
         finally
         {
+            _world.Journal?.End();
             _world.Watcher = null;
             groups.ForEach(static group => group.WatchSteps(null));
         }

@@ -18,6 +18,9 @@ public sealed partial class World
     /// <summary>Set during a step by hand.</summary>
     internal StepWatcher? Watcher { get; set; }
 
+    /// <summary>Records the steps by hand, or null.</summary>
+    internal HandJournal? Journal { get; set; }
+
     /// <summary>The pending event with a number, or null.</summary>
     public PendingEvent? FindPending(long id) => Pending.FirstOrDefault(pending => pending.Id == id);
 
@@ -45,6 +48,7 @@ public sealed partial class World
         ThrowIfAny(WhyNotDrop(id), nameof(id));
         ScheduledEvent taken = _queue.TakeOut(id);
         Log.Note(taken.Node!.Id, "loss by hand");
+        taken.Node.TraceByHand((Message)taken.Payload!, TraceEvents.Drop, "a user dropped it");
         Finish(in taken, EventFate.Dropped);
     }
 
@@ -58,7 +62,7 @@ public sealed partial class World
         ScheduledEvent taken = _queue.TakeOut(id);
         Log.Note(taken.Node!.Id, "delay by hand");
         Schedule(taken.At + by, taken.Kind, taken.Node, taken.Payload, taken.Number);
-        Finish(in taken, EventFate.Delayed);
+        Finish(in taken, EventFate.Delayed, by);
     }
 
     /// <summary>Lets a message come twice: a copy of it arrives right after it.</summary>
@@ -68,6 +72,7 @@ public sealed partial class World
         ThrowIfAny(WhyNotDrop(id), nameof(id));
         ScheduledEvent message = _queue.Find(id);
         Log.Note(message.Node!.Id, "duplication by hand");
+        message.Node.TraceByHand((Message)message.Payload!, TraceEvents.Dup, null);
         Schedule(message.At, message.Kind, message.Node, message.Payload, message.Number);
         Finish(in message, EventFate.Duplicated);
     }
@@ -115,6 +120,32 @@ public sealed partial class World
         return isIts;
     }
 
+    /// <summary>Lets the next event happen that a node still expects. If none is due by a time, it takes the world to that time.</summary>
+    internal void StepUntil(TimeSpan time)
+    {
+        while (NextEvent <= time)
+        {
+            bool isVoid = !IsRepetitionNext && !IsAlarmNext && _queue.Next.Node?.Expects(_queue.Next) == false;
+            Step();
+            if (!isVoid)
+            {
+                return;
+            }
+        }
+
+        AdvanceTo(time);
+    }
+
+    /// <summary>Takes the messages of a server out of the network, without a trace.</summary>
+    internal void ForgetMessages(SimulatedGroup group, NodeId sender)
+    {
+        ScheduledEvent[] sent =
+        [
+            .. _queue.Waiting.Where(one => (one.Payload as Message)?.From.Number == sender.Number && group.Nodes.Contains(one.Node)),
+        ];
+        Array.ForEach(sent, one => _queue.TakeOut(one.Sequence));
+    }
+
     private static void ThrowIfAny(string? problem, string parameter)
     {
         if (problem is not null)
@@ -151,6 +182,7 @@ public sealed partial class World
         switch (taken.Kind)
         {
             case ScheduledEventKind.Delivery: taken.Node!.Deliver((Message)taken.Payload!, taken.Number); break;
+            case var _ when taken.Node is { IsExact: true }: taken.Node.HappenExactly(in taken); break;
             case ScheduledEventKind.Timer: taken.Node!.OnTimer(taken.At); break;
             case ScheduledEventKind.DiskSync: taken.Node!.OnDiskSync(taken.Number); break;
             default: ((Action)taken.Payload!)(); break;
@@ -159,7 +191,8 @@ public sealed partial class World
         Finish(in taken, EventFate.Happened);
     }
 
-    private void Finish(in ScheduledEvent taken, EventFate fate) => Watcher?.Finished(Describe(in taken), taken.Node, fate);
+    private void Finish(in ScheduledEvent taken, EventFate fate, TimeSpan delay = default) =>
+        Watcher?.Finished(Describe(in taken), taken.Node, fate, delay);
 
     private string? WhyNot(long id, string otherwise, params ReadOnlySpan<PendingKind> kinds) => FindPending(id) is not { } pending
         ? $"event {id} is not pending"

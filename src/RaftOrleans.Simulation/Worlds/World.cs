@@ -178,8 +178,17 @@ public sealed partial class World
     internal ulong SeedFor(RandomPurpose purpose, long key1 = 0, long key2 = 0) =>
         DeterministicRandom.Derive((ulong)Seed, (ulong)purpose, (ulong)key1, (ulong)key2);
 
-    internal void Schedule(TimeSpan at, ScheduledEventKind kind, SimulatedNode? node, object? payload, long number) =>
-        _queue.Add(at > Now ? at : Now, kind, node, payload, number);
+    internal void Schedule(TimeSpan at, ScheduledEventKind kind, SimulatedNode? node, object? payload, long number)
+    {
+        if (node is { IsExact: true })
+        {
+            _queue.AddExact(at, Now, kind, node, (Message?)payload, number);
+        }
+        else
+        {
+            _queue.Add(at > Now ? at : Now, kind, node, payload, number);
+        }
+    }
 }
 
 /// <summary>The speed of network and disks without faults.</summary>

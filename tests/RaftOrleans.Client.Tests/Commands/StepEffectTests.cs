@@ -10,6 +10,8 @@ public sealed class StepEffectTests(GrainHost host)
     private const string Set = "set: { key: x, value: 1 }, wait: 60ms";
     private const string Misses = $"{Set}, get: {{ key: x, via: n2, consistency: stale, absent: true }}";
     private const string Gets = $"{Set}, expect: {{ value: {{ key: x, is: 1, of: n2 }} }}";
+    private const string Open = "set: { key: x, value: 1, via: n1, open: W }";
+    private const string Entries = "{ from: n1, to: n2, kind: Entries }";
     private const string Link = "{ from: n1, to: n2 }";
 
     private static readonly Dictionary<string, string> Proofs = new()
@@ -48,15 +50,25 @@ public sealed class StepEffectTests(GrainHost host)
         ["mend"] = $"cut: {Link}, mend: {Link}, {Gets}",
         ["release"] = $"clog: {Link}, release: {Link}, {Gets}",
         ["heal"] = $"isolate: n2, heal, {Gets}",
+        ["deliver"] = $"{Open}, deliver: {Entries}, {{ expect: {{ log: {{ of: n2, exactly: 2 }} }}, within: 0 }}",
+        ["drop"] = $"{Open}, drop: {Entries}, wait: 2ms, {{ expect: {{ copies: {{ entry: '2', exactly: 2 }} }}, within: 0 }}",
+        ["delay"] = $"{Open}, delay: {Entries}, wait: 2ms, {{ expect: {{ log: {{ of: n2, exactly: 1 }} }}, within: 0 }}, "
+            + $"deliver: {Entries}, {{ expect: {{ log: {{ of: n2, exactly: 2 }} }}, within: 0 }}",
+        ["duplicate"] =
+            $"{Open}, duplicate: {Entries}, drop: {Entries}, wait: 2ms, {{ expect: {{ log: {{ of: n2, exactly: 2 }} }}, within: 0 }}",
+        ["fire"] = "fire: n2, { expect: { role: { of: n2, is: preCandidate } }, within: 0 }",
+        ["sync"] = $"{Open}, deliver: {Entries}, sync: n2, sync: n1, {{ deliver: {{ from: n2 }}, within: 0 }}, "
+            + "{ expect: { commit: { of: n1, exactly: 2 } }, within: 0 }",
+        ["answer"] = $"isolate: n1, {Open}, when: {{ leader: {{ not: n1 }} }}, heal, answer: {{ of: W, outcome: dropped }}",
         ["wait"] = "mark: m, wait: 100ms, { expect: { gap: { since: m, exactly: 100ms } }, within: 0 }",
     };
 
     public static TheoryData<string> Steps => [.. Proofs.Keys];
 
-    /// <summary>The tests of studies prove 'measure', and shipped scenarios the two steps that no exact run can do.</summary>
+    /// <summary>The tests of studies prove 'measure', and a shipped scenario the step that no exact run can do.</summary>
     [Fact]
     public void Every_step_has_a_proof() =>
-        Assert.Equal(["duplicate", "loseRecords", "measure", "expect"], ScenarioGrammar.ActionNames.Except(Proofs.Keys));
+        Assert.Equal(["loseRecords", "measure", "expect"], ScenarioGrammar.ActionNames.Except(Proofs.Keys));
 
     [Theory]
     [MemberData(nameof(Steps))]

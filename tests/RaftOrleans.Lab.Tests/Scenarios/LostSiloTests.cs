@@ -25,7 +25,7 @@ public sealed class LostSiloTests
 
         public IGroupHold HoldOf(string group) => throw new NotSupportedException();
 
-        public IExactLab Exactly(string group, long seed) => throw new NotSupportedException();
+        public ExactLab Exactly(string group, long seed) => throw new NotSupportedException();
 
         public Task<IRunWatch> WatchRunAsync(string group, bool traces, CancellationToken cancellation)
         {

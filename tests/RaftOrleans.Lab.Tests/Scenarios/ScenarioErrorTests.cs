@@ -4,13 +4,13 @@ namespace RaftOrleans.Lab.Tests.Scenarios;
 public sealed class ScenarioErrorTests
 {
     private const string Facts =
-        "leader, role, term, commit, applied, nextIndex, matchIndex, log, snapshot, process, inflight, voters, elections, acknowledged, gap, copies, logs, value, writes, history, safety";
+        "leader, role, term, commit, applied, nextIndex, matchIndex, log, snapshot, process, inflight, voters, vote, membership, elections, acknowledged, gap, copies, logs, value, writes, history, safety";
 
     [Theory]
     [InlineData("", "1:1: the file is empty")]
     [InlineData("# nothing\n", "1:1: the file is empty")]
     [InlineData("just words", "1:1: is 'just words'; did you mean { steps: ... }?")]
-    [InlineData("- a", "1:1: is a list; it must be a mapping with name, number, title, lesson, model, worlds, exact, rules, off, group,")]
+    [InlineData("- a", "1:1: is a list; it must be a mapping with name, number, title, lesson, narrated, model, worlds, exact, byHand, rules,")]
     [InlineData("name: [", "2:1: this is not valid YAML, because the parser did not find")]
     [InlineData("name: \"a", "1:7: this is not valid YAML")]
     [InlineData("a: &x 1\nb: *x", "1:4: '&x': anchors are not allowed")]

@@ -34,7 +34,7 @@ public sealed class ScenarioWorldErrorTests
             found => found.Contains(error, StringComparison.Ordinal));
 
     [Theory]
-    [InlineData("- set: { key: x, value: 1, background: true, outcome: applied }", "expects an outcome of a write in the background")]
+    [InlineData("- set: { key: x, value: 1, background: true, outcome: applied }", "expects an outcome of a call that stays open")]
     [InlineData("- expect: { safety: { violated: everything } }", "it must be electionSafety, ")]
     [InlineData("- expect: { copies: { entry: 1, term: 0, exactly: 1 } }", "it must be a whole number from 1")]
     [InlineData("- duplicate: n1", "worlds has simulated, but only the orleans world can do the step in line 6")]

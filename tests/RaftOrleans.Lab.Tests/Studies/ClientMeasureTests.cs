@@ -41,7 +41,7 @@ public sealed class ClientMeasureTests
         Assert.Equal(1 - failed, run.Availability!.Value, tolerance: 0.02);
         Assert.Equal(50, run.OpsPerS!.Value, tolerance: 10);
         Assert.Contains(("p99 write latency (ms)", "unanswered"), run.Texts());
-        Assert.Contains(("read_p99_ms", "failed"), run.Texts());
+        Assert.Contains(("p99 read latency (ms)", "unanswered"), run.Texts());
         Assert.Matches(
             "may be longer.*of the writes were unanswered.*of the reads were unanswered",
             string.Join(' ', MeasureSentences.Of(run, run.Elections, isByTime: false)));

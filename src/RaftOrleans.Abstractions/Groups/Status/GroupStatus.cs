@@ -216,6 +216,25 @@ public sealed record PeerStatus(NodeId Id, long MatchIndex, long NextIndex, stri
 /// <summary>Makes a status of a node, the same in every world.</summary>
 public static class NodeStatuses
 {
+    /// <summary>What is left of the last status of a process that has ended.</summary>
+    internal static NodeStatus AfterCrash(this NodeStatus last) => last with
+    {
+        Health = NodeHealth.Crashed,
+        CopyDifference = null,
+        SnapshotFailure = null,
+        Role = Role.Follower,
+        Leader = NodeId.None,
+        LastIndex = last.DurableIndex,
+        CommitIndex = 0,
+        LastApplied = 0,
+        Peers = [],
+        SyncTime = null,
+        ElectionAt = null,
+        IsAsleep = false,
+        Votes = [],
+        Received = [],
+    };
+
     /// <summary>Combines the state of a process with that of the node in it.</summary>
     /// <param name="core">The node in it.</param>
     /// <param name="electionAt"><see cref="RaftNode.ElectionDeadline"/> in the world's time, which the process' clock may be ahead of.</param>

@@ -19,8 +19,16 @@ public sealed record BrokenRule(int Number, string Name, string Broken, IReadOnl
     public HostDuties Host { get; init; } = HostDuties.Standard;
 
     /// <summary>Whether it lies in a disk, a link or a repair of the simulator. The real ones have no switch for a bug.</summary>
-    internal bool NeedsSimulator => !(Host.WritesTermWithLog() && Host.FencesEarlierLives() && Host.RefusesDamagedLog()
-        && Host.PacesLinks() && Host.LeavesStateToLog());
+    internal bool NeedsSimulator => SimulatedPart is not null;
+
+    /// <summary>The part of the simulator in which it lies; null if grains can have it.</summary>
+    internal string? SimulatedPart =>
+        !Host.WritesTermWithLog() ? "disk, which can write a part of a change"
+        : !Host.FencesEarlierLives() ? "disk, which can finish a write after a crash"
+        : !Host.RefusesDamagedLog() ? "disk, which can cut a damaged log"
+        : !Host.PacesLinks() ? "links, which can be narrow"
+        : !Host.LeavesStateToLog() ? "host, which can change a copy of the state"
+        : null;
 
     /// <summary>All that there are, by number.</summary>
     public static IReadOnlyList<BrokenRule> All { get; } =

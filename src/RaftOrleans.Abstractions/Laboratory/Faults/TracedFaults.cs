@@ -14,6 +14,19 @@ internal static class TracedFaults
     public static string OfLinks(IEnumerable<LinkStatus> links) =>
         string.Join("; ", links.Select(static link => Part($"{link.From}>{link.To}", link.Describe())));
 
+    /// <summary>Changes links, and adds that to a trace if there is one.</summary>
+    public static void Apply(this LinkTable links, NetworkFault fault, StepRecorder? trace, TimeSpan time)
+    {
+        LinkStatus[] before = trace is null ? [] : [.. links.Faulty];
+        links.Apply(fault);
+        if (trace is not null)
+        {
+            LinkStatus[] after = [.. links.Faulty];
+            string why = fault is NetworkFault.Heal ? ReleasedText.Heal : $"{fault.EventName}: {fault.Details}";
+            trace.Changed(time, NodeId.None, TraceEvents.Network, why, after.Length > 0, OfChange(before, after));
+        }
+    }
+
     /// <summary>The links that differ between two lists of faulty links.</summary>
     public static string OfChange(IReadOnlyList<LinkStatus> before, IReadOnlyList<LinkStatus> after)
     {

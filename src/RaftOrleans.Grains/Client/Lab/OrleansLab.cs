@@ -120,7 +120,11 @@ public sealed class OrleansLab : ILab, IBareCall, IBareSync, ITracingLab, IGroup
 
     IGroupHold IRealTimeLab.HoldOf(string group) => HoldOf(group);
 
-    IExactLab IRealTimeLab.Exactly(string group, long seed) => new ExactLab(this, _grains, _clock.Provider, group, seed);
+    ExactLab IRealTimeLab.Exactly(string group, long seed)
+    {
+        GrainTransport grains = new(group, _grains, _clock.Provider, local: null);
+        return new ExactLab(this, new HeldGrainWorld(HoldOf(group), _grains.GetControl(group), grains, _clock.Provider), group, seed);
+    }
 
     internal GroupHold HoldOf(string group) => new(group, _grains.GetControl(group), _clock.Provider);
 

@@ -4,8 +4,7 @@ namespace RaftOrleans.Grains;
 /// <remarks>Its events wait where faults make them wait: messages in its network, a write at its disk, the timer in its process.</remarks>
 internal sealed class HeldNode(NodeServer server, EventReporter reporter)
 {
-    /// <summary>The numbers of the events that a node has only one of. Messages have positive numbers.</summary>
-    private const long Write = -3, Input = -2, Timer = -1;
+    private const long Write = ExactSchedule.Write, Input = ExactSchedule.Input, Timer = ExactSchedule.Timer;
 
     private readonly List<Task<HeldAnswer>> _calls = [];
 

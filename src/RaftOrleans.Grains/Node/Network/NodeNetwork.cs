@@ -10,9 +10,6 @@ internal sealed class NodeNetwork
     /// <summary>Clients can make a held node send without end. Further messages are lost, as when a socket's buffer is full.</summary>
     private const int MaxHeld = 10_000;
 
-    /// <summary>In a held group each message is an event, which takes about as long as in the simulator.</summary>
-    private static readonly TimeSpan HeldLatency = TimeSpan.FromMilliseconds(1);
-
     private readonly Func<NodeId, Action<MessageEnvelope>> _linkTo;
     private readonly DeterministicRandom _random;
     private readonly PriorityQueue<InFlight, (TimeSpan Arrival, long Number)> _underWay = new();
@@ -200,7 +197,7 @@ internal sealed class NodeNetwork
     private void Dispatch(Message message, PeerLink link, TimeSpan now)
     {
         TimeSpan usual = Beneath?.Send(message, now, _random) ?? TimeSpan.Zero;
-        usual = _plan.HeldAt is not null && usual < HeldLatency ? HeldLatency : usual;
+        usual = _plan.HeldAt is null ? usual : ExactSchedule.Latency(usual);
         TimeSpan arrival = link.Faults.Arrival(message, _random, now + usual);
         if (arrival <= now)
         {

@@ -15,9 +15,9 @@ internal sealed partial class ScenarioBuilder
             case "pick":
                 return BuildPick((YamlMap)item, path);
             case "set" or "delete" or "append" or "cas":
-                return BuildWrite(name, (YamlMap)item, path);
+                return WithOpening(BuildWrite(name, (YamlMap)item, path), item, path);
             case "get":
-                return BuildRead((YamlMap)item, path);
+                return WithOpening(BuildRead((YamlMap)item, path), item, path);
             case "crash" or "pause" or "resume":
                 return new ScenarioAction.Process(Enumerated<ProcessAction>(name), _nodes.Many(item, path));
             case "restart":
@@ -30,12 +30,16 @@ internal sealed partial class ScenarioBuilder
                     : new ScenarioAction.Campaign(_nodes.One(item, path), IsForced: false);
             case "transfer":
                 return item is YamlMap transfer
-                    ? new ScenarioAction.Transfer(_nodes.One(transfer["node"]!, $"{path}.node"), BuildCall(transfer, path))
+                    ? WithOpening(new ScenarioAction.Transfer(_nodes.One(transfer["node"]!, $"{path}.node"), BuildCall(transfer, path)), item, path)
                     : new ScenarioAction.Transfer(_nodes.One(item, path), BuildCall(null, path));
             case "snapshot":
                 return new ScenarioAction.TakeSnapshot(_nodes.Many(item, path));
             case "wipe":
                 return new ScenarioAction.Wipe(_nodes.One(item, path));
+            case "deliver" or "drop" or "delay" or "duplicate" when item is YamlMap message:
+                return BuildMessageStep(name, message, path);
+            case "fire" or "sync" or "answer":
+                return BuildByHand(name, item, path);
             case "duplicate":
                 return new ScenarioAction.Duplicate(_nodes.One(item, path));
             case "loseRecords":
@@ -45,7 +49,7 @@ internal sealed partial class ScenarioBuilder
                 _nodes.Name((YamlText)item, path, isOne: true);
                 return new ScenarioAction.AddNode(((YamlText)item).Text);
             case "members":
-                return BuildMembers((YamlMap)item, path);
+                return WithOpening(BuildMembers((YamlMap)item, path), item, path);
             case "partition" when item is YamlMap shape:
                 return BuildShape(shape, path);
             case "partition":
@@ -59,7 +63,7 @@ internal sealed partial class ScenarioBuilder
             case var _ when MachineSteps.ReaderOf(name) is { } read:
                 return BuildMachine(read, (YamlMap)item, path);
             case "openSession":
-                return BuildOpenSession(item, path);
+                return WithOpening(BuildOpenSession(item, path), item, path);
             case "options":
                 return BuildChangeOptions((YamlMap)item, path);
             case "heal":
@@ -147,28 +151,18 @@ internal sealed partial class ScenarioBuilder
             BuildSession(map, path),
             Long(map, "sequence") ?? 0,
             IsSet(map, "background"));
-        if (write.IsInBackground && (map["outcome"] ?? map["swapped"]) is { } wish)
-        {
-            problems.Add(wish, path, "expects an outcome of a write in the background, which the run does not wait for");
-        }
-
         CheckStore(map, path, () => KeyValueClient.CommandOf(write.Function, write.Key, write.Value, write.From));
         return write;
     }
 
     private ScenarioAction.Read BuildRead(YamlMap map, string path)
     {
-        ReadWish wish = map["value"] is not null ? ReadWish.Value
-            : map["absent"] is not null ? ReadWish.Absent
-            : map["unanswered"] is not null ? ReadWish.Unanswered
-            : map["stale"] is not null ? ReadWish.Stale
-            : ReadWish.Answered;
         ScenarioAction.Read read = new(
             map.Text("key"),
             Enumerated(map, "consistency", ReadConsistency.Linearizable),
             BuildVia(map, path),
             TimeOrNull(map, "timeout") ?? DefaultTimeout,
-            wish,
+            WishOf(map),
             map["value"] is { } value ? YamlJson.Of(value) : null);
         CheckStore(map, path, () => KeyValueQuery.Get(read.Key));
         return read;
@@ -224,6 +218,10 @@ internal sealed partial class ScenarioBuilder
             case "role":
                 return new ScenarioFact.HasRole(
                     _nodes.Many(((YamlMap)item)["of"]!, $"{path}.of"), Enumerated<Role>(((YamlMap)item).Text("is")));
+            case "vote":
+                return BuildVote((YamlMap)item, path);
+            case "membership":
+                return BuildMembership((YamlMap)item, path);
             case "voters":
                 return new ScenarioFact.Voters(_nodes.Many(item, path));
             case "term" or "commit" or "log" or "snapshot" or "elections" or "acknowledged" or "inflight" or "applied" or "nextIndex" or "matchIndex":

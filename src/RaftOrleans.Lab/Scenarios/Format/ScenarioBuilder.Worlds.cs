@@ -108,7 +108,9 @@ internal sealed partial class ScenarioBuilder
             problems.Add(name, path, $"is '{name.Text}', which an earlier step has opened already: choose another name");
         }
 
-        return new ScenarioAction.OpenSession(name.Text, (item is YamlMap map ? TimeOrNull(map, "lifetime") : null) ?? DefaultLifetime);
+        return item is YamlMap map
+            ? new(name.Text, TimeOrNull(map, "lifetime") ?? DefaultLifetime) { Via = BuildVia(map, path) }
+            : new(name.Text, DefaultLifetime);
     }
 
     /// <summary>The session of a write, or null where it has none.</summary>

@@ -42,6 +42,7 @@ internal sealed partial class ScenarioBuilder(ScenarioProblems problems)
             Steps = steps,
             Expectations = root["expect"] is YamlList expected ? BuildExpectations(expected) : [],
             SaysExact = IsSet(root, "exact"),
+            IsByHand = IsSet(root, "byHand"),
             IsNarrated = IsSet(root, "narrated"),
             IsNamed = root["name"] is not null,
             Parameters = parameters,
@@ -115,7 +116,7 @@ internal sealed partial class ScenarioBuilder(ScenarioProblems problems)
 
         // An invalid size must not make every step that names a node invalid too.
         int nodes = Whole(map, "nodes") ?? ((map ?? root).HasErrors ? Scenario.MaxNodes : DefaultNodes);
-        RaftOptions options = RaftOptions.Default;
+        RaftOptions options = map?["preset"] is null ? RaftOptions.Default : PaperPreset.PlainElections;
         if (map?["options"] is YamlMap { HasErrors: false } given)
         {
             foreach ((YamlText key, YamlItem value) in given.Entries)
@@ -227,7 +228,7 @@ internal sealed partial class ScenarioBuilder(ScenarioProblems problems)
                 map, path, $"does nothing; it needs when, at, say, steps or an action ({string.Join(", ", ScenarioGrammar.ActionNames)})");
         }
 
-        if (map["within"] is { } within && map.Lacks("when") && name != "expect")
+        if (map["within"] is { } within && map.Lacks("when") && name is not ("expect" or "deliver" or "drop" or "delay" or "duplicate" or "sync"))
         {
             problems.Add(within, $"{path}.within", "needs a 'when' or 'expect' beside it; operations have a 'timeout'");
         }

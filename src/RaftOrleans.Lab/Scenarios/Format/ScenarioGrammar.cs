@@ -1,7 +1,7 @@
 namespace RaftOrleans.Lab;
 
 /// <summary>Every key of a scenario file. The reader checks files against it, and the JSON schema for editors is made from it.</summary>
-internal static class ScenarioGrammar
+internal static partial class ScenarioGrammar
 {
     private const int MaxNamed = Scenario.MaxNodes;
 
@@ -51,6 +51,7 @@ internal static class ScenarioGrammar
             "The state of processes."),
         new("inflight", Bounds("inflight", Count), "The largest number of unacknowledged messages with entries to one follower."),
         new("voters", Nodes, "The voters as the leader knows them, all of them: committed, and not on the way to others."),
+        .. NodeFacts,
         new("elections", Measure("measure"), "How many elections were won; compare with a mark."),
         new("acknowledged", Measure("measure"), "How many writes of clients and steps were acknowledged."),
         new("gap", Bounds("gap", AnyTime, Since), "The longest time without an acknowledged write."),
@@ -79,7 +80,7 @@ internal static class ScenarioGrammar
     private static readonly YamlMapShape Fact = new("fact", Facts) { Choice = [.. Facts.Select(field => field.Name)], IsChoiceRequired = true };
 
     private static readonly YamlMapField Within =
-        new("within", AnyTime, "How long the condition or expectation may take to become true; default 10s.");
+        new("within", AnyTime, "How long a condition, an expectation or a message may take to come; default 10s.");
 
     /// <summary>What a step tells people who watch the run.</summary>
     private static readonly YamlMapField[] Telling =
@@ -123,7 +124,6 @@ internal static class ScenarioGrammar
             [new YamlMapField("node", NodeWord, "The new leader.", IsRequired: true), .. Call])), "Transfer the leadership."),
         new("snapshot", Nodes, "Make nodes take snapshots and compact their logs."),
         new("wipe", NodeWord, "Crash a node and delete its disk. It restarts as a new member, which 'as' names."),
-        new("duplicate", NodeWord, "Have a second activation of a node open its disk while the first starts an election. Only on Orleans."),
         new("loseRecords", NodeWord, "Take a node's records out of the grain storage, and start it under its old name. Only on Orleans."),
         new("addNode", Identifier, "Start one more node, which is not a member yet, and give it this name."),
         new("members", new YamlMapShape("members",
@@ -155,12 +155,16 @@ internal static class ScenarioGrammar
                 "How the random time is spread, default uniform; the others have no upper limit.")),
             "Set the faults of links; faults that are not named end."),
         .. MachineSteps.Fields(Owners, FaultTime),
+        .. HandSteps,
         new("clog", new YamlMapShape("clog", From, To, OneWay, Messages, Drawn),
             "Hold messages of links back until they are released; those in flight arrive."),
         new("release", new YamlMapShape("release", From, To, OneWay, Messages, Drawn), "Release links: messages that wait are delivered."),
         new("openSession", new YamlEitherShape(Identifier, new YamlMapShape("openSession",
             new YamlMapField("name", Identifier, "The name that writes refer to.", IsRequired: true),
-            new YamlMapField("lifetime", Seconds, "How long it lives without an operation; default 10m."))),
+            new YamlMapField("lifetime", Seconds, "How long it lives without an operation; default 10m."),
+            Via,
+            Background,
+            Open)),
             "Open a client session, in which a write that is sent again is applied once."),
         new("options", new YamlMapShape("changedOptions",
             [.. ScenarioOptions.Fields, new("outcome", YamlTextShape.Word("applied", "refused"), "The expected outcome; default applied.")]),
@@ -204,9 +208,10 @@ internal static class ScenarioGrammar
             "logs",
             new YamlTableShape(
                 YamlTextShape.Matching("^[nN]?[1-9][0-9]?$", "a node, n1, n2, ..."),
-                new YamlListShape("terms", YamlTextShape.Whole(1, long.MaxValue), Scenario.MaxLogEntries),
+                new YamlListShape("terms", YamlTextShape.Whole(1, long.MaxValue), Scenario.MaxLogEntries) { Least = 0 },
                 Scenario.MaxNodes),
-            "The initial logs of nodes, as the term of each entry; default empty."));
+            "The initial logs of nodes, as the term of each entry; default empty."),
+        new YamlMapField("preset", YamlTextShape.Word(PaperPreset.Name), "Plain Raft: turns off the five extensions of elections and reads."));
 
     private static readonly YamlTextShape BrokenName = YamlTextShape.Word([.. BrokenRule.All.Select(rule => rule.Name)]);
 
@@ -266,7 +271,8 @@ internal static class ScenarioGrammar
             "worlds",
             new YamlListShape("worlds", YamlTextShape.Word([.. Scenario.AllWorlds]), Scenario.AllWorlds.Count),
             "The worlds it can run in; by default derived from the steps."),
-        new YamlMapField("exact", YamlTextShape.Flag(), "On grains, hold the group and check each condition after every event."),
+        new YamlMapField("exact", YamlTextShape.Flag(), "Run one event at a time, with the same events in both worlds."),
+        new YamlMapField("byHand", YamlTextShape.Flag(), "An exact run in which time passes only while a step waits."),
         new YamlMapField("rules", new YamlMapShape("rules", new YamlMapField(
             "broken", BrokenName, "A known bug, by its name.", IsRequired: true)),
             "A known bug of the nodes."),
@@ -302,7 +308,7 @@ internal static class ScenarioGrammar
 
     private static YamlMapField Since => new("since", Identifier, "A mark; the growth since then is meant.");
 
-    private static YamlMapField[] Call => [Via, Timeout, Outcome<ChangeOutcome>("outcomes", 5)];
+    private static YamlMapField[] Call => [Via, Timeout, Outcome<ChangeOutcome>("outcomes", 5), Background, Open];
 
     private static YamlMapField Via => new("via", NodeWord, "The node to ask; default the leader.");
 
@@ -333,16 +339,17 @@ internal static class ScenarioGrammar
         new("oneWay", YamlTextShape.Flag(), "Only messages from the first to the second.") { Alias = "one-way" };
 
     private static YamlMapShape Get => new("get",
+    [
         KeyField,
         new YamlMapField("consistency", Consistency, "The read's consistency; default linearizable."),
         Via,
         Timeout,
-        new YamlMapField("value", Value, "The expected value."),
-        new YamlMapField("absent", YamlTextShape.True(), "The key is expected to be absent."),
-        new YamlMapField("unanswered", YamlTextShape.True(), "No answer is expected in time."),
-        new YamlMapField("stale", YamlTextShape.True(), "The answer is expected to miss an acknowledged write."))
+        .. ReadWishes,
+        Background,
+        Open,
+    ])
     {
-        Choice = ["value", "absent", "unanswered", "stale"],
+        Choice = [.. ReadWishes.Select(static wish => wish.Name)],
     };
 
     /// <summary>A name of the code as the files write it.</summary>
@@ -364,7 +371,8 @@ internal static class ScenarioGrammar
         Via,
         Timeout,
         Outcome<WriteOutcome>("outcomes", 7),
-        new("background", YamlTextShape.Flag(), "Do not wait for the outcome."),
+        Background,
+        Open,
         new("session", Identifier, "Its session; without 'via' the write is repeated there until its timeout."),
         new("sequence", YamlTextShape.Whole(1, long.MaxValue), "Its number in the session; a write with the same number is a repetition."),
     ]);

@@ -100,7 +100,10 @@ internal sealed class YamlListShape(string what, Shape item, int most) : Shape
 {
     public Shape Item => item;
 
-    public override string Allowed => $"a list of 1 to {most} {what}, in [brackets] or each after '- '";
+    /// <summary>The fewest items.</summary>
+    public int Least { get; init; } = 1;
+
+    public override string Allowed => $"a list of {Least} to {most} {what}, in [brackets] or each after '- '";
 
     public override bool Fits(YamlItem found) => found is YamlList;
 
@@ -108,16 +111,16 @@ internal sealed class YamlListShape(string what, Shape item, int most) : Shape
     {
         ["type"] = "array",
         ["items"] = item.Schema(definitions),
-        ["minItems"] = 1,
+        ["minItems"] = Least,
         ["maxItems"] = most,
     };
 
     protected override YamlItem? ReadInside(YamlItem found, YamlPlace place)
     {
         YamlList list = (YamlList)found;
-        if (list.Items.Count == 0 || list.Items.Count > most)
+        if (list.Items.Count < Least || list.Items.Count > most)
         {
-            place.Report(list, $"has {list.Items.Count} {what}; it must have 1 to {most}");
+            place.Report(list, $"has {list.Items.Count} {what}; it must have {Least} to {most}");
             return null;
         }
 

@@ -82,7 +82,7 @@ internal sealed class LiveScenario(ILab lab, Scenario scenario, ScenarioRunOptio
             throw new LabException(LabFailure.Unsupported, $"{scenario.Name} needs grains; start the host without --world simulated");
         }
 
-        if (lab is not IRealTimeLab && (scenario.SaysExact || scenario.Group.SimulatedOnly is not null))
+        if (lab is not IRealTimeLab && (scenario.SaysExact || scenario.PicksEvents || scenario.Group.SimulatedOnly is not null))
         {
             throw new LabException(
                 LabFailure.Invalid,

@@ -64,8 +64,13 @@ public sealed record Scenario
     /// <summary>Whether its file says <c>exact: true</c>.</summary>
     internal bool SaysExact { get; init; }
 
-    /// <summary>Whether grains run it step by step. Only then can they have initial logs or a bug, and are their steps judged.</summary>
-    internal bool IsExact => SaysExact || Group.SimulatedOnly is not null || ExpectsViolation;
+    /// <summary>Whether no time passes unless a step waits. A step that has nothing to act on is then skipped.</summary>
+    internal bool IsByHand { get; init; }
+
+    internal bool PicksEvents => IsByHand || Steps.Any(static step => step.Action?.IsByHand == true);
+
+    /// <summary>Whether it runs one event at a time. Only then can grains have initial logs or a bug, and are their steps judged.</summary>
+    internal bool IsExact => SaysExact || Group.SimulatedOnly is not null || ExpectsViolation || PicksEvents;
 
     internal bool ExpectsViolation => Steps.Concat(Expectations).Any(static step =>
         step.When is ScenarioFact.IsViolated || step.Action is ScenarioAction.Expect(ScenarioFact.IsViolated));

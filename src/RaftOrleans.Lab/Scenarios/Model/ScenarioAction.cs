@@ -1,6 +1,6 @@
 namespace RaftOrleans.Lab;
 
-public abstract record ScenarioAction
+public abstract partial record ScenarioAction
 {
     public virtual IEnumerable<ScenarioFault> Faults => [];
 
@@ -226,7 +226,11 @@ public abstract record ScenarioAction
     }
 
     /// <param name="Lifetime">How long it lives without a sign of life.</param>
-    public sealed record OpenSession(string Name, TimeSpan Lifetime) : ScenarioAction;
+    public sealed record OpenSession(string Name, TimeSpan Lifetime) : ScenarioAction
+    {
+        /// <summary>The node to ask; null for the leader.</summary>
+        internal NodeSet? Via { get; init; }
+    }
 
     public sealed record ChangeOptions(IReadOnlyList<KeyValuePair<string, string>> Changes, bool IsRefused) : ScenarioAction;
 

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Lab;
 
 /// <summary>Something about a group that holds or does not: a condition of a step, or an expectation.</summary>
-public abstract record ScenarioFact
+public abstract partial record ScenarioFact
 {
     /// <summary>The fact in words, as a clause: <c>n3 leads</c>.</summary>
     public abstract string Statement { get; }

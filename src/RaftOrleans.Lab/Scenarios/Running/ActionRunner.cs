@@ -2,11 +2,16 @@ namespace RaftOrleans.Lab;
 
 internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
 {
-    private readonly ScenarioMemberRunner _members = new(run);
-    private readonly ScenarioSessionRunner _sessions = new(run);
+    private readonly CallRunner _calls = new(run);
+    private readonly HandRunner _hand = new(run);
 
     /// <exception cref="LabException">It cannot be done.</exception>
-    public async Task<StepReport> DoAsync(ScenarioStep step)
+    public Task<StepReport> DoAsync(ScenarioStep step) =>
+        run.Scenario.IsByHand && step.Action is not (null or ScenarioAction.Expect or ScenarioAction.Answer or ScenarioAction.Wait)
+            ? _hand.WatchAsync(() => ActAsync(step), step.Action is ScenarioAction.Process { Kind: ProcessAction.Restart })
+            : ActAsync(step);
+
+    private async Task<StepReport> ActAsync(ScenarioStep step)
     {
         switch (step.Action)
         {
@@ -14,19 +19,14 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
                 return new StepReport(await MarkAsync(mark));
             case ScenarioAction.Pick pick:
                 return new StepReport(await PickAsync(pick));
-            case ScenarioAction.Write write:
-                return await WriteAsync(write);
-            case ScenarioAction.Read read:
-                return await ReadAsync(read);
-            case ScenarioAction.Transfer transfer:
-                NodeId target = await NodeAsync(transfer.Node, step.As);
-                return await _members.TransferAsync(transfer, target, await ViaAsync(transfer.Call.Via));
-            case ScenarioAction.Members members:
-                return await _members.ChangeAsync(members, await StatusAsync(), await ViaAsync(members.Call.Via));
+            case ScenarioAction.Write or ScenarioAction.Read or ScenarioAction.Transfer or ScenarioAction.Members or ScenarioAction.OpenSession:
+                return await _calls.DoAsync(step);
+            case ScenarioAction.Answer answer:
+                return await _calls.AwaitAsync(answer);
+            case { IsByHand: true }:
+                return await _hand.DoAsync(step);
             case ScenarioAction.AddNode added:
                 return await AddNodeAsync(step, added.Name);
-            case ScenarioAction.OpenSession session:
-                return new StepReport(await _sessions.OpenAsync(session)) { Deed = $"a client opens the session '{session.Name}'" };
             case ScenarioAction.ChangeOptions options:
                 return await ChangeAsync(options);
             case ScenarioAction.Duplicate duplicate:
@@ -54,26 +54,6 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
                 return await faults.DoAsync(step);
         }
     }
-
-    private static string Describe(ScenarioAction.Write write) => write.Function switch
-    {
-        OperationFunction.Write => $"set {write.Key} = {write.Value}",
-        OperationFunction.Delete => $"delete {write.Key}",
-        OperationFunction.Append => $"append {write.Value} to key '{write.Key}'",
-        _ => $"set {write.Key} = {write.Value} if it {(write.From is null ? "is absent" : $"holds {write.From}")}",
-    };
-
-    /// <summary>The hint of an answer is meant for the client, not for the reader of a scenario.</summary>
-    private static string Outcome(Diagnostic answer) => (answer with { Hint = null }).ToString();
-
-    private static string InWords(WriteOutcome outcome) => outcome switch
-    {
-        WriteOutcome.NotLeader => "refused by a node that does not lead",
-        WriteOutcome.Busy => "refused by a busy leader",
-        WriteOutcome.Unknown => "of unknown outcome",
-        WriteOutcome.SessionExpired => "refused because its session has expired",
-        _ => outcome.ToString().ToLowerInvariant(),
-    };
 
     private async Task<StepReport> AddNodeAsync(ScenarioStep step, string name)
     {
@@ -113,55 +93,6 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
         return $"use the name {Prose.List(picked)}";
     }
 
-    private async Task<StepReport> WriteAsync(ScenarioAction.Write write)
-    {
-        NodeId? via = await ViaAsync(write.Via);
-        if (write.IsInBackground)
-        {
-            return Begin(write, via);
-        }
-
-        Operation call = OperationRecorder.Call(ScenarioRun.StepClient, write.Function, write.Key, write.Value, write.From);
-        WriteResult result = await run.Operations.WriteAsync(call, OptionsOf(write, via), run.Cancellation);
-        string place = write.Session is null ? "" : $" as command {write.Sequence} of session '{write.Session}'";
-        string what = $"{Describe(write)}{place}{run.Roles.Via(via)}";
-        string wanted = string.Join(" or ", write.Outcomes.Select(InWords));
-        bool holds = write.Outcomes.Contains(result.Outcome);
-        string words = Outcome(result.Words);
-        if (write.Swapped is { } swapped && result.Outcome == WriteOutcome.Applied)
-        {
-            bool found = result.Answer!.IsDone;
-            holds &= found == swapped;
-            wanted += swapped ? " and finds its value" : " and does not find its value";
-            words += found ? " and found its value" : "";
-        }
-
-        return new StepReport(what, $"'{what}' is {wanted}", new Finding(holds, words))
-        {
-            Deed = $"a client asks {run.Roles.Asked(via)} to {Describe(write)}{place}",
-            Outcome = result.Answer?.Answer switch
-            {
-                { Outcome: ProposalOutcome.Applied, Index: var index } => new StepOutcome.Written(index),
-                { Outcome: ProposalOutcome.Unknown, Reason: null } => new StepOutcome.WriteTimedOut(),
-                _ => null,
-            },
-        };
-    }
-
-    private CommandOptions OptionsOf(ScenarioAction.Write write, NodeId? via) =>
-        new() { Via = via, Within = write.Timeout, Session = _sessions.PlaceOf(write) };
-
-    private StepReport Begin(ScenarioAction.Write write, NodeId? via)
-    {
-        // A client of its own: what one client asks is never under way twice.
-        Operation call = OperationRecorder.Call(run.NewClient(), write.Function, write.Key, write.Value, write.From);
-        run.Begun(run.Operations.WriteAsync(call, OptionsOf(write, via), run.Cancellation));
-        return new StepReport($"{Describe(write)}{run.Roles.Via(via)}, without waiting for the answer")
-        {
-            Deed = $"a client asks {run.Roles.Asked(via)} to {Describe(write)}",
-        };
-    }
-
     private async Task<StepReport> DuplicateAsync(NodeId node)
     {
         bool isFenced = await run.Group.DuplicateAsync(node, run.Cancellation);
@@ -189,49 +120,6 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
         {
             return new StepReport(what, statement, new Finding(change.IsRefused, e.Message)) { Deed = deed };
         }
-    }
-
-    private async Task<StepReport> ReadAsync(ScenarioAction.Read read)
-    {
-        NodeId? via = await ViaAsync(read.Via);
-        ReadResult result = await run.Operations.ReadAsync(
-            ScenarioRun.StepClient, read.Key, read.Consistency, via, read.Timeout, run.Cancellation);
-        string how = read.Consistency switch
-        {
-            ReadConsistency.Stale => " without asking others",
-            ReadConsistency.Lease => " by lease",
-            _ => "",
-        };
-        string what = $"'{read.Key}'{run.Roles.Via(via)}{how}";
-        (string wanted, bool holds) = read.Wish switch
-        {
-            ReadWish.Unanswered => ("is not answered", result.Answered is null),
-            ReadWish.Value => ($"is answered with {read.Value}", result.Answered is not null && result.Json is { } json
-                && CanonicalJson.Canonicalize(json) == CanonicalJson.Canonicalize(read.Value!)),
-            ReadWish.Absent => ("is answered with 'there is no such key'", result.Answered is not null && result.Json is null),
-            ReadWish.Stale => ("is answered with a stale state", IsStale(result.Answered)),
-            _ => ("is answered", result.Answered is not null),
-        };
-        string found = result.Json is null ? Outcome(result.Words) : $"the client reads {result.Json}";
-        return new StepReport($"read {what}", $"the read of {what} {wanted}", new Finding(holds, found))
-        {
-            Deed = $"a client asks {run.Roles.Asked(via)} to read '{read.Key}'{how}",
-            Outcome = result.Words.Code == FailureCode.ReadTimedOut ? new StepOutcome.ReadTimedOut() : null,
-        };
-    }
-
-    /// <summary>Whether a read is one that no linearizable store could have answered so, given all that was acknowledged before.</summary>
-    private bool IsStale(Operation? read)
-    {
-        if (read is null)
-        {
-            return false;
-        }
-
-        IEnumerable<Operation> others = run.Operations.Operations.Where(operation => operation.Key == read.Key);
-        LinearizabilityResult result = LinearizabilityChecker.Check(
-            new OperationHistory([.. others, read]), new LinearizabilityOptions { MaxSteps = ScenarioRun.MaxCheckSteps });
-        return result.Verdict == LinearizabilityVerdict.NotLinearizable;
     }
 
     private async Task<StepReport> CommandAsync(ScenarioAction action, string? name)
@@ -277,8 +165,6 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
     /// <summary>The one node that a step is about, whatever its state.</summary>
     private async Task<NodeId> NodeAsync(NodeSet set, string? name) =>
         run.Roles.Named(run.Roles.ResolveOne(set, await StatusAsync(), static _ => true), name);
-
-    private async Task<NodeId?> ViaAsync(NodeSet? via) => via is null ? null : run.Roles.ResolveOne(via, await StatusAsync(), static _ => true);
 
     private Task<GroupStatus> StatusAsync() => run.Group.GetStatusAsync(run.Cancellation);
 }

@@ -25,6 +25,12 @@ internal sealed record StepReport(string What, string? Statement = null, Finding
     /// <summary>The action as a clause of a story; null for bookkeeping.</summary>
     public string? Deed { get; init; }
 
+    /// <summary>What a step of a run by hand has changed in the nodes, or null.</summary>
+    public string? Effect { get; init; }
+
+    /// <summary>Whether the step had nothing to act on.</summary>
+    public bool IsSkipped { get; init; }
+
     /// <inheritdoc cref="TimelineEntry.Ended"/>
     public string? Ended { get; init; }
 

@@ -101,10 +101,11 @@ internal sealed class ScenarioEventWatcher(ILab lab, ILabGroup group, bool keeps
     public void Cancel() => _isOver = true;
 
     /// <summary>Ends, when all that has happened is seen.</summary>
-    public async Task StopAsync(CancellationToken cancellation)
+    /// <param name="waits">Whether it waits for the end of its pause, in which the group goes on.</param>
+    public async Task StopAsync(bool waits, CancellationToken cancellation)
     {
         _isOver = true;
-        await _loop;
+        await (waits ? _loop : Task.CompletedTask);
         await CatchUpAsync(cancellation);
     }
 

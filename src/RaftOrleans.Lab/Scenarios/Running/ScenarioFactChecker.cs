@@ -22,6 +22,8 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
                 ScenarioFact.HasRole role => Check(role, status),
                 ScenarioFact.HasHealth health => Check(health, status),
                 ScenarioFact.Voters voters => Check(voters, status),
+                ScenarioFact.HasVoted vote => new NodeFactChecker(run.Roles, status).Check(vote),
+                ScenarioFact.HasMembership members => new NodeFactChecker(run.Roles, status).Check(members),
                 ScenarioFact.Measure measure => Check(measure, status),
                 ScenarioFact.Gap gap => Check(gap),
                 ScenarioFact.Copies copies => await _logs.CheckAsync(copies, status),
@@ -286,7 +288,10 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
     private async Task<Finding> CheckHistoryAsync()
     {
         // The final content of the store belongs to the history: without it a lost write that no client read would go unnoticed.
-        string[] keys = [.. run.Operations.Operations.Select(operation => operation.Key).Distinct().Order(StringComparer.Ordinal)];
+        // In a run by hand those reads would let time pass, so the file has to make them.
+        string[] keys = run.Scenario.IsByHand
+            ? []
+            : [.. run.Operations.Operations.Select(operation => operation.Key).Distinct().Order(StringComparer.Ordinal)];
         await Task.WhenAll(keys.Select(key => run.Operations.ReadAsync(
             ScenarioRun.StepClient, key, ReadConsistency.Linearizable, null, TimeSpan.FromSeconds(5), run.Cancellation)));
         IReadOnlyList<Operation> operations = run.Operations.Operations;

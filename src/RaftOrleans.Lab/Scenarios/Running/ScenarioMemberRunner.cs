@@ -3,10 +3,13 @@ namespace RaftOrleans.Lab;
 /// <summary>Asks for what only a leader can do to its group: other members, another leader.</summary>
 internal sealed class ScenarioMemberRunner(ScenarioRun run)
 {
-    public async Task<StepReport> TransferAsync(ScenarioAction.Transfer transfer, NodeId target, NodeId? via) =>
-        await AskAsync(new TransferRequest(target), $"transfer leadership to {run.Roles.Describe(target)}", transfer.Call, via);
+    public BegunCall Begin(ScenarioAction.Transfer transfer, NodeId target, NodeId? via)
+    {
+        string what = $"transfer leadership to {run.Roles.Describe(target)}";
+        return new BegunCall(what, via, AskAsync(new TransferRequest(target), what, transfer.Call, via));
+    }
 
-    public async Task<StepReport> ChangeAsync(ScenarioAction.Members members, GroupStatus status, NodeId? via)
+    public BegunCall Begin(ScenarioAction.Members members, GroupStatus status, NodeId? via)
     {
         IReadOnlyList<NodeId> voters = Nodes(members.Voters, status);
         IReadOnlyList<NodeId> learners = Nodes(members.Learners, status);
@@ -24,13 +27,8 @@ internal sealed class ScenarioMemberRunner(ScenarioRun run)
         Add("add learner", learners);
         Add("remove member", removed);
         string how = (members.IsAtOnce ? " at once" : "") + (members.IsJoint ? " through a joint membership" : "");
-        string? gap = Effects.OfMembers(change, status, await run.Group.GetNetworkAsync(run.Cancellation));
-        StepReport report = await AskAsync(new MembershipRequest(change), Prose.List(words) + how, members.Call, via);
-        GroupStatus after = await run.Group.GetStatusAsync(run.Cancellation);
-        Membership now = GroupMembers.Of(after.Nodes);
-        IEnumerable<NodeId> staying = now.Voters.Concat(now.Learners).Concat(now.Joining).Intersect(after.Nodes.Select(node => node.Id));
-        run.Members = [.. staying.Select(static node => node.WithoutIncarnation()).Order()];
-        return report with { Hint = gap };
+        string what = Prose.List(words) + how;
+        return new BegunCall(what, via, ChangeAsync(change, what, members.Call, status, via));
 
         void Add(string verb, IReadOnlyList<NodeId> nodes)
         {
@@ -39,6 +37,18 @@ internal sealed class ScenarioMemberRunner(ScenarioRun run)
                 words.Add($"{verb}{(nodes.Count == 1 ? "" : "s")} {run.Roles.List(nodes)}");
             }
         }
+    }
+
+    private async Task<StepReport> ChangeAsync(
+        MembershipChange change, string what, ScenarioAction.ChangeCall call, GroupStatus status, NodeId? via)
+    {
+        string? gap = Effects.OfMembers(change, status, await run.Group.GetNetworkAsync(run.Cancellation));
+        StepReport report = await AskAsync(new MembershipRequest(change), what, call, via);
+        GroupStatus after = await run.Group.GetStatusAsync(run.Cancellation);
+        Membership now = GroupMembers.Of(after.Nodes);
+        IEnumerable<NodeId> staying = now.Voters.Concat(now.Learners).Concat(now.Joining).Intersect(after.Nodes.Select(node => node.Id));
+        run.Members = [.. staying.Select(static node => node.WithoutIncarnation()).Order()];
+        return report with { Hint = gap };
     }
 
     private IReadOnlyList<NodeId> Nodes(NodeSet? set, GroupStatus status) =>
@@ -101,18 +111,39 @@ internal sealed class ScenarioSessionRunner(ScenarioRun run)
 {
     private readonly Dictionary<string, long> _sessions = new(StringComparer.Ordinal);
 
-    public async Task<string> OpenAsync(ScenarioAction.OpenSession session)
-    {
-        long number = await run.Group.OpenSessionAsync(session.Lifetime, within: null, run.Cancellation);
-        _sessions[session.Name] = number;
-        return $"open session '{session.Name}', which is assigned ID {number}";
-    }
+    public BegunCall Begin(ScenarioAction.OpenSession session, NodeId? via) =>
+        new($"open the session '{session.Name}'", via, session.OpenAs is null && via is null ? OpenAsync(session) : TryAsync(session, via));
 
     /// <summary>A write's place in its session, or null where it has none.</summary>
     public SessionCommand? PlaceOf(ScenarioAction.Write write) =>
         write.Session is { } name ? new SessionCommand(NumberOf(name), write.Sequence, 1, default) : null;
 
+    private async Task<StepReport> OpenAsync(ScenarioAction.OpenSession session)
+    {
+        long number = _sessions[session.Name] = await run.Group.OpenSessionAsync(session.Lifetime, within: null, run.Cancellation);
+        return new StepReport($"open session '{session.Name}', which is assigned ID {number}")
+        {
+            Deed = $"a client opens the session '{session.Name}'",
+        };
+    }
+
+    private async Task<StepReport> TryAsync(ScenarioAction.OpenSession session, NodeId? via)
+    {
+        string what = $"open the session '{session.Name}'";
+        ProposalAnswer answer = await run.Group.RequestAsync(new OpenSessionRequest(session.Lifetime), via, null, run.Cancellation);
+        bool isOpen = answer.Outcome == ProposalOutcome.Applied;
+        if (isOpen)
+        {
+            _sessions[session.Name] = SessionOptions.NumberIn(answer);
+        }
+
+        return new StepReport(what, $"'{what}' is applied", new Finding(isOpen, isOpen ? "the session is open" : "the session is not open"))
+        {
+            Deed = $"a client asks {run.Roles.Asked(via)} to {what}",
+        };
+    }
+
     private long NumberOf(string name) => _sessions.TryGetValue(name, out long number)
         ? number
-        : throw new LabException(LabFailure.Invalid, $"the step that opens session {name} was repeated 0 times");
+        : throw new LabException(LabFailure.Conflict, $"the session {name} is not open: its step has no answer, or was repeated 0 times");
 }

@@ -40,7 +40,7 @@ internal sealed class ScenarioRun
         _seed = options.Seed ?? scenario.Seed;
         string group = options.Group ?? $"{GroupSpecification.ScenarioPrefix}{scenario.Name}";
         _world = lab;
-        Lab = scenario.IsExact && lab is IRealTimeLab real ? real.Exactly(group, _seed) : lab;
+        Lab = ExactViewOf(lab, group) ?? lab;
         Group = Lab.Group(group);
         Roles = new ScenarioRoles(new SelectorRandom(RandomFor(CastPurpose)));
         Chance = RandomFor(ChancePurpose);
@@ -96,7 +96,7 @@ internal sealed class ScenarioRun
 
     private TimeSpan Elapsed => Lab.Now - Begin;
 
-    private RunPoint? Point => (Lab as SimulatedLab)?.Point;
+    private RunPoint? Point => (_world as SimulatedLab)?.Point;
 
     public DeterministicRandom RandomFor(ulong purpose, long key = 0) => new(DeterministicRandom.Derive((ulong)_seed, purpose, (ulong)key));
 
@@ -130,7 +130,7 @@ internal sealed class ScenarioRun
         {
             await simulated.WatchUntilAsync(CheckAsync, new FactInputs(this, simulated, fact).HaveChanged, within, Cancellation);
         }
-        else if (Lab is IExactLab exact && fact.IsSeen)
+        else if (Lab is ExactLab exact && fact.IsSeen)
         {
             await exact.WatchUntilAsync(CheckAsync, within);
         }
@@ -169,9 +169,9 @@ internal sealed class ScenarioRun
         _workload = WorkloadRunner.Of(this);
         try
         {
-            return await (Lab is IExactLab exact ? exact.DriveAsync(() => PlayAsync(recorder), Cancellation) : PlayAsync(recorder));
+            return await (Lab is ExactLab exact ? exact.DriveAsync(() => PlayAsync(recorder), Cancellation) : PlayAsync(recorder));
         }
-        catch (LabException lost) when (Lab is IExactLab && lost.Reason is LabFailure.Unavailable or LabFailure.TimedOut)
+        catch (LabException lost) when (Lab is ExactLab && lost.Reason is LabFailure.Unavailable or LabFailure.TimedOut)
         {
             const string cause = "a silo was lost or did not answer";
             return await ResultAsync(cause, Elapsed, recorder) with { Undecided = cause };
@@ -191,7 +191,17 @@ internal sealed class ScenarioRun
     }
 
     /// <summary>Waits for something other than the lab.</summary>
-    public Task<T> OutsideAsync<T>(Func<Task<T>> call) => Lab is IExactLab exact ? exact.OutsideAsync(call) : call();
+    public Task<T> OutsideAsync<T>(Func<Task<T>> call) => Lab is ExactLab exact ? exact.OutsideAsync(call) : call();
+
+    /// <summary>The simulator follows the grains where they can run the file too. Otherwise it draws its own times.</summary>
+    private ExactLab? ExactViewOf(ILab lab, string group) => lab switch
+    {
+        _ when !Scenario.IsExact => null,
+        IRealTimeLab real => real.Exactly(group, _seed),
+        SimulatedLab simulated when Scenario.PicksEvents || (Scenario.Worlds.Contains("orleans") && !simulated.HasGuestNodes) =>
+            simulated.Exactly(group, _seed),
+        _ => null,
+    };
 
     private async Task<ScenarioResult> PlayAsync(RunRecorder recorder)
     {
@@ -203,11 +213,11 @@ internal sealed class ScenarioRun
         await Meter.EndAsync();
         await (_workload?.StopAsync() ?? Task.CompletedTask);
         await _faults.StopAsync();
-        await Task.WhenAll(_background);
+        await Task.WhenAll(Scenario.IsByHand ? [] : _background);
         stopped = await RunAsync(Scenario.Expectations, "expectation", stopped);
         await CheckSafetyAsync();
         TimeSpan duration = Elapsed;
-        await Events.StopAsync(Cancellation);
+        await Events.StopAsync(waits: !Scenario.IsByHand, Cancellation);
         ScenarioResult result = await ResultAsync(stopped, duration, recorder);
         return _options.RecordsAll ? result with { Logs = await recorder.ReadLogsAsync(Cancellation) } : result;
     }
@@ -374,12 +384,12 @@ internal sealed class ScenarioRun
             Trace = _options.RecordsAll ? [.. observed.Steps.Select(step => step with { Time = step.Time - Begin })] : [],
             Points = recorder.Points,
             Names = Roles.Names,
-            Exact = Lab is IExactLab,
+            Exact = Lab is ExactLab,
         };
         return Meter.Measure(result, [observed]);
     }
 
     /// <summary>Stands for everything that happened, where the world can say it: two runs share it exactly when they are the same run.</summary>
     private async Task<string?> EventHashAsync() =>
-        Lab is SimulatedLab simulated ? await simulated.InTurnAsync(() => FailingRun.HashText(simulated.World.Log.Hash)) : null;
+        _world is SimulatedLab simulated ? await simulated.InTurnAsync(() => FailingRun.HashText(simulated.World.Log.Hash)) : null;
 }

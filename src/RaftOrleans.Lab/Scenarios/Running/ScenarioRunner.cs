@@ -14,7 +14,7 @@ public static class ScenarioRunner
         Check(lab, scenario, options);
         ScenarioRun run = new(lab, scenario, options, cancellation);
         ScenarioResult result = await run.RunAsync();
-        await (options.KeepGroup && run.Lab is IExactLab exact ? exact.KeepGroupAsync() : Task.CompletedTask);
+        await (options.KeepGroup && run.Lab is ExactLab exact ? exact.KeepGroupAsync() : Task.CompletedTask);
         return result;
     }
 

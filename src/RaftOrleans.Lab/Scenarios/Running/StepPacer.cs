@@ -7,7 +7,9 @@ internal sealed class StepPacer(ScenarioRun run, long seed)
 
     /// <summary>The file's own seed keeps the exact times, so that a plain run does what its author saw.</summary>
     private readonly HashSet<ScenarioStep> _tied =
-        seed == run.Scenario.Seed || HeartbeatPhase.IsKept(run.Scenario) ? [] : HeartbeatPhase.TiedSteps(run.Scenario);
+        seed == run.Scenario.Seed || run.Scenario.PicksEvents || HeartbeatPhase.IsKept(run.Scenario)
+            ? []
+            : HeartbeatPhase.TiedSteps(run.Scenario);
 
     private bool _hasMovedLeader;
 
@@ -28,9 +30,9 @@ internal sealed class StepPacer(ScenarioRun run, long seed)
         }
 
         // An exact group is held anyway.
-        IRunWatch? clocks = run.Lab is IExactLab ? null : run.Watch;
+        IRunWatch? clocks = run.Lab is ExactLab ? null : run.Watch;
         TimeSpan from = run.Lab.Now;
-        workload?.IsPaused = run.Lab is not IExactLab;
+        workload?.IsPaused = run.Lab is not ExactLab;
         await run.OutsideAsync(async () =>
         {
             await (clocks?.HoldClocksAsync(true) ?? Task.CompletedTask);

@@ -1,13 +1,13 @@
 using System.Collections.Concurrent;
 
-namespace RaftOrleans.Grains;
+namespace RaftOrleans.Lab;
 
 /// <summary>Runs a script and a held group in turns, so that the speed of the machine cannot change the order of anything.</summary>
 /// <remarks>
 /// It does the first of these that is possible: continue the script, make its next call to the silos, ring an alarm that is due, or step
 /// the group. The script sees only the group's time.
 /// </remarks>
-internal sealed class ExactDriver(GroupHold hold) : SynchronizationContext
+internal sealed class ExactDriver(IHeldWorld world) : SynchronizationContext
 {
     private readonly ConcurrentQueue<Action> _ready = new();
     private readonly ConcurrentQueue<Func<Task>> _calls = new();
@@ -34,7 +34,7 @@ internal sealed class ExactDriver(GroupHold hold) : SynchronizationContext
     /// <summary>Completes after the next step or alarm.</summary>
     public Task NextStepAsync() => (_step ??= new TaskCompletionSource()).Task;
 
-    /// <inheritdoc cref="IExactLab.OutsideAsync"/>
+    /// <summary>Waits for something outside the group, whose time stands still meanwhile.</summary>
     public Task<T> OutsideAsync<T>(Func<Task<T>> call)
     {
         TaskCompletionSource<T> result = new();
@@ -45,7 +45,7 @@ internal sealed class ExactDriver(GroupHold hold) : SynchronizationContext
                 T value = await call();
                 _ready.Enqueue(() => result.SetResult(value));
             }
-            catch (LabException refusal) when (refusal.InnerException is not (TimeoutException or OrleansException))
+            catch (LabException refusal) when (!world.IsSilence(refusal))
             {
                 // A refusal belongs to the script. A silent silo ends the run without a verdict.
                 _ready.Enqueue(() => result.SetException(refusal));
@@ -58,14 +58,21 @@ internal sealed class ExactDriver(GroupHold hold) : SynchronizationContext
     public Task<T> ChangeAsync<T>(Func<Task<T>> call) => OutsideAsync(async () =>
     {
         T value = await call();
-        await SteerAsync(new HoldOrder(HoldVerb.Look));
+        await FollowAsync(world.LookAsync());
         return value;
     });
 
-    /// <inheritdoc cref="IExactLab.DriveAsync"/>
+    /// <inheritdoc cref="ChangeAsync{T}"/>
+    public Task ChangeAsync(Func<Task> call) => ChangeAsync(async () =>
+    {
+        await call();
+        return true;
+    });
+
+    /// <inheritdoc cref="ExactLab.DriveAsync"/>
     public async Task<T> DriveAsync<T>(Func<Task<T>> script, CancellationToken cancellation)
     {
-        await SteerAsync(new HoldOrder(HoldVerb.Look));
+        await FollowAsync(world.LookAsync());
         Task<T> running = null!;
         _ready.Enqueue(() => running = script());
         for (Continue(); !running.IsCompleted; Continue())
@@ -75,7 +82,7 @@ internal sealed class ExactDriver(GroupHold hold) : SynchronizationContext
         }
 
         // The script may have failed only because a silo is gone.
-        await SteerAsync(new HoldOrder(HoldVerb.Look));
+        await FollowAsync(world.LookAsync());
         return await running;
     }
 
@@ -100,7 +107,7 @@ internal sealed class ExactDriver(GroupHold hold) : SynchronizationContext
     {
         if (RingOrFindNext() is { } until)
         {
-            await SteerAsync(new HoldOrder(HoldVerb.Step) { Until = until });
+            await FollowAsync(world.StepAsync(until));
         }
 
         _ready.Enqueue(() => Interlocked.Exchange(ref _step, null)?.SetResult());
@@ -126,11 +133,10 @@ internal sealed class ExactDriver(GroupHold hold) : SynchronizationContext
         }
     }
 
-    private async Task SteerAsync(HoldOrder order)
+    private async Task FollowAsync(Task<HeldMoment> step)
     {
-        HoldState state = await hold.SteerAsync(order with { IsOfRun = true }, CancellationToken.None);
-        Now = state.Now;
-        foreach (NodeId node in state.Answering)
+        (Now, IReadOnlyList<NodeId> answering) = await step;
+        foreach (NodeId node in answering)
         {
             await FetchAnswers!(node);
         }

@@ -1,24 +1,21 @@
-namespace RaftOrleans.Grains;
+namespace RaftOrleans.Lab;
 
-/// <inheritdoc cref="IExactLab"/>
-internal sealed class ExactLab : IExactLab
+/// <summary>A view of a lab for one exact run. The time of its group passes only while a script waits for it.</summary>
+internal sealed class ExactLab : ILab
 {
-    /// <summary>The same as in the simulator.</summary>
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(2);
 
-    private readonly OrleansLab _real;
+    private readonly ILab _real;
+    private readonly IHeldWorld _world;
     private readonly ExactDriver _driver;
     private readonly ExactGroup _group;
-    private readonly IControlGrain _control;
-    private readonly TimeProvider _time;
     private readonly long _seed;
 
-    public ExactLab(OrleansLab real, IGrainFactory grains, TimeProvider time, string group, long seed)
+    public ExactLab(ILab real, IHeldWorld world, string group, long seed)
     {
-        (_real, _control, _time, _seed) = (real, grains.GetControl(group), time, seed);
-        _driver = new ExactDriver(real.HoldOf(group));
-        ExactTransport transport = new(_driver, new GrainTransport(group, grains, time, local: null), time);
-        _group = new ExactGroup((OrleansLabGroup)real.Group(group), _driver, transport, seed);
+        (_real, _world, _seed) = (real, world, seed);
+        _driver = new ExactDriver(world);
+        _group = new ExactGroup((IFaultGroup)real.Group(group), _driver, new ExactTransport(_driver, world), seed);
     }
 
     public LabCapabilities Capabilities => _real.Capabilities with { VirtualTime = true };
@@ -37,19 +34,34 @@ internal sealed class ExactLab : IExactLab
 
     public Task<IReadOnlyList<string>> GetGroupsAsync(CancellationToken cancellation = default) => _real.GetGroupsAsync(cancellation);
 
-    /// <remarks>Each step renews the lease, so the group and its hold end with their runner.</remarks>
+    /// <remarks>On grains each step renews a lease, so the group and its hold end with their runner.</remarks>
     public Task CreateGroupAsync(GroupSpecification specification, CancellationToken cancellation = default) =>
         _real.CreateGroupAsync(specification with { ExactSeed = _seed, IsTemporary = true }, cancellation);
 
     public Task DeleteGroupAsync(string group, CancellationToken cancellation = default) => _real.DeleteGroupAsync(group, cancellation);
 
-    public Task KeepGroupAsync() => GrainCall.Run(_control.Keep(), "the control of the group", _time, CancellationToken.None);
+    /// <inheritdoc cref="IHeldWorld.KeepAsync"/>
+    public Task KeepGroupAsync() => _world.KeepAsync();
 
+    /// <summary>Runs a script, and steps the group whenever the script cannot continue.</summary>
+    /// <exception cref="LabException">A silo does not answer, or the group is gone. The script is then left where it is.</exception>
     public Task<T> DriveAsync<T>(Func<Task<T>> script, CancellationToken cancellation) =>
-        Task.Run(() => _driver.DriveAsync(script, cancellation), cancellation);
+        _world.StartAsync(() => _driver.DriveAsync(script, cancellation), cancellation);
 
-    /// <remarks>A user may step the group meanwhile.</remarks>
+    /// <summary>Waits for something outside the group, whose time stands still meanwhile. A user may step the group.</summary>
     public Task<T> OutsideAsync<T>(Func<Task<T>> call) => _driver.ChangeAsync(call);
+
+    public async Task<IEnumerable<PendingStep>> GetPendingAsync() =>
+        (await _driver.OutsideAsync(() => _world.Stepping.GetPendingAsync())).Where(step => step.Group == _group.Name);
+
+    /// <summary>Picks an event by hand, which takes none of the group's time.</summary>
+    public Task<PendingStep> PickAsync(Func<IWorldStepping, Task<PendingStep>> pick) => _driver.ChangeAsync(() => pick(_world.Stepping));
+
+    /// <inheritdoc cref="IWorldStepping.FireAsync"/>
+    public Task FireAsync(NodeId node) => _driver.ChangeAsync(() => _world.Stepping.FireAsync(_group.Name, node));
+
+    /// <summary>Completes when every call that has been begun is at its node. No event happens meanwhile.</summary>
+    public Task FlushCallsAsync() => DelayAsync(TimeSpan.Zero);
 
     public Task DelayAsync(TimeSpan time, CancellationToken cancellation = default)
     {
@@ -61,6 +73,7 @@ internal sealed class ExactLab : IExactLab
     public Task<bool> WaitUntilAsync(Func<Task<bool>> condition, TimeSpan within, CancellationToken cancellation = default) =>
         UntilAsync(condition, within, left => DelayAsync(left < PollInterval ? left : PollInterval, cancellation));
 
+    /// <summary>Checks a condition after every step. It must neither change the group nor take its time.</summary>
     public Task WatchUntilAsync(Func<Task<bool>> condition, TimeSpan within)
     {
         // No step may pass the end of the wait.

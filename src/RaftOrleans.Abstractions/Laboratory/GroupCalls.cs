@@ -1,4 +1,4 @@
-namespace RaftOrleans.Grains;
+namespace RaftOrleans.Lab;
 
 /// <summary>The writes and reads of an <see cref="IRaftGroup"/>, passed on to its <see cref="GroupClient"/>.</summary>
 /// <param name="defaultWithin">The timeout of a call that names none.</param>

@@ -1,10 +1,10 @@
 using System.Runtime.CompilerServices;
 
-namespace RaftOrleans.Grains;
+namespace RaftOrleans.Lab;
 
 /// <summary>The group of an exact run. Each call takes its turn in the <see cref="ExactDriver"/>.</summary>
-internal sealed class ExactGroup(OrleansLabGroup real, ExactDriver driver, ExactTransport transport, long seed)
-    : GroupCalls(OrleansLabGroup.DefaultWithin), IFaultGroup, IClientGroup, IConnectableGroup
+internal sealed class ExactGroup(IFaultGroup real, ExactDriver driver, ExactTransport transport, long seed)
+    : GroupCalls(TimeSpan.FromSeconds(5)), IFaultGroup, IClientGroup, IConnectableGroup
 {
     private int _clients;
 
@@ -43,10 +43,10 @@ internal sealed class ExactGroup(OrleansLabGroup real, ExactDriver driver, Exact
         driver.ChangeAsync(() => real.AddNodeAsync(cancellation));
 
     public Task TakeSnapshotAsync(NodeId node, CancellationToken cancellation = default) =>
-        driver.ChangeAsync(() => GrainCall.WithResult(real.TakeSnapshotAsync(node, cancellation)));
+        driver.ChangeAsync(() => real.TakeSnapshotAsync(node, cancellation));
 
     public Task ChangeOptionsAsync(RaftOptions options, RaftOptions? expected = null, CancellationToken cancellation = default) =>
-        driver.ChangeAsync(() => GrainCall.WithResult(real.ChangeOptionsAsync(options, expected, cancellation)));
+        driver.ChangeAsync(() => real.ChangeOptionsAsync(options, expected, cancellation));
 
     /// <remarks>It never follows, because no event happens while the call lasts.</remarks>
     public async IAsyncEnumerable<LabEvent> EventsAsync(
