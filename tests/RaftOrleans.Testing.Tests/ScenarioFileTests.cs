@@ -12,6 +12,20 @@ public sealed class ScenarioFileTests : IDisposable
 
     [Fact]
     [Tier(Tier.Gate)]
+    public Task The_nodes_keep_committed_on_quorum() => RaftTestCluster.RunScenarioAsync("found.yaml");
+
+    [Fact]
+    [Tier(Tier.Gate)]
+    public async Task A_file_of_the_search_fails_once_its_bug_is_planted()
+    {
+        string found = await File.ReadAllTextAsync(Path.Combine(RepositoryTop.Find(), "tests", "RaftOrleans.Testing.Tests", "found.yaml"));
+        await File.WriteAllTextAsync(_file, found.Replace("# rules:", "rules:", StringComparison.Ordinal));
+
+        Assert.Contains("CommittedOnQuorum", (await Record.ExceptionAsync(() => RaftTestCluster.RunScenarioAsync(_file))).Message);
+    }
+
+    [Fact]
+    [Tier(Tier.Gate)]
     public async Task A_built_in_scenario_that_needs_the_simulator_runs_there() =>
         Assert.Equal("simulated", (await RaftTestCluster.RunScenarioAsync("lying-fsync")).World);
 

@@ -46,13 +46,15 @@ internal sealed class ExploreCommands : ICommandGroup
         HelpName = "file",
     };
 
+    private readonly ScenarioOption _scenario = new();
+
     public IEnumerable<Command> Create(CommandScope scope)
     {
         _break.CompletionSources.Add(_ => BrokenRule.All.Select(rule => rule.Name));
         yield return scope.Handle(
             new Command("explore", "Try every order of events of a small group; exit code 1 if a property is violated. No server is needed")
             {
-                _nodes, _terms, _writes, _crashes, _slowDisks, _thorough, _break, _states, _time, _cores, _trace,
+                _nodes, _terms, _writes, _crashes, _slowDisks, _thorough, _break, _states, _time, _cores, _trace, _scenario.Option,
             },
             ExploreAsync);
     }
@@ -69,6 +71,7 @@ internal sealed class ExploreCommands : ICommandGroup
         ExplorationBounds bounds = Bounds(run);
         var files = new RunFiles(null, run.Get(_trace));
         files.Prepare();
+        bool wantsScenario = _scenario.Prepare(run);
         using CancellationTokenSource end = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         end.CancelAfter(SearchCommands.Duration(run, _time) ?? Timeout.InfiniteTimeSpan);
         ExplorationReport report = ExploreTeller.Exploring(run.Terminal, progress => ExhaustiveSearch.Run(bounds, progress, end.Token));
@@ -76,6 +79,14 @@ internal sealed class ExploreCommands : ICommandGroup
         if (report.Way is { } way)
         {
             files.Write(run, _ => throw new InvalidOperationException("there is no report"), "", "", way.Trace);
+            if (wantsScenario)
+            {
+                _scenario.Write(run, way.Violation.Property, bounds.Broken, null, finder => finder.Find(way.Sketch), cancellation);
+            }
+            else if (!run.Json)
+            {
+                run.Terminal.Line(ScenarioOption.Advice("the same command and"));
+            }
         }
 
         // The results so far are printed, but the search is not complete.

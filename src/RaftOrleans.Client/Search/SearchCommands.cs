@@ -61,6 +61,8 @@ internal sealed class SearchCommands : ICommandGroup
         HelpName = "dir",
     };
 
+    private readonly ScenarioOption _scenario = new();
+
     private readonly Option<string?> _node = NodeProgramOption.Create();
 
     private readonly Argument<string> _file = new("file") { Description = "A run that fuzz, shrink or a test has written" };
@@ -73,7 +75,7 @@ internal sealed class SearchCommands : ICommandGroup
             new Command("fuzz", "Search seeds for a run that violates a property; exit code 1 if one is found. No server is needed")
             {
                 _seeds.Runs, _seeds.Seed, _seeds.Time, _break, _faults, _listFaults, _seeds.Cores, _seeds.KeepGoing, _out, _shrinkRuns, _report, _node,
-                NodeProgramOption.CreateLag(),
+                NodeProgramOption.CreateLag(), _scenario.Option,
             },
             FuzzAsync);
         yield return scope.Handle(
@@ -85,7 +87,7 @@ internal sealed class SearchCommands : ICommandGroup
         yield return scope.Handle(
             new Command("shrink", "Make a failing run smaller, and write it beside the file")
             {
-                _file, _out, _shrinkRuns, _node, NodeProgramOption.CreateLag(),
+                _file, _out, _shrinkRuns, _node, NodeProgramOption.CreateLag(), _scenario.Option,
             },
             ShrinkAsync);
     }
@@ -110,6 +112,7 @@ internal sealed class SearchCommands : ICommandGroup
         FileOutput.Write(directory, () => Directory.CreateDirectory(directory));
         var files = new RunFiles(run.Get(_report), null);
         files.Prepare();
+        bool wantsScenario = _scenario.Prepare(run);
         using NodePool? nodes = NodeProgramOption.Open(run, _node, cancellation);
         if (nodes is not null && options.Broken is not null)
         {
@@ -135,6 +138,10 @@ internal sealed class SearchCommands : ICommandGroup
 
         run.Show(SearchTeller.Document(report, options, saved), () => SearchTeller.Tell(run.Terminal, report, options, saved, run.Get(_node)));
         explained.ForEach(one => GuestTeller.ShowStandardError(run, one.Guest, one.File));
+        if (saved is [var (whole, smallest, runFile), ..])
+        {
+            Conclude(run, wantsScenario, smallest, whole.Plan, runFile, nodes, cancellation);
+        }
 
         // The results so far are printed, but the search is not complete.
         cancellation.ThrowIfCancellationRequested();
@@ -173,7 +180,14 @@ internal sealed class SearchCommands : ICommandGroup
     {
         FailingRun recorded = Load(run);
         int runs = Math.Max(1, ShrinkRuns(run));
+        bool wantsScenario = _scenario.Prepare(run);
         using NodePool? nodes = NodeProgramOption.Open(run, _node, cancellation);
+        if (wantsScenario && nodes is null && FailingRun.HashText(recorded.Repeat().EventHash) != recorded.EventHash)
+        {
+            throw CommandException.Usage(
+                $"{run.Get(_file)} does not repeat: it was saved by another version, or edited", "search again with `raft fuzz --scenario`");
+        }
+
         GuestExplanation? guest = nodes is null ? null : Explained(run, new GuestSearch(nodes), recorded.Plan, runs);
         FailingRun small = guest?.Run ?? Shrunk(run, recorded, runs);
         string name = $"{Path.GetFileNameWithoutExtension(run.Get(_file))}.small.json";
@@ -183,8 +197,27 @@ internal sealed class SearchCommands : ICommandGroup
             $"{Words.Count(recorded.Plan.Schedule!.Count, "fault")} became {small.Plan.Schedule!.Count}, "
             + $"{Words.Count(recorded.Plan.Nodes, "node")} {small.Plan.Nodes}: {Terminal.Clean(file)}",
             new { file, faults = small.Plan.Schedule.Count, nodes = small.Plan.Nodes, violation = small.Violation });
+        Conclude(run, wantsScenario, small, recorded.Plan, file, nodes, cancellation);
         cancellation.ThrowIfCancellationRequested();
         return Task.FromResult(exitCode);
+    }
+
+    /// <summary>Writes the scenario of a failing run, or says how to get it.</summary>
+    /// <param name="whole">The plan of the run before it was shrunk.</param>
+    private void Conclude(
+        Invocation run, bool wantsScenario, FailingRun small, SearchPlan whole, string file, NodePool? nodes, CancellationToken cancellation)
+    {
+        if (wantsScenario)
+        {
+            SafetyProperty property = small.Violation?.Property
+                ?? throw CommandException.Failed($"the run of seed {whole.Seed} violates nothing, so there is no scenario to write");
+            _scenario.Write(run, property, small.Rule, nodes, finder => finder.Find(small.Plan, whole), cancellation);
+        }
+        else if (!run.Json && small.Violation is not null)
+        {
+            string node = nodes is null ? "" : $" --node {FileOutput.Quoted(nodes.Name)}";
+            run.Terminal.Line(Terminal.Clean(ScenarioOption.Advice($"raft shrink {FileOutput.Quoted(file)}{node}")));
+        }
     }
 
     private static int ListBugs(Invocation run) => run.Show(

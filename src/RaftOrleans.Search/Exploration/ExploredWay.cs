@@ -5,6 +5,9 @@ namespace RaftOrleans.Simulation;
 /// <param name="Trace">Everything that the nodes did, for diagrams.</param>
 internal sealed record ExploredWay(IReadOnlyList<ExploredStep> Steps, Violation Violation, IReadOnlyList<TraceStep> Trace)
 {
+    /// <summary>The same steps for a scenario.</summary>
+    public required Sketch Sketch { get; init; }
+
     /// <summary>Takes a way again, without the steps that it does not need; null if it violates nothing.</summary>
     public static ExploredWay? Of(ExplorationBounds bounds, ExploredNodes nodes, IReadOnlyList<NodeStep> steps)
     {
@@ -37,6 +40,7 @@ internal sealed record ExploredWay(IReadOnlyList<ExploredStep> Steps, Violation 
         private readonly List<TraceEvent> _remarks = [];
         private readonly List<TraceStep> _trace = [];
         private readonly List<ExploredStep> _steps = [];
+        private readonly WayMoves _moves;
         private readonly StepRecorder _recorder;
         private readonly GroupInvariants _invariants;
         private TimeSpan _time;
@@ -47,6 +51,7 @@ internal sealed record ExploredWay(IReadOnlyList<ExploredStep> Steps, Violation 
             _nodes = nodes;
             _plan = plan;
             _wanted = [.. plan.Select(step => step.Message).OfType<KnownMessage>()];
+            _moves = new WayMoves(bounds);
             _recorder = new StepRecorder(_trace.Add);
             _invariants = new GroupInvariants(this);
             _group =
@@ -78,7 +83,7 @@ internal sealed record ExploredWay(IReadOnlyList<ExploredStep> Steps, Violation 
                 {
                     _recorder.Done(
                         _time, NodeId.None, TraceEvents.Violation, $"{violation.Property}: {violation.Fact}; but {violation.Conflict}");
-                    return new ExploredWay(_steps, violation, _trace);
+                    return new ExploredWay(_steps, violation, _trace) { Sketch = _moves.Sketch };
                 }
             }
 
@@ -107,6 +112,7 @@ internal sealed record ExploredWay(IReadOnlyList<ExploredStep> Steps, Violation 
             }
 
             node.Take(input, _invariants);
+            _moves.Add(node, input);
             _recorder.Met(_time, node.Core, EventOf(input), input.Message);
             _recorder.Followed(_time, node.Core, _remarks);
             _remarks.Clear();

@@ -32,6 +32,19 @@ public sealed class OwnNodeCommandTests : IDisposable
     }
 
     [PythonFact]
+    public async Task A_failure_of_a_node_becomes_a_scenario_that_holds_with_the_repaired_node()
+    {
+        string node = Broken("self.majority = len(self.nodes) // 2 + 1", "self.majority = len(self.nodes) // 2");
+        string file = Path.Combine(_directory.Path, "found.yaml");
+
+        Raft found = await RunAsync("fuzz", "--node", node, "--shrink-runs", "10", "--out", _directory.Path, "--scenario", file);
+
+        Assert.Matches(@"wrote \S+: \d steps? on", found.EndsWith(1).Out);
+        Assert.Contains("is violated", (await RunAsync("scenario", "run", file, "--node", node)).EndsWith(1).Out, StringComparison.Ordinal);
+        (await RunAsync("scenario", "run", file, "--node", Sample)).Succeeds();
+    }
+
+    [PythonFact]
     public async Task A_node_that_does_not_repeat_is_told_which_answer_differed()
     {
         string node = Broken("self.random = random.Random(start[\"seed\"])", "self.random = random.Random(); self.majority = 1");

@@ -1,0 +1,111 @@
+using System.CommandLine;
+
+namespace RaftOrleans.Client;
+
+/// <summary>The option <c>--scenario</c> of the searches, which writes their failure as a short scenario file.</summary>
+internal sealed class ScenarioOption
+{
+    public Option<string?> Option { get; } = new("--scenario")
+    {
+        Description = "Write the failure to this file, as the shortest exact scenario that is found",
+        HelpName = "file",
+    };
+
+    /// <summary>The words that lead from a failure to this option.</summary>
+    public static string Advice(string command) => $"  write it as a short scenario with: {command} --scenario found.yaml";
+
+    /// <summary>Finds out before a search whether there is a place for the file.</summary>
+    /// <returns>Whether it is wanted.</returns>
+    /// <exception cref="CommandException">It cannot be written.</exception>
+    public bool Prepare(Invocation run)
+    {
+        if (run.Get(Option) is not { } path)
+        {
+            return false;
+        }
+
+        if (Path.Exists(path))
+        {
+            throw CommandException.Usage($"{path} already exists", "choose another name, or delete it");
+        }
+
+        string? folder = FileOutput.Write(path, () => Path.GetDirectoryName(Path.GetFullPath(path)));
+        return Directory.Exists(folder) ? true : throw CommandException.Usage($"cannot write {path}, because there is no folder {folder}");
+    }
+
+    /// <param name="program">The user's program, or null.</param>
+    /// <param name="find">Hands the failure to the finder.</param>
+    /// <exception cref="CommandException">No file shows the failure, or it cannot be written.</exception>
+    public void Write(
+        Invocation run,
+        SafetyProperty property,
+        BrokenRule? bug,
+        NodePool? program,
+        Func<ScenarioFinder, FoundScenario?> find,
+        CancellationToken cancellation)
+    {
+        SketchTarget target = program is null
+            ? new SketchTarget(property, bug) { PlainOptions = PaperPreset.PlainElections }
+            : new ProgramTarget(property, program) { PlainOptions = PaperPreset.PlainElections };
+        FoundScenario? found = SearchTeller.WithBar(run.Terminal, "shrinking", bar => find(new ScenarioFinder(
+            target,
+            bar is null ? null : steps => (bar.IsIndeterminate, bar.Description) = (true, $"shrinking, {Words.Count(steps, "step")}"),
+            cancellation)));
+        string path = run.Get(Option)!;
+        if (found is null)
+        {
+            cancellation.ThrowIfCancellationRequested();
+            throw CommandException.Failed($"{path} was not written, because {WhyNot(property)}");
+        }
+
+        FileOutput.Write(path, () =>
+        {
+            using StreamWriter file = new(new FileStream(path, FileMode.CreateNew));
+            file.Write(found.File.Write(found.Result, Remarks(found.File, program)));
+        });
+        Tell(run.Narration, found.File, path, program, isComplete: !cancellation.IsCancellationRequested);
+    }
+
+    private static string WhyNot(SafetyProperty property) => property == SafetyProperty.Liveness
+        ? "this group gets stuck only after its faults, and steps cannot show that it stays so"
+        : "the failure did not repeat step by step: it may need a torn write, a damaged disk, or a check that only the search makes";
+
+    private static IEnumerable<string> Remarks(FoundFile file, NodePool? program)
+    {
+        string found = file.Seed is { } seed ? $"A run of the search with seed {seed}" : "A way that the exhaustive search has found";
+        yield return $"{found}, shrunk until no step can go.";
+        string property = ScenarioFact.IsViolated.InWords(file.Target.Property);
+        if (file.Target.Bug is { } bug)
+        {
+            yield return $"It holds as it is. It violates {property} if {bug.Broken}.";
+            yield return "The comments tell the run with that bug. To plant it in a test, remove the '#' of the next line.";
+            yield return $"rules: {{ broken: {bug.Name} }}";
+        }
+        else
+        {
+            yield return $"It has violated {property} in {(program is null ? "the built-in node" : "the user's node")}, as the comments tell.";
+        }
+    }
+
+    private static void Tell(Terminal terminal, FoundFile file, string path, NodePool? program, bool isComplete)
+    {
+        string command = Terminal.Clean($"raft scenario run {FileOutput.Quoted(path)}"
+            + (file.Target.Bug is { } bug ? $" --break {bug.Name}" : "")
+            + (program is null ? "" : $" --node {FileOutput.Quoted(program.Name)}"));
+        terminal.Line(Terminal.Clean($"wrote {path}: {Words.Count(file.Steps.Count, "step")} on {Words.Count(file.Nodes, "node")}")
+            + (isComplete ? "" : ", the smallest before the interrupt"));
+        terminal.Line($"  it fails with: {command}");
+        if (program is not null)
+        {
+            return;
+        }
+
+        terminal.Line(file.Target.Bug is { NeedsSimulator: true } planted
+            ? $"  grains cannot have this bug, because it lies in the simulator's {planted.SimulatedPart}"
+            : $"  watch it on grains with: {command} --on host");
+        terminal.Line("  keep it as a test on Orleans' TestingHost:");
+        terminal.Line("    [Fact]");
+        terminal.Line($"    public Task The_nodes_keep_{ScenarioFact.IsViolated.InWords(file.Target.Property).Replace(' ', '_')}() =>");
+        terminal.Line(Terminal.Clean($"        RaftTestCluster.RunScenarioAsync({SavedYaml.Text(Path.GetFileName(path))});"));
+    }
+}

@@ -1,0 +1,28 @@
+namespace RaftOrleans.Simulation;
+
+/// <summary>The sketches that a failing run of the search can give: its own, and then those of its plan with other seeds.</summary>
+/// <remarks>A run may not repeat by hand, as when it needs a torn write. The same group under the same kinds of faults soon fails again.</remarks>
+internal static class SketchSources
+{
+    /// <param name="plans">The plans of the failure, the smallest first. The last one is varied.</param>
+    public static IEnumerable<(Sketch Sketch, long? Seed)> Of(SearchPlan[] plans, SketchTarget target, CancellationToken cancellation)
+    {
+        SearchPlan whole = plans[^1];
+        IEnumerable<SearchPlan> others = Enumerable.Range(1, target.OtherSeeds)
+            .Select(more => whole with { Seed = whole.Seed + more, Schedule = null });
+        foreach (SearchPlan plan in plans.Concat(others.TakeWhile(_ => !cancellation.IsCancellationRequested)))
+        {
+            MoveRecorder? recorder = null;
+            SearchObserver observer = new() { AtBegin = group => group.Inputs = recorder = new MoveRecorder(group) };
+            bool mayFail = plans.Contains(plan) || Fails(plan, new SearchObserver());
+            if (mayFail && Fails(plan, observer))
+            {
+                yield return (new Sketch(plan.Nodes, plan.Options, recorder!.Moves), plan.Seed);
+            }
+        }
+
+        bool Fails(SearchPlan plan, SearchObserver observer) => target.WithNodes(guests => SearchRun.Execute(
+            plan, target.Bug, observer, new KeyValueWorkload(guest: guests is null ? null : node => guests.NodeOf("", node))))
+            .Failure?.Property == target.Property;
+    }
+}

@@ -1,0 +1,31 @@
+namespace RaftOrleans.Simulation;
+
+/// <summary>The failure that a sketch has to show, and the nodes that have it.</summary>
+/// <param name="Bug">The planted bug, without which the sketch must hold; or null.</param>
+internal record SketchTarget(SafetyProperty Property, BrokenRule? Bug)
+{
+    /// <summary>The options that a file states most briefly.</summary>
+    public required RaftOptions PlainOptions { get; init; }
+
+    public virtual int FewestNodes => 1;
+
+    /// <summary>How many moves the shrinking of one sketch may make in all. It counts moves and not time, so that it repeats.</summary>
+    public virtual long MoveBudget => 6_000_000;
+
+    /// <summary>How many other seeds may be searched for a failure that is easier to repeat.</summary>
+    public virtual int OtherSeeds => 1_000;
+
+    /// <summary>Makes one run with the user's nodes, or with null for those of this project.</summary>
+    public virtual T WithNodes<T>(Func<GuestNodes?, T> run) => run(null);
+
+    /// <returns>The run if it shows the failure; otherwise null.</returns>
+    public SketchRun? Try(Sketch sketch)
+    {
+        bool checksHistory = Property == SafetyProperty.Linearizability;
+        SketchRun run = WithNodes(guests => new SketchRun(sketch, Bug, guests));
+        return run.FindViolation(checksHistory) == Property
+            && (Bug is null || new SketchRun(run.Done, null, null).FindViolation(checksHistory) is null)
+                ? run
+                : null;
+    }
+}
