@@ -9,7 +9,7 @@ internal sealed class ScenarioSaveCommand
     private readonly Option<bool> _force = new("--force") { Description = "Overwrite the file if it exists" };
 
     public Command Create(CommandScope scope) => scope.Handle(
-        new Command("save", "Save a group's faults and writes from the console and the dashboard as a scenario") { _file, _force },
+        new Command("save", "Save a group's faults, writes and steps by hand from the console and the dashboard as a scenario") { _file, _force },
         SaveAsync);
 
     private async Task<int> SaveAsync(Invocation run, CancellationToken cancellation)
@@ -29,7 +29,7 @@ internal sealed class ScenarioSaveCommand
             run.Terminal.Warn($"not saved: {omitted}");
         }
 
-        string? failure = Replay(saved.Text, path, cancellation);
+        string? failure = Replay(run.Terminal, saved.Text, path, cancellation);
         if (failure is not null)
         {
             run.Terminal.Warn(Diagnostic.Because("the scenario does not hold in the simulator", failure));
@@ -42,11 +42,17 @@ internal sealed class ScenarioSaveCommand
 
     /// <summary>A session may have depended on luck, or on something that was not saved.</summary>
     /// <returns>The first failure, or null.</returns>
-    private static string? Replay(string text, string path, CancellationToken cancellation)
+    private static string? Replay(Terminal terminal, string text, string path, CancellationToken cancellation)
     {
         try
         {
-            return ScenarioRunner.RunSimulated(ScenarioFile.Parse(text, path), cancellation: cancellation).Expectations
+            ScenarioResult result = ScenarioRunner.RunSimulated(ScenarioFile.Parse(text, path), cancellation: cancellation);
+            if (result.Timeline.FirstOrDefault(static step => step.Report is { IsSkipped: true }) is { } skipped)
+            {
+                terminal.Warn($"a replay differs from the session: {path}:{skipped.Line}: {skipped.Hint}");
+            }
+
+            return result.Expectations
                 .Where(static expectation => expectation.Verdict == ScenarioVerdict.Broken)
                 .Select(broken => $"{path}:{broken.Line} expected that {broken.Expected}, but {broken.Found.ReplaceLineEndings(" ")}")
                 .FirstOrDefault();

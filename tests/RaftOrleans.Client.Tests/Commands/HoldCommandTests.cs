@@ -28,7 +28,12 @@ public sealed class HoldCommandTests(GrainHost host) : IClassFixture<GrainHost>
 
         Assert.Contains("leader n2 in term 2", await host.DoAsync(group, "step 30; status"));
         Assert.Contains("committed", await host.DoAsync(group, "resume-world; set x 1"));
-        Assert.Contains("stepped by hand", (await ScenarioSaver.SaveAsync(host.Lab, group.Name)).Text);
+        SavedScenario saved = await ScenarioSaver.SaveAsync(host.Lab, group.Name);
+        ScenarioResult replay = ScenarioRunner.RunSimulated(ScenarioFile.Parse(saved.Text, "saved.yaml"));
+        Assert.Empty(saved.NotSaved);
+        Assert.Matches("(?s)- fire: .*- drop: [^\n]*PreVote.*- duplicate: .*- deliver: .*- sync: ", saved.Text);
+        Assert.True(replay.Held, saved.Text);
+        Assert.Contains(replay.Timeline, static step => step.Report?.Effect?.Contains("becomes leader") == true);
     }
 
     [Theory]

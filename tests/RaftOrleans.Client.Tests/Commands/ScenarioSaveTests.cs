@@ -104,6 +104,25 @@ public sealed class ScenarioSaveTests : IDisposable
     }
 
     [Fact]
+    public async Task An_election_that_was_stepped_by_hand_is_repeated_with_its_winner()
+    {
+        await using SimulatedHost host = await SimulatedHost.StartAsync();
+        ILabGroup group = host.Lab.Group("default");
+        await DoAsync(host, "force n1 leader", "set x 1");
+        await DoAsync(host, "pause-world\ncrash n1\nfire n3\nstep 4\nfire n2\nstep 24\nresume-world");
+        Assert.NotEqual(NodeId.Of(1), (await group.GetStatusAsync()).Leader);
+
+        (await TrySaveAsync(host)).Succeeds();
+
+        ScenarioResult replay = ScenarioRunner.RunSimulated(ScenarioFile.Load(Saved));
+        string[] effects = [.. replay.Timeline.Select(static step => step.Report?.Effect).OfType<string>()];
+        Assert.True(replay is { Held: true, Exact: true });
+        Assert.Single(effects, static effect => effect.Contains("starts an election", StringComparison.Ordinal));
+        Assert.Contains(replay.Timeline.TakeLast(20), static step => step.Report?.Effect?.Contains("becomes leader", StringComparison.Ordinal) == true);
+        Assert.Contains("  - sync: ", await File.ReadAllTextAsync(Saved), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Warnings_and_comments_name_what_is_missing()
     {
         await using SimulatedHost host = await SimulatedHost.StartAsync();
@@ -111,10 +130,11 @@ public sealed class ScenarioSaveTests : IDisposable
         await host.Lab.Group("default").PauseAsync(NodeId.Of(1));
         await DoAsync(host, "resume n1", """call set x {"a":1,"a":2}""", "fire n2\nresume-world");
 
-        (await TrySaveAsync(host)).Says("load generators", "stepped by hand", "exactly (1)");
+        (await TrySaveAsync(host)).Says("load generators", "exactly (1)");
 
         Assert.Contains("- pause: ", await File.ReadAllTextAsync(Saved), StringComparison.Ordinal);
-        Assert.Equal(3, File.ReadLines(Saved).Count(line => line.StartsWith("# Not saved:", StringComparison.Ordinal)));
+        Assert.Contains("- fire: ", await File.ReadAllTextAsync(Saved), StringComparison.Ordinal);
+        Assert.Equal(2, File.ReadLines(Saved).Count(line => line.StartsWith("# Not saved:", StringComparison.Ordinal)));
     }
 
     [Fact]

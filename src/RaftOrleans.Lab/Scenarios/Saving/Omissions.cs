@@ -10,7 +10,6 @@ internal static class Omissions
     {
         { Kind: ActionKind.Fault or (> ActionKind.Replace and < ActionKind.Transfer), Fault: null } =>
             "faults that a program of an earlier release recorded",
-        { Kind: ActionKind.Hold } => "holds of the group, with the messages and timers that were stepped by hand",
         { Kind: ActionKind.RawMessage } => "hand-made messages",
         { Kind: ActionKind.Write } when machine != StateMachineRegistry.KeyValue => $"commands of the state machine '{machine}'",
         { Kind: ActionKind.Write, Outcome: ProposalOutcome.SessionExpired or ProposalOutcome.Refused } => "writes that the group rejected",
@@ -33,12 +32,6 @@ internal static class Omissions
         else
         {
             found.Add(await FindOtherWritesAsync(group, status, journal.Actions, cancellation));
-        }
-
-        if (recorded.Any(static command =>
-            command is WorldCommand.Deliver or WorldCommand.Drop or WorldCommand.Hold or WorldCommand.Duplicate or WorldCommand.Fire))
-        {
-            found.Add("messages and timers that were stepped by hand; raft record save keeps them");
         }
 
         found.Add(recorded.OfType<WorldCommand.PlannedFaults>().Any() ? "the random faults of a search" : null);

@@ -65,6 +65,13 @@ internal sealed class SavedRoles(List<string> steps, FaultyNodes faulty, bool ke
         }
     }
 
+    /// <summary>Names all nodes, because steps by hand may change their roles without a trace in the journal.</summary>
+    public void PickAll(int size)
+    {
+        Pick(Enumerable.Range(1, size).Select(NodeId.Of).Where(node => !faulty.Has<ProcessFault.Crash>(node.Number)));
+        _stillLeads = false;
+    }
+
     /// <summary>Whether a step can call this node <c>leader</c>.</summary>
     public bool IsPlainLeader(NodeId node) => Leads(node) && !faulty.Contains(node.Number);
 

@@ -19,6 +19,7 @@ internal sealed class SavedSteps
     private readonly FaultyNodes _faulty;
     private readonly SavedRoles _roles;
     private readonly FaultStepWriter _faults;
+    private readonly HandStepWriter _hand;
 
     /// <summary>A write to a broken disk may itself depose the leader. The console then retries it, and a file needs a session.</summary>
     private readonly bool _hasSession;
@@ -28,7 +29,8 @@ internal sealed class SavedSteps
     private TimeSpan _time;
     private TimeSpan _stalledUntil;
 
-    public SavedSteps(int size, RaftOptions options, IReadOnlyList<GroupAction> actions, TimeSpan now)
+    /// <param name="endsHeld">Whether the group stands still now.</param>
+    public SavedSteps(int size, RaftOptions options, IReadOnlyList<GroupAction> actions, TimeSpan now, bool endsHeld = false)
     {
         bool keepsNumbers = actions.Any(static action =>
             action is { Fault: NetworkFault.Shape or ProcessFault.Wipe } or { Kind: ActionKind.AddNode or ActionKind.Members });
@@ -36,6 +38,7 @@ internal sealed class SavedSteps
         _faulty = new FaultyNodes(size);
         _roles = new SavedRoles(_steps, _faulty, keepsNumbers);
         _faults = new FaultStepWriter(_roles, _faulty, size);
+        _hand = new HandStepWriter(_roles);
         _hasSession = actions
             .SkipWhile(static action =>
                 !FaultyNodes.MayStopNodes(action) && action.Fault is not MachineFault.Disk { Faults.Stall.Ticks: > 0 })
@@ -45,10 +48,25 @@ internal sealed class SavedSteps
             _steps.AddRange($"when: {{ leader: any }}{Within}", "openSession: S");
         }
 
+        bool isHeld = false;
         foreach ((int place, GroupAction action) in actions.Index())
         {
             int count = _steps.Count;
-            Add(action, overlapsNext: actions.ElementAtOrDefault(place + 1)?.Start < action.End);
+            bool continues = HandStepWriter.ContinuesAfter(actions, place);
+            if (action.Kind == ActionKind.Hold && continues)
+            {
+                Hold(action, size);
+            }
+            else if (isHeld || action.Kind == ActionKind.ByHand)
+            {
+                AddWhileHeld(action);
+            }
+            else if (action.Kind != ActionKind.Hold)
+            {
+                Add(action, overlapsNext: actions.ElementAtOrDefault(place + 1)?.Start < action.End);
+            }
+
+            isHeld = continues && (isHeld || action.Kind is ActionKind.Hold or ActionKind.ByHand);
             if (_steps.Count > Scenario.MaxSteps - ReservedSteps
                 || _steps.Sum(static step => step.Length) > YamlReader.MaxCharacters - ReservedCharacters)
             {
@@ -58,7 +76,10 @@ internal sealed class SavedSteps
             }
         }
 
-        WaitUntil(now, isFault: false);
+        if (_previous?.Kind != ActionKind.ByHand || !endsHeld)
+        {
+            WaitUntil(now, isFault: false);
+        }
     }
 
     public IReadOnlyList<string> Steps => _steps;
@@ -100,6 +121,32 @@ internal sealed class SavedSteps
 
         _options = action.Options ?? _options;
         (_previous, _time) = (action, overlapsNext ? action.Start : action.End);
+    }
+
+    /// <summary>Lets the replay come to rest with the same leader, as the group had when the user stopped it.</summary>
+    private void Hold(GroupAction hold, int size)
+    {
+        WaitUntil(hold.Start - ShortestWait, isFault: false);
+        _roles.Observe(hold.Leader, Within);
+        _steps.AddRange(_steps is [] ? [] : [$"wait: {Time(ShortestWait)}"]);
+        _roles.PickAll(size);
+        _hand.Begin();
+    }
+
+    private void AddWhileHeld(GroupAction action)
+    {
+        if (action.Kind == ActionKind.Write && SavedWrite.Of(action.Command) is { } write)
+        {
+            _steps.Add(_hand.Write(action, write));
+            _lastWrites[write.Key] = null;
+        }
+        else
+        {
+            _steps.AddRange(action.Kind == ActionKind.ByHand ? _hand.Write(action, _options) : [_faults.Write(action)]);
+        }
+
+        _options = action.Options ?? _options;
+        (_previous, _time) = (action, action.Start);
     }
 
     private void AddWrite(GroupAction action, bool isInBackground)

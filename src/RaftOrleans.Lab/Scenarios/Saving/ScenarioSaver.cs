@@ -32,7 +32,7 @@ internal static class ScenarioSaver
 
         RaftOptions current = await group.GetOptionsAsync(cancellation);
         RaftOptions options = actions.Select(static action => action.OldOptions).OfType<RaftOptions>().FirstOrDefault(current);
-        SavedSteps steps = new(size, options, actions, lab.Now);
+        SavedSteps steps = new(size, options, actions, lab.Now, status.IsHeld);
         if (steps.ActionsOverLimit > 0)
         {
             omitted.Add($"the last actions ({steps.ActionsOverLimit}), because a file has at most {Scenario.MaxSteps} steps and 1 MB");
@@ -44,8 +44,9 @@ internal static class ScenarioSaver
             throw new LabException(LabFailure.Conflict, $"group '{name}' has no faults or writes to save{missing}");
         }
 
+        bool isByHand = actions.Any(static action => action.Kind == ActionKind.ByHand);
         bool isWhole = !journal.IsFull && steps.ActionsOverLimit == 0;
-        bool expectsValues = isWhole && CanRead(status, await group.GetNetworkAsync(cancellation));
+        bool expectsValues = isWhole && !isByHand && CanRead(status, await group.GetNetworkAsync(cancellation));
         bool changesMembers = isWhole && actions.Any(static action => action.Kind == ActionKind.Members);
         string[] voters = changesMembers ? Voters(status, steps) : [];
         if (voters is [] && actions.Any(static action => action is { Kind: ActionKind.Members, Nodes: [[_, ..], ..] }))
@@ -57,6 +58,7 @@ internal static class ScenarioSaver
         [
             .. omitted.Select(static what => $"# Not saved: {what}."),
             .. Header(name, size, options, recorded),
+            .. isByHand ? ["byHand: true"] : (string[])[],
             "steps:",
             .. steps.Steps.Select(static step => $"  - {step}"),
             "expect:",
