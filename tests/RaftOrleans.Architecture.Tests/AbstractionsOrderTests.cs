@@ -1,6 +1,7 @@
 namespace RaftOrleans.Architecture.Tests;
 
 /// <summary>Each top folder of Abstractions uses only the folders before it, apart from some known cycles.</summary>
+[Tier(Tier.Gate)]
 public class AbstractionsOrderTests
 {
     private static readonly string[] Order =

@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 namespace RaftOrleans.Architecture.Tests;
 
 /// <summary>Each top folder of Grains uses only the folders before it.</summary>
+[Tier(Tier.Gate)]
 public partial class FolderOrderTests
 {
     private static readonly string[] Order =

@@ -3,6 +3,7 @@ using System.Text.RegularExpressions;
 namespace RaftOrleans.Architecture.Tests;
 
 /// <summary>Code decides by reasons and fields. Otherwise a rewording, or a user's name in a message, would change a result.</summary>
+[Tier(Tier.Gate)]
 public partial class SentenceReadingTests
 {
     /// <summary>The files that may search a text for words.</summary>

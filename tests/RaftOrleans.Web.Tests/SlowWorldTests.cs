@@ -4,6 +4,7 @@ using System.Text.Json;
 namespace RaftOrleans.Web.Tests;
 
 /// <summary>Requests that reach the request timeout. It is short here, so no test of this class may need an answer in time.</summary>
+[Tier(Tier.Gate)]
 public sealed class SlowWorldTests : ApiTest
 {
     [Fact]

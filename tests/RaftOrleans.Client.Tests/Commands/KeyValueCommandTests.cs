@@ -3,6 +3,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace RaftOrleans.Client.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class KeyValueCommandTests
 {
     [Theory]

@@ -1,5 +1,6 @@
 namespace RaftOrleans.Client.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class SessionCommandTests
 {
     [Fact]

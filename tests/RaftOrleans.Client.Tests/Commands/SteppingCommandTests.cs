@@ -3,6 +3,7 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Client.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class SteppingCommandTests : IDisposable
 {
     private const string Pending =

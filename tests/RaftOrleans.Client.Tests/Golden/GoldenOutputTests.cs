@@ -3,6 +3,7 @@ using System.Text;
 namespace RaftOrleans.Client.Tests;
 
 /// <summary>Repeats the commands of a transcript, so that a change of wording is reviewed as users will read it.</summary>
+[Tier(Tier.Gate)]
 public sealed class GoldenOutputTests
 {
     private const string Rewrite = "RAFT_REWRITE_OUTPUT";

@@ -2,6 +2,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace RaftOrleans.Client.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class FailureTests
 {
     private static readonly string[][] AllThatAsk =

@@ -3,6 +3,7 @@ using System.Text;
 
 namespace RaftOrleans.Client.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class ScriptTests
 {
     [Fact]

@@ -4,6 +4,7 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Client.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class StudyCommandTests : IDisposable
 {
     private const string Measures =

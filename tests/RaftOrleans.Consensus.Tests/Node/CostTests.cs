@@ -4,6 +4,7 @@ using RaftOrleans.Benchmarks;
 namespace RaftOrleans.Consensus.Tests.Node;
 
 /// <summary>The cost of an entry does not grow with its batch or with the number of earlier entries.</summary>
+[Tier(Tier.Gate)]
 public class CostTests
 {
     private const int Batch = 512;

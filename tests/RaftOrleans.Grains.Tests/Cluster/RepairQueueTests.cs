@@ -4,6 +4,7 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Cluster;
 
+[Tier(Tier.Gate)]
 public sealed class RepairQueueTests
 {
     private readonly Channel<(NodeRepair Repair, TaskCompletionSource<RepairResult> Outcome)> _begun = Channel.CreateUnbounded<(NodeRepair, TaskCompletionSource<RepairResult>)>();

@@ -7,6 +7,7 @@ using RaftOrleans.Simulation;
 namespace RaftOrleans.Grains.Tests.Serialization;
 
 /// <summary>What grain calls carry between silos, through Orleans' own serializer.</summary>
+[Tier(Tier.Gate)]
 public sealed class SerializationTests : IDisposable
 {
     private static readonly NodeId N1 = NodeId.Of(1);

@@ -6,6 +6,7 @@ using RaftOrleans.Simulation;
 namespace RaftOrleans.Grains.Tests.Labs;
 
 [Collection(nameof(ThreeSilos))]
+[Tier(Tier.Gate)]
 public class RecreationTests(ThreeSilos silos)
 {
     [Fact]

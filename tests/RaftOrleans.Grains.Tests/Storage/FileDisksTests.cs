@@ -5,6 +5,7 @@ using static RaftOrleans.Grains.Tests.Storage.DiskSamples;
 namespace RaftOrleans.Grains.Tests.Storage;
 
 /// <summary>Disks in the files of several silos, and what the silos know together of them.</summary>
+[Tier(Tier.Gate)]
 public sealed class FileDisksTests : IDisposable
 {
     private const string Node = "default/n1";

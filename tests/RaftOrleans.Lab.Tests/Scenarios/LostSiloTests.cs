@@ -3,6 +3,7 @@ using RaftOrleans.Lab.Tests.Scenarios;
 namespace RaftOrleans.Lab.Tests;
 
 /// <summary>A scenario on a host that loses one of its silos.</summary>
+[Tier(Tier.Gate)]
 public sealed class LostSiloTests
 {
     [Theory]

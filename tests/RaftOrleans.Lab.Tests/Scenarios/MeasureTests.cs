@@ -1,6 +1,7 @@
 namespace RaftOrleans.Lab.Tests.Scenarios;
 
 /// <summary>The measures of a run, against arithmetic. A simulated disk takes 0.1 to 1 ms.</summary>
+[Tier(Tier.Gate)]
 public sealed class MeasureTests
 {
     private const string Writer = "workload: { clients: 1, reads: 0 }";

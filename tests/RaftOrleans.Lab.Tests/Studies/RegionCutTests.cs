@@ -3,6 +3,7 @@ using static RaftOrleans.Lab.Tests.Studies.Measured;
 namespace RaftOrleans.Lab.Tests.Studies;
 
 /// <summary>Clients share the cuts and delays of their region.</summary>
+[Tier(Tier.Gate)]
 public sealed class RegionCutTests
 {
     private const string Head = "group: { nodes: 5 }, network: { delay: 2ms, regions: [a, a, a, b, b], "

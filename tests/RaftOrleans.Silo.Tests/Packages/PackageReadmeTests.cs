@@ -6,6 +6,7 @@ using RaftOrleans.Verification;
 namespace RaftOrleans.Silo.Tests;
 
 /// <summary>The examples in the readmes of the packages (docs/packages), as they stand there.</summary>
+[Tier(Tier.Gate)]
 public sealed class PackageReadmeTests
 {
     [Fact]

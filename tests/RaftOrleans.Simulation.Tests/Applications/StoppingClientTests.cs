@@ -2,6 +2,7 @@ using RaftOrleans.Consensus;
 
 namespace RaftOrleans.Simulation.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class StoppingClientTests
 {
     [Fact]

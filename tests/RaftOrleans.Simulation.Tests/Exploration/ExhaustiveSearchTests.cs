@@ -2,6 +2,7 @@ using RaftOrleans.Verification;
 
 namespace RaftOrleans.Simulation.Tests;
 
+[Tier(Tier.Gate)]
 public class ExhaustiveSearchTests
 {
     private static readonly ExplorationBounds Small = new() { Terms = 2, Crashes = 0 };

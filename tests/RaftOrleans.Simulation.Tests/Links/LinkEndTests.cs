@@ -4,6 +4,7 @@ using static RaftOrleans.Simulation.Tests.TestLink;
 namespace RaftOrleans.Simulation.Tests;
 
 /// <summary>The flow control between two silos.</summary>
+[Tier(Tier.Gate)]
 public class LinkEndTests
 {
     private const int Megabyte = 1 << 20;

@@ -6,6 +6,7 @@ using RaftOrleans.Simulation.Tests.Copies;
 namespace RaftOrleans.Simulation.Tests;
 
 /// <summary>States that take several election timeouts to write or read.</summary>
+[Tier(Tier.Gate)]
 public class LentStateTests
 {
     private static readonly TimeSpan StateTime = TimeSpan.FromSeconds(2);

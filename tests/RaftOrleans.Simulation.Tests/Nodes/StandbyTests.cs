@@ -6,6 +6,7 @@ using RaftOrleans.Simulation.Tests.Copies;
 namespace RaftOrleans.Simulation.Tests;
 
 /// <summary>Large states, of which each node keeps a second instance.</summary>
+[Tier(Tier.Gate)]
 public class StandbyTests
 {
     private static readonly TimeSpan StateTime = TimeSpan.FromSeconds(2);

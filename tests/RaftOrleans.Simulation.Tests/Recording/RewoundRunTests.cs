@@ -4,6 +4,7 @@ using RaftOrleans.Lab.Contract;
 namespace RaftOrleans.Lab.Tests;
 
 /// <summary>A run that is looked at again, and left for another one.</summary>
+[Tier(Tier.Gate)]
 public sealed class RewoundRunTests
 {
     private static readonly TimeSpan Early = TimeSpan.FromSeconds(1.5);

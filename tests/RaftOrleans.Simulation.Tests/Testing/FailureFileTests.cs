@@ -4,6 +4,7 @@ using RaftOrleans.Verification;
 namespace RaftOrleans.Simulation.Tests.Testing;
 
 /// <summary>Failing runs of a class are files that repeat the run without the class.</summary>
+[Tier(Tier.Gate)]
 public sealed class FailureFileTests : IDisposable
 {
     private readonly string _files = Directory.CreateTempSubdirectory("runs-").FullName;

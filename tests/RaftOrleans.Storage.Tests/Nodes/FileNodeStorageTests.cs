@@ -4,6 +4,7 @@ using RaftOrleans.Simulation;
 
 namespace RaftOrleans.Storage.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class FileNodeStorageTests : IDisposable
 {
     private static readonly WriteAheadLogOptions Small = new() { SegmentBytes = WriteAheadLogOptions.MinSegmentBytes };

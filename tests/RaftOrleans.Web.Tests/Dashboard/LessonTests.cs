@@ -6,6 +6,7 @@ using RaftOrleans.Web.Dashboard;
 namespace RaftOrleans.Web.Tests;
 
 /// <summary>A run in words: all of it comes from the steps of its nodes.</summary>
+[Tier(Tier.Gate)]
 public sealed class LessonTests
 {
     [Theory]

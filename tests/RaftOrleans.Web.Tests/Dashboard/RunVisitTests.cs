@@ -8,6 +8,7 @@ using RaftOrleans.Web.Dashboard;
 namespace RaftOrleans.Web.Tests;
 
 /// <summary>A link to a moment is a copy for everybody who opens it, also while the host's world still stands at that moment.</summary>
+[Tier(Tier.Gate)]
 public sealed class RunVisitTests
 {
     [Theory]

@@ -4,6 +4,7 @@ using System.Text.Json;
 namespace RaftOrleans.Web.Tests;
 
 /// <summary>A proxy ends TLS and serves the server below a path; addresses in answers lead back through it.</summary>
+[Tier(Tier.Gate)]
 public sealed class ProxyTests : ApiTest
 {
     [Theory]

@@ -4,6 +4,7 @@ using RaftOrleans.Lab;
 
 namespace RaftOrleans.Web.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class EventRoutesTests : ApiTest
 {
     [Fact]

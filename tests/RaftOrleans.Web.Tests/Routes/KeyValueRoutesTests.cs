@@ -4,6 +4,7 @@ using RaftOrleans.Consensus;
 
 namespace RaftOrleans.Web.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class KeyValueRoutesTests : ApiTest
 {
     [Theory]

@@ -4,6 +4,7 @@ using RaftOrleans.Consensus;
 
 namespace RaftOrleans.Web.Tests;
 
+[Tier(Tier.Gate)]
 public sealed class StateMachineRoutesTests : ApiTest
 {
     private const string Counter = "/api/groups/sums";

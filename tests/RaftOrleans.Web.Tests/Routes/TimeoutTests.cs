@@ -5,6 +5,7 @@ using RaftOrleans.Consensus;
 namespace RaftOrleans.Web.Tests;
 
 /// <summary>A client says how long the server may try, on every route.</summary>
+[Tier(Tier.Gate)]
 public sealed class TimeoutTests : ApiTest
 {
     [Theory]

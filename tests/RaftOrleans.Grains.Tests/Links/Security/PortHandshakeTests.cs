@@ -10,6 +10,7 @@ using Microsoft.Extensions.Logging;
 namespace RaftOrleans.Grains.Tests.Security;
 
 /// <summary>Both ends of the handshake, joined by pipes.</summary>
+[Tier(Tier.Gate)]
 public sealed class PortHandshakeTests
 {
     private const string Secret = "the secret of this cluster";

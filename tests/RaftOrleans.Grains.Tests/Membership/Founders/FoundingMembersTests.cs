@@ -1,5 +1,6 @@
 namespace RaftOrleans.Grains.Tests.Founders;
 
+[Tier(Tier.Gate)]
 public class FoundingMembersTests
 {
     private const string Secret = "sixteen letters!";

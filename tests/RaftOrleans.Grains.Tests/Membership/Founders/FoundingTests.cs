@@ -3,6 +3,7 @@ using System.Threading.Channels;
 namespace RaftOrleans.Grains.Tests.Founders;
 
 /// <summary>What a founder does before its first start; the other founders are played by the test.</summary>
+[Tier(Tier.Gate)]
 public sealed class FoundingTests
 {
     private static readonly string[] Addresses = ["127.0.0.1:1", "127.0.0.1:2"];

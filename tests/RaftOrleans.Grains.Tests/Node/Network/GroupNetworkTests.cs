@@ -4,6 +4,7 @@ using RaftOrleans.Lab;
 namespace RaftOrleans.Grains.Tests.Network;
 
 [Collection(nameof(ThreeSilos))]
+[Tier(Tier.Gate)]
 public class GroupNetworkTests(ThreeSilos silos)
 {
     private readonly OrleansLab _lab = silos.Cluster.Lab;
