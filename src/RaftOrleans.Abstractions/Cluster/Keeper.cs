@@ -171,7 +171,7 @@ internal sealed class Keeper(KeeperOptions options)
         private (MemberView Member, string Silo, RepairReason? Reason) FindBetterPlace(SurveyedGroup group, MemberView member, bool isCalm)
         {
             string[] others = SilosOfOthers(group, member);
-            if (_placement.Choose(group.Name, others, silo => silo != member.Silo && !_warned.Contains(silo)) is not { } silo)
+            if (_placement.Choose(group.Name, others, IsWelcome) is not { } silo)
             {
                 return default;
             }
@@ -186,6 +186,10 @@ internal sealed class Keeper(KeeperOptions options)
                 : IsUneven(from.OfFamily, to.OfFamily) || (from.OfFamily > to.OfFamily && IsUneven(from.All, to.All)) ? RepairReason.Balance
                 : null;
             return (member, silo, reason);
+
+            // A group may depend on another silo instead of its present one, but not among two silos: the second may be a visitor.
+            bool IsWelcome(string target) => target != member.Silo && !_warned.Contains(target)
+                && (!group.WouldDependOn(target, member) || (group.WouldFreeSiloOf(member) && _placement.Hosts >= 3));
         }
 
         private bool IsUneven(int more, int fewer) => more - fewer > Math.Max(_options.Tolerance, more / 10);

@@ -97,6 +97,15 @@ internal sealed class SurveyedGroup
     /// <summary>Whether the group survives the loss of any silo once a member is on another one, and all have caught up and vote.</summary>
     public bool SurvivesLossWith(MemberView moved, string target) => FindCrowded(member => member == moved ? target : member.Silo) is null;
 
+    /// <summary>Whether the group can lose a silo now, but not once a member has moved there.</summary>
+    public bool WouldDependOn(string target, MemberView moved) => moved.Votes && SpareVotersWithout(target) == 0;
+
+    /// <summary>Whether the group cannot lose the silo of a member now, but can once that member has left.</summary>
+    public bool WouldFreeSiloOf(MemberView moved) => SpareVotersWithout(moved.Silo) == -1;
+
+    private int SpareVotersWithout(string? silo) =>
+        Members.Count(member => member.Votes && member.Silo != silo) - SafetyRules.Standard.Quorum(Voters);
+
     /// <summary>The silo with the most voters, if the others are no majority; or null.</summary>
     private string? FindCrowded(Func<MemberView, string?> siloOf)
     {

@@ -67,6 +67,24 @@ public sealed class KeeperTests
         Assert.Equal(["n3 C>D Balance", "n2 B>D Balance", "n1 A>D Balance"], cluster.PlanAfter(Long));
     }
 
+    [Theory]
+    [InlineData("AB", "AAB")]
+    [InlineData("AB", "AAABB")]
+    [InlineData("AB", "AAAB")]
+    [InlineData("AB", "A")]
+    [InlineData("ABC", "AA")]
+    public void No_move_makes_a_group_depend_on_a_further_silo(string silos, string homes) =>
+        Assert.Empty(new Reported(silos, [.. Enumerable.Repeat(homes, 8)]).PlanAfter(Long));
+
+    [Theory]
+    [InlineData("AB", "AAA", "B SharedSilo")]
+    [InlineData("ABC", "AAB", "C SharedSilo")]
+    [InlineData("ABC", "AAABB", "C SharedSilo")]
+    [InlineData("ABC", "A", "B Balance")]
+    [InlineData("ABC", "AB", "C Balance")]
+    public void A_move_that_adds_no_such_dependence_is_made(string silos, string homes, string move) =>
+        Assert.Contains(new Reported(silos, [.. Enumerable.Repeat(homes, 8)]).PlanAfter(Long), one => one.EndsWith(move, StringComparison.Ordinal));
+
     [Fact]
     public void Zones_come_before_balance()
     {
