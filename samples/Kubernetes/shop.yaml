@@ -94,6 +94,7 @@ spec:
             - { name: Raft__Members, value: "shop-0.shop-silos:11110,shop-1.shop-silos:11110,shop-2.shop-silos:11110" }
             - { name: Raft__Data, value: /data/raft }
             - { name: Logging__LogLevel__Microsoft.AspNetCore, value: Warning }
+            - { name: Logging__LogLevel__Polly, value: Warning } # Orleans logs two lines through it for each new grain
           # Holds a rollout until the next pod may stop. The pod listens only after the founding silos have met, so it gets an hour.
           startupProbe:
             httpGet: { path: /health/started, port: http }
