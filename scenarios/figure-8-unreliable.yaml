@@ -115,4 +115,4 @@ expect:
   - writes: kept
   - safety: holds
   - history: linearizable
-off: { broken: append-not-durable }
+off: { broken: always-truncate }

@@ -82,7 +82,7 @@ public sealed class ConsoleOnHostTests : IDisposable
         string command = $"scenario run {file} --server {address}";
         Assert.Empty(await RunAsync(command, exitCode: 1));
 
-        await using TestProcess console = Programs.StartConsole($"{command} --token {token}");
+        await using TestProcess console = Programs.StartConsole($"{command} --token {token} --verbose");
         host.Client.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", token);
         string group = (await console.LineAsync("watch it at ")).Split("group=")[1];
         for (int run = 0; run < 3; run++)
