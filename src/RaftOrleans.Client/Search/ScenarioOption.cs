@@ -54,26 +54,27 @@ internal sealed class ScenarioOption
         string path = run.Get(Option)!;
         if (found is null)
         {
-            cancellation.ThrowIfCancellationRequested();
-            throw CommandException.Failed($"{path} was not written, because {WhyNot(property)}");
+            throw CommandException.Failed($"{path} was not written, because "
+                + (cancellation.IsCancellationRequested ? "the interrupt came before a first file had failed" : WhyNot(property)));
         }
 
+        bool isComplete = !cancellation.IsCancellationRequested;
         FileOutput.Write(path, () =>
         {
             using StreamWriter file = new(new FileStream(path, FileMode.CreateNew));
-            file.Write(found.File.Write(found.Result, Remarks(found.File, program)));
+            file.Write(found.File.Write(found.Result, Remarks(found.File, program, isComplete)));
         });
-        Tell(run.Narration, found.File, path, program, isComplete: !cancellation.IsCancellationRequested);
+        Tell(run.Narration, found.File, path, program, isComplete);
     }
 
     private static string WhyNot(SafetyProperty property) => property == SafetyProperty.Liveness
         ? "this group gets stuck only after its faults, and steps cannot show that it stays so"
         : "the failure did not repeat step by step: it may need a torn write, a damaged disk, or a check that only the search makes";
 
-    private static IEnumerable<string> Remarks(FoundFile file, NodePool? program)
+    private static IEnumerable<string> Remarks(FoundFile file, NodePool? program, bool isComplete)
     {
         string found = file.Seed is { } seed ? $"A run of the search with seed {seed}" : "A way that the exhaustive search has found";
-        yield return $"{found}, shrunk until no step can go.";
+        yield return $"{found}, shrunk until {(isComplete ? "no step can go" : "an interrupt came")}.";
         string property = ScenarioFact.IsViolated.InWords(file.Target.Property);
         if (file.Target.Bug is { } bug)
         {
@@ -89,7 +90,9 @@ internal sealed class ScenarioOption
 
     private static void Tell(Terminal terminal, FoundFile file, string path, NodePool? program, bool isComplete)
     {
-        string command = Terminal.Clean($"raft scenario run {FileOutput.Quoted(path)}"
+        // A bare word would name a built-in scenario.
+        string named = Path.HasExtension(path) || Path.GetFileName(path) != path ? path : $"./{path}";
+        string command = Terminal.Clean($"raft scenario run {FileOutput.Quoted(named)}"
             + (file.Target.Bug is { } bug ? $" --break {bug.Name}" : "")
             + (program is null ? "" : $" --node {FileOutput.Quoted(program.Name)}"));
         terminal.Line(Terminal.Clean($"wrote {path}: {Words.Count(file.Steps.Count, "step")} on {Words.Count(file.Nodes, "node")}")

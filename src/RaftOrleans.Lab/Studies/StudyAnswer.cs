@@ -51,6 +51,8 @@ internal static class StudyAnswer
         string where = place == StudyPlan.Simulated ? "In the simulator" : "On grains";
         string doubt = summary.Rows.Count(static row => row.Holds == false) is > 0 and var broken
             ? $", but the scenario does not hold in {Plural.Of(broken, "run")}"
+            : measure == RunMeasure.Outage && summary.Rows.Count(static row => row.Measures?.EndsInOutage == true) is > 0 and var cut
+            ? $", but it had not ended at the last step of {Plural.Of(cut, "run")}"
             : "";
         string over = statistic == StudyStatistic.Median ? "" : $" ({statistic.Name} of the runs)";
         return $"{where}, the {measure.Noun}{over} {result}{doubt}.";

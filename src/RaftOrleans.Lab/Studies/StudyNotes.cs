@@ -47,7 +47,7 @@ internal sealed class StudyNotes(StudySummary summary)
 
         if (Count(static run => run.NoLeader) is { } unelected)
         {
-            yield return $"{unelected} ended without a leader; that counts as the longest election, and appears as 'never'";
+            yield return $"{unelected} ended without a leader; that counts as the longest election, and appears as 'no end'";
         }
 
         if (Count(static run => run.EndsInOutage) is { } cut)

@@ -7,6 +7,10 @@ internal sealed class HandJournal(World world, Func<bool> isStopped, Action<stri
     /// <summary>More steps in one command count as time that passes, because a file could not hold them.</summary>
     public const int MostStepsAtOnce = 200;
 
+    /// <summary>The messages that were in flight when the world stopped, and their answers. A replay has come to rest before its steps.</summary>
+    private readonly HashSet<long> _earlier = [];
+    private long _lastKnown;
+
     /// <summary>How many events the world had after the last step by hand.</summary>
     private long _events = -1;
 
@@ -21,16 +25,29 @@ internal sealed class HandJournal(World world, Func<bool> isStopped, Action<stri
                 record(group.Settings.Name, new GroupAction(ActionKind.Hold) { Start = world.Now, End = world.Now, Leader = leader });
             }
 
+            _earlier.Clear();
+            _lastKnown = 0;
+            NoteMessages(areEarlier: true);
             End();
         }
     }
 
-    public void End() => _events = isStopped() ? world.Events : -1;
+    public void End()
+    {
+        _events = -1;
+        if (isStopped())
+        {
+            _events = world.Events;
+            NoteMessages(areEarlier: false);
+        }
+    }
 
     /// <param name="isHandled">Whether a node has noticed it. Many timers find that their deadline has moved.</param>
     public void Add(PendingEvent pending, EventFate fate, TimeSpan delay, bool isHandled)
     {
-        if (pending.Kind == PendingKind.Action || (pending.Message is null && !isHandled) || world.Repetitions > 0)
+        bool isEarlier = _earlier.Remove(pending.Id);
+        NoteMessages(isEarlier);
+        if (isEarlier || pending.Kind == PendingKind.Action || (pending.Message is null && !isHandled) || world.Repetitions > 0)
         {
             return;
         }
@@ -43,7 +60,14 @@ internal sealed class HandJournal(World world, Func<bool> isStopped, Action<stri
             _ => MessageVerb.Deliver,
         };
         IEnumerable<PendingStep> ahead = world.Pending.TakeWhile(other => (other.At, other.Id).CompareTo((pending.At, pending.Id)) < 0)
-            .Select(PendingStep.Of);
+            .Where(other => !_earlier.Contains(other.Id)).Select(PendingStep.Of);
         record(pending.Group, HandMove.Of(PendingStep.Of(pending), ahead, world.Now, verb, delay) with { Start = world.Now, End = world.Now });
+    }
+
+    private void NoteMessages(bool areEarlier)
+    {
+        long[] sent = [.. world.Pending.Where(one => one.Message is not null && one.Id > _lastKnown).Select(static one => one.Id)];
+        _earlier.UnionWith(areEarlier ? sent : []);
+        _lastKnown = sent.Append(_lastKnown).Max();
     }
 }

@@ -67,7 +67,7 @@ public sealed partial class GroupInvariants(IDurableLogs disks)
         {
             Report(
                 SafetyProperty.Monotonicity, $"{node.Id} had voted for {promised.VotedFor} in term {promised.Term}",
-                $"it starts with a vote for {node.VotedFor}");
+                node.VotedFor.IsNone ? "it starts without a vote" : $"it starts with a vote for {node.VotedFor}");
         }
 
         _memories[node.Id] = new NodeMemory

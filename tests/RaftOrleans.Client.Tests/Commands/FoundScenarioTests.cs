@@ -49,6 +49,14 @@ public sealed class FoundScenarioTests(GrainHost host) : IDisposable
     }
 
     [Fact]
+    public async Task The_file_of_a_stuck_group_keeps_only_the_options_that_it_needs()
+    {
+        (await RunAsync("shrink", await KnownRunAsync(30), "--scenario", Found)).Succeeds();
+
+        Assert.Equal(PaperPreset.PlainElections with { PreVote = true }, ScenarioFile.Load(Found).Group.Options);
+    }
+
+    [Fact]
     public async Task A_failing_search_names_the_option() =>
         Assert.Matches("raft shrink \\S+ --scenario", (await RunAsync("fuzz --break 4")).EndsWith(1).Out);
 

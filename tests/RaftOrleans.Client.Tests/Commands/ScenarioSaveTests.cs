@@ -123,6 +123,24 @@ public sealed class ScenarioSaveTests : IDisposable
     }
 
     [Fact]
+    public async Task Messages_from_before_the_steps_by_hand_are_not_saved()
+    {
+        await using SimulatedHost host = await SimulatedHost.StartAsync();
+        await DoAsync(host, "set x 1");
+        IWorldStepping world = host.Lab.Stepping;
+        await host.Lab.Clock.PauseAsync();
+        while (!(await world.GetPendingAsync()).Any(static step => step.Type == MessageTypes.Heartbeat))
+        {
+            await world.SeekAsync((await world.GetPendingAsync())[0].At);
+        }
+
+        await DoAsync(host, "step 4\nresume-world");
+
+        (await TrySaveAsync(host)).Succeeds();
+        Assert.DoesNotContain("deliver", await File.ReadAllTextAsync(Saved), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Warnings_and_comments_name_what_is_missing()
     {
         await using SimulatedHost host = await SimulatedHost.StartAsync();

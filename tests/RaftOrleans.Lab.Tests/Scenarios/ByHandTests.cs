@@ -21,6 +21,7 @@ public sealed class ByHandTests
 
     [Theory]
     [InlineData("byHand: true", "deliver: { from: n2, kind: Entries }", "no Entries from n2 is in flight")]
+    [InlineData("byHand: true", "fire: n1, deliver: { to: n2 }", "name its sender with 'from'")]
     [InlineData("byHand: true", "sync: n2", "n2 has nothing to write")]
     [InlineData("byHand: true", "crash: n2, fire: n2", "n2 does not run")]
     [InlineData("seed: 2", "{ drop: { kind: TimeoutNow }, within: 1s }", "no TimeoutNow was in flight within 1s")]
@@ -78,6 +79,19 @@ public sealed class ByHandTests
     [InlineData("deliver: { from: n4 }", "only 3 nodes")]
     public void A_mistake_is_named_before_the_run(string steps, string error) =>
         Assert.Contains(error, Assert.Throws<ScenarioFormatException>(() => Run($"steps: [{steps}]")).Message, StringComparison.Ordinal);
+
+    [Fact]
+    public void A_skipped_step_does_not_say_that_it_has_happened() => Assert.Equal(
+        ["n1 times out.", null, null],
+        Hold("byHand: true, steps: [{ fire: n1, say: n1 times out. }, { deliver: { from: n3 }, say: It arrives. }, { sync: n1, say: It won. }]")
+            .Timeline.Take(3).Select(static step => step.Say));
+
+    [Fact]
+    public void A_call_that_is_still_open_is_no_answer() => Assert.Contains(
+        "the answers to 1 operation are",
+        Hold($"byHand: true, steps: [{Leads}, set: {{ key: x, value: 1 }}, get: {{ key: x, open: R }}], expect: [history: linearizable]")
+            .Expectations.Single(static one => one.Expected.Contains("linearizable", StringComparison.Ordinal)).Found,
+        StringComparison.Ordinal);
 
     [Fact]
     public void The_preset_turns_five_options_off_unless_the_file_sets_them_and_a_log_may_be_empty()

@@ -30,6 +30,12 @@ public sealed class StudyAnswerTests
     }
 
     [Fact]
+    public void An_outage_without_an_end_is_not_given_as_a_plain_number() => Assert.EndsWith(
+        ", but it had not ended at the last step of 1 run.",
+        StudyAnswer.Of(Study(File("workload: { rate: 20 }", "crash: leader, wait: 1s"), runs: 1, "nodes=2")),
+        StringComparison.Ordinal);
+
+    [Fact]
     public void The_answer_does_not_hide_broken_runs() => Assert.EndsWith(
         ", but the scenario does not hold in 2 runs.",
         StudyAnswer.Of(Study(File("seed: 1", "set: { key: x, value: 1 }, { expect: { leader: none }, within: 0s }"), runs: 2)),

@@ -67,7 +67,7 @@ public sealed class StudyRunnerTests
         _rows.AddRange(new double?[] { 10, 20, 30, 40, null, null }.Select(time => StudyRow.Of(
             "simulated", plan.Variants[0], run with { Measures = run.Measures! with { ElectionMs = time, NoLeader = time is null } })));
 
-        Assert.Equal(["time without a leader (ms)", "35 (10 to never)"], new StudySummary(plan, _rows).Table().First());
+        Assert.Equal(["time without a leader (ms)", "35 (10 to no end)"], new StudySummary(plan, _rows).Table().First());
     }
 
     private static StudyPlan Plan(string place) => new([], static _ => Crash, [place], runs: 6, firstSeed: 1);

@@ -87,7 +87,7 @@ internal sealed class ScenarioFinder(SketchTarget target, Action<int>? progress,
         }
     }
 
-    /// <summary>Removes lines and nodes from the file itself, until none can go.</summary>
+    /// <summary>Removes lines, nodes and options from the file itself, until none can go.</summary>
     private void Shorten(FoundFile file)
     {
         for (FoundFile? before = Try(file) is null ? file : null; !ReferenceEquals(before, file);)
@@ -99,6 +99,9 @@ internal sealed class ScenarioFinder(SketchTarget target, Action<int>? progress,
             }
 
             file = Try(file with { Nodes = file.Nodes - 1 }) ?? file;
+            FoundFile shortest = file;
+            file = SketchChanges.Plainer(file.Options, target.PlainOptions).TakeWhile(_ => !cancellation.IsCancellationRequested)
+                .Select(options => Try(shortest with { Options = options })).FirstOrDefault(static plainer => plainer is not null) ?? file;
         }
     }
 

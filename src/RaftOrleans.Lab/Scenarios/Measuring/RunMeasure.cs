@@ -59,7 +59,7 @@ internal sealed record RunMeasure(string Name, string Noun, string Unit, string 
 
     public string Format(double value) => value switch
     {
-        double.PositiveInfinity => this == Election ? "never" : "unanswered",
+        double.PositiveInfinity => this == Election ? "no end" : "unanswered",
         < 100 when double.IsInteger(value) => value.ToString("0", CultureInfo.InvariantCulture),
         _ when IsShare => Share(value),
         _ => FigureText.Number(value),

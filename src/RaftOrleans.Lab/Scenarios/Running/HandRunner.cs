@@ -68,7 +68,9 @@ internal sealed class HandRunner(ScenarioRun run)
         if (found is not { Id: var id } message)
         {
             string time = run.Scenario.IsByHand ? "is in flight" : $"was in flight within {ScenarioDuration.Format(within)}";
-            return Skipped($"no {pattern.Describe(action.Which, run.Roles.List)} {time}") with { Deed = writes == 0 ? null : written };
+            bool mayWait = run.Scenario.IsByHand && pattern.From is not [_] && (await Lab.GetPendingAsync()).Any(static step => step.IsWrite);
+            string advice = mayWait ? "; if it waits for a write, name its sender with 'from', or use 'sync'" : "";
+            return Skipped($"no {pattern.Describe(action.Which, run.Roles.List)} {time}{advice}") with { Deed = writes == 0 ? null : written };
         }
 
         PendingStep result = await Lab.PickAsync(world => action.Verb switch

@@ -295,13 +295,14 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
         await Task.WhenAll(keys.Select(key => run.Operations.ReadAsync(
             ScenarioRun.StepClient, key, ReadConsistency.Linearizable, null, TimeSpan.FromSeconds(5), run.Cancellation)));
         IReadOnlyList<Operation> operations = run.Operations.Operations;
+        int answered = operations.Count(static operation => operation.Outcome != OperationOutcome.Info);
         LinearizabilityResult result = LinearizabilityChecker.Check(
             new OperationHistory(operations), new LinearizabilityOptions { MaxSteps = ScenarioRun.MaxCheckSteps });
         return result.Verdict switch
         {
             LinearizabilityVerdict.Linearizable =>
                 new Finding(
-                    true, $"the answers to {Plural.Of(operations.Count, "operation")} are consistent with a single copy of the data"),
+                    true, $"the answers to {Plural.Of(answered, "operation")} are consistent with a single copy of the data"),
             LinearizabilityVerdict.NotLinearizable => Finding.Violation(result.Violation!.ToString()),
             _ => new Finding(false, $"that is not known, because {result.UnknownReason}"),
         };

@@ -33,7 +33,9 @@ public static class ScenarioRunner
         if (scenario.IsExact && scenario.Model.ContainsKey(ScenarioFault.SecondActivation))
         {
             throw new LabException(
-                LabFailure.Invalid, "an exact run cannot have a second activation; remove 'duplicate', or 'exact' with any logs and bug");
+                LabFailure.Invalid,
+                "an exact run cannot have a second activation, which 'duplicate' with a node asks for; "
+                + "remove that step, or write 'duplicate: { to: n2 }' to let a message come twice");
         }
 
         if (options.KeepGroup && lab is IRealTimeLab && scenario.Group.BrokenRule is not null)

@@ -25,7 +25,7 @@ internal sealed class StepNarrator(ScenarioRun run, ScenarioFactChecker facts, b
     public async Task<TimelineEntry> TellAsync(ScenarioStep step, TimelineEntry entry, string? condition)
     {
         string? question = _text.QuestionOf(step);
-        string? say = _text.SayOf(step, entry.Verdict, await FindContraryAsync(step));
+        string? say = _text.SayOf(step, entry.Verdict, await FindContraryAsync(step), entry.Report?.IsSkipped == true);
         bool isBroken = entry.Verdict == ScenarioVerdict.Broken;
         StepTelling telling = new()
         {

@@ -60,9 +60,12 @@ internal static class SketchChanges
             .Concat(nodes.Select(silent => Map(sketch, move => move.Node == silent && move is not Move.Add ? null : move)));
     }
 
-    private static IEnumerable<Sketch> WithPlainOptions(Sketch sketch, RaftOptions plain)
+    private static IEnumerable<Sketch> WithPlainOptions(Sketch sketch, RaftOptions plain) =>
+        Plainer(sketch.Options, plain).Select(one => sketch with { Options = one });
+
+    /// <summary>The valid options that have more of the plain values.</summary>
+    public static IEnumerable<RaftOptions> Plainer(RaftOptions options, RaftOptions plain)
     {
-        RaftOptions options = sketch.Options;
         RaftOptions timed = options with
         {
             ElectionTimeoutMin = plain.ElectionTimeoutMin,
@@ -72,7 +75,7 @@ internal static class SketchChanges
         };
         IEnumerable<RaftOptions> singly = Changed(options, plain)
             .Select(option => GroupOptions.With(options, option.Name, GroupOptions.Format(option.GetValue(plain)!)));
-        return singly.Prepend(timed).Prepend(plain).Where(static one => one.Validate() is []).Select(one => sketch with { Options = one });
+        return singly.Prepend(timed).Prepend(plain).Where(one => one != options && one.Validate() is []);
     }
 
     private static IEnumerable<Sketch> WithPlainMoves(Sketch sketch)
