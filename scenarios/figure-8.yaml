@@ -24,7 +24,7 @@ steps:
   # Timeouts are so long that no node stands for election by itself.
   - campaign: { node: n1, forced: true }
   - when: { leader: agreed }
-    say: Five nodes have elected n1, which leads term 1. Every new leader appends an empty entry, a no-op: here it is entry 1.
+    say: 'Five nodes have elected n1, which leads term 1. Every new leader appends an empty entry, a no-op: here it is entry 1.'
     if: [{ leader: n1 }, { term: { exactly: 1 } }, { log: { of: n1, exactly: 1 } }]
   - set: { key: choice, value: juice }
   - when: { logs: equal }

@@ -94,6 +94,10 @@ public sealed class ByHandTests
         StringComparison.Ordinal);
 
     [Fact]
+    public void A_fault_with_a_time_is_not_skipped() =>
+        Assert.NotNull(Run("byHand: true, steps: [crash: n1, { crash: n1, for: 1s }]").Stopped);
+
+    [Fact]
     public void The_preset_turns_five_options_off_unless_the_file_sets_them_and_a_log_may_be_empty()
     {
         GroupSpecification group = ScenarioFile.Parse(

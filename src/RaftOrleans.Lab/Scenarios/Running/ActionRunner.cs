@@ -8,7 +8,7 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
     /// <exception cref="LabException">It cannot be done.</exception>
     public Task<StepReport> DoAsync(ScenarioStep step) =>
         run.Scenario.IsByHand && step.Action is not (null or ScenarioAction.Expect or ScenarioAction.Answer or ScenarioAction.Wait)
-            ? _hand.WatchAsync(() => ActAsync(step), step.Action is ScenarioAction.Process { Kind: ProcessAction.Restart })
+            ? _hand.WatchAsync(() => ActAsync(step), step)
             : ActAsync(step);
 
     private async Task<StepReport> ActAsync(ScenarioStep step)

@@ -12,16 +12,18 @@ internal sealed class HandRunner(ScenarioRun run)
     private ExactLab Lab => run.Lab as ExactLab ?? throw new LabException(LabFailure.Unsupported, "this world cannot pick single events");
 
     /// <summary>Does any step of a run by hand, and adds what it has changed in the nodes.</summary>
-    /// <param name="isRestart">Whether its nodes begin anew, which is all that there is to say.</param>
-    public async Task<StepReport> WatchAsync(Func<Task<StepReport>> act, bool isRestart)
+    public async Task<StepReport> WatchAsync(Func<Task<StepReport>> act, ScenarioStep step)
     {
+        // After a restart, nodes begin anew, which is all that there is to say. A fault with 'for' is two steps, and neither can go alone.
+        bool isRestart = step.Action is ScenarioAction.Process { Kind: ProcessAction.Restart };
+        bool maySkip = !step.IsTimed && step.Action is not ScenarioAction.EndFault;
         GroupStatus before = await StatusAsync();
         try
         {
             StepReport report = await act();
             return isRestart ? report : report with { Effect = NodeChanges.Between(before, await StatusAsync(), run.Roles.Describe) };
         }
-        catch (LabException refusal) when (refusal.Reason is LabFailure.Conflict or LabFailure.Unavailable)
+        catch (LabException refusal) when (maySkip && refusal.Reason is LabFailure.Conflict or LabFailure.Unavailable)
         {
             return Skipped((Diagnostic.Of(refusal) with { Hint = null }).ToString());
         }
