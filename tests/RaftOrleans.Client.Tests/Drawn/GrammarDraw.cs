@@ -49,6 +49,11 @@ internal sealed class GrammarDraw(long seed)
         foreach ((int place, string action) in Step.Choice.OrderBy(_ => _random.NextUInt64()).Take(actions).Index())
         {
             lines.AddRange(action == "resume" ? ["- pause: all"] : []);
+            if (action == "answer")
+            {
+                Add(lines, lines.Count, static () => "- set: { key: k, value: 1, open: a }");
+            }
+
             AddStep(action);
 
             // Splits let clients lose their majority. Without repairs, most steps would meet a group that is down.
