@@ -43,7 +43,7 @@ internal static class GroupReport
                 Time = violation.Time - start,
                 Fact = ViolationWords.Spell(violation.Property, violation.Fact),
                 Conflict = ViolationWords.Spell(violation.Property, violation.Conflict),
-                Scene = place == 0 ? scene : null,
+                Scene = place == 0 ? scene : "",
             }),
         ];
     }

@@ -45,12 +45,13 @@ public sealed record Violation(SafetyProperty Property, TimeSpan Time, string Fa
 {
     private readonly Uncompared<string> _scene;
 
-    /// <summary>The events and the state behind it, which a failed assertion should print; or null.</summary>
+    /// <summary>The events and the state behind it, which a failed assertion should print. Null unless it is of a held group.</summary>
     internal string? Scene { get => _scene.Value; init => _scene = new(value); }
 
     /// <inheritdoc/>
-    public override string ToString() =>
-        $"{Property} at {Time.TotalSeconds:F6} s: {Fact}; but {Conflict}{(Scene is null ? "" : $"\n{Scene}\n")}";
+    public override string ToString() => Scene is null
+        ? $"{Property} at {Time.TotalSeconds:F6} s: {Fact}; but {Conflict}"
+        : $"{Property} at {Time.TotalSeconds:F3} s: {Fact}; but {Conflict}{(Scene.Length == 0 ? "" : $"\n{Scene}\n")}";
 }
 
 /// <summary>The disks of a group, seen from outside.</summary>

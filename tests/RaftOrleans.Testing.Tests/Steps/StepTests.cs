@@ -82,7 +82,7 @@ public sealed class StepTests(SharedCluster shared)
 
         string told = $"{(await group.Steps.GetViolationsAsync())[0]}";
 
-        Assert.Matches(@"^CommittedOnQuorum at 0\.00\d+ s: .*entry \d of term \d", told);
+        Assert.Matches(@"^CommittedOnQuorum at 0\.00\d s: .*entry \d of term \d", told);
         Assert.Matches(@"(?s) 0\.00\d s  n1 is the leader in term 2.*n1  leader +term 2   1  1  2\]", told);
     }
 

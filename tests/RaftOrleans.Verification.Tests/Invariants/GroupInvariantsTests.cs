@@ -132,7 +132,8 @@ public sealed class GroupInvariantsTests : IDurableLogs
         Start(N1, new HardState(1, N2));
         Assert.Empty(_invariants.Violations);
         Start(N1, new HardState(1, new NodeId(other)));
-        AssertOnly(SafetyProperty.Monotonicity, "n1 had voted for n2 in term 1", $"it starts with a vote for {new NodeId(other)}");
+        AssertOnly(SafetyProperty.Monotonicity, "n1 had voted for n2 in term 1",
+            other == 0 ? "it starts without a vote" : $"it starts with a vote for {new NodeId(other)}");
     }
 
     [Fact]
@@ -140,7 +141,7 @@ public sealed class GroupInvariantsTests : IDurableLogs
     {
         Step(N1, node => node.Campaign(isForced: true, TimeSpan.Zero));
         Start(N1, new HardState(1, NodeId.None));
-        AssertOnly(SafetyProperty.Monotonicity, "n1 had voted for n1 in term 1", "it starts with a vote for -");
+        AssertOnly(SafetyProperty.Monotonicity, "n1 had voted for n1 in term 1", "it starts without a vote");
     }
 
     [Fact]
