@@ -20,8 +20,9 @@ internal sealed class CallRunner(ScenarioRun run)
         // A client of its own: what one client asks is never under way twice.
         BegunCall begun = await BeginAsync(AsExpected(step), step.As, run.NewClient());
 
-        // A write in the background of a released file takes its turn among the next steps.
-        if (run.Lab is ExactLab exact && (call is not ScenarioAction.Write || name.Length > 0 || run.Scenario.PicksEvents))
+        // A write in the background of a released file takes its turn among the next steps. A text with facts tells of its effect.
+        bool waitsItsTurn = call is ScenarioAction.Write && name.Length == 0 && !run.Scenario.PicksEvents && step.SaysIf is not [_, ..];
+        if (run.Lab is ExactLab exact && !waitsItsTurn)
         {
             await exact.FlushCallsAsync();
         }
