@@ -6,7 +6,7 @@ namespace RaftOrleans.Lab;
 public sealed record VersionRange(int Min, int Max)
 {
     /// <summary>The versions of this program.</summary>
-    public static VersionRange Current { get; } = new(ClusterVersions.First, ClusterVersions.Experiments);
+    public static VersionRange Current { get; } = new(ClusterVersions.First, ClusterVersions.Conventions);
 
     /// <summary>The range as <c>1 to 2</c>, or one number.</summary>
     public override string ToString() => Min == Max ? FormattableString.Invariant($"{Min}") : FormattableString.Invariant($"{Min} to {Max}");
@@ -35,6 +35,9 @@ internal static class ClusterVersions
 
     /// <summary>Faults for some messages, and the calls and records of a held group.</summary>
     public const int Experiments = 7;
+
+    /// <summary>Grain states from the serializer that a storage's settings choose, and leases that an idle silo writes rarely.</summary>
+    public const int Conventions = 8;
 }
 
 /// <summary>The shared document that names a cluster and its active version. Each silo keeps a copy in its files.</summary>

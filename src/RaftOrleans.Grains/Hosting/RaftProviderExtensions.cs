@@ -48,9 +48,12 @@ public static class RaftProviderExtensions
 
         AskedProvider asked = new AskedProvider(typeof(IGrainStorage), name, $"grain storage '{name}'", "AddMemoryGrainStorage").AddTo(silo.Services);
         silo.WarnUnlessExactly(name, ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME, asked);
+        silo.WarnOfUnused(asked, name, options, nameof(AddRaftGrainStorage));
+        SiloStart.Of(silo.Services, silo.Configuration).LateWarnings
+            .Add(services => UnusedOptions.FindForeign(silo.Services, services, name));
         silo.Services.AddGrainStorage<IGrainStorage>(name, (services, _) => asked.Created(new DocumentGrainStorage(
             options.OpenStorage(name, layout, services),
-            options.GrainStorageSerializer ?? services.GetRequiredKeyedService<IGrainStorageSerializer>(name),
+            StorageSerializers.Open(services, name, options.GrainStorageSerializer),
             services.GetRequiredService<IActivatorProvider>(),
             StorageGroups.NameOf)
         {
@@ -59,7 +62,8 @@ public static class RaftProviderExtensions
             Fence = new ActivationFence(
                 services.GetRequiredService<IGrainContextAccessor>(),
                 () => services.GetRequiredService<OwnMembership>().RequireAsync(),
-                services.GetClock()),
+                services.GetClock(),
+                services.GetRequiredService<ILogger<ActivationFence>>()),
         }));
         return silo;
     }
@@ -80,6 +84,7 @@ public static class RaftProviderExtensions
         silo.AddProviderGroups("reminders", options, group);
         silo.AddReminders();
         AskedProvider asked = new AskedProvider(typeof(IReminderTable), null, "reminder table", "UseInMemoryReminderService").AddTo(silo.Services);
+        silo.WarnOfUnused(asked, Options.DefaultName, options, nameof(UseRaftReminders));
         silo.Services.AddSingleton<IReminderTable>(services => asked.Created(new GroupReminders(
             options.Open(group, services),
             () => services.GetRequiredService<StartStages>().WhenCreated(group)
@@ -113,6 +118,7 @@ public static class RaftProviderExtensions
 
         AskedProvider asked = new AskedProvider(typeof(IGrainDirectory), name, $"grain directory '{name}'", "AddDistributedGrainDirectory").AddTo(silo.Services);
         silo.WarnUnlessExactly(name, GrainDirectoryAttribute.DEFAULT_GRAIN_DIRECTORY, asked);
+        silo.WarnOfUnused(asked, name, options, nameof(AddRaftGrainDirectory));
 
         // Orleans makes the directory before it can make what the group needs.
         silo.Services.AddGrainDirectory(name, (services, _) => asked.Created(new GroupGrainDirectory(
@@ -148,6 +154,11 @@ public static class RaftProviderExtensions
             SiloStart.Of(silo.Services, silo.Configuration).Warnings.Add($"Only grains that name the {asked.What} use it; the name for all grains is '{forAll}'");
         }
     }
+
+    private static void WarnOfUnused<TOptions>(this ISiloBuilder silo, AskedProvider asked, string name, TOptions used, string call)
+        where TOptions : RaftProviderOptions, new() =>
+        SiloStart.Of(silo.Services, silo.Configuration).LateWarnings
+            .Add(services => UnusedOptions.FindOwn(services, asked.What, name, used, call));
 
     /// <summary>Lets the silos make the groups of a provider.</summary>
     private static void AddProviderGroups(this ISiloBuilder silo, string provider, RaftProviderOptions options, params string[] groups)

@@ -10,6 +10,7 @@ public static class RaftSiloExtensions
     /// <remarks>
     /// The application gets <see cref="IRaftGroups"/> and the groups that it registers. Options that Orleans reads from the section
     /// <c>Orleans</c> count, too, as do the keys of <c>raft-silo</c>, and <c>builder.UseOrleans(...)</c> may add to the silo, before or after this call.
+    /// The silo opens its files and ports when the host starts.
     /// </remarks>
     /// <param name="configure">Changes what the configuration says. It may run more than once, each time on new options.</param>
     /// <exception cref="OrleansConfigurationException">Settings are not allowed; the message names all of them.</exception>
@@ -18,7 +19,7 @@ public static class RaftSiloExtensions
         ArgumentNullException.ThrowIfNull(builder);
         SiloStart start = SiloStart.Of(builder.Services, builder.Configuration);
         start.Wish(wishes => wishes with { Silo = true, Configure = wishes.Configure + configure });
-        start.Open();
+        StartCheck.RequireNone(start.Plan.Errors);
 
         // A test cluster decides whether this host becomes a silo or a client.
         return start.Plan.Wishes.TestCluster ? builder : builder.UseOrleans(static silo => SiloStart.Wish(silo, static wishes => wishes));

@@ -105,6 +105,12 @@ internal sealed class ExistingApplication : IDisposable
         "memory-reminders" => silo.UseInMemoryReminderService(),
         "own-directory" => silo.AddGrainDirectory("default", static (_, _) => Substitute.For<IGrainDirectory>()),
         "storage" => silo.AddRaftGrainStorageAsDefault(),
+        "binary" => silo.Services.AddKeyedSingleton<IGrainStorageSerializer, OrleansGrainStorageSerializer>("binary"),
+        "named-serializer" => silo.Services.AddOptions<RaftGrainStorageOptions>("Default")
+            .Configure<Serializer>(static (storage, binary) => storage.GrainStorageSerializer = new OrleansGrainStorageSerializer(binary)),
+        "named-options" => silo.Services.Configure<RaftGrainStorageOptions>("Default", static own => own.DeleteStateOnClear = true),
+        "memory-options" => silo.Services.AddOptions<MemoryGrainStorageOptions>("Default").Configure<Serializer>(static (_, _) => { }),
+        "other-memory-options" => silo.AddMemoryGrainStorage("other", static memory => memory.NumStorageGrains = 1),
         "reminders" => silo.UseRaftReminders(),
         "directory" => silo.AddRaftGrainDirectoryAsDefault(),
         "lab" => silo.AddRaftGrains(),

@@ -31,6 +31,9 @@ internal sealed class SiloStart
     /// <summary>What the entry points have noticed. The log does not exist yet.</summary>
     public List<string> Warnings { get; } = [];
 
+    /// <summary>Each finds warnings that need the finished services.</summary>
+    public List<Func<IServiceProvider, IEnumerable<string>>> LateWarnings { get; } = [];
+
     public static SiloStart Of(IServiceCollection services, IConfiguration configuration) =>
         (SiloStart?)services.FirstOrDefault(static service => service.ServiceType == typeof(SiloStart))?.ImplementationInstance ?? new(services, configuration);
 

@@ -33,6 +33,7 @@ internal sealed partial class StartCheck(IServiceCollection registered, IService
         SiloPlan plan = _start.Plan;
         List<string> errors = [.. plan.Errors];
         List<string> warnings = [.. plan.Warnings, .. _start.Warnings, .. SiloIdentity.FindConflicts(plan.Options, services), .. MessageSize.FindConflicts(services)];
+        warnings.AddRange(_start.LateWarnings.SelectMany(find => find(services)).Distinct(StringComparer.Ordinal));
         bool isTest = plan.Wishes.TestCluster || plan.Options.AllowReplacedProviders || registered.Any(IsOfTestHost);
         AskedProvider.Check(registered, services, isTest, errors, warnings);
         if (plan is { HasNodes: true, Wishes: { TestCluster: false, Files: null } } && services.GetService<IConfiguration>() is { } configuration)

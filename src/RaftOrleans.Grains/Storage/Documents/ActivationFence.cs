@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+using Microsoft.Extensions.Logging;
 using Orleans.Storage;
 
 namespace RaftOrleans.Grains;
@@ -10,7 +12,7 @@ namespace RaftOrleans.Grains;
 /// an answer needs the fence, and <see cref="HeldJournal"/> notices a late write.</para>
 /// </remarks>
 /// <param name="requireMember">Throws if the cluster has declared this silo dead.</param>
-internal sealed class ActivationFence(IGrainContextAccessor activations, Func<Task> requireMember, TimeProvider time)
+internal sealed partial class ActivationFence(IGrainContextAccessor activations, Func<Task> requireMember, TimeProvider time, ILogger logger)
 {
     // The library does not depend on the packages of these classes.
     private const string Transactional = "Orleans.Transactions.TransactionalStateRecord`1";
@@ -18,6 +20,9 @@ internal sealed class ActivationFence(IGrainContextAccessor activations, Func<Ta
     private const string JournalAsState = "Orleans.EventSourcing.StateStorage.GrainStateWithMetaData`1";
 
     private static readonly bool GuardsTransactions = TransactionGuard.KnowsProtocol;
+
+    private readonly ILogger _logger = new GuardedLogger(logger);
+    private readonly ConcurrentDictionary<(GrainType Grain, string Verb, Type Cause), bool> _logged = new();
 
     public static IEnumerable<string> Records => [Transactional, JournalAsLog, JournalAsState];
 
@@ -35,12 +40,13 @@ internal sealed class ActivationFence(IGrainContextAccessor activations, Func<Ta
         }
 
         HeldJournal? journal = JournalOf<T>(grain);
+        await (journal?.HoldIfEnded().WaitAsync(cancellation) ?? Task.CompletedTask);
         bool isGuarded = journal is not null || (holder is not null && GuardsTransactions);
         Document taken = await DocumentTakeover.LoadAsync(ReadAsync, () => requireMember().WaitAsync(cancellation), RewriteAsync)
             ?? throw new InconsistentStateException($"the state of {grain} was not loaded, because another activation keeps changing it");
         if (holder is not null)
         {
-            new HeldRecord(load.Documents, taken with { Content = default }, load.SetVersion).AddTo(holder, stateName);
+            new HeldRecord(load.Documents, taken with { Content = default }).AddTo(holder, stateName);
         }
 
         return taken;
@@ -58,6 +64,12 @@ internal sealed class ActivationFence(IGrainContextAccessor activations, Func<Ta
 
         async Task<long?> RewriteAsync(Document found)
         {
+            // Each load by another activation changes the version, so this one's fence still stands.
+            if (found.Version > 0 && found.Version == (journal?.Version ?? earlier?.Version))
+            {
+                return found.Version;
+            }
+
             // A caller without a guard may be a wrapper that has left the grain's scheduler, so it gets the fence while there is room.
             if (found is { Version: 0, Content.IsEmpty: true } && earlier is not { IsWriteInDoubt: true }
                 && (isGuarded || await load.IsCrowded()))
@@ -73,18 +85,35 @@ internal sealed class ActivationFence(IGrainContextAccessor activations, Func<Ta
     public HeldJournal? JournalOf<T>(GrainId grain) =>
         Kind<T>.Name is JournalAsLog or JournalAsState && CallerIf(grain) is { } caller ? HeldJournal.Of(caller) : null;
 
-    public void NoteWrite<T>(string stateName, GrainId grain, Task<long?> write)
+    /// <returns>Null unless the state is a transactional record that the calling activation has loaded.</returns>
+    public HeldRecord? RecordOf<T>(string stateName, GrainId grain) =>
+        HolderOf<T>(grain) is { } holder ? HeldRecord.Find(holder, stateName) : null;
+
+    /// <summary>Ends an activation after a failure that would return. Orleans would hide it, and repeat the call without a pause.</summary>
+    /// <param name="verb">Completes "its journal cannot be".</param>
+    public void GiveUp(HeldJournal journal, GrainId grain, string verb, Exception cause)
     {
-        if (HolderOf<T>(grain) is { } holder && HeldRecord.Find(holder, stateName) is { } record)
+        if (_logged.TryAdd((grain.Type, verb, cause.GetType()), true))
         {
-            record.LastWrite = write;
+            LogGivenUp(grain, verb, cause);
         }
+
+        // A caller on another silo may not know the type of the serializer's exception.
+        string reason = $"its journal cannot be {verb}";
+        string causes = cause.InnerException is { } inner ? $"{cause.Message} {inner.Message}" : cause.Message;
+        Exception failure = cause as RaftQuotaExceededException
+            ?? (Exception)new InvalidOperationException($"this activation of {grain} ends, because {reason}: {causes}");
+        journal.End(reason, failure, time);
     }
 
     /// <returns>The calling activation, if the state is its own transactional record.</returns>
     private IGrainContext? HolderOf<T>(GrainId grain) => Kind<T>.Name == Transactional ? CallerIf(grain) : null;
 
     private IGrainContext? CallerIf(GrainId grain) => activations.GrainContext is { } caller && caller.GrainId == grain ? caller : null;
+
+    [LoggerMessage(Level = LogLevel.Error, Message = "The journal of grain '{Grain}' cannot be {Verb}, so its calls fail and its"
+        + " activation ends. Further grains of its type with this cause are not logged")]
+    private partial void LogGivenUp(GrainId grain, string verb, Exception cause);
 
     private static class Kind<T>
     {
@@ -94,5 +123,4 @@ internal sealed class ActivationFence(IGrainContextAccessor activations, Func<Ta
 
 /// <summary>What the fence needs from the storage to load one state.</summary>
 /// <param name="IsCrowded">Tells whether the state's group has used half of its quota.</param>
-/// <param name="SetVersion">Changes the ETag of the loaded state.</param>
-internal sealed record FencedLoad(IDocuments Documents, Func<Task<Document>> Read, Func<Task<bool>> IsCrowded, Action<long> SetVersion);
+internal sealed record FencedLoad(IDocuments Documents, Func<Task<Document>> Read, Func<Task<bool>> IsCrowded);

@@ -51,13 +51,26 @@ internal sealed class DocumentGrainStorage(
 
     public async Task WriteStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState, CancellationToken cancellationToken)
     {
+        if (serializer is ChosenSerializer { Ready.IsCompleted: false } chosen)
+        {
+            await chosen.Ready.WaitAsync(cancellationToken);
+        }
+
         HeldJournal? journal = Fence?.JournalOf<T>(grainId);
-        journal?.BeginWrite();
-        StateTypes<T>.RequireUnchanged(grainState.State);
-        ReadOnlyMemory<byte> bytes = serializer.Serialize(grainState.State).ToMemory();
-        (documents as StorageGroups)?.LargeStates?.Note(stateName, grainId, bytes.Length);
-        await ReplaceAsync(stateName, grainId, grainState, bytes, cancellationToken);
-        journal?.Note(bytes);
+        ReadOnlyMemory<byte>? bytes = null;
+        try
+        {
+            bytes = Serialize(stateName, grainId, grainState.State);
+            journal?.BeginWrite();
+            await ReplaceAsync(stateName, grainId, grainState, bytes.Value, cancellationToken);
+        }
+        catch (Exception failure) when (journal is not null && (bytes is null || failure is RaftQuotaExceededException))
+        {
+            Fence!.GiveUp(journal, grainId, "written", failure);
+            throw;
+        }
+
+        journal?.Note(VersionOf(grainState.ETag), bytes.Value);
         grainState.RecordExists = true;
     }
 
@@ -82,7 +95,7 @@ internal sealed class DocumentGrainStorage(
             throw await ChangedAsync(name, grainState.ETag, cancellationToken);
         }
 
-        Fence?.JournalOf<T>(grainId)?.Note(default);
+        Fence?.JournalOf<T>(grainId)?.Note(VersionOf(grainState.ETag), default);
         grainState.RecordExists = false;
         grainState.State = NewState<T>();
     }
@@ -91,31 +104,59 @@ internal sealed class DocumentGrainStorage(
         string stateName, GrainId grain, IGrainState<T> grainState, ActivationFence? fence, CancellationToken cancellation)
     {
         (IDocuments held, string name) = (For(grainState), nameOf(stateName, grain));
+        HeldJournal? journal = fence?.JournalOf<T>(grain);
+        T? state = default;
         Document found = fence is null
             ? await ReadAsync()
-            : await fence.LoadAsync<T>(new FencedLoad(held, ReadAsync, IsCrowdedAsync, SetVersion), stateName, grain, cancellation);
-        (grainState.RecordExists, grainState.ETag) = (!found.Content.IsEmpty, TagOf(found.Version));
-        grainState.State = (found.Content.IsEmpty ? default : serializer.Deserialize<T>(new BinaryData(found.Content))) ?? NewState<T>();
-        StateTypes<T>.RequireUnchanged(grainState.State);
-        fence?.JournalOf<T>(grain)?.Note(found.Content);
+            : await fence.LoadAsync<T>(new FencedLoad(held, ReadAsync, IsCrowdedAsync), stateName, grain, cancellation);
+        (grainState.RecordExists, grainState.ETag, grainState.State) = (!found.Content.IsEmpty, TagOf(found.Version), state);
+        journal?.Note(found.Version, found.Content);
 
+        // A state that cannot be deserialized fails here, before the fence writes.
         async Task<Document> ReadAsync()
         {
             (long version, ReadOnlyMemory<byte> bytes) = await CancellableDocuments.Of(held, cancellation).ReadAsync(name);
-            return new Document(name, version, version == 0 ? await ReadEarlierAsync(stateName, grain, cancellation) : bytes);
+            bytes = version == 0 ? await ReadEarlierAsync(stateName, grain, cancellation) : bytes;
+            try
+            {
+                state = Deserialize<T>(bytes);
+            }
+            catch (Exception failure) when (journal is not null)
+            {
+                fence!.GiveUp(journal, grain, "read", failure);
+                throw;
+            }
+
+            return new Document(name, version, bytes);
         }
 
         async Task<bool> IsCrowdedAsync() => documents is StorageGroups groups && await groups.IsCrowdedAsync(name, cancellation);
+    }
 
-        void SetVersion(long version) => grainState.ETag = TagOf(version);
+    private ReadOnlyMemory<byte> Serialize<T>(string stateName, GrainId grain, T? state)
+    {
+        StateTypes<T>.RequireUnchanged(state);
+        ReadOnlyMemory<byte> bytes = serializer.Serialize(state).ToMemory();
+        (documents as StorageGroups)?.RequireFit(stateName, grain, bytes);
+        return bytes;
+    }
+
+    private T Deserialize<T>(ReadOnlyMemory<byte> bytes)
+    {
+        bytes = serializer is ChosenSerializer ? bytes : ChosenSerializer.WithoutMark(bytes);
+        T state = (bytes.IsEmpty ? default : serializer.Deserialize<T>(bytes)) ?? NewState<T>();
+        StateTypes<T>.RequireUnchanged(state);
+        return state;
     }
 
     private async Task ReplaceAsync<T>(
         string stateName, GrainId grain, IGrainState<T> grainState, ReadOnlyMemory<byte> bytes, CancellationToken cancellation)
     {
         string name = nameOf(stateName, grain);
-        Task<long?> write = CancellableDocuments.Of(For(grainState), cancellation).WriteAsync(name, VersionOf(grainState.ETag), bytes);
-        Fence?.NoteWrite<T>(stateName, grain, write);
+        IDocuments target = CancellableDocuments.Of(For(grainState), cancellation);
+        Task<long?> write = Fence?.RecordOf<T>(stateName, grain) is { } record
+            ? record.WriteAsync(target, VersionOf(grainState.ETag), bytes)
+            : target.WriteAsync(name, VersionOf(grainState.ETag), bytes);
         if (await write is not { } version)
         {
             throw await ChangedAsync(name, grainState.ETag, cancellation);

@@ -10,14 +10,19 @@ namespace RaftOrleans.Grains;
 /// </remarks>
 internal sealed class HeldJournal(IGrainContext activation)
 {
-    private const string Reason = "another activation may have changed its journal";
+    private const string Changed = "another activation may have changed its journal";
 
     /// <summary>The time for <c>OnDeactivateAsync</c>. Orleans then waits for the journal, which never continues.</summary>
     private static readonly TimeSpan DeactivationTimeout = TimeSpan.FromSeconds(1);
 
-    private readonly TaskCompletionSource _lost = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    /// <summary>Gives the failure of the activation's calls.</summary>
+    private readonly TaskCompletionSource<Exception> _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly byte[] _digest = SHA256.HashData([]);
-    private bool _isWriteInDoubt;
+    private bool _isLoaded;
+    private bool _isEnding;
+
+    /// <summary>The version that the activation has written last; null while a write may still arrive.</summary>
+    public long? Version { get; private set; } = 0;
 
     public static HeldJournal Of(IGrainContext activation)
     {
@@ -29,46 +34,58 @@ internal sealed class HeldJournal(IGrainContext activation)
         return journal;
     }
 
-    public void BeginWrite() => _isWriteInDoubt = true;
+    public void BeginWrite() => Version = null;
 
-    /// <summary>Notes the content after a load, write or clear that has succeeded.</summary>
-    public void Note(ReadOnlyMemory<byte> content)
+    /// <summary>Notes the journal after a load, write or clear that has succeeded.</summary>
+    public void Note(long version, ReadOnlyMemory<byte> content)
     {
         SHA256.HashData(content.Span, _digest);
-        _isWriteInDoubt = false;
+        (Version, _isLoaded) = (version, true);
     }
+
+    /// <returns>A task that never completes once the activation ends. Orleans would repeat a failed load for ever.</returns>
+    public Task HoldIfEnded() => _isEnding ? new TaskCompletionSource().Task : Task.CompletedTask;
 
     /// <summary>Ends the activation if it could take this content for its failed write.</summary>
-    /// <returns>A task that never completes in that case. Orleans would repeat a failed load for ever, even after a deactivation.</returns>
+    /// <inheritdoc cref="HoldIfEnded" path="/returns"/>
     public Task AdmitAsync(ReadOnlyMemory<byte> content, TimeProvider time)
     {
-        if (!_isWriteInDoubt || SHA256.HashData(content.Span).AsSpan().SequenceEqual(_digest))
+        if (Version is null && !SHA256.HashData(content.Span).AsSpan().SequenceEqual(_digest))
         {
-            return Task.CompletedTask;
+            string message = $"this activation of {activation.GrainId} ends, because {Changed};"
+                + " check whether the events of this call are stored";
+            End(Changed, new InconsistentStateException(message), time);
         }
 
-        EndAsync(time).Ignore();
-        return new TaskCompletionSource().Task;
+        return HoldIfEnded();
     }
 
-    /// <summary>Fails a call when the journal is lost. A deactivation would wait for it.</summary>
+    /// <summary>Deactivates the grain, and fails its calls.</summary>
+    public void End(string reason, Exception failure, TimeProvider time) => EndAsync(reason, failure, time).Ignore();
+
+    /// <summary>Fails a call when the activation ends for its journal. A deactivation would wait for it.</summary>
     public async Task GuardAsync(Task call)
     {
-        if (await Task.WhenAny(call, _lost.Task) != call)
+        if (await Task.WhenAny(call, _ended.Task) != call)
         {
             call.Ignore();
-            throw new InconsistentStateException(
-                $"this activation of {activation.GrainId} ends, because {Reason}; check whether the events of this call are stored");
+            throw await _ended.Task;
         }
 
         await call;
     }
 
-    private async Task EndAsync(TimeProvider time)
+    private async Task EndAsync(string reason, Exception failure, TimeProvider time)
     {
+        _isEnding = true;
         using CancellationTokenSource late = new(DeactivationTimeout, time);
-        activation.Deactivate(new DeactivationReason(DeactivationReasonCode.ApplicationError, Reason), late.Token);
-        _lost.TrySetResult();
+
+        // With an exception, Orleans rejects the calls that wait for the activation. Without one, it passes them to the next.
+        DeactivationReason why = new(DeactivationReasonCode.ApplicationError, _isLoaded ? null : failure, reason);
+
+        // In the grain's turn, a cancelled activation would begin its own deactivation first, which has the full timeout.
+        await Task.Run(() => activation.Deactivate(why, late.Token), CancellationToken.None);
+        _ended.TrySetResult(failure);
         await activation.Deactivated;
     }
 }

@@ -3,11 +3,26 @@ using Orleans.Storage;
 namespace RaftOrleans.Grains;
 
 /// <summary>A transactional record as one activation has loaded it. Only that activation's turns use it.</summary>
-/// <param name="setVersion">Changes the ETag with which the activation writes next.</param>
-internal sealed class HeldRecord(IDocuments documents, Document loaded, Action<long> setVersion)
+internal sealed class HeldRecord(IDocuments documents, Document loaded)
 {
+    private long? _versionBeforeWrite;
+
+    /// <summary>Gives the version of the empty record that this class has written, or 0.</summary>
+    private Task<long?> _created = Task.FromResult<long?>(0);
+
     /// <summary>Gives the version that the activation holds, or null if another activation has taken the record.</summary>
-    public Task<long?> LastWrite { get; set; } = Task.FromResult<long?>(loaded.Version);
+    public Task<long?> LastWrite
+    {
+        get;
+        private set => (_versionBeforeWrite, field) = (Version, value);
+    } = Task.FromResult<long?>(loaded.Version);
+
+    /// <summary>The version that the activation has written last; null if that is not certain.</summary>
+    public long? Version => LastWrite switch
+    {
+        { IsCompletedSuccessfully: true, Result: var written } => written,
+        _ => IsWriteInDoubt ? null : _versionBeforeWrite,
+    };
 
     public bool IsLost => LastWrite is { IsCompletedSuccessfully: true, Result: null };
 
@@ -32,6 +47,15 @@ internal sealed class HeldRecord(IDocuments documents, Document loaded, Action<l
         activation.SetComponent(all);
     }
 
+    /// <param name="expected">The version in the activation's ETag. Orleans fails a transaction if anything else changes that ETag.</param>
+    public Task<long?> WriteAsync(IDocuments target, long expected, ReadOnlyMemory<byte> bytes)
+    {
+        return LastWrite = WriteOverOwnAsync();
+
+        async Task<long?> WriteOverOwnAsync() =>
+            (expected == 0 ? await _created : expected) is { } version ? await target.WriteAsync(loaded.Name, version, bytes) : null;
+    }
+
     /// <summary>Proves that no other activation had taken the record when this call began.</summary>
     /// <exception cref="InconsistentStateException">That is not certain. The exception ends the activation.</exception>
     public async Task RequireOwnAsync()
@@ -39,7 +63,8 @@ internal sealed class HeldRecord(IDocuments documents, Document loaded, Action<l
         long stored = (await documents.ReadAsync(loaded.Name)).Version;
         if (LastWrite is { IsCompletedSuccessfully: true, Result: 0 })
         {
-            LastWrite = CreateAsync();
+            // The load has found no record, so it has fenced no earlier activation.
+            LastWrite = _created = documents.WriteAsync(loaded.Name, 0, default);
         }
 
         Task<long?> write = LastWrite;
@@ -51,18 +76,6 @@ internal sealed class HeldRecord(IDocuments documents, Document loaded, Action<l
     }
 
     public InconsistentStateException Lost() => new($"'{loaded.Name}' may belong to another activation, so this one ends");
-
-    /// <summary>The load has found no record, so it has fenced no earlier activation.</summary>
-    private async Task<long?> CreateAsync()
-    {
-        long? created = await documents.WriteAsync(loaded.Name, 0, default);
-        if (created is { } version)
-        {
-            setVersion(version);
-        }
-
-        return created;
-    }
 
     private static Dictionary<string, HeldRecord>? AllOf(IGrainContext activation) =>
         activation.GetComponent<Dictionary<string, HeldRecord>>();

@@ -2,7 +2,7 @@ using Microsoft.Extensions.Logging;
 
 namespace RaftOrleans.Grains;
 
-/// <summary>Logs the states that are near or over the size limit. Orleans' event sourcing hides the exception, and retries.</summary>
+/// <summary>Logs the states that are near or over the size limit.</summary>
 internal sealed partial class LargeStateLog(ILogger logger, string storage, int maxBytes)
 {
     private const double NearShare = 0.75;

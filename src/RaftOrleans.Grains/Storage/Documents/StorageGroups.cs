@@ -21,7 +21,7 @@ internal sealed class StorageGroups(string storage, IReadOnlyList<IDocuments> gr
     /// <summary>Gets the lines about large states; null for none.</summary>
     public ILogger? Logger { get; init; }
 
-    public LargeStateLog? LargeStates => Logger is null ? null : field ??= new LargeStateLog(Logger, storage, maxBytes);
+    private LargeStateLog? LargeStates => Logger is null ? null : field ??= new LargeStateLog(Logger, storage, maxBytes);
 
     /// <summary>Names the document of a state. Different states have different names, whatever characters they use.</summary>
     public static string NameOf(string stateName, GrainId grain) => DocumentNames.Choose(TextOf(stateName, grain), grain, stateName);
@@ -50,6 +50,17 @@ internal sealed class StorageGroups(string storage, IReadOnlyList<IDocuments> gr
     }
 
     public async Task<bool> RemoveAsync(string name, long version) => await (await GroupOfAsync(name)).RemoveAsync(name, version);
+
+    /// <summary>Logs a state that is near or over the limit of its size.</summary>
+    /// <exception cref="InvalidOperationException">It is over the limit.</exception>
+    public void RequireFit(string stateName, GrainId grain, ReadOnlyMemory<byte> bytes)
+    {
+        LargeStates?.Note(stateName, grain, bytes.Length);
+        if (bytes.Length > maxBytes)
+        {
+            RequireFit(NameOf(stateName, grain), bytes);
+        }
+    }
 
     /// <summary>The same documents for one holder of an ETag, which stays fenced after a cleared state is collected.</summary>
     public IDocuments For(object holder) => Cleared is null ? this : new HeldStates(this, holder);

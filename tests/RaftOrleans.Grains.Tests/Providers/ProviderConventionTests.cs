@@ -1,0 +1,122 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Newtonsoft.Json.Linq;
+using Orleans.Storage;
+using RaftOrleans.Grains.Tests.Hosting;
+using RaftOrleans.Lab;
+using RaftOrleans.Testing;
+
+namespace RaftOrleans.Grains.Tests.Providers;
+
+/// <summary>An application brings the ways in which it has configured Orleans' own providers.</summary>
+[Tier(Tier.Gate)]
+public sealed class ProviderConventionTests
+{
+    private const string Section = "Orleans:GrainStorage:Default";
+
+    [Theory]
+    [InlineData($"{Section}:ConnectionString=Host", "ConnectionString is not a setting and has no effect; Raft uses no database")]
+    [InlineData($"{Section}:ServiceKey=redis", "ServiceKey is not a setting and has no effect; Raft uses no database")]
+    [InlineData($"{Section}:NumStorageGrains=3", "NumStorageGrains is not a setting and has no effect; Groups says")]
+    [InlineData($"{Section}:GrainStorageSerializer=binary", "name its key in SerializerKey")]
+    [InlineData($"{Section}:SerializerKey=unknown", "is 'unknown', but no IGrainStorageSerializer has that key")]
+    [InlineData("named-options", "RaftGrainStorageOptions.DeleteStateOnClear is set after the grain storage 'Default' was added")]
+    [InlineData("memory-options", "MemoryGrainStorageOptions are set for 'Default', but that is a Raft storage")]
+    public void A_setting_without_effect_is_named_at_the_start_with_what_to_use(string line, string warning)
+    {
+        using ExistingApplication application = new();
+        string lines = line.Contains('=', StringComparison.Ordinal) ? $"{line} orleans" : line;
+
+        Assert.Contains(warning, application.Check($"data {ExistingApplication.RaftStorage} {lines}"), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData($"{Section}:SerializerKey=binary {Section}:DeleteStateOnClear=true {Section}:Timeout=5s binary")]
+    [InlineData($"{Section}:Raft:ElectionTimeoutMax=3s {Section}:ServiceKey= orleans")]
+    [InlineData($"{Section}:DeleteStateOnClear=true named-options")]
+    [InlineData("other-memory-options")]
+    public void Settings_that_have_their_effect_cause_no_warning(string lines)
+    {
+        using ExistingApplication application = new();
+
+        string warnings = application.Check($"data {ExistingApplication.RaftStorage} {lines}");
+
+        Assert.DoesNotContain("effect;", warnings, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData($"{ExistingApplication.RaftStorage} {Section}:SerializerKey=binary binary")]
+    [InlineData("storage named-serializer")]
+    public async Task A_new_cluster_stores_its_first_state_with_the_chosen_serializer(string lines)
+    {
+        using ExistingApplication application = new();
+
+        await application.RunAsync($"data {lines}", static async (host, _) =>
+        {
+            await WriteAsync(host, "new");
+            Assert.Equal("10 coins, hat", await ReadAsync(host, "new"));
+        });
+    }
+
+    [Fact]
+    public async Task The_chosen_serializer_takes_over_when_no_earlier_program_can_return()
+    {
+        VersionRange program = new(1, ClusterVersions.Conventions - 1);
+        await using FoundedCluster cluster = new(
+            founders: 1, TestPorts.Take, ($"{Section}:ProviderType", "Raft"), ($"{Section}:SerializerKey", "binary"));
+        cluster.Application = builder => builder.Services
+            .AddKeyedSingleton<IGrainStorageSerializer, OrleansGrainStorageSerializer>("binary")
+            .PostConfigure<RaftGrainsOptions>(options => options.Versions = program);
+        await cluster.StartAsync(0);
+        await WriteAsync(cluster[0], "old");
+        await cluster.StopAsync(0);
+        program = VersionRange.Current;
+        await cluster.StartAsync(0);
+        await WriteAsync(cluster[0], "between");
+
+        await cluster.Cluster.FinishUpgradeAsync();
+        await WriteAsync(cluster[0], "new");
+
+        Assert.Equal("0 coins, hat", await ReadAsync(cluster[0], "old"));
+        Assert.Equal("0 coins, hat", await ReadAsync(cluster[0], "between"));
+        Assert.Equal("10 coins, hat", await ReadAsync(cluster[0], "new"));
+    }
+
+    [Theory]
+    [InlineData("data raft-silo storage reminders directory")]
+    [InlineData("data members raft-silo storage")]
+    [InlineData("data storage")]
+    public void A_host_that_is_only_built_opens_no_file(string lines)
+    {
+        using ExistingApplication application = new();
+
+        application.Build($"ports {lines}");
+
+        Assert.False(Directory.Exists(application.Data));
+    }
+
+    [Fact]
+    public async Task The_default_serializer_warns_of_a_stored_member_that_the_class_lacks()
+    {
+        using ExistingApplication application = new();
+
+        await application.RunAsync("storage", static async (host, _) =>
+        {
+            GrainState<JObject> earlier = new(new JObject { ["Balance"] = 100 });
+            await host.Get<IGrainStorage>().WriteStateAsync("purse", GrainId.Create("purse", "a"), earlier);
+            Assert.Equal("0 coins, ", await ReadAsync(host, "a"));
+        });
+
+        Assert.Single(application.Log.Take(), static line => line.Contains($"'Balance', which {typeof(Purse)}", StringComparison.Ordinal));
+    }
+
+    private static Task WriteAsync(IHost silo, string key) =>
+        silo.Get<IGrainStorage>().WriteStateAsync("purse", GrainId.Create("purse", key), new GrainState<Purse>(Purse.WithHat()));
+
+    private static async Task<string> ReadAsync(IHost silo, string key)
+    {
+        GrainState<Purse> state = new();
+        await silo.Get<IGrainStorage>().ReadStateAsync("purse", GrainId.Create("purse", key), state);
+        return $"{state.State}";
+    }
+}
