@@ -9,7 +9,8 @@ namespace RaftOrleans;
 /// </para>
 /// <para>
 /// Reads need no disk, and a doubt fails if a write is ahead of it in the log, committed or not. Slow and stalled disks therefore end no lease.
-/// For a slow network, the owner names a longer lease in its writes.
+/// For a slow network, the owner names a longer lease in its writes. While it registers nothing, it writes less often and says so. That
+/// only delays a doubt, which a silo that is declared dead gets at once.
 /// </para>
 /// </remarks>
 internal sealed class LeaseKeeper : IDisposable
@@ -32,6 +33,7 @@ internal sealed class LeaseKeeper : IDisposable
     private readonly Lock _lock = new();
     private Knowledge _known;
     private bool _isRevoked;
+    private int _entries; // written since the last renewal began
     private int _looks; // in flight
     private TimeSpan _tickedAt;
     private TimeSpan _silentSince; // the latest answer to a look, or the end of a stall
@@ -61,6 +63,9 @@ internal sealed class LeaseKeeper : IDisposable
         _ = WriteAlwaysAsync(_stop.Token);
     }
 
+    /// <summary>A renewal soon follows each entry, so that a group which loses the entry also loses a renewal.</summary>
+    public void NoteEntry() => Interlocked.Increment(ref _entries);
+
     /// <summary>Ends the lease for good. The activations must have ended.</summary>
     /// <param name="givesBack">Whether to spare the other silos the wait for the end of the lease.</param>
     public async Task StopAsync(bool givesBack)
@@ -87,22 +92,36 @@ internal sealed class LeaseKeeper : IDisposable
 
     private async Task WriteAlwaysAsync(CancellationToken stop)
     {
+        Renewal? last = null;
         while (!stop.IsCancellationRequested)
         {
             TimeSpan begun = Held.Now;
-            await OtherLeases.TryAsync(() => WriteAsync(stop));
+            if (last is null || IsDue(last))
+            {
+                last = null;
+                await OtherLeases.TryAsync(async () => last = await WriteAsync(stop));
+            }
+
             await OtherLeases.TryAsync(() => Task.Delay(HeldLease.ForTimer(begun + (_options.Length / WritesPerLease) - Held.Now), _time, stop));
         }
     }
 
+    private bool IsDue(Renewal last) => !last.Record.IsIdle
+        || Volatile.Read(ref _entries) > 0
+        || !Held.HasTimeLeft
+        || Known().Version != last.Version
+        || Length != last.Record.Length
+        || Held.Now - last.Sent >= last.Record.Share(1.0 / WritesPerLease);
+
     /// <summary>Replaces the latest version. The client repeats the write in its session, so a late answer still brings the next version.</summary>
-    private async Task WriteAsync(CancellationToken stop)
+    private async Task<Renewal> WriteAsync(CancellationToken stop)
     {
+        bool isIdle = Interlocked.Exchange(ref _entries, 0) == 0 && _options.MayIdle();
         while (true)
         {
             (Knowledge known, TimeSpan length, TimeSpan sent) = (Known(), Length, Held.Now);
             Held.Announce(length);
-            LeaseRecord record = new(length, IsDoubted: false, known.Version);
+            LeaseRecord record = new(length, IsDoubted: false, known.Version) { IsIdle = isIdle };
             DocumentOutcome written = await InTime(_group.PutAsync(_name, known.Version, record.Encode(), stop));
             _writes.Add(sent, Held.Now);
             if (written.IsDone)
@@ -112,7 +131,7 @@ internal sealed class LeaseKeeper : IDisposable
                     Held.Extend(sent, length, isLatest: true);
                 }
 
-                return;
+                return new Renewal(record, written.Version, sent);
             }
 
             // Usually a look has shown already what is there instead.
@@ -286,6 +305,8 @@ internal sealed class LeaseKeeper : IDisposable
     private Task<bool> WaitBrieflyAsync(Task task) => OtherLeases.TryAsync(() => task.WaitAsync(_options.Length / WritesPerLease, _time));
 
     private Task<T> InTime<T>(Task<T> call) => _options.Duties.KeepsWaiting() ? call : call.WaitAsync(_options.Length / WritesPerLease, _time);
+
+    private sealed record Renewal(LeaseRecord Record, long Version, TimeSpan Sent);
 
     /// <param name="History">How often the group has lost the lease. Answers to calls from before that say nothing.</param>
     /// <param name="Version">The highest version of the lease that an answer has named.</param>

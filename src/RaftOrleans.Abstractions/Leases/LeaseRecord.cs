@@ -16,7 +16,13 @@ internal readonly record struct LeaseRecord(TimeSpan Length, bool IsDoubted, lon
     /// <summary>Comes after all names with either prefix.</summary>
     public const string EndOfNames = "silo0";
 
+    /// <summary>An idle silo writes once in a lease instead of five times. Each write is a flush on every silo.</summary>
+    private const int IdleFactor = 5;
+
     private const int Bytes = (2 * sizeof(long)) + 1;
+
+    /// <summary>Whether the owner may wait longer with its next write. That is one more byte, which earlier releases do not read.</summary>
+    public bool IsIdle { get; init; }
 
     /// <param name="usual">The length for a lease of an earlier release. Its owner renews it only by writing, so it needs no doubt.</param>
     public static LeaseRecord Read(ReadOnlySpan<byte> content, TimeSpan usual) => content.Length < Bytes
@@ -24,14 +30,20 @@ internal readonly record struct LeaseRecord(TimeSpan Length, bool IsDoubted, lon
         : new LeaseRecord(
             TimeSpan.FromTicks(BinaryPrimitives.ReadInt64LittleEndian(content[sizeof(long)..])),
             content[Bytes - 1] != 0,
-            BinaryPrimitives.ReadInt64LittleEndian(content));
+            BinaryPrimitives.ReadInt64LittleEndian(content))
+        {
+            IsIdle = content.Length > Bytes,
+        };
+
+    /// <summary>A time until the next write, which is this share of the lease while the owner is busy.</summary>
+    public TimeSpan Share(double share) => Length * share * (IsIdle ? IdleFactor : 1);
 
     public byte[] Encode()
     {
-        byte[] content = new byte[Bytes];
+        byte[] content = new byte[IsIdle ? Bytes + 1 : Bytes];
         BinaryPrimitives.WriteInt64LittleEndian(content, Replaced);
         BinaryPrimitives.WriteInt64LittleEndian(content.AsSpan(sizeof(long)), Length.Ticks);
-        content[^1] = IsDoubted ? (byte)1 : (byte)0;
+        content[Bytes - 1] = IsDoubted ? (byte)1 : (byte)0;
         return content;
     }
 }

@@ -54,6 +54,7 @@ internal sealed class LeasedDirectory : IDisposable
             await Leases.Others.WaitUntilOverAsync(_siloOf(found.Content), cancellationToken);
         }
 
+        Leases.NoteEntry();
         return null;
     }
 
@@ -65,6 +66,7 @@ internal sealed class LeasedDirectory : IDisposable
         {
             if ((await Entries.PutAsync(name, found.Version, found.Content)).IsDone)
             {
+                Leases.NoteEntry();
                 return true;
             }
         }

@@ -142,7 +142,7 @@ internal sealed class OtherLeases(DocumentClient group, ISiloList silos, Func<Ti
         }
 
         SiloLife life = silos.LifeOf(silo);
-        bool isLate = unwritten >= lease.Record.Length * DoubtAfter;
+        bool isLate = unwritten >= lease.Record.Share(DoubtAfter);
         if (!lease.Record.IsDoubted && (life == SiloLife.Dead || (isLate && (life == SiloLife.Unknown || silos.IsFirst(without: silo)))))
         {
             Change(name, () => group.PutAsync(name, lease.Version, (lease.Record with { IsDoubted = true, Replaced = lease.Version }).Encode()));
