@@ -4,7 +4,7 @@ using System.Text.Json;
 
 namespace RaftOrleans.Grains;
 
-/// <summary>Rejects a build that lacks what Orleans and this library need of .NET. Orleans would retry its start in silence.</summary>
+/// <summary>Rejects a build that lacks what this library needs of .NET and Orleans. The start would hang, or fail without a remedy.</summary>
 internal static class RuntimeNeeds
 {
     /// <summary>Trimming removes the method with which JSON creates a collection of a group's control.</summary>
@@ -26,6 +26,8 @@ internal static class RuntimeNeeds
                 $"the {host} cannot start, because {cause}."
                 + $" Set {remedy} in the project, or with '#:property' in a file-based application");
         }
+
+        OrleansVersion.Require(host, OrleansVersion.Missing);
     }
 
     private static (string Cause, string Remedy)? FindLack(bool isTrimmed)

@@ -18,8 +18,13 @@ internal sealed record MemberRecord(
     IReadOnlyList<Suspicion> Suspicions,
     int ChangedIn)
 {
+    private const int StoredFields = 11;
+
     /// <summary>The version that a change of the record has to name.</summary>
     public string Tag => ChangedIn.ToString(CultureInfo.InvariantCulture);
+
+    /// <summary>Whether a class has no fields beyond those that <see cref="Of"/> stores.</summary>
+    public static bool Covers(Type entry) => entry.GetProperties().Count(static property => property.CanWrite) <= StoredFields;
 
     public static MemberRecord Of(MembershipEntry entry, int version) => new(
         entry.SiloAddress.ToParsableString(),

@@ -1,6 +1,5 @@
 using System.Collections.ObjectModel;
 using System.ComponentModel;
-using System.Reflection;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -24,6 +23,7 @@ internal sealed partial class OrleansCheck(IServiceProvider services, ILogger<Or
         new("the services of its distributed directory", "the groups of a lost silo wait 30 s", static _ => NodeDirectory.CanCopy),
         new("the registration of startup tasks", "they can run before the groups exist", static _ => StartOrder.RecognizesTasks),
         new("the handler of fatal errors", "a silo that is declared dead aborts its process", HasDeadSiloStop),
+        new("the rows of its list of silos", "that list does not store their new fields, such as a silo's metadata", StoresWholeRows),
         new("the records of transactions or journals", "a split can halve a transaction or lose an event", HasRecords, Guarantee: 2),
         new("the protocol of transactions", "a second activation can halve a transaction", KnowsTransactions, Guarantee: 2),
         new("the fields of a comparer", "a snapshot can lose a collection's comparer", static _ => SeesComparers(), Guarantee: 1),
@@ -33,12 +33,9 @@ internal sealed partial class OrleansCheck(IServiceProvider services, ILogger<Or
     public IEnumerable<string> Warnings { get; private set; } = [];
 
     /// <summary>The version with which this library was built and tested.</summary>
-    public Version Tested { get; init; } = VersionOf(
-        typeof(OrleansCheck).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>()
-            .Single(static one => one.Key == "OrleansVersion").Value)!;
+    public Version Tested { get; init; } = VersionOf(OrleansVersion.Tested)!;
 
-    private static Version? Running =>
-        VersionOf(typeof(Silo).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion);
+    private static Version? Running => VersionOf(OrleansVersion.Running);
 
     public static void AddTo(IServiceCollection services)
     {
@@ -79,6 +76,9 @@ internal sealed partial class OrleansCheck(IServiceProvider services, ILogger<Or
         CoreHas(typeof(IConnectionFactory).IsAssignableFrom) && silo.GetKeyedServices<IConnectionFactory>(KeyedService.AnyKey).Any();
 
     private static bool HasCache(IServiceProvider silo) => silo.GetService<LeavingSilos>() is not { Cache: null };
+
+    private static bool StoresWholeRows(IServiceProvider silo) =>
+        silo.GetService<IMembershipTable>() is not DocumentMembershipTable || MemberRecord.Covers(typeof(MembershipEntry));
 
     private static bool HasRecords(IServiceProvider silo) =>
         !StoresGrains(silo) || ActivationFence.Records.Append(JournalGuard.Interface).All(Exists);
