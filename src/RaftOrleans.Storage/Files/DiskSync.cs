@@ -168,7 +168,7 @@ internal static partial class DiskSync
     }
 
     /// <summary>
-    /// Renames a file and replaces the one with the new name. On Windows it returns when the new name would survive a crash. There it also
+    /// Renames a directory, or a file over the one with the new name. On Windows it returns when the new name would survive a crash. There it also
     /// waits while another process has the replaced file open, which would make the call fail.
     /// </summary>
     /// <exception cref="FileNotFoundException">The file does not exist.</exception>
@@ -176,20 +176,23 @@ internal static partial class DiskSync
     private static void ChangeName(string path, string newPath, TimeSpan patience, bool overwrite)
     {
         using IDisposable? call = Watch?.Invoke(new(path, newPath));
-        if (Directory.Exists(path))
-        {
-            Directory.Move(path, newPath);
-            return;
-        }
-
+        bool isDirectory = Directory.Exists(path);
         if (!OperatingSystem.IsWindows())
         {
-            File.Move(path, newPath, overwrite);
+            if (isDirectory)
+            {
+                Directory.Move(path, newPath);
+            }
+            else
+            {
+                File.Move(path, newPath, overwrite);
+            }
+
             return;
         }
 
         long start = Environment.TickCount64;
-        while (!MoveFile(path, newPath, (overwrite ? ReplaceExisting : 0) | WriteThrough))
+        while (!MoveFile(path, newPath, (overwrite && !isDirectory ? ReplaceExisting : 0) | WriteThrough))
         {
             if (Marshal.GetLastPInvokeError() == FileNotFound)
             {
