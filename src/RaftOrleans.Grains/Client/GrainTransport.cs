@@ -7,6 +7,7 @@ internal sealed class GrainTransport(string group, IGrainFactory grains, TimePro
     private static readonly TimeSpan RecordTimeout = TimeSpan.FromMilliseconds(250);
 
     private readonly IRaftNodeGrain?[] _nodes = new IRaftNodeGrain?[GroupSpecification.MaxNodes];
+    private readonly AwayNodes? _away = local is null ? null : new AwayNodes(group, local, time);
 
     /// <summary>A slow question for the shape, which a node of this silo has answered instead.</summary>
     private volatile Task _abandoned = Task.CompletedTask;
@@ -46,46 +47,71 @@ internal sealed class GrainTransport(string group, IGrainFactory grains, TimePro
         (GroupSpecification? specification, NodePlaces places) = await asking;
         GroupSpecification found = specification ?? throw NotFound();
         Found?.Invoke(found);
+        _away?.Describe(places);
         return new GroupShape(places.Homes.Length, found.Options.MaxCommandBytes) { Vacant = places.Vacant };
     }
 
     public async Task<NodeReply> ProposeAsync(Route route, CommandBatch batch)
     {
+        NodeId called = Require(route);
         ProposalBatch sent = new(batch.Commands, batch.Parents) { Headers = batch.Headers };
         Task<ProposalReplies> call = route.Via.IsMember ? RouteTo(route.Via).RelayBatchAsync(sent, route.Node)
             : Links?.ProposeAsync(route.Node, Nearest(route.Node), sent) ?? Nearest(route.Node).Propose(sent);
-        return NodeReplies.Of((await call).Replies);
+        return NodeReplies.Of((await WatchAsync(called, call)).Replies);
     }
 
     public bool IsSending(CommandBatch batch) => Links?.IsSending(batch) == true;
 
-    public async Task<NodeReply> RequestAsync(Route route, LeaderRequest request, string? parent) =>
-        NodeReplies.Of([await (route.Via.IsMember
-            ? RouteTo(route.Via).RelayAsync(request, route.Node)
-            : RouteTo(route.Node).RequestAsync(request, parent))]);
+    public async Task<NodeReply> RequestAsync(Route route, LeaderRequest request, string? parent)
+    {
+        NodeId called = Require(route);
+        NodeRoute first = RouteTo(called);
+        Task<ProposalReply> call = route.Via.IsMember ? first.RelayAsync(request, route.Node) : first.RequestAsync(request, parent);
+        return NodeReplies.Of([await WatchAsync(called, call)]);
+    }
 
     public async Task<NodeReply> ReadAsync(NodeId node, ReadRequest request)
     {
-        if (local?.FindAny(group)?.IsAway(node) == true)
-        {
-            throw new SiloUnavailableException($"the home of node {node} of group '{group}' is not active");
-        }
-
+        _away?.RequireThere(node);
         IRaftNodeGrain grain = local?.Find(group, node) is { NearReader.IsMember: true } near ? near.Calls : Nearest(node);
-        return NodeReplies.Of(await (Links?.ReadAsync(node, grain, request) ?? grain.Read(request)));
+        return NodeReplies.Of(await WatchAsync(node, Links?.ReadAsync(node, grain, request) ?? grain.Read(request)));
     }
 
     public NodeId FindNearReader() => local?.FindAny(group)?.NearReader ?? NodeId.None;
 
-    public async Task<LeaderView?> ProbeAsync(Route route) =>
-        (await (route.Via.IsMember ? RouteTo(route.Via).ProbeAsync(route.Node) : RouteTo(route.Node).ProbeAsync(NodeId.None)))?.ToView();
+    public async Task<LeaderView?> ProbeAsync(Route route)
+    {
+        NodeId called = Require(route);
+        return (await WatchAsync(called, RouteTo(called).ProbeAsync(route.Via.IsMember ? route.Node : NodeId.None)))?.ToView();
+    }
 
-    public bool IsAbsent(NodeId node) => local?.IsAbsent(group, node) == true;
+    public bool IsAbsent(NodeId node) => local?.IsAbsent(group, node) == true || _away?.Contains(node) == true;
 
     public Task<GroupStatus> GetStatusAsync(CancellationToken cancellationToken) =>
         Ready.IsCompleted ? GrainCall.Run(grains.GetControl(group).GetStatus, Control, time, cancellationToken) : Task.FromException<GroupStatus>(NotFound());
 
     public IRaftNodeGrain Grain(NodeId node) => _nodes[node.Number - 1] ??= grains.GetNode(group, node);
+
+    /// <returns>The node that gets the call.</returns>
+    private NodeId Require(Route route)
+    {
+        NodeId called = route.Via.IsMember ? route.Via : route.Node;
+        _away?.RequireThere(called);
+        return called;
+    }
+
+    private async ValueTask<T> WatchAsync<T>(NodeId called, Task<T> call)
+    {
+        try
+        {
+            return await call;
+        }
+        catch (OrleansException)
+        {
+            _away?.Failed(called);
+            throw;
+        }
+    }
 
     private NodeRoute RouteTo(NodeId node) => Links?.RouteTo(node, Nearest(node)) ?? new NodeRoute(Nearest(node));
 

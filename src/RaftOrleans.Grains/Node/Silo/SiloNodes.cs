@@ -64,7 +64,20 @@ internal sealed class SiloNodes(ISiloStatusOracle silos)
     {
         Interlocked.Decrement(ref _count);
         _nodes.TryRemove(KeyValuePair.Create(node.Key, node));
-        _oneOfGroup.TryRemove(KeyValuePair.Create(node.Group, node));
+        if (!_oneOfGroup.TryRemove(KeyValuePair.Create(node.Group, node)))
+        {
+            return;
+        }
+
+        // A silo that was alone has several nodes of each group, and keeps one of them.
+        NodeServer? other = Enumerable.Range(1, node.Shape?.Nodes ?? GroupSpecification.MaxNodes)
+            .Select(number => Find(GrainKeys.Of(node.Group, NodeId.Of(number))))
+            .OfType<NodeServer>()
+            .MaxBy(static one => one.IsOn);
+        if (other is not null && _oneOfGroup.TryAdd(node.Group, other) && Find(other.Key) != other)
+        {
+            _oneOfGroup.TryRemove(KeyValuePair.Create(node.Group, other));
+        }
     }
 
     /// <summary>Whether a node of this silo knows that the silo of another node of its group is silent.</summary>
