@@ -1,5 +1,4 @@
 using System.Diagnostics;
-using Microsoft.Extensions.Diagnostics.HealthChecks;
 using RaftOrleans;
 using RaftOrleans.Lab;
 
@@ -36,11 +35,10 @@ public static class Probes
         app.MapGet("/health/before-stop", WaitBeforeStopAsync);
     }
 
-    private static async Task WaitBeforeStopAsync(HealthCheckService health, CancellationToken stop)
+    private static async Task WaitBeforeStopAsync(IRaftCluster cluster, CancellationToken stop)
     {
         Stopwatch waiting = Stopwatch.StartNew();
-        while (waiting.Elapsed < MaxWait
-            && (await health.CheckHealthAsync(check => check.Name == RaftHealthChecks.Rollout, stop)).Status != HealthStatus.Healthy)
+        while (waiting.Elapsed < MaxWait && !(await cluster.GetReportAsync(stop)).MayStopSilo)
         {
             await Task.Delay(TimeSpan.FromSeconds(2), stop);
         }

@@ -11,7 +11,9 @@ internal static class ClusterPage
         Text("p", report.Summary),
         Facts(
             ("Lost silos it survives", Number(report.LossesSurvived)),
-            ("A rollout", report.MayStopSilo ? "may continue" : "must wait"),
+            ("A rollout", !report.MayStopSilo ? "must wait"
+                : report.Silos.Any(static silo => silo.StopWarning is not null) ? "interrupts the cluster"
+                : "may continue"),
             ("Groups", Number(report.Groups)),
             ("In trouble", Number(report.GroupsInTrouble)),
             ("Version", report.Upgrade is null ? Number(report.ActiveVersion) : $"{Number(report.ActiveVersion)}; {report.Upgrade}"),
@@ -21,6 +23,7 @@ internal static class ClusterPage
         Warnings(
         [
             .. report.Silos.Where(static silo => silo.Obstacle is not null).Select(static silo => $"silo '{silo.Name}': {silo.Obstacle}"),
+            .. from silo in report.Silos where silo.StopWarning is not null select $"silo '{silo.Name}': {silo.StopWarning}",
             .. report.Warnings,
         ]),
         Table("Repairs in progress", ["Group", "Node", "From", "To", "Reason"], (report.RepairsWaiting, "waiting"), report.Repairs.Select(static repair =>

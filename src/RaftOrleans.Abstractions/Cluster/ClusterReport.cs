@@ -16,6 +16,7 @@ public sealed record ClusterReport
     public int LossesSurvived { get; init; }
 
     /// <summary>Whether a rollout may stop the next silo: all groups survive that, or are complete and too small ever to survive it.</summary>
+    /// <remarks>In the second case, see <see cref="ClusterSilo.StopWarning"/>.</remarks>
     public bool MayStopSilo { get; init; }
 
     /// <summary>Whether automatic repairs and moves are switched off.</summary>
@@ -110,6 +111,12 @@ public sealed record ClusterSilo(string Name)
 
     /// <summary>Why nodes that should leave it cannot, or why a drained silo must keep running; null if nothing is in the way.</summary>
     public string? Obstacle { get; init; }
+
+    /// <summary>What its orderly stop would take from the other silos, however long a rollout waits, with the remedy; or null.</summary>
+    public string? StopWarning { get; init; }
+
+    /// <inheritdoc cref="StopPlan.RisksData"/>
+    internal bool StopRisksData { get; init; }
 }
 
 /// <summary>Whether a silo takes nodes.</summary>

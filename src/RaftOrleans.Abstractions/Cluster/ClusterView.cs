@@ -47,6 +47,9 @@ internal sealed class ClusterView
     /// <summary>Why the list of groups or the keeper's report may be out of date; null if both are current.</summary>
     public string? Doubt { get; init; }
 
+    /// <summary>Whether the operator wants three or more silos. Otherwise one silo may hold a majority, as it did at the start.</summary>
+    public bool KeepsSpread { get; init; } = true;
+
     public ClusterReport Report => _report ??= Judge();
 
     /// <summary>Whether the guarantee applies that all data survives the loss of a silo.</summary>
@@ -63,6 +66,8 @@ internal sealed class ClusterView
             : group.Placed.Select(member => WaitOf(group, member)).Append(WaitOfCrowded(group)).FirstOrDefault(static wait => wait is not null));
 
     public bool HasAnswered(string silo) => _reports.ContainsKey(silo);
+
+    public bool IsStopping(string silo) => _reports.GetValueOrDefault(silo) is { } report && Rules.IsStopping(report.Silo.Stop);
 
     public bool IsActive(string silo) => HasAnswered(silo) || _active.Contains(silo, StringComparer.Ordinal);
 
@@ -132,6 +137,7 @@ internal sealed class ClusterView
         string[] silos = [.. Silos.Union(voters.Select(static member => member.ShownSilo).OfType<string>(), StringComparer.Ordinal)];
         int losses = Doubt is not null ? 0 : Groups.Select(static group => group.LossesSurvived).DefaultIfEmpty(Math.Max(0, _reports.Count - 1)).Min();
         int version = Reports.Select(static report => report.ActiveVersion).DefaultIfEmpty().Max();
+        bool mayStop = Doubt is null && AllowsStop();
         return new ClusterReport
         {
             Health = troubles.Exists(static group => !group.HasMajority) ? ClusterHealth.Unhealthy
@@ -139,7 +145,7 @@ internal sealed class ClusterView
                 : ClusterHealth.Healthy,
             Summary = Summarize(silos.Length, losses, troubles, warnings),
             LossesSurvived = losses,
-            MayStopSilo = Doubt is null && AllowsStop(),
+            MayStopSilo = mayStop,
             IsInMaintenance = Keeper.Roster.IsInMaintenance,
             ActiveVersion = version,
             Upgrade = DescribeUpgrade(version),
@@ -149,7 +155,8 @@ internal sealed class ClusterView
             GroupsThatDiffer = Groups.Count(static group => group.CopiesDiffer),
             NodesDown = voters.Count(static member => !member.Runs),
             NodesBehind = voters.Count(static member => member.State is MemberState.Behind or MemberState.Forgot),
-            Silos = [.. silos.Union(Keeper.Roster.Marks.Keys, StringComparer.Ordinal).Order(StringComparer.Ordinal).Select(Describe)],
+            Silos = [.. silos.Union(Keeper.Roster.Marks.Keys, StringComparer.Ordinal).Order(StringComparer.Ordinal)
+                .Select(silo => Describe(silo, mayStop && losses == 0 ? new StopPlan(this, silo) : null))],
             Troubles = [.. troubles.Take(ClusterReport.MaxTroubles)],
             Repairs = Keeper.Repairs,
             RepairsWaiting = Keeper.Waiting,
@@ -190,7 +197,7 @@ internal sealed class ClusterView
             : $"all silos support version {highest}; the old program can come back until Raft:UpgradeAfter has passed, or until: raft upgrade finish";
     }
 
-    private ClusterSilo Describe(string silo) => new(silo)
+    private ClusterSilo Describe(string silo, StopPlan? stop) => new(silo)
     {
         Zone = _reports.GetValueOrDefault(silo)?.Silo.Zone,
         Versions = _reports.GetValueOrDefault(silo)?.Silo.Versions,
@@ -202,6 +209,8 @@ internal sealed class ClusterView
         Leaders = Groups.Count(group => group.Members.Any(member => member.Silo == silo && member.Id == group.Leader)),
         HasSeat = Find(Founders)?.Members.Any(member => member.ShownSilo == silo) == true,
         MayGo = MayGo(silo),
+        StopWarning = stop?.Warning,
+        StopRisksData = stop is { RisksData: true },
         Obstacle = (MarkOf(silo) is SiloMark.Drained or SiloMark.Removed ? WhyNeeded(silo) : null) ?? Keeper.Obstacles.GetValueOrDefault(silo),
     };
 }

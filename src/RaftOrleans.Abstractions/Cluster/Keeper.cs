@@ -53,7 +53,8 @@ internal sealed class Keeper(KeeperOptions options)
             (_cluster, _options, _away) = (cluster, options, away);
             _warned = [.. cluster.Reports.Where(static report => report.Warnings.Count > 0).Select(static report => report.Silo.Name)];
             SiloTraits[] silos = [.. cluster.Reports.Select(static report => report.Silo)];
-            _placement = new Placement([.. silos.Select(static silo => silo.Name).Where(silo => cluster.MarkOf(silo) == SiloMark.None)], silos);
+            IEnumerable<string> staying = silos.Select(static silo => silo.Name).Where(silo => !cluster.IsStopping(silo));
+            _placement = new Placement([.. staying.Where(silo => cluster.MarkOf(silo) == SiloMark.None)], silos);
             foreach (SurveyedGroup group in cluster.Groups.Where(static group => group.Name != ClusterView.Founders))
             {
                 // A repair in progress counts as done, or the plan would make the same move twice.
@@ -95,7 +96,8 @@ internal sealed class Keeper(KeeperOptions options)
         /// <param name="isCalm">Whether all silos have been there for a while. More of them may be about to start otherwise.</param>
         public void Spread(bool isCalm)
         {
-            if (IsInMaintenance || Repairs.Concat(_cluster.Keeper.Repairs).Any(static repair => repair.Reason < RepairReason.SharedSilo))
+            if (IsInMaintenance || _cluster.Silos.Any(_cluster.IsStopping)
+                || Repairs.Concat(_cluster.Keeper.Repairs).Any(static repair => repair.Reason < RepairReason.SharedSilo))
             {
                 return;
             }
@@ -124,9 +126,10 @@ internal sealed class Keeper(KeeperOptions options)
             : null;
 
         /// <summary>The member could take the only free silo, and leave its group with a majority on another one.</summary>
-        private static string? WhyNodeStays(SurveyedGroup group, MemberView member) => group.IsComplete && group.CrowdedSilo is { } crowded && crowded != member.Silo
-            ? $"group '{group.Name}' has several nodes on silo '{crowded}', and one of them must move first"
-            : null;
+        private string? WhyNodeStays(SurveyedGroup group, MemberView member) =>
+            _cluster.KeepsSpread && group.IsComplete && group.CrowdedSilo is { } crowded && crowded != member.Silo
+                ? $"group '{group.Name}' has several nodes on silo '{crowded}', and one of them must move first"
+                : null;
 
         private RepairReason? WhyMustLeave(SurveyedGroup group, MemberView member)
         {
@@ -157,15 +160,34 @@ internal sealed class Keeper(KeeperOptions options)
             string[] others = SilosOfOthers(group, member);
             string? silo = _placement.Choose(
                 group.Name, others, silo => isSeat ? _cluster.Reports.Any(report => report.Silo.Name == silo && report.CanTakeSeat) : IsSafe(silo));
+            bool mayShare = !isSeat && !_cluster.KeepsSpread;
+            silo ??= mayShare ? FindSharedPlace(group, member, others) : null;
             if (silo is null)
             {
-                Obstacles.TryAdd(member.Silo!, $"no other silo can take {member.Id} of group '{group.Name}' so that the group survives the loss of a silo; start one more that holds nodes");
+                Obstacles.TryAdd(
+                    member.Silo!,
+                    $"no other silo can take {member.Id} of group '{group.Name}' so that the group survives the loss of a silo;"
+                        + " start one more that holds nodes"
+                        + (mayShare && member.Runs && _placement.Hosts > 0 ? ", or stop this silo to go back to fewer" : ""));
             }
 
             return silo;
 
             // Five nodes fit on three silos, but three do not fit on two.
             bool IsSafe(string target) => !others.Contains(target, StringComparer.Ordinal) || group.SurvivesLossWith(member, target);
+        }
+
+        /// <summary>Lets a small cluster shrink again, if the group then depends on no more silos than it does now.</summary>
+        private string? FindSharedPlace(SurveyedGroup group, MemberView member, string[] others)
+        {
+            string? silo = _placement.Choose(group.Name, others, group.DependsOn);
+            if (silo is not null || (member.State != MemberState.Away && !group.DependsOn(member.Silo)))
+            {
+                return silo;
+            }
+
+            return _placement.Choose(group.Name, others, host => _cluster.Find(ClusterView.Founders)?.DependsOn(host) == true)
+                ?? _placement.Choose(group.Name, others);
         }
 
         private (MemberView Member, string Silo, RepairReason? Reason) FindBetterPlace(SurveyedGroup group, MemberView member, bool isCalm)
@@ -189,7 +211,7 @@ internal sealed class Keeper(KeeperOptions options)
 
             // A group may depend on another silo instead of its present one, but not among two silos: the second may be a visitor.
             bool IsWelcome(string target) => target != member.Silo && !_warned.Contains(target)
-                && (!group.WouldDependOn(target, member) || (group.WouldFreeSiloOf(member) && _placement.Hosts >= 3));
+                && _cluster.Rules.MayMove(group.WouldDependOn(target, member) && !(group.WouldFreeSiloOf(member) && _placement.Hosts >= 3));
         }
 
         private bool IsUneven(int more, int fewer) => more - fewer > Math.Max(_options.Tolerance, more / 10);

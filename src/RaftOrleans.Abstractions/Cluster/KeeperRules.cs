@@ -32,6 +32,12 @@ internal class KeeperRules
     /// <summary>A replacement needs a leader, so it cannot end before the group has its majority again.</summary>
     public virtual bool RegainsMajority(bool isReplacing) => true;
 
+    /// <summary>A silo that has begun its stop still answers, but no group can count on it.</summary>
+    public virtual bool IsStopping(StopStage stage) => stage != StopStage.Running;
+
+    /// <summary>A move that only improves the placement must not give a further silo the power to stop the group.</summary>
+    public virtual bool MayMove(bool addsDependence) => !addsDependence;
+
     /// <summary>A drained silo may go when no group needs it.</summary>
     public virtual bool MayGo(bool isNeeded, bool hasLeaders) => !isNeeded;
 }

@@ -41,10 +41,13 @@ internal sealed record SiloTraits(string Name, string? Zone = null, bool HoldsNo
     /// <summary>Null from an earlier program.</summary>
     public string? Engine { get; init; }
 
-    /// <summary>Only set when a silo is asked for its traits alone. Earlier versions answer that question too, and seem to run.</summary>
+    /// <summary>A silo of an earlier program seems to run.</summary>
     public StopStage Stop { get; init; }
 
-    /// <summary>Only set together with <see cref="Stop"/>; null from an earlier program.</summary>
+    /// <summary>Whether it is a founding silo; false from an earlier program.</summary>
+    public bool HasSeat { get; init; }
+
+    /// <summary>Only set when a silo is asked for its traits alone; null from an earlier program.</summary>
     public StorageRoles? Storage { get; init; }
 }
 

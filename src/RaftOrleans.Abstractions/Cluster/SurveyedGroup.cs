@@ -52,6 +52,13 @@ internal sealed class SurveyedGroup
 
     public int Voters => Members.Count(static member => member.Votes);
 
+    public int Quorum => SafetyRules.Standard.Quorum(Voters);
+
+    public long StateBytes => _nodes.Select(static one => one.Node.StateBytes).DefaultIfEmpty().Max();
+
+    /// <inheritdoc cref="NodeReport.HasFaults"/>
+    public bool HasFaults => _nodes.Exists(static one => one.Node.HasFaults);
+
     public NodeId Leader => _leader?.Id ?? NodeId.None;
 
     public bool IsAsleep => _leader is { IsAsleep: true };
@@ -97,6 +104,13 @@ internal sealed class SurveyedGroup
     /// <summary>Whether the group survives the loss of any silo once a member is on another one, and all have caught up and vote.</summary>
     public bool SurvivesLossWith(MemberView moved, string target) => FindCrowded(member => member == moved ? target : member.Silo) is null;
 
+    /// <summary>Whether some members are a majority in each membership that may count.</summary>
+    public bool IsMajority(IEnumerable<MemberView> some) =>
+        Array.TrueForAll(_possible, members => GroupMembers.IsMajority(members, some.Select(static member => member.Id)));
+
+    /// <summary>Whether the voters on all other silos are no majority.</summary>
+    public bool DependsOn(string? silo) => SpareVotersWithout(silo) < 0;
+
     /// <summary>Whether the group can lose a silo now, but not once a member has moved there.</summary>
     public bool WouldDependOn(string target, MemberView moved) => moved.Votes && SpareVotersWithout(target) == 0;
 
@@ -104,13 +118,13 @@ internal sealed class SurveyedGroup
     public bool WouldFreeSiloOf(MemberView moved) => SpareVotersWithout(moved.Silo) == -1;
 
     private int SpareVotersWithout(string? silo) =>
-        Members.Count(member => member.Votes && member.Silo != silo) - SafetyRules.Standard.Quorum(Voters);
+        Members.Count(member => member.Votes && member.Silo != silo) - Quorum;
 
     /// <summary>The silo with the most voters, if the others are no majority; or null.</summary>
     private string? FindCrowded(Func<MemberView, string?> siloOf)
     {
         (string fullest, int nodes) = Members.Where(static member => member.Votes).CountBy(member => siloOf(member) ?? "").MaxBy(static silo => silo.Value);
-        return Voters - nodes < SafetyRules.Standard.Quorum(Voters) ? fullest : null;
+        return Voters - nodes < Quorum ? fullest : null;
     }
 
     /// <summary>How many silos can be lost, the fullest first, with a majority of copies left in each set of voters.</summary>
@@ -155,6 +169,16 @@ internal sealed class SurveyedGroup
         };
     }
 
+    /// <returns>Null if no silo of a missing voter is known to be away.</returns>
+    private string? FindSilosToStart()
+    {
+        IGrouping<string?, MemberView>[] away = [.. Members.Where(static member => member is { Votes: true, IsAway: true })
+            .GroupBy(static member => member.ShownSilo)];
+        bool isOneEnough = Array.TrueForAll(away, silo => IsMajority([.. Members.Where(static member => member.Runs), .. silo]));
+        string names = string.Join(isOneEnough ? " or " : " and ", away.Select(static silo => $"'{silo.Key}'"));
+        return away.Length == 0 ? null : $"start silo {names}";
+    }
+
     /// <returns>Whether the voters reach each other.</returns>
     private bool FindProblems(ClusterView cluster)
     {
@@ -167,13 +191,18 @@ internal sealed class SurveyedGroup
         }
 
         _problems.AddRange(Members.Where(static member => member.Votes).Select(static member => member.Trouble).OfType<string>());
+        if (!HasMajority && FindSilosToStart() is { } remedy)
+        {
+            _problems.Add(remedy);
+        }
+
         if (Members.Count == 0)
         {
             _problems.AddRange(_nodes.Where(static one => one.Node.Problem is not null).Select(static one => $"{one.Node.Id} on silo '{one.Silo}': {one.Node.Problem}"));
         }
 
         int before = _problems.Count;
-        if (_nodes.Exists(static one => one.Node.HasFaults))
+        if (HasFaults)
         {
             _problems.Add("faults are injected into it");
         }
@@ -205,6 +234,8 @@ internal sealed record MemberView(NodeId Id, string? Silo, bool Votes, MemberSta
 
     public bool Runs => State is MemberState.Current or MemberState.Behind or MemberState.Forgot;
 
+    public bool IsAway => State == MemberState.Away || ShownSilo != Silo;
+
     /// <summary>What is wrong with it, in words; null if nothing.</summary>
     public string? Trouble => State == MemberState.Current && Problem is null ? null : $"{Id}{(ShownSilo is null ? "" : $" on silo '{ShownSilo}'")} " + State switch
     {
@@ -212,7 +243,7 @@ internal sealed record MemberView(NodeId Id, string? Silo, bool Votes, MemberSta
         MemberState.Behind => "is catching up" + (Refill is not null ? $", and has {Refill}" : Problem is not null ? $", but {Problem}" : ""),
         MemberState.Forgot => "has forgotten entries that it had acknowledged",
         MemberState.DiskLost => "has lost its disk",
-        _ when State == MemberState.Away || ShownSilo != Silo => "is away with its silo",
+        _ when IsAway => "is away with its silo",
         _ => Problem is null ? "does not run" : $"does not run: {Problem}",
     };
 }

@@ -65,9 +65,13 @@ internal sealed record HostList(IReadOnlyList<string> Names, IEnumerable<SiloTra
     /// <param name="others">The silos of the group's other nodes.</param>
     public string BestFor(string group, IEnumerable<string> others)
     {
+        // Of two silos, one gets the majority. If that is always the same, and a founding one, the other can be lost.
         int first = (int)(NameHash.Of(group) % (ulong)Names.Count);
-        return new Placement([.. Names.Skip(first), .. Names.Take(first)], Traits).Choose(group, [.. others])!;
+        string[] hosts = Names.Count == 2 ? [.. Names.OrderByDescending(HasSeat)] : [.. Names.Skip(first), .. Names.Take(first)];
+        return new Placement(hosts, Traits).Choose(group, [.. others])!;
     }
+
+    private bool HasSeat(string silo) => Traits.Any(one => one.Name == silo && one.HasSeat);
 }
 
 /// <summary>The level of a line in the log.</summary>

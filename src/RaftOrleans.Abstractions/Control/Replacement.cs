@@ -4,8 +4,8 @@ namespace RaftOrleans.Lab;
 
 /// <summary>A new member takes the place of an old one. The group's control stores this until it ends, and has one at a time.</summary>
 /// <remarks>
-/// <para>A member without a usable disk is replaced <b>in place</b>: its next incarnation gets its number. So is one on a silo that the group cannot lose
-/// anyway. Any other member <b>moves</b>: a learner with another number catches up first, and one joint change swaps the two. The old disk stays
+/// <para>A member without a usable disk is replaced <b>in place</b>: its next incarnation gets its number. So is one on a silo that keeps a majority
+/// without it. Any other member <b>moves</b>: a learner with another number catches up first, and one joint change swaps the two. The old disk stays
 /// until that is committed, so a move never lowers the number of losses that the group survives.</para>
 /// <para>Each change names the membership that it rests on, so steps may be repeated, delayed, or taken by two controls at once.</para>
 /// </remarks>
@@ -26,8 +26,11 @@ internal sealed record Replacement(NodeRepair Repair, NodeId New)
     /// <summary>Chooses the new member for a repair. <see cref="Obstacle"/> says whether it may begin.</summary>
     public static Replacement For(NodeRepair repair, GroupRecord record, GroupStatus status)
     {
-        bool isInPlace = repair.Reason is RepairReason.DiskLost or RepairReason.Forgot || (repair.Reason == RepairReason.SharedSilo && LeaderOf(status)?.Membership is { } all
-            && !GroupMembers.IsMajority(all, status.Nodes.Where(node => node.Silo != repair.From).Select(static node => node.Id)));
+        IEnumerable<NodeId> neighbours = status.Nodes.Where(node => node.Silo == repair.From && node.Id.Number != repair.Node.Number)
+            .Select(static node => node.Id);
+        bool isInPlace = repair.Reason is RepairReason.DiskLost or RepairReason.Forgot
+            || (repair.Reason == RepairReason.SharedSilo && LeaderOf(status)?.Membership is { } all
+                && GroupMembers.IsMajority(all, neighbours));
         return new Replacement(repair, isInPlace ? record.Current(repair.Node.Number).NextIncarnation() : record.Spare());
     }
 

@@ -8,7 +8,10 @@ internal static class ClusterPrinter
     public static void Print(Terminal terminal, ClusterAnswer cluster)
     {
         terminal.Wrapped(Terminal.Clean($"{cluster.Health}: {cluster.Summary}"));
-        terminal.Line(cluster.MayStopSilo ? "a rollout may stop the next silo" : "a rollout must wait");
+        ClusterSiloRow[] needed = [.. cluster.Silos.Where(static silo => silo.StopWarning is not null)];
+        terminal.Wrapped(Terminal.Clean(!cluster.MayStopSilo ? "a rollout must wait"
+            : needed.Length == 0 ? "a rollout may stop the next silo"
+            : $"a rollout interrupts the cluster when it stops silo {string.Join(" or ", needed.Select(static silo => $"'{silo.Name}'"))}"));
         if (cluster.ActiveVersion > 0)
         {
             terminal.Wrapped(Terminal.Clean($"version {cluster.ActiveVersion} is active{(cluster.Upgrade is null ? "" : $"; {cluster.Upgrade}")}"));
@@ -32,6 +35,7 @@ internal static class ClusterPrinter
         string[] notes =
         [
             .. cluster.Silos.Where(static silo => silo.Obstacle is not null).Select(static silo => $"silo '{silo.Name}': {silo.Obstacle}"),
+            .. needed.Select(static silo => $"silo '{silo.Name}': {silo.StopWarning}"),
             .. cluster.Warnings,
         ];
         if (notes.Length > 0)

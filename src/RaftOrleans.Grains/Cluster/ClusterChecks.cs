@@ -31,12 +31,22 @@ internal static class ClusterChecks
     }
 
     /// <summary>It is never unhealthy, because an endpoint with all checks would then take the other silos out of service while one restarts.</summary>
-    private sealed class RolloutCheck(IRaftCluster cluster) : IHealthCheck
+    private sealed class RolloutCheck(IRaftCluster cluster, ILocalSiloDetails local) : IHealthCheck
     {
-        public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default) =>
-            await cluster.GetReportAsync(cancellationToken) is { MayStopSilo: false } report
-                ? HealthCheckResult.Degraded($"no silo may be stopped now: {report.Summary}")
-                : HealthCheckResult.Healthy("the next silo may be stopped");
+        public async Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
+        {
+            ClusterReport report = await cluster.GetReportAsync(cancellationToken);
+            if (!report.MayStopSilo)
+            {
+                return HealthCheckResult.Degraded($"no silo may be stopped now: {report.Summary}");
+            }
+
+            ClusterSilo[] needed = [.. report.Silos.Where(static silo => silo.StopWarning is not null)];
+            string warnings = string.Join("; ", needed.Select(static silo => $"silo '{silo.Name}': {silo.StopWarning}"));
+            return Array.Exists(needed, silo => silo.Name == local.Name && silo.StopRisksData)
+                ? HealthCheckResult.Degraded($"other silos need this one; {warnings}")
+                : HealthCheckResult.Healthy(needed.Length == 0 ? "the next silo may be stopped" : $"this silo may be stopped; {warnings}");
+        }
     }
 
     /// <summary>It asks no other silo. A group without a majority does not count while others have one, because no other silo would serve better.</summary>

@@ -105,6 +105,7 @@ internal sealed class ClusterWatch(
         return new ClusterView([.. founders.Union(groups, StringComparer.Ordinal)], nodes.ActiveSilos, reports, _keeper)
         {
             Doubt = doubt,
+            KeepsSpread = local.KeepsSpread,
         };
     }
 }

@@ -20,6 +20,13 @@ internal sealed class LocalSilo(
         Engine = options.Value.Engine.ToString(),
     };
 
+    /// <summary>With what changes while the silo runs.</summary>
+    public SiloTraits CurrentTraits =>
+        Traits with { Stop = services.GetRequiredService<StopStages>().Current, HasSeat = Founders?.Node is not null };
+
+    /// <inheritdoc cref="ClusterView.KeepsSpread"/>
+    public bool KeepsSpread => options.Value.Silos >= 3;
+
     public SiloHosts Hosts => services.GetRequiredService<SiloHosts>();
 
     /// <summary>Null with another kind of clustering.</summary>
@@ -36,7 +43,7 @@ internal sealed class LocalSilo(
     {
         Task<NodeReport?> seat = Founders?.ReportAsync() ?? Task.FromResult<NodeReport?>(null);
         NodeReport?[] reports = await Task.WhenAll(nodes.All.Select(ReportAsync).Append(seat));
-        return new SiloReport(Traits, [.. reports.OfType<NodeReport>()])
+        return new SiloReport(CurrentTraits, [.. reports.OfType<NodeReport>()])
         {
             // The link to an earlier process of a silo says nothing about the one that runs now.
             Unheard = [.. links.Absent.Select(static link => link.Name).OfType<string>().Where(name => !links.Present.Any(link => link.Name == name))],

@@ -41,9 +41,8 @@ internal sealed class SiloPost(
 
     public Task<SiloReport> Report() => Task.Run(local.ReportAsync);
 
-    public Task<SiloTraits> GetTraits() => Task.FromResult(local.Traits with
+    public Task<SiloTraits> GetTraits() => Task.FromResult(local.CurrentTraits with
     {
-        Stop = stop.Current,
         Storage = leaders.OwnRoles(takesMore: stop.Current == StopStage.Running && local.Hosts.Names.Contains(local.Traits.Name)),
     });
 

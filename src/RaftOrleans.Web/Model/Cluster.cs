@@ -55,6 +55,9 @@ internal sealed record ClusterSiloRow(
 
     public string? Engine { get; init; }
 
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? StopWarning { get; init; }
+
     public static ClusterSiloRow From(ClusterSilo silo) => new(
         silo.Name,
         ClusterWords.StateOf(silo),
@@ -70,6 +73,7 @@ internal sealed record ClusterSiloRow(
     {
         Versions = silo.Versions,
         Engine = silo.Engine,
+        StopWarning = silo.StopWarning,
     };
 }
 

@@ -74,14 +74,15 @@ public sealed class ClusterHealthTests
         ClusterReport report = ViewOfLastFollower(KeeperReport.None).Report;
 
         Assert.Equal(
-            "1 group on 3 silos, no majority in 1 group; group 'g': it has no majority; n1 on silo 'A' is away with its silo; n3 on silo 'C' is away with its silo",
+            "1 group on 3 silos, no majority in 1 group; group 'g': it has no majority; n1 on silo 'A' is away with its silo; n3 on silo 'C' is away with its silo"
+                + "; start silo 'A' or 'C'",
             report.Summary);
         Assert.Equal([("A", false, 1), ("B", true, 1), ("C", false, 1)], report.Silos.Select(static silo => (silo.Name, silo.IsRunning, silo.Nodes)));
     }
 
     [Fact]
     public void A_silo_that_answers_is_not_named_for_a_node_that_it_does_not_report() => Assert.Equal(
-        "it has no majority; n1 on silo 'A' is away with its silo; n3 does not run",
+        "it has no majority; n1 on silo 'A' is away with its silo; n3 does not run; start silo 'A'",
         Assert.Single(ViewOfLastFollower(KeeperReport.None, new SiloReport(new("C"), [])).Report.Troubles).Reason);
 
     [Fact]

@@ -85,6 +85,24 @@ public sealed class KeeperTests
     public void A_move_that_adds_no_such_dependence_is_made(string silos, string homes, string move) =>
         Assert.Contains(new Reported(silos, [.. Enumerable.Repeat(homes, 8)]).PlanAfter(Long), one => one.EndsWith(move, StringComparison.Ordinal));
 
+    [Theory]
+    [InlineData("AB", "AAB", "B", "", "n3 B>A SiloAway")]
+    [InlineData("ABC", "ABC", "C", "", "n3 C>A SiloAway")]
+    [InlineData("AB", "AAB", "", "B", "n3 B>A Drain")]
+    [InlineData("AB", "AAB", "", "A", "n1 A>B Drain")]
+    [InlineData("ABC", "ABC", "", "C", null)]
+    public void Only_a_small_cluster_shrinks_and_only_without_a_further_dependence(
+        string silos, string homes, string away, string drained, string? move)
+    {
+        Roster roster = drained.Length == 0 ? new() : new Roster().With(drained, SiloMark.Drained);
+
+        Assert.Equal(move, new Reported(silos, homes) { Away = away, Roster = roster, IsSmall = true }.PlanAfter(Long).SingleOrDefault());
+        Assert.Empty(new Reported(silos, homes) { Away = away, Roster = roster }.PlanAfter(Long));
+    }
+
+    [Fact]
+    public void No_node_is_spread_while_a_silo_stops() => Assert.Empty(new Reported("ABC", "AAB") { Stopping = "C" }.PlanAfter(Long));
+
     [Fact]
     public void Zones_come_before_balance()
     {

@@ -27,10 +27,27 @@ internal sealed class Reported(string silos, params string[] groups)
     /// <summary>Two silos that cannot reach each other.</summary>
     public string Cut { get; init; } = "";
 
+    /// <summary>The silos that have begun an orderly stop.</summary>
+    public string Stopping { get; init; } = "";
+
+    /// <summary>Whether the first group is that of the founding silos.</summary>
+    public bool HasFounders { get; init; }
+
+    /// <summary>Whether the operator wants fewer than three silos.</summary>
+    public bool IsSmall { get; init; }
+
+    public long StateBytes { get; init; }
+
     public Roster Roster { get; init; } = new();
 
     public ClusterView View => new(
-        [.. groups.Select(static (_, place) => NameOf(place))], [.. silos.Except(Away).Select(static silo => $"{silo}")], silos.Except(Away).Select(ReportOf), new KeeperReport(Roster));
+        [.. groups.Select((_, place) => NameOf(place))],
+        [.. silos.Except(Away).Select(static silo => $"{silo}")],
+        silos.Except(Away).Select(ReportOf),
+        new KeeperReport(Roster))
+    {
+        KeepsSpread = !IsSmall,
+    };
 
     /// <summary>The plan of a keeper that has seen this for a time, as <c>n3 C>D</c>.</summary>
     public string[] PlanAfter(TimeSpan time)
@@ -40,13 +57,16 @@ internal sealed class Reported(string silos, params string[] groups)
         return [.. keeper.Plan(View, time).Repairs.Select(static repair => $"{repair.Node} {repair.From}>{repair.To} {repair.Reason}")];
     }
 
-    private static string NameOf(int place) => $"group-{place}";
+    private string NameOf(int place) => HasFounders && place == 0 ? ClusterView.Founders : $"group-{place}";
 
     private IEnumerable<NodeId> NodesOf(string homes, bool areJoining) =>
         homes.Index().Where(home => Joining.Contains(home.Item) == areJoining).Select(static home => NodeId.Of(home.Index + 1));
 
     private SiloReport ReportOf(char silo) => new(
-        new SiloTraits($"{silo}", Zones.Length == 0 ? null : $"{Zones[silos.IndexOf(silo)]}"),
+        new SiloTraits($"{silo}", Zones.Length == 0 ? null : $"{Zones[silos.IndexOf(silo)]}")
+        {
+            Stop = Stopping.Contains(silo) ? StopStage.Begun : StopStage.Running,
+        },
         [.. groups.SelectMany((homes, group) => homes.Index().Where(home => home.Item == silo).Select(home => ReportOf(NameOf(group), homes, home.Index)))])
     {
         Unheard = Cut.Contains(silo) ? [.. Cut.Where(other => other != silo).Select(static other => $"{other}")] : [],
@@ -58,6 +78,7 @@ internal sealed class Reported(string silos, params string[] groups)
         Membership = Membership.Of(NodesOf(homes, areJoining: false)) with { Joining = [.. NodesOf(homes, areJoining: true)] },
         IsBehind = Unmatched.Contains(homes[place]),
         IsSettled = true,
+        StateBytes = StateBytes,
         Followers = place > 0 ? null : [.. homes.Index().Skip(1).Select(home => new FollowerReport(NodeId.Of(home.Index + 1), $"{home.Item}", Behind.Contains(home.Item), false))],
     };
 }

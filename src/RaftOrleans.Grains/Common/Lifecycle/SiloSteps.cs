@@ -13,6 +13,10 @@ internal sealed class SiloStep(int stage, string? waits, TimeSpan limit)
     public string? Waits => waits;
 
     public TimeSpan Limit => limit;
+
+    /// <summary>The limit of a step that may take only a third of the host's time for a stop.</summary>
+    public TimeSpan LimitWithin(TimeSpan shutdownTimeout) =>
+        shutdownTimeout >= TimeSpan.Zero && shutdownTimeout / 3 < limit ? shutdownTimeout / 3 : limit;
 }
 
 /// <summary>All steps of a silo's start and stop, in order. No other class chooses a stage of Orleans.</summary>
@@ -60,6 +64,9 @@ internal static class SiloSteps
 
     // The stop, while the silo is active.
     public static readonly SiloStep BeginStop = Stop(Last, "for the first step of its stop");
+
+    /// <summary>It also ends after a third of the <c>ShutdownTimeout</c>.</summary>
+    public static readonly SiloStep Majorities = Stop(Active + 1, "until the other silos have the majorities of its groups", seconds: 60);
     public static readonly SiloStep EndWork = Stop(Active, "for the end of its background work");
     public static readonly SiloStep Handover = Stop(Active, "until other silos lead its groups", seconds: 3);
 

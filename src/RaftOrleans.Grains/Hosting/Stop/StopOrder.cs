@@ -23,14 +23,7 @@ internal sealed partial class StopOrder(
     private readonly ILogger _logger = new GuardedLogger(logger);
     private long _began;
 
-    private TimeSpan RoundTimeout
-    {
-        get
-        {
-            TimeSpan share = host.Value.ShutdownTimeout / 3;
-            return share >= TimeSpan.Zero && share < SiloSteps.FirstRound.Limit ? share : SiloSteps.FirstRound.Limit;
-        }
-    }
+    private TimeSpan RoundTimeout => SiloSteps.FirstRound.LimitWithin(host.Value.ShutdownTimeout);
 
     /// <summary>Typed groups need no active silo, so without a provider the second round is enough.</summary>
     private bool HasProviders => machines.Any(static one => one.Machine == StateMachineRegistry.Documents);
@@ -43,6 +36,7 @@ internal sealed partial class StopOrder(
         .AddSingleton<ApplicationGrains>()
         .AddSingleton<IConfigureGrainContextProvider>(static provider => provider.GetRequiredService<ApplicationGrains>())
         .AddSingleton<IActivationWorkingSetObserver>(static provider => provider.GetRequiredService<ApplicationGrains>())
+        .AddSingleton<ISiloPart, MajorityStop>()
         .AddSingleton<ISiloPart, StopOrder>();
 
     public void Join(SiloLifecycle lifecycle)

@@ -48,6 +48,9 @@ internal sealed class KeptCluster
     /// <summary>Called when silos may have started or stopped, before their nodes follow.</summary>
     public Action? Following { get; init; }
 
+    /// <inheritdoc cref="ClusterView.KeepsSpread"/>
+    public bool KeepsSpread { get; init; } = true;
+
     /// <summary>The room that each silo has on its disk for a restored state.</summary>
     public long FreeBytes { get; set; } = long.MaxValue;
 
@@ -137,7 +140,11 @@ internal sealed class KeptCluster
         KeeperReport keeper = _keeper = current ?? _keeper;
         SiloReport?[] reports = await Task.WhenAll(Silos.Where(silo => silo.IsUp && (from.Silo is null || !IsCut(from.Silo, silo))).ToArray().Select(ReportAsync));
         await from.Process.DelayAsync(TimeSpan.Zero);
-        return new ClusterView(groups, ActiveSilos, reports.OfType<SiloReport>(), keeper, Rules) { Doubt = current is null ? "the keeper does not answer" : null };
+        return new ClusterView(groups, ActiveSilos, reports.OfType<SiloReport>(), keeper, Rules)
+        {
+            Doubt = current is null ? "the keeper does not answer" : null,
+            KeepsSpread = KeepsSpread,
+        };
     }
 
     /// <summary>Adds a line of the library to the log of the run. An error fails the run.</summary>
@@ -183,7 +190,8 @@ internal sealed class KeptCluster
             return null;
         }
 
-        SiloReport report = new(new SiloTraits(silo.Name, silo.Zone), [.. Groups.SelectMany(group => group.ReportsOf(silo))])
+        SiloTraits traits = new(silo.Name, silo.Zone) { Stop = silo.IsStopping ? StopStage.Begun : StopStage.Running };
+        SiloReport report = new(traits, [.. Groups.SelectMany(group => group.ReportsOf(silo))])
         {
             Unheard = [.. Silos.Where(other => IsCut(silo, other)).Select(static other => other.Name)],
             Waits = GroupControl.WaitsOf(Groups.Select(group => group.Control.On(silo)).OfType<GroupControl>()),

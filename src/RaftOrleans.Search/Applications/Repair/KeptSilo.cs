@@ -40,6 +40,9 @@ internal sealed class KeptSilo(ApplicationWorld run, int number, string? zone)
     /// <summary>Whether its nodes wait for the version gate, or for the check of its identity.</summary>
     public bool IsJoining { get; set; }
 
+    /// <summary>Whether it has begun an orderly stop.</summary>
+    public bool IsStopping { get; set; }
+
     public bool IsFrozen { get; set; }
 
     public bool IsDiskStalled { get; set; }

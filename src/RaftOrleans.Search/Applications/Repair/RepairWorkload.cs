@@ -4,7 +4,7 @@ namespace RaftOrleans.Simulation;
 
 /// <summary>
 /// Silos with several groups crash, lose disks, come, and are drained, while clients write. The library's keeper and controls look after the
-/// groups, and an operator believes what health and drain say.
+/// groups, and an operator believes what health and drain say. Every fourth seed is a <see cref="ResizeRun"/> instead.
 /// </summary>
 internal sealed class RepairWorkload : ApplicationWorkload
 {
@@ -21,6 +21,7 @@ internal sealed class RepairWorkload : ApplicationWorkload
         new("forgetful-node-stays", "a node that has forgotten entries is not replaced", RepairChecks.Repaired, new KeepsForgetfulNode()),
         new("deleted-before-commit", "a moved node is deleted before its removal is committed", RepairChecks.MemberKept, new TrustsAnyMembership()),
         new("drained-too-early", "a drained silo may go as soon as it has no leaders", RepairChecks.Drained, new LetsFollowersGo()),
+        .. ResizeRun.Bugs,
     ];
 
     /// <summary>The silos have faults of their own, which strike all their nodes together.</summary>
@@ -31,7 +32,10 @@ internal sealed class RepairWorkload : ApplicationWorkload
         return plan with { Nodes = plan.Nodes with { FaultTime = TimeSpan.FromSeconds(5 + random.NextInt32(20)), Options = options } };
     }
 
-    public override async Task RunAsync(ApplicationWorld world)
+    public override Task RunAsync(ApplicationWorld world) =>
+        world.Plan.Seed % 4 == 3 ? new ResizeRun(world).RunAsync() : RunWithFaultsAsync(world);
+
+    private static async Task RunWithFaultsAsync(ApplicationWorld world)
     {
         KeptCluster cluster = new(world);
         RepairChecks checks = new(cluster);

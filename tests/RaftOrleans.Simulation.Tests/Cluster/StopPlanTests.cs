@@ -1,0 +1,63 @@
+using RaftOrleans.Lab;
+
+namespace RaftOrleans.Simulation.Tests.Cluster;
+
+/// <summary>Silo B stops in order.</summary>
+public sealed class StopPlanTests
+{
+    private const string Takes = "its stop takes the majority of 2 groups until it returns";
+
+    [Theory]
+    [InlineData("ABC", "ABC", "", "", false, null)]
+    [InlineData("AB", "AAB", "", "", true, null)]
+    [InlineData("AB", "BBA", "", "", true, "n2 B>A")]
+    [InlineData("ABC", "ABC", "C", "", true, "n3 C>A")]
+    [InlineData("ABC", "ABC", "", "C", true, "n2 B>A")]
+    [InlineData("ABCD", "ABC", "C", "", false, "n3 C>D")]
+    [InlineData("ABC", "B", "", "", false, "n1 B>A")]
+    [InlineData("ABC", "ABC", "", "AC", true, null)]
+    public void A_node_moves_only_if_the_silos_that_stay_need_it(
+        string silos, string homes, string away, string stopping, bool isSmall, string? move)
+    {
+        StopPlan plan = new(new Reported(silos, homes) { Away = away, Stopping = stopping, IsSmall = isSmall }.View, "B");
+
+        Assert.Equal(move, plan.Moves.Select(static one => $"{one.Node} {one.From}>{one.To}").SingleOrDefault());
+        Assert.Equal((move is null ? 0 : 1, null), (plan.Awaited, plan.Warning));
+    }
+
+    [Fact]
+    public void One_disk_gets_no_majority_where_the_operator_wants_three_silos()
+    {
+        StopPlan plan = new(new Reported("ABC", "ABC") { Away = "C" }.View, "B");
+
+        Assert.Empty(plan.Moves);
+        Assert.EndsWith("start another silo that holds nodes first", plan.Warning, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("B", 0)]
+    [InlineData("AB", 1)]
+    public void When_the_founders_stop_only_another_founder_gets_a_majority(string founders, int moves)
+    {
+        StopPlan plan = new(new Reported("AB", founders, "BBA") { HasFounders = true, IsSmall = true }.View, "B");
+
+        Assert.Equal((moves, moves == 0), (plan.Moves.Count, plan.RisksData));
+    }
+
+    [Theory]
+    [InlineData(true, false, 0, $"{Takes}; to avoid that, list three silos in Raft:Members")]
+    [InlineData(false, true, 0, $"{Takes}; end the maintenance first, so that nodes can move")]
+    [InlineData(false, false, 1 << 30, "its stop may end before the majority of 2 groups has moved; drain it first")]
+    [InlineData(false, false, 0, null)]
+    public void The_report_says_beforehand_what_a_stop_cannot_keep(bool hasFounders, bool isInMaintenance, long bytes, string? warning)
+    {
+        Roster roster = new() { IsInMaintenance = isInMaintenance };
+        Reported cluster = new("AB", "B", "BBA") { HasFounders = hasFounders, IsSmall = true, Roster = roster, StateBytes = bytes };
+
+        Assert.Equal([null, warning], cluster.View.Report.Silos.Select(static silo => silo.StopWarning));
+    }
+
+    [Fact]
+    public void A_lone_silo_leaves_nothing_behind_to_warn_of() =>
+        Assert.Null(Assert.Single(new Reported("B", "B", "BBB") { HasFounders = true }.View.Report.Silos).StopWarning);
+}
