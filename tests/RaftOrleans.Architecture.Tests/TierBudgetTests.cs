@@ -4,7 +4,8 @@ namespace RaftOrleans.Architecture.Tests;
 public sealed class TierBudgetTests
 {
     private readonly TierBudget _budget = new(
-        "RaftOrleans.Some.Tests", new TierLimits(["# a comment", "own-silos Some.Tour  # why", "quick Some.Tests 3 0", "gate  Some.Tests 4 1"]));
+        "RaftOrleans.Some.Tests",
+        new TierLimits(["# a comment", "own-silos Some.Tour  # why", "quick Some.Tests 3 0", "gate  Some.Tests 4 1"]));
 
     [Theory]
     [InlineData(3, 0, "has started 3 silos of its own")]
@@ -68,7 +69,8 @@ public sealed class TierBudgetTests
 
     [Fact]
     public void An_invalid_line_of_the_limits_is_quoted() =>
-        Assert.Contains("'gate 4'", Assert.Throws<FormatException>(static () => new TierLimits(["gate 4"])).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "'gate 4'", Assert.Throws<FormatException>(static () => new TierLimits(["gate 4"])).Message, StringComparison.Ordinal);
 
     [Theory]
     [InlineData(null, 1)]

@@ -5,7 +5,9 @@ using Microsoft.Extensions.Hosting;
 namespace RaftOrleans.Tests;
 
 /// <summary>Counts each silo that starts in this process for the test that has built its host, whichever helper it used.</summary>
-/// <remarks>Every builder of a host announces its result to diagnostic listeners. <c>WebApplicationFactory</c> uses the same event.</remarks>
+/// <remarks>
+/// Every builder of a host announces its result to diagnostic listeners. <c>WebApplicationFactory</c> uses the same event.
+/// </remarks>
 internal sealed class SiloCounter : IObserver<DiagnosticListener>, IObserver<KeyValuePair<string, object?>>
 {
     public static IDisposable Subscribe() => DiagnosticListener.AllListeners.Subscribe(new SiloCounter());

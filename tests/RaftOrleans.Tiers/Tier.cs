@@ -16,7 +16,9 @@ public enum Tier
     Long,
 }
 
-/// <summary>Sets the tier of a test or a class. The nearest one counts. A test without any is quick, unless its project says otherwise.</summary>
+/// <summary>
+/// Sets the tier of a test or a class. The nearest one counts. A test without any is quick, unless its project says otherwise.
+/// </summary>
 [AttributeUsage(AttributeTargets.Class | AttributeTargets.Method)]
 public sealed class TierAttribute(Tier tier) : Attribute
 {

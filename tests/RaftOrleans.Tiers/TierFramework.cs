@@ -4,7 +4,9 @@ using Xunit.Sdk;
 
 namespace RaftOrleans.Tests;
 
-/// <summary>xunit with two additions: each test has exactly one trait <c>Tier</c>, and its results pass through a <see cref="TierGuard"/>.</summary>
+/// <summary>
+/// xunit with two additions: each test has exactly one trait <c>Tier</c>, and its results pass through a <see cref="TierGuard"/>.
+/// </summary>
 public sealed class TierFramework(IMessageSink diagnostics) : XunitTestFramework(diagnostics)
 {
     internal static Tier TierOf(ITestMethod test) => TierAttribute.Of(test.TestClass.Class.ToRuntimeType(), test.Method.ToRuntimeMethod());
@@ -63,7 +65,8 @@ public sealed class TierFramework(IMessageSink diagnostics) : XunitTestFramework
     }
 
     private sealed class Runner(
-        ITestAssembly assembly, IEnumerable<IXunitTestCase> tests, IMessageSink diagnostics, IMessageSink results, ITestFrameworkExecutionOptions options)
+        ITestAssembly assembly, IEnumerable<IXunitTestCase> tests, IMessageSink diagnostics, IMessageSink results,
+        ITestFrameworkExecutionOptions options)
         : XunitTestAssemblyRunner(assembly, tests, diagnostics, results, options)
     {
         protected override IMessageBus CreateMessageBus()

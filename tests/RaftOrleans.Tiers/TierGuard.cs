@@ -56,10 +56,14 @@ internal sealed class TierGuard(IMessageBus inner, TierBudget budget, CostTable 
         }
 
         string? excess = budget.Charge(test) ?? (ReadEndedChildren() == _childrenBefore.Value ? null : TierBudget.UncountedProcess);
-        return excess is null ? result : new TestFailed(result.Test, result.ExecutionTime, result.Output, new InvalidOperationException(excess));
+        return excess is null
+            ? result
+            : new TestFailed(result.Test, result.ExecutionTime, result.Output, new InvalidOperationException(excess));
     }
 
-    /// <summary>A number that rises whenever a child process ends. It reveals processes that the product starts, of which .NET tells nothing.</summary>
+    /// <summary>
+    /// A number that rises whenever a child process ends. It reveals processes that the product starts, of which .NET tells nothing.
+    /// </summary>
     /// <returns>Null outside Linux, and where tests of other tiers may start processes.</returns>
     private string? ReadEndedChildren()
     {

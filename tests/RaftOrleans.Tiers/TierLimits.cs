@@ -25,7 +25,8 @@ internal sealed class TierLimits
                     _maximums.Add(($"RaftOrleans.{project}", Enum.Parse<Tier>(tier, ignoreCase: true)), (Number(silos), Number(processes)));
                     break;
                 default:
-                    throw new FormatException($"{File} has the line '{line}'; write '<tier> <project> <silos> <processes>' or 'own-silos <class>'");
+                    throw new FormatException(
+                        $"{File} has the line '{line}'; write '<tier> <project> <silos> <processes>' or 'own-silos <class>'");
             }
         }
 

@@ -23,7 +23,8 @@ internal static class RehearsalCommands
                 static (_, workspace, setup) => RepairScenario.RunAsync(workspace, setup)),
             Scenario("rollout", "Restarts three silos in turn, on Raft providers and on PostgreSQL.", groups: 10, rate: 200, [rounds],
                 (parsed, workspace, setup) => RolloutScenario.RunAsync(workspace, setup, parsed.GetValue(rounds))),
-            Scenario("upgrade", "Takes three silos from an old build to that of --binaries, back, and forward again.", groups: 10, rate: 50, [old, oneWay],
+            Scenario("upgrade", "Takes three silos from an old build to that of --binaries, back, and forward again.", groups: 10, rate: 50,
+                [old, oneWay],
                 (parsed, workspace, setup) =>
                     UpgradeScenario.RunAsync(workspace, setup, parsed.GetRequiredValue(old).FullName, parsed.GetValue(oneWay))),
             Scenario("restart", "Compares restarts of three silos with their first start, while every group has waiting callers.", [counts],

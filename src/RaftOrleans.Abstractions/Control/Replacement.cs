@@ -4,9 +4,9 @@ namespace RaftOrleans.Lab;
 
 /// <summary>A new member takes the place of an old one. The group's control stores this until it ends, and has one at a time.</summary>
 /// <remarks>
-/// <para>A member without a usable disk is replaced <b>in place</b>: its next incarnation gets its number. So is one on a silo that keeps a majority
-/// without it. Any other member <b>moves</b>: a learner with another number catches up first, and one joint change swaps the two. The old disk stays
-/// until that is committed, so a move never lowers the number of losses that the group survives.</para>
+/// <para>A member without a usable disk is replaced <b>in place</b>: its next incarnation gets its number. So is one whose silo
+/// keeps a majority without it. Any other member <b>moves</b>: a learner with another number catches up first, and one joint change swaps
+/// the two. The old disk stays until that is committed, so a move never lowers the number of losses that the group survives.</para>
 /// <para>Each change names the membership that it rests on, so steps may be repeated, delayed, or taken by two controls at once.</para>
 /// </remarks>
 /// <param name="New">The new member, whose home is the target of the repair.</param>

@@ -10,7 +10,8 @@ internal sealed record HandMove(TimeSpan Time, PendingKind Kind, MessageVerb Ver
     /// <param name="ahead">The pending events that were due before it.</param>
     public static GroupAction Of(PendingStep step, IEnumerable<PendingStep> ahead, TimeSpan now, MessageVerb verb, TimeSpan by)
     {
-        int which = 1 + ahead.Count(other => (other.Group, other.From, other.Node, other.Type) == (step.Group, step.From, step.Node, step.Type));
+        int which = 1
+            + ahead.Count(other => (other.Group, other.From, other.Node, other.Type) == (step.Group, step.From, step.Node, step.Type));
         PendingKind kind = step.Message is not null ? PendingKind.Message : step.IsWrite ? PendingKind.DiskSync : PendingKind.Timer;
         return new GroupAction(ActionKind.ByHand, [step.Node], [step.From]) { Move = new HandMove(now, kind, verb, step.Type, which, by) };
     }

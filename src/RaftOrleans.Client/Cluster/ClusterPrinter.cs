@@ -9,9 +9,10 @@ internal static class ClusterPrinter
     {
         terminal.Wrapped(Terminal.Clean($"{cluster.Health}: {cluster.Summary}"));
         ClusterSiloRow[] needed = [.. cluster.Silos.Where(static silo => silo.StopWarning is not null)];
+        string names = string.Join(" or ", needed.Select(static silo => $"'{silo.Name}'"));
         terminal.Wrapped(Terminal.Clean(!cluster.MayStopSilo ? "a rollout must wait"
             : needed.Length == 0 ? "a rollout may stop the next silo"
-            : $"a rollout interrupts the cluster when it stops silo {string.Join(" or ", needed.Select(static silo => $"'{silo.Name}'"))}"));
+            : $"a rollout interrupts the cluster when it stops silo {names}"));
         if (cluster.ActiveVersion > 0)
         {
             terminal.Wrapped(Terminal.Clean($"version {cluster.ActiveVersion} is active{(cluster.Upgrade is null ? "" : $"; {cluster.Upgrade}")}"));

@@ -20,7 +20,8 @@ internal sealed partial class OpenedSession(OpenedRun run, TraceTail events, Ter
     /// <summary>The words it knows, for the completion.</summary>
     public static IReadOnlyList<string> Known { get; } =
     [
-        "pending", "deliver", "drop", "delay", "duplicate", "fire", "step", "until", "status", "log", "events", "set", "get", "crash", "restart", "pause", "resume",
+        "pending", "deliver", "drop", "delay", "duplicate", "fire", "step", "until", "status", "log", "events", "set", "get", "crash",
+        "restart", "pause", "resume",
         "isolate", "partition", "cut", "mend", "heal", "campaign", "stepdown", "snapshot", "group", "save", "help", "exit",
     ];
 

@@ -143,7 +143,8 @@ internal sealed class CommandLine
         if (unknown is not null && unknown.StartsWith('-'))
         {
             IEnumerable<Option> known = Upwards(parsed.CommandResult).SelectMany(static each => each.Options);
-            string? meant = NearMisses.OfOption(unknown, [.. known.Where(static option => !option.Hidden).Select(static option => option.Name)]);
+            string? meant =
+                NearMisses.OfOption(unknown, [.. known.Where(static option => !option.Hidden).Select(static option => option.Name)]);
             return _scope.Complain(
                 ExitCode.Usage, $"{path} has no option '{unknown}'" + (meant is null ? "" : $"; did you mean '{meant}'?"), help);
         }

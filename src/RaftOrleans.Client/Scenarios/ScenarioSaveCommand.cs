@@ -9,7 +9,8 @@ internal sealed class ScenarioSaveCommand
     private readonly Option<bool> _force = new("--force") { Description = "Overwrite the file if it exists" };
 
     public Command Create(CommandScope scope) => scope.Handle(
-        new Command("save", "Save a group's faults, writes and steps by hand from the console and the dashboard as a scenario") { _file, _force },
+        new Command(
+            "save", "Save a group's faults, writes and steps by hand from the console and the dashboard as a scenario") { _file, _force },
         SaveAsync);
 
     private async Task<int> SaveAsync(Invocation run, CancellationToken cancellation)

@@ -185,7 +185,8 @@ internal sealed class SearchCommands : ICommandGroup
         if (wantsScenario && nodes is null && FailingRun.HashText(recorded.Repeat().EventHash) != recorded.EventHash)
         {
             throw CommandException.Usage(
-                $"{run.Get(_file)} does not repeat: it was saved by another version, or edited", "search again with `raft fuzz --scenario`");
+                $"{run.Get(_file)} does not repeat: it was saved by another version, or edited",
+                "search again with `raft fuzz --scenario`");
         }
 
         GuestExplanation? guest = nodes is null ? null : Explained(run, new GuestSearch(nodes), recorded.Plan, runs);
@@ -205,7 +206,8 @@ internal sealed class SearchCommands : ICommandGroup
     /// <summary>Writes the scenario of a failing run, or says how to get it.</summary>
     /// <param name="whole">The plan of the run before it was shrunk.</param>
     private void Conclude(
-        Invocation run, bool wantsScenario, FailingRun small, SearchPlan whole, string file, NodePool? nodes, CancellationToken cancellation)
+        Invocation run, bool wantsScenario, FailingRun small, SearchPlan whole, string file, NodePool? nodes,
+        CancellationToken cancellation)
     {
         if (wantsScenario)
         {

@@ -4,7 +4,9 @@ using System.Text.Json;
 
 namespace RaftOrleans.Grains;
 
-/// <summary>Rejects a build that lacks what this library needs of .NET and Orleans. The start would hang, or fail without a remedy.</summary>
+/// <summary>
+/// Rejects a build that lacks what this library needs of .NET and Orleans. The start would hang, or fail without a remedy.
+/// </summary>
 internal static class RuntimeNeeds
 {
     /// <summary>Trimming removes the method with which JSON creates a collection of a group's control.</summary>

@@ -17,7 +17,9 @@ internal sealed class StudySummary(StudyPlan plan, IReadOnlyList<StudyRow> rows)
     /// <summary>The measures that any run has.</summary>
     public IEnumerable<RunMeasure> Measures => RunMeasure.All.Where(measure => rows.Any(row => ValueOf(measure, row) is not null));
 
-    /// <summary>The measures that the file is about, and then those in which variants differ; all measures if there are none such.</summary>
+    /// <summary>
+    /// The measures that the file is about, and then those in which variants differ; all measures if there are none such.
+    /// </summary>
     public IReadOnlyList<RunMeasure> Leading =>
         field ??= Subjects.Union(Measures.Where(Differs)).ToArray() is [_, ..] some ? some : [.. Measures];
 
@@ -45,7 +47,8 @@ internal sealed class StudySummary(StudyPlan plan, IReadOnlyList<StudyRow> rows)
     {
         StudyRow[] all = [.. some];
         string late = all.Count(static row => row.IsLate) is > 0 and var count ? $" ({count} late)" : "";
-        return string.Join(", ", all.CountBy(row => row.Result).Select(one => $"{one.Value} {StudyRow.InWords(one.Key)}").DefaultIfEmpty("none")) + late;
+        return string.Join(
+            ", ", all.CountBy(row => row.Result).Select(one => $"{one.Value} {StudyRow.InWords(one.Key)}").DefaultIfEmpty("none")) + late;
     }
 
     public IEnumerable<StudyRow> RowsOf(StudyVariant variant, string place) => _cells[(variant.Levels, place)];

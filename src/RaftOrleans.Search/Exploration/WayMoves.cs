@@ -2,7 +2,9 @@ using System.Globalization;
 
 namespace RaftOrleans.Simulation;
 
-/// <summary>Writes the steps of an explored way as moves. The writes and heartbeats that a step includes become moves of their own.</summary>
+/// <summary>
+/// Writes the steps of an explored way as moves. The writes and heartbeats that a step includes become moves of their own.
+/// </summary>
 internal sealed class WayMoves(ExplorationBounds bounds)
 {
     private readonly List<Move> _moves = [];
@@ -44,5 +46,6 @@ internal sealed class WayMoves(ExplorationBounds bounds)
     };
 
     private Move.Deliver Delivery(Message message) =>
-        new(message.To.Number, message.From.Number, MessageFilter.TypeOf(message), _origins[message]) { Content = TraceMessage.Of(message) };
+        new(message.To.Number, message.From.Number, MessageFilter.TypeOf(message), _origins[message]) { Content =
+            TraceMessage.Of(message) };
 }

@@ -7,7 +7,9 @@ internal sealed class HandJournal(World world, Func<bool> isStopped, Action<stri
     /// <summary>More steps in one command count as time that passes, because a file could not hold them.</summary>
     public const int MostStepsAtOnce = 200;
 
-    /// <summary>The messages that were in flight when the world stopped, and their answers. A replay has come to rest before its steps.</summary>
+    /// <summary>
+    /// The messages that were in flight when the world stopped, and their answers. A replay has come to rest before its steps.
+    /// </summary>
     private readonly HashSet<long> _earlier = [];
     private long _lastKnown;
 
@@ -61,7 +63,8 @@ internal sealed class HandJournal(World world, Func<bool> isStopped, Action<stri
         };
         IEnumerable<PendingStep> ahead = world.Pending.TakeWhile(other => (other.At, other.Id).CompareTo((pending.At, pending.Id)) < 0)
             .Where(other => !_earlier.Contains(other.Id)).Select(PendingStep.Of);
-        record(pending.Group, HandMove.Of(PendingStep.Of(pending), ahead, world.Now, verb, delay) with { Start = world.Now, End = world.Now });
+        record(pending.Group, HandMove.Of(PendingStep.Of(pending), ahead, world.Now, verb, delay)
+            with { Start = world.Now, End = world.Now });
     }
 
     private void NoteMessages(bool areEarlier)

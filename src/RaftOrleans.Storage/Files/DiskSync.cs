@@ -168,8 +168,8 @@ internal static partial class DiskSync
     }
 
     /// <summary>
-    /// Renames a directory, or a file over the one with the new name. On Windows it returns when the new name would survive a crash. There it also
-    /// waits while another process has the replaced file open, which would make the call fail.
+    /// Renames a directory, or a file over the one with the new name. On Windows it returns when the new name would survive a crash.
+    /// There it also waits while another process has the replaced file open, which would make the call fail.
     /// </summary>
     /// <exception cref="FileNotFoundException">The file does not exist.</exception>
     /// <exception cref="IOException">The file cannot be renamed.</exception>

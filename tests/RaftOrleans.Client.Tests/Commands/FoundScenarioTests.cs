@@ -100,7 +100,8 @@ public sealed class FoundScenarioTests(GrainHost host) : IDisposable
         SketchTarget target = new(run.Violation!.Property, run.Rule) { PlainOptions = PaperPreset.PlainElections };
         using CancellationTokenSource interrupt = new();
 
-        FoundScenario? early = new ScenarioFinder(target, steps => (steps < 100 ? interrupt.Cancel : (Action?)null)?.Invoke(), interrupt.Token)
+        FoundScenario? early =
+            new ScenarioFinder(target, steps => (steps < 100 ? interrupt.Cancel : (Action?)null)?.Invoke(), interrupt.Token)
             .Find(run.Plan);
         FoundScenario? whole = new ScenarioFinder(target, null, CancellationToken.None).Find(run.Plan);
 
@@ -133,5 +134,6 @@ public sealed class FoundScenarioTests(GrainHost host) : IDisposable
     }
 
     private Task<Raft> RunAsync(string command, params string[] more) =>
-        Raft.RunAsync(new RunOptions(null), [.. command.Split(' '), .. more, .. command.StartsWith('e') ? [] : (string[])["--out", _folder]]);
+        Raft.RunAsync(
+            new RunOptions(null), [.. command.Split(' '), .. more, .. command.StartsWith('e') ? [] : (string[])["--out", _folder]]);
 }

@@ -118,7 +118,8 @@ public sealed class ScenarioSaveTests : IDisposable
         string[] effects = [.. replay.Timeline.Select(static step => step.Report?.Effect).OfType<string>()];
         Assert.True(replay is { Held: true, Exact: true });
         Assert.Single(effects, static effect => effect.Contains("starts an election", StringComparison.Ordinal));
-        Assert.Contains(replay.Timeline.TakeLast(20), static step => step.Report?.Effect?.Contains("becomes leader", StringComparison.Ordinal) == true);
+        Assert.Contains(
+            replay.Timeline.TakeLast(20), static step => step.Report?.Effect?.Contains("becomes leader", StringComparison.Ordinal) == true);
         Assert.Contains("  - sync: ", await File.ReadAllTextAsync(Saved), StringComparison.Ordinal);
     }
 

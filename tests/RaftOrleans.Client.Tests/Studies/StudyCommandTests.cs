@@ -48,7 +48,8 @@ public sealed class StudyCommandTests : IDisposable
 
         string[][] rows = [.. File.ReadLines(Csv).Select(static row => row.Split(','))];
         double[] times = [.. rows.Where(static row => row[2] == "3").Select(static row => double.Parse(row[4], null)).Order()];
-        Assert.Matches($@"without a leader \(ms\) +3 +{(times[2] + times[3]) / 2:0} \({times[0]:0} to {times[5]:0}\)\n +2 +no end", raft.Out);
+        Assert.Matches(
+            $@"without a leader \(ms\) +3 +{(times[2] + times[3]) / 2:0} \({times[0]:0} to {times[5]:0}\)\n +2 +no end", raft.Out);
         Assert.Equal(["2", "no_leader", ""], rows[2][2..5]);
         Assert.Contains("12 runs: 6 passed, 6 no_leader", raft.Lines);
         raft.Says("simulated: 0 of 12 runs");

@@ -5,7 +5,8 @@ namespace RaftOrleans.Grains.Tests.Exact;
 /// <summary>Draws an exact scenario with timers, faults, calls, single events and changes of members.</summary>
 internal sealed class DrawnScenario(int seed)
 {
-    private static readonly string[] Kinds = ["AppendEntries", "AppendEntriesReply", "RequestVote", "RequestVoteReply", "Entries", "PreVote"];
+    private static readonly string[] Kinds =
+        ["AppendEntries", "AppendEntriesReply", "RequestVote", "RequestVoteReply", "Entries", "PreVote"];
 
     private readonly DeterministicRandom _random = new((ulong)seed);
     private readonly HashSet<int> _down = [];
@@ -32,7 +33,8 @@ internal sealed class DrawnScenario(int seed)
             $"seed: {seed}",
             $"group: {{ nodes: {_nodes}, options: {{ {string.Join(", ", options)} }}{(_nodes > 2 ? Pick("", "", "", Logs) : "")} }}",
             Pick("", "", "", "network: { delay: 3ms, jitter: 4ms, loss: 0.05 }", "network: { bandwidth: 1Mbit }"),
-            Pick("", "", "", "workload: { clients: 3, via: any, think: 60ms, timeout: 200ms }", "workload: { sessions: true, think: 80ms }"),
+            Pick("", "", "", "workload: { clients: 3, via: any, think: 60ms, timeout: 200ms }",
+                "workload: { sessions: true, think: 80ms }"),
             "steps:",
             Pick("  - wait: 400ms", "  - campaign: { node: n1, forced: true }"),
             .. Enumerable.Range(0, 14).SelectMany(_ => Steps()).Select(static step => $"  - {step}"),

@@ -18,7 +18,8 @@ public sealed partial class GuaranteeTierTests
         Assert.True(named.Count > 0, $"section {number} of guarantee-tests.md has no paragraph \"In the gate, on silos: `Class.Method`\"");
         Assert.All(named, static name =>
         {
-            Type testClass = Assert.Single(Assembly.GetExecutingAssembly().GetExportedTypes(), type => type.Name == name.Groups["class"].Value);
+            Type testClass =
+                Assert.Single(Assembly.GetExecutingAssembly().GetExportedTypes(), type => type.Name == name.Groups["class"].Value);
             MethodInfo test = Assert.Single(testClass.GetMethods(), method => method.Name == name.Groups["method"].Value);
             Assert.Null(test.GetCustomAttribute<FactAttribute>()!.Skip);
             Assert.Equal(Tier.Gate, TierAttribute.Of(testClass, test));

@@ -38,7 +38,8 @@ public sealed class TierGuardTests
     private static async Task<ITestResultMessage> RunAsync(string name)
     {
         TestCollection collection = new(new TestAssembly(Reflector.Wrap(typeof(Samples).Assembly)), collectionDefinition: null, "samples");
-        TestMethod method = new(new TestClass(collection, Reflector.Wrap(typeof(Samples))), Reflector.Wrap(typeof(Samples).GetMethod(name)!));
+        TestMethod method =
+            new(new TestClass(collection, Reflector.Wrap(typeof(Samples))), Reflector.Wrap(typeof(Samples).GetMethod(name)!));
         (NullMessageSink log, Results results) = (new(), new());
         using XunitTestCase test = new(log, TestMethodDisplay.Method, TestMethodDisplayOptions.None, method);
         bool watchesProcesses = name == nameof(Samples.StartsProcess);
@@ -59,7 +60,8 @@ public sealed class TierGuardTests
         [Fact]
         public async Task StartsProcess()
         {
-            using Process process = Process.Start(new ProcessStartInfo("dotnet") { UseShellExecute = false, RedirectStandardOutput = true })!;
+            using Process process =
+                Process.Start(new ProcessStartInfo("dotnet") { UseShellExecute = false, RedirectStandardOutput = true })!;
             await process.WaitForExitAsync();
         }
 

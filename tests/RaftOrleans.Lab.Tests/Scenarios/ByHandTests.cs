@@ -104,14 +104,16 @@ public sealed class ByHandTests
             "{ group: { preset: paper, options: { preVote: true }, logs: { n1: [1], n3: [] } }, steps: [heal] }", "file.yaml").Group;
 
         Assert.Equal(
-            RaftOptions.Default with { CheckQuorum = false, LeaderStickiness = false, Leases = false, FollowerReads = false }, group.Options);
+            RaftOptions.Default
+                with { CheckQuorum = false, LeaderStickiness = false, Leases = false, FollowerReads = false }, group.Options);
         Assert.Empty(group.Logs![3]);
     }
 
     [Fact]
     public async Task The_recording_of_an_exact_run_repeats_it()
     {
-        Scenario scenario = Parse($"steps: [{Leads}, set: {{ key: x, value: 1, open: W }}, drop: {{ to: n2 }}, cut: {{ from: n1, to: all }}, "
+        Scenario scenario =
+            Parse($"steps: [{Leads}, set: {{ key: x, value: 1, open: W }}, drop: {{ to: n2 }}, cut: {{ from: n1, to: all }}, "
             + "fire: n2, heal, wipe: n3, wait: 1s]");
         RunRecording? recording = null;
         SimulatedLab.Run(new SimulatedLabOptions(), async lab =>

@@ -106,5 +106,6 @@ public sealed class PreparedTextTests
     }
 
     private static string[] TextOf(Scenario scenario) =>
-        [.. ScenarioRunner.RunSimulated(scenario).Timeline.SelectMany(static entry => new[] { entry.Question, entry.Say }).OfType<string>()];
+        [.. ScenarioRunner.RunSimulated(scenario).Timeline.SelectMany(static entry => new[] { entry.Question, entry.Say })
+            .OfType<string>()];
 }

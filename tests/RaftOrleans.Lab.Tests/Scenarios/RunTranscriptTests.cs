@@ -61,7 +61,8 @@ public sealed class RunTranscriptTests
 
     [Fact]
     public void An_unanswered_write_is_not_called_failed() => Assert.Contains(
-        "at least half of the writes were unanswered or refused", MeasureSentences.Of(new() { HasFailedWrites = true }, 0, isByTime: false));
+        "at least half of the writes were unanswered or refused",
+        MeasureSentences.Of(new() { HasFailedWrites = true }, 0, isByTime: false));
 
     private static string[] Tell(string file)
     {

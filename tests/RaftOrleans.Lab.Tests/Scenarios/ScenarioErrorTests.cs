@@ -10,7 +10,8 @@ public sealed class ScenarioErrorTests
     [InlineData("", "1:1: the file is empty")]
     [InlineData("# nothing\n", "1:1: the file is empty")]
     [InlineData("just words", "1:1: is 'just words'; did you mean { steps: ... }?")]
-    [InlineData("- a", "1:1: is a list; it must be a mapping with name, number, title, lesson, narrated, model, worlds, exact, byHand, rules,")]
+    [InlineData(
+        "- a", "1:1: is a list; it must be a mapping with name, number, title, lesson, narrated, model, worlds, exact, byHand, rules,")]
     [InlineData("name: [", "2:1: this is not valid YAML, because the parser did not find")]
     [InlineData("name: \"a", "1:7: this is not valid YAML")]
     [InlineData("a: &x 1\nb: *x", "1:4: '&x': anchors are not allowed")]

@@ -83,7 +83,8 @@ public sealed class KeeperTests
     [InlineData("ABC", "A", "B Balance")]
     [InlineData("ABC", "AB", "C Balance")]
     public void A_move_that_adds_no_such_dependence_is_made(string silos, string homes, string move) =>
-        Assert.Contains(new Reported(silos, [.. Enumerable.Repeat(homes, 8)]).PlanAfter(Long), one => one.EndsWith(move, StringComparison.Ordinal));
+        Assert.Contains(
+            new Reported(silos, [.. Enumerable.Repeat(homes, 8)]).PlanAfter(Long), one => one.EndsWith(move, StringComparison.Ordinal));
 
     [Theory]
     [InlineData("AB", "AAB", "B", "", "n3 B>A SiloAway")]

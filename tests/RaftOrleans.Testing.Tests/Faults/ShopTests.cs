@@ -5,7 +5,9 @@ using Xunit.Abstractions;
 namespace RaftOrleans.Testing.Tests;
 
 /// <summary>Tests <see cref="CustomerGrain"/> as a user would: with retries, and with a check that follows each order by its ID.</summary>
-/// <remarks><c>RAFT_LONG_TESTS</c> runs it on three silos with the default settings. There a seed can miss a bug, so it takes several.</remarks>
+/// <remarks>
+/// <c>RAFT_LONG_TESTS</c> runs it on three silos with the default settings. There a seed can miss a bug, so it takes several.
+/// </remarks>
 [Tier(Tier.Long)]
 public sealed class ShopTests(ITestOutputHelper output)
 {

@@ -12,7 +12,8 @@ namespace RaftOrleans.Grains;
 /// an answer needs the fence, and <see cref="HeldJournal"/> notices a late write.</para>
 /// </remarks>
 /// <param name="requireMember">Throws if the cluster has declared this silo dead.</param>
-internal sealed partial class ActivationFence(IGrainContextAccessor activations, Func<Task> requireMember, TimeProvider time, ILogger logger)
+internal sealed partial class ActivationFence(
+    IGrainContextAccessor activations, Func<Task> requireMember, TimeProvider time, ILogger logger)
 {
     // The library does not depend on the packages of these classes.
     private const string Transactional = "Orleans.Transactions.TransactionalStateRecord`1";

@@ -30,7 +30,8 @@ internal sealed partial class ScenarioBuilder
                     : new ScenarioAction.Campaign(_nodes.One(item, path), IsForced: false);
             case "transfer":
                 return item is YamlMap transfer
-                    ? WithOpening(new ScenarioAction.Transfer(_nodes.One(transfer["node"]!, $"{path}.node"), BuildCall(transfer, path)), item, path)
+                    ? WithOpening(
+                        new ScenarioAction.Transfer(_nodes.One(transfer["node"]!, $"{path}.node"), BuildCall(transfer, path)), item, path)
                     : new ScenarioAction.Transfer(_nodes.One(item, path), BuildCall(null, path));
             case "snapshot":
                 return new ScenarioAction.TakeSnapshot(_nodes.Many(item, path));

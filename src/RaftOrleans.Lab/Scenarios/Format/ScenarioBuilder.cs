@@ -228,7 +228,8 @@ internal sealed partial class ScenarioBuilder(ScenarioProblems problems)
                 map, path, $"does nothing; it needs when, at, say, steps or an action ({string.Join(", ", ScenarioGrammar.ActionNames)})");
         }
 
-        if (map["within"] is { } within && map.Lacks("when") && name is not ("expect" or "deliver" or "drop" or "delay" or "duplicate" or "sync"))
+        if (map["within"] is { } within && map.Lacks("when")
+            && name is not ("expect" or "deliver" or "drop" or "delay" or "duplicate" or "sync"))
         {
             problems.Add(within, $"{path}.within", "needs a 'when' or 'expect' beside it; operations have a 'timeout'");
         }

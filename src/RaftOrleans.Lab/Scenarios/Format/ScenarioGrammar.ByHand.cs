@@ -52,7 +52,8 @@ internal static partial class ScenarioGrammar
     private static YamlMapShape Answer => new("answer",
     [
         new("of", Identifier, "The name of the call.", IsRequired: true),
-        new("outcome", new YamlEitherShape(AnyOutcome, new YamlListShape("outcomes", AnyOutcome, 8)), "The expected outcomes; default applied."),
+        new("outcome", new YamlEitherShape(AnyOutcome, new YamlListShape("outcomes", AnyOutcome, 8)),
+            "The expected outcomes; default applied."),
         new("swapped", YamlTextShape.Flag(), "Whether a cas is expected to find its value."),
         .. ReadWishes,
     ])

@@ -211,7 +211,8 @@ internal static partial class ScenarioGrammar
                 new YamlListShape("terms", YamlTextShape.Whole(1, long.MaxValue), Scenario.MaxLogEntries) { Least = 0 },
                 Scenario.MaxNodes),
             "The initial logs of nodes, as the term of each entry; default empty."),
-        new YamlMapField("preset", YamlTextShape.Word(PaperPreset.Name), "Plain Raft: turns off the five extensions of elections and reads."));
+        new YamlMapField(
+            "preset", YamlTextShape.Word(PaperPreset.Name), "Plain Raft: turns off the five extensions of elections and reads."));
 
     private static readonly YamlTextShape BrokenName = YamlTextShape.Word([.. BrokenRule.All.Select(rule => rule.Name)]);
 

@@ -19,7 +19,8 @@ internal static class MoveSteps
 
     private static string Of(Move move, string node, Func<int, string> session) => move switch
     {
-        Move.Pick pick => OfMessage(pick.IsCopied ? MessageVerb.Duplicate : MessageVerb.Deliver, Name(pick.From), node, pick.Type, pick.Which),
+        Move.Pick pick =>
+            OfMessage(pick.IsCopied ? MessageVerb.Duplicate : MessageVerb.Deliver, Name(pick.From), node, pick.Type, pick.Which),
         Move.Sync => $"sync: {node}",
         Move.Fire => $"fire: {node}",
         Move.Crash => $"crash: {node}",

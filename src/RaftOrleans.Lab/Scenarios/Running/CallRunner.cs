@@ -64,7 +64,9 @@ internal sealed class CallRunner(ScenarioRun run)
         _ => outcome.ToString().ToLowerInvariant(),
     };
 
-    /// <summary>An open call with the outcome that its next 'answer' expects. Without one it is made once, and may end in any way.</summary>
+    /// <summary>
+    /// An open call with the outcome that its next 'answer' expects. Without one it is made once, and may end in any way.
+    /// </summary>
     private ScenarioAction AsExpected(ScenarioStep step)
     {
         ChangeOutcome[] any = Enum.GetValues<ChangeOutcome>();

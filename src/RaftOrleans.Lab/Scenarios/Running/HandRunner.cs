@@ -54,7 +54,8 @@ internal sealed class HandRunner(ScenarioRun run)
         IReadOnlyList<NodeId>? Resolve(NodeSet? nodes) => nodes is null ? null : run.Roles.Resolve(nodes, status, [], static _ => true);
     }
 
-    private static StepReport Skipped(string why) => new("skip this step") { Hint = $"this step was skipped, because {why}", IsSkipped = true };
+    private static StepReport Skipped(string why) =>
+        new("skip this step") { Hint = $"this step was skipped, because {why}", IsSkipped = true };
 
     private async Task<StepReport> PickAsync(ScenarioAction.OnMessage action, MessagePattern pattern, TimeSpan within)
     {
@@ -70,9 +71,11 @@ internal sealed class HandRunner(ScenarioRun run)
         if (found is not { Id: var id } message)
         {
             string time = run.Scenario.IsByHand ? "is in flight" : $"was in flight within {ScenarioDuration.Format(within)}";
-            bool mayWait = run.Scenario.IsByHand && pattern.From is not [_] && (await Lab.GetPendingAsync()).Any(static step => step.IsWrite);
+            bool mayWait = run.Scenario.IsByHand && pattern.From is not [_]
+                && (await Lab.GetPendingAsync()).Any(static step => step.IsWrite);
             string advice = mayWait ? "; if it waits for a write, name its sender with 'from', or use 'sync'" : "";
-            return Skipped($"no {pattern.Describe(action.Which, run.Roles.List)} {time}{advice}") with { Deed = writes == 0 ? null : written };
+            return Skipped($"no {pattern.Describe(action.Which, run.Roles.List)} {time}{advice}")
+                with { Deed = writes == 0 ? null : written };
         }
 
         PendingStep result = await Lab.PickAsync(world => action.Verb switch
@@ -87,7 +90,8 @@ internal sealed class HandRunner(ScenarioRun run)
         string travelling = $"{words} from {run.Roles.Describe(message.From)} to {run.Roles.Describe(message.Node)}";
         string deed = action.Verb switch
         {
-            MessageVerb.Deliver when !message.IsLost => $"{run.Roles.Describe(message.Node)} gets {words} from {run.Roles.Describe(message.From)}",
+            MessageVerb.Deliver when !message.IsLost =>
+                $"{run.Roles.Describe(message.Node)} gets {words} from {run.Roles.Describe(message.From)}",
             MessageVerb.Deliver => $"{travelling} is lost, because its link was cut or its receiver is down",
             MessageVerb.Drop => $"{travelling} is lost",
             MessageVerb.Delay => $"{travelling} is delayed by {ScenarioDuration.Format(action.By)}",

@@ -15,7 +15,7 @@ internal sealed class PreparedText(bool isChanged)
     /// <summary>The text to show for a step that is done. Call it once for each step, in order.</summary>
     /// <param name="verdict">Null if the step expects nothing.</param>
     /// <param name="contrary">What was found instead of a fact under <c>if</c>, or null.</param>
-    public string? SayOf(ScenarioStep step, ScenarioVerdict? verdict, string? contrary, bool isSkipped = false)
+    public string? SayOf(ScenarioStep step, ScenarioVerdict? verdict, string? contrary, bool isSkipped)
     {
         _hasBroken |= verdict == ScenarioVerdict.Broken || isSkipped;
         bool standsOnItsFact = !isChanged && verdict == ScenarioVerdict.Held && step.Question is null;

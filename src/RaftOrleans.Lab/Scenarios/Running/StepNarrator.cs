@@ -59,7 +59,9 @@ internal sealed class StepNarrator(ScenarioRun run, ScenarioFactChecker facts, b
         }
 
         string? ended = entry.Ended is { } fault && step.Action!.Faults.Any() ? $"this clears an earlier fault ({fault})" : null;
-        return Prose.Sentences(condition, entry.Report?.Deed, entry.Report?.Effect, entry.Found, ended) is { Length: > 0 } sentences ? sentences : null;
+        return Prose.Sentences(condition, entry.Report?.Deed, entry.Report?.Effect, entry.Found, ended) is { Length: > 0 } sentences
+            ? sentences
+            : null;
     }
 
     private string? NamesOf(ScenarioStep step)

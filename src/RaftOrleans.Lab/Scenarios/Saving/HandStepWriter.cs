@@ -12,7 +12,8 @@ internal sealed class HandStepWriter(SavedRoles roles)
 
     /// <summary>Whether a step by hand follows an action, with no new hold in between.</summary>
     public static bool ContinuesAfter(IReadOnlyList<GroupAction> actions, int place) =>
-        actions.Skip(place + 1).FirstOrDefault(static later => later.Kind is ActionKind.Hold or ActionKind.ByHand)?.Kind == ActionKind.ByHand;
+        actions.Skip(place + 1)
+            .FirstOrDefault(static later => later.Kind is ActionKind.Hold or ActionKind.ByHand)?.Kind == ActionKind.ByHand;
 
     public void Begin() => _time = null;
 

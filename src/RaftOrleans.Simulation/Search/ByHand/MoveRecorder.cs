@@ -45,7 +45,8 @@ internal sealed class MoveRecorder(SimulatedGroup group) : IInputWatcher
     public void Took(SimulatedNode node, StepCause cause, NodeOutput? output)
     {
         (int number, NodeRecord record, RaftNode core) = (node.Id.Number, RecordOf(node), node.Core!);
-        bool isElection = core.Term > record.Term || output?.Messages.Exists(static sent => sent is RequestVote { IsPreVote: true }) == true;
+        bool isElection = core.Term > record.Term
+            || output?.Messages.Exists(static sent => sent is RequestVote { IsPreVote: true }) == true;
         bool isIdle = output is { Messages: [], Write: null, Proposals: [], Reads: [], Applied: [] } && core.Role == record.Role;
         (record.Term, record.Role) = (core.Term, core.Role);
         record.Untaken = cause.Message is null ? record.Untaken : null;
@@ -113,7 +114,8 @@ internal sealed class MoveRecorder(SimulatedGroup group) : IInputWatcher
             KeyValueOperation.Append => OperationFunction.Append,
             _ => OperationFunction.Write,
         };
-        return new Move.Call(node.Id.Number, Asked(function, write.Key) with { Value = TextOf(write.Value), From = TextOf(write.Expected) });
+        return new Move.Call(
+            node.Id.Number, Asked(function, write.Key) with { Value = TextOf(write.Value), From = TextOf(write.Expected) });
     }
 
     private static Operation Asked(OperationFunction function, ReadOnlyMemory<byte> key) =>

@@ -106,7 +106,8 @@ internal static class SketchChanges
                 if (before is Move.Fire && before.Node == start.Node)
                 {
                     yield return Map(sketch, move => move.Id == start.Id ? other with { Id = move.Id }
-                        : move is Move.Fire { HasCampaigned: false } && move.Node == start.Node && move.Id >= before.Id && move.Id < start.Id ? null
+                        : move is Move.Fire { HasCampaigned: false } && move.Node == start.Node && move.Id >= before.Id
+                            && move.Id < start.Id ? null
                         : move);
                 }
             }
@@ -119,8 +120,11 @@ internal static class SketchChanges
         Operation[] calls = [.. sketch.Moves.OfType<Move.Call>().Select(static call => call.Operation)];
         List<string> keys = [.. calls.Select(static call => call.Key).Distinct()];
         List<string> values = [.. calls.Select(static call => call.Value).OfType<string>().Distinct()];
-        return sketch.Moves.Count > Short || keys.Count > Keys.Length ? sketch : Map(sketch, move => move is Move.Call { Operation: var asked } call
-            ? call with { Operation = asked with { Key = Keys[keys.IndexOf(asked.Key)], Value = Number(asked.Value), From = Number(asked.From) } }
+        return sketch.Moves.Count > Short || keys.Count > Keys.Length
+            ? sketch
+            : Map(sketch, move => move is Move.Call { Operation: var asked } call
+            ? call with { Operation = asked
+                with { Key = Keys[keys.IndexOf(asked.Key)], Value = Number(asked.Value), From = Number(asked.From) } }
             : move);
 
         string? Number(string? value) => value is null ? null : (values.IndexOf(value) + 1).ToString(CultureInfo.InvariantCulture);
@@ -134,7 +138,8 @@ internal static class SketchChanges
             : move.Id == two.Item2.Id ? two.Item2 with { By = two.Item1.By + two.Item2.By }
             : move));
 
-    private static Sketch Map(Sketch sketch, Func<Move, Move?> change) => sketch with { Moves = [.. sketch.Moves.Select(change).OfType<Move>()] };
+    private static Sketch Map(Sketch sketch, Func<Move, Move?> change) =>
+        sketch with { Moves = [.. sketch.Moves.Select(change).OfType<Move>()] };
 
     private static IEnumerable<PropertyInfo> Changed(RaftOptions options, RaftOptions plain) =>
         GroupOptions.Properties.Where(option => !Equals(option.GetValue(options), option.GetValue(plain)));

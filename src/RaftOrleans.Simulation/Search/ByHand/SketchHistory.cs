@@ -10,7 +10,9 @@ internal sealed class SketchHistory(SimulatedGroup group)
     private readonly List<Operation> _operations = [];
     private readonly Dictionary<(int Session, long Sequence), int> _repeated = [];
 
-    /// <summary>By the number of its move in the sketch: the number of a session in the group, and that of its move in the result.</summary>
+    /// <summary>
+    /// By the number of its move in the sketch: the number of a session in the group, and that of its move in the result.
+    /// </summary>
     private readonly Dictionary<int, (long Number, int Move)> _sessions = [];
     private long _time;
 
@@ -72,7 +74,8 @@ internal sealed class SketchHistory(SimulatedGroup group)
         if (answer.Outcome == ProposalOutcome.Applied)
         {
             bool isCas = _operations[slot].Function == OperationFunction.Cas;
-            End(slot, OperationOutcome.Ok, !isCas ? null : KeyValueResult.Parse(answer.Result).Status == KeyValueStatus.Ok ? "true" : "false");
+            End(slot, OperationOutcome.Ok, !isCas ? null : KeyValueResult.Parse(answer.Result)
+                .Status == KeyValueStatus.Ok ? "true" : "false");
         }
         else if (answer.Outcome != ProposalOutcome.Unknown && !isRepeated)
         {

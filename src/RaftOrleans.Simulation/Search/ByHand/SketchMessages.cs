@@ -53,7 +53,8 @@ internal sealed class SketchMessages
         {
             SketchMessage sent = link[i];
             reach -= sent.Origin < move.Origin ? 1 : 0;
-            long distance = (4L * Math.Abs(sent.Origin - move.Origin)) + (sent.Type == move.Type ? 0 : 2) + (sent.Place == move.Place ? 0 : 1);
+            long distance = (4L * Math.Abs(sent.Origin - move.Origin)) + (sent.Type == move.Type ? 0 : 2)
+                + (sent.Place == move.Place ? 0 : 1);
             if (distance <= least && fits(sent))
             {
                 (best, least) = (sent, distance);

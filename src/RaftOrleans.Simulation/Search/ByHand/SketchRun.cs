@@ -39,7 +39,9 @@ internal sealed class SketchRun
             ExactSeed = Seed,
         };
         _group = new World(Seed).CreateGroup(
-            guests is null ? settings : settings with { Guest = node => guests.NodeOf("", node), StateMachine = static () => new GuestStore() },
+            guests is null
+                ? settings
+                : settings with { Guest = node => guests.NodeOf("", node), StateMachine = static () => new GuestStore() },
             CatchMessages);
         _history = new SketchHistory(_group);
         foreach (Move move in sketch.Moves.TakeWhile(_ => _group.Violations.Count == 0))
@@ -173,7 +175,8 @@ internal sealed class SketchRun
     private void Fire(Move.Fire move, SimulatedNode node)
     {
         (long term, Role role) = (node.Core!.Term, node.Core.Role);
-        bool isUnwanted = move.StartsElection == false && node.Core.NextDeadline >= node.Core.ElectionDeadline && node.Core is not GuestNode;
+        bool isUnwanted = move.StartsElection == false && node.Core.NextDeadline >= node.Core.ElectionDeadline
+            && node.Core is not GuestNode;
         for (int left = move.StartsElection == true ? MostTimers : 1; left > 0 && !isUnwanted && node.WhyNotFire() is null; left--)
         {
             bool isPoll = node.Core!.NextDeadline >= node.Core.ElectionDeadline && role == Role.PreCandidate;

@@ -1,6 +1,8 @@
 namespace RaftOrleans.Simulation;
 
-/// <summary>Removes moves, nodes and options from a sketch while it shows the same failure (delta debugging). Each candidate is run.</summary>
+/// <summary>
+/// Removes moves, nodes and options from a sketch while it shows the same failure (delta debugging). Each candidate is run.
+/// </summary>
 internal sealed class SketchShrinker
 {
     /// <summary>Up to this length, every two moves and every stretch are tried too.</summary>
@@ -53,7 +55,9 @@ internal sealed class SketchShrinker
         return isSmaller;
     }
 
-    /// <summary>Leaves out half of the moves, then quarters, and so on. It stops early after a great success, which opens new ones.</summary>
+    /// <summary>
+    /// Leaves out half of the moves, then quarters, and so on. It stops early after a great success, which opens new ones.
+    /// </summary>
     private bool RemoveStretches()
     {
         int before = Moves.Count;

@@ -1,7 +1,9 @@
 namespace RaftOrleans.Simulation;
 
 /// <summary>The sketches that a failing run of the search can give: its own, and then those of its plan with other seeds.</summary>
-/// <remarks>A run may not repeat by hand, as when it needs a torn write. The same group under the same kinds of faults soon fails again.</remarks>
+/// <remarks>
+/// A run may not repeat by hand, as when it needs a torn write. The same group under the same kinds of faults soon fails again.
+/// </remarks>
 internal static class SketchSources
 {
     /// <param name="plans">The plans of the failure, the smallest first. The last one is varied.</param>

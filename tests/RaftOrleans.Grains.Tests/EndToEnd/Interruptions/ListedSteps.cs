@@ -2,7 +2,9 @@ using System.Globalization;
 
 namespace RaftOrleans.Grains.Tests.Interruptions;
 
-/// <summary>The steps that each operation takes without a mishap. They are checked in, because finding them takes a cluster for each operation.</summary>
+/// <summary>
+/// The steps that each operation takes without a mishap. They are checked in, because finding them takes a cluster for each operation.
+/// </summary>
 /// <remarks>A line of the file has the operation, a kind of step, and how often it is taken.</remarks>
 internal static class ListedSteps
 {
@@ -24,7 +26,8 @@ internal static class ListedSteps
     public static void Replace(string operation, Step[] steps)
     {
         IEnumerable<string> others = File.ReadAllLines(ListFile).Where(line => line.Split(Separator)[0] != operation);
-        IEnumerable<string> own = steps.CountBy(static step => step.Name).Select(kind => string.Join(Separator, operation, kind.Key, kind.Value));
+        IEnumerable<string> own = steps.CountBy(static step => step.Name)
+            .Select(kind => string.Join(Separator, operation, kind.Key, kind.Value));
         File.WriteAllLines(ListFile, others.Concat(own).Order(StringComparer.Ordinal));
     }
 }

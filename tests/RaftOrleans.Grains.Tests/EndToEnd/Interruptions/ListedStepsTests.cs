@@ -17,7 +17,8 @@ public sealed class ListedStepsTests
     }
 
     [Fact]
-    public void Every_operation_has_steps() => Assert.DoesNotContain(Operation.All.Keys, static name => ListedSteps.KindsOf(name).Length == 0);
+    public void Every_operation_has_steps() =>
+        Assert.DoesNotContain(Operation.All.Keys, static name => ListedSteps.KindsOf(name).Length == 0);
 
     [Theory]
     [Tier(Tier.Long)]
