@@ -9,10 +9,9 @@ public sealed partial class World
     /// <summary>All pending events in order, without timers and writes of processes that have ended.</summary>
     public IReadOnlyList<PendingEvent> Pending =>
     [
-        .. _queue.Waiting
+        .. _queue.InOrder
             .Where(static waiting => waiting.Node is null || waiting.Node.Expects(in waiting))
-            .Select(static waiting => Describe(in waiting))
-            .OrderBy(static one => one.At).ThenBy(static one => one.Id),
+            .Select(static waiting => Describe(in waiting)),
     ];
 
     /// <summary>Set during a step by hand.</summary>

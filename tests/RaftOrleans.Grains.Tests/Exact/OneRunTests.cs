@@ -7,9 +7,12 @@ namespace RaftOrleans.Grains.Tests.Exact;
 /// <summary>An exact file with a seed is one run in both worlds: the same events at the same times on every node.</summary>
 public sealed class OneRunTests
 {
+    /// <summary>A step picks one of two messages that different senders have sent at the same time.</summary>
+    private const int TiedMessages = 116_991_793;
+
     [Fact]
     [Tier(Tier.Gate)]
-    public Task Some_drawn_scenarios_have_equal_traces() => RequireEqualAsync(Drawn(Enumerable.Range(1, 20)));
+    public Task Some_drawn_scenarios_have_equal_traces() => RequireEqualAsync(Drawn([.. Enumerable.Range(1, 20), TiedMessages]));
 
     [Fact]
     [Tier(Tier.Long)]
