@@ -46,6 +46,8 @@ internal sealed class WayMoves(ExplorationBounds bounds)
     };
 
     private Move.Deliver Delivery(Message message) =>
-        new(message.To.Number, message.From.Number, MessageFilter.TypeOf(message), _origins[message]) { Content =
-            TraceMessage.Of(message) };
+        new(message.To.Number, message.From.Number, MessageFilter.TypeOf(message), _origins[message])
+        {
+            Content = TraceMessage.Of(message),
+        };
 }

@@ -156,7 +156,7 @@ internal sealed class ResizeRun
                 HasMajorityOn(group, static silo => silo.IsUp),
                 MajorityKept,
                 () => $"the stop of {string.Join(", ", silos.AsEnumerable())} has taken the majority of group '{group.Name}',"
-                    + $" whose members {group.History.Committed} are on {string.Join(", ", group.History.Committed.All.Select(group.HomeOf))}");
+                    + $" which is on {string.Join(", ", group.History.Committed.All.Select(group.HomeOf))}");
         }
     }
 

@@ -106,11 +106,12 @@ internal static class SketchChanges
                 if (before is Move.Fire && before.Node == start.Node)
                 {
                     yield return Map(sketch, move => move.Id == start.Id ? other with { Id = move.Id }
-                        : move is Move.Fire { HasCampaigned: false } && move.Node == start.Node && move.Id >= before.Id
-                            && move.Id < start.Id ? null
+                        : IsIdleTimer(move) && move.Id >= before.Id && move.Id < start.Id ? null
                         : move);
                 }
             }
+
+            bool IsIdleTimer(Move move) => move is Move.Fire { HasCampaigned: false } && move.Node == start.Node;
         }
     }
 
@@ -122,10 +123,10 @@ internal static class SketchChanges
         List<string> values = [.. calls.Select(static call => call.Value).OfType<string>().Distinct()];
         return sketch.Moves.Count > Short || keys.Count > Keys.Length
             ? sketch
-            : Map(sketch, move => move is Move.Call { Operation: var asked } call
-            ? call with { Operation = asked
-                with { Key = Keys[keys.IndexOf(asked.Key)], Value = Number(asked.Value), From = Number(asked.From) } }
-            : move);
+            : Map(sketch, move => move is Move.Call call ? call with { Operation = Shorten(call.Operation) } : move);
+
+        Operation Shorten(Operation asked) =>
+            asked with { Key = Keys[keys.IndexOf(asked.Key)], Value = Number(asked.Value), From = Number(asked.From) };
 
         string? Number(string? value) => value is null ? null : (values.IndexOf(value) + 1).ToString(CultureInfo.InvariantCulture);
     }

@@ -74,8 +74,8 @@ internal sealed class SketchHistory(SimulatedGroup group)
         if (answer.Outcome == ProposalOutcome.Applied)
         {
             bool isCas = _operations[slot].Function == OperationFunction.Cas;
-            End(slot, OperationOutcome.Ok, !isCas ? null : KeyValueResult.Parse(answer.Result)
-                .Status == KeyValueStatus.Ok ? "true" : "false");
+            bool hasSwapped = isCas && KeyValueResult.Parse(answer.Result).Status == KeyValueStatus.Ok;
+            End(slot, OperationOutcome.Ok, !isCas ? null : hasSwapped ? "true" : "false");
         }
         else if (answer.Outcome != ProposalOutcome.Unknown && !isRepeated)
         {
