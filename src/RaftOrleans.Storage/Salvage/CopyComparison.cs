@@ -15,10 +15,17 @@ internal static class CopyComparison
         return OfLogs(other, one) == Cover.No ? Cover.No : OfLogs(one, other);
     }
 
-    /// <summary>A term has one leader, so a log that has an entry of it has all earlier entries of that term too.</summary>
+    /// <summary>Two logs share a history if they agree on the last entry at which they can be compared.</summary>
     private static Cover OfLogs(NodeRemains one, NodeRemains other)
     {
         CopyHistory own = one.History;
+        LogEntry? compared = FindLastComparable(one, own, other);
+        return Coverage.Of(own, compared is null ? new CopyMark(other.Life) : CopyMark.Of(other.Life, compared));
+    }
+
+    /// <returns>The last entry of the other log that one history would require in the first log too; null if there is none.</returns>
+    private static LogEntry? FindLastComparable(NodeRemains one, CopyHistory own, NodeRemains other)
+    {
         Dictionary<long, long> endOfTerm = [];
         foreach (LogEntry entry in one.Runs.SelectMany(static run => run))
         {
@@ -27,8 +34,21 @@ internal static class CopyComparison
 
         // Before a gap in a damaged log, entries may stand that a lost frame has replaced.
         bool hasGaps = one.Runs.Count > 1;
-        LogEntry? shared = other.Runs.SelectMany(static run => run).Reverse().FirstOrDefault(entry => own.EntryAt(entry.Index) is { } held
-            && (held.Term == entry.Term || (!hasGaps && entry.Index <= endOfTerm.GetValueOrDefault(entry.Term))));
-        return Coverage.Of(own, shared is null ? new CopyMark(other.Life) : CopyMark.Of(other.Life, shared));
+        foreach (LogEntry entry in other.Runs.SelectMany(static run => run).Reverse())
+        {
+            if (own.EntryAt(entry.Index) is not { } held)
+            {
+                continue;
+            }
+
+            // A term has one leader, so a log that has a later entry of that term must have this one too.
+            bool hasLaterOfTerm = !hasGaps && entry.Index <= endOfTerm.GetValueOrDefault(entry.Term);
+            if (held.Term == entry.Term || hasLaterOfTerm)
+            {
+                return entry;
+            }
+        }
+
+        return null;
     }
 }

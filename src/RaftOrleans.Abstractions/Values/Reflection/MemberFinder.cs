@@ -60,31 +60,72 @@ internal sealed class MemberFinder
     private static bool IsVisible(PropertyInfo property) =>
         (property.GetMethod!.IsPublic || property.IsDefined(typeof(JsonIncludeAttribute))) && !IsIgnored(property);
 
+    /// <summary>The compiler creates such a field for a property, and for a parameter of a primary constructor.</summary>
+    private static bool IsGenerated(FieldInfo field) => field.Name.StartsWith('<');
+
     private static string WithoutPrefix(string field) => field.StartsWith("m_", StringComparison.Ordinal) ? field[2..] : field.TrimStart('_');
 
     /// <param name="properties">Those of the field's class that no field has taken yet.</param>
     private void AddField(FieldInfo field, List<PropertyInfo> properties)
     {
-        // The compiler names the field of a property, and that of a parameter of a primary constructor, <Name>...
-        bool isGenerated = field.Name.StartsWith('<');
-        string name = isGenerated ? TypeText.Of(field) : WithoutPrefix(field.Name);
-        PropertyInfo? property = isGenerated ? properties.Find(one => one.Name == name)
-            : field.IsPublic || field.IsDefined(typeof(JsonIncludeAttribute)) ? null
-            : properties.Find(one => IsVisible(one) && one.Name.Equals(name, StringComparison.OrdinalIgnoreCase) && MethodCode.Returns(one, field))
-                ?? properties.Find(one => IsIgnored(field) && IsVisible(one) && IsRestored(one) && MethodCode.Returns(one, field));
-        bool isIgnored = isGenerated && property is not null
-            ? IsIgnored(property) || IsIgnored(field)
-            : IsIgnored(field) && !(property is not null && (IsRestored(property) || IsFilled(property)));
-        if (isIgnored || IsPlumbing(field, property))
+        string name = IsGenerated(field) ? TypeText.Of(field) : WithoutPrefix(field.Name);
+        PropertyInfo? property = FindPropertyOf(field, name, properties);
+        if (IsMarkedAsIgnored(field, property) || IsEventOrTool(field, property))
         {
             Ignored.Add(field);
-            properties.RemoveAll(one => isGenerated && one == property && IsIgnored(one));
+            properties.RemoveAll(one => IsGenerated(field) && one == property && IsIgnored(one));
             return;
         }
 
-        properties.RemoveAll(one => one == property);
-        bool isNamedItself = property is null || field.IsDefined(typeof(JsonPropertyNameAttribute)) || property.PropertyType != field.FieldType;
-        Add(field, isNamedItself ? field : property!, property?.Name ?? (isGenerated ? name : field.Name), property is null ? FindIgnoredOwner(field, name) : null);
+        if (property is null)
+        {
+            Add(field, field, IsGenerated(field) ? name : field.Name, FindIgnoredOwner(field, name));
+            return;
+        }
+
+        properties.Remove(property);
+        bool hasOwnDeclaration = field.IsDefined(typeof(JsonPropertyNameAttribute)) || property.PropertyType != field.FieldType;
+        Add(field, hasOwnDeclaration ? field : property, property.Name);
+    }
+
+    /// <summary>The property under whose name a field is stored; null if the field stands for itself.</summary>
+    private PropertyInfo? FindPropertyOf(FieldInfo field, string name, List<PropertyInfo> properties)
+    {
+        if (IsGenerated(field))
+        {
+            return properties.Find(one => one.Name == name);
+        }
+
+        if (field.IsPublic || field.IsDefined(typeof(JsonIncludeAttribute)))
+        {
+            return null;
+        }
+
+        PropertyInfo? namesake = properties.Find(one =>
+            IsVisible(one) && one.Name.Equals(name, StringComparison.OrdinalIgnoreCase) && MethodCode.Returns(one, field));
+        if (namesake is not null || !IsIgnored(field))
+        {
+            return namesake;
+        }
+
+        // An application that ignores a field may store it through a property of any name.
+        return properties.Find(one => IsVisible(one) && IsRestored(one) && MethodCode.Returns(one, field));
+    }
+
+    private bool IsMarkedAsIgnored(FieldInfo field, PropertyInfo? property)
+    {
+        if (property is null)
+        {
+            return IsIgnored(field);
+        }
+
+        if (IsGenerated(field))
+        {
+            return IsIgnored(field) || IsIgnored(property);
+        }
+
+        // The property stores the value of an ignored field if that value can come back.
+        return IsIgnored(field) && !IsRestored(property) && !IsCollectionOfState(property);
     }
 
     /// <summary>The ignored property whose value a field holds; null if there is none, or if something else asks for the field to be stored.</summary>
@@ -113,11 +154,22 @@ internal sealed class MemberFinder
     }
 
     /// <summary>Whether a field of a message is an event, or a private tool such as a <see cref="Lazy{T}"/> that only the constructor can create.</summary>
-    private bool IsPlumbing(FieldInfo field, PropertyInfo? property) =>
-        _owner.Catalog.Use != ValueUse.State && !field.IsPublic && !ApplicationTypes.IsOfFramework(_owner.Type)
-        && (field.DeclaringType!.GetEvent(field.Name, Declared) is not null
-            || (field.IsInitOnly && property is null && ApplicationTypes.IsOfFramework(field.FieldType) && _owner.Catalog.Of(field.FieldType).Refusal is not null
-                && !_owner.Type.GetConstructors(Declared).SelectMany(static one => one.GetParameters()).Any(one => field.FieldType.IsAssignableFrom(one.ParameterType))));
+    private bool IsEventOrTool(FieldInfo field, PropertyInfo? property)
+    {
+        if (_owner.Catalog.Use == ValueUse.State || field.IsPublic || ApplicationTypes.IsOfFramework(_owner.Type))
+        {
+            return false;
+        }
+
+        bool isEvent = field.DeclaringType!.GetEvent(field.Name, Declared) is not null;
+        return isEvent || (field.IsInitOnly && property is null && IsTool(field.FieldType));
+    }
+
+    /// <summary>Whether it is a type of .NET that cannot be stored, and that no caller can pass to a constructor.</summary>
+    private bool IsTool(Type type) => ApplicationTypes.IsOfFramework(type)
+        && _owner.Catalog.Of(type).Refusal is not null
+        && !_owner.Type.GetConstructors(Declared).SelectMany(static one => one.GetParameters())
+            .Any(one => type.IsAssignableFrom(one.ParameterType));
 
     /// <summary>Whether a setter or a constructor takes the value of a property.</summary>
     private bool IsRestored(PropertyInfo property) => property.SetMethod is not null || IsParameter(property.Name);
@@ -126,7 +178,7 @@ internal sealed class MemberFinder
         .Any(constructor => constructor.GetParameters().Any(parameter => name.Equals(parameter.Name, StringComparison.OrdinalIgnoreCase)));
 
     /// <summary>A collection that the state itself shows is a part of it, also if its field is ignored.</summary>
-    private bool IsFilled(PropertyInfo property) =>
+    private bool IsCollectionOfState(PropertyInfo property) =>
         _owner.Type == _owner.Catalog.Types.State && property.PropertyType != typeof(string) && property.PropertyType.IsAssignableTo(typeof(IEnumerable));
 
     private void Add(MemberInfo storage, MemberInfo declared, string codeName, PropertyInfo? ignored = null)

@@ -62,14 +62,7 @@ internal sealed class ReloadWatch
             _lastLook = Stopwatch.GetTimestamp();
             foreach (AddedFields added in _addedFields.Values)
             {
-                while (added.TakeNext() is { } field)
-                {
-                    if (field is { IsStatic: false, DeclaringType: { } type }
-                        && _declarations.TryGetValue(type, out HashSet<string>? known) && !known.Contains(DeclarationOf(field)))
-                    {
-                        _changed ??= type;
-                    }
-                }
+                NoteNewFields(added);
             }
         }
     }
@@ -162,6 +155,18 @@ internal sealed class ReloadWatch
     private static string AttributesOf(MemberInfo member) => string.Concat(member.CustomAttributes
         .Where(static one => one.AttributeType.Namespace != typeof(CompilerGeneratedAttribute).Namespace)
         .Select(static one => one.ToString()).Distinct().Order(StringComparer.Ordinal));
+
+    private void NoteNewFields(AddedFields added)
+    {
+        while (added.TakeNext() is { } field)
+        {
+            if (field is { IsStatic: false, DeclaringType: { } type }
+                && _declarations.TryGetValue(type, out HashSet<string>? known) && !known.Contains(DeclarationOf(field)))
+            {
+                _changed ??= type;
+            }
+        }
+    }
 
     /// <summary>Watches a type, and returns the fields in which its values can hold other classes.</summary>
     private FieldInfo[] Meet(Type type)
