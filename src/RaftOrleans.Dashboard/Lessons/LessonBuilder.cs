@@ -227,11 +227,9 @@ internal sealed partial class LessonBuilder
     private static HashSet<string> NodesOf(string words) => [.. Node().Matches(words).Select(static node => node.Value)];
 
     /// <summary>Whether an action changes the surroundings of nodes, which their own steps do not report.</summary>
-    private static bool IsSeenInNoNode(ScenarioAction? action) => action is ScenarioAction.Partition or ScenarioAction.Shaped or ScenarioAction.Isolate
-        or ScenarioAction.Cut or ScenarioAction.Link or ScenarioAction.Clogging or ScenarioAction.Heal or ScenarioAction.Disk or ScenarioAction.Clock
-        or ScenarioAction.Slow or ScenarioAction.ChangeOptions or ScenarioAction.AddNode or ScenarioAction.Duplicate
-        or ScenarioAction.LoseRecords
-        or ScenarioAction.Reconnect or ScenarioAction.Mend or ScenarioAction.EndFault;
+    private static bool IsSeenInNoNode(ScenarioAction? action) => action is { Machine: not null } or { ChangesLinks: true }
+        or ScenarioAction.ChangeOptions or ScenarioAction.AddNode or ScenarioAction.Duplicate or ScenarioAction.LoseRecords
+        or ScenarioAction.EndFault;
 
     [GeneratedRegex(@"\bn\d+(\.\d+)?\b", RegexOptions.ExplicitCapture, PatienceMs)]
     private static partial Regex Node();

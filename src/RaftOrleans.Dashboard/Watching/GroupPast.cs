@@ -56,13 +56,9 @@ public sealed record GroupPast(IReadOnlyList<Reign> Reigns, IReadOnlyList<FaultB
     {
         (bool IsThere, NodeId Node, string What)[] faults =
         [
-            .. sample.Status.Nodes.SelectMany(static node => new[]
-            {
-                (node.Health != NodeHealth.Running, node.Id, ClusterTexts.HealthOf(node)),
-                (node.Disk != DiskFaults.None, node.Id, ChartsTexts.DiskFault),
-                (node.StepTime > TimeSpan.Zero, node.Id, ChartsTexts.SlowProcess),
-                (node.Clock != ClockFaults.None, node.Id, ChartsTexts.ClockFault),
-            }),
+            .. sample.Status.Nodes.SelectMany(static node => MachineFault.InForce(node)
+                .Select(static fault => (true, fault.Node, fault.Symptom))
+                .Prepend((node.Health != NodeHealth.Running, node.Id, ClusterTexts.HealthOf(node)))),
             (sample.Network.Links.Any(static link => link.IsCut), NodeId.None, ChartsTexts.CutLinks),
             (sample.Network.Links.Any(static link => !link.IsCut), NodeId.None, ChartsTexts.BadLinks),
         ];

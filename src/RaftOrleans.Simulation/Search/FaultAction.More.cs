@@ -6,8 +6,8 @@ internal sealed partial class FaultAction
     private void SlowDown()
     {
         SimulatedNode node = Victim();
-        node.SetStepTime(plan.Options.ElectionTimeoutMin * (0.1 * random.NextDouble() * random.NextDouble()));
-        world.After(ShortTime(), () => node.SetStepTime(TimeSpan.Zero));
+        group.Inject(new MachineFault.Slow(node.Id, plan.Options.ElectionTimeoutMin * (0.1 * random.NextDouble() * random.NextDouble())));
+        world.After(ShortTime(), () => group.Inject(new MachineFault.Slow(node.Id.WithoutIncarnation(), TimeSpan.Zero)));
     }
 
     /// <summary>Writes fail for a while. The first failure ends the process, which is restarted now and then, perhaps in vain.</summary>
@@ -72,7 +72,7 @@ internal sealed partial class FaultAction
         }
         else
         {
-            group.Partition(shapes[random.NextInt32(shapes.Length)], Victim().Id);
+            group.Inject(new NetworkFault.Shape(shapes[random.NextInt32(shapes.Length)], Victim().Id));
         }
     }
 
@@ -82,8 +82,8 @@ internal sealed partial class FaultAction
         double share = random.NextDouble();
         foreach (SimulatedLink link in group.Links.Where(_ => random.Chance(share)).ToArray())
         {
-            link.Clog();
-            world.After(ShortTime(), link.Release);
+            group.Inject(new LinkFault.Clog(TargetOf(link)));
+            world.After(ShortTime(), () => group.Inject(new LinkFault.Release(TargetOf(link))));
         }
     }
 

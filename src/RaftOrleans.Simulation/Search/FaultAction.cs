@@ -1,6 +1,10 @@
 namespace RaftOrleans.Simulation;
 
 /// <summary>One fault: what it does is drawn from its own random numbers.</summary>
+/// <remarks>
+/// It injects a <see cref="Fault"/> wherever one has the same effect. The rest changes one part of a link, disk or clock and keeps the
+/// others. A fault would set them all, which changes the event log, and so the result of a seed.
+/// </remarks>
 internal sealed partial class FaultAction(
     World world, SimulatedGroup group, SearchPlan plan, FaultInjector injector, MembershipChurn churn, DeterministicRandom random)
 {
@@ -63,6 +67,8 @@ internal sealed partial class FaultAction(
         }
     }
 
+    private static LinkTarget TargetOf(SimulatedLink link) => new(link.From, link.To, OneWay: true);
+
     /// <summary>A host takes servers for present that are gone, and the other way round.</summary>
     private void Mislead() => group.Watch.Mislead(
         group.Nodes[random.NextInt32(group.Nodes.Count)], [.. group.Nodes.Select(_ => (ServerPresence)random.NextInt32(3))], DownTime());
@@ -110,7 +116,7 @@ internal sealed partial class FaultAction(
         {
             if (!injector.IsOver)
             {
-                group.Campaign(node.Id, isForced: true);
+                group.Inject(new ProcessFault.Campaign(node.Id, IsForced: true));
             }
         }
     }
@@ -135,7 +141,7 @@ internal sealed partial class FaultAction(
     private void CutFor(TimeSpan time, Func<SimulatedLink, bool> which, Action? before = null)
     {
         SimulatedLink[] cut = [.. group.Links.Where(which)];
-        Array.ForEach(cut, link => link.Cut());
+        Array.ForEach(cut, link => group.Inject(new LinkFault.Cut(TargetOf(link))));
         world.After(time, () =>
         {
             before?.Invoke();
@@ -164,7 +170,7 @@ internal sealed partial class FaultAction(
     {
         if (!injector.IsOver)
         {
-            node.Crash();
+            group.Inject(new ProcessFault.Crash(node.Id));
             ReviveAfter(node, time);
         }
     }
@@ -186,7 +192,7 @@ internal sealed partial class FaultAction(
         int rivals = 1 + random.NextInt32(2);
         for (int i = 0; i < rivals; i++)
         {
-            group.Campaign(AnyNode().Id, isForced);
+            group.Inject(new ProcessFault.Campaign(AnyNode().Id, isForced));
         }
     }
 
@@ -195,7 +201,7 @@ internal sealed partial class FaultAction(
         bool isCutOff = random.Chance(0.4);
         SimulatedNode node = isCutOff && group.Leader is { } leader ? leader : Victim();
         TimeSpan time = ShortTime();
-        node.Pause();
+        group.Inject(new ProcessFault.Pause(node.Id));
         if (isCutOff)
         {
             // Messages under way to it still arrive; then it is cut off until some time after it resumes.
@@ -209,7 +215,7 @@ internal sealed partial class FaultAction(
             });
         }
 
-        world.After(time, node.Resume);
+        world.After(time, () => group.Inject(new ProcessFault.Resume(node.Id.WithoutIncarnation())));
     }
 
     private void ChangeMembership()
@@ -302,7 +308,7 @@ internal sealed partial class FaultAction(
         }
         else if (AnyLink() is { } link)
         {
-            link.Cut();
+            group.Inject(new LinkFault.Cut(TargetOf(link)));
         }
     }
 

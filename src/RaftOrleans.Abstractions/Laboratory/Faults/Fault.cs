@@ -18,6 +18,9 @@ internal abstract partial record Fault
 
     internal IEnumerable<NodeId> Nodes => Step.Nodes.SelectMany(static nodes => nodes);
 
+    /// <summary>The keys of its step that have a value, such as <c>disk.stall</c>.</summary>
+    internal IEnumerable<string> Parts => Step.Fields.Where(static part => part.Value is not null).Select(part => $"{Step.Key}.{part.Key}");
+
     /// <returns>One line for each part that is not allowed in any group.</returns>
     internal virtual IReadOnlyList<string> Validate() => [];
 

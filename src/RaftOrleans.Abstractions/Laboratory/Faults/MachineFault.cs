@@ -9,6 +9,9 @@ internal abstract record MachineFault(NodeId Node) : NodeFault(Node)
     /// <summary>Its line among the faults in force.</summary>
     internal virtual string Line => Describe($"{Node}");
 
+    /// <summary>Follows the name of its node in the legend of a chart.</summary>
+    internal virtual string Symptom => $"has the fault '{Step.Key}'";
+
     /// <summary>The faults that a status shows.</summary>
     internal static IEnumerable<MachineFault> InForce(NodeStatus node) =>
         new MachineFault[] { new Slow(node.Id, node.StepTime), new Disk(node.Id, node.Disk), new Clock(node.Id, node.Clock) }
@@ -36,6 +39,10 @@ internal abstract record MachineFault(NodeId Node) : NodeFault(Node)
     /// <param name="Time">How long the process takes for every input.</param>
     public sealed record Slow(NodeId Node, TimeSpan Time) : MachineFault(Node)
     {
+        public const string Words = "is slow";
+
+        internal override string Symptom => Words;
+
         internal override string Deed => "slow a node down";
 
         internal override bool IsHarmless => Time == TimeSpan.Zero;
@@ -64,6 +71,10 @@ internal abstract record MachineFault(NodeId Node) : NodeFault(Node)
 
     public sealed record Disk(NodeId Node, DiskFaults Faults) : MachineFault(Node)
     {
+        public const string Words = "has a bad disk";
+
+        internal override string Symptom => Words;
+
         internal override string Deed => "disturb a disk";
 
         internal override bool IsHarmless => Faults == DiskFaults.None;
@@ -121,6 +132,10 @@ internal abstract record MachineFault(NodeId Node) : NodeFault(Node)
     /// <remarks>A clock never goes back, so nothing undoes or ends its offset.</remarks>
     public sealed record Clock(NodeId Node, ClockFaults Faults) : MachineFault(Node)
     {
+        public const string Words = "has a wrong clock";
+
+        internal override string Symptom => Words;
+
         internal override string Deed => "change a clock";
 
         internal override bool IsHarmless => Faults == ClockFaults.None;

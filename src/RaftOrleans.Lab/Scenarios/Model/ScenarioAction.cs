@@ -12,6 +12,9 @@ public abstract partial record ScenarioAction
     /// <summary>The fault that it injects into each node of its <see cref="Subject"/>; null for other actions.</summary>
     internal virtual MachineFault? Machine => null;
 
+    /// <summary>Whether it injects a <see cref="NetworkFault"/>.</summary>
+    internal bool ChangesLinks => this is Partition or Shaped or Isolate or Cut or Link or Clogging or Heal or Reconnect or Mend;
+
     /// <summary>The messages at which an action on links aims.</summary>
     internal MessageTypes Messages { get; init; } = MessageTypes.All;
 

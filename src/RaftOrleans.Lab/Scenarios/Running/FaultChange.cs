@@ -54,8 +54,8 @@ internal sealed record FaultChange(string What, FaultState Before, FaultState Af
 
     /// <summary>Whether a fault is gone. One that has only changed its strength does not count.</summary>
     public bool HasLiftedFault =>
-        Links.Any(static link => !link.After.Cut.HasFlag(link.Before.Cut) || IsLifted(Kinds(link.Before.Faults), Kinds(link.After.Faults)))
-        || Nodes.Any(static node => IsLifted(Kinds(node.Before), Kinds(node.After)));
+        Links.Any(static link => !link.After.Cut.HasFlag(link.Before.Cut) || PartsOf(link.Before).Except(PartsOf(link.After)).Any())
+        || Nodes.Any(static node => PartsOf(node.Before).Except(PartsOf(node.After)).Any());
 
     private IEnumerable<(LinkStatus Before, LinkStatus After)> Links => Before.Links.Select(link => (link, After.Link(link.From, link.To)));
 
@@ -105,19 +105,8 @@ internal sealed record FaultChange(string What, FaultState Before, FaultState Af
         Ended(before.Jitter, after.Jitter))
     { Messages = before.Messages };
 
-    private static bool IsLifted(bool[] before, bool[] after) => before.Zip(after).Contains((true, false));
+    private static IEnumerable<string> PartsOf(LinkStatus link) =>
+        new LinkFault.Disturb(new LinkTarget(link.From, link.To, OneWay: true), link.Faults).Parts;
 
-    private static bool[] Kinds(LinkFaults link) =>
-        [link.Drop > 0, link.Duplicate > 0, link.Reorder > 0, link.Delay > TimeSpan.Zero, link.Jitter > TimeSpan.Zero];
-
-    private static bool[] Kinds(NodeStatus node) =>
-    [
-        node.Disk.Stall > TimeSpan.Zero,
-        node.Disk.Latency > TimeSpan.Zero,
-        node.Disk.Fail,
-        node.Disk.Full,
-        node.Disk.Lie,
-        node.Disk.Corrupt,
-        node.Clock.Drift != 0,
-    ];
+    private static IEnumerable<string> PartsOf(NodeStatus node) => MachineFault.InForce(node).SelectMany(static fault => fault.Parts);
 }
