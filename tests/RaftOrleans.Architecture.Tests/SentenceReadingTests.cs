@@ -16,7 +16,7 @@ public partial class SentenceReadingTests
         "YamlReader.cs",
 
         // These only shorten a text, or avoid showing the same words twice.
-        "HelpPrinter.cs", "MajorityHint.cs", "SpaceTimeTexts.cs", "Tables.cs",
+        "HelpPrinter.cs", "LogTexts.cs", "MajorityHint.cs", "SpaceTimeTexts.cs", "Tables.cs",
 
         // A test names the words for which it waits.
         "FoundedCluster.cs",
@@ -46,6 +46,7 @@ public partial class SentenceReadingTests
     [InlineData("\"this node does not lead\" => 1,", true)]
     [InlineData("Over().Match(why)", true)]
     [InlineData("error.message.includes(word)", true)]
+    [InlineData("line.Command.IndexOf(' ')", true)]
     [InlineData("error.Message.Split('\\n')[0]", false)]
     [InlineData("name.EndsWith(\".html\", StringComparison.Ordinal)", false)]
     [InlineData("throw new IOException($\"cannot write, because {error.Message}\");", false)]
@@ -57,7 +58,7 @@ public partial class SentenceReadingTests
     [GeneratedRegex(
         """
         # A message is searched, or split other than into lines.
-          \b(?i:message|details?|why|reason|cause|hint|fact|conflict|what|description)[?!]?
+          \b(?i:message|details?|why|reason|cause|hint|fact|conflict|what|description|line\.Command)[?!]?
             \.(?i:contains|includes|startsWith|endsWith|(last)?indexOf|split|replace)\((?!'\\n'|Environment\.NewLine)
         | Match(es)?\((\w+\.)?(?i:message|details?|why|reason)\)
         # Any text is searched for a phrase, or compared with one.

@@ -11,7 +11,7 @@ public sealed record StartEntry(long Index, long Term, string Words, IReadOnlyLi
     [
         .. logs.Rows
             .SelectMany(static row => row.Lines.Select(line => (row.Node.Id, Line: line)))
-            .Where(static one => one.Line.Command.StartsWith($"SET {GroupActions.Key} ", StringComparison.Ordinal))
+            .Where(static one => one.Line.ReadWrite() is { IsSet: true, Key: GroupActions.Key })
             .GroupBy(static one => (one.Line.Term, one.Line.Index))
             .OrderBy(static same => same.Key)
             .Select(static same => new StartEntry(

@@ -47,7 +47,7 @@ public static class LogTexts
     public static string Next(NodeId leader, NodeId node, long index) => $"{leader} will send {node} entry {index} next";
 
     /// <summary>A command for a cell with room for some ten characters, as <c>x = 1</c>: the value matters more than the whole key.</summary>
-    public static string Brief(LogLine line) => line.Command.Split(' ', 3) is ["SET", var key, var value]
+    public static string Brief(LogLine line) => line.ReadWrite() is { IsSet: true, Key: { } key, Value: var value }
         ? $"{(key.Length > LongestKey ? Excerpt.Of(key, LongestKey - 1, "…") : key)} = {value.Trim('"')}"
         : line.Command;
 
@@ -56,16 +56,12 @@ public static class LogTexts
 
     /// <summary>The value of a write, such as <c>tea</c> for <c>SET choice "tea"</c>; other commands as they are.</summary>
     public static string Value(LogLine line) =>
-        line.Command.Split(' ', 3) is ["SET", _, var value] ? value.Trim('"') : line.Command;
+        line.ReadWrite() is { IsSet: true, Value: var value } ? value.Trim('"') : line.Command;
 
     /// <summary>One short word for a narrow cell: the value of a write if it fits, otherwise the kind of the command.</summary>
-    public static string Word(LogLine line) => Value(line) is { Length: <= LongestWord } value ? value : line.Command.Split(' ')[0] switch
-    {
-        "DELETE" => "del",
-        "APPEND" => "add",
-        "MEMBERS" => "config",
-        var kind => kind.ToLowerInvariant(),
-    };
+    public static string Word(LogLine line) => Value(line) is { Length: <= LongestWord } value ? value
+        : line.Kind == EntryKind.Membership ? "config"
+        : line.ReadWrite().Word ?? line.Command.Split(' ')[0].ToLowerInvariant();
 
     /// <summary>For screen readers.</summary>
     public static string Describe(NodeId node, long index, LogCell cell) => cell switch

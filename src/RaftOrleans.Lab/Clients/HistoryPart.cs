@@ -127,22 +127,15 @@ internal sealed class ManualHistory(ILab lab, ILabGroup group)
             return true;
         }
 
-        // In words a command is its name, the key, the rest.
-        KeyValueStore words = new();
-        string name = words.Describe(KeyValueCommand.Delete(key))["DELETE".Length..];
-        HashSet<string> unanswered =
+        HashSet<LoggedWrite> unanswered =
         [
             .. Recorder.Operations.Where(operation => operation.Key == key && operation.IsOpen && operation.Function != OperationFunction.Read)
-                .Select(operation => words.Describe(KeyValueClient.CommandOf(operation.Function, key, operation.Value, operation.From))),
+                .Select(operation => LoggedWrite.Of(KeyValueClient.CommandOf(operation.Function, key, operation.Value, operation.From))),
         ];
         IReadOnlyList<LogLine> lines = await group.ReadLogAsync(status.Leader, ours.Min(), LinesPerPage, cancellation);
-        return lines.Count == LinesPerPage || lines.Any(line =>
-        {
-            int space = line.Command.IndexOf(' ', StringComparison.Ordinal);
-            bool isOfKey = line.Kind is EntryKind.Command or EntryKind.SessionCommand && space > 0
-                && $"{line.Command[space..]} ".StartsWith($"{name} ", StringComparison.Ordinal);
-            return isOfKey && !ours.Contains(line.Index) && !unanswered.Any(one => line.Command.StartsWith(one, StringComparison.Ordinal));
-        });
+        return lines.Count == LinesPerPage
+            || lines.Where(line => !ours.Contains(line.Index)).Select(static line => line.ReadWrite())
+                .Any(write => write.Key == key && !unanswered.Contains(write));
     }
 }
 

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace RaftOrleans.Lab;
 
 /// <summary>Makes lines for people of log entries, the same in every world.</summary>
@@ -7,7 +9,24 @@ public static class LogLines
     /// <param name="machine">A state machine that knows its commands; its state does not matter.</param>
     /// <param name="isCommitted">Whether the node knows that it is committed.</param>
     public static LogLine Of(LogEntry entry, IStateMachine machine, bool isCommitted) =>
-        new LogLine(entry.Index, entry.Term, entry.Timestamp, entry.Kind, Describe(entry, machine), isCommitted);
+        new LogLine(entry.Index, entry.Term, entry.Timestamp, entry.Kind, Describe(entry, machine), isCommitted) { Write = WriteOf(entry) };
+
+    private static LoggedWrite WriteOf(LogEntry entry)
+    {
+        try
+        {
+            return entry.Kind switch
+            {
+                EntryKind.Command => LoggedWrite.Of(entry.Command),
+                EntryKind.SessionCommand => LoggedWrite.Of(SessionCommand.Decode(entry.Command).Command),
+                _ => LoggedWrite.None,
+            };
+        }
+        catch (CodecException)
+        {
+            return LoggedWrite.None;
+        }
+    }
 
     private static string Describe(LogEntry entry, IStateMachine machine)
     {
@@ -44,7 +63,16 @@ public static class LogLines
 /// <param name="Timestamp">When the leader appended the entry; see <see cref="LogEntry.Timestamp"/>.</param>
 /// <param name="Command">The command in words, as the state machine's description gives it.</param>
 /// <param name="Committed">Whether the node knows that it is committed.</param>
-public sealed record LogLine(long Index, long Term, TimeSpan Timestamp, EntryKind Kind, string Command, bool Committed);
+public sealed record LogLine(long Index, long Term, TimeSpan Timestamp, EntryKind Kind, string Command, bool Committed)
+{
+    private readonly Uncompared<LoggedWrite> _write;
+
+    /// <summary>Null if the line has passed through an older program, or a user has created it.</summary>
+    [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal LoggedWrite? Write { get => _write.Value; init => _write = new(value); }
+
+    internal LoggedWrite ReadWrite() => Write ?? ReleasedText.WriteOf(Command);
+}
 
 /// <summary>The log of a node at a moment.</summary>
 /// <param name="IsRunning">Whether its process runs; else these are the entries on its disk.</param>

@@ -94,6 +94,16 @@ internal static partial class ReleasedText
         _ => EventFacts.None,
     };
 
+    /// <summary>The write of a log's line that has only its words.</summary>
+    public static LoggedWrite WriteOf(string command) => command.Split(' ', 3) switch
+    {
+        ["SET", var key, var value] => new(KeyValueOperation.Set, key) { Value = value },
+        ["DELETE", var key, ..] => new(KeyValueOperation.Delete, key),
+        ["APPEND", var key, ..] => new(KeyValueOperation.Append, key),
+        ["CAS", var key, ..] => new(KeyValueOperation.CompareAndSet, key),
+        _ => LoggedWrite.None,
+    };
+
     /// <summary>The reason of a node's step that has only its words.</summary>
     public static TraceReason ReasonOfStep(string why)
     {
