@@ -11,7 +11,7 @@ internal static partial class ViolationWords
 
     public static string Of(Violation violation)
     {
-        string facts = $"{ReleasedText.MeaningOfCommit(violation.Fact)}, but {ReleasedText.MeaningOfCommit(violation.Conflict)}";
+        string facts = $"{RecordedNotes.MeaningOfCommit(violation.Fact)}, but {RecordedNotes.MeaningOfCommit(violation.Conflict)}";
         return $"{violation.Property} is violated, because {Spell(violation.Property, facts)}";
     }
 

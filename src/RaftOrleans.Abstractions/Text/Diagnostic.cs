@@ -16,7 +16,7 @@ internal sealed record Diagnostic(string What, string? Cause = null, string? Hin
         failure is IDiagnosed { Diagnostic: { } parts } ? parts with { Typed = typed } : Parse(failure.Message, typed);
 
     public static Diagnostic Parse(string message, IReadOnlyList<string>? typed = null) =>
-        ReleasedText.PartsOf(message, typed) with { Typed = typed };
+        MessageParts.Of(message, typed) with { Typed = typed };
 
     /// <summary>The message of a failure that another has caused. The hint of the inner message remains the hint.</summary>
     public static string Because(string what, string inner) => new Diagnostic(what, Prose.Clause(inner)).ToString();

@@ -1,25 +1,10 @@
 namespace RaftOrleans.Lab;
 
-/// <summary>Hands faults to any group. A user's own <see cref="ILabGroup"/> gets the calls of that interface.</summary>
+/// <summary>Hands faults to a user's own <see cref="ILabGroup"/>, by the calls of that interface.</summary>
 internal static class ForeignFaults
 {
-    public static async Task InjectAsync(this ILabGroup group, IEnumerable<Fault> faults, CancellationToken cancellation = default)
-    {
-        Fault[] all = [.. faults];
-        if (group is IFaultGroup own && all.Length > 0)
-        {
-            await own.InjectAsync(new FaultOrder(all), cancellation);
-            return;
-        }
-
-        foreach (Fault fault in all)
-        {
-            await CallAsync(group, fault, cancellation);
-        }
-    }
-
     /// <remarks>The callers of all other kinds use their methods.</remarks>
-    private static Task CallAsync(ILabGroup group, Fault fault, CancellationToken cancellation) => fault switch
+    public static Task CallAsync(ILabGroup group, Fault fault, CancellationToken cancellation) => fault switch
     {
         ProcessFault.Crash(var node) => group.CrashAsync(node, cancellation),
         ProcessFault.Restart(var node) => group.RestartAsync(node, cancellation),

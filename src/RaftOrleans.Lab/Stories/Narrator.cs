@@ -36,7 +36,7 @@ internal static class Narrator
     public static string OwnCause(TraceStep step) => step.Reason.ToClause();
 
     /// <summary>A change of a disk or a clock.</summary>
-    public static string Machine(TraceStep step) => $"{step.Node}'s {ReleasedText.MeaningOfMachineNote(step.Why)}";
+    public static string Machine(TraceStep step) => $"{step.Node}'s {RecordedNotes.MeaningOfMachineNote(step.Why)}";
 
     /// <summary>A snapshot that is taken, sent or installed.</summary>
     public static string Snapshot(TraceStep step) => step.Event switch

@@ -24,5 +24,5 @@ internal static class RunFaults
 
     /// <summary>A violation in words that are true of this run. Files keep the original, by which runs are compared.</summary>
     public static Violation Fit(Violation violation, FailingRun run) =>
-        ReleasedText.MeaningOf(violation, hasKnownBug: run.Rule is not null, run.Plan.HasStuckDisk);
+        RecordedNotes.MeaningOf(violation, hasKnownBug: run.Rule is not null, run.Plan.HasStuckDisk);
 }

@@ -8,7 +8,7 @@ internal static class StepFacts
         /// <summary>The reason of a node's remark.</summary>
         public TraceReason Reason => step.Cause ?? (step.Why is { } why ? ReleasedText.ReasonOfStep(why) : TraceReason.None);
 
-        public NetworkNote Network => ReleasedText.NetworkNoteOf(step.Why);
+        public NetworkNote Network => RecordedNotes.NetworkNoteOf(step.Why);
 
         public bool IsHealing => step.Event == TraceEvents.Network && step.Network.Change == NetworkChange.Healed;
 

@@ -111,7 +111,7 @@ public sealed class SimulatedLink
             _group.NoteNetwork(
                 From,
                 $"link to {To} {SimulatedGroup.Describe(Faults)}",
-                () => $"link to {To}: {(Faults.IsNone ? ReleasedText.LinkWithoutFaults : Faults.Describe())}");
+                () => $"link to {To}: {(Faults.IsNone ? RecordedNotes.LinkWithoutFaults : Faults.Describe())}");
         }
     }
 

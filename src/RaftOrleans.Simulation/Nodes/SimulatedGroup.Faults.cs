@@ -90,7 +90,7 @@ public sealed partial class SimulatedGroup
     private static string? NoteOf(NetworkFault fault) => fault switch
     {
         LinkFault => null,
-        NetworkFault.Heal => ReleasedText.Heal,
+        NetworkFault.Heal => RecordedNotes.Heal,
         NetworkFault.Isolate(var node) => $"isolate {node}",
         NetworkFault.Shape(var shape, var around) => $"partition {shape} around {around}",
         _ => $"{fault.Step.Key} {fault.Details}",

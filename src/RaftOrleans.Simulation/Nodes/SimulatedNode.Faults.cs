@@ -102,7 +102,7 @@ public sealed partial class SimulatedNode
         {
             _disk.Slowness = 1;
             _disk.Latency = TimeSpan.Zero;
-            RecordDisk(ReleasedText.DiskAtUsualSpeed);
+            RecordDisk(RecordedNotes.DiskAtUsualSpeed);
         }
 
         EndStall(_disk.StalledUntil);
@@ -161,7 +161,7 @@ public sealed partial class SimulatedNode
         _disk.StalledUntil = TimeSpan.Zero;
         if (wasStalled)
         {
-            RecordDisk(ReleasedText.DiskContinues);
+            RecordDisk(RecordedNotes.DiskContinues);
         }
 
         if (_disk.IsHeld)

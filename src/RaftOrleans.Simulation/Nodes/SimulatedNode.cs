@@ -182,7 +182,7 @@ public sealed partial class SimulatedNode
         Note("wipe", TraceEvents.Wipe);
         if (wasDiskFaulty)
         {
-            RecordDisk(ReleasedText.DiskReplaced);
+            RecordDisk(RecordedNotes.DiskReplaced);
         }
     }
 

@@ -22,7 +22,7 @@ internal static class TracedFaults
         if (trace is not null)
         {
             LinkStatus[] after = [.. links.Faulty];
-            string why = fault is NetworkFault.Heal ? ReleasedText.Heal : $"{fault.EventName}: {fault.Details}";
+            string why = fault is NetworkFault.Heal ? RecordedNotes.Heal : $"{fault.EventName}: {fault.Details}";
             trace.Changed(time, NodeId.None, TraceEvents.Network, why, after.Length > 0, OfChange(before, after));
         }
     }

@@ -4,60 +4,13 @@ using System.Text.RegularExpressions;
 namespace RaftOrleans.Lab;
 
 /// <summary>
-/// The only class that reads this program's own sentences: the answers and events of older hosts, the notes of recordings, and messages
-/// that are one string. Its phrases are those of the releases, so they do not follow a rewording.
+/// Reads the answers, events and traces of older programs, which have words but no fields. Its phrases are those of the releases, so
+/// they do not follow a rewording.
 /// </summary>
 internal static partial class ReleasedText
 {
-    // The simulator still writes the notes of faults as the releases did, because most are part of the event hash of a saved run.
-    public const string Heal = "heal";
-    public const string LinkWithoutFaults = "no faults";
-    public const string DiskContinues = "disk goes on";
-    public const string DiskAtUsualSpeed = "disk is as fast as usual";
-    public const string DiskReplaced = "its disk is another";
-
     private const string PreVote = "PreVote";
     private const string NodePattern = @"(node |n)?[0-9.]+";
-
-    private static readonly (string Recorded, string Meaning)[] DiskTroubles =
-    [
-        ("Fails = True", "fails every write"),
-        ("IsFull = True", "is full"),
-        ("Lies = True", "acknowledges writes without syncing them"),
-        ("IsRotten = True", "has a corrupt record"),
-        ("Unsynced = Everything", "will lose all unsynced writes in a crash"),
-        ("Unsynced = Nothing", "will keep all unsynced writes in a crash"),
-        ("Unsynced = Torn", "will tear a record in a crash"),
-    ];
-
-    private static readonly (string Recorded, string Meaning)[] ViolationPhrases =
-    [
-        ("clients were answered as they were", "clients got their answers"),
-        ("not every client was answered a read and a write", "not every client has completed a read and a write"),
-        ("the membership is still under way", "the membership change is still in progress"),
-        ("the nodes have not come to agree", "the nodes have not converged"),
-        ("it writes down a snapshot to", "it takes a snapshot up to"),
-    ];
-
-    /// <summary>Splits <c>what, because cause; hint</c> into the lines that a view shows.</summary>
-    /// <param name="typed">Texts of the user, such as keys and file names. They are not split wherever the message repeats them.</param>
-    public static Diagnostic PartsOf(string message, IReadOnlyList<string>? typed)
-    {
-        string masked = message;
-        foreach (string text in (typed ?? []).Where(static text => Joints().IsMatch(text)))
-        {
-            masked = masked.Replace(text, new string('_', text.Length), StringComparison.Ordinal);
-        }
-
-        MatchCollection joints = Joints().Matches(masked);
-        Match? hint = joints.FirstOrDefault(static joint => joint.Groups["hint"].Success);
-        int end = hint?.Index ?? message.Length;
-        Match? cause = joints.FirstOrDefault(joint => joint.Groups["cause"].Success && joint.Index < end);
-        return new Diagnostic(
-            message[..(cause?.Index ?? end)],
-            cause is null ? null : message[(cause.Index + cause.Length)..end],
-            hint is null ? null : message[(end + hint.Length)..]);
-    }
 
     /// <summary>The reason of a REST problem that has no member <c>reason</c>, and the node that does not lead.</summary>
     public static (FailureCode Code, string? Node) ReasonOfProblem(int status, string detail)
@@ -115,69 +68,6 @@ internal static partial class ReleasedText
 
         return why.Split(' ', 2) is [PreVote, .. var rest] ? ReasonOf(string.Concat(rest)) with { IsPreVote = true } : ReasonOf(why);
     }
-
-    /// <summary>The change that the note of a trace's step of the network stands for.</summary>
-    public static NetworkNote NetworkNoteOf(string? note)
-    {
-        if (OneLink().Match(note ??= "") is not { Success: true, Groups: var link })
-        {
-            return note.Split(' ', 2) switch
-            {
-                [Heal] => new(NetworkChange.Healed, []),
-                ["isolate", var node] => new(NetworkChange.CutOff, [node]),
-                ["partition", { Length: > 0 } side] when !side.Contains(' ') => new(NetworkChange.CutOff, side.Split(',')),
-                ["partition", var sides] => new(NetworkChange.Partitioned, [], sides),
-                _ => new(NetworkChange.Other, [], note),
-            };
-        }
-
-        NetworkChange change = link["change"].Value switch
-        {
-            "cut" => NetworkChange.Cut,
-            "restored" => NetworkChange.Restored,
-            "clogged" => NetworkChange.Clogged,
-            "released" => NetworkChange.Released,
-            LinkWithoutFaults => NetworkChange.Undisturbed,
-            _ => NetworkChange.Disturbed,
-        };
-        return new NetworkNote(change, [link["from"].Value, link["to"].Value], link["change"].Value);
-    }
-
-    /// <summary>Translates the note of a change of a disk. Other notes are readable as they are.</summary>
-    public static string? MeaningOfMachineNote(string? note) => note switch
-    {
-        DiskContinues => "disk recovers",
-        DiskAtUsualSpeed => "disk runs at normal speed",
-        DiskReplaced => "disk is replaced",
-        not null when note.StartsWith("disk: ", StringComparison.Ordinal) => "disk " + string.Join(" and ", DiskTroubles
-            .Where(trouble => note.Contains(trouble.Recorded, StringComparison.Ordinal))
-            .Select(static trouble => trouble.Meaning).DefaultIfEmpty("stores writes correctly again")),
-        _ when note == FormattableString.Invariant($"disk stalls for {TimeSpan.MaxValue.TotalMilliseconds} ms") =>
-            "disk stalls indefinitely",
-        _ => note,
-    };
-
-    /// <summary>Translates the violation of a saved run, without the standard phrases that are untrue of that run.</summary>
-    /// <param name="hasKnownBug">Then the usual causes of differing copies, which are in the user's class, do not apply.</param>
-    public static Violation MeaningOf(Violation violation, bool hasKnownBug, bool hasStuckDisk)
-    {
-        int guess = hasKnownBug ? violation.Conflict.IndexOf(". A handler probably", StringComparison.Ordinal) : -1;
-        return violation with
-        {
-            Fact = violation.Fact.Split(' ') is ["all", "faults", "were", "healed", var seconds, "s", "ago"]
-                ? $"the group has had no fault{(hasStuckDisk ? " except one stalled disk" : "")} for the last {seconds} s"
-                : Reword(violation.Fact),
-            Conflict = Reword(guess < 0 ? violation.Conflict : violation.Conflict[..guess]),
-        };
-
-        static string Reword(string recorded) => ViolationPhrases.Aggregate(
-            MeaningOfCommit(recorded), static (text, one) => text.Replace(one.Recorded, one.Meaning, StringComparison.Ordinal));
-    }
-
-    /// <summary>Translates a violation's <c>n1 takes 3@2 for committed</c>.</summary>
-    public static string MeaningOfCommit(string recorded) => recorded.Split(' ') is [var node, "takes", .., var entry, "for", "committed"]
-        ? $"{node} treats entry {entry} as committed"
-        : recorded;
 
     private static EventFacts FactsOfPartition(string details)
     {
@@ -255,16 +145,4 @@ internal static partial class ReleasedText
         RegexOptions.ExplicitCapture,
         Timeout.Infinite)]
     private static partial Regex Logs();
-
-    [GeneratedRegex(@"^(?<from>[^\s:]+): link to (?<to>[^\s:]+):? (?<change>.+)$", RegexOptions.ExplicitCapture, Timeout.Infinite)]
-    private static partial Regex OneLink();
-
-    /// <summary>Quotations and parentheses match first, so that nothing splits a user's key or value.</summary>
-    [GeneratedRegex(
-        """(?<!\w)'([^']|\b'\b)*'|"(\\.|[^"\\])*"|\([^()]*\)|(?<cause>, because )|(?<hint>; )(?=(did you mean|add|ask|check|choose"""
-        + "|close|continue|copy|create|delete|divide|give|go|hold|keep|leave|let|list|load|look|make|name|open|put|raise|read|recover"
-        + "|remove|repeat|restart|resume|run|save|see|send|set|shorten|split|start|to|try|unpack|update|upgrade|use|wait|write) (?!is ))",
-        RegexOptions.ExplicitCapture,
-        Timeout.Infinite)]
-    private static partial Regex Joints();
 }
