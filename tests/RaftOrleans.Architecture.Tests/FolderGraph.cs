@@ -3,7 +3,9 @@ using System.Text.RegularExpressions;
 namespace RaftOrleans.Architecture.Tests;
 
 /// <summary>Which top folders of a project use each other in the compiled code.</summary>
-internal sealed partial class FolderGraph(string project)
+/// <param name="project">Its name.</param>
+/// <param name="wings">Top folders whose own folders count instead.</param>
+internal sealed partial class FolderGraph(string project, params string[] wings)
 {
     private readonly Dictionary<string, HashSet<string>> _uses =
         TypeReferences.Of(Path.Combine(AppContext.BaseDirectory, $"{project}.dll"));
@@ -12,7 +14,7 @@ internal sealed partial class FolderGraph(string project)
     public ILookup<string, string> Folders { get; } = (
         from file in Repository.Files($"src/{project}", "*.cs")
         from declaration in Declaration().Matches(File.ReadAllText(file))
-        select (Type: declaration.Groups["name"].Value, Folder: Repository.Relative(file).Split('/')[2]))
+        select (Type: declaration.Groups["name"].Value, Folder: FolderOf(Repository.Relative(file).Split('/'), wings)))
         .Distinct().ToLookup(one => one.Type, one => one.Folder);
 
     public IEnumerable<string> WrittenTypes => _uses.Keys.Where(IsWritten);
@@ -26,6 +28,8 @@ internal sealed partial class FolderGraph(string project)
         from upper in Folders[NameOf(used)]
         where Array.IndexOf(order, upper) > Array.IndexOf(order, lower)
         select (NameOf(user), lower, NameOf(used), upper);
+
+    private static string FolderOf(string[] path, string[] wings) => wings.Contains(path[2]) ? $"{path[2]}/{path[3]}" : path[2];
 
     /// <summary>The compiler and Orleans generate their types in other namespaces.</summary>
     private static bool IsWritten(string type) => type.StartsWith("RaftOrleans.", StringComparison.Ordinal);

@@ -1,7 +1,6 @@
 using Newtonsoft.Json;
 using Newtonsoft.Json.Linq;
 using Orleans.Serialization;
-using Orleans.Storage;
 
 namespace RaftOrleans.Grains.Tests.Providers;
 

@@ -28,6 +28,7 @@ internal sealed class LostMembers(JsonSerializerSettings settings)
         catch (Exception)
         {
             // The serializer has read this state. Its parser is more lenient, and the application's binder may throw anything.
+            return lost;
         }
 
         return lost;
