@@ -35,7 +35,9 @@ static int Check(string top)
     }
 
     string accepted = File.ReadAllText(Path.Combine(directory, "accepted.txt"));
-    string[] errors = [.. AcceptedDifferences.Errors(differences, accepted, File.ReadAllText(Path.Combine(top, "CHANGELOG.md")))];
+    string changelog = File.ReadAllText(Path.Combine(top, "CHANGELOG.md"));
+    string earlyBuilds = File.ReadAllText(Path.Combine(top, "UPGRADING-EARLY-BUILDS.md"));
+    string[] errors = [.. AcceptedDifferences.Errors(differences, accepted, changelog + earlyBuilds)];
     Array.ForEach(errors, Console.WriteLine);
     Console.WriteLine($"public API: {members} members of {releases.Length} releases, {differences.Count} differences, {errors.Length} errors");
     return errors.Length == 0 ? 0 : 1;
