@@ -5,7 +5,7 @@ namespace RaftOrleans.Consensus.Tests.Golden;
 /// <summary>The documentation of the scripts is complete and correct.</summary>
 public partial class GoldenDocumentationTests
 {
-    private static readonly string Guide = File.ReadAllText(Path.Combine(GoldenScripts.Top, "docs", "internals", "golden-scripts.md"));
+    private static readonly string Guide = File.ReadAllText(Path.Combine(GoldenScripts.Directory, "..", "README.md"));
     private static readonly string Protocol = File.ReadAllText(Path.Combine(GoldenScripts.Top, "docs", "internals", "protocol.md"));
 
     [Fact]
