@@ -18,9 +18,9 @@ internal sealed class EventQueue
     /// <summary>All events that wait, in no order.</summary>
     public IEnumerable<ScheduledEvent> Waiting => _events.UnorderedItems.Select(static item => item.Element);
 
-    /// <summary>The waiting events in the order in which they will happen.</summary>
-    public IEnumerable<ScheduledEvent> InOrder =>
-        _events.UnorderedItems.OrderBy(static item => (item.Priority, item.Element.Sequence)).Select(static item => item.Element);
+    /// <summary>The waiting events in the order that decides between those of one time.</summary>
+    public IEnumerable<ScheduledEvent> ByPlace =>
+        _events.UnorderedItems.OrderBy(static item => (item.Priority.Sequence, item.Element.Sequence)).Select(static item => item.Element);
 
     public void Add(TimeSpan at, ScheduledEventKind kind, SimulatedNode? node, object? payload, long number)
     {

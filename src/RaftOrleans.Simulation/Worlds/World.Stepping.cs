@@ -9,9 +9,10 @@ public sealed partial class World
     /// <summary>All pending events in order, without timers and writes of processes that have ended.</summary>
     public IReadOnlyList<PendingEvent> Pending =>
     [
-        .. _queue.InOrder
+        .. _queue.ByPlace
             .Where(static waiting => waiting.Node is null || waiting.Node.Expects(in waiting))
-            .Select(static waiting => Describe(in waiting)),
+            .Select(static waiting => Describe(in waiting))
+            .OrderBy(static one => one.At),
     ];
 
     /// <summary>Set during a step by hand.</summary>
