@@ -8,8 +8,11 @@ internal sealed class SiloLoad
 {
     public const int MostSlowdown = 32;
 
-    /// <summary>Fewer nodes do not overload a silo with their timers, so they keep their options exactly.</summary>
+    /// <summary>Fewer nodes do not overload a silo with their timers, so they keep their options unless the silo is starved.</summary>
     public const int FewestNodes = 200;
+
+    /// <summary>The limit for a starved silo with fewer nodes.</summary>
+    public const int MostSlowdownOfFew = 8;
 
     /// <summary>Beats without a need for the slowdown, after which it is halved.</summary>
     public const int CalmBeats = 10;
@@ -23,7 +26,14 @@ internal sealed class SiloLoad
     /// <summary>A single long pause must not count for much in the mean.</summary>
     private static readonly TimeSpan MaxCountedLag = TimeSpan.FromMilliseconds(100);
 
+    /// <summary>A beat that waits longer adds to the arrears, and one that waits less pays them off.</summary>
+    private static readonly TimeSpan BearableLag = TimeSpan.FromMilliseconds(50);
+
+    /// <summary>With these arrears a silo is starved of processor time. They take a hundred late beats, so a pause is not enough.</summary>
+    private static readonly TimeSpan StarvedArrears = TimeSpan.FromSeconds(5);
+
     private int _calm;
+    private TimeSpan _arrears;
     private TimeSpan _meanLag;
 
     public int Slowdown { get; private set; } = 1;
@@ -41,8 +51,12 @@ internal sealed class SiloLoad
     /// <param name="lag">How long the beat has waited for a thread.</param>
     public void Note(TimeSpan lag, int nodes)
     {
-        _meanLag += ((lag < MaxCountedLag ? lag : MaxCountedLag) - _meanLag) / 8;
-        double needed = nodes < FewestNodes ? 0 : lag / UsualLag;
+        TimeSpan counted = lag < MaxCountedLag ? lag : MaxCountedLag;
+        _meanLag += (counted - _meanLag) / 8;
+        _arrears = TimeSpan.FromTicks(Math.Clamp((_arrears + counted - BearableLag).Ticks, 0, 2 * StarvedArrears.Ticks));
+        double needed = nodes >= FewestNodes ? lag / UsualLag
+            : _arrears >= StarvedArrears ? Math.Min(lag / UsualLag, MostSlowdownOfFew)
+            : 0;
         _calm = needed > Slowdown / 2.0 ? 0 : _calm + 1;
         if (needed > Slowdown)
         {

@@ -49,4 +49,26 @@ public class SiloLinkTests
             return load.Slowdown;
         }
     }
+
+    [Theory]
+    [InlineData(1000, 1000, SiloLoad.MostSlowdownOfFew)]
+    [InlineData(1000, 0, 1)]
+    [InlineData(40, 40, 1)]
+    public void A_silo_with_few_nodes_slows_them_down_only_while_it_is_starved(int evenLag, int oddLag, int slowdown)
+    {
+        SiloLoad load = new();
+
+        Assert.Equal(slowdown, After(300, beat => beat % 2 == 0 ? evenLag : oddLag));
+        Assert.Equal(1, After(5 * SiloLoad.CalmBeats, static _ => 0));
+
+        int After(int beats, Func<int, int> lag)
+        {
+            for (int beat = 0; beat < beats; beat++)
+            {
+                load.Note(TimeSpan.FromMilliseconds(lag(beat)), nodes: 10);
+            }
+
+            return load.Slowdown;
+        }
+    }
 }
