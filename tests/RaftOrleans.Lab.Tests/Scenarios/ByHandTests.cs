@@ -105,7 +105,8 @@ public sealed class ByHandTests
 
         Assert.Equal(
             RaftOptions.Default
-                with { CheckQuorum = false, LeaderStickiness = false, Leases = false, FollowerReads = false }, group.Options);
+                with
+            { CheckQuorum = false, LeaderStickiness = false, Leases = false, FollowerReads = false }, group.Options);
         Assert.Empty(group.Logs![3]);
     }
 
