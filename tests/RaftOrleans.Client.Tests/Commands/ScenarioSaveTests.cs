@@ -109,7 +109,15 @@ public sealed class ScenarioSaveTests : IDisposable
         await using SimulatedHost host = await SimulatedHost.StartAsync();
         ILabGroup group = host.Lab.Group("default");
         await DoAsync(host, "force n1 leader", "set x 1");
-        await DoAsync(host, "pause-world\ncrash n1\nfire n3\nstep 4\nfire n2\nstep 24\nresume-world");
+        (await Raft.RunAsync(host.Options with { Input = "pause-world\ncrash n1\nfire n3" })).Succeeds();
+
+        // The number of messages depends on the moment of the pause, and one step too many would run to the next election timeout.
+        while ((await host.Lab.Stepping.GetPendingAsync()).Any(static step => step.Message is not null))
+        {
+            (await Raft.RunAsync(host.Options with { Input = "step" })).Succeeds();
+        }
+
+        await DoAsync(host, "fire n2\nstep 24\nresume-world");
         Assert.NotEqual(NodeId.Of(1), (await group.GetStatusAsync()).Leader);
 
         (await TrySaveAsync(host)).Succeeds();
