@@ -64,7 +64,7 @@ internal sealed partial class NameSearch(GroupStatus status, LogWindow? logs)
         {
             string value = LogTexts.Value(line);
             bool isWord = value.Length > 2 && value.All(char.IsLetter);
-            if (line.Command.StartsWith("SET ", StringComparison.Ordinal) && Take(sentence, isWord ? value : LogTexts.Brief(line)))
+            if (line.ReadWrite().IsSet && Take(sentence, isWord ? value : LogTexts.Brief(line)))
             {
                 AddCopies(line);
             }
