@@ -6,6 +6,9 @@ internal sealed partial class ControlGrain
     /// <summary>The event of the creation, where it waits for a reader; see <see cref="EventReporter"/>.</summary>
     private LabEvent? _held;
 
+    /// <summary>The report of the creation. A node that started before its end could report first.</summary>
+    private Task _announced = Task.CompletedTask;
+
     public async Task<EventBatch> TakeEvents()
     {
         LeaveUnlessNeeded();

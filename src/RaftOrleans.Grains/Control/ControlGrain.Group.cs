@@ -65,10 +65,8 @@ internal sealed partial class ControlGrain
             () => specification.ExactSeed is null ? Control.CreateAsync(specification) : CreateHeldAsync(specification));
         WatchLease();
         _held = LabEvents.Group(_clock.Now, "Created", Plural.Of(specification.Nodes, "node"));
-        if (!ServiceProvider.GetRequiredService<SiloNodes>().AreMany)
-        {
-            await ReportAsync();
-        }
+        _announced = ServiceProvider.GetRequiredService<SiloNodes>().AreMany ? Task.CompletedTask : ReportAsync();
+        await _announced;
 
         // An early caller may have activated a node, which then has learned that its group does not exist, or is on the wrong silo.
         await Task.WhenAll(Members.Select(node => _nodes.AskAsync(node, grain => GrainCall.InsistAsync(() => grain.Start(State.Identity), isRepeatable: true))));
@@ -111,7 +109,11 @@ internal sealed partial class ControlGrain
         await Task.WhenAll(Members.Select(node => _nodes.AskAsync(node, grain => grain.ChangeOptions(options))));
     }
 
-    public async Task<bool> Wake() => await Control.WakeAsync() && (_nodes.HasHomes || (!_clock.IsHeld && await SpreadAsync()));
+    public async Task<bool> Wake()
+    {
+        await _announced;
+        return await Control.WakeAsync() && (_nodes.HasHomes || (!_clock.IsHeld && await SpreadAsync()));
+    }
 
     public async Task StayAwake()
     {
@@ -132,6 +134,7 @@ internal sealed partial class ControlGrain
     public async Task<NodeConfiguration?> GetConfiguration(NodeId node)
     {
         LeaveUnlessNeeded();
+        await _announced;
         return await _nodes.ConfigureAsync(node) is { } stored ? stored with { Plan = Plan } : null;
     }
 
