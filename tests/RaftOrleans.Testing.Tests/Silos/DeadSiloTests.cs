@@ -210,9 +210,10 @@ public sealed class DeadSiloTests
     {
         await using RaftTestSilos silos = await StartAsync(2, static silo => silo
             .Configure<SiloMessagingOptions>(static options => options.ResponseTimeout = TimeSpan.FromSeconds(5)));
-        ICounterGrain counter = await silos[0].PlaceAsync<ICounterGrain>("visits");
+        ICounterGrain counter = await silos[1].PlaceAsync<ICounterGrain>("visits");
 
-        await silos.KillAsync(silos[1]);
+        // Of two silos, the first has the majorities of the storage.
+        await silos.KillAsync(silos[0]);
 
         silos.Timeout = TimeSpan.FromSeconds(1);
         foreach (Func<Task> call in (Func<Task>[])[counter.Increment, () => silos.WaitUntilHealthyAsync()])
