@@ -1,7 +1,7 @@
 namespace RaftOrleans.Grains;
 
 /// <summary>Orleans' membership as the leases of a grain directory need it. A silo's name is its address, which has a new generation with each start.</summary>
-internal sealed class OrleansSiloList(SiloAddress self, IClusterMembershipService cluster) : ISiloList
+internal sealed class OrleansSiloList(SiloAddress self, IClusterMembershipService cluster, SiloLinks links) : ISiloList
 {
     public string Self { get; } = self.ToParsableString();
 
@@ -16,6 +16,8 @@ internal sealed class OrleansSiloList(SiloAddress self, IClusterMembershipServic
         SiloStatus.Dead => SiloLife.Dead,
         _ => SiloLife.Living,
     };
+
+    public bool IsSilent(string silo) => links.Find(SiloAddress.FromParsableString(silo)) is { IsPresent: false };
 
     public bool IsFirst(string? without) => self.Equals(Active.Where(silo => silo.ToParsableString() != without).Min());
 

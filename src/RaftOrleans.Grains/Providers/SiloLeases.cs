@@ -26,7 +26,10 @@ internal sealed partial class SiloLeases : ISiloPart, IDisposable
         (_time, _timeout) = (services.GetClock(), options.Timeout);
         _contexts = services.GetRequiredService<IGrainContextAccessor>();
         _logger = new GuardedLogger(services.GetRequiredService<ILogger<SiloLeases>>());
-        Silos = new OrleansSiloList(services.GetRequiredService<ILocalSiloDetails>().SiloAddress, services.GetRequiredService<IClusterMembershipService>());
+        Silos = new OrleansSiloList(
+            services.GetRequiredService<ILocalSiloDetails>().SiloAddress,
+            services.GetRequiredService<IClusterMembershipService>(),
+            services.GetRequiredService<SiloLinks>());
         Unlisted = ActivatorUtilities.CreateInstance<UnlistedSilos>(services, _time);
         ClusterMetrics? metrics = services.GetService<ClusterMetrics>();
         ClusterMembershipOptions probes = services.GetRequiredService<IOptions<ClusterMembershipOptions>>().Value;

@@ -7,6 +7,9 @@ internal interface ISiloList
 
     SiloLife LifeOf(string silo);
 
+    /// <summary>Whether this silo has stopped hearing another one. That comes well before it is declared dead, and may be wrong.</summary>
+    bool IsSilent(string silo);
+
     /// <summary>Whether this silo comes first among the active ones, so that it does the work that needs only one.</summary>
     /// <param name="without">A silo that does not count, or null.</param>
     bool IsFirst(string? without);

@@ -10,7 +10,7 @@ namespace RaftOrleans;
 /// <para>
 /// Reads need no disk, and a doubt fails if a write is ahead of it in the log, committed or not. Slow and stalled disks therefore end no lease.
 /// For a slow network, the owner names a longer lease in its writes. While it registers nothing, it writes less often and says so. That
-/// only delays a doubt, which a silo that is declared dead gets at once.
+/// only delays a doubt, and only as long as the others hear the silo.
 /// </para>
 /// </remarks>
 internal sealed class LeaseKeeper : IDisposable

@@ -143,7 +143,10 @@ internal sealed class OtherLeases(DocumentClient group, ISiloList silos, Func<Ti
 
         SiloLife life = silos.LifeOf(silo);
         bool isLate = unwritten >= lease.Record.Share(DoubtAfter);
-        if (!lease.Record.IsDoubted && (life == SiloLife.Dead || (isLate && (life == SiloLife.Unknown || silos.IsFirst(without: silo)))))
+        bool isSuspect = life == SiloLife.Dead
+            || (isLate && (life == SiloLife.Unknown || silos.IsFirst(without: silo)))
+            || (lease.Record.IsIdle && silos.IsSilent(silo) && unwritten >= lease.Record.Length * DoubtAfter);
+        if (isSuspect && !lease.Record.IsDoubted)
         {
             Change(name, () => group.PutAsync(name, lease.Version, (lease.Record with { IsDoubted = true, Replaced = lease.Version }).Encode()));
         }

@@ -3,7 +3,11 @@ namespace RaftOrleans.Simulation;
 /// <summary>Silos that share a grain directory. It spreads the news of their starts and deaths, and checks who answers for each grain.</summary>
 internal sealed class SimulatedCluster(ApplicationWorld world, TimeSpan lease)
 {
+    /// <summary>How long a link between silos takes to notice that its other end is gone.</summary>
+    private static readonly TimeSpan SilentAfter = TimeSpan.FromMilliseconds(600);
+
     private readonly List<SimulatedSilo> _all = [];
+    private readonly Dictionary<string, TimeSpan> _missedSince = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _dead = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, string> _answering = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _replaced = new(StringComparer.Ordinal);
@@ -28,6 +32,18 @@ internal sealed class SimulatedCluster(ApplicationWorld world, TimeSpan lease)
     public SimulatedSilo Named(string name) => _all.Find(silo => silo.Self == name)!;
 
     public bool IsDeclaredDead(SimulatedSilo silo) => _dead.Contains(silo.Self);
+
+    /// <summary>In a run with faults, running silos also seem silent for half of the time.</summary>
+    public bool IsSilent(string silo)
+    {
+        if (!Named(silo).Process.IsDead)
+        {
+            return world.Plan.Faults != ApplicationFaults.None && world.Now.Seconds % 10 >= 5;
+        }
+
+        _missedSince.TryAdd(silo, world.Now);
+        return world.Now - _missedSince[silo] >= SilentAfter;
+    }
 
     public SimulatedSilo Start(SimulatedProcess process, int address)
     {

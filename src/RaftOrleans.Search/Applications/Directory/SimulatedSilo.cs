@@ -34,6 +34,8 @@ internal sealed class SimulatedSilo : ISiloList
 
     public SiloLife LifeOf(string silo) => _list.GetValueOrDefault(silo);
 
+    public bool IsSilent(string silo) => _cluster.IsSilent(silo);
+
     public bool IsFirst(string? without) => _list.FirstOrDefault(silo => silo.Value == SiloLife.Living && silo.Key != without).Key == Self;
 
     public bool IsPredecessor(string silo) => _cluster.Named(silo) is var other && other.Address == Address && other.Process.Number < Process.Number;

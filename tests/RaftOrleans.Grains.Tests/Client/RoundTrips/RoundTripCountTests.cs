@@ -195,6 +195,8 @@ public sealed class RoundTripCountTests
 
         public SiloLife LifeOf(string silo) => SiloLife.Living;
 
+        public bool IsSilent(string silo) => false;
+
         public bool IsFirst(string? without) => true;
 
         public bool IsPredecessor(string silo) => false;
