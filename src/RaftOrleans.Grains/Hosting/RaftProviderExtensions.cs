@@ -24,6 +24,7 @@ public static class RaftProviderExtensions
         RaftGrainStorageOptions options = new();
         configure?.Invoke(options);
         StorageLayout layout = new(name, $"{ProviderNames.StoragePrefix}{name}-", Math.Clamp(options.Groups, 1, 64));
+        silo.RequireOneSize(layout);
         silo.AddProviderGroups($"grain storage '{name}'", options, [.. layout.InOrderOfCreation]);
         silo.Services.AddSingleton(layout);
         silo.Services.TryAddSingleton<OwnMembership>();
@@ -145,6 +146,19 @@ public static class RaftProviderExtensions
             Cleared = [.. groups.Select(services.GetRequiredService<ClearedStatesWatch>().Add)],
             Logger = services.GetRequiredService<ILogger<LargeStateLog>>(),
         };
+    }
+
+    /// <summary>The silo would create the groups of both, and then fit neither number.</summary>
+    private static void RequireOneSize(this ISiloBuilder silo, StorageLayout layout)
+    {
+        StorageLayout? other = silo.Services.Select(static service => service.ImplementationInstance).OfType<StorageLayout>()
+            .FirstOrDefault(one => one.Name == layout.Name && one.Groups.Length != layout.Groups.Length);
+        if (other is not null)
+        {
+            throw new OrleansConfigurationException(
+                $"grain storage '{layout.Name}' is added twice, with Groups of {other.Groups.Length} and {layout.Groups.Length};"
+                + $" add it either in code or in the section Orleans:GrainStorage:{layout.Name}, and set Groups there");
+        }
     }
 
     private static void WarnUnlessExactly(this ISiloBuilder silo, string name, string forAll, AskedProvider asked)

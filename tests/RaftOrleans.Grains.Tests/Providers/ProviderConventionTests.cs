@@ -44,6 +44,18 @@ public sealed class ProviderConventionTests
         Assert.DoesNotContain("effect;", warnings, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_storage_that_is_added_twice_is_refused_only_with_two_numbers_of_groups()
+    {
+        using ExistingApplication application = new();
+
+        application.Check($"data {ExistingApplication.RaftStorage} storage");
+        OrleansConfigurationException refusal = Assert.Throws<OrleansConfigurationException>(
+            () => application.Build($"data {ExistingApplication.RaftStorage} {Section}:Groups=8 storage"));
+
+        Assert.Contains("'Default' is added twice, with Groups of 8 and 4", refusal.Message, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData($"{ExistingApplication.RaftStorage} {Section}:SerializerKey=binary binary")]
     [InlineData("storage named-serializer")]
