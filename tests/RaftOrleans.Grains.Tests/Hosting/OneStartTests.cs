@@ -30,9 +30,18 @@ public sealed class OneStartTests : IDisposable
     [Theory]
     [InlineData("data")]
     [InlineData("data members Raft:Zone=east")]
-    public void Code_and_configuration_give_the_same_silo(string settings) => AssertSame(
-        Picture($"{settings} {RaftStorage} Orleans:Reminders:ProviderType=Raft Orleans:GrainDirectory:Default:ProviderType=Raft orleans"),
-        Picture($"{settings} storage reminders directory"));
+    public void Code_and_configuration_give_the_same_silo(string settings)
+    {
+        SiloPicture configured =
+            Picture($"{settings} {RaftStorage} Orleans:Reminders:ProviderType=Raft Orleans:GrainDirectory:Default:ProviderType=Raft orleans");
+
+        // A section also fills the named options of its provider, as with Orleans' own.
+        Type[] named = [typeof(RaftGrainStorageOptions), typeof(RaftProviderOptions), typeof(RaftGrainDirectoryOptions)];
+        string[] services = Array.FindAll(
+            configured.Services, line => !named.Any(type => line.Contains($"IConfigureOptions`1[{type}]", StringComparison.Ordinal)));
+
+        AssertSame(configured with { Services = services }, Picture($"{settings} storage reminders directory"));
+    }
 
     [Theory]
     [InlineData("data localhost storage")]

@@ -54,7 +54,10 @@ public sealed class DamagedCopyTests(ITestOutputHelper output)
         await application.UntilAsync(() => FindHome() >= 0, "it has a leader");
         int home = FindHome();
         string own = Path.Combine(application.DataOf(home), "damaged"), foreign = $"{own}-1";
-        await application.StopAsync(home);
+
+        // An orderly stop would move the group away.
+        application.Kill([home]);
+        await application.ProcessOf(home)!.Ended;
         WriteAheadLog.Open(foreign).Dispose();
         FileHarm.Flip(Path.Combine(application.DataOf(home), "00000001.log"), share: 0);
 

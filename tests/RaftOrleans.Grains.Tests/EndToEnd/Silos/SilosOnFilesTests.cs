@@ -45,7 +45,10 @@ public sealed class SilosOnFilesTests : IDisposable
                 && status.Nodes.All(node => node.Health == NodeHealth.Running && status.Node(status.Leader).Membership!.IsVoter(node.Id))
                 && status.Nodes.Select(node => node.Silo).Distinct().Count() == 3,
             "each node votes on a silo of its own");
-        Assert.Equal([0, 1, 1], status.Nodes.Select(node => node.Id.Incarnation).Order());
+
+        // The first node is replaced in place. The second moves as a learner, or the group would depend on two silos meanwhile.
+        Assert.Equal([0, 0, 1], status.Nodes.Select(node => node.Id.Incarnation).Order());
+        Assert.Equal(4, status.Nodes.Max(node => node.Id.Number));
         Assert.Equal("1", await group.GetAsync("k"));
     }
 
