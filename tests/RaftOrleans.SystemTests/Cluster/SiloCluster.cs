@@ -121,6 +121,7 @@ internal sealed class SiloCluster : IAsyncDisposable
     public Task<JsonElement> ReadAsync(int silo, string path) => _silos[silo]!.Client.ReadAsync(path);
 
     /// <summary>Waits until all nodes run, each on a silo of its own. A silo that ends itself, because others took it for lost, is started again.</summary>
+    /// <remarks>While a node moves, its successor is on the third silo, but one silo still has half of the nodes.</remarks>
     /// <returns>How many silos were started.</returns>
     public async Task<int> SettledAsync()
     {
@@ -137,7 +138,7 @@ internal sealed class SiloCluster : IAsyncDisposable
                 List<JsonElement> nodes = [.. status.GetProperty("nodes").EnumerateArray()];
                 if (status.GetProperty("leader").ValueKind == JsonValueKind.String
                     && nodes.TrueForAll(node => node.GetProperty("is_alive").GetBoolean())
-                    && nodes.Select(node => node.GetProperty("silo").GetString()).Distinct().Count() == Size)
+                    && nodes.CountBy(node => node.GetProperty("silo").GetString() ?? "").All(silo => 2 * silo.Value < nodes.Count))
                 {
                     return started;
                 }
