@@ -201,6 +201,13 @@ public sealed class ClusterHealthTests
         Assert.Equal(isCommitted, new ClusterView(["g"], ["B", "C", "D"], reports, new KeeperReport(new Roster().With("A", SiloMark.Removed))).MayGo("A"));
     }
 
+    [Theory]
+    [InlineData("BC", true, ClusterHealth.Healthy)]
+    [InlineData("BC", false, ClusterHealth.Degraded)]
+    [InlineData("", true, ClusterHealth.Degraded)]
+    public void Workers_without_nodes_leave_a_small_cluster_healthy(string workers, bool isSmall, ClusterHealth health) =>
+        Assert.Equal(health, new Reported("ABC", "AAA") { Workers = workers, IsSmall = isSmall }.View.Report.Health);
+
     [Fact]
     public void A_group_that_shares_a_silo_holds_a_rollout_while_a_drain_has_not_ended()
     {

@@ -30,6 +30,9 @@ internal sealed class Reported(string silos, params string[] groups)
     /// <summary>The silos that have begun an orderly stop.</summary>
     public string Stopping { get; init; } = "";
 
+    /// <summary>The silos that hold no nodes.</summary>
+    public string Workers { get; init; } = "";
+
     /// <summary>Whether the first group is that of the founding silos.</summary>
     public bool HasFounders { get; init; }
 
@@ -65,6 +68,7 @@ internal sealed class Reported(string silos, params string[] groups)
     private SiloReport ReportOf(char silo) => new(
         new SiloTraits($"{silo}", Zones.Length == 0 ? null : $"{Zones[silos.IndexOf(silo)]}")
         {
+            HoldsNodes = !Workers.Contains(silo),
             Stop = Stopping.Contains(silo) ? StopStage.Begun : StopStage.Running,
         },
         [.. groups.SelectMany((homes, group) => homes.Index().Where(home => home.Item == silo).Select(home => ReportOf(NameOf(group), homes, home.Index)))])

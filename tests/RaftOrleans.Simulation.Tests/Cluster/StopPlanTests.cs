@@ -45,7 +45,7 @@ public sealed class StopPlanTests
     }
 
     [Theory]
-    [InlineData(true, false, 0, $"{Takes}; to avoid that, list three silos in Raft:Members")]
+    [InlineData(true, false, 0, $"{Takes}; to avoid that, list three silos in Raft:Members and start them")]
     [InlineData(false, true, 0, $"{Takes}; end the maintenance first, so that nodes can move")]
     [InlineData(false, false, 1 << 30, "its stop may end before the majority of 2 groups has moved; drain it first")]
     [InlineData(false, false, 0, null)]
@@ -55,6 +55,15 @@ public sealed class StopPlanTests
         Reported cluster = new("AB", "B", "BBA") { HasFounders = hasFounders, IsSmall = true, Roster = roster, StateBytes = bytes };
 
         Assert.Equal([null, warning], cluster.View.Report.Silos.Select(static silo => silo.StopWarning));
+    }
+
+    [Fact]
+    public void Maintenance_is_named_first_if_two_founders_could_hand_over()
+    {
+        Roster roster = new() { IsInMaintenance = true };
+        StopPlan plan = new(new Reported("AB", "AB", "BBA") { HasFounders = true, IsSmall = true, Roster = roster }.View, "B");
+
+        Assert.EndsWith("end the maintenance first, so that nodes can move", plan.Warning, StringComparison.Ordinal);
     }
 
     [Fact]

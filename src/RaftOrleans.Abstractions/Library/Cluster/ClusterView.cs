@@ -53,7 +53,8 @@ internal sealed class ClusterView
     public ClusterReport Report => _report ??= Judge();
 
     /// <summary>Whether the guarantee applies that all data survives the loss of a silo.</summary>
-    private bool MustSurviveLoss => Silos.Count >= 3;
+    /// <remarks>Workers that hold no nodes do not turn a small cluster into one that should.</remarks>
+    private bool MustSurviveLoss => Silos.Count(silo => KeepsSpread || MarkOf(silo) != SiloMark.HoldsNone) >= 3;
 
     public SurveyedGroup? Find(string group) => _byName.GetValueOrDefault(group);
 

@@ -49,9 +49,10 @@ internal sealed class StopPlan
     private bool HaltsFounders => _founders is not null && !_founders.IsMajority(Staying(_founders));
 
     private string Remedy =>
-        HaltsFounders ? _founders!.Voters < 3 ? "to avoid that, list three silos in Raft:Members" : "start the missing founding silos first"
-        : _cluster.Keeper.Roster.IsInMaintenance ? "end the maintenance first, so that nodes can move"
-        : "start another silo that holds nodes first";
+        _cluster.Keeper.Roster.IsInMaintenance && RisksData && _hosts.Length > 0 ? "end the maintenance first, so that nodes can move"
+        : !HaltsFounders ? "start another silo that holds nodes first"
+        : _founders!.Voters < 3 ? "to avoid that, list three silos in Raft:Members and start them"
+        : "start the missing founding silos first";
 
     private static string Name(List<SurveyedGroup> groups) =>
         groups is [var only] ? $"group '{only.Name}'" : Plural.Of(groups.Count, "group");
