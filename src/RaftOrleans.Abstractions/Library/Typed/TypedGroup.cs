@@ -205,8 +205,9 @@ internal sealed class TypedGroup<TState>(GroupClient client, Action? onCall = nu
     /// <exception cref="RaftCommandException">A node may not know the command or a part of it.</exception>
     private async Task AgreeAsync(MessageHandler<TState> handler, ReadOnlyMemory<byte> json, TimeSpan deadline, CancellationToken cancellation)
     {
-        VersionSurvey survey = await BeforeDeadlineAsync(stop => Versions.UpdateAsync(mayBegin: true, stop), deadline, cancellation);
-        if (WordsOf(handler, json).FirstOrDefault(word => !survey.Agreed!.Has(word)) is { } lacking)
+        string[] words = [.. WordsOf(handler, json)];
+        VersionSurvey? survey = await BeforeDeadlineAsync(stop => Versions.AgreeOnAsync(words, stop), deadline, cancellation);
+        if (survey is not null && words.FirstOrDefault(word => !survey.Agreed!.Has(word)) is { } lacking)
         {
             throw new RaftCommandException(survey.Explain(lacking, Name));
         }

@@ -8,6 +8,7 @@ namespace RaftOrleans;
 internal sealed class VersionAgreement(GroupClient group, StoredContract own, ContractRules rules)
 {
     private static readonly TimeSpan AnswerWithin = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan AskLeaderAfter = 2 * AnswerWithin;
     private static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(100);
 
     private readonly AsyncGate _gate = new();
@@ -57,6 +58,31 @@ internal sealed class VersionAgreement(GroupClient group, StoredContract own, Co
         finally
         {
             _gate.Leave();
+        }
+    }
+
+    /// <summary>Waits for an agreement on some words. A survey needs the group's control, which only other processes may be able to reach.</summary>
+    /// <returns>This process's survey; null if the words were agreed on before its end.</returns>
+    public async Task<VersionSurvey?> AgreeOnAsync(IEnumerable<string> words, CancellationToken cancellation)
+    {
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
+        Task<VersionSurvey> surveying = UpdateAsync(mayBegin: true, stop.Token);
+        try
+        {
+            while (await Task.WhenAny(surveying, Task.Delay(AskLeaderAfter, group.Time, stop.Token)) != surveying)
+            {
+                cancellation.ThrowIfCancellationRequested();
+                if (await AskAsync(node: null, cancellation) is { Agreed: { } agreed } && words.All(agreed.Has))
+                {
+                    return null;
+                }
+            }
+
+            return await surveying;
+        }
+        finally
+        {
+            stop.Cancel();
         }
     }
 

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging.Abstractions;
 using RaftOrleans.Consensus;
 using RaftOrleans.Grains.Tests.Providers;
@@ -82,6 +83,33 @@ public sealed class MajorityTests
         await silos.RestartAsync(silos[2]);
 
         await DirectCalls.WriteAndReadAllAsync(silos);
+    }
+
+    [Fact]
+    public async Task A_silo_that_cannot_reach_the_control_sends_once_another_has_made_the_first_agreement()
+    {
+        int refused = 0;
+        TaskCompletionSource othersReach = new();
+        await using FoundedCluster silos = new(founders: 2, TestPorts.Take);
+        silos.Application = host => host.Services.AddRaftGroup<Tallies>(DirectCalls.Typed)
+            .AddSingleton<IOutgoingGrainCallFilter>(services => new LostStatus(() =>
+                services.GetRequiredService<ILocalSiloDetails>().Name == FoundedCluster.NameOf(0)
+                    ? Interlocked.Increment(ref refused) > 0
+                    : !othersReach.Task.IsCompleted));
+        await silos.StartAsync(0, 1);
+        await silos.UntilGroupsExistAsync();
+
+        Task sending = TallyOn(silos[0]).SendAsync(new Count(1));
+        int before = Volatile.Read(ref refused);
+        await silos.UntilAsync(() => Volatile.Read(ref refused) >= before + 3, "the first silo has tried several surveys");
+        Assert.False(sending.IsCompleted);
+        othersReach.SetResult();
+        await TallyOn(silos[1]).SendAsync(new Count(2));
+        await sending;
+
+        Assert.Equal([1, 2], (await TallyOn(silos[0]).AskAsync(new WhatIsCounted())).Order());
+
+        static IRaftGroup<Tallies> TallyOn(IHost silo) => silo.Get<IRaftGroup<Tallies>>();
     }
 
     [Fact]
@@ -216,4 +244,12 @@ public sealed class MajorityTests
                 ? throw new SiloUnavailableException("the test has lost the controls")
                 : call.Invoke());
     });
+
+    private sealed class LostStatus(Func<bool> isLost) : IOutgoingGrainCallFilter
+    {
+        public Task Invoke(IOutgoingGrainCallContext context) =>
+            context is { Grain: IControlGrain, MethodName: nameof(IControlGrain.GetStatus) } && isLost()
+                ? throw new SiloUnavailableException("the test has lost the control")
+                : context.Invoke();
+    }
 }
