@@ -69,10 +69,11 @@ internal sealed class VersionAgreement(GroupClient group, StoredContract own, Co
         Task<VersionSurvey> surveying = UpdateAsync(mayBegin: true, stop.Token);
         try
         {
-            while (await Task.WhenAny(surveying, Task.Delay(AskLeaderAfter, group.Time, stop.Token)) != surveying)
+            while (!surveying.IsCompleted)
             {
-                cancellation.ThrowIfCancellationRequested();
-                if (await AskAsync(node: null, cancellation) is { Agreed: { } agreed } && words.All(agreed.Has))
+                await ((Task)surveying).WaitAsync(AskLeaderAfter, group.Time, CancellationToken.None)
+                    .ConfigureAwait(ConfigureAwaitOptions.ContinueOnCapturedContext | ConfigureAwaitOptions.SuppressThrowing);
+                if (!surveying.IsCompleted && await AskAsync(node: null, cancellation) is { Agreed: { } agreed } && words.All(agreed.Has))
                 {
                     return null;
                 }
