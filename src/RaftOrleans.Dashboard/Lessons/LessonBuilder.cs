@@ -58,9 +58,8 @@ internal sealed partial class LessonBuilder
 
         // Until the author's first notes the speaker sees what the scenario is about.
         int start = Math.Min(builder._start, builder._moments.Count - 1);
-        builder._moments[start] = builder._moments[start]
-            with
-        { Notes = builder._moments[start].Notes ?? builder._names.Resolve(scenario.Introduction) };
+        LessonMoment opening = builder._moments[start];
+        builder._moments[start] = opening with { Notes = opening.Notes ?? builder._names.Resolve(scenario.Introduction) };
         return LessonFolding.Fold(
             builder._moments.Exists(static moment => moment.Stop is not null)
                 ? builder._moments

@@ -63,9 +63,8 @@ internal sealed class HandJournal(World world, Func<bool> isStopped, Action<stri
         };
         IEnumerable<PendingStep> ahead = world.Pending.TakeWhile(other => (other.At, other.Id).CompareTo((pending.At, pending.Id)) < 0)
             .Where(other => !_earlier.Contains(other.Id)).Select(PendingStep.Of);
-        record(pending.Group, HandMove.Of(PendingStep.Of(pending), ahead, world.Now, verb, delay)
-            with
-        { Start = world.Now, End = world.Now });
+        GroupAction move = HandMove.Of(PendingStep.Of(pending), ahead, world.Now, verb, delay);
+        record(pending.Group, move with { Start = world.Now, End = world.Now });
     }
 
     private void NoteMessages(bool areEarlier)

@@ -61,7 +61,8 @@ internal sealed class VersionAgreement(GroupClient group, StoredContract own, Co
         }
     }
 
-    /// <summary>Waits for an agreement on some words. A survey needs the group's control, which only other processes may be able to reach.</summary>
+    /// <summary>Waits for an agreement on some words.</summary>
+    /// <remarks>A survey needs the group's control, which only other processes may be able to reach.</remarks>
     /// <returns>This process's survey; null if the words were agreed on before its end.</returns>
     public async Task<VersionSurvey?> AgreeOnAsync(IEnumerable<string> words, CancellationToken cancellation)
     {

@@ -74,9 +74,8 @@ internal sealed class HandRunner(ScenarioRun run)
             bool mayWait = run.Scenario.IsByHand && pattern.From is not [_]
                 && (await Lab.GetPendingAsync()).Any(static step => step.IsWrite);
             string advice = mayWait ? "; if it waits for a write, name its sender with 'from', or use 'sync'" : "";
-            return Skipped($"no {pattern.Describe(action.Which, run.Roles.List)} {time}{advice}")
-                with
-            { Deed = writes == 0 ? null : written };
+            string missing = $"no {pattern.Describe(action.Which, run.Roles.List)} {time}{advice}";
+            return Skipped(missing) with { Deed = writes == 0 ? null : written };
         }
 
         PendingStep result = await Lab.PickAsync(world => action.Verb switch

@@ -60,7 +60,8 @@ internal static class Omissions
             return $"any {others}; no node is running, so this was not checked";
         }
 
-        HashSet<LoggedWrite> known = [.. from action in actions where action.Kind == ActionKind.Write select LoggedWrite.Of(action.Command)];
+        HashSet<LoggedWrite> known =
+            [.. from action in actions where action.Kind == ActionKind.Write select LoggedWrite.Of(action.Command)];
         IReadOnlyList<LogLine> log = await group.ReadLogAsync(fullest.Id, Math.Max(1, fullest.FirstIndex), MaxLogLines, cancellation);
         if (log.Any(line => line.Kind is EntryKind.Command or EntryKind.SessionCommand && !known.Contains(line.ReadWrite())))
         {
