@@ -9,13 +9,17 @@ public sealed class DiagnosticTests
     [InlineData("the write failed", "the disk is full", "try again; it is safe, because it has an id")]
     [InlineData("there is no command 'stauts'", null, "did you mean 'status'?")]
     [InlineData("the leader's write failed", "the follower's disk is full, because it is small", null)]
-    [InlineData("nodes is 7; it must be 1 to 5; name is empty", null, null)]
+    [InlineData("nodes is 7; it must be 1 to 5", null, "correct it")]
+    [InlineData("nodes is 7; it must be 1 to 5; and name is empty", null, null)]
+    [InlineData("n1 has committed entry 3; but n2 has another", null, null)]
+    [InlineData("the file was written", null, "commit it")]
+    [InlineData("the class is unknown", null, "declare it")]
+    [InlineData("a value would be lost", null, "store it in a field")]
     [InlineData("there is no key 'a, because b; try c'", null, null)]
     [InlineData("there is no key 'it's late, because b; try c'", null, null)]
     [InlineData("nothing changed", "'x' holds \"a\\\"; try b\"", null)]
     [InlineData("the file is compressed", null, "unpack it first")]
     [InlineData("this silo refuses to crash", "that is a fault", "to allow faults, change a setting")]
-    [InlineData("from is empty; to is empty; load is 0", null, null)]
     [InlineData("n1 is down (crashed; restart it)", null, null)]
     public void A_message_keeps_its_parts_when_it_travels_as_one_string(string what, string? cause, string? hint)
     {
@@ -23,6 +27,10 @@ public sealed class DiagnosticTests
 
         Assert.Equal(sent, Diagnostic.Parse(sent.ToString()));
     }
+
+    [Fact]
+    public void One_of_several_errors_is_not_the_hint_of_another() =>
+        Assert.Null(Diagnostic.Parse(Diagnostic.All(["from is empty", "to is empty", "load is 0"])).Hint);
 
     [Fact]
     public void An_inner_failure_becomes_the_cause_and_keeps_its_hint()

@@ -101,7 +101,7 @@ internal sealed partial class ControlGrain
 
         if (State.Group!.Options.WhyNotChangeTo(options) is { Count: > 0 } refusals)
         {
-            throw new LabException(LabFailure.Invalid, string.Join("; ", refusals));
+            throw new LabException(LabFailure.Invalid, Diagnostic.All(refusals));
         }
 
         options = State.Group.Options.GoingOnWith(options);

@@ -68,7 +68,7 @@ public static class RaftGroupExtensions
     {
         if (group.Validate() is { Count: > 0 } errors)
         {
-            throw new ArgumentException(string.Join("; ", errors), nameof(group));
+            throw new ArgumentException(Diagnostic.All(errors), nameof(group));
         }
 
         if (services.Instances<GroupSpecification>().Any(other => other.Name == group.Name))

@@ -180,7 +180,7 @@ public static class RaftProviderExtensions
         List<string> errors = [.. options.Validate(), .. options.Describe(groups[0]).Validate()];
         if (errors.Count > 0)
         {
-            throw new OrleansConfigurationException($"{provider}: {string.Join("; ", errors)}");
+            throw new OrleansConfigurationException($"{provider}: {Diagnostic.All(errors)}");
         }
 
         SiloStart.Wish(silo, static wishes => wishes with { Provider = true });

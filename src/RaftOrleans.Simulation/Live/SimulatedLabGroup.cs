@@ -135,7 +135,7 @@ internal sealed partial class SimulatedLabGroup(SimulatedLab lab, string name)
 
         if (group.WhyNot(options) is { Count: > 0 } refusals)
         {
-            throw new LabException(LabFailure.Invalid, string.Join("; ", refusals));
+            throw new LabException(LabFailure.Invalid, Diagnostic.All(refusals));
         }
 
         lab.Do(new WorldCommand.ChangeOptions(name, options));

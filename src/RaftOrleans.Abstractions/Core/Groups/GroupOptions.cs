@@ -32,7 +32,7 @@ public static class GroupOptions
         }
 
         // Only the whole can be judged: the ranges of some depend on others.
-        return changed.Validate() is { Count: > 0 } errors ? throw Invalid(string.Join("; ", errors)) : changed;
+        return changed.Validate() is { Count: > 0 } errors ? throw Invalid(Diagnostic.All(errors)) : changed;
     }
 
     /// <summary>Changes some options of a running group. Changes of other options at the same time are kept.</summary>

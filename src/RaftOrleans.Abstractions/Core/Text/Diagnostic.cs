@@ -21,6 +21,9 @@ internal sealed record Diagnostic(string What, string? Cause = null, string? Hin
     /// <summary>The message of a failure that another has caused. The hint of the inner message remains the hint.</summary>
     public static string Because(string what, string inner) => new Diagnostic(what, Prose.Clause(inner)).ToString();
 
+    /// <summary>Several errors as one message, in which none is taken for the hint of another.</summary>
+    public static string All(IEnumerable<string> errors) => string.Join("; and ", errors);
+
     /// <summary>The lines for a terminal.</summary>
     /// <param name="advice">A further hint that only the view can give, such as a command of the console.</param>
     public IEnumerable<string> Lines(string severity = "error", string? advice = null)

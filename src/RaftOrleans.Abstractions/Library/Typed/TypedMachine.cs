@@ -11,7 +11,7 @@ public static class TypedMachine
     public static StateMachineDefinition Define<TState>()
         where TState : class, new() =>
         TypedModel<TState>.Instance is { Errors.Count: > 0 } refused
-            ? throw new InvalidOperationException($"{typeof(TState).Name} cannot be the state of a group: {string.Join("; ", refused.Errors.Distinct())}")
+            ? throw new InvalidOperationException($"{typeof(TState).Name} cannot be the state of a group: {Diagnostic.All(refused.Errors.Distinct())}")
             : TypedModel<TState>.Instance.Definition;
 
     /// <summary>Checks in a unit test that a group which has run the earlier builds will accept this one.</summary>

@@ -28,7 +28,7 @@ internal sealed class RaftGrainsOptionsValidator(IOptions<RaftGrainsOptions> opt
             $"{nameof(RaftGrainsOptions.Quotas)} names '{group}', which is not a registered typed group; a grain storage has the option {nameof(RaftGrainStorageOptions.QuotaBytes)}"));
         if (errors.Count > 0)
         {
-            throw new OrleansConfigurationException($"{nameof(RaftGrainsOptions)}: {string.Join("; ", errors)}");
+            throw new OrleansConfigurationException($"{nameof(RaftGrainsOptions)}: {Diagnostic.All(errors)}");
         }
     }
 }

@@ -24,7 +24,7 @@ internal sealed partial class StartCheck(IServiceCollection registered, IService
     {
         if (errors.Count > 0)
         {
-            throw LateRefusal.AtStart(string.Join("; ", errors));
+            throw LateRefusal.AtStart(Diagnostic.All(errors));
         }
     }
 
