@@ -206,14 +206,22 @@ public sealed record LessonMoment(TimeSpan Time, IReadOnlyList<string> Sayings, 
 /// <param name="Holds">The verdict of an expectation or a property; null for other lines.</param>
 public sealed record LessonLine(string Words, string? Section = null, bool? Holds = null)
 {
+    private readonly Uncompared<IReadOnlyList<NodeId>> _nodes;
+
     /// <summary>Whether it is one of many small events, such as a vote, that are told together.</summary>
     public bool IsSmall { get; init; }
 
     /// <summary>The event of the node that it tells, as in a trace; null for other lines.</summary>
     internal string? Event { get; init; }
 
-    /// <summary>The message that it tells, or null. Without a receiver it goes to the other nodes of the line, or to all if it names none.</summary>
+    /// <summary>The message that it tells, or null. Without a receiver it goes to the other <see cref="Nodes"/>, or to all if there are none.</summary>
     internal NamedMessage? Message { get; init; }
+
+    /// <summary>The nodes whose event it tells; null for other lines.</summary>
+    internal IReadOnlyList<NodeId>? Nodes { get => _nodes.Value; init => _nodes = new(value); }
+
+    /// <summary>Whether a sentence of the author names all its nodes. Then the line would say the same again.</summary>
+    internal bool IsSaidBy(string saying) => Nodes?.All(node => NameSearch.Names(saying, node)) == true;
 }
 
 /// <summary>The speed at which a lesson plays: users need time to see messages and to read.</summary>

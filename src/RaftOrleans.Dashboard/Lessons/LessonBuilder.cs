@@ -1,17 +1,13 @@
-using System.Text.RegularExpressions;
-
 namespace RaftOrleans.Web.Dashboard;
 
 /// <summary>
 /// Puts the steps of nodes and the sentences of a scenario's author into one order. Each sentence and each event of a node is a moment of
 /// its own, with the state as it was then.
 /// </summary>
-internal sealed partial class LessonBuilder
+internal sealed class LessonBuilder
 {
     /// <summary>More would not fit above the ring.</summary>
     internal const int MostLines = 4;
-
-    private const int PatienceMs = 1_000;
 
     private readonly ScenarioResult _result;
     private readonly LessonNarrator _narrator;
@@ -99,7 +95,7 @@ internal sealed partial class LessonBuilder
 
         if (entry.Verdict is null && IsSeenInNoNode(step.Action))
         {
-            lines.Add(new LessonLine(LessonCheckTexts.Of(step.Action, entry, _names.Strip)));
+            lines.Add(new LessonLine(LessonCheckTexts.Of(step.Action, entry, _names.Strip)) { Nodes = entry.Report?.Nodes });
         }
 
         if (entry.Hint is not null)
@@ -110,7 +106,7 @@ internal sealed partial class LessonBuilder
         if (entry.Say is { } say)
         {
             _sayings = [say == step.Say ? _names.Resolve(say) : _names.Strip(say)];
-            lines.RemoveAll(line => IsSaid(line, _sayings[0]));
+            lines.RemoveAll(line => line.IsSaidBy(_sayings[0]));
             Add(now, lines, isSaidNow: true);
             Mark(step, entry, isQuestion: false);
         }
@@ -217,20 +213,10 @@ internal sealed partial class LessonBuilder
         };
     }
 
-    internal static bool Names(string words, NodeId node) => NodesOf(words).Contains($"{node}");
-
     private static bool IsOfClient(TraceStep step) => step.Event is TraceEvents.Client or nameof(TraceKind.ReadConfirmed) or nameof(TraceKind.ReadRefused);
-
-    /// <summary>Whether a line names no other nodes than a sentence of the author. Then it says the same again.</summary>
-    internal static bool IsSaid(LessonLine line, string saying) => NodesOf(line.Words).All(NodesOf(saying).Contains);
-
-    private static HashSet<string> NodesOf(string words) => [.. Node().Matches(words).Select(static node => node.Value)];
 
     /// <summary>Whether an action changes the surroundings of nodes, which their own steps do not report.</summary>
     private static bool IsSeenInNoNode(ScenarioAction? action) => action is { Machine: not null } or { ChangesLinks: true }
         or ScenarioAction.ChangeOptions or ScenarioAction.AddNode or ScenarioAction.Duplicate or ScenarioAction.LoseRecords
         or ScenarioAction.EndFault;
-
-    [GeneratedRegex(@"\bn\d+(\.\d+)?\b", RegexOptions.ExplicitCapture, PatienceMs)]
-    private static partial Regex Node();
 }

@@ -64,7 +64,7 @@ internal sealed class LessonFolding
     /// <summary>Makes a step of what was folded before a question or the beginning, which have no room for it, unless that says it all.</summary>
     private void TellBefore(LessonMoment next)
     {
-        if (_folded is [.., var last] && _folded.SelectMany(static moment => moment.Lines).Any(line => !line.IsSmall && !LessonBuilder.IsSaid(line, next.Sayings[0])))
+        if (_folded is [.., var last] && _folded.SelectMany(static moment => moment.Lines).Any(line => !line.IsSmall && !line.IsSaidBy(next.Sayings[0])))
         {
             _folded.RemoveAt(_folded.Count - 1);
             _kept.Add(last with { Lines = Join(last) });
@@ -79,7 +79,7 @@ internal sealed class LessonFolding
 
     /// <summary>Whether a line can be left out: it is small or repeated, or the latest sentence of the author has said it. Each leader is worth a line.</summary>
     private bool IsMinor(LessonLine line, LessonMoment moment) =>
-        line.IsSmall || (line.Event != TraceEvents.Leader && IsRepeated(line)) || LessonBuilder.IsSaid(line, moment.Sayings[0]);
+        line.IsSmall || (line.Event != TraceEvents.Leader && IsRepeated(line)) || line.IsSaidBy(moment.Sayings[0]);
 
     private bool IsRepeated(LessonLine line) => line.Event is { } happened && _told.GetValueOrDefault(happened) >= Often;
 
@@ -89,7 +89,7 @@ internal sealed class LessonFolding
         LessonLine[] all =
         [
             .. _folded.SelectMany(static one => one.Lines)
-                .Where(line => !moment.IsSaidNow || (!line.IsSmall && !LessonBuilder.IsSaid(line, moment.Sayings[0])))
+                .Where(line => !moment.IsSaidNow || (!line.IsSmall && !line.IsSaidBy(moment.Sayings[0])))
                 .Concat(moment.Lines).Distinct(),
         ];
         HashSet<LessonLine> fitting = [.. moment.Lines.Concat(all.OrderBy(static line => line.IsSmall)).Distinct().Take(LessonBuilder.MostLines)];

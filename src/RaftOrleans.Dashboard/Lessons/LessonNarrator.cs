@@ -8,7 +8,7 @@ namespace RaftOrleans.Web.Dashboard;
 /// <param name="isBroken">Whether the nodes have a bug, so that what they say of others may be wrong.</param>
 public sealed partial class LessonNarrator(bool isBusy, bool isAlone = false, bool isBroken = false)
 {
-    private const int MostInVain = 4;
+    private const int MaxFailedElections = 4;
 
     private readonly HashSet<(string What, NodeId Node, NodeId Peer, long Number)> _told = [];
     private readonly RunWitness _witness = new();
@@ -17,7 +17,7 @@ public sealed partial class LessonNarrator(bool isBusy, bool isAlone = false, bo
     private long _changes;
 
     /// <summary>Elections in a row that no node has won. After a few of them the next ones say nothing new.</summary>
-    private int _inVain;
+    private int _failedElections;
 
     public IEnumerable<LessonLine> Tell(IReadOnlyList<TraceStep> atOnce)
     {
@@ -28,17 +28,17 @@ public sealed partial class LessonNarrator(bool isBusy, bool isAlone = false, bo
             _witness.Take(step);
             if (begun is [var first, ..] && ReferenceEquals(step, first))
             {
-                lines.Add(new LessonLine(LessonTexts.Begin(begun), LessonTexts.Elections));
+                lines.Add(new LessonLine(LessonTexts.Begin(begun), LessonTexts.Elections) { Nodes = [.. begun.Select(static one => one.Node)] });
             }
 
             if (Tell(step, atOnce) is { } line)
             {
-                lines.Add(line with { Event = step.Event, Message = LessonSpotlight.MessageOf(step) });
+                lines.Add(line with { Event = step.Event, Message = LessonSpotlight.MessageOf(step), Nodes = NodesOf(step, atOnce) });
             }
 
             if (isBroken && _witness.Suspicion(step) is { } suspicion)
             {
-                lines.Add(new LessonLine($"{suspicion}."));
+                lines.Add(new LessonLine($"{suspicion}.") { Nodes = NodesOf(step, atOnce) });
             }
         }
 
@@ -71,8 +71,8 @@ public sealed partial class LessonNarrator(bool isBusy, bool isAlone = false, bo
 
     private LessonLine? TellElection(TraceStep step, IReadOnlyList<TraceStep> atOnce)
     {
-        _inVain = step.Event == TraceEvents.Leader ? 0 : _inVain + (step.Event == nameof(TraceKind.ElectionStarted) ? 1 : 0);
-        if (_inVain > MostInVain)
+        _failedElections = step.Event == TraceEvents.Leader ? 0 : _failedElections + (step.Event == nameof(TraceKind.ElectionStarted) ? 1 : 0);
+        if (_failedElections > MaxFailedElections)
         {
             return null;
         }
@@ -136,6 +136,20 @@ public sealed partial class LessonNarrator(bool isBusy, bool isAlone = false, bo
         }
     }
 
+    /// <returns>Null for a membership, whose line is worth its list of members.</returns>
+    private static NodeId[]? NodesOf(TraceStep step, IReadOnlyList<TraceStep> atOnce)
+    {
+        if (step.Event == nameof(TraceKind.MembershipChanged))
+        {
+            return null;
+        }
+
+        IReadOnlyList<NodeId> others = step is { Event: TraceEvents.Send, Message: { } message }
+            ? ReceiversOf(step.Node, message, atOnce)
+            : [step.Peer, step.NodeOfReason];
+        return [.. others.Prepend(step.Node).Where(static node => !node.IsNone)];
+    }
+
     /// <summary>The nodes to which the same entries go at once, without those whose link is cut.</summary>
     private static IReadOnlyList<NodeId> ReceiversOf(NodeId sender, TraceMessage message, IReadOnlyList<TraceStep> atOnce)
     {
@@ -159,7 +173,7 @@ public sealed partial class LessonNarrator(bool isBusy, bool isAlone = false, bo
     private LessonLine? TellFault(string? words)
     {
         _changes++;
-        _inVain = 0;
+        _failedElections = 0;
         return words is null ? null : new(words);
     }
 

@@ -41,8 +41,7 @@ public static class LessonSpotlight
         }
 
         NodeId[] others = [.. status.Nodes.Select(static node => node.Id).Where(node => node.Number != message.From.Number)];
-        Spotlight spotlight = Spotlight.Of([line.Words], status, null);
-        NodeId[] named = [.. others.Where(node => spotlight.Has(node))];
+        NodeId[] named = [.. others.Where(node => (line.Nodes ?? []).Any(one => one.Number == node.Number))];
         return (named.Length > 0 ? named : others).Select(node => message with { To = node });
     }
 

@@ -80,7 +80,7 @@ internal static class LessonStops
         int PlaceOf(int step, string? told) => moments.TakeWhile(moment => moment.StepCount <= step || (told is not null && !Tells(moment, step, told))).Count();
 
         bool Tells(LessonMoment moment, int step, string told) =>
-            moment.Lines.Any(line => line.Event == told) || (moment.IsSaidNow && moment.FirstStep <= step && LessonBuilder.Names(moment.Sayings[0], trace[step].Node));
+            moment.Lines.Any(line => line.Event == told) || (moment.IsSaidNow && moment.FirstStep <= step && NameSearch.Names(moment.Sayings[0], trace[step].Node));
     }
 
     private static string? FaultOf(TraceStep step) => step switch

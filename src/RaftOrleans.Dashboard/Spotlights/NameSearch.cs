@@ -28,6 +28,8 @@ internal sealed partial class NameSearch(GroupStatus status, LogWindow? logs)
         bool IsInWord(int place) => place >= 0 && place < sentence.Length && (char.IsLetterOrDigit(sentence[place]) || sentence[place] == '-');
     }
 
+    public static bool Names(string sentence, NodeId node) => Places(sentence, $"{node}").Any();
+
     public Spotlight Find(IEnumerable<string> sentences)
     {
         foreach (string sentence in sentences)

@@ -20,6 +20,9 @@ internal static class StepFacts
 
         public bool IsAboutMismatch => step.Reason.Code == TraceCode.LogMismatch;
 
+        /// <summary>The leader or candidate that its reason names, or <see cref="NodeId.None"/>.</summary>
+        public NodeId NodeOfReason => step.Reason?.Node ?? NodeId.None;
+
         /// <summary>The candidate that the node ignores in favour of a leader, or null.</summary>
         public NodeId? IgnoredCandidate => step.Reason is { Code: TraceCode.LeaderHeard or TraceCode.LeasePromised } why ? why.Node : null;
 

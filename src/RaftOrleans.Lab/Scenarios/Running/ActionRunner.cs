@@ -35,7 +35,7 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
                 NodeId forgetful = await NodeAsync(lose.Node, step.As);
                 await run.Group.LoseRecordsAsync(forgetful, run.Cancellation);
                 string owner = run.Roles.Describe(forgetful);
-                return new StepReport($"lose the records of {owner}") { Deed = $"{owner} loses its records" };
+                return new StepReport($"lose the records of {owner}") { Deed = $"{owner} loses its records", Nodes = [forgetful] };
             case ScenarioAction.StepDown or ScenarioAction.Campaign or ScenarioAction.TakeSnapshot:
                 return await CommandAsync(step.Action, step.As);
             case ScenarioAction.Wait wait:
@@ -63,7 +63,7 @@ internal sealed class ActionRunner(ScenarioRun run, FaultRunner faults)
         string? gap = isCovered ? null : Effects.OfNewNode(node, await run.Group.GetNetworkAsync(run.Cancellation));
         gap ??= faults.HasRandomFailures ? $"the random failures spare {node}; add it before they begin" : null;
         string who = run.Roles.Describe(node);
-        return new StepReport($"start one more node, {who}") { Deed = $"a new node, {who}, starts", Hint = gap };
+        return new StepReport($"start one more node, {who}") { Deed = $"a new node, {who}, starts", Nodes = [node], Hint = gap };
     }
 
     private async Task<string> MarkAsync(ScenarioAction.Mark mark)

@@ -47,6 +47,9 @@ internal sealed record FaultChange(string What, FaultState Before, FaultState Af
     /// <summary>The faults that the step has injected into nodes.</summary>
     public IReadOnlyList<NodeFault> OfNodes { get; init; } = [];
 
+    /// <inheritdoc cref="StepReport.Nodes"/>
+    public IReadOnlyList<NodeId> Named { get; init; } = [];
+
     public IEnumerable<(NodeStatus Before, NodeStatus After)> Nodes => Before.Status.Nodes.Join(
         After.Status.Nodes, static node => node.Id.Number, static node => node.Id.Number, static (before, after) => (before, after));
 

@@ -22,7 +22,7 @@ internal sealed class FaultRunner(ScenarioRun run)
         StepReport report = step.Action is ScenarioAction.Process { IsRefused: true } restart
             ? await RestartInVainAsync(restart, before.Status)
             : await ChangeAsync(step, before, injected);
-        FaultChange change = new(report.What, before, await ReadStateAsync()) { OfNodes = injected };
+        FaultChange change = new(report.What, before, await ReadStateAsync()) { OfNodes = injected, Named = report.Nodes };
         run.Links = change.After.Table;
         run.Meter.NoteFaults(change.After);
         if (step.Action is ScenarioAction.Failures failures)
@@ -112,7 +112,8 @@ internal sealed class FaultRunner(ScenarioRun run)
                 return new($"{kind.ToString().ToLowerInvariant()} {processes}") { Deed = DeedOf(kind, hit) };
             case { Machine: { } machine, Subject: { } nodes }:
                 string changed = await ForEachAsync(nodes, node => (adds ? machine.AddedTo(node) : machine) with { Node = node.Id });
-                return new(machine.Narrate(changed, adds)) { Deed = machine.Narrate(changed, adds) };
+                string words = machine.Narrate(changed, adds);
+                return new(words) { Deed = words, Nodes = [.. injected.Select(static fault => fault.Node)] };
             case ScenarioAction.Wipe wipe:
                 NodeId lost = run.Roles.ResolveOne(wipe.Node, state.Status, static _ => true);
                 string who = run.Roles.Describe(lost);
@@ -131,7 +132,7 @@ internal sealed class FaultRunner(ScenarioRun run)
                 string lasted = ScenarioDuration.Format(Since(fault));
                 await _network.SetAsync(state, fault.Undo);
                 await group.InjectAsync(fault.UndoOnNodes(state.Status, Since(fault)), cancellation);
-                return new($"end '{fault.What}' after {lasted}") { Deed = $"the fault '{fault.What}' ends after {lasted}" };
+                return new($"end '{fault.What}' after {lasted}") { Deed = $"the fault '{fault.What}' ends after {lasted}", Nodes = fault.Named };
             default:
                 return await _network.ChangeAsync(step, state);
         }

@@ -25,6 +25,9 @@ internal sealed record StepReport(string What, string? Statement = null, Finding
     /// <summary>The action as a clause of a story; null for bookkeeping.</summary>
     public string? Deed { get; init; }
 
+    /// <summary>The nodes that the story names for a new node, or for a change of links or machines.</summary>
+    public IReadOnlyList<NodeId> Nodes { get; init; } = [];
+
     /// <summary>What a step of a run by hand has changed in the nodes, or null.</summary>
     public string? Effect { get; init; }
 

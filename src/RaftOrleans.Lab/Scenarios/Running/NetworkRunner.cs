@@ -24,7 +24,11 @@ internal sealed class NetworkRunner(ScenarioRun run)
             case ScenarioAction.Cut(var from, var to, var isOneWay):
                 Ends cut = Resolve(from, to, isOneWay, messages, state.Status);
                 await run.Group.InjectAsync(cut.Links.Select(static link => new LinkFault.Cut(link)), run.Cancellation);
-                return new($"cut {cut.Words}{messages.Suffix()}") { Deed = $"messages {cut.Direction}{messages.Suffix()} are lost" };
+                return new($"cut {cut.Words}{messages.Suffix()}")
+                {
+                    Deed = $"messages {cut.Direction}{messages.Suffix()} are lost",
+                    Nodes = cut.Nodes,
+                };
             case ScenarioAction.Mend(var from, var to, var isOneWay):
                 Ends mended = Resolve(from, to, isOneWay, messages, state.Status);
                 LinkFault.Mend mend = new(mended.Links.First());
@@ -32,6 +36,7 @@ internal sealed class NetworkRunner(ScenarioRun run)
                 return new($"restore {mended.Words}{messages.Suffix()}")
                 {
                     Deed = $"messages {mended.Direction}{messages.Suffix()} flow normally again",
+                    Nodes = mended.Nodes,
                 };
             case ScenarioAction.Link(var from, var to, var faults, var isOneWay):
                 return await DisturbAsync(Resolve(from, to, isOneWay, messages, state.Status), faults, state, adds);
@@ -115,6 +120,7 @@ internal sealed class NetworkRunner(ScenarioRun run)
             Deed = all is [var here, var there]
                 ? $"{run.Roles.Subject(here, "is", "are")} cut off from {run.Roles.List(there)}"
                 : $"the network splits into {Prose.List(parts)}",
+            Nodes = [.. all.SelectMany(static side => side)],
         };
     }
 
@@ -152,7 +158,7 @@ internal sealed class NetworkRunner(ScenarioRun run)
             PartitionShape.Isolated => $"so that {center} reaches no other node",
             _ => $"partially, by cutting one link of {center}",
         };
-        return new($"partition the network {how}") { Deed = $"the network splits {how}" };
+        return new($"partition the network {how}") { Deed = $"the network splits {how}", Nodes = shaped.Shape == PartitionShape.Ring ? [] : [around.Value] };
     }
 
     private async Task<StepReport> IsolateAsync(NodeSet set, string? name, FaultState state, bool adds)
@@ -162,7 +168,7 @@ internal sealed class NetworkRunner(ScenarioRun run)
             set, state.Status, [], node => node.Health == NodeHealth.Running && !(adds && _isolated.Contains(node.Id.Number)));
         await run.Group.IsolateAsync([.. nodes.Select(node => run.Roles.Named(node, name))], replacesCuts: !adds, run.Cancellation);
         _isolated.UnionWith(nodes.Select(static node => node.Number));
-        return new($"isolate {run.Roles.Describe(nodes)}") { Deed = $"{run.Roles.Subject(nodes, "is", "are")} cut off from all others" };
+        return new($"isolate {run.Roles.Describe(nodes)}") { Deed = $"{run.Roles.Subject(nodes, "is", "are")} cut off from all others", Nodes = nodes };
     }
 
     private async Task<StepReport> ReconnectAsync(NodeSet set, FaultState state)
@@ -172,7 +178,7 @@ internal sealed class NetworkRunner(ScenarioRun run)
         HashSet<int> numbers = [.. nodes.Select(static node => node.Number)];
         _isolated.ExceptWith(numbers);
         await SetAsync(state, link => Touches(link, numbers) && !Touches(link, _isolated) ? link with { Cut = MessageTypes.None } : link);
-        return new($"reconnect {run.Roles.Describe(nodes)}") { Deed = $"{run.Roles.Subject(nodes, "is", "are")} reconnected" };
+        return new($"reconnect {run.Roles.Describe(nodes)}") { Deed = $"{run.Roles.Subject(nodes, "is", "are")} reconnected", Nodes = nodes };
 
         static bool Touches(LinkStatus link, HashSet<int> nodes) => nodes.Contains(link.From.Number) || nodes.Contains(link.To.Number);
     }
@@ -189,10 +195,12 @@ internal sealed class NetworkRunner(ScenarioRun run)
         }
 
         int nodes = state.Status.Nodes.Count;
-        string links = (ends.From.Count == nodes && ends.To.Count == nodes ? "all links" : ends.Words) + ends.Messages.Suffix();
-        return faults.IsNone
+        bool isAll = ends.From.Count == nodes && ends.To.Count == nodes;
+        string links = (isAll ? "all links" : ends.Words) + ends.Messages.Suffix();
+        StepReport report = faults.IsNone
             ? new($"clear the faults of {links}") { Deed = $"the faults of {links} end" }
             : new($"inject {InWords(faults)} on {links}") { Deed = $"from now on there is {InWords(faults)} on {links}" };
+        return report with { Nodes = isAll ? [] : ends.Nodes };
     }
 
     /// <summary>Clogs or releases links, each with some probability, in random order.</summary>
@@ -209,7 +217,11 @@ internal sealed class NetworkRunner(ScenarioRun run)
             : $"the link{(drawn.Count == 1 ? "" : "s")} {Prose.List(drawn.Select(link => $"{link.From} -> {link.To}"))}";
         (string verb, string done) = clogging.IsRelease ? ("release", "released") : ("clog", "clogged");
         string kinds = clogging.Messages.Suffix();
-        return new($"{verb} {what}{kinds}") { Deed = $"{what} {(drawn.Count > 1 ? "are" : "is")} {done}{kinds}" };
+        return new($"{verb} {what}{kinds}")
+        {
+            Deed = $"{what} {(drawn.Count > 1 ? "are" : "is")} {done}{kinds}",
+            Nodes = [.. drawn.SelectMany(static link => new[] { link.From, link.To })],
+        };
     }
 
     private Ends Resolve(NodeSet fromSet, NodeSet toSet, bool isOneWay, MessageTypes messages, GroupStatus status)
@@ -237,6 +249,8 @@ internal sealed class NetworkRunner(ScenarioRun run)
     private sealed record Ends(IReadOnlyList<NodeId> From, IReadOnlyList<NodeId> To, bool IsOneWay, MessageTypes Messages, string Direction)
     {
         public string Words => $"the link{(From.Count * To.Count == 1 ? "" : "s")} {Direction}";
+
+        public IReadOnlyList<NodeId> Nodes => [.. From.Union(To)];
 
         public IEnumerable<LinkTarget> Links => NetworkActions.Between(From, To, IsOneWay, Messages);
 
