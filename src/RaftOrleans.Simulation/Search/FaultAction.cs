@@ -2,8 +2,8 @@ namespace RaftOrleans.Simulation;
 
 /// <summary>One fault: what it does is drawn from its own random numbers.</summary>
 /// <remarks>
-/// It injects a <see cref="Fault"/> wherever one has the same effect. The rest changes one part of a link, disk or clock and keeps the
-/// others. A fault would set them all, which changes the event log, and so the result of a seed.
+/// It injects a <see cref="Fault"/> wherever one has the same effect. The rest ends a cut, or changes one part of a disk or clock, and
+/// keeps all else. A fault would set the other parts too, which changes the event log, and so the result of a seed.
 /// </remarks>
 internal sealed partial class FaultAction(
     World world, SimulatedGroup group, SearchPlan plan, FaultInjector injector, MembershipChurn churn, DeterministicRandom random)
@@ -108,7 +108,7 @@ internal sealed partial class FaultAction(
         {
             foreach (SimulatedLink link in group.Links.Where(link => link.To.Number == leader.Id.Number))
             {
-                link.Faults = link.Faults with { Reorder = share, ReorderBy = late };
+                group.Inject(new LinkFault.Disturb(TargetOf(link), link.Faults with { Reorder = share, ReorderBy = late }));
             }
         }
 
@@ -322,7 +322,7 @@ internal sealed partial class FaultAction(
         {
             if (all || link == one)
             {
-                link.Faults = kind switch
+                LinkFaults faults = kind switch
                 {
                     FaultKinds.Loss => link.Faults with { Drop = share },
                     FaultKinds.Duplication => link.Faults with { Duplicate = share },
@@ -334,6 +334,7 @@ internal sealed partial class FaultAction(
                     },
                     _ => link.Faults with { Reorder = share, ReorderBy = late },
                 };
+                group.Inject(new LinkFault.Disturb(TargetOf(link), faults));
             }
         }
     }

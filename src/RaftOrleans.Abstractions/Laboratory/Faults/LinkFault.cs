@@ -122,7 +122,7 @@ internal abstract record LinkFault(LinkTarget Link) : NetworkFault
         internal override IReadOnlyList<string> Validate() => [.. base.Validate(), .. Faults.Validate()];
 
         internal override LinkStatus Change(LinkStatus link) =>
-            link with { Faults = IsHarmless ? Spare(link.Faults) : Faults with { Messages = Link.Messages } };
+            link with { Faults = IsHarmless && Link.Messages != MessageTypes.All ? Spare(link.Faults) : Faults with { Messages = Link.Messages } };
     }
 
     /// <summary>Frees messages from all faults of a link.</summary>
