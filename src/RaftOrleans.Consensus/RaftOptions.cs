@@ -10,7 +10,7 @@ public sealed record RaftOptions
     /// <summary>The default options.</summary>
     public static RaftOptions Default { get; } = new();
 
-    /// <summary>Shortest time without a leader before a node stands for election; 1 ms to 1 h, default 150 ms.</summary>
+    /// <summary>Shortest time without a leader before a node starts an election; 1 ms to 1 h, default 150 ms.</summary>
     public TimeSpan ElectionTimeoutMin { get; init; } = TimeSpan.FromMilliseconds(150);
 
     /// <summary>Longest such time, at most 1 h, default 300 ms. Each timeout is drawn from the range (paper, section 5.2).</summary>
@@ -38,22 +38,22 @@ public sealed record RaftOptions
     /// </summary>
     public bool FollowerReads { get; init; } = true;
 
-    /// <summary>Most entries in one message; 1 to 100,000, default 1,024.</summary>
+    /// <summary>Maximum number of entries in one message; 1 to 100,000, default 1,024.</summary>
     public int MaxEntriesPerMessage { get; init; } = 1024;
 
-    /// <summary>Most bytes of commands in one message; 1 byte to 64 MiB, default 1 MiB. One entry always fits.</summary>
+    /// <summary>Maximum bytes of commands in one message; 1 byte to 64 MiB, default 1 MiB. One entry always fits.</summary>
     public int MaxBytesPerMessage { get; init; } = 1 << 20;
 
-    /// <summary>Most unacknowledged messages with entries for one follower; 1 to 65,536, default 256.</summary>
+    /// <summary>Maximum number of unacknowledged messages with entries for one follower; 1 to 65,536, default 256.</summary>
     public int MaxInflightMessages { get; init; } = 256;
 
-    /// <summary>Most unacknowledged bytes of commands for one follower; 1 byte to 1 GiB, default 64 MiB. One message always fits.</summary>
+    /// <summary>Maximum unacknowledged bytes of commands for one follower; 1 byte to 1 GiB, default 64 MiB. One message always fits.</summary>
     public long MaxInflightBytes { get; init; } = 64 << 20;
 
     /// <summary>Largest command; 1 byte to 16 MiB, default 1 MiB. The host rejects a larger one.</summary>
     public int MaxCommandBytes { get; init; } = 1 << 20;
 
-    /// <summary>Most uncommitted bytes; then the answer is <see cref="ProposalOutcome.Busy"/>. 1 byte to 1 GiB, default 64 MiB.</summary>
+    /// <summary>Maximum uncommitted bytes; then the answer is <see cref="ProposalOutcome.Busy"/>. 1 byte to 1 GiB, default 64 MiB.</summary>
     public long MaxUncommittedBytes { get; init; } = 64 << 20;
 
     /// <summary>Applied entries after which the next snapshot is taken (paper, section 7); 0 for never, default 10,000.</summary>
@@ -65,13 +65,13 @@ public sealed record RaftOptions
     /// <summary>Entries before a snapshot that stay in the log for followers that are slightly behind; 0 or more, default 1,000.</summary>
     public long SnapshotTrailing { get; init; } = 1_000;
 
-    /// <summary>Most bytes of commands in these entries, so that they do not exceed the state by much; 0 or more, default 16 MiB.</summary>
+    /// <summary>Maximum bytes of commands in these entries, so that they do not exceed the state by much; 0 or more, default 16 MiB.</summary>
     public long SnapshotTrailingBytes { get; init; } = 16 << 20;
 
     /// <summary>Bytes of a snapshot in one message; 1 byte to 64 MiB, default 256 KiB.</summary>
     public int SnapshotChunkBytes { get; init; } = 256 << 10;
 
-    /// <summary>Most bytes of a snapshot sent to one follower per second; 1 or more, 0 for no limit, default 0.</summary>
+    /// <summary>Maximum bytes of a snapshot sent to one follower per second; 1 or more, 0 for no limit, default 0.</summary>
     public long SnapshotBytesPerSecond { get; init; }
 
     /// <summary>
@@ -98,7 +98,7 @@ public sealed record RaftOptions
     public double LeaseDriftBound { get; init; } = 1.1;
 
     /// <summary>
-    /// How long a write may take before the leader steps down and does not stand for election until its disk responds again; at most 1 h,
+    /// How long a write may take before the leader steps down and starts no election until its disk responds again; at most 1 h,
     /// zero for never, default 5 s. The leader waits for <see cref="ElectionTimeoutMax"/> in any case.
     /// </summary>
     public TimeSpan DiskStallTimeout { get; init; } = TimeSpan.FromSeconds(5);

@@ -27,10 +27,10 @@ public sealed class RaftApiOptions
     /// <summary>Time between signs of life on a silent event stream, by the wall clock; 100 ms to 5 min, default 15 s.</summary>
     public TimeSpan EventHeartbeat { get; set; } = TimeSpan.FromSeconds(15);
 
-    /// <summary>Most event streams at a time; 1 to 100,000, default 1,000. A further one is answered with 503.</summary>
+    /// <summary>Maximum number of event streams at a time; 1 to 100,000, default 1,000. A further one is answered with 503.</summary>
     public int MaxEventStreams { get; set; } = 1000;
 
-    /// <summary>Most groups; 1 to 100,000, default 1,000. The API answers the creation of a further one with 409.</summary>
+    /// <summary>Maximum number of groups; 1 to 100,000, default 1,000. The API answers the creation of a further one with 409.</summary>
     public int MaxGroups { get; set; } = GroupRules.Default.MaxGroups;
 
     /// <summary>

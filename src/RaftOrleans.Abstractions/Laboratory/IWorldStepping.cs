@@ -103,7 +103,7 @@ public sealed record PendingStep(long Id, TimeSpan At, string Kind, string Group
         string what = pending.Kind switch
         {
             PendingKind.Message => $"{pending.Message}",
-            PendingKind.Timer => "its next deadline",
+            PendingKind.Timer => "its timer for an election or a heartbeat",
             PendingKind.DiskSync => "its disk has finished a write",
             _ => "a client, a fault or a disk's stall",
         };

@@ -29,7 +29,7 @@ public sealed class RaftGrainsOptions
     /// </summary>
     public int SegmentEntries { get; set; } = 128;
 
-    /// <summary>Most bytes of a log in one record of the storage, but one entry always fits; 1 KiB to 16 MiB, default 16 KiB.</summary>
+    /// <summary>Maximum bytes of a log in one record of the storage, but one entry always fits; 1 KiB to 16 MiB, default 16 KiB.</summary>
     /// <remarks>Neither this nor <see cref="SegmentEntries"/> applies to records in the memory of a node's own silo.</remarks>
     public int SegmentBytes { get; set; } = 16 << 10;
 
