@@ -3,8 +3,11 @@ using Xunit.Abstractions;
 
 namespace RaftOrleans.Tests;
 
-/// <summary>Starts the long collections first. One that starts last would run alone, and mostly wait.</summary>
-/// <remarks>A project that names this orderer also needs a <see cref="LongCollectionsAttribute"/>.</remarks>
+/// <summary>Queues the long collections first. One that starts last would run alone, and mostly wait.</summary>
+/// <remarks>
+/// xUnit hands them to the thread pool, which may change the order, so no test may rely on it. A project that names this orderer also needs
+/// a <see cref="LongCollectionsAttribute"/>.
+/// </remarks>
 internal sealed class LongestFirst : ITestCollectionOrderer
 {
     public const string TypeName = $"RaftOrleans.Tests.{nameof(LongestFirst)}";

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Grains;
 
 /// <summary>Knows the nodes of a group whose silo is down. Orleans would try four times to place one for each call, and log that.</summary>
-/// <remarks>A silo with a node of the group asks that node. Any other goes by a call that has failed. Thread-safe.</remarks>
+/// <remarks>It asks a node of the group on this silo, if there is one, and remembers the calls that have failed. Thread-safe.</remarks>
 internal sealed class AwayNodes(string group, SiloNodes local, TimeProvider time)
 {
     /// <summary>The node's files may have come back under another silo's name.</summary>

@@ -9,7 +9,7 @@ namespace RaftOrleans.Grains;
 [GrainType("raft.control")]
 internal sealed partial class ControlGrain : Grain, IControlGrain
 {
-    /// <summary>Every fault arrives here, after <see cref="Inject"/> has checked it.</summary>
+    /// <summary>Carries out a fault that <see cref="Inject"/> has checked, or a part of another fault.</summary>
     private Task CarryOutAsync(Fault fault) => fault switch
     {
         ProcessFault.Crash(var node) => SetConditionAsync(node, NodeCondition.Crashed, grain => grain.Crash()),
