@@ -90,6 +90,10 @@ public class PreVoteTests
     {
         NodeUnderTest voter = Given.Follower(term: 1);
         Assert.Equal(6, voter.AskForPreVote(N2, term: 6)!.Term);
+
+        NodeUnderTest asker = Given.PreCandidate(term: 5, members: 5);
+        asker.PreVote(N2, term: 6);
+        Assert.Equal((Role.PreCandidate, 5), (asker.Role, asker.Term));
     }
 
     [Fact]

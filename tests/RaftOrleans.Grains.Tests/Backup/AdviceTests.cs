@@ -18,7 +18,7 @@ public sealed class AdviceTests
         Directory.Move(all[1], cluster.PathOf("lost"));
 
         string aside = await FollowAsync("a founding silo has the files of an earlier one");
-        File.Move(Path.Combine(aside, KeptFiles.RestoredArchive), Path.Combine(cluster.Data, KeptFiles.RecoveryArchive));
+        SmallCluster.PutArchiveBack(cluster.Data, aside);
         await FollowAsync("the cluster has other data by now");
 
         async Task<string> FollowAsync(string cause)

@@ -157,7 +157,7 @@ public sealed class EarlierRecoveryTests
     /// <summary>Leaves the files of a silo that has stopped before the end of its restore.</summary>
     private static async Task PutBackAsync(string data, string aside, params string[] lostNodes)
     {
-        File.Move(Path.Combine(aside, KeptFiles.RestoredArchive), Path.Combine(data, KeptFiles.RecoveryArchive));
+        SmallCluster.PutArchiveBack(data, aside);
         using WriteAheadLog log = WriteAheadLog.Open(data);
         await Task.WhenAll(lostNodes.Select(node => new FileNodeStorage(log, node).ClearAsync()));
     }

@@ -21,6 +21,10 @@ internal sealed class SmallCluster(int founders = 0) : FoundedCluster(founders, 
     public static async Task<string> RecoverAsync(params string[] directories) =>
         await (await RaftRecovery.PlanAsync(directories)).ApplyAsync();
 
+    /// <summary>Makes a finished restore look unfinished.</summary>
+    public static void PutArchiveBack(string data, string aside) =>
+        File.Move(Path.Combine(aside, KeptFiles.RestoredArchive), Path.Combine(data, KeptFiles.RecoveryArchive));
+
     public static async Task RequireWritesAsync(string backup, int writes)
     {
         Assert.Equal(["a", "b"], (await BackupInfo.InspectAsync(backup)).Groups.Select(static group => group.Name));

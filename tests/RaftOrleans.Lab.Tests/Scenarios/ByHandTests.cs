@@ -103,10 +103,8 @@ public sealed class ByHandTests
         GroupSpecification group = ScenarioFile.Parse(
             "{ group: { preset: paper, options: { preVote: true }, logs: { n1: [1], n3: [] } }, steps: [heal] }", "file.yaml").Group;
 
-        Assert.Equal(
-            RaftOptions.Default
-                with
-            { CheckQuorum = false, LeaderStickiness = false, Leases = false, FollowerReads = false }, group.Options);
+        RaftOptions plain = RaftOptions.Default with { CheckQuorum = false, LeaderStickiness = false, Leases = false, FollowerReads = false };
+        Assert.Equal(plain, group.Options);
         Assert.Empty(group.Logs![3]);
     }
 

@@ -32,7 +32,7 @@ public sealed class PowerCutTests
         await cluster.ServeAsync();
         string aside = await SmallCluster.RecoverAsync(cluster.Data);
         await cluster.ServeAsync();
-        File.Move(Path.Combine(aside, KeptFiles.RestoredArchive), Path.Combine(cluster.Data, KeptFiles.RecoveryArchive));
+        SmallCluster.PutArchiveBack(cluster.Data, aside);
         using PowerCuts power = new(cluster.Data, Seed);
         power.Acknowledge();
         power.Acknowledge();
