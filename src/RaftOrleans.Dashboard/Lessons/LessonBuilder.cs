@@ -65,8 +65,9 @@ internal sealed class LessonBuilder
 
     private void Tell(TimelineEntry entry, ScenarioStep step, bool isExpectation)
     {
-        RunPoint begun = entry.Begun!.Value;
+        // The end of a timed fault waits first, and is told after all that happens meanwhile.
         RunPoint done = entry.Done!.Value;
+        RunPoint begun = step.Action is ScenarioAction.EndFault ? done : entry.Begun!.Value;
         TellUntil(begun);
         NoteStart(step);
         if (isExpectation)

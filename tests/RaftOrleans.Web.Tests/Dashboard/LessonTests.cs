@@ -48,6 +48,18 @@ public sealed class LessonTests
     }
 
     [Fact]
+    public void The_end_of_a_timed_fault_is_told_after_the_election_that_the_fault_has_caused()
+    {
+        Scenario scenario = ScenarioFile.Parse("{ group: { nodes: 3 }, steps: [when: { leader: agreed }, { isolate: leader, for: 1s }] }", "timed.yaml");
+        ScenarioResult result = ScenarioRunner.RunSimulated(scenario, new ScenarioRunOptions { Seed = 1, RecordsAll = true });
+
+        List<string> lines = [.. Lesson.Of(scenario, result).Moments.SelectMany(static moment => moment.Lines).Select(static line => line.Words)];
+
+        int elected = lines.FindIndex(static line => line.Contains("leads term 2", StringComparison.Ordinal));
+        Assert.InRange(elected, 0, lines.FindIndex(static line => line.Contains("ends after 1s", StringComparison.Ordinal)));
+    }
+
+    [Fact]
     public void A_vote_is_explained_by_the_two_logs()
     {
         LessonNarrator narrator = new(isBusy: false);
