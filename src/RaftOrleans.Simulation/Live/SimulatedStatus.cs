@@ -12,11 +12,11 @@ internal static class SimulatedStatus
         };
         if (node.Core is not { } core)
         {
-            return (node.LastStatus ?? OfDisk(node)) with
+            NodeStatus last = node.LastStatus ?? OfDisk(node);
+            return MachineFault.InForce(node.Injected).Aggregate(last, static (status, fault) => fault.ApplyTo(status)) with
             {
                 Id = node.Id,
                 Health = health,
-                StepTime = node.StepTime,
                 LastSeen = node.LastSeen,
                 Disk = DiskOf(node),
                 Clock = ClockOf(node),

@@ -68,10 +68,7 @@ public sealed partial class SimulatedNode
     {
         Injected = fault.ApplyTo(Injected with { Disk = SimulatedStatus.DiskOf(this), Clock = SimulatedStatus.ClockOf(this) });
         _world.Log.Note(Id, fault.Line);
-        if (_group.Recorder is { } trace)
-        {
-            (fault with { Node = Id }).Trace(trace, _world.Now, Injected);
-        }
+        Trace(fault);
 
         DiskFaults disk = Injected.Disk;
         _disk.Latency = disk.Latency;

@@ -44,6 +44,7 @@ public sealed partial class SimulatedNode
                 break;
             default:
                 Injected = fault.ApplyTo(Injected);
+                Trace(fault);
                 break;
         }
     }
@@ -130,6 +131,14 @@ public sealed partial class SimulatedNode
             Injected = Injected with { StepTime = time };
             _group.Recorder?.SpeedChanged(_world.Now, Id, time);
             _world.Log.Note(Id, string.Create(CultureInfo.InvariantCulture, $"takes {time.TotalMilliseconds} ms for every input"));
+        }
+    }
+
+    private void Trace(MachineFault fault)
+    {
+        if (_group.Recorder is { } trace)
+        {
+            (fault with { Node = Id }).Trace(trace, _world.Now, Injected);
         }
     }
 

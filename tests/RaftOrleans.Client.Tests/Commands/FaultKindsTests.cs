@@ -1,5 +1,7 @@
 using System.Text.Json;
+using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
+using RaftOrleans.Web;
 
 namespace RaftOrleans.Client.Tests;
 
@@ -76,6 +78,9 @@ public sealed class FaultKindsTests(GrainHost host)
         Assert.True(Shows(faulty), "add it to MachineFault.InForce");
         Assert.True(Shows(Copy(faulty)), "its property of NodeStatus needs [JsonInclude]");
         Assert.True(Shows((await group.GetStatusAsync()).Node(fault.Node)), "add it to NodeFaults in FaultPlan.cs, in both directions");
+        Assert.True(
+            StatusTable.FaultsOf(NodeRow.From(faulty, Membership.None, TimeSpan.Zero)).Length > 0,
+            "`raft status` lacks it; add it to NodeRow in Groups.cs, and to StatusTable.FaultsOf");
 
         bool Shows(NodeStatus node) => MachineFault.InForce(node).Contains(fault);
     }
@@ -90,8 +95,10 @@ public sealed class FaultKindsTests(GrainHost host)
 
         SimulatedLab.Run(new SimulatedLabOptions(), async simulator =>
         {
-            await ScenarioRunner.RunAsync(simulator, ScenarioFile.Load(file), new() { Group = "replay", KeepGroup = true });
+            ScenarioResult result = await ScenarioRunner.RunAsync(
+                simulator, ScenarioFile.Load(file), new() { Group = "replay", KeepGroup = true, RecordsAll = true });
             Assert.Equal(fault.Step.Fields, (await LastFaultAsync(simulator.Group("replay"))).Step.Fields);
+            Assert.True(fault is not MachineFault || result.Trace.Any(static step => step.IsFaulty == true), "a report needs its Trace");
         });
     }
 }

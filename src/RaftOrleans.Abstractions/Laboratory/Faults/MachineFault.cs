@@ -33,8 +33,9 @@ internal abstract record MachineFault(NodeId Node) : NodeFault(Node)
 
     internal override LabEvent EventAt(TimeSpan time) => new(0, time, "", LabEventKind.Process, $"{GetType().Name}Set", Node, 0, Line);
 
-    /// <summary>Adds it to the trace of grains. The simulated disk and clock trace their own changes.</summary>
-    internal virtual void Trace(StepRecorder trace, TimeSpan time, NodeStatus after) => trace.Done(time, Node, TraceEvents.Control, Line);
+    /// <summary>Adds it to a trace, from which a report draws its band. The simulated disk and clock trace their own changes.</summary>
+    internal virtual void Trace(StepRecorder trace, TimeSpan time, NodeStatus after) =>
+        trace.Changed(time, Node, TraceEvents.Control, Line, !IsHarmless, TracedFaults.Part(Step.Key, IsHarmless ? null : "fault"));
 
     /// <param name="Time">How long the process takes for every input.</param>
     public sealed record Slow(NodeId Node, TimeSpan Time) : MachineFault(Node)

@@ -62,6 +62,9 @@ internal static class TracedFaults
         recorder.Changed(time, node, TraceEvents.Speed, fault ?? "runs at normal speed", fault is not null, Part("process", fault));
     }
 
+    public static string Part(string name, params IEnumerable<string?> faults) =>
+        $"{name}: {string.Join(" + ", faults.OfType<string>().DefaultIfEmpty(None))}";
+
     /// <summary>Each part with its faults. A fault that ends by itself has a duration.</summary>
     public static IEnumerable<(string Part, (string What, TimeSpan? Duration)[] Faults)> Parse(string text) => text.Split("; ")
         .Select(static part => part.Split(": ", 2))
@@ -78,7 +81,4 @@ internal static class TracedFaults
         fault.Split(" @ ") is [var what, var limit] && TimeSpan.TryParse(limit, CultureInfo.InvariantCulture, out TimeSpan duration)
             ? (what, duration)
             : (fault, null);
-
-    private static string Part(string name, params IEnumerable<string?> faults) =>
-        $"{name}: {string.Join(" + ", faults.OfType<string>().DefaultIfEmpty(None))}";
 }
