@@ -131,7 +131,7 @@ internal sealed partial class NodeServer
         {
             await NewStorage().ClearAsync();
             _lastStatus = null;
-            await _reporter.ReportProcessAsync("LostRecords", _id, "its records are gone from the grain storage");
+            await _reporter.ReportLostRecordsAsync(_id);
         });
     }
 

@@ -27,6 +27,9 @@ public static class LabEvents
     public static LabEvent Process(TimeSpan time, NodeId node, string what, string why = "") => new(
         0, time, "", LabEventKind.Process, what, node, 0, $"{node} {what.ToLowerInvariant()}{(why.Length == 0 ? "" : $": {why}")}");
 
+    internal static LabEvent LostRecords(TimeSpan time, NodeId node) =>
+        new(0, time, "", LabEventKind.Process, "LostRecords", node, 0, $"{node} has lost its records in the grain storage");
+
     /// <summary>A change of how fast a node's process is.</summary>
     public static LabEvent Slow(TimeSpan time, NodeId node, TimeSpan step) => new(
         0, time, "", LabEventKind.Process, "SpeedSet", node, 0,

@@ -112,6 +112,8 @@ internal sealed class EventReporter(string group, IGrainFactory grains, NodeCloc
     public Task ReportProcessAsync(string what, NodeId node, string details = "") =>
         ReportAtOnceAsync(LabEvents.Process(GroupTime, node, what, details));
 
+    public Task ReportLostRecordsAsync(NodeId node) => ReportAtOnceAsync(LabEvents.LostRecords(GroupTime, node));
+
     private Task ReportAtOnceAsync(LabEvent happened)
     {
         _isHolding = false;
