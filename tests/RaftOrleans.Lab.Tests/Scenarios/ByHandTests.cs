@@ -20,6 +20,12 @@ public sealed class ByHandTests
     }
 
     [Theory]
+    [InlineData("from: n1, to: all", "messages from n1 to n2 and n3 are lost")]
+    [InlineData("from: all, to: n1", "messages from n2 and n3 to n1 are lost")]
+    public void A_cut_names_no_link_of_a_node_to_itself(string ends, string told) =>
+        Assert.Equal(told, Hold($"byHand: true, steps: [cut: {{ {ends}, oneWay: true }}]").Timeline[0].Report!.Deed);
+
+    [Theory]
     [InlineData("byHand: true", "deliver: { from: n2, kind: Entries }", "no Entries from n2 is in flight")]
     [InlineData("byHand: true", "fire: n1, deliver: { to: n2 }", "name its sender with 'from'")]
     [InlineData("byHand: true", "sync: n2", "n2 has nothing to write")]

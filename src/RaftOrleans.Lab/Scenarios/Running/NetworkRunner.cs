@@ -228,9 +228,15 @@ internal sealed class NetworkRunner(ScenarioRun run)
     {
         IReadOnlyList<NodeId>[] ends = run.Roles.ResolveSides([fromSet, toSet], status, static _ => true);
         (IReadOnlyList<NodeId> from, IReadOnlyList<NodeId> to) = (ends[0], ends[1]);
-        return from.Union(to).Count() < 2
-            ? throw new LabException(LabFailure.Invalid, $"there is no link from {run.Roles.Describe(from)} to {run.Roles.Describe(to)}")
-            : new Ends(from, to, isOneWay, messages, Direction());
+        if (from.Union(to).Count() < 2)
+        {
+            throw new LabException(LabFailure.Invalid, $"there is no link from {run.Roles.Describe(from)} to {run.Roles.Describe(to)}");
+        }
+
+        // A single node has no link to itself, although 'all' on the other side includes it.
+        to = from.Count == 1 ? [.. to.Except(from)] : to;
+        from = to.Count == 1 ? [.. from.Except(to)] : from;
+        return new Ends(from, to, isOneWay, messages, Direction());
 
         string Direction()
         {
