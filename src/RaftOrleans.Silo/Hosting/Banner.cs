@@ -104,11 +104,14 @@ internal static class KeptSettings
         // One command, because the options limit each other.
         (GroupOption Has, GroupOption Asked)[] changed = [.. GroupOptions.Describe(options).Zip(GroupOptions.Describe(wanted.Options))
             .Where(static two => two.First.Value != two.Second.Value)];
-        if (changed.Length > 0)
+        string has = $"has {string.Join(", and ", changed.Select(static one => $"{one.Has.Name} {one.Has.Value}, not {one.Asked.Value}"))}";
+        if (Prose.List(GroupOptions.FindFixed(options, wanted.Options)) is { Length: > 0 } names)
         {
-            Add(
-                $"has {string.Join(", and ", changed.Select(static one => $"{one.Has.Name} {one.Has.Value}, not {one.Asked.Value}"))}",
-                $"raft options set {string.Join(' ', changed.Select(static one => $"{one.Asked.Name}={one.Asked.Value}"))}");
+            lines.Add($"{wanted.Name} {has}; only a new group can have the wanted {names}");
+        }
+        else if (changed.Length > 0)
+        {
+            Add(has, $"raft options set {string.Join(' ', changed.Select(static one => $"{one.Asked.Name}={one.Asked.Value}"))}");
         }
 
         return lines;

@@ -37,6 +37,19 @@ public sealed class WaitingTests
     }
 
     [Fact]
+    public void No_command_is_offered_that_the_group_would_refuse()
+    {
+        RaftOptions smaller = new() { SnapshotEntries = 77, MaxCommandBytes = 1_000 };
+        RaftOptions larger = new() { MaxCommandBytes = RaftOptions.Default.MaxCommandBytes + 1 };
+
+        Assert.EndsWith("; only a new group can have the wanted MaxCommandBytes", LineFor(smaller), StringComparison.Ordinal);
+        Assert.Contains("raft options set MaxCommandBytes=", LineFor(larger), StringComparison.Ordinal);
+
+        static string LineFor(RaftOptions options) =>
+            Assert.Single(KeptSettings.Find(Wanted with { Options = options }, Status(), RaftOptions.Default));
+    }
+
+    [Fact]
     public void A_stored_stall_ends_the_wait_but_not_that_for_a_missing_silo()
     {
         static NodeStatus Stall(NodeStatus node) => node with { Disk = new DiskFaults(DiskFaults.UntilMended) };

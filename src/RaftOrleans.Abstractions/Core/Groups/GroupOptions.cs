@@ -72,6 +72,10 @@ public static class GroupOptions
         return Set(options, property, value);
     }
 
+    /// <summary>The options that keep a group which exists from changing to the wanted ones.</summary>
+    internal static IEnumerable<string> FindFixed(RaftOptions options, RaftOptions wanted) =>
+        options.FindForbiddenChanges(wanted).Select(static change => change.Name);
+
     /// <summary>A value as a person writes it.</summary>
     internal static string Format(object value) => value switch
     {
