@@ -143,7 +143,8 @@ internal sealed class SiloHost(SiloSettings settings, TextWriter output, TextWri
             await app.StartAsync();
             return true;
         }
-        catch (OperationCanceledException) when (app.Lifetime.ApplicationStopping.IsCancellationRequested)
+        catch (Exception exception) when (exception is OperationCanceledException or OrleansLifecycleCanceledException
+            && app.Lifetime.ApplicationStopping.IsCancellationRequested)
         {
             return false;
         }
