@@ -77,9 +77,24 @@ internal sealed class CommandLine
         CancellationToken closed = name is "events" or "watch" ? _scope.Host.OutputClosed : default;
         using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellation, closed);
         _scope.Terminal.Output.OnLost = name is "silos" or "states" or "upgrade" or "backup" or "recover" or "kept" ? null : stop.Cancel;
+        WarnOfUnknownOptions(parsed);
         int exitCode = await parsed.InvokeAsync(configuration, stop.Token);
         _scope.Terminal.Output.OnLost = null;
         return exitCode;
+    }
+
+    /// <summary>The parser takes a mistyped option for an argument if one is missing. Scripts may rely on that, so it is not refused.</summary>
+    private void WarnOfUnknownOptions(ParseResult parsed)
+    {
+        Token[] beforeDashes = [.. parsed.Tokens.TakeWhile(static token => token.Type != TokenType.DoubleDash)];
+        foreach (ArgumentResult argument in parsed.CommandResult.Children.OfType<ArgumentResult>())
+        {
+            foreach (Token token in argument.Tokens.Intersect(beforeDashes).Where(static token => token.Value is ['-', '-', >= 'a' and <= 'z', ..]))
+            {
+                _scope.Terminal.Warn(
+                    $"there is no option '{token.Value}', so it counts as the {argument.Argument.Name}", "put '--' before it if you mean that");
+            }
+        }
     }
 
     /// <summary>Spells the names of commands as the parser knows them, which minds the case. Keys and values stay as they were typed.</summary>
