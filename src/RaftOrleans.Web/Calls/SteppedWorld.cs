@@ -26,9 +26,9 @@ internal sealed class SteppedWorld
 
     public IWorldClock Clock => _hold ?? WithVirtualTime("it cannot be stopped, stepped or sped up").Clock;
 
-    public IWorldStepping Stepping => _hold ?? Recorded;
+    public IWorldStepping Stepping => _hold ?? WithVirtualTime("what happens next cannot be chosen").Stepping;
 
-    public IWorldStepping Recorded => WithVirtualTime("what happens next cannot be chosen or recorded").Stepping;
+    public IWorldStepping Recorded => WithVirtualTime("a run cannot be recorded").Stepping;
 
     /// <summary>The times of steps count from here: the start of a simulated world, or of a hold.</summary>
     public TimeSpan Origin => _hold?.Since ?? TimeSpan.Zero;

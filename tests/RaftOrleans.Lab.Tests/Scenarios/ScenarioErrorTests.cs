@@ -198,6 +198,10 @@ public sealed class ScenarioErrorTests
     public void Expectations(string fact, string error) => AssertOneError($"- {{ expect: {fact} }}", error);
 
     [Fact]
+    public void A_misplaced_key_is_sent_to_the_action_beside_it() => AssertOneError(
+        "- { transfer: follower, background: true }", "5:27: steps[1].background is not a valid key here; it belongs inside 'transfer'");
+
+    [Fact]
     public void Errors_of_syntax_form_and_meaning_come_in_one_round_and_cause_no_others() =>
         Assert.Equal(
             [

@@ -64,8 +64,8 @@ public sealed class ScenarioFaultTests
         ScenarioTexts.ErrorsOf(ScenarioTexts.With(steps)), found => found.Contains(error, StringComparison.Ordinal));
 
     [Theory]
-    [InlineData("- disk: { node: n1, lie: true }", "model: { lyingDisk: covered }\n", "model.lyingDisk is covered, and this is beyond")]
-    [InlineData("- crash: n1", "model: { crash: beyond }\n", "model.crash is beyond, and this is covered")]
+    [InlineData("- disk: { node: n1, lie: true }", "model: { lyingDisk: covered }\n", "model.lyingDisk is covered, but this fault is always beyond")]
+    [InlineData("- crash: n1", "model: { crash: beyond }\n", "model.crash is beyond, but this fault is always covered")]
     public void A_scenario_cannot_say_something_else_of_a_fault_than_the_model_does(string steps, string head, string error) => Assert.Contains(
         ScenarioTexts.ErrorsOf(ScenarioTexts.With(steps, head: head)), found => found.Contains(error, StringComparison.Ordinal));
 

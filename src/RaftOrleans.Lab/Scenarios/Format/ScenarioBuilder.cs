@@ -145,7 +145,10 @@ internal sealed partial class ScenarioBuilder(ScenarioProblems problems)
             if (ScenarioFaults.CoveragesOf(fault) is var allowed && !allowed.Contains(declared))
             {
                 string only = ScenarioGrammar.Camel(allowed[0].ToString());
-                problems.Add(value, $"model.{key.Text}", $"is {((YamlText)value).Text}, and this is {only}: raft fuzz --list-faults says why");
+                problems.Add(
+                    value,
+                    $"model.{key.Text}",
+                    $"is {((YamlText)value).Text}, but this fault is always {only}; see `raft fuzz --list-faults` for the reason");
             }
             else if (model.ContainsKey(fault))
             {

@@ -115,13 +115,13 @@ internal sealed class YamlMapShape : Shape
     private YamlMapField? ReportUnknown(YamlText key, YamlMap map, YamlPlace place)
     {
         string[] names = [.. _fields.Select(field => field.Name)];
-        string? misplaced = WhereItBelongs(key.Text, place.Outer);
+        string? misplaced = WhereItBelongs(key.Text, map, place.Outer);
         place.Key(key.Text).Report(key, $"is not a valid key here; {misplaced ?? Spelling.Advice(key.Text, names)}");
         YamlMapField? meant = misplaced is null ? Find(Spelling.Nearest(key.Text, names) ?? "") : null;
         return meant is not null && map[meant.Name] is null && meant.Shape.Fits(map[key.Text]!) ? meant : null;
     }
 
-    private string? WhereItBelongs(string key, YamlMapShape? outer)
+    private string? WhereItBelongs(string key, YamlMap map, YamlMapShape? outer)
     {
         if (key.Contains(':', StringComparison.Ordinal))
         {
@@ -133,13 +133,14 @@ internal sealed class YamlMapShape : Shape
             return $"it belongs one level up, to the {outer._name}";
         }
 
-        string[] homes = [.. HomesOf(key).Take(3)];
+        string[] homes = HomesOf(key).FirstOrDefault(home => map[home] is not null) is { } beside ? [beside] : [.. HomesOf(key).Take(3)];
         return homes.Length == 0 ? null : $"it belongs inside '{string.Join("' or '", homes)}'";
     }
 
     private IEnumerable<string> HomesOf(string key) => _fields.SelectMany(field => field.Shape switch
     {
         YamlMapShape inner when inner.Find(key) is not null => [field.Name],
+        YamlEitherShape either when either.Shapes.OfType<YamlMapShape>().Any(inner => inner.Find(key) is not null) => [field.Name],
         YamlMapShape inner => inner.HomesOf(key).Select(home => $"{field.Name}.{home}"),
         _ => [],
     });

@@ -158,7 +158,11 @@ internal sealed class NetworkRunner(ScenarioRun run)
             PartitionShape.Isolated => $"so that {center} reaches no other node",
             _ => $"partially, by cutting one link of {center}",
         };
-        return new($"partition the network {how}") { Deed = $"the network splits {how}", Nodes = shaped.Shape == PartitionShape.Ring ? [] : [around.Value] };
+        return new($"partition the network {how}")
+        {
+            Deed = $"the network splits {how}",
+            Nodes = shaped.Shape == PartitionShape.Ring ? [] : [around.Value],
+        };
     }
 
     private async Task<StepReport> IsolateAsync(NodeSet set, string? name, FaultState state, bool adds)
@@ -168,7 +172,11 @@ internal sealed class NetworkRunner(ScenarioRun run)
             set, state.Status, [], node => node.Health == NodeHealth.Running && !(adds && _isolated.Contains(node.Id.Number)));
         await run.Group.IsolateAsync([.. nodes.Select(node => run.Roles.Named(node, name))], replacesCuts: !adds, run.Cancellation);
         _isolated.UnionWith(nodes.Select(static node => node.Number));
-        return new($"isolate {run.Roles.Describe(nodes)}") { Deed = $"{run.Roles.Subject(nodes, "is", "are")} cut off from all others", Nodes = nodes };
+        return new($"isolate {run.Roles.Describe(nodes)}")
+        {
+            Deed = $"{run.Roles.Subject(nodes, "is", "are")} cut off from all others",
+            Nodes = nodes,
+        };
     }
 
     private async Task<StepReport> ReconnectAsync(NodeSet set, FaultState state)
