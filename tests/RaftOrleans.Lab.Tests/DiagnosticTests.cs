@@ -12,6 +12,7 @@ public sealed class DiagnosticTests
     [InlineData("nodes is 7; it must be 1 to 5", null, "correct it")]
     [InlineData("nodes is 7; it must be 1 to 5; and name is empty", null, null)]
     [InlineData("n1 has committed entry 3; but n2 has another", null, null)]
+    [InlineData("the write failed", "there was no leader; only 1 of 3 voters is running", "restart one")]
     [InlineData("the file was written", null, "commit it")]
     [InlineData("the class is unknown", null, "declare it")]
     [InlineData("a value would be lost", null, "store it in a field")]

@@ -131,7 +131,7 @@ internal sealed class ScenarioMenu
         string[] same = [.. _labels.Where(label => label.TrimEnd(['a', 'b', 'c', 'd']) == wanted)];
         throw CommandException.Usage(same.Length > 0
             ? $"there are {string.Join(" and ", same)}: choose one of them"
-            : $"there is no choice '{Terminal.Clean(answer)}'; l lists the choices");
+            : $"there is no choice '{Terminal.Clean(answer)}'; enter l to list the choices");
     }
 
     private Task<bool> ChooseAsync(int place, CancellationToken cancellation)

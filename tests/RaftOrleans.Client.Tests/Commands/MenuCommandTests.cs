@@ -64,15 +64,15 @@ public sealed class MenuCommandTests
     }
 
     [Theory]
-    [InlineData("99", "there is no choice '99'; l lists the choices")]
-    [InlineData("-1", "there is no choice '-1'; l lists the choices")]
-    [InlineData("n", "there is no choice 'n'; l lists the choices")]
+    [InlineData("99", "there is no choice '99'.\n  hint: Enter l to list the choices.")]
+    [InlineData("-1", "there is no choice '-1'.\n  hint: Enter l to list the choices.")]
+    [InlineData("n", "there is no choice 'n'.\n  hint: Enter l to list the choices.")]
     [InlineData("12", "there are 12a and 12b: choose one of them")]
     public async Task A_wrong_choice_is_reported_and_the_menu_asks_again(string answer, string message)
     {
         Raft run = await AnswerAsync(answer, "", "figure-7", "q");
 
-        run.EndsWith(0).Says("error: ", message);
+        run.EndsWith(0).Says("error: ", message.ReplaceLineEndings());
         Assert.Equal(["figure-7 holds: 15 of 15 expectations met"], Verdicts(run));
     }
 

@@ -8,7 +8,7 @@ internal static partial class MessageParts
     /// <summary>Splits <c>what, because cause; hint</c> into the lines that a view shows.</summary>
     /// <remarks>
     /// A semicolon begins the hint, whatever its verb. It continues the error only before a conjunction, a pronoun or an article, as in
-    /// <c>nodes is 7; it must be 1 to 5</c>, or before what a parser has <c>expected</c>.
+    /// <c>nodes is 7; it must be 1 to 5</c>, and before <c>only</c> or <c>expected</c>.
     /// </remarks>
     /// <param name="typed">Texts of the user, such as keys and file names. They are not split wherever the message repeats them.</param>
     public static Diagnostic Of(string message, IReadOnlyList<string>? typed)
@@ -32,7 +32,7 @@ internal static partial class MessageParts
     /// <summary>Quotations and parentheses match first, so that nothing splits a user's key or value.</summary>
     [GeneratedRegex(
         """(?<!\w)'([^']|\b'\b)*'|"(\\.|[^"\\])*"|\([^()]*\)|(?<cause>, because )"""
-        + @"|(?<hint>; )(?!(and|but|or|it|its|they|this|each|some|nothing|the|a|an|expected)\b)",
+        + @"|(?<hint>; )(?!(and|but|or|it|its|they|this|each|some|nothing|there|the|a|an|only|expected)\b)",
         RegexOptions.ExplicitCapture,
         Timeout.Infinite)]
     private static partial Regex Joints();
