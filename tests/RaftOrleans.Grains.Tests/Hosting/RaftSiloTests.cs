@@ -114,7 +114,7 @@ public sealed class RaftSiloTests
 
         Assert.Equal(
             $"the silo cannot start, because another process uses 127.0.0.1:{PortOf(silo)}; choose another port with Raft:Port;"
-            + $" another process uses 127.0.0.1:{PortOf(gateway)}; choose another port with Raft:GatewayPort",
+            + $" and another process uses 127.0.0.1:{PortOf(gateway)}; choose another port with Raft:GatewayPort",
             refusal.Message);
 
         static string PortOf(TcpListener listener) => $"{((IPEndPoint)listener.LocalEndpoint).Port}";

@@ -36,10 +36,10 @@ public class ProviderOptionsTests
             })));
 
         Assert.Equal(
-            "grain storage 'my states': Timeout is 00:00:00; it must be 100 ms to 1 h; Groups is 0; it must be 1 to 64; "
-            + "group name is 'orleans-storage-my states-1';"
+            "grain storage 'my states': Timeout is 00:00:00; it must be 100 ms to 1 h; and Groups is 0; it must be 1 to 64; "
+            + "and group name is 'orleans-storage-my states-1';"
             + " it must be 1 to 64 letters, digits, '-', '_' or '.', and begin with a letter or digit;"
-            + " the number of nodes is 100; it must be 1 to 99",
+            + " and the number of nodes is 100; it must be 1 to 99",
             error.Message);
     }
 
