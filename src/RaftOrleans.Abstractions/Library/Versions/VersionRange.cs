@@ -6,7 +6,7 @@ namespace RaftOrleans.Lab;
 public sealed record VersionRange(int Min, int Max)
 {
     /// <summary>The versions of this program.</summary>
-    public static VersionRange Current { get; } = new(ClusterVersions.First, ClusterVersions.Conventions);
+    public static VersionRange Current { get; } = new(ClusterVersions.First, ClusterVersions.Marks);
 
     /// <summary>The range as <c>1 to 2</c>, or one number.</summary>
     public override string ToString() => Min == Max ? FormattableString.Invariant($"{Min}") : FormattableString.Invariant($"{Min} to {Max}");
@@ -38,6 +38,9 @@ internal static class ClusterVersions
 
     /// <summary>Grain states from the serializer that a storage's settings choose, and leases that an idle silo writes rarely.</summary>
     public const int Conventions = 8;
+
+    /// <summary>Grain states that name their serializer.</summary>
+    public const int Marks = 9;
 }
 
 /// <summary>The shared document that names a cluster and its active version. Each silo keeps a copy in its files.</summary>
