@@ -144,12 +144,8 @@ internal static class CourseTeller
     {
         foreach ((int place, CourseTestResult result) in FirstFailures(results).Index())
         {
-            terminal.Line($"{result.Test.Name}, seed {result.Seed}, after {result.Time.TotalSeconds:F1} s:");
-            if (result.Failure is not null)
-            {
-                terminal.Line($"  {Terminal.Clean(result.Failure)}");
-            }
-
+            terminal.Line($"{result.Test.Name}, seed {result.Seed}, after {result.Time.TotalSeconds:F1} s: {result.Test.Title}");
+            TranscriptPrinter.Print(terminal, result.Transcript);
             if (result.Violation is { } violation)
             {
                 terminal.Line($"  the simulator found a violation of {Terminal.Clean(violation.ToString())}");
@@ -165,6 +161,8 @@ internal static class CourseTeller
             {
                 report?.PrintFile(terminal);
             }
+
+            terminal.Line();
         }
 
         foreach (CourseTestResult result in results.Where(result => result.Warnings.Count > 0))

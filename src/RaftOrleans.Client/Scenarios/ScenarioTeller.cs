@@ -119,32 +119,5 @@ internal sealed class ScenarioTeller(Invocation run, bool isVerbose)
         }
     }
 
-    private void Print(IEnumerable<TranscriptLine> lines)
-    {
-        foreach (TranscriptLine line in lines)
-        {
-            string margin = line.Margin;
-            foreach (string text in line.Text.ReplaceLineEndings("\n").Split('\n').Select(Terminal.Clean))
-            {
-                if (line.Kind == LineKind.Picture)
-                {
-                    run.Narration.Line(margin + text);
-                }
-                else
-                {
-                    run.Narration.Wrapped(text, margin, StyleOf(line.Kind));
-                }
-
-                margin = new string(' ', margin.Length);
-            }
-        }
-    }
-
-    private static string? StyleOf(LineKind kind) => kind switch
-    {
-        LineKind.Question => "bold",
-        LineKind.Broken => "bold red",
-        LineKind.Hint => "yellow",
-        _ => null,
-    };
+    private void Print(IEnumerable<TranscriptLine> lines) => TranscriptPrinter.Print(run.Narration, lines);
 }

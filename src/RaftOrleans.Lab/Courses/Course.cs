@@ -3,7 +3,7 @@ namespace RaftOrleans.Lab;
 /// <summary>The tests of a course on distributed systems, to be run against the node of this laboratory.</summary>
 public sealed record Course(string Name, string Title, IReadOnlyList<CourseTest> Tests)
 {
-    public static IReadOnlyList<Course> All { get; } = [Mit65840.Course];
+    public static IReadOnlyList<Course> All { get; } = [CourseCatalog.Raft];
 
     public static Course? Find(string name) => All.FirstOrDefault(course => course.Name == name);
 
@@ -30,9 +30,9 @@ public sealed class CourseTest
 
     public bool HasSnapshots { get; init; }
 
-    /// <summary>Does what the test does, and throws <see cref="CourseFailureException"/> where something does not hold.</summary>
-    internal Func<CourseTester, Task> Body { get; init; } =
-        static _ => throw new InvalidOperationException("a test of a course must have a body");
+    /// <summary>Takes the steps of the test. One that a program has made itself has none.</summary>
+    internal Action<CourseRun> Situation { get; init; } =
+        static _ => throw new InvalidOperationException("the test has no steps, because it is not one of Course.All");
 
     /// <summary>Tells its random numbers from those of other tests; depends on nothing but its name.</summary>
     internal ulong Key => NameHash.Of(Name);
@@ -58,7 +58,7 @@ public sealed record CourseTestResult
     /// <summary>Stands for everything that happened; the same for the same test, seed and broken rule.</summary>
     public required ulong EventHash { get; init; }
 
-    /// <summary>Which of the course's assertions did not hold, and how; null where all held.</summary>
+    /// <summary>What the test expected, and what the nodes did instead; null if all its expectations held.</summary>
     public required string? Failure { get; init; }
 
     /// <summary>The first safety violation that the world detected and the course does not check, or null.</summary>
@@ -68,6 +68,9 @@ public sealed record CourseTestResult
 
     /// <summary>What the user's nodes wrote to standard error. Only the first failed run of each test keeps it.</summary>
     public StandardErrorLog StandardError { get; init; } = StandardErrorLog.Empty;
+
+    /// <summary>The last steps before the failure or violation, and the logs. Only the first failed run of a test keeps it.</summary>
+    internal IReadOnlyList<TranscriptLine> Transcript { get; init; } = [];
 
     /// <summary>Whether the course's assertions held and the world saw no violation.</summary>
     public bool HasPassed => Failure is null && Violation is null;

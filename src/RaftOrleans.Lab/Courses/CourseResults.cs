@@ -18,10 +18,10 @@ internal sealed class CourseResults(CourseRunOptions options)
         Count++;
         if (!result.HasPassed && !_firstFailed.TryAdd(result.Test, run))
         {
-            // The standard error of thousands of seeds would fill the memory.
+            // The standard error and the transcripts of thousands of seeds would fill the memory.
             int later = Math.Max(_firstFailed[result.Test], run);
             _firstFailed[result.Test] = Math.Min(_firstFailed[result.Test], run);
-            _runs[later] = _runs[later]! with { StandardError = StandardErrorLog.Empty };
+            _runs[later] = _runs[later]! with { StandardError = StandardErrorLog.Empty, Transcript = [] };
         }
     }
 }

@@ -13,25 +13,9 @@ public static class CourseRunner
     internal static CourseTestResult Run(
         CourseTest test, long seed, BrokenRule? broken, TextWriter? text, CourseTampering tampering, Func<NodeId, IGuestNode>? guest = null)
     {
-        CourseTester? tester = null;
-        string? failure = null;
-        World world = new((long)DeterministicRandom.Derive((ulong)seed, test.Key), CourseNetwork.World);
+        World world = new((long)DeterministicRandom.Derive((ulong)seed, test.Key), new WorldOptions());
         world.Log.Text = text;
-        try
-        {
-            new DrivenWorld(world).Run(() =>
-            {
-                tester = new CourseTester(world, test, broken, tampering, guest);
-                return test.Body(tester);
-            });
-            tester!.CheckServers();
-        }
-        catch (CourseFailureException caught)
-        {
-            failure = caught.Message;
-        }
-
-        return tester!.Result(seed, failure);
+        return new CourseRun(world, test, broken, tampering, guest).Play(seed);
     }
 
     /// <param name="progress">Told after each run how many have ended, by one thread at a time.</param>

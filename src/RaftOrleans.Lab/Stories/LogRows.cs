@@ -13,7 +13,7 @@ internal static class LogRows
     public static async Task<IReadOnlyList<string>> ReadAsync(ILabGroup group, Func<NodeId, string> nameOf, CancellationToken cancellation)
     {
         GroupStatus status = await group.GetStatusAsync(cancellation);
-        long first = Math.Max(1, status.Nodes.Max(static node => node.LastIndex) - MaxEntries + 1);
+        long first = FirstColumn(status.Nodes);
         List<DrawnLog> rows = [];
         foreach (NodeStatus node in status.Nodes)
         {
@@ -22,6 +22,18 @@ internal static class LogRows
         }
 
         return Draw(rows, first);
+    }
+
+    /// <summary>Draws a group of a simulated world that belongs to no lab.</summary>
+    /// <param name="nameOf">Gives the name under which a node is shown.</param>
+    public static IReadOnlyList<string> Of(SimulatedGroup group, Func<NodeId, string> nameOf)
+    {
+        NodeStatus[] statuses = [.. group.Nodes.Select(node => SimulatedStatus.Of(node, group.World.Now))];
+        long first = FirstColumn(statuses);
+        IStateMachine machine = group.Settings.StateMachine();
+        IEnumerable<DrawnLog> rows = group.Nodes.Zip(
+            statuses, (node, status) => new DrawnLog(nameOf(node.Id), status, SimulatedStatus.LogOf(node, machine, first, MaxEntries)));
+        return Draw([.. rows], first);
     }
 
     /// <param name="first">The index of the first column.</param>
@@ -38,6 +50,9 @@ internal static class LogRows
         string header = "index".PadLeft(margin) + "  " + string.Concat(indexes.Select(index => $" {$"{index}".PadLeft(width)} "));
         return [header.TrimEnd(), .. rows.Zip(heads, (row, head) => $"{head.PadRight(margin)}  {CellsOf(row, indexes, width)}".TrimEnd())];
     }
+
+    private static long FirstColumn(IEnumerable<NodeStatus> nodes) =>
+        Math.Max(1, nodes.Max(static node => node.LastIndex) - MaxEntries + 1);
 
     private static string CellsOf(DrawnLog row, long[] indexes, int width)
     {

@@ -33,6 +33,9 @@ public sealed class CourseCommandTests
         Raft run = await RunAsync("course", "mit-6.5840", "--only", "TestReElection3A", "--break", "12");
         run.EndsWith(1);
         Assert.Contains(run.Lines, line => line.EndsWith("FAILED", StringComparison.Ordinal));
+        Assert.Contains("The test cuts off the leader", run.Out, StringComparison.Ordinal);
+        Assert.Contains("BROKEN: Expected that", run.Out, StringComparison.Ordinal);
+        Assert.Contains(RaftOrleans.Lab.LogRows.Legend, run.Out, StringComparison.Ordinal);
         Assert.EndsWith("broken rule: a quorum is n/2", run.Lines[^1], StringComparison.Ordinal);
 
         Raft json = await RunAsync("course", "mit-6.5840", "--only", "TestReElection3A", "--break", "12", "--seeds", "2", "--json");

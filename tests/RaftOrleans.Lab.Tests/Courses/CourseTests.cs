@@ -60,7 +60,7 @@ public sealed class CourseTests
     [InlineData("apply-skips", "TestConcurrentStarts3B TestCount3B TestPersist23C TestFigure83C TestReliableChurn3C", "TestReElection3A")]
     [InlineData("deposed-leader-appends", "TestRejoin3B TestFigure8Unreliable3C", "TestBasicAgree3B")]
     [InlineData("prevote-answers-own-term", "TestInitialElection3A TestBasicAgree3B TestPersist13C", null)]
-    [InlineData("same-seed", "TestManyElections3A TestCount3B", "TestFigure83C")]
+    [InlineData("same-seed", "TestCount3B", "TestFigure83C")]
     public void A_broken_rule_makes_the_right_tests_fail(string broken, string failing, string? passing)
     {
         foreach (string name in failing.Split(' '))
@@ -75,6 +75,15 @@ public sealed class CourseTests
         }
     }
 
+    /// <summary>The jitter of the network often separates equal timeouts, so only about one seed in five fails.</summary>
+    [Fact]
+    [Tier(Tier.Gate)]
+    public void Equal_timeouts_make_some_elections_of_seven_nodes_fail()
+    {
+        CourseRunOptions options = new() { Tests = Course.Select("TestManyElections3A"), Seeds = 50 };
+        Assert.Contains(CourseRunner.Run(options with { Broken = BrokenRule.Find("same-seed") }), run => run.Failure is not null);
+    }
+
     [Fact]
     public void A_violation_that_only_the_world_sees_is_neither_failed_nor_passed()
     {
@@ -82,15 +91,24 @@ public sealed class CourseTests
         Assert.Null(result.Failure);
         Assert.NotNull(result.Violation);
         Assert.False(result.HasPassed);
+        Assert.Contains(result.Transcript, line => line.Kind == LineKind.Picture);
     }
 
     [Theory]
-    [InlineData("TestRPCBytes3B", "too many RPC bytes")]
-    [InlineData("TestCount3B", "too many or few RPCs")]
+    [InlineData("TestRPCBytes3B", "cost at most 200000 bytes")]
+    [InlineData("TestCount3B", "the first election costs at most 30 requests")]
     public void Limits_of_messages_and_bytes_are_noticed(string name, string reason)
     {
         CourseTampering hasty = new(options => options with { HeartbeatInterval = TimeSpan.FromMicroseconds(100) });
         Assert.Contains(reason, CourseRunner.Run(Course.Select(name)[0], 1, null, null, hasty).Failure, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Too_many_heartbeats_in_an_idle_second_are_noticed()
+    {
+        CourseTampering eager = new(options => options with { HeartbeatInterval = TimeSpan.FromMilliseconds(30) });
+        CourseTestResult result = CourseRunner.Run(Course.Select("TestCount3B")[0], 1, null, null, eager);
+        Assert.Contains("an idle second costs at most 60 requests", result.Failure, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -108,8 +126,30 @@ public sealed class CourseTests
     {
         CourseTampering hoarder = new(options => options with { SnapshotTrailing = 1_000 });
         Assert.Contains(
-            "log size too large",
+            "under 2000 bytes",
             CourseRunner.Run(Course.Select("TestSnapshotBasic3D")[0], 1, null, null, hoarder).Failure, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_failure_tells_the_steps_the_expectation_and_the_finding_and_draws_the_logs()
+    {
+        CourseTestResult result = CourseRunner.Run(Course.Select("TestRejoin3B")[0], 1, BrokenRule.Find("up-to-date-by-index"));
+        string told = string.Join('\n', result.Transcript);
+
+        Assert.Matches(@"^Expected that 'f' is applied by at least 2 nodes within 10 s, but .* n\d stopped at position 1", result.Failure);
+        Assert.Matches(@"The test cuts off the leader (n\d)\.\n.* \1 accepts 3 commands at once", told);
+        Assert.Contains($"BROKEN: {result.Failure}", told, StringComparison.Ordinal);
+        Assert.Matches(@"n\d is the leader in term 3", told);
+        Assert.Matches(@"n\d \(cut off\) .* term 2 +1 +1 +2 +2\]", told);
+    }
+
+    [Fact]
+    public void Only_the_first_failed_run_of_a_test_keeps_its_transcript()
+    {
+        IReadOnlyList<CourseTestResult> runs = Run("TestInitialElection3A", "prevote-answers-own-term");
+
+        Assert.All(runs, run => Assert.NotNull(run.Failure));
+        Assert.Equal([true, false, false], runs.Select(run => run.Transcript.Count > 0));
     }
 
     [Fact]
