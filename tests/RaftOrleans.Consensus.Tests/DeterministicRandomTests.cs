@@ -14,6 +14,32 @@ public class DeterministicRandomTests
         Assert.Equal(8480293434014435014UL, DeterministicRandom.Derive(42, 1, 2, 3));
     }
 
+    // The first numbers of a seed do not yet depend on every part of a step.
+    [Theory]
+    [InlineData(0UL, 125441302071409940UL)]
+    [InlineData(42UL, 9358734479027850167UL)]
+    [InlineData(ulong.MaxValue, 11377050129263956867UL)]
+    public void A_long_sequence_of_all_members_never_changes(ulong seed, ulong expected)
+    {
+        DeterministicRandom random = new(seed);
+        ulong sum = 0;
+        for (int i = 1; i <= 1_000; i++)
+        {
+            ulong[] drawn =
+            [
+                DeterministicRandom.Derive(random.NextUInt64(), random.NextUInt64(), random.NextUInt64(), random.NextUInt64()),
+                (ulong)random.NextInt64(long.MaxValue / i),
+                (ulong)random.NextInt32(i),
+                BitConverter.DoubleToUInt64Bits(random.NextDouble()),
+                random.Chance(0.5) ? 1UL : 0,
+                (ulong)random.NextTime(TimeSpan.FromTicks(i), TimeSpan.FromSeconds(i)).Ticks,
+            ];
+            sum = drawn.Aggregate(sum, static (before, number) => (before * 31) + number);
+        }
+
+        Assert.Equal(expected, sum);
+    }
+
     [Fact]
     public void Seeds_for_different_purposes_differ()
     {

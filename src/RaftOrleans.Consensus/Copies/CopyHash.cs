@@ -61,6 +61,6 @@ internal sealed class CopyHash : OneWayStream
 
     public void Clear() => (_hash, _rest, _length) = (0, 0, 0);
 
-    /// <summary>A round of xxHash64.</summary>
+    /// <summary>A round of xxHash64 by Yann Collet.</summary>
     private static ulong Mix(ulong hash, ulong word) => BitOperations.RotateLeft(hash + (word * 0xC2B2AE3D27D4EB4F), 31) * 0x9E3779B185EBCA87;
 }

@@ -74,7 +74,7 @@ internal sealed class Renamings
         return mixer.Result;
     }
 
-    /// <summary>Two independent 64-bit hashes (the finalizer of MurmurHash3 after each value).</summary>
+    /// <summary>Two independent 64-bit hashes (the finalizer of Austin Appleby's MurmurHash3 after each value).</summary>
     private struct Mixer()
     {
         private ulong _high = 0x9E3779B97F4A7C15;

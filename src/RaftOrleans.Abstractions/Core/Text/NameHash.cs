@@ -1,6 +1,7 @@
 namespace RaftOrleans.Lab;
 
-/// <summary>A number that a name has on every silo and in every process (FNV-1a). Stored data depends on it.</summary>
+/// <summary>A number that a name has on every silo and in every process. Stored data depends on it.</summary>
+/// <remarks>The algorithm is FNV-1a by Glenn Fowler, Landon Curt Noll and Kiem-Phong Vo.</remarks>
 internal static class NameHash
 {
     public static ulong Of(string name)
