@@ -7,6 +7,9 @@ public partial class OrleansRelianceTests
 {
     private static readonly string[] ProjectsOnOrleans = ["src/RaftOrleans.Grains", "src/RaftOrleans.Testing"];
 
+    /// <summary>They reflect on whatever class an application stores, and look for no part of Orleans.</summary>
+    private static readonly string[] OnStates = ["LostMembers", "StateComparison"];
+
     private static readonly string[][] Rows =
     [
         .. File.ReadLines(Path.Combine(Repository.Top, "docs/internals/orleans.md"))
@@ -20,7 +23,7 @@ public partial class OrleansRelianceTests
             .Where(static file => LookUp().IsMatch(File.ReadAllText(file))).Select(ClassOf)];
 
         Assert.Contains("LeavingSilos", found);
-        Assert.Empty(found.Except(Rows.SelectMany(static row => NamesIn(row[0]))));
+        Assert.Empty(found.Except(OnStates).Except(Rows.SelectMany(static row => NamesIn(row[0]))));
     }
 
     [Fact]

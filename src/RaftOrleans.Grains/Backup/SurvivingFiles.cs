@@ -50,7 +50,11 @@ internal sealed class SurvivingFiles(string? preferred) : IDisposable
         // An earlier program must not take the backup of an unknown version for one that it can read.
         Version = _directories.Max(static directory => directory.Version);
         Version = Version == 0 && HasGaps ? VersionRange.Current.Max : Version;
-        Version = Math.Max(Version, _earlier.Manifest?.Format > BackupManifest.FirstFormat ? ClusterVersions.Limits : 0);
+        if (_earlier.Manifest is { Format: > BackupManifest.FirstFormat and var format })
+        {
+            Version = Math.Max(Version, BackupManifest.VersionOf(format));
+        }
+
         _directories.ForEach(AddCopies);
         AddOwnDocuments();
         bool isCurrent = AddFounders();

@@ -70,7 +70,7 @@ internal static class ProviderBuilders
         "CONNECTIONSTRING" or "CONNECTIONNAME" or "SERVICEKEY" or "INVARIANT" or "TABLENAME" or "CONTAINERNAME" =>
             "Raft uses no database, and reads none of its data: remove the key, and name a directory in Raft:Data",
         "NUMSTORAGEGRAINS" => $"{nameof(RaftGrainStorageOptions.Groups)} says over how many groups the states are spread",
-        "GRAINSTORAGESERIALIZER" => $"register the serializer as a keyed service, and name its key in {StorageSerializers.Key}",
+        "GRAINSTORAGESERIALIZER" => $"register the serializer as a keyed service, and name its key in {SerializerChoice.KeySetting}",
         _ => Spelling.Nearest(key, known) is { } meant ? $"did you mean {meant}?" : $"the settings are {string.Join(", ", known)}",
     };
 
@@ -88,20 +88,27 @@ internal sealed class GrainStorageBuilder : IProviderBuilder<ISiloBuilder>
 {
     public void Configure(ISiloBuilder builder, string? name, IConfigurationSection configurationSection)
     {
-        IConfigurationSection key = configurationSection.GetSection(StorageSerializers.Key);
+        IConfigurationSection key = configurationSection.GetSection(SerializerChoice.KeySetting);
         builder.AddRaftGrainStorage(name!, ProviderBuilders.Read<RaftGrainStorageOptions>(builder, name!, configurationSection, key.Key));
-        builder.Services.AddOptions<RaftGrainStorageOptions>(name).Configure<IServiceProvider>(
-            (options, services) => options.GrainStorageSerializer = Find(services) ?? options.GrainStorageSerializer);
+        builder.Services.AddOptions<RaftGrainStorageOptions>(name).Configure<IServiceProvider>((options, services) =>
+        {
+            // The key replaces a serializer that earlier options have set.
+            options.SerializerKey = string.IsNullOrEmpty(key.Value) ? null : key.Value;
+            if (IsRegistered(services))
+            {
+                options.GrainStorageSerializer = null;
+            }
+        });
 
-        // Orleans' storages throw, but an application that runs with such a key has its states in the default's format.
+        // Orleans' storages throw, but an application may always have run with such a key. Only the states that need it fail.
         SiloStart.Of(builder.Services, builder.Configuration).LateWarnings.Add(services =>
-            string.IsNullOrEmpty(key.Value) || Find(services) is not null
+            string.IsNullOrEmpty(key.Value) || IsRegistered(services)
                 ? []
-                : [$"{key.Path} is '{key.Value}', but no {nameof(IGrainStorageSerializer)} has that key, so it has no effect;"
-                    + " register one with AddKeyedSingleton, or remove the setting"]);
+                : [$"{key.Path} is '{key.Value}', but no {nameof(IGrainStorageSerializer)} has that key, so its states cannot be read"
+                    + " and others get the default format; register the serializer with AddKeyedSingleton"]);
 
-        IGrainStorageSerializer? Find(IServiceProvider services) =>
-            string.IsNullOrEmpty(key.Value) ? null : StorageSerializers.FindKeyed(services, key.Value);
+        bool IsRegistered(IServiceProvider services) =>
+            !string.IsNullOrEmpty(key.Value) && SerializerChoice.FindKeyed(services, key.Value) is not null;
     }
 }
 

@@ -54,7 +54,7 @@ public static class RaftProviderExtensions
             .Add(services => UnusedOptions.FindForeign(silo.Services, services, name));
         silo.Services.AddGrainStorage<IGrainStorage>(name, (services, _) => asked.Created(new DocumentGrainStorage(
             options.OpenStorage(name, layout, services),
-            StorageSerializers.Open(services, name, options.GrainStorageSerializer),
+            StorageSerializers.Open(services, name, options),
             services.GetRequiredService<IActivatorProvider>(),
             StorageGroups.NameOf)
         {

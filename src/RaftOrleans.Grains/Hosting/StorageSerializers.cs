@@ -2,54 +2,48 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Options;
 using Orleans.Serialization;
-using Orleans.Serialization.Serializers;
 using Orleans.Storage;
 
 namespace RaftOrleans.Grains;
 
-/// <summary>Finds the serializer of a grain storage in the places where Orleans' own storages look.</summary>
+/// <summary>Finds the serializers of a grain storage in the places where Orleans' own storages look.</summary>
 internal static class StorageSerializers
 {
-    /// <summary>The key in a storage's section that names a keyed serializer.</summary>
-    public const string Key = "SerializerKey";
+    /// <param name="options">Those of the call that has added the storage.</param>
+    public static StateSerializer Open(IServiceProvider services, string storage, RaftGrainStorageOptions options)
+    {
+        VersionGate gate = services.GetRequiredService<SiloGate>().Gate;
+        Task ready = gate.Active > 0 ? Task.CompletedTask : services.GetRequiredService<StartStages>().Admitted.Task;
+        return Open(services, storage, options, new StorageVersion(() => gate.Active, () => gate.HasSkippedConventions, ready));
+    }
 
-    /// <returns>Null if only the fallback that this library registers for all keys answers.</returns>
-    public static IGrainStorageSerializer? FindKeyed(IServiceProvider services, string key) =>
-        services.GetKeyedService<IGrainStorageSerializer>(key) is { } found and not RecordSerializer ? found : null;
-
-    /// <param name="given">The one in the options of the call that has added the storage, or null.</param>
-    public static IGrainStorageSerializer Open(IServiceProvider services, string storage, IGrainStorageSerializer? given)
+    /// <inheritdoc cref="Open(IServiceProvider, string, RaftGrainStorageOptions)"/>
+    public static StateSerializer Open(IServiceProvider services, string storage, RaftGrainStorageOptions options, StorageVersion version)
     {
         IGrainStorageSerializer forAll = services.GetRequiredService<IGrainStorageSerializer>();
-        IGrainStorageSerializer usual = given ?? FindKeyed(services, storage) ?? forAll;
-        IGrainStorageSerializer? chosen =
-            services.GetRequiredService<IOptionsMonitor<RaftGrainStorageOptions>>().Get(storage).GrainStorageSerializer;
-        if (chosen is null || chosen == usual)
+        MarkedSerializer usual = InOptions(options) ?? Keyed(services, storage) ?? new(StateMark.ForDefault(forAll), forAll);
+        RaftGrainStorageOptions named = services.GetRequiredService<IOptionsMonitor<RaftGrainStorageOptions>>().Get(storage);
+        MarkedSerializer? chosen = InOptions(named) ?? Keyed(services, named.SerializerKey);
+        SerializerChoice choice = new(storage, usual, services)
         {
-            return Watched(usual);
+            Chosen = chosen?.Serializer == usual.Serializer ? null : chosen,
+            MissingKey = chosen is null ? named.SerializerKey : null,
+            EarlierKey = options.EarlierSerializerKey,
+        };
+        ILogger logger = services.GetRequiredService<ILogger<StateSerializer>>();
+        DefaultJson? json = null;
+        if (forAll is JsonGrainStorageSerializer)
+        {
+            OrleansJsonSerializerOptions settings = services.GetRequiredService<IOptions<OrleansJsonSerializerOptions>>().Value;
+            json = new DefaultJson(storage, forAll, settings.JsonSerializerSettings, logger);
         }
 
-        VersionGate gate = services.GetRequiredService<SiloGate>().Gate;
-        return new ChosenSerializer(
-            storage,
-            Watched(chosen),
-            Watched(usual),
-            services.GetRequiredService<IActivatorProvider>(),
-            services.GetRequiredService<ILogger<ChosenSerializer>>())
-        {
-            EarlierWritesJson = usual is JsonGrainStorageSerializer,
-            Version = () => gate.Active,
-            Ready = gate.Active > 0 ? Task.CompletedTask : services.GetRequiredService<StartStages>().Admitted.Task,
-        };
-
-        // Another instance may have other settings, under which members have other names.
-        IGrainStorageSerializer Watched(IGrainStorageSerializer serializer) =>
-            serializer == forAll && serializer is JsonGrainStorageSerializer
-                ? new WatchedJson(
-                    storage,
-                    serializer,
-                    new LostMembers(services.GetRequiredService<IOptions<OrleansJsonSerializerOptions>>().Value.JsonSerializerSettings),
-                    services.GetRequiredService<ILogger<WatchedJson>>())
-                : serializer;
+        return new StateSerializer(choice, json, version, logger);
     }
+
+    private static MarkedSerializer? InOptions(RaftGrainStorageOptions options) =>
+        options.GrainStorageSerializer is { } given ? new(StateMark.ForOptions(given), given) : null;
+
+    private static MarkedSerializer? Keyed(IServiceProvider services, string? key) =>
+        key is not null && SerializerChoice.FindKeyed(services, key) is { } found ? new(StateMark.ForKey(found, key), found) : null;
 }

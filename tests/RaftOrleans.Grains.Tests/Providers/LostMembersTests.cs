@@ -7,10 +7,10 @@ namespace RaftOrleans.Grains.Tests.Providers;
 public sealed class LostMembersTests : IDisposable
 {
     private readonly WatchedLog _log = new();
-    private readonly WatchedJson _json;
+    private readonly DefaultJson _json;
 
-    public LostMembersTests() => _json = new WatchedJson(
-        "Default", Serializers.Named("json"), new LostMembers(new OrleansJsonSerializerOptions().JsonSerializerSettings), _log);
+    public LostMembersTests() => _json = new DefaultJson(
+        "Default", Serializers.Named("json"), new OrleansJsonSerializerOptions().JsonSerializerSettings, _log);
 
     [Theory]
     [InlineData("Credit", "Account")]
@@ -19,10 +19,10 @@ public sealed class LostMembersTests : IDisposable
     [InlineData("InDerived", "Derived")]
     public void A_stored_member_that_its_class_lacks_is_named_once_with_that_class(string member, string type)
     {
-        string stored = $"{_json.Serialize(Account.Full())}".Replace($"\"{member}\"", "\"Balance\"", StringComparison.Ordinal);
+        string stored = $"{_json.Serializer.Serialize(Account.Full())}".Replace($"\"{member}\"", "\"Balance\"", StringComparison.Ordinal);
 
-        _json.Deserialize<Account>(new BinaryData(stored));
-        _json.Deserialize<Account>(new BinaryData(stored));
+        _json.CheckMembers(new BinaryData(stored), typeof(Account), isReplaced: false);
+        _json.CheckMembers(new BinaryData(stored), typeof(Account), isReplaced: false);
 
         Assert.Matches($@"^Warning: .*'Balance', which \S+\+{type} lacks", Assert.Single(_log.Take()));
     }
@@ -32,10 +32,23 @@ public sealed class LostMembersTests : IDisposable
     [InlineData("credit")]
     public void A_state_that_its_classes_read_whole_causes_no_warning(string name)
     {
-        string stored = $"{_json.Serialize(Account.Full())}".Replace("Credit", name, StringComparison.Ordinal);
+        string stored = $"{_json.Serializer.Serialize(Account.Full())}".Replace("Credit", name, StringComparison.Ordinal);
 
-        Assert.Equal(100, _json.Deserialize<Account>(new BinaryData(stored))!.Credit);
+        _json.CheckMembers(new BinaryData(stored), typeof(Account), isReplaced: false);
+
+        Assert.Equal(100, _json.Serializer.Deserialize<Account>(new BinaryData(stored))!.Credit);
         Assert.Empty(_log.Take());
+    }
+
+    [Theory]
+    [InlineData(nameof(Closed.Private), 1)]
+    [InlineData(nameof(Closed.GetOnly), 1)]
+    [InlineData(nameof(Closed.FromConstructor), 0)]
+    public void A_stored_member_that_its_class_cannot_set_is_named_too(string member, int warnings)
+    {
+        _json.CheckMembers(new BinaryData($$"""{"{{member}}":1}"""), typeof(Closed), isReplaced: true);
+
+        Assert.Equal(warnings, _log.Take().Count(line => line.Contains($"'{member}'", StringComparison.Ordinal)));
     }
 
     public void Dispose() => _log.Dispose();
@@ -45,6 +58,15 @@ public sealed class LostMembersTests : IDisposable
     private sealed record Mapped(int InMap);
 
     private sealed record Derived(int InDerived);
+
+    private sealed class Closed(int fromConstructor)
+    {
+        public int Private { get; private set; }
+
+        public int GetOnly { get; }
+
+        public int FromConstructor { get; } = fromConstructor;
+    }
 
     private sealed class Open
     {

@@ -80,17 +80,20 @@ public sealed class ProviderConventionTests
             .AddKeyedSingleton<IGrainStorageSerializer, OrleansGrainStorageSerializer>("binary")
             .PostConfigure<RaftGrainsOptions>(options => options.Versions = program);
         await cluster.StartAsync(0);
-        await WriteAsync(cluster[0], "old");
+        await WriteAsync(cluster[0], "old", new Purse { Items = { ["cap"] = 1 } });
         await cluster.StopAsync(0);
         program = VersionRange.Current;
         await cluster.StartAsync(0);
-        await WriteAsync(cluster[0], "between");
+        Exception refusal = await Assert.ThrowsAsync<InvalidOperationException>(() => WriteAsync(cluster[0], "between"));
 
         await cluster.Cluster.FinishUpgradeAsync();
         await WriteAsync(cluster[0], "new");
+        await cluster.StopAsync(0);
+        await cluster.StartAsync(0);
 
-        Assert.Equal("0 coins, hat", await ReadAsync(cluster[0], "old"));
-        Assert.Equal("0 coins, hat", await ReadAsync(cluster[0], "between"));
+        Assert.Contains("would lose Purse._coins", refusal.Message, StringComparison.Ordinal);
+        Assert.True(cluster[0].Get<SiloGate>().Gate.HasSkippedConventions);
+        Assert.Equal("0 coins, cap", await ReadAsync(cluster[0], "old"));
         Assert.Equal("10 coins, hat", await ReadAsync(cluster[0], "new"));
     }
 
@@ -122,8 +125,8 @@ public sealed class ProviderConventionTests
         Assert.Single(application.Log.Take(), static line => line.Contains($"'Balance', which {typeof(Purse)}", StringComparison.Ordinal));
     }
 
-    private static Task WriteAsync(IHost silo, string key) =>
-        silo.Get<IGrainStorage>().WriteStateAsync("purse", GrainId.Create("purse", key), new GrainState<Purse>(Purse.WithHat()));
+    private static Task WriteAsync(IHost silo, string key, Purse? purse = null) =>
+        silo.Get<IGrainStorage>().WriteStateAsync("purse", GrainId.Create("purse", key), new GrainState<Purse>(purse ?? Purse.WithHat()));
 
     private static async Task<string> ReadAsync(IHost silo, string key)
     {

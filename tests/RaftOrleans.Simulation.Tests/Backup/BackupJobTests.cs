@@ -68,13 +68,15 @@ public sealed class BackupJobTests : IDisposable
     [Theory]
     [InlineData(ClusterVersions.Backup, 1)]
     [InlineData(ClusterVersions.Limits, 2)]
+    [InlineData(ClusterVersions.Conventions, 2)]
+    [InlineData(ClusterVersions.Marks, 3)]
     public async Task A_backup_has_the_format_of_its_cluster_and_an_older_cluster_refuses_it(int version, int format)
     {
         await SaveAsync(new ScriptedCluster { Version = version }, isFile: true);
 
         using ArchiveReader archive = await ArchiveReader.OpenAsync(_file, CancellationToken.None);
         Exception? refusal = Record.Exception(() => RestorePlan.Of(archive.Manifest, new BackupSite(Guid.Empty, [], [], [], [StateMachineRegistry.KeyValue], []), []));
-        Assert.Equal((format, format == 2), (archive.Manifest.Format, refusal is LabException { Reason: LabFailure.Unsupported }));
+        Assert.Equal((format, format > 1), (archive.Manifest.Format, refusal is LabException { Reason: LabFailure.Unsupported }));
     }
 
     private Task<BackupInfo> SaveAsync(ScriptedCluster cluster, bool isFile) =>

@@ -23,6 +23,9 @@ internal sealed class VersionGate(VersionRange own, ClusterMark? stored, IGatePr
     /// <summary>The active version as far as this silo knows; 0 before it has ever joined. Code asks this before it sends or writes a newer format.</summary>
     public int Active => _rules.VersionToUse(own, _known?.Version ?? 0);
 
+    /// <summary>Whether no silo has ever written with <see cref="ClusterVersions.Conventions"/> active.</summary>
+    public bool HasSkippedConventions => _known is { Version: < ClusterVersions.Conventions } or { SkippedConventions: true };
+
     /// <summary>The identity of the cluster, once the silo has joined.</summary>
     public Guid Identity => _known?.Identity ?? Guid.Empty;
 
@@ -85,7 +88,7 @@ internal sealed class VersionGate(VersionRange own, ClusterMark? stored, IGatePr
                 return obstacle is null ? mark.Version : throw new LabException(LabFailure.Conflict, $"the cluster stays at version {mark.Version}: {obstacle}");
             }
 
-            if (await TryRaiseAsync(mark with { Version = common }, revision, cancellationToken))
+            if (await TryRaiseAsync(mark.RaisedTo(common), revision, cancellationToken))
             {
                 return common;
             }
@@ -119,7 +122,7 @@ internal sealed class VersionGate(VersionRange own, ClusterMark? stored, IGatePr
 
                 if (process.Time.GetElapsedTime(ready.Value.Since) >= after)
                 {
-                    await TryRaiseAsync(mark with { Version = common }, revision, cancellationToken);
+                    await TryRaiseAsync(mark.RaisedTo(common), revision, cancellationToken);
                 }
             }
             catch (Exception failure) when (failure is IOException or OutcomeUnknownException)

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace RaftOrleans.Lab;
 
 /// <summary>The versions of messages and stored formats with which a program can work. A cluster has one active version.</summary>
@@ -49,6 +51,18 @@ internal sealed record ClusterMark(Guid Identity, int Version)
 {
     /// <summary>Counts the joins of programs that support no higher version. Each starts the time until the version rises again.</summary>
     public long OldJoins { get; init; }
+
+    /// <summary>
+    /// Whether the version has risen past <see cref="ClusterVersions.Conventions"/> in one step. No older program can drop it then.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool SkippedConventions { get; init; }
+
+    public ClusterMark RaisedTo(int version) => this with
+    {
+        Version = version,
+        SkippedConventions = SkippedConventions || (Version < ClusterVersions.Conventions && version > ClusterVersions.Conventions),
+    };
 
     public ClusterMark JoinedBy(VersionRange program) => program.Max > Version ? this : this with { OldJoins = OldJoins + 1 };
 }

@@ -41,6 +41,7 @@ internal sealed class ImportPlan(ProviderGroups providers, RaftImportOptions opt
                 unseen.Remove(read.Storage!);
                 TransferRecord record = Redirect(read);
                 Check(record, await OpenAsync(record, cancellationToken));
+                await CheckMarkAsync(record, cancellationToken);
                 tally.AddChecked(record.Content.Length);
             }
         }
@@ -71,6 +72,18 @@ internal sealed class ImportPlan(ProviderGroups providers, RaftImportOptions opt
                 record.Line,
                 TransferFields.Storage,
                 $"is '{TransferRecord.Shorten(storage)}', but the cluster has no such Raft grain storage; {providers.KnownStorages}");
+    }
+
+    private async ValueTask CheckMarkAsync(TransferRecord record, CancellationToken cancellationToken)
+    {
+        if (!record.IsReminder && StateMark.Split(record.Content).Mark is { } mark
+            && await providers.GetVersionAsync(cancellationToken) < mark.Version)
+        {
+            throw new ImportFormatException(
+                record.Line,
+                TransferFields.Serializer,
+                $"needs version {mark.Version} of the cluster, because older silos could not read the state; run: raft upgrade finish");
+        }
     }
 
     private void Check(TransferRecord record, DocumentTarget target)

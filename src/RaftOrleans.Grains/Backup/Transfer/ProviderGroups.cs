@@ -21,6 +21,7 @@ internal sealed class ProviderGroups : IAsyncDisposable
     private readonly IReadOnlyList<string> _groups;
     private readonly ILookup<string, int> _numbers;
     private DocumentTarget? _reminders;
+    private int? _version;
 
     private ProviderGroups(IServiceProvider services, IReadOnlyList<string> groups)
     {
@@ -80,6 +81,19 @@ internal sealed class ProviderGroups : IAsyncDisposable
         return _storages[storage] = await DescribeAsync([.. Enumerable.Range(1, count).Select(number => Open(GroupName(number)))], cancellationToken);
 
         string GroupName(int number) => FormattableString.Invariant($"{ProviderNames.StoragePrefix}{storage}-{number}");
+    }
+
+    /// <summary>The active version of the cluster when this was first asked. It never falls.</summary>
+    /// <exception cref="LabException">The cluster does not answer.</exception>
+    public async ValueTask<int> GetVersionAsync(CancellationToken cancellationToken)
+    {
+        if (_version is null)
+        {
+            ISurveyGrain survey = _services.GetRequiredService<IGrainFactory>().GetGrain<ISurveyGrain>(0);
+            _version = (await GrainCall.Run(survey.GetReport(), "the cluster", _services.GetClock(), cancellationToken)).ActiveVersion;
+        }
+
+        return _version.Value;
     }
 
     public async ValueTask DisposeAsync() => await Task.WhenAll(_opened.Values.Select(static group => group.Client.CloseAsync()));

@@ -1,4 +1,5 @@
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
 using Orleans.Serialization.Serializers;
 using Orleans.Storage;
 
@@ -35,7 +36,7 @@ internal sealed class RaftTransfer(IServiceProvider services) : IRaftTransfer
 
         async Task<RaftTransferSummary> ImportFromAsync(ProviderGroups providers)
         {
-            ImportLimits limits = new(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes, await FindLimitsAsync(cancellationToken));
+            ImportLimits limits = new(GC.GetGCMemoryInfo().TotalAvailableMemoryBytes, await FindLimitsAsync(providers, cancellationToken));
             return await new StateImport(providers, input, options ?? new RaftImportOptions(), limits, cancellationToken).RunAsync();
         }
     }
@@ -63,20 +64,26 @@ internal sealed class RaftTransfer(IServiceProvider services) : IRaftTransfer
         // The storage outlives this call. The sessions of its clients expire when it is no longer used.
         ProviderGroups providers = await ProviderGroups.FindAsync(services, cancellationToken);
         DocumentTarget target = await providers.OpenAsync(name, cancellationToken);
-        return new DocumentGrainStorage(
-            new StorageGroups(name, target.Groups, target.MaxBytes), serializer, services.GetRequiredService<IActivatorProvider>(), StorageGroups.NameOf)
+        int version = await providers.GetVersionAsync(cancellationToken);
+        StateSerializer states = new(
+            new SerializerChoice(name, new(StateMark.ForOptions(serializer), serializer), services) { StandsForAnyOfItsClass = true },
+            json: null,
+            new StorageVersion(() => version, static () => false, Task.CompletedTask),
+            services.GetRequiredService<ILogger<StateSerializer>>());
+        StorageGroups groups = new(name, target.Groups, target.MaxBytes);
+        return new DocumentGrainStorage(groups, states, services.GetRequiredService<IActivatorProvider>(), StorageGroups.NameOf)
         {
             DeletesOnClear = false,
         };
     }
 
     /// <returns>None for a cluster that cannot tell them. Its quotas then stop the import when they are reached.</returns>
-    private async Task<StateLimit[]> FindLimitsAsync(CancellationToken cancellationToken)
+    private async Task<StateLimit[]> FindLimitsAsync(ProviderGroups providers, CancellationToken cancellationToken)
     {
         (ISurveyGrain survey, TimeProvider time) = (services.GetRequiredService<IGrainFactory>().GetGrain<ISurveyGrain>(0), services.GetClock());
         try
         {
-            return (await GrainCall.Run(survey.GetReport(), "the cluster", time, cancellationToken)).ActiveVersion >= ClusterVersions.Limits
+            return await providers.GetVersionAsync(cancellationToken) >= ClusterVersions.Limits
                 ? await GrainCall.Run(survey.GetLimits(), "the cluster", time, cancellationToken)
                 : [];
         }

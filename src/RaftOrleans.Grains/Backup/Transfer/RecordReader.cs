@@ -12,8 +12,9 @@ internal static class RecordReader
     private const string AfterEditing = "if you have changed the file on purpose, remove the lines with 'format' and 'records'";
 
     private static readonly string[] GrainFields = [TransferFields.Type, TypeBase64, Key, KeyBase64];
-    private static readonly string[] StateFields = [TransferFields.Storage, State, .. GrainFields, Json, Text, Base64, Earlier];
-    private static readonly string[] DocumentFields = [TransferFields.Storage, TransferFields.Document, Json, Text, Base64, Earlier, Cleared];
+    private static readonly string[] StateFields = [TransferFields.Storage, State, .. GrainFields, Json, Text, Base64, Earlier, Serializer];
+    private static readonly string[] DocumentFields =
+        [TransferFields.Storage, TransferFields.Document, Json, Text, Base64, Earlier, Cleared, Serializer];
     private static readonly string[] ReminderFields = [Reminder, ReminderBase64, .. GrainFields, Start, Period];
 
     private static readonly string[] TimeFormats =
@@ -115,12 +116,24 @@ internal static class RecordReader
 
         string storage = fields.Has(TransferFields.Storage) ? fields.Text(TransferFields.Storage) : ProviderConstants.DEFAULT_STORAGE_PROVIDER_NAME;
         string content = fields.Flag(Cleared) ? fields.OneOf(Cleared, Json, Text, Base64) : fields.OneOf(Json, Text, Base64);
-        return new TransferRecord(storage, name, content == Cleared ? [] : ReadContent(fields, content))
+        return new TransferRecord(storage, name, content == Cleared ? [] : WithMark(fields, ReadContent(fields, content)))
         {
             Line = fields.Number,
             ContentField = content,
             IsEarlier = fields.Flag(Earlier) && StateNames.IsAmbiguous(name),
         };
+    }
+
+    private static byte[] WithMark(LineFields fields, byte[] content)
+    {
+        if (!fields.Has(Serializer))
+        {
+            return content;
+        }
+
+        StateMark mark = StateMark.Parse(fields.Text(Serializer))
+            ?? throw fields.Wanted(Serializer, "the name that an export has given, such as \"default\"");
+        return mark.AddTo(content);
     }
 
     private static byte[] ReadContent(LineFields fields, string field)

@@ -90,7 +90,17 @@ internal sealed class RecordWriter : IDisposable
             _json.WriteBoolean(TransferFields.Earlier, true);
         }
 
-        WriteContent(record.Content.Span);
+        (StateMark? mark, ReadOnlyMemory<byte> payload) = StateMark.Split(record.Content);
+
+        // What only looks like a mark stays in the bytes, so that an import stores exactly these.
+        if (mark is null || payload.IsEmpty || StateMark.Parse(mark.Name)?.TryRemoveFrom(record.Content, out _) != true)
+        {
+            WriteContent(record.Content.Span);
+            return;
+        }
+
+        WriteContent(payload.Span);
+        _json.WriteString(TransferFields.Serializer, mark.Name);
     }
 
     private void WriteContent(ReadOnlySpan<byte> content)

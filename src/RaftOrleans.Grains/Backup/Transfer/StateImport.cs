@@ -44,6 +44,7 @@ internal sealed class StateImport(ProviderGroups providers, Stream input, RaftIm
     private static bool FollowsMark(TransferRecord record) => record is { IsReminder: false, IsEarlier: false } && StateNames.IsAmbiguous(record.Name);
 
     private static bool IsSame(TransferRecord record, ReadOnlyMemory<byte> found) => record.Content.Span.SequenceEqual(found.Span)
+        || record.Content.Span.SequenceEqual(StateMark.Split(found).Payload.Span)
         || (record.IsReminder && GroupReminders.EntryOf(record.Content) is var wanted && GroupReminders.EntryOf(found) is var stored
             && (wanted.StartAt, wanted.Period) == (GroupReminders.UtcStartOf(stored), stored.Period));
 

@@ -17,6 +17,7 @@ internal static class TransferFields
     public const string Document = "document";
     public const string Earlier = "earlier";
     public const string Cleared = "cleared";
+    public const string Serializer = "serializer";
     public const string Json = "json";
     public const string Text = "text";
     public const string Base64 = "base64";
@@ -34,7 +35,8 @@ internal static class TransferFields
     /// <summary>Finds a field whose name has another case.</summary>
     public static readonly FrozenSet<string> AnyCase = FrozenSet.Create(
         StringComparer.OrdinalIgnoreCase,
-        Format, Version, Records, Storage, State, Document, Earlier, Cleared, Json, Text, Base64, Type, TypeBase64, Key, KeyBase64, Reminder, ReminderBase64, Start, Period);
+        Format, Version, Records, Storage, State, Document, Earlier, Cleared, Serializer, Json, Text, Base64,
+        Type, TypeBase64, Key, KeyBase64, Reminder, ReminderBase64, Start, Period);
 
     /// <summary>Whether a JSON value is a string with an object in it. A query gives that if it forgets to convert a column to JSON.</summary>
     public static bool IsQuotedObject(ReadOnlySpan<byte> json) => json.StartsWith("\"{"u8);

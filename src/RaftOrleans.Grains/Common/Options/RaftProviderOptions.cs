@@ -58,10 +58,19 @@ public sealed class RaftGrainStorageOptions : RaftProviderOptions
     public IGrainStorageSerializer? GrainStorageSerializer { get; set; }
 
     /// <summary>
+    /// The key of the serializer that wrote the states which do not name theirs: those from before 0.6.0, and imported ones. <c>Default</c>
+    /// names the one that the storage has without a key. Default null: their bytes decide, and a read fails where they cannot.
+    /// </summary>
+    public string? EarlierSerializerKey { get; set; }
+
+    /// <summary>
     /// The maximum size of all states, in bytes; 65,536 or more. Each group gets an equal share, beyond which a write that lets it grow fails with a
     /// <see cref="RaftQuotaExceededException"/>. Default null: the states of all groups on a silo may take 34 % to 45 % of its memory.
     /// </summary>
     public long? QuotaBytes { get; set; }
+
+    /// <summary>The key in the storage's section.</summary>
+    internal string? SerializerKey { get; set; }
 
     internal long? QuotaOfGroup => QuotaBytes / Groups;
 

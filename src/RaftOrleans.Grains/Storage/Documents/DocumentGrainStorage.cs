@@ -51,11 +51,7 @@ internal sealed class DocumentGrainStorage(
 
     public async Task WriteStateAsync<T>(string stateName, GrainId grainId, IGrainState<T> grainState, CancellationToken cancellationToken)
     {
-        if (serializer is ChosenSerializer { Ready.IsCompleted: false } chosen)
-        {
-            await chosen.Ready.WaitAsync(cancellationToken);
-        }
-
+        await WhenVersionIsKnown(cancellationToken);
         HeldJournal? journal = Fence?.JournalOf<T>(grainId);
         ReadOnlyMemory<byte>? bytes = null;
         try
@@ -103,6 +99,7 @@ internal sealed class DocumentGrainStorage(
     private async Task LoadAsync<T>(
         string stateName, GrainId grain, IGrainState<T> grainState, ActivationFence? fence, CancellationToken cancellation)
     {
+        await WhenVersionIsKnown(cancellation);
         (IDocuments held, string name) = (For(grainState), nameOf(stateName, grain));
         HeldJournal? journal = fence?.JournalOf<T>(grain);
         T? state = default;
@@ -133,6 +130,9 @@ internal sealed class DocumentGrainStorage(
         async Task<bool> IsCrowdedAsync() => documents is StorageGroups groups && await groups.IsCrowdedAsync(name, cancellation);
     }
 
+    private Task WhenVersionIsKnown(CancellationToken cancellation) =>
+        serializer is StateSerializer states ? states.Ready.WaitAsync(cancellation) : Task.CompletedTask;
+
     private ReadOnlyMemory<byte> Serialize<T>(string stateName, GrainId grain, T? state)
     {
         StateTypes<T>.RequireUnchanged(state);
@@ -143,7 +143,6 @@ internal sealed class DocumentGrainStorage(
 
     private T Deserialize<T>(ReadOnlyMemory<byte> bytes)
     {
-        bytes = serializer is ChosenSerializer ? bytes : ChosenSerializer.WithoutMark(bytes);
         T state = (bytes.IsEmpty ? default : serializer.Deserialize<T>(bytes)) ?? NewState<T>();
         StateTypes<T>.RequireUnchanged(state);
         return state;

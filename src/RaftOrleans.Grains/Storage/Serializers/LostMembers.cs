@@ -1,13 +1,21 @@
 using System.Collections.Concurrent;
+using System.Reflection;
+using System.Runtime.CompilerServices;
 using System.Text.Json;
 using Newtonsoft.Json.Serialization;
+using JsonIncludeAttribute = System.Text.Json.Serialization.JsonIncludeAttribute;
 using JsonProperty = Newtonsoft.Json.Serialization.JsonProperty;
 using JsonSerializer = Newtonsoft.Json.JsonSerializer;
 using JsonSerializerSettings = Newtonsoft.Json.JsonSerializerSettings;
 
 namespace RaftOrleans.Grains;
 
-/// <summary>Finds the members of a stored JSON state that its classes lack. It creates no instance of them. Thread-safe.</summary>
+/// <param name="IsDeclaredAsStored">Whether the class has the member, and tells another serializer to store it.</param>
+internal sealed record LostMember(Type Type, string Member, bool IsDeclaredAsStored);
+
+/// <summary>
+/// Finds the members of a stored JSON state that its classes lack or cannot set. It creates no instance of them. Thread-safe.
+/// </summary>
 internal sealed class LostMembers(JsonSerializerSettings settings)
 {
     private const int MaxDepth = 256;
@@ -16,9 +24,9 @@ internal sealed class LostMembers(JsonSerializerSettings settings)
     private readonly ConcurrentDictionary<Type, JsonContract?> _contracts = new();
     private readonly ConcurrentDictionary<string, Type> _named = new(StringComparer.Ordinal);
 
-    public List<(Type Type, string Member)> FindIn(ReadOnlySpan<byte> json, Type declared)
+    public List<LostMember> FindIn(ReadOnlySpan<byte> json, Type declared)
     {
-        List<(Type, string)> lost = [];
+        List<LostMember> lost = [];
         try
         {
             Utf8JsonReader reader = new(json, new JsonReaderOptions { MaxDepth = MaxDepth });
@@ -35,21 +43,42 @@ internal sealed class LostMembers(JsonSerializerSettings settings)
     }
 
     /// <returns>Null for a member that the class reads in its own way, or not at all.</returns>
-    private static Type? TypeOf(JsonObjectContract contract, string name, List<(Type, string)> lost)
+    private static Type? TypeOf(JsonObjectContract contract, string name, List<LostMember> lost)
     {
         JsonProperty? member = contract.Properties.GetClosestMatchProperty(name) is { Ignored: false } property
             ? property
             : contract.CreatorParameters.GetClosestMatchProperty(name);
         if (member is null && contract.ExtensionDataSetter is null)
         {
-            lost.Add((contract.UnderlyingType, name));
+            lost.Add(new LostMember(contract.UnderlyingType, name, IsDeclaredAsStored: false));
+        }
+        else if (member is not null && FindUnsettable(contract, member) is { } closed)
+        {
+            bool isDeclared = closed.IsDefined(typeof(IdAttribute)) || closed.IsDefined(typeof(JsonIncludeAttribute));
+            lost.Add(new LostMember(contract.UnderlyingType, name, isDeclared));
         }
 
         return member is { Converter: null, ItemConverter: null } ? member.PropertyType : null;
     }
 
+    /// <summary>A computed property loses nothing, and the serializer fills an object or collection that a property already has.</summary>
+    private static PropertyInfo? FindUnsettable(JsonObjectContract contract, JsonProperty member)
+    {
+        if (member.Writable || member.PropertyType is { IsValueType: false } type && type != typeof(string)
+            || contract.CreatorParameters.GetClosestMatchProperty(member.PropertyName!) is not null)
+        {
+            return null;
+        }
+
+        const BindingFlags own = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
+        return member.DeclaringType?.GetMember(member.UnderlyingName!, MemberTypes.Property, own) is [PropertyInfo property]
+            && (property.CanWrite || property.GetMethod!.IsDefined(typeof(CompilerGeneratedAttribute)))
+                ? property
+                : null;
+    }
+
     /// <summary>Moves the reader from the first token of a value to its last.</summary>
-    private void Visit(ref Utf8JsonReader reader, Type? declared, List<(Type, string)> lost)
+    private void Visit(ref Utf8JsonReader reader, Type? declared, List<LostMember> lost)
     {
         JsonContract? contract = declared is not null && reader.TokenType is JsonTokenType.StartObject or JsonTokenType.StartArray
             ? ContractOf(declared)
@@ -71,7 +100,7 @@ internal sealed class LostMembers(JsonSerializerSettings settings)
         }
     }
 
-    private void VisitMembers(ref Utf8JsonReader reader, JsonContract? contract, List<(Type, string)> lost)
+    private void VisitMembers(ref Utf8JsonReader reader, JsonContract? contract, List<LostMember> lost)
     {
         while (reader.Read() && reader.TokenType == JsonTokenType.PropertyName)
         {
@@ -96,7 +125,7 @@ internal sealed class LostMembers(JsonSerializerSettings settings)
     }
 
     /// <returns>Null if a converter reads the type or its items.</returns>
-    private JsonContract? ContractOf(Type type) => _contracts.GetOrAdd(
+    public JsonContract? ContractOf(Type type) => _contracts.GetOrAdd(
         type,
         static (type, json) => json.ContractResolver.ResolveContract(type) is { Converter: null, InternalConverter: null } contract
             and not JsonContainerContract { ItemConverter: not null }

@@ -11,7 +11,7 @@ namespace RaftOrleans.Lab;
 internal sealed record BackupManifest(int Format, Guid Id, Guid Cluster, DateTimeOffset Time, TimeSpan MaxPause, IReadOnlyList<SavedGroup> Groups)
 {
     public const int FirstFormat = 1;
-    public const int CurrentFormat = 2;
+    public const int CurrentFormat = 3;
     public const string FileName = "manifest.json";
     public const string ChecksumName = "manifest.sha256";
 
@@ -23,6 +23,9 @@ internal sealed record BackupManifest(int Format, Guid Id, Guid Cluster, DateTim
         RespectRequiredConstructorParameters = true,
     };
 
+    /// <summary>The version of the cluster with which each format begins.</summary>
+    private static readonly int[] FirstVersions = [ClusterVersions.First, ClusterVersions.Limits, ClusterVersions.Marks];
+
     /// <summary>Whether the cluster may have had more groups. Their names then do not tell how many a storage had.</summary>
     public bool LacksGroups { get; init; }
 
@@ -33,8 +36,13 @@ internal sealed record BackupManifest(int Format, Guid Id, Guid Cluster, DateTim
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? Losses { get; init; }
 
-    /// <summary>The format for the data of a cluster with this version. An older program would skip the entries that it does not know.</summary>
-    public static int FormatAt(int version) => version >= ClusterVersions.Limits ? CurrentFormat : FirstFormat;
+    /// <summary>
+    /// The format for the data of a cluster with this version. An older program would skip or misread what it does not know.
+    /// </summary>
+    public static int FormatAt(int version) => FirstVersions.Count(first => first <= Math.Max(version, ClusterVersions.First));
+
+    /// <summary>The version that a cluster needs to restore this format.</summary>
+    public static int VersionOf(int format) => FirstVersions[format - FirstFormat];
 
     public static string FileOf(int place) => FormattableString.Invariant($"groups/{place + 1}");
 

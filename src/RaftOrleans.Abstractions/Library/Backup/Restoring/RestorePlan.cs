@@ -22,7 +22,9 @@ internal sealed record RestorePlan(RestoreTarget[] Targets, string[] Skipped)
         if (backup.Format > BackupManifest.FormatAt(site.Version))
         {
             throw new LabException(
-                LabFailure.Unsupported, $"the backup needs version {ClusterVersions.Limits} of the cluster. Upgrade all silos, and run: raft upgrade finish");
+                LabFailure.Unsupported,
+                $"the backup needs version {BackupManifest.VersionOf(backup.Format)} of the cluster. Upgrade all silos, and"
+                + " run: raft upgrade finish");
         }
 
         Dictionary<string, GroupSpecification> registered =

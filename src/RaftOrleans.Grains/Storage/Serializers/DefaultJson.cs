@@ -1,0 +1,72 @@
+using System.Collections.Concurrent;
+using Microsoft.Extensions.Logging;
+using Newtonsoft.Json;
+using Newtonsoft.Json.Serialization;
+using Orleans.Storage;
+
+namespace RaftOrleans.Grains;
+
+/// <summary>Orleans' JSON serializer with the settings that the application has registered, and what follows from them.</summary>
+internal sealed partial class DefaultJson(
+    string storage, IGrainStorageSerializer serializer, JsonSerializerSettings settings, ILogger logger)
+{
+    /// <summary>A dictionary that has become a class could have any number of them.</summary>
+    private const int MaxWarnings = 1_000;
+
+    private readonly ILogger _logger = new GuardedLogger(logger);
+    private readonly ConcurrentDictionary<(Type, string), bool> _logged = new();
+
+    public IGrainStorageSerializer Serializer => serializer;
+
+    public LostMembers Members { get; } = new(settings);
+
+    /// <summary>Whether a state of this class can have that shape. It looks at no instance.</summary>
+    public bool MayWrite(Type type, JsonShape shape)
+    {
+        bool namesObjects = settings.TypeNameHandling.HasFlag(TypeNameHandling.Objects)
+            || (settings.PreserveReferencesHandling.HasFlag(PreserveReferencesHandling.Objects) && !type.IsValueType);
+        try
+        {
+            return Members.ContractOf(type) switch
+            {
+                null or JsonLinqContract => true,
+                JsonPrimitiveContract => shape == JsonShape.Scalar,
+                JsonArrayContract => shape == JsonShape.Array && !settings.TypeNameHandling.HasFlag(TypeNameHandling.Arrays),
+                _ => shape == JsonShape.Object && !namesObjects,
+            };
+        }
+        catch (JsonException)
+        {
+            // It rejects the class itself, as for two members of one name, so it writes no such state.
+            return false;
+        }
+    }
+
+    /// <summary>Warns once for each stored member that the serializer has skipped.</summary>
+    /// <param name="isReplaced">Whether another serializer writes the state from now on.</param>
+    /// <exception cref="OrleansConfigurationException">
+    /// The application relies on that one for a member, and would never see its value.
+    /// </exception>
+    public void CheckMembers(ReadOnlySpan<byte> json, Type declared, bool isReplaced)
+    {
+        foreach ((Type type, string member, bool isDeclaredAsStored) in Members.FindIn(json, declared))
+        {
+            if (isReplaced && isDeclaredAsStored)
+            {
+                throw new OrleansConfigurationException(
+                    $"a state in grain storage '{storage}' cannot be read whole, because the default serializer wrote it and cannot set"
+                    + $" {type.Name}.{member}; give that property a setter with Newtonsoft's [JsonProperty]");
+            }
+
+            if (!_logged.ContainsKey((type, member)) && _logged.Count < MaxWarnings && _logged.TryAdd((type, member), true))
+            {
+                LogLost(storage, member, type);
+            }
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "A state in grain storage '{Storage}' has the member '{Member}', which {Type} lacks"
+        + " or cannot set, so the next write of that state destroys the value. If it still matters, give the class that"
+        + " member with a setter")]
+    private partial void LogLost(string storage, string member, Type type);
+}
