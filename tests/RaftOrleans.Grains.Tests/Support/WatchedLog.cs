@@ -27,6 +27,8 @@ internal sealed class WatchedLog : ILoggerProvider, ILogger<FoundingGroup>
         return await _lines.Reader.ReadAllAsync(deadline.Token).FirstAsync(line => line.Contains(text, StringComparison.Ordinal));
     }
 
+    public ILogger<T> For<T>() => new Logger<T>(Fake.Of<ILoggerFactory>((_, _) => this));
+
     public ILogger CreateLogger(string categoryName) => this;
 
     public IDisposable? BeginScope<TState>(TState state)

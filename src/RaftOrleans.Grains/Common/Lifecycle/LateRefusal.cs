@@ -17,17 +17,18 @@ internal sealed partial class LateRefusal(ILogger<LateRefusal> logger, [Clock] T
 
     public static OrleansConfigurationException AtStart(string reason) => new($"the silo cannot start, because {reason}");
 
-    /// <param name="check">Gives the reason why the silo must not run, or null.</param>
+    /// <param name="check">Gives the reason why the silo must not run, or null. Its failure is a reason too.</param>
     /// <exception cref="OrleansConfigurationException">It has given one in time.</exception>
     public async Task CheckAsync(Task<string?> check, CancellationToken cancellation)
     {
-        await ((Task)check).WaitAsync(SiloSteps.Checks.Limit, time, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (check.IsCompletedSuccessfully && await check is { } reason)
+        Task<string?> verdict = VerdictOfAsync(check);
+        await ((Task)verdict).WaitAsync(SiloSteps.Checks.Limit, time, cancellation).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (verdict.IsCompletedSuccessfully && await verdict is { } reason)
         {
             throw AtStart(reason);
         }
 
-        StopAsync(check).Ignore();
+        StopAsync(verdict).Ignore();
     }
 
     /// <summary>Stops the application if a check gives a reason.</summary>
@@ -38,6 +39,20 @@ internal sealed partial class LateRefusal(ILogger<LateRefusal> logger, [Clock] T
             LogRefused(_logger, reason);
             SetExitCode(ExitCode);
             host?.StopApplication();
+        }
+    }
+
+    /// <summary>A check repeats what the cluster may answer later, so its failure is final. Only the end of the silo excuses it.</summary>
+    private async Task<string?> VerdictOfAsync(Task<string?> check)
+    {
+        try
+        {
+            return await check;
+        }
+        catch (Exception failure) when (failure is not (OperationCanceledException or ObjectDisposedException)
+            && host is not { ApplicationStopping.IsCancellationRequested: true })
+        {
+            return $"one of its checks has failed with {MachineFailures.Describe(failure)}";
         }
     }
 
