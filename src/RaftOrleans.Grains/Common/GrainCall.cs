@@ -97,6 +97,10 @@ internal static class GrainCall
         await call;
         return true;
     }
+
+    /// <summary>Whether a call has failed as calls do while silos start, stop or lack a majority. Health reports such trouble.</summary>
+    public static bool IsOutOfReach(Exception failure) =>
+        failure is LabException or OrleansException or TimeoutException or IOException or OperationCanceledException;
 }
 
 /// <summary>How long a call may take that has to do with all of a log, which may be long.</summary>

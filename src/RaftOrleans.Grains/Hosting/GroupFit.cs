@@ -1,23 +1,30 @@
+using Microsoft.Extensions.Logging;
+
 namespace RaftOrleans.Grains;
 
 /// <summary>A group whose callers work only with this state machine.</summary>
 internal sealed record RequiredMachine(string Group, string Machine);
 
 /// <summary>Stops a silo whose settings do not fit the groups that the cluster has.</summary>
-internal sealed class GroupFit(
+internal sealed partial class GroupFit(
     IRaftGroups groups,
     IEnumerable<StorageLayout> storages,
     IEnumerable<RequiredMachine> machines,
     GroupRecords records,
     StartStages stages,
     LateRefusal late,
+    ILogger<GroupFit> logger,
     [Clock] TimeProvider time)
     : ISiloPart, IDisposable
 {
     private static readonly TimeSpan RetryAfter = TimeSpan.FromMilliseconds(200);
 
+    private readonly ILogger _logger = new GuardedLogger(logger);
     private readonly CancellationTokenSource _stop = new();
     private readonly TaskCompletionSource<string?> _misfit = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>Completes at the first failure that no election or restart explains. The start does not wait for its end.</summary>
+    private readonly TaskCompletionSource _failed = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     public void Join(SiloLifecycle lifecycle)
     {
@@ -54,7 +61,7 @@ internal sealed class GroupFit(
     /// <summary>A misfit that is found after the first check stops the application too.</summary>
     private async Task<string?> FindMisfitAsync(CancellationToken stop)
     {
-        await Task.WhenAny(CheckAsync(stop), _misfit.Task);
+        await Task.WhenAny(CheckAsync(stop), _misfit.Task, _failed.Task);
         if (_misfit.Task.IsCompleted)
         {
             return await _misfit.Task;
@@ -78,8 +85,14 @@ internal sealed class GroupFit(
                     Parallel.ForEachAsync(machines.Where(required => existing.Contains(required.Group)), stop, CheckAsync));
                 return;
             }
-            catch (Exception failure) when (failure is LabException or OrleansException or TimeoutException or IOException)
+            catch (Exception failure) when (failure is not ObjectDisposedException && !stop.IsCancellationRequested)
             {
+                // A grain storage throws what its database does.
+                if (!GrainCall.IsOutOfReach(failure) && _failed.TrySetResult())
+                {
+                    LogFailed(failure);
+                }
+
                 await Task.Delay(backoff.Pause, time, stop);
             }
         }
@@ -114,4 +127,7 @@ internal sealed class GroupFit(
             _misfit.TrySetResult(misfit);
         }
     }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "This silo cannot check that its settings fit the groups, and keeps trying")]
+    private partial void LogFailed(Exception failure);
 }

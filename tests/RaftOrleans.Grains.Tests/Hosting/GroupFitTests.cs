@@ -1,6 +1,7 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
 using Orleans.Storage;
 using RaftOrleans.Grains.Tests.Typed;
 
@@ -44,6 +45,34 @@ public sealed class GroupFitTests
             await host.StopAsync();
             return reason;
         }
+    }
+
+    [Fact]
+    public async Task A_check_that_a_database_has_failed_is_logged_and_repeated()
+    {
+        (WatchedLog log, ManualTime time, int asked) = (new(), new(), 0);
+        IGroupDirectoryGrain directory = Fake.Of<IGroupDirectoryGrain>((_, _) => asked++ == 0
+            ? Task.FromException<IReadOnlyList<string>>(new InvalidOperationException("the database is down"))
+            : Task.FromResult<IReadOnlyList<string>>(["s-2"]));
+        await using ServiceProvider services = new ServiceCollection().BuildServiceProvider();
+        GroupRecords records = new(
+            controls: null!, Fake.Of<IGrainFactory>((_, _) => directory), Options.Create(new RaftGrainsOptions()), services, time);
+        LateRefusal late = new(log.For<LateRefusal>(), time) { SetExitCode = static _ => { } };
+        StorageLayout layout = new("Default", "s-", count: 3);
+        using GroupFit fit = new(groups: null!, [layout], machines: [], records, new StartStages(), late, log.For<GroupFit>(), time);
+        SiloLifecycle lifecycle = new([]);
+        fit.Join(lifecycle);
+
+        // The time stands, so a start that waited for the next attempt would not end.
+        await lifecycle.BeginEarlyAsync(SiloSteps.Checks, CancellationToken.None).WaitAsync(TestGroup.Patience);
+        await log.UntilAsync("Warning: This silo cannot check");
+        using CancellationTokenSource end = new();
+        Task running = time.RunAsync(end.Token);
+        string refusal = await log.UntilAsync("Critical");
+        await end.CancelAsync();
+        await running;
+
+        Assert.Contains("is 3, but its states are spread over 2", refusal, StringComparison.Ordinal);
     }
 
     [Fact]
