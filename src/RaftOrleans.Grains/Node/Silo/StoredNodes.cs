@@ -1,16 +1,25 @@
+using System.Collections.Concurrent;
+using Microsoft.Extensions.Logging;
+
 namespace RaftOrleans.Grains;
 
 /// <summary>Starts the nodes whose disks this silo has. Their controls would do that too, but may be out of reach.</summary>
-internal sealed class StoredNodes(
+internal sealed partial class StoredNodes(
     WriteAheadLog log,
     FileDisks files,
     IGroupRecords records,
     SiloNodes nodes,
     IGrainFactory grains,
     ILocalSiloDetails silo,
+    ILogger<StoredNodes> logger,
     [Clock] TimeProvider time)
 {
     private static readonly TimeSpan RetryAfter = TimeSpan.FromSeconds(1);
+
+    private readonly ILogger _logger = new GuardedLogger(logger);
+
+    /// <summary>A database that fails does so for all nodes, so each kind of failure is logged once.</summary>
+    private readonly ConcurrentDictionary<Type, bool> _logged = new();
 
     public async Task StartAsync(CancellationToken stop)
     {
@@ -53,9 +62,18 @@ internal sealed class StoredNodes(
 
             return true;
         }
-        catch (Exception failure) when (failure is TimeoutException or OrleansException or IOException or LabException)
+        catch (Exception failure) when (failure is not ObjectDisposedException)
         {
+            // One record that cannot be read must not keep the other nodes from starting.
+            if (!GrainCall.IsOutOfReach(failure) && _logged.TryAdd(failure.GetType(), true))
+            {
+                LogFailed(key, failure);
+            }
+
             return false;
         }
     }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "This silo cannot start the node {Node} from its disk, and keeps trying")]
+    private partial void LogFailed(string node, Exception failure);
 }
