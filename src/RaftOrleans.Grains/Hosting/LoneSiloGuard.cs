@@ -6,6 +6,8 @@ internal sealed class LoneSiloGuard(
     ISiloStatusOracle silos,
     ILocalSiloDetails silo,
     IGrainFactory grains,
+    IClusterManifestProvider manifests,
+    LateRefusal late,
     [Clock] TimeProvider time)
     : ISiloPart
 {
@@ -25,12 +27,44 @@ internal sealed class LoneSiloGuard(
         bool[] areThere = await Task.WhenAll(others.Select(other => IsThereAsync(documentsOf(other))));
         if (Array.IndexOf(areThere, true) is var found and >= 0)
         {
-            throw new OrleansConfigurationException(
-                $"this silo keeps the group metadata in its own files, and the cluster has another silo, {others[found].Endpoint}."
-                + " Name a grain storage that all silos reach, AddRaftFiles(log, \"name\"), or let silos keep it together,"
-                + " Orleans:Clustering:ProviderType=Raft with Members; on one machine a shared directory will do, ProviderType=Directory with a Path");
+            throw new OrleansConfigurationException(Explain(others[found]));
+        }
+
+        // An earlier life of this silo cannot answer, and its successor would answer for it.
+        foreach (SiloAddress silent in others.Where(other => !other.Endpoint.Equals(silo.SiloAddress.Endpoint)))
+        {
+            late.StopAsync(KeepAskingAsync(silent, documentsOf(silent))).Ignore();
         }
     }
+
+    /// <summary>Silence proves nothing: the other silo may only be paused or busy.</summary>
+    /// <returns>Why this silo must stop; null once either has left, or the other is known to host no groups.</returns>
+    public async Task<string?> KeepAskingAsync(SiloAddress other, IDocumentsGrain grain)
+    {
+        await Task.Delay(Patience, time);
+        while (MayHostGroups(other))
+        {
+            if (await IsThereAsync(grain) && MayHostGroups(other))
+            {
+                return Explain(other);
+            }
+
+            await Task.Delay(Patience, time);
+        }
+
+        return null;
+    }
+
+    private static string Explain(SiloAddress other) =>
+        $"this silo keeps the group metadata in its own files, and the cluster has another silo, {other.Endpoint}."
+        + " Name a grain storage that all silos reach, AddRaftFiles(log, \"name\"), or let silos keep it together,"
+        + " Orleans:Clustering:ProviderType=Raft with Members; on one machine a shared directory will do,"
+        + " ProviderType=Directory with a Path";
+
+    private bool MayHostGroups(SiloAddress other) =>
+        silos.CurrentStatus == SiloStatus.Active
+        && silos.GetApproximateSiloStatus(other) == SiloStatus.Active
+        && manifests.Current.Silos.GetValueOrDefault(other)?.Grains.ContainsKey(GrainType.Create(DocumentsGrain.Type)) != false;
 
     /// <summary>A silo may be listed although it was killed, an earlier life of this one for instance. Then it does not answer.</summary>
     private async Task<bool> IsThereAsync(IDocumentsGrain other)

@@ -31,10 +31,12 @@ internal interface IDocumentsGrain : IGrainWithStringKey
     Task<bool> Remove(string name, long version);
 }
 
-[GrainType("raft.documents")]
+[GrainType(Type)]
 [SiloPlacement]
 internal sealed class DocumentsGrain(IServiceProvider services) : Grain, IDocumentsGrain
 {
+    public const string Type = "raft.documents";
+
     private readonly LogDocuments _documents = new(
         services.GetService<WriteAheadLog>()
             ?? throw new InvalidOperationException(
