@@ -51,6 +51,15 @@ public sealed class LostMembersTests : IDisposable
         Assert.Equal(warnings, _log.Take().Count(line => line.Contains($"'{member}'", StringComparison.Ordinal)));
     }
 
+    [Fact]
+    public void A_state_that_cannot_be_searched_is_named_once()
+    {
+        _json.CheckMembers("{Credit:NaN}"u8, typeof(Account), isReplaced: false);
+        _json.CheckMembers("{Credit:NaN}"u8, typeof(Account), isReplaced: false);
+
+        Assert.Contains("cannot check", Assert.Single(_log.Take()), StringComparison.Ordinal);
+    }
+
     public void Dispose() => _log.Dispose();
 
     private sealed record Listed(int InList);

@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Text;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
 
@@ -75,9 +74,13 @@ internal sealed class ProviderGroups : IAsyncDisposable
 
         // The record counts, as it does for a silo. A storage that was never used has none.
         Document record = await Open(GroupName(1)).FindAsync(StorageSpread.CountName, cancellationToken);
-        int count = int.TryParse(Encoding.UTF8.GetString(record.Content.Span), NumberStyles.None, CultureInfo.InvariantCulture, out int recorded) && recorded > 0
-            ? recorded
-            : _numbers[storage].Max();
+        int count = _numbers[storage].Max();
+        if (record.Version > 0
+            && !(int.TryParse(record.Content.Span, NumberStyles.None, CultureInfo.InvariantCulture, out count) && count > 0))
+        {
+            throw new LabException(LabFailure.Conflict, $"the number of groups that '{GroupName(1)}' records is corrupt; restore a backup");
+        }
+
         return _storages[storage] = await DescribeAsync([.. Enumerable.Range(1, count).Select(number => Open(GroupName(number)))], cancellationToken);
 
         string GroupName(int number) => FormattableString.Invariant($"{ProviderNames.StoragePrefix}{storage}-{number}");

@@ -49,7 +49,7 @@ internal sealed partial class DefaultJson(
     /// </exception>
     public void CheckMembers(ReadOnlySpan<byte> json, Type declared, bool isReplaced)
     {
-        foreach ((Type type, string member, bool isDeclaredAsStored) in Members.FindIn(json, declared))
+        foreach ((Type type, string member, bool isDeclaredAsStored) in FindOrWarn(json, declared))
         {
             if (isReplaced && isDeclaredAsStored)
             {
@@ -64,6 +64,28 @@ internal sealed partial class DefaultJson(
             }
         }
     }
+
+    /// <summary>The serializer has read this state, so a search that fails must not fail the read.</summary>
+    private List<LostMember> FindOrWarn(ReadOnlySpan<byte> json, Type declared)
+    {
+        try
+        {
+            return Members.FindIn(json, declared);
+        }
+        catch (Exception failure)
+        {
+            if (_logged.TryAdd((declared, ""), true))
+            {
+                LogUnchecked(storage, declared, failure.Message);
+            }
+
+            return [];
+        }
+    }
+
+    [LoggerMessage(Level = LogLevel.Warning, Message = "Grain storage '{Storage}' cannot check whether {Type} has all stored members:"
+        + " {Reason}")]
+    private partial void LogUnchecked(string storage, Type type, string reason);
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "A state in grain storage '{Storage}' has the member '{Member}', which {Type} lacks"
         + " or cannot set, so the next write of that state destroys the value. If it still matters, give the class that"

@@ -24,21 +24,13 @@ internal sealed class LostMembers(JsonSerializerSettings settings)
     private readonly ConcurrentDictionary<Type, JsonContract?> _contracts = new();
     private readonly ConcurrentDictionary<string, Type> _named = new(StringComparer.Ordinal);
 
+    /// <exception cref="Exception">The serializer's parser is more lenient, and the application's binder may throw anything.</exception>
     public List<LostMember> FindIn(ReadOnlySpan<byte> json, Type declared)
     {
         List<LostMember> lost = [];
-        try
-        {
-            Utf8JsonReader reader = new(json, new JsonReaderOptions { MaxDepth = MaxDepth });
-            reader.Read();
-            Visit(ref reader, declared, lost);
-        }
-        catch (Exception)
-        {
-            // The serializer has read this state. Its parser is more lenient, and the application's binder may throw anything.
-            return lost;
-        }
-
+        Utf8JsonReader reader = new(json, new JsonReaderOptions { MaxDepth = MaxDepth });
+        reader.Read();
+        Visit(ref reader, declared, lost);
         return lost;
     }
 
