@@ -10,6 +10,7 @@ internal sealed class LocalSilo(
     SiloNodes nodes,
     SiloLinks links,
     ILocalSiloDetails silo,
+    StateMachineRegistry machines,
     IOptions<RaftGrainsOptions> options,
     IServiceProvider services,
     [Clock] TimeProvider time)
@@ -21,8 +22,12 @@ internal sealed class LocalSilo(
     };
 
     /// <summary>With what changes while the silo runs.</summary>
-    public SiloTraits CurrentTraits =>
-        Traits with { Stop = services.GetRequiredService<StopStages>().Current, HasSeat = Founders?.Node is not null };
+    public SiloTraits CurrentTraits => Traits with
+    {
+        Stop = services.GetRequiredService<StopStages>().Current,
+        HasSeat = Founders?.Node is not null,
+        Machines = [.. machines.Names.Where(static name => !StateMachineRegistry.IsBuiltIn(name))],
+    };
 
     /// <inheritdoc cref="ClusterView.KeepsSpread"/>
     public bool KeepsSpread => options.Value.Silos >= 3;
@@ -50,9 +55,11 @@ internal sealed class LocalSilo(
             Warnings = [.. services.GetServices<ISiloWarnings>().SelectMany(static source => source.Warnings)],
             Limits = [.. services.GetRequiredService<QuotaWatch>().LimitsOf(silo.Name)],
             Waits = services.GetRequiredService<ControlReports>().Waits,
+            Repairs = services.GetRequiredService<ControlReports>().Repairs,
             ActiveVersion = services.GetRequiredService<SiloGate>().Gate.Active,
             CanTakeSeat = Founders is { CanTakeSeat: true },
             WhyNeeded = WhyNeeded,
+            NeedsFounders = services.GetService<OwnMembership>() is { WasAsked: true },
         };
     }
 

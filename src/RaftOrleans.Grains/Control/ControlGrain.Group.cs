@@ -61,8 +61,11 @@ internal sealed partial class ControlGrain
 
     public async Task Create(GroupSpecification specification)
     {
-        await WhileCreatingAsync(
-            () => specification.ExactSeed is null ? Control.CreateAsync(specification) : CreateHeldAsync(specification));
+        await WhileCreatingAsync(async () =>
+        {
+            await _nodes.Hosts.LearnAsync(specification.StateMachine);
+            await (specification.ExactSeed is null ? Control.CreateAsync(specification) : CreateHeldAsync(specification));
+        });
         WatchLease();
         _held = LabEvents.Group(_clock.Now, "Created", Plural.Of(specification.Nodes, "node"));
         _announced = ServiceProvider.GetRequiredService<SiloNodes>().AreMany ? Task.CompletedTask : ReportAsync();

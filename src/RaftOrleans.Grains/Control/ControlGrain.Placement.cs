@@ -21,7 +21,7 @@ internal sealed partial class ControlGrain
             return await Control.FindHomeAsync(node);
         }
 
-        HostList hosts = _nodes.Hosts.Known;
+        HostList hosts = FindHosts();
         IReadOnlyList<string> silos = hosts.Names;
         bool isKnown = _places.TryGetValue(node.Number, out string? place);
         if (State.Exists && silos.Count > 0 && !(isKnown && silos.Contains(place)))
@@ -36,12 +36,19 @@ internal sealed partial class ControlGrain
         return place;
     }
 
+    /// <summary>The silos that take nodes, without those that lack the group's state machine, unless all do.</summary>
+    private HostList FindHosts()
+    {
+        HostList all = _nodes.Hosts.Known;
+        return State.Group is { } group && all.Possible(group.StateMachine, KeeperRules.Correct) is { Names.Count: > 0 } fit ? fit : all;
+    }
+
     /// <summary>Moves one node without a home away from a silo that takes none, or from the one with the most.</summary>
     /// <returns>Whether the nodes are known to be spread evenly.</returns>
     private async Task<bool> SpreadAsync()
     {
         await (State.Exists ? _nodes.Hosts.RefreshAsync() : Task.CompletedTask);
-        HostList hosts = _nodes.Hosts.Known;
+        HostList hosts = FindHosts();
         IReadOnlyList<string> silos = hosts.Names;
         if (!State.Exists || _nodes.ActiveSilos.Count < 2 || silos.SequenceEqual(_settled))
         {

@@ -10,5 +10,8 @@ internal sealed class ControlReports(SiloControls controls) : ISiloWarnings
     /// <inheritdoc cref="SiloReport.Waits"/>
     public IReadOnlyDictionary<string, string> Waits => GroupControl.WaitsOf(All);
 
+    /// <inheritdoc cref="SiloReport.Repairs"/>
+    public IReadOnlyList<NodeRepair> Repairs => GroupControl.RepairsOf(All);
+
     private IEnumerable<GroupControl> All => controls.All.Select(static control => ((ControlGrain)control.Value).Control);
 }

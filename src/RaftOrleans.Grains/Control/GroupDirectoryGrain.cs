@@ -61,11 +61,11 @@ internal sealed class GroupDirectoryGrain : Grain, IGroupDirectoryGrain
         return [.. counts.OfType<LeaderCount>().OrderBy(static count => count.Silo, StringComparer.Ordinal)];
     }
 
-    public Task Create(GroupSpecification specification)
+    public async Task Create(GroupSpecification specification)
     {
         specification.Validate().ThrowIfAny();
-        _machines.Create(specification.StateMachine);
-        return ChangeAsync(specification.Name, control =>
+        await RequireHostAsync(specification);
+        await ChangeAsync(specification.Name, control =>
         {
             if (!_names.All.Contains(specification.Name))
             {
@@ -124,6 +124,24 @@ internal sealed class GroupDirectoryGrain : Grain, IGroupDirectoryGrain
         catch (LabException error) when (error.Reason == LabFailure.NotFound)
         {
             // Its creation or deletion was cut short, or its record was lost with a silo.
+        }
+    }
+
+    /// <summary>This grain may run on a silo that lacks the state machine, which only the silos of the nodes need.</summary>
+    private async Task RequireHostAsync(GroupSpecification group)
+    {
+        SiloHosts hosts = ServiceProvider.GetRequiredService<SiloHosts>();
+        if (!await hosts.LearnAsync(group.StateMachine) || _machines.Names.Contains(group.StateMachine))
+        {
+            _machines.Create(group.StateMachine);
+        }
+
+        if (hosts.Known.Possible(group.StateMachine, KeeperRules.Correct).Names.Count == 0 && !_names.All.Contains(group.Name))
+        {
+            throw new LabException(
+                LabFailure.Unavailable,
+                $"group '{group.Name}' cannot be created, because no silo that holds nodes has the state machine '{group.StateMachine}';"
+                    + " register it on those silos");
         }
     }
 

@@ -2,10 +2,14 @@ using System.Collections.Immutable;
 
 namespace RaftOrleans.Grains;
 
-/// <summary>Which silos take new nodes, and their zones, as far as this silo knows. The keeper corrects a placement that was made without news.</summary>
+/// <summary>Which silos take new nodes, with their zones and state machines, as far as this silo knows.</summary>
+/// <remarks>The keeper corrects a placement that was made without news.</remarks>
 internal sealed class SiloHosts(SiloNodes nodes, SiloPosts posts, ISiloStatusOracle silos, IGrainFactory grains, [Clock] TimeProvider time)
 {
     private static readonly TimeSpan AskWithin = TimeSpan.FromSeconds(1);
+
+    /// <summary>A new group avoids a silo that has not named its state machines, and a silo is slow after its start.</summary>
+    private static readonly TimeSpan LearnWithin = TimeSpan.FromSeconds(2);
 
     /// <summary>The keeper announces a new mark, but that call may be lost.</summary>
     private static readonly TimeSpan MarksLast = TimeSpan.FromSeconds(30);
@@ -44,6 +48,23 @@ internal sealed class SiloHosts(SiloNodes nodes, SiloPosts posts, ISiloStatusOra
         }
     }
 
+    /// <summary>Asks the silos that are not known to have the state machine of a new group. The task never fails.</summary>
+    /// <returns>Whether an active silo says that it has it.</returns>
+    public async Task<bool> LearnAsync(string machine)
+    {
+        if (StateMachineRegistry.IsBuiltIn(machine))
+        {
+            return true;
+        }
+
+        SiloAddress[] active = silos.GetActiveSilos();
+        await Task.WhenAll(active.Where(silo => !Has(silo)).Select(AskTraitsAsync).Append(RefreshAsync())).WaitAsync(LearnWithin, time)
+            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return active.Any(Has);
+
+        bool Has(SiloAddress silo) => _traits.GetValueOrDefault(silo)?.Has(machine) == true;
+    }
+
     public void ForgetMarks() => Expire(TimeSpan.Zero);
 
     private void Expire(TimeSpan after)
@@ -58,17 +79,32 @@ internal sealed class SiloHosts(SiloNodes nodes, SiloPosts posts, ISiloStatusOra
     private async Task AskAsync(Task earlier, SiloAddress[] active)
     {
         await earlier;
-        SiloAddress[] unknown = [.. active.Where(silo => !_traits.ContainsKey(silo))];
-        Task<SiloTraits>[] traits = Array.ConvertAll(unknown, silo => posts.Of(silo).GetTraits());
+        ILookup<bool, SiloAddress> known = active.ToLookup(_traits.ContainsKey);
+        Task[] traits = [.. known[false].Select(AskTraitsAsync)];
+
+        // A running silo may register another state machine. That news is not worth a wait for a silent one.
+        Task.WhenAll(known[true].Select(AskTraitsAsync)).Ignore();
         Task<KeeperReport> keeper = grains.GetKeeper().GetReport();
         Task all = Task.WhenAll([.. traits, keeper]).WaitAsync(AskWithin, time);
         await all.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        _traits = _traits.RemoveRange(_traits.Keys.Except(active)).SetItems(
-            unknown.Zip(traits).Where(static one => one.Second.IsCompletedSuccessfully).Select(static one => KeyValuePair.Create(one.First, one.Second.Result)));
+        lock (_lock)
+        {
+            _traits = _traits.RemoveRange(_traits.Keys.Except(silos.GetActiveSilos()));
+        }
+
         _marks = keeper.IsCompletedSuccessfully ? (await keeper).Roster.Marks : _marks;
         if (!all.IsCompletedSuccessfully)
         {
             Expire(AskWithin);
+        }
+    }
+
+    private async Task AskTraitsAsync(SiloAddress silo)
+    {
+        SiloTraits traits = await posts.Of(silo).GetTraits();
+        lock (_lock)
+        {
+            _traits = _traits.SetItem(silo, traits);
         }
     }
 }

@@ -11,6 +11,8 @@ internal sealed partial class GroupMaker(
     IGrainFactory grains,
     IEnumerable<GroupSpecification> specifications,
     GroupRecords records,
+    SiloHosts hosts,
+    StateMachineRegistry machines,
     SiloGate gate,
     GroupFit fit,
     StartStages stages,
@@ -97,6 +99,12 @@ internal sealed partial class GroupMaker(
         }
         catch (LabException failure) when (failure.Reason == LabFailure.Invalid)
         {
+            if (await MayBeUnknownToListAsync(group))
+            {
+                stages.Obstacles[group.Name] = $"the silo with the list of groups says: {failure.Message}; upgrade the other silos";
+                return false;
+            }
+
             LogInvalid(group.Name, failure.Message);
             stages.Created(group.Name).TrySetException(failure);
             return true;
@@ -121,6 +129,11 @@ internal sealed partial class GroupMaker(
             return true;
         }
     }
+
+    /// <summary>In an earlier program, the list of groups refuses a state machine that its own silo lacks.</summary>
+    private async Task<bool> MayBeUnknownToListAsync(GroupSpecification group) =>
+        machines.Names.Contains(group.StateMachine) && options.Value.GroupKeys.ApplyTo(group).Validate().Count == 0
+        && await hosts.LearnAsync(group.StateMachine) && hosts.Known.Traits.Any(silo => silo.Has(group.StateMachine) is null);
 
     private async Task<bool> ExistsAsync(string group, CancellationToken stop)
     {

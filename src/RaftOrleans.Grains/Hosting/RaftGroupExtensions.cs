@@ -45,7 +45,7 @@ public static class RaftGroupExtensions
         return services;
     }
 
-    /// <summary>Registers a state machine with the silo. Every silo of a cluster needs it.</summary>
+    /// <summary>Registers a state machine with the silo. A silo without it gets no nodes of its groups.</summary>
     /// <exception cref="ArgumentException">There is another state machine with this name.</exception>
     public static IServiceCollection AddRaftStateMachine(this IServiceCollection services, StateMachineDefinition machine)
     {

@@ -10,11 +10,16 @@ internal sealed class OwnMembership(IMembershipTable table, ILocalSiloDetails si
     private Task _last = Task.CompletedTask;
     private bool _hasBegun = true;
     private bool _isDead;
+    private volatile bool _wasAsked;
+
+    /// <summary>Whether a load on this silo has needed the list of silos.</summary>
+    public bool WasAsked => _wasAsked;
 
     /// <summary>Waits for a read that begins after this call. Callers on any thread share it.</summary>
     /// <exception cref="SiloUnavailableException">The silo was declared dead.</exception>
     public Task RequireAsync()
     {
+        _wasAsked = true;
         lock (_lock)
         {
             if (_hasBegun)

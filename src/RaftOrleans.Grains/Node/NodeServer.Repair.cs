@@ -27,7 +27,12 @@ internal sealed partial class NodeServer
             ? new NodeStatus { Id = _id, Health = NodeHealth.Running }.With(core, TimeSpan.MaxValue)
             : LastStatus() with { Id = _id };
         NodeReport report = NodeReport.Of(_group, status, peer => FindPeer(peer)?.Home);
-        return report with { HasFaults = environment.Network.HasFaults, Problem = report.Problem ?? _life.Loop };
+        return report with
+        {
+            Machine = environment.Group.StateMachine,
+            HasFaults = environment.Network.HasFaults,
+            Problem = report.Problem ?? _life.Loop,
+        };
     }
 
     /// <summary>See <see cref="IRaftNodeGrain.Renew"/>. A disk ignores what an earlier incarnation has stored, so nothing is cleared here.</summary>

@@ -113,7 +113,9 @@ internal sealed class RaftNodeGrain : Grain, IRaftNodeGrain, IDisposable
     public Task<MessageEnvelope?> SendRaw(MessageEnvelope message, TimeSpan within) =>
         Fault("send a raw message").InTurnAsync(server => server.SendRaw(message, within));
 
-    public Task<NodeStatus> GetStatus() => InTurnAsync(static server => server.GetStatus());
+    public Task<NodeStatus> GetStatus() => ServiceProvider.GetRequiredService<StopStages>().Current == StopStage.Running
+        ? InTurnAsync(static server => server.GetStatus())
+        : InTurnAsync(static async server => await server.GetStatus() with { SiloStops = true });
 
     public Task<IReadOnlyList<LogLine>> ReadLog(long from, int count) => InTurnAsync(server => server.ReadLog(from, count));
 

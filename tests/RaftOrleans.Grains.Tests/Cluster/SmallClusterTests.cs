@@ -1,6 +1,8 @@
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
+using Microsoft.Extensions.Hosting;
 using Orleans.Storage;
+using RaftOrleans.Grains.Tests.Providers;
 using RaftOrleans.Lab;
 using RaftOrleans.Testing;
 
@@ -51,6 +53,21 @@ public sealed class SmallClusterTests
         cluster.Kill([1]);
 
         await WriteAsync(cluster);
+    }
+
+    [Fact]
+    public async Task A_rollout_waits_for_the_only_founder_once_a_journal_needs_it()
+    {
+        await using FoundedCluster cluster = new(founders: 1, TestPorts.Take, (Storage + "ProviderType", "Raft"), ("Raft:Silos", "3"));
+        cluster.Application = static builder => builder.UseOrleans(static silo => FaultJournal.AddTo(silo));
+        await cluster.StartAsync(0, 1, 2);
+        await cluster.UntilGroupsExistAsync();
+        await cluster.UntilHealthAsync(0, RaftHealthChecks.Rollout, HealthStatus.Healthy, "this silo may be stopped");
+
+        await FaultJournal.Of(cluster[1].Get<IGrainFactory>(), "any", isLog: true).Add(1);
+
+        await cluster.UntilHealthAsync(0, RaftHealthChecks.Rollout, HealthStatus.Degraded, "no journal or transactional state loads");
+        await cluster.UntilHealthAsync(1, RaftHealthChecks.Rollout, HealthStatus.Healthy, "this silo may be stopped");
     }
 
     [Theory]

@@ -6,6 +6,8 @@ namespace RaftOrleans.Simulation.Tests.Cluster;
 /// <summary>Builds the reports of a cluster whose silos are letters. A group is the silos of its nodes, such as <c>AAB</c>; its first node leads.</summary>
 internal sealed class Reported(string silos, params string[] groups)
 {
+    private const string Machine = "Tally";
+
     /// <summary>The zone of each silo, as a letter; empty for none.</summary>
     public string Zones { get; init; } = "";
 
@@ -33,6 +35,21 @@ internal sealed class Reported(string silos, params string[] groups)
     /// <summary>The silos that hold no nodes.</summary>
     public string Workers { get; init; } = "";
 
+    /// <summary>The silos whose application lacks the state machine of the groups.</summary>
+    public string Lacking { get; init; } = "";
+
+    /// <summary>The silos whose program reports no state machines.</summary>
+    public string Earlier { get; init; } = "";
+
+    /// <summary>The silos on which a new member of the first group has just failed.</summary>
+    public string Failed { get; init; } = "";
+
+    /// <summary>The silos whose disks are nearly full.</summary>
+    public string Warned { get; init; } = "";
+
+    /// <summary>The silos that have loaded a journal.</summary>
+    public string Journals { get; init; } = "";
+
     /// <summary>Whether the first group is that of the founding silos.</summary>
     public bool HasFounders { get; init; }
 
@@ -47,7 +64,10 @@ internal sealed class Reported(string silos, params string[] groups)
         [.. groups.Select((_, place) => NameOf(place))],
         [.. silos.Except(Away).Select(static silo => $"{silo}")],
         silos.Except(Away).Select(ReportOf),
-        new KeeperReport(Roster))
+        new KeeperReport(Roster)
+        {
+            Failed = [.. Failed.Select(silo => new NodeRepair(NameOf(0), NodeId.Of(1), "", $"{silo}", RepairReason.Balance))],
+        })
     {
         KeepsSpread = !IsSmall,
     };
@@ -65,14 +85,19 @@ internal sealed class Reported(string silos, params string[] groups)
     private IEnumerable<NodeId> NodesOf(string homes, bool areJoining) =>
         homes.Index().Where(home => Joining.Contains(home.Item) == areJoining).Select(static home => NodeId.Of(home.Index + 1));
 
+    private string[] MachinesOf(char silo) => Lacking.Contains(silo) ? [] : [Machine];
+
     private SiloReport ReportOf(char silo) => new(
         new SiloTraits($"{silo}", Zones.Length == 0 ? null : $"{Zones[silos.IndexOf(silo)]}")
         {
             HoldsNodes = !Workers.Contains(silo),
             Stop = Stopping.Contains(silo) ? StopStage.Begun : StopStage.Running,
+            Machines = Earlier.Contains(silo) ? null : MachinesOf(silo),
         },
         [.. groups.SelectMany((homes, group) => homes.Index().Where(home => home.Item == silo).Select(home => ReportOf(NameOf(group), homes, home.Index)))])
     {
+        Warnings = Warned.Contains(silo) ? ["its disk is nearly full"] : [],
+        NeedsFounders = Journals.Contains(silo),
         Unheard = Cut.Contains(silo) ? [.. Cut.Where(other => other != silo).Select(static other => $"{other}")] : [],
     };
 
@@ -82,6 +107,7 @@ internal sealed class Reported(string silos, params string[] groups)
         Membership = Membership.Of(NodesOf(homes, areJoining: false)) with { Joining = [.. NodesOf(homes, areJoining: true)] },
         IsBehind = Unmatched.Contains(homes[place]),
         IsSettled = true,
+        Machine = group == ClusterView.Founders || Earlier.Contains(homes[place]) ? null : Machine,
         StateBytes = StateBytes,
         Followers = place > 0 ? null : [.. homes.Index().Skip(1).Select(home => new FollowerReport(NodeId.Of(home.Index + 1), $"{home.Item}", Behind.Contains(home.Item), false))],
     };

@@ -66,6 +66,65 @@ public sealed class StopPlanTests
         Assert.EndsWith("end the maintenance first, so that nodes can move", plan.Warning, StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("", "", "", "", "D")]
+    [InlineData("D", "", "", "", "A")]
+    [InlineData("", "D", "", "", "A")]
+    [InlineData("", "", "D", "", "A")]
+    [InlineData("", "", "", "D", "A")]
+    [InlineData("", "", "", "AD", "D")]
+    [InlineData("", "AD", "", "", "A")]
+    public void The_target_is_the_silo_that_is_likeliest_to_work(
+        string lacking, string earlier, string failed, string warned, string target)
+    {
+        Reported cluster = new("ABCD", "ABC")
+        {
+            Away = "C",
+            IsSmall = true,
+            Lacking = lacking,
+            Earlier = earlier,
+            Failed = failed,
+            Warned = warned,
+        };
+
+        Assert.Equal(target, Assert.Single(new StopPlan(cluster.View, "B").Moves).To);
+    }
+
+    [Fact]
+    public void A_target_that_fails_is_followed_by_the_next_until_each_has_failed_three_times()
+    {
+        ClusterView view = new Reported("ABCD", "ABC") { Away = "C", IsSmall = true }.View;
+        (MoveFailures failures, string targets) = (new(), "");
+
+        while (new StopPlan(view, "B", failures).Moves is [var move] && targets.Length < 10)
+        {
+            failures.NoteAbandoned(move);
+            targets += move.To;
+        }
+
+        Assert.Equal("DADADA", targets);
+        Assert.Contains("the log of silo 'A'", new StopPlan(view, "B", failures).Warning, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_warning_names_the_class_that_the_only_other_silo_lacks()
+    {
+        StopPlan plan = new(new Reported("AB", "BBB") { IsSmall = true, Lacking = "A" }.View, "B");
+
+        Assert.Equal((0, true), (plan.Awaited, plan.RisksData));
+        Assert.Contains("register the state machine 'Tally' on silo 'A'", plan.Warning, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("", false)]
+    [InlineData("C", true)]
+    public void The_only_founder_is_needed_where_journals_are_loaded(string journals, bool isNeeded)
+    {
+        StopPlan plan = new(new Reported("ABC", "B", "ABC") { HasFounders = true, IsSmall = true, Journals = journals }.View, "B");
+
+        Assert.Equal((isNeeded, isNeeded), (plan.RisksData, plan.Warning!.Contains("no journal", StringComparison.Ordinal)));
+    }
+
     [Fact]
     public void A_lone_silo_leaves_nothing_behind_to_warn_of() =>
         Assert.Null(Assert.Single(new Reported("B", "B", "BBB") { HasFounders = true }.View.Report.Silos).StopWarning);

@@ -50,6 +50,9 @@ public sealed class StateMachineRegistry
             Create = factory,
         });
 
+    /// <summary>Whether every silo has a state machine, whatever its application registers.</summary>
+    internal static bool IsBuiltIn(string name) => name is KeyValue or Counter or Locks or Documents;
+
     /// <summary>A copy with one more state machine, which takes the place of another one with its name.</summary>
     internal StateMachineRegistry With(StateMachineDefinition definition) => new() { _definitions = _definitions.SetItem(definition.Name, definition) };
 

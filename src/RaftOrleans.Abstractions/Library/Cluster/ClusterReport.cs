@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace RaftOrleans.Lab;
 
 /// <summary>The state of all silos and groups at one moment.</summary>
@@ -152,6 +154,11 @@ public sealed record NodeRepair(string Group, NodeId Node, string From, string T
 {
     /// <summary>The index of the membership on which the decision rests. It is void under any other.</summary>
     public long MembershipIndex { get; init; }
+
+    /// <summary>Whether a stalled move of the group to another silo gives way to it. An earlier program ignores this.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool Overrules { get; init; }
 }
 
 /// <summary>Why a node is replaced, the most urgent first.</summary>
@@ -166,7 +173,7 @@ public enum RepairReason
     /// <summary>Its silo has stayed away for too long.</summary>
     SiloAway,
 
-    /// <summary>Its silo takes no nodes.</summary>
+    /// <summary>Its silo takes no nodes, stops, or lacks the state machine of the group.</summary>
     Drain,
 
     /// <summary>It shares its silo with another node of the group.</summary>

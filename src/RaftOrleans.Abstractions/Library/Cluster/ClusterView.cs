@@ -66,6 +66,8 @@ internal sealed class ClusterView
         ?? (Keeper.Repairs.Any(repair => repair.Group == group.Name) ? null
             : group.Placed.Select(member => WaitOf(group, member)).Append(WaitOfCrowded(group)).FirstOrDefault(static wait => wait is not null));
 
+    public SiloReport? ReportOf(string silo) => _reports.GetValueOrDefault(silo);
+
     public bool HasAnswered(string silo) => _reports.ContainsKey(silo);
 
     public bool IsStopping(string silo) => _reports.GetValueOrDefault(silo) is { } report && Rules.IsStopping(report.Silo.Stop);
@@ -99,8 +101,19 @@ internal sealed class ClusterView
 
     private string? WaitOfCrowded(SurveyedGroup group) => group is not { IsComplete: true, IsSettled: true, CrowdedSilo: not null } ? null
         : Silos.Count(silo => MarkOf(silo) == SiloMark.None) < 3 ? "a third silo that takes nodes: start one, or resume a drained one"
+        : CountHosts(group) < 3 ? $"a third silo that can run it: {group.Hosts.Remedy}"
         : Keeper.Roster.IsInMaintenance ? Replacement.EndOfMaintenance
         : null;
+
+    private int CountHosts(SurveyedGroup group) => Silos.Count(silo => MarkOf(silo) == SiloMark.None && !group.Hosts.IsUnfit(silo));
+
+    /// <summary>Only for groups that lack a silo. The trouble of a crowded group names the remedy itself.</summary>
+    private IEnumerable<string> FindMissingMachines() =>
+        from view in Groups
+        where view.Members.Where(static member => member.Runs).DistinctBy(static member => member.Silo).Count() < view.Voters
+        let remedy = view.Hosts.Remedy
+        where remedy is not null && (TroubleOf(view) is null || WaitOfCrowded(view) is null)
+        select $"group '{view.Name}' cannot use all silos: {remedy}";
 
     /// <summary>Groups find a way around such a link. Orleans does not, and keeps both silos because a third one hears them.</summary>
     private IEnumerable<string> FindCutLinks()
@@ -168,8 +181,9 @@ internal sealed class ClusterView
     /// <summary>A rollout must not wait for a redundancy that a group can never have. A silo whose drain has not ended can still give it.</summary>
     private bool AllowsStop()
     {
-        int hosts = Silos.Count(silo => MarkOf(silo) != SiloMark.HoldsNone && !MayGo(silo));
-        return Groups.All(group => group.LossesSurvived > 0 || (group.IsComplete && group.IsSettled && (group.Voters < 3 || hosts < 3)));
+        string[] hosts = [.. Silos.Where(silo => MarkOf(silo) != SiloMark.HoldsNone && !MayGo(silo))];
+        return Groups.All(group => group.LossesSurvived > 0
+            || (group.IsComplete && group.IsSettled && (group.Voters < 3 || hosts.Count(silo => !group.Hosts.IsUnfit(silo)) < 3)));
     }
 
     private string Summarize(int silos, int losses, List<TroubledGroup> troubles, List<string> warnings)
@@ -183,6 +197,7 @@ internal sealed class ClusterView
             .. troubles.Take(MaxReasons).Select(static group => $"group '{group.Name}': {group.Reason}"),
             .. troubles.Count > MaxReasons ? new[] { $"and {Plural.Of(troubles.Count - MaxReasons, "more group")}" } : [],
             .. warnings.Take(MaxReasons),
+            .. FindMissingMachines().Take(MaxReasons),
             .. Reports.SelectMany(static report => report.Waits).Where(wait => Find(wait.Key) is { } group && TroubleOf(group) is null).Take(MaxReasons)
                 .Select(static wait => $"a move in group '{wait.Key}' waits for {wait.Value}"),
             .. Keeper.Roster.IsInMaintenance ? new[] { "maintenance is on, so nothing is repaired" } : [],

@@ -48,11 +48,14 @@ internal sealed class Keeper(KeeperOptions options)
         /// <summary>Silos with a warning, such as a nearly full disk. They get only the nodes that must leave others.</summary>
         private readonly string[] _warned;
 
+        private readonly bool _hasEarlierProgram;
+
         public Round(ClusterView cluster, KeeperOptions options, Dictionary<string, TimeSpan> away)
         {
             (_cluster, _options, _away) = (cluster, options, away);
             _warned = [.. cluster.Reports.Where(static report => report.Warnings.Count > 0).Select(static report => report.Silo.Name)];
             SiloTraits[] silos = [.. cluster.Reports.Select(static report => report.Silo)];
+            _hasEarlierProgram = Array.Exists(silos, static silo => silo.Machines is null);
             IEnumerable<string> staying = silos.Select(static silo => silo.Name).Where(silo => !cluster.IsStopping(silo));
             _placement = new Placement([.. staying.Where(silo => cluster.MarkOf(silo) == SiloMark.None)], silos);
             foreach (SurveyedGroup group in cluster.Groups.Where(static group => group.Name != ClusterView.Founders))
@@ -134,7 +137,8 @@ internal sealed class Keeper(KeeperOptions options)
         private RepairReason? WhyMustLeave(SurveyedGroup group, MemberView member)
         {
             SiloMark mark = _cluster.MarkOf(member.Silo!);
-            bool isDrained = mark is SiloMark.Drained or SiloMark.Removed || (mark == SiloMark.HoldsNone && group.Name != ClusterView.Founders && !IsInMaintenance);
+            bool isMisplaced = (mark == SiloMark.HoldsNone && group.Name != ClusterView.Founders) || group.Hosts.Lacks(member.Silo!);
+            bool isDrained = mark is SiloMark.Drained or SiloMark.Removed || (isMisplaced && !IsInMaintenance);
             return isDrained && FindPlace(group, member, RepairReason.Drain) is not null ? RepairReason.Drain
                 : IsInMaintenance ? null
                 : _cluster.Rules.MustBeReplaced(member.State) && group.CanSpare(member) ? member.State == MemberState.Forgot ? RepairReason.Forgot : RepairReason.DiskLost
@@ -158,8 +162,7 @@ internal sealed class Keeper(KeeperOptions options)
             }
 
             string[] others = SilosOfOthers(group, member);
-            string? silo = _placement.Choose(
-                group.Name, others, silo => isSeat ? _cluster.Reports.Any(report => report.Silo.Name == silo && report.CanTakeSeat) : IsSafe(silo));
+            string? silo = Choose(group, others, silo => isSeat ? _cluster.ReportOf(silo) is { CanTakeSeat: true } : IsSafe(silo));
             bool mayShare = !isSeat && !_cluster.KeepsSpread;
             silo ??= mayShare ? FindSharedPlace(group, member, others) : null;
             if (silo is null)
@@ -168,7 +171,8 @@ internal sealed class Keeper(KeeperOptions options)
                     member.Silo!,
                     $"no other silo can take {member.Id} of group '{group.Name}' so that the group survives the loss of a silo;"
                         + " start one more that holds nodes"
-                        + (mayShare && member.Runs && _placement.Hosts > 0 ? ", or stop this silo to go back to fewer" : ""));
+                        + (group.Hosts.Remedy is { } remedy ? $", or {remedy}" : "")
+                        + (mayShare && member.Runs && CountHosts(group) > 0 ? ", or stop this silo to go back to fewer" : ""));
             }
 
             return silo;
@@ -177,23 +181,34 @@ internal sealed class Keeper(KeeperOptions options)
             bool IsSafe(string target) => !others.Contains(target, StringComparer.Ordinal) || group.SurvivesLossWith(member, target);
         }
 
+        /// <summary>The best silo that can run a node of a group. One where a new member has failed comes last.</summary>
+        private string? Choose(SurveyedGroup group, string[] others, Func<string, bool> isAllowed)
+        {
+            return _placement.Choose(group.Name, others, silo => MayTake(silo) && group.Hosts.FailuresOn(silo) == 0)
+                ?? _placement.Choose(group.Name, others, MayTake);
+
+            bool MayTake(string silo) => !group.Hosts.IsUnfit(silo) && isAllowed(silo);
+        }
+
+        private int CountHosts(SurveyedGroup group) => _placement.Hosts.Count(silo => !group.Hosts.IsUnfit(silo));
+
         /// <summary>Lets a small cluster shrink again, if the group then depends on no more silos than it does now.</summary>
         private string? FindSharedPlace(SurveyedGroup group, MemberView member, string[] others)
         {
-            string? silo = _placement.Choose(group.Name, others, group.DependsOn);
+            string? silo = Choose(group, others, group.DependsOn);
             if (silo is not null || (member.State != MemberState.Away && !group.DependsOn(member.Silo)))
             {
                 return silo;
             }
 
-            return _placement.Choose(group.Name, others, host => _cluster.Find(ClusterView.Founders)?.DependsOn(host) == true)
-                ?? _placement.Choose(group.Name, others);
+            return Choose(group, others, host => _cluster.Find(ClusterView.Founders)?.DependsOn(host) == true)
+                ?? Choose(group, others, static _ => true);
         }
 
         private (MemberView Member, string Silo, RepairReason? Reason) FindBetterPlace(SurveyedGroup group, MemberView member, bool isCalm)
         {
             string[] others = SilosOfOthers(group, member);
-            if (_placement.Choose(group.Name, others, IsWelcome) is not { } silo)
+            if (Choose(group, others, IsWelcome) is not { } silo)
             {
                 return default;
             }
@@ -207,11 +222,19 @@ internal sealed class Keeper(KeeperOptions options)
                 : there.InZone < here.InZone ? RepairReason.SharedZone
                 : IsUneven(from.OfFamily, to.OfFamily) || (from.OfFamily > to.OfFamily && IsUneven(from.All, to.All)) ? RepairReason.Balance
                 : null;
+
+            // For this reason, the control of an earlier program would give up the node before its successor has started.
+            if (reason == RepairReason.SharedSilo && _hasEarlierProgram)
+            {
+                reason = RepairReason.SharedZone;
+            }
+
             return (member, silo, reason);
 
             // A group may depend on another silo instead of its present one, but not among two silos: the second may be a visitor.
             bool IsWelcome(string target) => target != member.Silo && !_warned.Contains(target)
-                && _cluster.Rules.MayMove(group.WouldDependOn(target, member) && !(group.WouldFreeSiloOf(member) && _placement.Hosts >= 3));
+                && _cluster.Rules.MayMove(
+                    group.WouldDependOn(target, member) && !(group.WouldFreeSiloOf(member) && CountHosts(group) >= 3));
         }
 
         private bool IsUneven(int more, int fewer) => more - fewer > Math.Max(_options.Tolerance, more / 10);

@@ -38,6 +38,7 @@ internal sealed class KeeperLoop
     {
         Repairs = _queue.Running,
         Waiting = _queue.Waiting,
+        Failed = _queue.Failed,
         AwayFor = _plan?.AwayFor ?? KeeperReport.None.AwayFor,
         Obstacles = _plan?.Obstacles ?? KeeperReport.None.Obstacles,
     };
@@ -140,7 +141,9 @@ internal sealed class KeeperLoop
 
         // An operator's change since the survey goes first.
         await ChangeAsync(roster => view.Doubt is null && ReferenceEquals(roster, seen) ? roster.After(view) : roster);
-        return plan is { IsCalm: true, Repairs.Count: 0 } && _queue.Running.Count == 0 && sleepers.Length == 0
+
+        // Health knows of a failed silo only while it rests, so the next attempt must follow at once.
+        return plan is { IsCalm: true, Repairs.Count: 0 } && _queue is { Running.Count: 0, Failed.Count: 0 } && sleepers.Length == 0
             && view.Groups.All(static group => group is { IsComplete: true, IsSettled: true });
     }
 

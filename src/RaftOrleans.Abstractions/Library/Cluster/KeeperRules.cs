@@ -35,6 +35,13 @@ internal class KeeperRules
     /// <summary>A silo that has begun its stop still answers, but no group can count on it.</summary>
     public virtual bool IsStopping(StopStage stage) => stage != StopStage.Running;
 
+    /// <summary>A node starts only on a silo that has the state machine of its group.</summary>
+    /// <param name="hasMachine">Null if the silo does not say it. A learner then finds it out.</param>
+    public virtual bool MayRun(bool? hasMachine) => hasMachine != false;
+
+    /// <summary>A new member would most likely fail again where one has failed, so other silos come first.</summary>
+    public virtual int CountFailures(int failures) => failures;
+
     /// <summary>A move that only improves the placement must not give a further silo the power to stop the group.</summary>
     public virtual bool MayMove(bool addsDependence) => !addsDependence;
 

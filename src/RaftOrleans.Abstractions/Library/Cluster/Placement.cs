@@ -8,7 +8,7 @@ internal sealed class Placement(IReadOnlyList<string> hosts, IEnumerable<SiloTra
     private readonly ILookup<string, string?> _zones = known.ToLookup(static silo => silo.Name, static silo => silo.Zone, StringComparer.Ordinal);
     private readonly Dictionary<(string Silo, string? Family), int> _nodes = [];
 
-    public int Hosts => hosts.Count;
+    public IReadOnlyList<string> Hosts => hosts;
 
     /// <summary>The best silo for one more node of a group; null if there is none.</summary>
     /// <param name="others">The silos of the group's other nodes.</param>

@@ -14,22 +14,32 @@ internal sealed class RepairQueue(Func<NodeRepair, Task<RepairResult>> repair, A
     public static readonly TimeSpan RestAfterFailure = TimeSpan.FromSeconds(30);
 
     private readonly List<NodeRepair> _running = [];
-    private readonly List<(string Group, string Silo, long At)> _failed = [];
+    private readonly List<(NodeRepair Repair, long At)> _failed = [];
     private Queue<NodeRepair> _waiting = new();
     private bool _hasSucceeded;
 
     public IReadOnlyList<NodeRepair> Running => [.. _running];
+
+    /// <summary>The repairs whose silos rest.</summary>
+    public IReadOnlyList<NodeRepair> Failed =>
+        [.. _failed.Where(one => time.GetElapsedTime(one.At) < Rest).Select(static one => one.Repair)];
+
+    /// <inheritdoc cref="RestAfterFailure"/>
+    public TimeSpan Rest { get; init; } = RestAfterFailure;
 
     public int Waiting => _waiting.Count;
 
     /// <summary>Replaces the repairs that have not begun.</summary>
     public void Replace(IReadOnlyList<NodeRepair> plan)
     {
-        _failed.RemoveAll(one => time.GetElapsedTime(one.At) >= RestAfterFailure);
-        HashSet<(string, string)> resting = [.. _failed.Select(static one => (one.Group, one.Silo))];
+        _failed.RemoveAll(one => time.GetElapsedTime(one.At) >= Rest);
+        HashSet<(string, string)> resting = [.. _failed.Select(static one => (one.Repair.Group, one.Repair.To))];
         _waiting = new Queue<NodeRepair>(plan.Where(one => !resting.Contains((one.Group, one.To))));
         StartMore();
     }
+
+    /// <summary>Stops waiting for the repair of a group, so that another one can begin.</summary>
+    public void Leave(string group) => _running.RemoveAll(one => one.Group == group);
 
     private void StartMore()
     {
@@ -47,17 +57,17 @@ internal sealed class RepairQueue(Func<NodeRepair, Task<RepairResult>> repair, A
     {
         await Task.Yield();
         RepairResult outcome = RepairResult.InProgress;
-        for (int answers = 0; outcome == RepairResult.InProgress && answers < MaxAnswers; answers++)
+        for (int answers = 0; outcome == RepairResult.InProgress && answers < MaxAnswers && _running.Exists(IsThis); answers++)
         {
             outcome = await repair(one);
         }
 
         if (outcome == RepairResult.Abandoned)
         {
-            _failed.Add((one.Group, one.To, time.GetTimestamp()));
+            _failed.Add((one, time.GetTimestamp()));
         }
 
-        _running.Remove(one);
+        _running.RemoveAll(IsThis);
         _hasSucceeded |= outcome == RepairResult.Ended;
         StartMore();
         if (_running.Count == 0 && _hasSucceeded)
@@ -65,5 +75,7 @@ internal sealed class RepairQueue(Func<NodeRepair, Task<RepairResult>> repair, A
             _hasSucceeded = false;
             done();
         }
+
+        bool IsThis(NodeRepair other) => ReferenceEquals(other, one);
     }
 }

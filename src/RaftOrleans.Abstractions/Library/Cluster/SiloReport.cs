@@ -14,6 +14,9 @@ internal sealed record SiloReport(SiloTraits Silo, IReadOnlyList<NodeReport> Nod
     /// <summary>What the repairs of its controls wait for, by the name of the group.</summary>
     public IReadOnlyDictionary<string, string> Waits { get; init; } = ImmutableDictionary<string, string>.Empty;
 
+    /// <summary>The repairs that its controls have begun. The keeper knows only those that it has proposed.</summary>
+    public IReadOnlyList<NodeRepair> Repairs { get; init; } = [];
+
     /// <summary>What its grain storages can hold.</summary>
     public IReadOnlyList<StateLimit> Limits { get; init; } = [];
 
@@ -22,6 +25,9 @@ internal sealed record SiloReport(SiloTraits Silo, IReadOnlyList<NodeReport> Nod
 
     /// <summary>Why the cluster needs its process even if it has no nodes; null if it does not.</summary>
     public string? WhyNeeded { get; init; }
+
+    /// <summary>Whether it has loaded a journal or a transactional state. Each such load asks the founders' group.</summary>
+    public bool NeedsFounders { get; init; }
 
     /// <summary>See <see cref="VersionGate.Active"/>.</summary>
     public int ActiveVersion { get; init; }
@@ -49,6 +55,12 @@ internal sealed record SiloTraits(string Name, string? Zone = null, bool HoldsNo
 
     /// <summary>Only set when a silo is asked for its traits alone; null from an earlier program.</summary>
     public StorageRoles? Storage { get; init; }
+
+    /// <summary>The state machines that its application has registered; null from an earlier program.</summary>
+    public IReadOnlyList<string>? Machines { get; init; }
+
+    /// <returns>Null if the silo does not say it.</returns>
+    public bool? Has(string machine) => StateMachineRegistry.IsBuiltIn(machine) ? true : Machines?.Contains(machine);
 }
 
 /// <summary>The stages of a silo's stop, in order. Silos send each other the numbers.</summary>
@@ -82,6 +94,9 @@ internal sealed record NodeReport(string Group, NodeId Id, bool IsRunning, long 
 
     /// <summary>Why it does not run, or what is wrong although it runs; or null.</summary>
     public string? Problem { get; init; }
+
+    /// <summary>The state machine of its group; null from a founder, and from an earlier program.</summary>
+    public string? Machine { get; init; }
 
     public bool CopiesDiffer { get; init; }
 
@@ -156,6 +171,9 @@ internal sealed record KeeperReport(Roster Roster)
     public IReadOnlyList<NodeRepair> Repairs { get; init; } = [];
 
     public int Waiting { get; init; }
+
+    /// <summary>The repairs whose new members have failed recently.</summary>
+    public IReadOnlyList<NodeRepair> Failed { get; init; } = [];
 
     public IReadOnlyDictionary<string, TimeSpan> AwayFor { get; init; } = new Dictionary<string, TimeSpan>(StringComparer.Ordinal);
 

@@ -20,7 +20,7 @@ internal sealed class SurveyedGroup
     /// <param name="nodes">The reports of its nodes, members or not.</param>
     public SurveyedGroup(string name, List<(string Silo, NodeReport Node)> nodes, ClusterView cluster)
     {
-        (Name, _nodes, _rules) = (name, nodes, cluster.Rules);
+        (Name, _nodes, _rules, Hosts) = (name, nodes, cluster.Rules, new GroupHosts(cluster, this));
         NodeReport[] running = [.. nodes.Select(static one => one.Node).Where(static node => node is { IsRunning: true, Membership.IsEmpty: false })];
         NodeReport? leader = running.Where(static node => node.Followers is not null).MaxBy(static node => node.Term);
 
@@ -28,6 +28,7 @@ internal sealed class SurveyedGroup
         _leader = leader is null || running.Any(node => node.Term > leader.Term && leader.Membership!.IsVoter(node.Id)) ? null : leader;
         NodeReport? informed = _leader ?? running.MaxBy(static node => node.MembershipIndex);
         (Membership, MembershipIndex) = (informed?.Membership ?? Membership.None, informed?.MembershipIndex ?? 0);
+        Machine = informed?.Machine ?? nodes.Select(static one => one.Node.Machine).FirstOrDefault(static machine => machine is not null);
         _possible = _leader?.EarlierMembership is { IsEmpty: false } earlier ? [Membership, earlier] : [Membership];
         _knowsAllMembers = _leader is not null || informed is { IsSettled: true };
         Members = [.. _possible.SelectMany(static members => members.All).Distinct().Select(member => Describe(member, cluster))];
@@ -37,6 +38,11 @@ internal sealed class SurveyedGroup
     }
 
     public string Name { get; }
+
+    /// <summary>Its state machine; null if no node says it.</summary>
+    public string? Machine { get; }
+
+    public GroupHosts Hosts { get; }
 
     /// <summary>None if no node runs.</summary>
     public Membership Membership { get; }

@@ -19,6 +19,12 @@ internal sealed partial class GroupControl
     private int _waitingOperators;
     private string? _wait;
 
+    /// <summary>The move that a stopping silo no longer waits for.</summary>
+    private Replacement? _overruled;
+
+    /// <summary>The same, once a step of it has failed or was repeated. A move that advances is only slow.</summary>
+    private Replacement? _givenUp;
+
     /// <summary>Whether a replacement is in progress, or a node waits for one.</summary>
     public bool IsRepairing => Record is { Exists: true } record && (record.Replacement is not null || !record.Differing.IsEmpty);
 
@@ -29,15 +35,38 @@ internal sealed partial class GroupControl
         .Where(static one => one.Wait is not null)
         .ToDictionary(static one => one.Group, static one => one.Wait!, StringComparer.Ordinal);
 
+    /// <inheritdoc cref="SiloReport.Repairs"/>
+    /// <remarks>May be asked from any thread.</remarks>
+    public static IReadOnlyList<NodeRepair> RepairsOf(IEnumerable<GroupControl> controls) =>
+        [.. controls.Select(static control => control.Record.Replacement?.Repair).OfType<NodeRepair>()];
+
     /// <summary>Begins the keeper's repair or a more urgent one, unless one is in progress, and waits some seconds for its end.</summary>
+    /// <returns><see cref="RepairResult.Abandoned"/> only if the silo of this proposal has failed.</returns>
     public async Task<RepairResult> RepairAsync(NodeRepair proposal)
     {
         if (Record.Replacement is null && _process.HasHomes)
         {
-            await StepAsync(proposal);
+            if (await LacksMachineAsync(proposal.To))
+            {
+                return RepairResult.Abandoned;
+            }
+
+            await StepAsync(proposal with { Overrules = false });
         }
 
-        return Record.Replacement is null ? RepairResult.Refused : await FollowReplacementAsync();
+        if (Record.Replacement is not { } running)
+        {
+            return RepairResult.Refused;
+        }
+
+        bool hasOtherTarget = running.Repair.To != proposal.To;
+        if (proposal.Overrules && hasOtherTarget)
+        {
+            _overruled = running;
+        }
+
+        RepairResult result = await FollowReplacementAsync();
+        return result == RepairResult.Abandoned && hasOtherTarget ? RepairResult.Refused : result;
     }
 
     /// <summary>Has a node replaced that has stopped because its copy differs. Completes when that is stored.</summary>
@@ -102,10 +131,11 @@ internal sealed partial class GroupControl
             return new RepairStep.None();
         }
 
+        hosts = hosts.Possible(seen.Group!.StateMachine, _rules);
         RepairStep step = new RepairRanking(seen, status, _rules)
         {
             Proposal = proposal,
-            IsOperatorWaiting = _waitingOperators > 0,
+            IsOverruled = _waitingOperators > 0 || (_givenUp is not null && _givenUp == seen.Replacement),
             Hold = hold,
             MayHost = one => !_process.HasHomes || (one.IsInPlace ? _process.ActiveSilos : hosts.Names).Contains(one.Repair.To),
         }.Next();
@@ -127,10 +157,18 @@ internal sealed partial class GroupControl
     /// <summary>A node that a user has wiped may begin anew anywhere: if its silo is gone, takes no nodes, or has more than others.</summary>
     private string BetterHome(GroupRecord record, string home, HostList hosts)
     {
-        string best = home.Length == 0 || hosts.Names.Count == 0 ? home : hosts.BestFor(Name, record.Homes.Values);
-        return hosts.Names.Contains(home) && NodesOn(home) - NodesOn(best) <= 1 ? home : best;
+        string best = home.Length == 0 || hosts.Names.Count == 0 ? home : NewHome(record, hosts);
+        bool mayStay = hosts.Possible(record.Group!.StateMachine, _rules).Names.Contains(home);
+        return mayStay && NodesOn(home) - NodesOn(best) <= 1 ? home : best;
 
         int NodesOn(string silo) => record.Homes.Values.Count(place => place == silo);
+    }
+
+    /// <summary>The keeper may not know that, if it or the group's nodes run in an earlier program.</summary>
+    private async Task<bool> LacksMachineAsync(string silo)
+    {
+        HostList hosts = await _process.FindHostsAsync();
+        return Record.Group is { } group && hosts.Names.Contains(silo) && !hosts.Possible(group.StateMachine, _rules).Names.Contains(silo);
     }
 
     /// <summary>Without an answer no repair begins, but the group still regains its majority.</summary>
@@ -168,6 +206,11 @@ internal sealed partial class GroupControl
             {
                 _wait = $"a step that has failed ({failure.Message})";
                 _process.Log(failure is LabException ? Urgency.Debug : Urgency.Error, $"repeats a step of its repair: {(failure is LabException ? failure.Message : failure)}");
+            }
+
+            if (step is RepairStep.None || (step is RepairStep.Start or RepairStep.Wait && step == last))
+            {
+                _givenUp = _overruled;
             }
 
             if (IsRepairing && (step is RepairStep.Wait or RepairStep.None || step.GetType() == last?.GetType()))
@@ -217,7 +260,8 @@ internal sealed partial class GroupControl
         (NodeRepair repair, NodeId fresh) = seen.Replacement!;
         if (retired == fresh)
         {
-            string cause = status.Node(fresh.WithoutIncarnation()).Failure ?? "its silo has stopped or takes no nodes, or another repair comes first";
+            string cause = status.Node(fresh.WithoutIncarnation()).Failure
+                ?? "its silo has stopped, is too slow or takes no nodes, or another repair comes first";
             _process.Log(Urgency.Warning, $"keeps {repair.Node}, because {fresh} on '{repair.To}' cannot take its place: {cause}");
         }
         else

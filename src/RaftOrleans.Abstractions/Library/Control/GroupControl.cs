@@ -178,11 +178,17 @@ internal sealed partial class GroupControl
     {
         foreach (NodeId node in _process.HasHomes && hosts.Names.Count > 0 ? record.Nodes.ToArray() : [])
         {
-            record = record.Homes.ContainsKey(node.Number) ? record : record with { Homes = record.Homes.Add(node.Number, hosts.BestFor(Name, record.Homes.Values)) };
+            if (!record.Homes.ContainsKey(node.Number))
+            {
+                record = record with { Homes = record.Homes.Add(node.Number, NewHome(record, hosts)) };
+            }
         }
 
         return record;
     }
+
+    private string NewHome(GroupRecord record, HostList hosts) =>
+        hosts.Surest(record.Group!.StateMachine, _rules).BestFor(Name, record.Homes.Values);
 
     private async Task<NodeStatus> StatusOfAsync(NodeId node)
     {

@@ -20,8 +20,8 @@ internal sealed class RepairRanking(GroupRecord record, GroupStatus status, Keep
     /// <summary>The keeper's proposal, or null. Lost disks wait for one too, because the keeper limits how many groups copy their states at a time.</summary>
     public NodeRepair? Proposal { get; init; }
 
-    /// <summary>Whether an operator waits to replace a node.</summary>
-    public bool IsOperatorWaiting { get; init; }
+    /// <summary>Whether an operator waits to replace a node, or a stopping silo has given up on the move in progress.</summary>
+    public bool IsOverruled { get; init; }
 
     /// <summary>What the replacement of any failed member waits for, such as the end of maintenance; or null.</summary>
     public string? Hold { get; init; }
@@ -58,7 +58,7 @@ internal sealed class RepairRanking(GroupRecord record, GroupStatus status, Keep
     private RepairStep? ContinueReplacement() => record.Replacement is not { } replacement ? null : replacement.Next(
         status,
         isSiloThere: MayHost(replacement),
-        givesWay: IsOperatorWaiting || (replacement.Repair.Reason >= RepairReason.Drain && Hold is null
+        givesWay: IsOverruled || (replacement.Repair.Reason >= RepairReason.Drain && Hold is null
             && FailedMembers().Any(failed => failed.Repair.Node != replacement.Repair.Node && Obstacle(failed) is null)),
         rules);
 
@@ -66,7 +66,7 @@ internal sealed class RepairRanking(GroupRecord record, GroupStatus status, Keep
     {
         string? wait = null;
         IEnumerable<Replacement> failed = FailedMembers().Where(one => Proposal is not null || record.Differing.ContainsKey(one.New.Number));
-        foreach (Replacement replacement in Proposal is null ? failed : failed.Append(Replacement.For(Proposal, record, status)))
+        foreach (Replacement replacement in Proposal is null ? failed : failed.Append(Replacement.For(Proposal, record)))
         {
             string? obstacle = Hold is not null && replacement.Repair != Proposal ? Hold : Obstacle(replacement);
             if (obstacle is null && rules.MayBegin(isMoreUrgentWaiting: wait is not null))
@@ -91,7 +91,7 @@ internal sealed class RepairRanking(GroupRecord record, GroupStatus status, Keep
         orderby differs, state == MemberState.Forgot
         let reason = state == MemberState.Forgot && !differs ? RepairReason.Forgot : RepairReason.DiskLost
         let repair = new NodeRepair(status.Group, node.Id, node.Silo ?? "", node.Silo ?? "", reason) { MembershipIndex = _leader?.MembershipIndex ?? 0 }
-        select Replacement.For(repair, record, status) with { Cause = differs ? "its copy differs" : null };
+        select Replacement.For(repair, record) with { Cause = differs ? "its copy differs" : null };
 
     private string? Obstacle(Replacement replacement) => replacement.Obstacle(status, rules) ?? (MayHost(replacement) ? null : $"silo '{replacement.Repair.To}'");
 }

@@ -4,8 +4,8 @@ namespace RaftOrleans.Lab;
 
 /// <summary>A new member takes the place of an old one. The group's control stores this until it ends, and has one at a time.</summary>
 /// <remarks>
-/// <para>A member without a usable disk is replaced <b>in place</b>: its next incarnation gets its number. So is one whose silo
-/// keeps a majority without it. Any other member <b>moves</b>: a learner with another number catches up first, and one joint change swaps
+/// <para>A member without a usable disk is replaced <b>in place</b>: its next incarnation gets its number. Any other
+/// member <b>moves</b>: a learner with another number catches up first, and one joint change swaps
 /// the two. The old disk stays until that is committed, so a move never lowers the number of losses that the group survives.</para>
 /// <para>Each change names the membership that it rests on, so steps may be repeated, delayed, or taken by two controls at once.</para>
 /// </remarks>
@@ -24,13 +24,9 @@ internal sealed record Replacement(NodeRepair Repair, NodeId New)
     public static string MajorityWithout(NodeId node) => $"a majority of current copies without {node}";
 
     /// <summary>Chooses the new member for a repair. <see cref="Obstacle"/> says whether it may begin.</summary>
-    public static Replacement For(NodeRepair repair, GroupRecord record, GroupStatus status)
+    public static Replacement For(NodeRepair repair, GroupRecord record)
     {
-        IEnumerable<NodeId> neighbours = status.Nodes.Where(node => node.Silo == repair.From && node.Id.Number != repair.Node.Number)
-            .Select(static node => node.Id);
-        bool isInPlace = repair.Reason is RepairReason.DiskLost or RepairReason.Forgot
-            || (repair.Reason == RepairReason.SharedSilo && LeaderOf(status)?.Membership is { } all
-                && GroupMembers.IsMajority(all, neighbours));
+        bool isInPlace = repair.Reason is RepairReason.DiskLost or RepairReason.Forgot;
         return new Replacement(repair, isInPlace ? record.Current(repair.Node.Number).NextIncarnation() : record.Spare());
     }
 
@@ -49,12 +45,13 @@ internal sealed record Replacement(NodeRepair Repair, NodeId New)
     }
 
     /// <summary>The next step, from the status of the group.</summary>
-    /// <param name="isSiloThere">Whether the silo of the new member is active and, for a move, still takes nodes.</param>
+    /// <param name="isSiloThere">Whether the silo of the new member is active and, for a move, takes nodes of the group.</param>
     /// <param name="givesWay">Whether to abandon a move that would have to wait.</param>
     public RepairStep Next(GroupStatus status, bool isSiloThere, bool givesWay, KeeperRules rules)
     {
         NodeStatus fresh = status.Node(New.WithoutIncarnation());
-        bool hasFailed = !isSiloThere || (fresh.Id == New && fresh.Health is NodeHealth.Crashed or NodeHealth.Paused);
+        bool hasFailed = !isSiloThere || (fresh.SiloStops && !IsInPlace)
+            || (fresh.Id == New && fresh.Health is NodeHealth.Crashed or NodeHealth.Paused);
         if (!hasFailed && (fresh.Id != New || fresh.Health != NodeHealth.Running) && (IsInPlace || !givesWay))
         {
             return new RepairStep.Start(New);

@@ -65,7 +65,7 @@ internal static class SiloSteps
     // The stop, while the silo is active.
     public static readonly SiloStep BeginStop = Stop(Last, "for the first step of its stop");
 
-    /// <summary>It also ends after a third of the <c>ShutdownTimeout</c>.</summary>
+    /// <summary>Its work begins when the application begins to stop, and has its own share of the <c>ShutdownTimeout</c>.</summary>
     public static readonly SiloStep Majorities = Stop(Active + 1, "until the other silos have the majorities of its groups", seconds: 60);
     public static readonly SiloStep EndWork = Stop(Active, "for the end of its background work");
     public static readonly SiloStep Handover = Stop(Active, "until other silos lead its groups", seconds: 3);

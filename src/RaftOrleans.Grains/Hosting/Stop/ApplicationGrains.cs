@@ -20,6 +20,9 @@ internal sealed class ApplicationGrains : IConfigureGrainContextProvider, IConfi
     /// <summary>After the host's timeout, these include the grains that it has cut short.</summary>
     public IGrainContext[] All => [.. _grains.Keys];
 
+    /// <summary>The same without the grains of Orleans, which have no changes of the application.</summary>
+    public IGrainContext[] Unfinished => [.. _grains.Keys.Where(static grain => !OrleansCode.Declares(grain.GrainInstance?.GetType()))];
+
     /// <summary>Leaves out grains whose first call would fail, and those of Orleans, such as stream queues, which the others use.</summary>
     public IGrainContext[] Activated =>
         [.. _grains.Where(static grain => grain.Value && !OrleansCode.Declares(grain.Key.GrainInstance?.GetType()))

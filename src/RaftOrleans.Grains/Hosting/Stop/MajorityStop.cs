@@ -4,62 +4,95 @@ using Microsoft.Extensions.Options;
 
 namespace RaftOrleans.Grains;
 
-/// <summary>Runs the <see cref="MajorityHandover"/> as the first work of an orderly stop, while the silo still does everything.</summary>
+/// <summary>Runs the <see cref="MajorityHandover"/> from the moment at which the application begins to stop.</summary>
+/// <remarks>The host may stop its web server and other services before the silo, and they may use all of its time.</remarks>
 internal sealed partial class MajorityStop(
     ClusterWatch watch,
     SiloNodes nodes,
-    SiloLoad load,
     StopStages stages,
     ILocalSiloDetails silo,
     IGrainFactory grains,
     IOptions<RaftGrainsOptions> options,
     IOptions<HostOptions> host,
     ILogger<MajorityStop> logger)
-    : ISiloPart
+    : ISiloPart, IHandoverProcess, IDisposable
 {
-    /// <summary>A survey takes milliseconds, unless it waits for a silent silo. That must not delay the stop.</summary>
-    private static readonly TimeSpan SurveyTimeout = TimeSpan.FromSeconds(2);
+    /// <summary>A halted group is worse than a stop that the timeout cuts short, so a short timeout is not divided.</summary>
+    private static readonly TimeSpan MinLimit = TimeSpan.FromSeconds(5);
+
+    /// <summary>While the silo waits for other services, another silo may fail.</summary>
+    private static readonly TimeSpan LookAgainAfter = TimeSpan.FromSeconds(2);
 
     private readonly ILogger _logger = new GuardedLogger(logger);
+    private readonly TaskFactory _inTurn = new(new ConcurrentExclusiveSchedulerPair().ExclusiveScheduler);
+    private readonly StopSignal _siloStops = new(), _timeout = new();
+    private Task _work = Task.CompletedTask;
+    private volatile bool _isRunning;
+
+    /// <summary>Whether the stop waits for it now.</summary>
+    public bool IsRunning => _isRunning;
+
+    public TimeProvider Time => HostClock.Time;
+
+    public IReadOnlyList<string> OwnGroups => [.. nodes.All.Select(static node => node.Group).Distinct().Order(StringComparer.Ordinal)];
 
     private bool MayBeNeeded => watch.IsActive && options.Value.Placement == NodePlacement.Home && nodes.ActiveSilos.Count > 1
         && nodes.All.Any(static node => node.SeesMajority);
 
-    public void Join(SiloLifecycle lifecycle) => lifecycle.On(SiloSteps.Majorities, HandOverAsync);
+    /// <summary>Two thirds of the host's timeout, which itself ends the hand-over in any case.</summary>
+    private TimeSpan Limit => TimeSpan.FromTicks(Math.Clamp(
+        2 * SiloSteps.Majorities.LimitWithin(host.Value.ShutdownTimeout).Ticks, MinLimit.Ticks, SiloSteps.Majorities.Limit.Ticks));
 
-    private async Task HandOverAsync(CancellationToken timeout)
+    public void Join(SiloLifecycle lifecycle)
     {
-        if (!MayBeNeeded || timeout.IsCancellationRequested)
-        {
-            return;
-        }
-
-        stages.Reach(StopStage.Begun);
-        MajorityHandover handover = new(silo.Name, SurveyAsync, RepairAsync, HostClock.Time);
-        StopPlan? plan = await handover.RunAsync(SiloSteps.Majorities.LimitWithin(host.Value.ShutdownTimeout), timeout);
-        if (plan is { Awaited: > 0 })
-        {
-            LogLate(Plural.Of(plan.Awaited, "group"));
-        }
-        else if (plan?.Warning is { } warning)
-        {
-            LogHalts(warning);
-        }
+        lifecycle.On(SiloSteps.Work, Start);
+        lifecycle.On(SiloSteps.Majorities, FinishAsync);
     }
 
-    private async Task<ClusterView?> SurveyAsync()
+    public void Dispose()
     {
-        Task<ClusterView> survey = watch.SurveyAsync().WaitAsync(load.Stretch(SurveyTimeout), HostClock.Time);
-        await ((Task)survey).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing | ConfigureAwaitOptions.ContinueOnCapturedContext);
-        return survey.IsCompletedSuccessfully ? await survey : null;
+        _siloStops.Dispose();
+        _timeout.Dispose();
     }
 
-    private async Task<RepairResult> RepairAsync(NodeRepair move) => (RepairResult)await grains.GetControl(move.Group).Repair(move);
+    public Task<ClusterView> SurveyAsync() => watch.SurveyAsync();
 
-    [LoggerMessage(Level = LogLevel.Warning, Message = "This silo stops before the majority of {Groups} has moved. Start it again,"
-        + " and drain it before its next stop, or raise the host's ShutdownTimeout")]
-    private partial void LogLate(string groups);
+    public async Task<RepairResult> RepairAsync(NodeRepair move) => (RepairResult)await grains.GetControl(move.Group).Repair(move);
 
-    [LoggerMessage(Level = LogLevel.Information, Message = "Other silos need this one: {Warning}")]
-    private partial void LogHalts(string warning);
+    public void Log(Urgency urgency, string message)
+    {
+        LogLevel level = urgency.ToLevel();
+        LogLine(level, message);
+    }
+
+    private void Start() => _work = RunAsync();
+
+    private async Task RunAsync()
+    {
+        await stages.Begun.ConfigureAwait(false);
+        MajorityHandover handover = new(silo.Name, this);
+        do
+        {
+            _isRunning = MayBeNeeded;
+            bool wasInTime = !_isRunning || await _inTurn.StartNew(() => handover.RunAsync(Limit, _timeout.Token)).Unwrap();
+            _isRunning = false;
+            if (!wasInTime)
+            {
+                return;
+            }
+
+            await Time.PauseAsync(LookAgainAfter, _siloStops.Token);
+        }
+        while (!_siloStops.Token.IsCancellationRequested);
+    }
+
+    private Task FinishAsync(CancellationToken timeout)
+    {
+        _timeout.Follow(timeout);
+        _siloStops.Raise();
+        return _work;
+    }
+
+    [LoggerMessage(Message = "{What}")]
+    private partial void LogLine(LogLevel level, string what);
 }

@@ -10,6 +10,7 @@ namespace RaftOrleans.Grains;
 internal sealed partial class StopOrder(
     ApplicationGrains grains,
     StopStages stages,
+    EarlySaves earlySaves,
     StoppingSilos others,
     StoppingClients clients,
     UnsavedGrains unsaved,
@@ -22,6 +23,9 @@ internal sealed partial class StopOrder(
 {
     private readonly ILogger _logger = new GuardedLogger(logger);
     private long _began;
+
+    /// <summary>Whether the host's time was over before the first round.</summary>
+    private bool _wasLate;
 
     private TimeSpan RoundTimeout => SiloSteps.FirstRound.LimitWithin(host.Value.ShutdownTimeout);
 
@@ -36,7 +40,11 @@ internal sealed partial class StopOrder(
         .AddSingleton<ApplicationGrains>()
         .AddSingleton<IConfigureGrainContextProvider>(static provider => provider.GetRequiredService<ApplicationGrains>())
         .AddSingleton<IActivationWorkingSetObserver>(static provider => provider.GetRequiredService<ApplicationGrains>())
-        .AddSingleton<ISiloPart, MajorityStop>()
+        .AddSingleton<MajorityStop>()
+        .AddSingleton<EarlySaves>()
+        .AddSingleton<ISiloPart>(static provider => provider.GetRequiredService<StopStages>())
+        .AddSingleton<ISiloPart>(static provider => provider.GetRequiredService<MajorityStop>())
+        .AddSingleton<ISiloPart>(static provider => provider.GetRequiredService<EarlySaves>())
         .AddSingleton<ISiloPart, StopOrder>();
 
     public void Join(SiloLifecycle lifecycle)
@@ -51,8 +59,9 @@ internal sealed partial class StopOrder(
     private async Task RunFirstRoundAsync(CancellationToken timeout)
     {
         _began = HostClock.Time.GetTimestamp();
-        stages.Reach(StopStage.Begun);
         clients.GiveUpWithoutMajorityAsync().Ignore();
+        await earlySaves.FinishAsync(timeout);
+        _wasLate = timeout.IsCancellationRequested && silo.CurrentStatus != SiloStatus.Dead;
         if (IsOrderly(timeout))
         {
             await PassAsync(StopPhase.FirstRound, timeout, grains.DeactivateAsync(HasProviders ? grains.Activated : [], timeout));
@@ -67,8 +76,12 @@ internal sealed partial class StopOrder(
         {
             await PassAsync(StopPhase.OwnStatus, timeout);
             await PassAsync(StopPhase.SecondRound, timeout, DeactivateRestAsync(timeout));
-            unsaved.Log(timeout.IsCancellationRequested ? grains.All : []);
+            unsaved.Log(timeout.IsCancellationRequested ? grains.Unfinished : []);
             await PassAsync(StopPhase.OthersSecondRound, timeout);
+        }
+        else if (_wasLate)
+        {
+            unsaved.Log(grains.Unfinished);
         }
 
         stages.Reach(StopStage.NodesStop);

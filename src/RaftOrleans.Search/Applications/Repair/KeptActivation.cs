@@ -50,7 +50,7 @@ internal sealed class KeptActivation : INodeSurroundings<GroupRecord>
     public async Task<NodeStatus> GetStatusAsync()
     {
         await Life.RequireMemberAsync();
-        return Status;
+        return Status with { SiloStops = Silo.IsStopping };
     }
 
     public async Task RenewAsync(int incarnation)
@@ -123,6 +123,7 @@ internal sealed class KeptActivation : INodeSurroundings<GroupRecord>
         try
         {
             await diskIdle;
+            await PassSiloAsync(process);
             await (_process == process ? ClaimDiskAsync() : Task.CompletedTask);
         }
         catch (Exception) when (_process != process)
@@ -185,6 +186,22 @@ internal sealed class KeptActivation : INodeSurroundings<GroupRecord>
             or CopyDiffersException or NewerVersionException,
         "no exception",
         error.ToString);
+
+    /// <exception cref="LabException">The silo cannot run the node.</exception>
+    private async Task PassSiloAsync(object process)
+    {
+        while (IsNew() && Silo.Reception == Reception.Hangs && _process == process)
+        {
+            await Host.Process.DelayAsync(TimeSpan.FromMilliseconds(100));
+        }
+
+        if (!Silo.CanRun(_group) || (IsNew() && Silo.Reception == Reception.Fails))
+        {
+            throw new LabException(LabFailure.Invalid, $"{Silo} cannot run {Server.Id}");
+        }
+
+        bool IsNew() => Silo.Reception != Reception.Starts && _group.Stored.Replacement?.New == Server.Id && Server.Durable.LastIndex == 0;
+    }
 
     private async Task ClaimDiskAsync()
     {

@@ -3,6 +3,9 @@ namespace RaftOrleans.Simulation;
 /// <summary>The silos and groups of a simulated cluster. The library's keeper and controls run in it, and only their surroundings are simulated.</summary>
 internal sealed class KeptCluster
 {
+    /// <summary>A counter that stands for a class of the application, which a silo may lack.</summary>
+    public const string OwnMachine = "tally";
+
     /// <summary>The default of a silo.</summary>
     private static readonly TimeSpan WakeInterval = TimeSpan.FromSeconds(5);
 
@@ -26,7 +29,8 @@ internal sealed class KeptCluster
         });
     }
 
-    public static StateMachineRegistry Machines { get; } = new();
+    public static StateMachineRegistry Machines { get; } =
+        new StateMachineRegistry().Register(OwnMachine, static () => new CounterMachine());
 
     public ApplicationWorld Run { get; }
 
@@ -80,9 +84,9 @@ internal sealed class KeptCluster
     /// <summary>The group with a name, which need not exist.</summary>
     public KeptGroup Group(string name) => _byName.GetValueOrDefault(name) ?? (_byName[name] = new KeptGroup(this, name));
 
-    public KeptSilo AddSilo(string? zone)
+    public KeptSilo AddSilo(string? zone, bool lacksMachine = false, bool isEarlier = false)
     {
-        Silos.Add(new KeptSilo(Run, Silos.Count + 1, zone));
+        Silos.Add(new KeptSilo(Run, Silos.Count + 1, zone) { LacksMachine = lacksMachine, IsEarlier = isEarlier });
         Run.Note($"{Silos[^1]} starts in zone {zone}");
         Follow();
         return Silos[^1];
@@ -190,11 +194,12 @@ internal sealed class KeptCluster
             return null;
         }
 
-        SiloTraits traits = new(silo.Name, silo.Zone) { Stop = silo.IsStopping ? StopStage.Begun : StopStage.Running };
-        SiloReport report = new(traits, [.. Groups.SelectMany(group => group.ReportsOf(silo))])
+        GroupControl[] controls = [.. Groups.Select(group => group.Control.On(silo)).OfType<GroupControl>()];
+        SiloReport report = new(silo.Traits, [.. Groups.SelectMany(group => group.ReportsOf(silo))])
         {
             Unheard = [.. Silos.Where(other => IsCut(silo, other)).Select(static other => other.Name)],
-            Waits = GroupControl.WaitsOf(Groups.Select(group => group.Control.On(silo)).OfType<GroupControl>()),
+            Waits = GroupControl.WaitsOf(controls),
+            Repairs = GroupControl.RepairsOf(controls),
         };
         report = Founders?.Describe(silo, report) ?? report;
         return Versions?.Describe(silo, report) ?? report;

@@ -121,7 +121,10 @@ internal sealed class KeptGroup
 
     public IEnumerable<NodeReport> ReportsOf(KeptSilo silo) =>
         NodesOn(silo).Where(static node => node.IsConfigured)
-            .Select(node => NodeReport.Of(Name, node.Activation!.Status, peer => HomeOf(peer)?.Name));
+            .Select(node => NodeReport.Of(Name, node.Activation!.Status, peer => HomeOf(peer)?.Name) with
+            {
+                Machine = silo.IsEarlier ? null : Stored.Group?.StateMachine,
+            });
 
     /// <summary>Keeps the disk of a member that gives way, in the places that the files of a silo have.</summary>
     /// <remarks>A disk that loses its place is out of reach for the cluster, so it counts as deleted.</remarks>

@@ -49,6 +49,21 @@ internal sealed class KeptSilo(ApplicationWorld run, int number, string? zone)
 
     public Mismatch Mismatch { get; set; }
 
+    /// <summary>Whether its application lacks <see cref="KeptCluster.OwnMachine"/>.</summary>
+    public bool LacksMachine { get; set; }
+
+    /// <summary>Whether its program is one that does not report its state machines.</summary>
+    public bool IsEarlier { get; set; }
+
+    /// <summary>What becomes of the new member of a move on it.</summary>
+    public Reception Reception { get; set; }
+
+    public SiloTraits Traits => new(Name, Zone)
+    {
+        Stop = IsStopping ? StopStage.Begun : StopStage.Running,
+        Machines = IsEarlier ? null : OwnMachines,
+    };
+
     public bool IsUp => DownSince is null;
 
     public bool Answers => IsUp && !IsFrozen;
@@ -60,6 +75,10 @@ internal sealed class KeptSilo(ApplicationWorld run, int number, string? zone)
 
     /// <summary>The process that takes the calls to its nodes; a dead one while it is down.</summary>
     public SiloProcess Process => _process is null || (_process.IsDead && IsUp) ? _process = NewPart() : _process;
+
+    private string[] OwnMachines => LacksMachine ? [] : [KeptCluster.OwnMachine];
+
+    public bool CanRun(KeptGroup group) => !LacksMachine || group.Stored.Group!.StateMachine != KeptCluster.OwnMachine;
 
     /// <summary>Starts something that stops and freezes with the silo, and can also end alone.</summary>
     public SiloProcess NewPart()
@@ -79,6 +98,17 @@ internal sealed class KeptSilo(ApplicationWorld run, int number, string? zone)
     }
 
     public override string ToString() => Name;
+}
+
+internal enum Reception
+{
+    Starts,
+
+    /// <summary>As on a full disk.</summary>
+    Fails,
+
+    /// <summary>As on a disk that does not answer.</summary>
+    Hangs,
 }
 
 /// <summary>A caller or callee in a <see cref="KeptCluster"/>.</summary>

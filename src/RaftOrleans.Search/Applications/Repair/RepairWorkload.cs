@@ -111,7 +111,8 @@ internal sealed class RepairWorkload : ApplicationWorkload
     }
 
     /// <summary>A group of one node is never healthy.</summary>
-    private static bool IsSettled(ClusterView view, KeptCluster cluster) => view is { Doubt: null, Report.IsInMaintenance: false }
+    private static bool IsSettled(ClusterView view, KeptCluster cluster) =>
+        view is { Doubt: null, Report.IsInMaintenance: false, Keeper.Failed.Count: 0 }
         && view.Groups.All(group => group.IsSettled && group.IsComplete && (view.TroubleOf(group) is null || group.Members.Count == 1))
         && view.Silos.SequenceEqual(cluster.Hosts.Select(static silo => silo.Name).Order(StringComparer.Ordinal), StringComparer.Ordinal)
         && !RepairsFor(view, cluster).Any();

@@ -34,7 +34,7 @@ internal sealed class SimulatedControl : IControlProcess
 
     public Task<HostList> FindHostsAsync() => Task.FromResult(new HostList(
         ActiveSilos.Where(name => !_cluster.Roster.Marks.ContainsKey(name)).ToArray() is [_, ..] hosts ? hosts : ActiveSilos,
-        _cluster.Silos.Select(static silo => new SiloTraits(silo.Name, silo.Zone))));
+        _cluster.Silos.Select(static silo => silo.Traits)));
 
     public Task<bool> IsInMaintenanceAsync() =>
         _cluster.Keeper.CallAsync(_activation.Host, SimulatedCalls.StatusTimeout, static keeper => Task.FromResult(keeper.Report.Roster.IsInMaintenance));

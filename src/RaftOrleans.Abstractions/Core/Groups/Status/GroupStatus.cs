@@ -146,6 +146,11 @@ public sealed record NodeStatus
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal Refill? Refill { get; init; }
 
+    /// <summary>Whether its silo has begun to stop; false from an earlier program.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal bool SiloStops { get; init; }
+
     /// <summary>Whether its membership is committed and not joint.</summary>
     internal bool HasSettledMembership => Membership is { IsJoint: false } && MembershipIndex <= CommitIndex;
 
