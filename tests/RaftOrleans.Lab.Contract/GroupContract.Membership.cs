@@ -70,7 +70,7 @@ public abstract partial class GroupContract
         NodeId[] added = [await group.Group.AddNodeAsync(), await group.Group.AddNodeAsync()];
         await ChangeAsync(group, new MembershipChange { Removed = [.. old], Voters = [.. added], AtOnce = true });
         await group.WaitAsync("the joint membership to be left", status =>
-            VotersOf(status).SequenceEqual(added.Prepend(leader.Id).Order()) && !status.Node(status.Leader).Membership!.IsJoint);
+            VotersOf(status).SequenceEqual(added.Prepend(leader.Id).Order()));
         foreach (NodeId node in old)
         {
             await group.Group.CrashAsync(node);
@@ -110,7 +110,7 @@ public abstract partial class GroupContract
 
         await ChangeAsync(group, new MembershipChange { Removed = [lost], Voters = [reborn], AtOnce = true });
         await group.WaitAsync($"{reborn} to vote in the place of {lost}", status =>
-            VotersOf(status).Contains(reborn) && !VotersOf(status).Contains(lost) && !status.Node(status.Leader).Membership!.IsJoint);
+            VotersOf(status).Contains(reborn) && !VotersOf(status).Contains(lost));
         await group.ConvergedAsync();
         Assert.Equal("2", await group.GetAsync("x", reborn, ReadConsistency.Stale));
     });
@@ -171,8 +171,12 @@ public abstract partial class GroupContract
         Assert.Equal((ProposalOutcome.Refused, $"{stranger} is not a voter"), (answer.Outcome, answer.Reason));
     });
 
+    /// <summary>None during a change, which may still be undone, and holds up the next one.</summary>
     private static IEnumerable<NodeId> VotersOf(GroupStatus status) =>
-        status.Leader.IsNone ? [] : status.Node(status.Leader).Membership?.Voters ?? [];
+        status.Leader.IsMember && status.Node(status.Leader) is { Membership: { IsJoint: false } members } leader
+        && leader.MembershipIndex <= leader.CommitIndex
+            ? members.Voters
+            : [];
 
     /// <summary>Asks until the change begins: a leader that has just been elected refuses for a moment.</summary>
     private static async Task ChangeAsync(GroupUnderTest group, MembershipChange change)

@@ -98,7 +98,12 @@ public sealed class NodeActionTests : DashboardTest
             .ToHaveAttributeAsync("aria-pressed", "true");
     }
 
-    private static Membership? Membership(GroupStatus status) => status.Leader.IsNone ? null : status.Node(status.Leader).Membership;
+    /// <summary>Null during a change, because the leader would refuse the next one.</summary>
+    private static Membership? Membership(GroupStatus status) =>
+        status.Leader.IsMember && status.Node(status.Leader) is { Membership.IsJoint: false } leader
+        && leader.MembershipIndex <= leader.CommitIndex
+            ? leader.Membership
+            : null;
 
     private async Task<NodeId> SelectFollowerAsync()
     {

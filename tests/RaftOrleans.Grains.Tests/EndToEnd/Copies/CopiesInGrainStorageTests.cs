@@ -32,7 +32,10 @@ public sealed class CopiesInGrainStorageTests(OneSilo silo)
         ProposalAnswer drifted = await group.Lab.ProposeAsync("drift"u8.ToArray(), within: TestGroup.Patience);
 
         NodeId next = leader.NextIncarnation();
-        await group.UntilAsync(status => !status.Leader.IsNone && GroupMembers.Of(status.Nodes).IsVoter(next), $"{next} votes");
+        await group.UntilAsync(
+            status => status.Leader.IsMember && status.Node(status.Leader) is { HasSettledMembership: true, Membership: { } members }
+                && members.IsVoter(next),
+            $"{next} votes");
 
         // The node answers from its own copy. A linearizable read on one node would be refused during any election.
         await group.UntilAsync(status => status.Node(next).LastApplied >= drifted.Index, $"{next} has caught up");

@@ -41,12 +41,12 @@ public sealed class SilosOnFilesTests : IDisposable
         await cluster.Host.StartSilosAsync(2);
 
         GroupStatus status = await group.UntilAsync(
-            status => status.Leader.IsMember
-                && status.Nodes.All(node => node.Health == NodeHealth.Running && status.Node(status.Leader).Membership!.IsVoter(node.Id))
+            status => status.Leader.IsMember && status.Node(status.Leader) is { HasSettledMembership: true, Membership: { } members }
+                && status.Nodes.All(node => node.Health == NodeHealth.Running && members.IsVoter(node.Id))
                 && status.Nodes.Select(node => node.Silo).Distinct().Count() == 3,
             "each node votes on a silo of its own");
 
-        // The first node is replaced in place. The second moves as a learner, or the group would depend on two silos meanwhile.
+        // Both nodes move as learners, and the second gets the number that the first has left.
         Assert.Equal([0, 0, 1], status.Nodes.Select(node => node.Id.Incarnation).Order());
         Assert.Equal(4, status.Nodes.Max(node => node.Id.Number));
         Assert.Equal("1", await group.GetAsync("k"));

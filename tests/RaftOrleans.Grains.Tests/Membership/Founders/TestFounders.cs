@@ -117,7 +117,13 @@ internal sealed class TestFounders : IAsyncDisposable, ILogger<FoundingGroup>
         {
             Assert.False(deadline.IsCancellationRequested, $"members are {last}, not {members}\n{string.Join('\n', Logged)}");
             GroupStatus status = await client.Group.GetStatusAsync();
-            last = status.Leader.IsNone ? last : $"{status.Node(status.Leader).Membership}";
+
+            // A change that is not committed may still need the founder that the test stops next.
+            if (status.Leader.IsMember && status.Node(status.Leader) is { HasSettledMembership: true } leader)
+            {
+                last = $"{leader.Membership}";
+            }
+
             await Task.Delay(10);
         }
     }
