@@ -16,6 +16,7 @@ const (
 	minElectionTimeout = 150 // milliseconds, as all times
 	maxElectionTimeout = 300
 	heartbeat          = 50
+	gather             = 1 // a write waits this long for others, so that a burst needs few messages
 	mostEntries        = 8 // in one message; a follower that lacks more gets them in parts
 )
 
@@ -302,7 +303,9 @@ func (r *Raft) serve(request Input) {
 	default:
 		r.writes[len(r.log)] = waiting{term: r.term, id: request.ID}
 		r.append(len(r.log), []Entry{{r.term, object{"op": request.Op, "key": request.Key, "value": request.Value, "from": request.From}}})
-		r.replicate()
+		if r.wake > r.now+gather {
+			r.wake = r.now + gather
+		}
 	}
 }
 

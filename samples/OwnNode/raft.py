@@ -10,6 +10,7 @@ import sys
 
 ELECTION_TIMEOUT = 150, 300  # milliseconds
 HEARTBEAT = 50
+GATHER = 1  # a write waits this long for others, so that a burst needs few messages
 MOST_ENTRIES = 8  # in one message; a follower that lacks more gets them in parts
 
 
@@ -183,7 +184,7 @@ class Raft:
             command = {name: request[name] for name in ("op", "key", "value", "from")}
             self.writes[len(self.log)] = self.term, request["id"]
             self.append(len(self.log), [{"term": self.term, "command": command}])
-            self.replicate()
+            self.wake = min(self.wake, self.now + GATHER)
 
     def apply(self):
         while self.applied < self.commit:

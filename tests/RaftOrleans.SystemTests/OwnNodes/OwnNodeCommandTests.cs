@@ -80,6 +80,14 @@ public sealed class OwnNodeCommandTests : IDisposable
     }
 
     [PythonFact]
+    public async Task The_sample_stays_within_the_requests_that_the_course_allows()
+    {
+        Raft course = (await RunAsync("course", "mit-6.5840", "--only", "TestCount3B", "--seeds", "20", "--node", Sample)).Succeeds();
+
+        Assert.Contains("20 of 20 runs passed", course.Out, StringComparison.Ordinal);
+    }
+
+    [PythonFact]
     public async Task No_process_is_left_behind()
     {
         string mark = $"mark-{Guid.NewGuid():N}";

@@ -40,7 +40,7 @@ internal static class PlantedBugs
     [
         new(2, """if held > self.commit and self.log[held]["term"] == self.term:""", "if held > self.commit:", SafetyProperty.LeaderCompleteness)
         {
-            FirstSeed = 157,
+            FirstSeed = 36,
             Faults = FaultKinds.YoungLeaders | FaultKinds.Campaigns | FaultKinds.Crashes,
             Setting = ("MOST_ENTRIES = 8", "MOST_ENTRIES = 1"),
         },
