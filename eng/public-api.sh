@@ -2,7 +2,7 @@
 # Compares the public surface of every assembly in src/ with that of the released commits, which eng/released lists as text.
 #   eng/public-api.sh                 builds the solution and compares; eng/released/accepted.txt explains how to accept a difference
 #   eng/public-api.sh --no-build      compares the last debug build
-#   eng/public-api.sh list <commit>   builds that commit and writes its listing: for a new release, or after a change of the format
+#   eng/public-api.sh list <commit>   builds that commit and adds it to the listings, or replaces what they say of it
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
@@ -30,9 +30,7 @@ case "$#:${1:-}" in
     for project in "$work"/src/*/*.csproj; do
       build "$project" -p:UseOrleans=true -p:ArtifactsPath="$work/artifacts"
     done
-    dotnet "$tool" list "$work" "$work/artifacts" "$work/listing"
-    rm -rf "eng/released/$release"
-    mv "$work/listing" "eng/released/$release"
+    dotnet "$tool" list . "$release" "$work"
     ;;
   *)
     echo "usage: eng/public-api.sh [--no-build | list <commit>]" >&2

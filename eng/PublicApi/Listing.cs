@@ -1,5 +1,8 @@
 namespace RaftOrleans.PublicApi;
 
+/// <summary>A line of a listing, with a key that sorts it among the lines of all releases.</summary>
+internal readonly record struct ListingLine(string Order, string Text);
+
 /// <summary>The surface of an assembly as text: a line for each type, and an indented line for each of its members.</summary>
 internal static class Listing
 {
@@ -9,11 +12,13 @@ internal static class Listing
     private const string Needs = "  needs ";
     private const string Indent = "  ";
 
-    public static IEnumerable<string> Write(AssemblySurface assembly) =>
+    public static IEnumerable<string> Write(AssemblySurface assembly) => Lines(assembly).Select(line => line.Text);
+
+    public static IEnumerable<ListingLine> Lines(AssemblySurface assembly) =>
     [
-        .. assembly.Brings.Select(project => Brings + project),
-        .. assembly.Forwards.Select(forward => Forwards + forward.Key + Separator + forward.Value),
-        .. assembly.Types.SelectMany(type => Write(type.Key, type.Value)),
+        .. assembly.Brings.Select(project => new ListingLine($"1{project}", Brings + project)),
+        .. assembly.Forwards.Select(forward => new ListingLine($"2{forward.Key}", Forwards + forward.Key + Separator + forward.Value)),
+        .. assembly.Types.SelectMany(type => Lines(type.Key, type.Value)),
     ];
 
     public static AssemblySurface Read(IEnumerable<string> lines)
@@ -49,10 +54,12 @@ internal static class Listing
         return assembly;
     }
 
-    private static IEnumerable<string> Write(string name, TypeSurface type) =>
+    // A tab sorts before every character of a name, so members stay with their type.
+    private static IEnumerable<ListingLine> Lines(string name, TypeSurface type) =>
     [
-        string.Join(Separator, type.Traits.Prepend(name)),
-        .. type.Members.Select(member => Indent + string.Join(Separator, member.Value.Prepend(member.Key))),
-        .. type.Needs.Select(need => Needs + need),
+        new($"3{name}", string.Join(Separator, type.Traits.Prepend(name))),
+        .. type.Members.Select(member =>
+            new ListingLine($"3{name}\t1{member.Key}", Indent + string.Join(Separator, member.Value.Prepend(member.Key)))),
+        .. type.Needs.Select(need => new ListingLine($"3{name}\t2{need}", Needs + need)),
     ];
 }

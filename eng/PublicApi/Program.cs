@@ -5,53 +5,52 @@ try
     return args switch
     {
         ["check", var top] => Check(top),
-        ["list", var top, var artifacts, var output] => List(top, artifacts, output),
-        _ => Fail("usage: check <top> | list <top> <artifacts> <output>; eng/public-api.sh runs both"),
+        ["list", var top, var commit, var built] => List(top, commit, built),
+        _ => Fail("usage: check <top> | list <top> <commit> <its built tree>; eng/public-api.sh runs both"),
     };
 }
 catch (IOException error)
 {
     return Fail($"{error.Message} Build the solution first.");
 }
+catch (InvalidDataException error)
+{
+    return Fail(error.Message);
+}
 
 static int Check(string top)
 {
-    string directory = Path.Combine(top, "eng", "released");
-    Dictionary<string, AssemblySurface> today = SourceTree.Read(top, Path.Combine(top, "artifacts"));
-    string[] releases = [.. Directory.GetDirectories(directory).Order(StringComparer.Ordinal)];
-    List<string> differences = [];
-    int members = 0;
-    foreach (string release in releases)
-    {
-        Dictionary<string, AssemblySurface> released = Directory.GetFiles(release, "*.txt")
-            .ToDictionary(file => Path.GetFileNameWithoutExtension(file), file => Listing.Read(File.ReadLines(file)));
-        members += released.Values.SelectMany(assembly => assembly.Types.Values).Sum(type => type.Members.Count);
-        differences.AddRange(Comparison.Differences(released, today).Select(difference => $"{Path.GetFileName(release)} {difference}"));
-    }
-
+    List<Release> releases = Releases.Read(ReleaseCheck.DirectoryOf(top));
+    int members = releases.SelectMany(release => release.Assemblies.Values)
+        .SelectMany(assembly => assembly.Types.Values)
+        .Sum(type => type.Members.Count);
     if (members == 0)
     {
-        return Fail($"{directory} lists no release.");
+        return Fail($"{ReleaseCheck.DirectoryOf(top)} lists no release.");
     }
 
-    string accepted = File.ReadAllText(Path.Combine(directory, "accepted.txt"));
-    string changelog = File.ReadAllText(Path.Combine(top, "CHANGELOG.md"));
-    string earlyBuilds = File.ReadAllText(Path.Combine(top, "UPGRADING-EARLY-BUILDS.md"));
-    string[] errors = [.. AcceptedDifferences.Errors(differences, accepted, changelog + earlyBuilds)];
+    (string[] differences, string[] errors) = ReleaseCheck.Run(top, releases, SourceTree.Read(top, Path.Combine(top, "artifacts")));
     Array.ForEach(errors, Console.WriteLine);
-    Console.WriteLine($"public API: {members} members of {releases.Length} releases, {differences.Count} differences, {errors.Length} errors");
+    Console.WriteLine(
+        $"public API: {members} members of {releases.Count} releases, {differences.Length} differences, {errors.Length} errors");
     return errors.Length == 0 ? 0 : 1;
 }
 
-static int List(string top, string artifacts, string output)
+static int List(string top, string commit, string built)
 {
-    Dictionary<string, AssemblySurface> assemblies = SourceTree.Read(top, artifacts);
-    Directory.CreateDirectory(output);
-    foreach ((string name, AssemblySurface assembly) in assemblies)
+    List<Release> releases = Releases.Read(ReleaseCheck.DirectoryOf(top));
+    Release listed = new(commit, SourceTree.Read(built, Path.Combine(built, "artifacts")));
+    int known = releases.FindIndex(release => release.Commit == commit);
+    if (known < 0)
     {
-        File.WriteAllText(Path.Combine(output, name + ".txt"), string.Concat(Listing.Write(assembly).Select(line => line + "\n")));
+        releases.Add(listed);
+    }
+    else
+    {
+        releases[known] = listed;
     }
 
+    Releases.Write(ReleaseCheck.DirectoryOf(top), releases);
     return 0;
 }
 
