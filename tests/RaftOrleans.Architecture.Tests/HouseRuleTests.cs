@@ -16,6 +16,17 @@ public class HouseRuleTests
         Assert.Equal(["RaftNode.cs"], files);
     }
 
+    /// <summary>The generator writes the parts of one class in a random order, so two builds would differ.</summary>
+    [Fact]
+    public void The_log_messages_of_a_class_are_in_one_file()
+    {
+        List<string> classes = Check("src", "*.cs", static (file, text) =>
+            text.Contains("[LoggerMessage", StringComparison.Ordinal) ? [Path.GetFileName(file).Split('.')[0]] : []);
+
+        Assert.NotEmpty(classes);
+        Assert.Distinct(classes);
+    }
+
     /// <summary>On Unix, the flush of .NET hides a failure.</summary>
     [Fact]
     public void Only_one_class_synchronises_files() => Assert.Equal(

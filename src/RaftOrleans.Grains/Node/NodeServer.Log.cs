@@ -35,4 +35,9 @@ internal sealed partial class NodeServer
 
     [LoggerMessage(Level = LogLevel.Warning, Message = "Node {Node} of group '{Group}' cannot store the state of another member: {Reason}")]
     private partial void LogNotRefilled(string group, NodeId node, string reason);
+
+    [LoggerMessage(
+        Level = LogLevel.Warning,
+        Message = "Node {Node} of group '{Group}' has lost its disk, and waits to be replaced: {Reason}")]
+    private partial void LogDiskLost(string group, NodeId node, string reason);
 }

@@ -1,5 +1,4 @@
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging;
 
 namespace RaftOrleans.Grains;
 
@@ -60,7 +59,4 @@ internal sealed partial class NodeServer
             await (_services.GetService<FileDisks>() is null ? _life.UseDiskAsync(ClearAsync) : _life.DiskIdle);
         }
     }
-
-    [LoggerMessage(Level = LogLevel.Warning, Message = "Node {Node} of group '{Group}' has lost its disk, and waits to be replaced: {Reason}")]
-    private partial void LogDiskLost(string group, NodeId node, string reason);
 }
