@@ -21,8 +21,8 @@ public sealed class LostMembersTests : IDisposable
     {
         string stored = $"{_json.Serializer.Serialize(Account.Full())}".Replace($"\"{member}\"", "\"Balance\"", StringComparison.Ordinal);
 
-        _json.CheckMembers(new BinaryData(stored), typeof(Account), isReplaced: false);
-        _json.CheckMembers(new BinaryData(stored), typeof(Account), isReplaced: false);
+        _json.CheckMembers(new BinaryData(stored), typeof(Account));
+        _json.CheckMembers(new BinaryData(stored), typeof(Account));
 
         Assert.Matches($@"^Warning: .*'Balance', which \S+\+{type} lacks", Assert.Single(_log.Take()));
     }
@@ -34,7 +34,7 @@ public sealed class LostMembersTests : IDisposable
     {
         string stored = $"{_json.Serializer.Serialize(Account.Full())}".Replace("Credit", name, StringComparison.Ordinal);
 
-        _json.CheckMembers(new BinaryData(stored), typeof(Account), isReplaced: false);
+        _json.CheckMembers(new BinaryData(stored), typeof(Account));
 
         Assert.Equal(100, _json.Serializer.Deserialize<Account>(new BinaryData(stored))!.Credit);
         Assert.Empty(_log.Take());
@@ -46,7 +46,7 @@ public sealed class LostMembersTests : IDisposable
     [InlineData(nameof(Closed.FromConstructor), 0)]
     public void A_stored_member_that_its_class_cannot_set_is_named_too(string member, int warnings)
     {
-        _json.CheckMembers(new BinaryData($$"""{"{{member}}":1}"""), typeof(Closed), isReplaced: true);
+        _json.CheckMembers(new BinaryData($$"""{"{{member}}":1}"""), typeof(Closed));
 
         Assert.Equal(warnings, _log.Take().Count(line => line.Contains($"'{member}'", StringComparison.Ordinal)));
     }
@@ -54,8 +54,8 @@ public sealed class LostMembersTests : IDisposable
     [Fact]
     public void A_state_that_cannot_be_searched_is_named_once()
     {
-        _json.CheckMembers("{Credit:NaN}"u8, typeof(Account), isReplaced: false);
-        _json.CheckMembers("{Credit:NaN}"u8, typeof(Account), isReplaced: false);
+        _json.CheckMembers("{Credit:NaN}"u8, typeof(Account));
+        _json.CheckMembers("{Credit:NaN}"u8, typeof(Account));
 
         Assert.Contains("cannot check", Assert.Single(_log.Take()), StringComparison.Ordinal);
     }

@@ -92,8 +92,9 @@ internal sealed class RecordWriter : IDisposable
 
         (StateMark? mark, ReadOnlyMemory<byte> payload) = StateMark.Split(record.Content);
 
-        // What only looks like a mark stays in the bytes, so that an import stores exactly these.
-        if (mark is null || payload.IsEmpty || StateMark.Parse(mark.Name)?.TryRemoveFrom(record.Content, out _) != true)
+        // What only looks like a mark stays in the bytes, so that an import stores exactly these. So does the mark that 0.5.0 imports.
+        if (mark is null or { IsChosen: true } || payload.IsEmpty
+            || StateMark.Parse(mark.Name)?.TryRemoveFrom(record.Content, out _) != true)
         {
             WriteContent(record.Content.Span);
             return;

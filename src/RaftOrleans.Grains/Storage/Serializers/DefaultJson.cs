@@ -43,26 +43,19 @@ internal sealed partial class DefaultJson(
     }
 
     /// <summary>Warns once for each stored member that the serializer has skipped.</summary>
-    /// <param name="isReplaced">Whether another serializer writes the state from now on.</param>
-    /// <exception cref="OrleansConfigurationException">
-    /// The application relies on that one for a member, and would never see its value.
-    /// </exception>
-    public void CheckMembers(ReadOnlySpan<byte> json, Type declared, bool isReplaced)
+    /// <returns>Those of them that the class tells another serializer to store.</returns>
+    public string[] CheckMembers(ReadOnlySpan<byte> json, Type declared)
     {
-        foreach ((Type type, string member, bool isDeclaredAsStored) in FindOrWarn(json, declared))
+        List<LostMember> lost = FindOrWarn(json, declared);
+        foreach ((Type type, string member, _) in lost)
         {
-            if (isReplaced && isDeclaredAsStored)
-            {
-                throw new OrleansConfigurationException(
-                    $"a state in grain storage '{storage}' cannot be read whole, because the default serializer wrote it and cannot set"
-                    + $" {type.Name}.{member}; give that property a setter with Newtonsoft's [JsonProperty]");
-            }
-
             if (!_logged.ContainsKey((type, member)) && _logged.Count < MaxWarnings && _logged.TryAdd((type, member), true))
             {
                 LogLost(storage, member, type);
             }
         }
+
+        return lost.Count == 0 ? [] : [.. lost.Where(static one => one.IsDeclaredAsStored).Select(static one => one.Member)];
     }
 
     /// <summary>The serializer has read this state, so a search that fails must not fail the read.</summary>

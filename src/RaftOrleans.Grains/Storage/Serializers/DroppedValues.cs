@@ -25,7 +25,7 @@ internal sealed partial class DroppedValues(string storage, ILogger logger)
 
         try
         {
-            foreach (string member in StateComparison.FindLosses(state, copy).Where(member => _logged.TryAdd(member, true)))
+            foreach (string member in StateComparison.FindLosses(state, copy, FieldUse.Unknown).Where(one => _logged.TryAdd(one, true)))
             {
                 LogDropped(storage, member, typeof(T), writer.Name);
             }

@@ -3,91 +3,84 @@ using System.Text.Json;
 namespace RaftOrleans.Grains;
 
 /// <summary>Compares a stored JSON state with what its serializer writes for the object that it has read from it.</summary>
+/// <remarks>
+/// It compares which members have values, and not the values themselves. A set may have another order by now, and a computed property
+/// another result. For the same reason, it skips truth values: one that depends on the time turns false by itself.
+/// </remarks>
 internal static class JsonComparison
 {
-    private static readonly JsonDocumentOptions AnyDepth = new() { MaxDepth = int.MaxValue };
+    /// <summary>No name of a member has it, as far as a comparison cares.</summary>
+    private const char Separator = '\0';
 
-    /// <returns>A member that has a value in the stored state, and none afterwards. Null also if the bytes are not JSON.</returns>
-    public static string? FindDropped(ReadOnlyMemory<byte> stored, Func<BinaryData> writeAgain)
+    /// <returns>The members that have a value in the stored state, and none afterwards. None also if the bytes are not JSON.</returns>
+    public static List<string> FindDropped(ReadOnlyMemory<byte> stored, Func<BinaryData> writeAgain)
     {
         if (JsonShapes.Of(stored.Span) is not (JsonShape.Object or JsonShape.Array or JsonShape.Metadata or JsonShape.Typed))
-        {
-            return null;
-        }
-
-        using JsonDocument before = JsonDocument.Parse(stored, AnyDepth);
-        using JsonDocument after = JsonDocument.Parse(writeAgain().ToMemory(), AnyDepth);
-        Stack<(JsonElement Before, JsonElement After, string Member)> open = new([(before.RootElement, after.RootElement, "its items")]);
-        while (open.TryPop(out (JsonElement Before, JsonElement After, string Member) pair))
-        {
-            (JsonElement was, JsonElement now) = (Unwrap(pair.Before), Unwrap(pair.After));
-            if (was.ValueKind == JsonValueKind.Object)
-            {
-                PairMembers(was, now).ForEach(open.Push);
-            }
-            else if (was.ValueKind == JsonValueKind.Array)
-            {
-                PairItems(was, now, pair.Member).ForEach(open.Push);
-            }
-            else if (!IsEmpty(was) && IsEmpty(now))
-            {
-                return pair.Member;
-            }
-        }
-
-        return null;
-    }
-
-    /// <summary>Metadata wraps a collection or bytes in an object.</summary>
-    private static JsonElement Unwrap(JsonElement value) =>
-        value.ValueKind == JsonValueKind.Object
-        && (value.TryGetProperty("$values", out JsonElement inner) || value.TryGetProperty("$value", out inner))
-            ? inner
-            : value;
-
-    private static List<(JsonElement, JsonElement, string)> PairMembers(JsonElement was, JsonElement now)
-    {
-        Dictionary<string, JsonElement> exact = new(StringComparer.Ordinal);
-        Dictionary<string, JsonElement> anyCase = new(StringComparer.OrdinalIgnoreCase);
-        foreach (JsonProperty member in now.ValueKind == JsonValueKind.Object ? [.. now.EnumerateObject()] : (JsonProperty[])[])
-        {
-            exact[member.Name] = anyCase[member.Name] = member.Value;
-        }
-
-        // A shared object has its members where it appears first.
-        if (exact.ContainsKey("$ref"))
         {
             return [];
         }
 
+        (HashSet<string> kept, HashSet<string> shared) = PathsIn(writeAgain().ToMemory());
         return
         [
-            .. was.EnumerateObject().Where(static member => member.Name is not ("$id" or "$ref" or "$type"))
-                .Select(member => (member.Value, Find(member.Name), member.Name)),
-        ];
-
-        JsonElement Find(string name) => exact.GetValueOrDefault(name, anyCase.GetValueOrDefault(name));
-    }
-
-    /// <summary>
-    /// A set may have another order now, so the items of a collection that has kept its length are only compared as objects.
-    /// </summary>
-    private static List<(JsonElement, JsonElement, string)> PairItems(JsonElement was, JsonElement now, string member)
-    {
-        JsonElement[] items = now.ValueKind == JsonValueKind.Array ? [.. now.EnumerateArray()] : [];
-        return
-        [
-            .. was.EnumerateArray().Index()
-                .Where(item => item.Index >= items.Length || item.Item.ValueKind is JsonValueKind.Object or JsonValueKind.Array)
-                .Select(item => (item.Item, items.ElementAtOrDefault(item.Index), member)),
+            .. PathsIn(stored).Filled.Where(path => !kept.Contains(path))
+                .Where(path => !shared.Any(start => path.StartsWith(start + Separator, StringComparison.OrdinalIgnoreCase)))
+                .Select(static path => path.Split(Separator)[^1]).Distinct().Order(StringComparer.Ordinal),
         ];
     }
 
-    private static bool IsEmpty(JsonElement value) => value.ValueKind switch
+    /// <summary>A path has the names from the root down to a member. All items of an array have the array's path.</summary>
+    /// <returns>The paths that have a value, and those that refer to an object whose members stand elsewhere.</returns>
+    private static (HashSet<string> Filled, HashSet<string> Shared) PathsIn(ReadOnlyMemory<byte> json)
     {
-        JsonValueKind.Undefined or JsonValueKind.Null or JsonValueKind.False => true,
-        JsonValueKind.Number => value.TryGetDouble(out double number) && number == 0,
-        JsonValueKind.String => value.ValueEquals(""u8),
+        HashSet<string> filled = new(StringComparer.OrdinalIgnoreCase);
+        HashSet<string> shared = new(StringComparer.OrdinalIgnoreCase);
+        using JsonDocument document = JsonDocument.Parse(json, new JsonDocumentOptions { MaxDepth = int.MaxValue });
+        Stack<(JsonElement Value, string Path)> open = new([(document.RootElement, "its items")]);
+        while (open.TryPop(out (JsonElement Value, string Path) next))
+        {
+            if (next.Value.ValueKind == JsonValueKind.Object)
+            {
+                foreach (JsonProperty member in next.Value.EnumerateObject())
+                {
+                    Add(member, next.Path);
+                }
+            }
+            else if (next.Value.ValueKind == JsonValueKind.Array)
+            {
+                next.Value.EnumerateArray().ToList().ForEach(item => open.Push((item, next.Path)));
+            }
+            else if (HasValue(next.Value))
+            {
+                filled.Add(next.Path);
+            }
+        }
+
+        return (filled, shared);
+
+        void Add(JsonProperty member, string owner)
+        {
+            switch (member.Name)
+            {
+                case "$id" or "$type":
+                    break;
+                case "$ref":
+                    shared.Add(owner);
+                    break;
+                case "$values" or "$value":
+                    open.Push((member.Value, owner));
+                    break;
+                default:
+                    open.Push((member.Value, owner + Separator + member.Name));
+                    break;
+            }
+        }
+    }
+
+    private static bool HasValue(JsonElement value) => value.ValueKind switch
+    {
+        JsonValueKind.Number => !value.TryGetDouble(out double number) || number != 0,
+        JsonValueKind.String => !value.ValueEquals(""u8),
         _ => false,
     };
 }

@@ -51,15 +51,9 @@ internal sealed class SerializerChoice(string storage, MarkedSerializer usual, I
             return OrleansJson;
         }
 
-        if (mark.Class == nameof(OrleansGrainStorageSerializer))
-        {
-            return new OrleansGrainStorageSerializer(services.GetRequiredService<Serializer>());
-        }
-
-        // The application may have renamed its key, or moved the serializer. Other settings would show as a dropped value.
-        IGrainStorageSerializer writer = (Chosen ?? usual).Serializer;
-        bool isJson = writer is JsonGrainStorageSerializer or SystemTextJsonGrainStorageSerializer;
-        return MissingKey is null && isJson && mark.Fits(writer) ? writer : throw Missing(mark);
+        return mark.Class == nameof(OrleansGrainStorageSerializer)
+            ? new OrleansGrainStorageSerializer(services.GetRequiredService<Serializer>())
+            : throw Missing(mark);
     }
 
     private IEnumerable<IGrainStorageSerializer?> CandidatesFor(StateMark mark)

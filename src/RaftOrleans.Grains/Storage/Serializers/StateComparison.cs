@@ -1,108 +1,59 @@
 using System.Collections;
 using System.Collections.Concurrent;
-using System.Reflection;
+using System.Globalization;
 using System.Runtime.CompilerServices;
-using System.Runtime.Serialization;
 using System.Text.Json;
-using System.Text.Json.Serialization;
-using RaftOrleans.Values;
 
 namespace RaftOrleans.Grains;
 
 /// <summary>Compares a state, field by field, with the copy that a serializer has written and read.</summary>
 internal sealed class StateComparison
 {
-    private const BindingFlags OwnMembers =
-        BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
-
-    private static readonly ConcurrentDictionary<Type, (FieldInfo Field, string Name)[]> Fields = new();
-
     /// <summary>A list of any length must not overflow the stack.</summary>
-    private readonly Stack<(object? Value, object? Copy, string Member)> _open = [];
+    private readonly Stack<(object? Value, object? Copy, StateField? Member)> _open = [];
     private readonly HashSet<object> _seen = new(ReferenceEqualityComparer.Instance);
-    private readonly SortedSet<string> _losses = new(StringComparer.Ordinal);
+    private readonly FieldUse _least;
 
+    private StateComparison(FieldUse least) => _least = least;
+
+    /// <param name="least">A difference in a field with a less certain use does not count.</param>
     /// <returns>The members whose values differ, each as its class and name.</returns>
-    public static List<string> FindLosses(object? state, object? copy)
+    public static List<string> FindLosses(object? state, object? copy, FieldUse least)
     {
-        StateComparison comparison = new();
-        comparison._open.Push((state, copy, "its value"));
-        while (comparison._open.TryPop(out (object? Value, object? Copy, string Member) pair))
+        StateComparison comparison = new(least);
+        SortedSet<string> losses = new(StringComparer.Ordinal);
+        comparison._open.Push((state, copy, null));
+        while (comparison._open.TryPop(out (object? Value, object? Copy, StateField? Member) pair))
         {
-            if (!comparison.MayBeEqual(pair.Value, pair.Copy, pair.Member))
+            if (!comparison.MayBeEqual(pair.Value, pair.Copy, pair.Member) && (pair.Member is null || pair.Member.Use >= least))
             {
-                comparison._losses.Add(pair.Member);
+                losses.Add(pair.Member?.Name ?? "its value");
             }
         }
 
-        return [.. comparison._losses];
+        return [.. losses];
     }
 
-    private static bool IsOfPlatform(Type type) => type.Namespace?.Split('.')[0] is "System" or "Newtonsoft";
-
     /// <summary>The fields of these types hold caches and handles, and their own equality says what counts.</summary>
-    private static bool HasOwnEquality(object value) => value switch
+    private static bool HasOwnEquality(object? value) => value switch
     {
-        string or Enum or IAddressable or GrainId or SiloAddress or Type or Newtonsoft.Json.Linq.JValue => true,
+        null or string or Enum or IAddressable or GrainId or SiloAddress or Type or Newtonsoft.Json.Linq.JValue => true,
         IEnumerable => false,
-        _ => IsOfPlatform(value.GetType()) && !value.GetType().IsGenericType
+        _ => StateField.IsOfPlatform(value.GetType()) && !value.GetType().IsGenericType
             && value.GetType().GetMethod(nameof(Equals), [typeof(object)])!.DeclaringType != typeof(object),
     };
 
-    private static IEnumerable<(FieldInfo Field, string Name)> FieldsOf(Type type)
-    {
-        // The items of a collection are compared instead of its buckets.
-        bool isCollection = type.IsAssignableTo(typeof(IEnumerable));
-        for (Type? level = type; level is not null && !(isCollection && IsOfPlatform(level)); level = level.BaseType)
-        {
-            foreach (FieldInfo field in level.GetFields(OwnMembers))
-            {
-                MemberInfo member = PropertyOf(field) ?? (MemberInfo)field;
-                if (!IsTransient(field, member))
-                {
-                    yield return (field, $"{TypeText.Of(level)}.{TypeText.Of(field)}");
-                }
-            }
-        }
-    }
+    /// <summary>JSON does not keep the width of a number in a member of type object.</summary>
+    private static bool AreSameNumber(object value, object copy) => value is IConvertible one && copy is IConvertible other
+        && one.GetTypeCode() is >= TypeCode.SByte and <= TypeCode.Decimal
+        && other.GetTypeCode() is >= TypeCode.SByte and <= TypeCode.Decimal
+        && one.ToString(CultureInfo.InvariantCulture) == other.ToString(CultureInfo.InvariantCulture);
 
-    private static PropertyInfo? PropertyOf(FieldInfo field) => field.IsDefined(typeof(CompilerGeneratedAttribute))
-        ? field.DeclaringType!.GetProperty(TypeText.Of(field), OwnMembers)
-        : null;
-
-    /// <summary>Whether the application has declared that the field is not stored.</summary>
-    private static bool IsTransient(FieldInfo field, MemberInfo member)
-    {
-        if (field.IsDefined(typeof(NonSerializedAttribute)) || field.FieldType.IsPointer
-            || field.FieldType.IsAssignableTo(typeof(Delegate)))
-        {
-            return true;
-        }
-
-        // Orleans' serializer stores a member with an Id whatever the JSON serializers are told.
-        bool isIgnored = member.GetCustomAttributes().Any(static attribute => attribute is IgnoreDataMemberAttribute
-            or Newtonsoft.Json.JsonIgnoreAttribute
-            or JsonIgnoreAttribute { Condition: JsonIgnoreCondition.Always });
-        if (isIgnored)
-        {
-            return !member.IsDefined(typeof(IdAttribute));
-        }
-
-        // Such a class says which of its private fields it stores.
-        return field.DeclaringType!.IsDefined(typeof(GenerateSerializerAttribute), inherit: false) && member == field && !field.IsPublic
-            && field.CustomAttributes.All(static attribute => attribute.AttributeType.Namespace == typeof(NullableAttribute).Namespace)
-            && !field.IsDefined(typeof(CompilerGeneratedAttribute));
-    }
-
-    private static (FieldInfo Field, string Name)[] FieldsIn(object value) =>
-        Fields.GetOrAdd(value.GetType(), static type => [.. FieldsOf(type)]);
-
-    /// <summary>The application knows no field of a pair or a tuple, so the member that holds it is named.</summary>
-    private static string NameIn((FieldInfo Field, string Name) inner, string outer) =>
-        IsOfPlatform(inner.Field.DeclaringType!) ? outer : inner.Name;
+    private static bool IsUnordered(Type type) => type.IsGenericType && (type.GetGenericTypeDefinition() == typeof(ConcurrentBag<>)
+        || type.GetInterfaces().Any(static one => one.IsGenericType && one.GetGenericTypeDefinition() == typeof(ISet<>)));
 
     /// <returns>True if only the pairs that it has opened can differ.</returns>
-    private bool MayBeEqual(object? value, object? copy, string member)
+    private bool MayBeEqual(object? value, object? copy, StateField? member)
     {
         if (value is null || copy is null)
         {
@@ -111,19 +62,19 @@ internal sealed class StateComparison
 
         if (value is JsonElement { ValueKind: not JsonValueKind.Undefined } json)
         {
-            return copy is JsonElement { ValueKind: not JsonValueKind.Undefined } other
-                && JsonElement.DeepEquals(json, other);
+            return copy is JsonElement { ValueKind: not JsonValueKind.Undefined } other && JsonElement.DeepEquals(json, other);
         }
 
         if (HasOwnEquality(value))
         {
-            return value.Equals(copy);
+            return value.Equals(copy) || AreSameNumber(value, copy);
         }
 
         // A member that is declared as an interface may come back as another collection.
+        Type type = value.GetType();
         bool isAnyCollection = value is IEnumerable && copy is IEnumerable
-            && (FieldsIn(value).Length == 0 || value.GetType().IsDefined(typeof(CompilerGeneratedAttribute)));
-        if (value.GetType() != copy.GetType() && !isAnyCollection)
+            && (StateField.Of(type).Length == 0 || type.IsDefined(typeof(CompilerGeneratedAttribute), inherit: false));
+        if (type != copy.GetType() && !isAnyCollection)
         {
             return false;
         }
@@ -133,15 +84,21 @@ internal sealed class StateComparison
             return true;
         }
 
-        if (value.GetType() == copy.GetType())
+        foreach (StateField field in type == copy.GetType() ? StateField.Of(type) : [])
         {
-            Array.ForEach(FieldsIn(value), one => _open.Push((one.Field.GetValue(value), one.Field.GetValue(copy), NameIn(one, member))));
+            if (IsCompared(field))
+            {
+                _open.Push((field.Field.GetValue(value), field.Field.GetValue(copy), field.Name is null ? member : field));
+            }
         }
 
-        return value is not IEnumerable items || OpenItems(items, (IEnumerable)copy, member);
+        return !StateField.IsCollection(type) || OpenItems((IEnumerable)value, (IEnumerable)copy, member);
     }
 
-    private bool OpenItems(IEnumerable items, IEnumerable copy, string member)
+    /// <summary>A field of unknown use may hold an object with stored ones.</summary>
+    private bool IsCompared(StateField field) => field.Use != FieldUse.Cache || _least == FieldUse.Cache;
+
+    private bool OpenItems(IEnumerable items, IEnumerable copy, StateField? member)
     {
         List<object?> values = [.. items.Cast<object?>()];
         List<object?> copies = [.. copy.Cast<object?>()];
@@ -150,14 +107,24 @@ internal sealed class StateComparison
             return false;
         }
 
-        // The order of a concurrent dictionary depends on how it has grown.
         if (items is IDictionary map && copy is IDictionary other && map.Keys.Cast<object>().All(other.Contains))
         {
             values = [.. map.Keys.Cast<object>().Select(key => map[key])];
             copies = [.. map.Keys.Cast<object>().Select(key => other[key])];
         }
+        else if (IsUnordered(items.GetType()))
+        {
+            values = [.. values.OrderBy(SortKeyOf, StringComparer.Ordinal)];
+            copies = [.. copies.OrderBy(SortKeyOf, StringComparer.Ordinal)];
+        }
 
         values.Zip(copies).ToList().ForEach(pair => _open.Push((pair.First, pair.Second, member)));
         return true;
     }
+
+    /// <summary>Brings equal items of two sets to the same places, by their plain values.</summary>
+    private string SortKeyOf(object? item) => HasOwnEquality(item)
+        ? $"{item}"
+        : string.Join('\0', StateField.Of(item!.GetType()).Where(IsCompared)
+            .Select(field => field.Field.GetValue(item)).Where(HasOwnEquality));
 }

@@ -41,17 +41,17 @@ internal sealed partial class StateSerializer(SerializerChoice choice, DefaultJs
         T? copy = ReadBack<T>(writer, payload);
         if (whyNotChosen is not null)
         {
-            RequireNone<T>(StateComparison.FindLosses(input, copy), whyNotChosen);
+            // A storage may always have had a mistyped key, and must keep running with classes that do not say what they store.
+            FieldUse least = choice.MissingKey is null ? FieldUse.Unknown : FieldUse.Stored;
+            RequireNone<T>(StateComparison.FindLosses(input, copy, least), whyNotChosen);
             WarnOfDefaultFormat<T>(active, whyNotChosen);
         }
         else if (_replaced.TryGetValue(typeof(T), out IGrainStorageSerializer? replaced))
         {
             RequireNone<T>(FindNewLosses(input, copy, replaced), $"it changes from {replaced.GetType().Name} to '{writer.Mark.Name}'");
         }
-        else
-        {
-            _dropped.Note(input, copy, writer.Mark);
-        }
+
+        _dropped.Note(input, copy, writer.Mark);
 
         // No bytes are no state, for every version.
         StateMark? mark = payload.ToMemory().IsEmpty ? null : MarkOf(writer, active);
@@ -63,38 +63,37 @@ internal sealed partial class StateSerializer(SerializerChoice choice, DefaultJs
     {
         (IGrainStorageSerializer reader, ReadOnlyMemory<byte> payload, StateMark? other) = FindReader(input.ToMemory(), typeof(T));
         T? state = reader.Deserialize<T>(payload);
+        string[] unset = reader == json?.Serializer ? json.CheckMembers(payload.Span, typeof(T)) : [];
+        bool isReplaced = reader != _writer.Serializer;
 
         // The next write changes the format, after which no build could read a dropped value. A reader for this very mark accepts that.
-        if (other is not null && choice.FindKeyed(other.ServiceKey) is null
-            && JsonComparison.FindDropped(payload, () => reader.Serialize(state)) is { } dropped)
+        if (other is not null && choice.FindKeyed(other.ServiceKey) is null)
         {
-            throw new OrleansConfigurationException(
-                $"a state of the earlier serializer '{other.Name}' in grain storage '{choice.Storage}' is not read, because"
-                + $" {typeof(T)} would"
-                + $" lose the value of '{dropped}'; let that serializer set the member, or accept the loss by registering it with"
-                + $" AddKeyedSingleton<{nameof(IGrainStorageSerializer)}>(\"{other.ServiceKey}\", ...)");
+            RequireRead<T>(JsonComparison.FindDropped(payload, WriteAgain), other);
+        }
+        else if (other is null && isReplaced && unset.Length > 0)
+        {
+            RequireRead<T>([.. JsonComparison.FindDropped(payload, WriteAgain).Intersect(unset)], mark: null);
         }
 
-        if (reader != _writer.Serializer)
+        if (isReplaced)
         {
             _replaced[typeof(T)] = reader;
         }
 
-        if (reader == json?.Serializer)
-        {
-            json.CheckMembers(payload.Span, typeof(T), isReplaced: reader != _writer.Serializer);
-        }
-
         return state;
+
+        BinaryData WriteAgain() => reader.Serialize(state);
     }
 
     /// <summary>A value that the earlier serializer has not stored either, such as a cache, is no loss.</summary>
     private static List<string> FindNewLosses<T>(T? state, T? copy, IGrainStorageSerializer replaced)
     {
-        List<string> losses = StateComparison.FindLosses(state, copy);
+        List<string> losses = StateComparison.FindLosses(state, copy, FieldUse.Cache);
         if (losses.Count > 0)
         {
-            losses.RemoveAll(StateComparison.FindLosses(state, replaced.Deserialize<T>(replaced.Serialize(state))).Contains);
+            T? earlier = replaced.Deserialize<T>(replaced.Serialize(state));
+            losses.RemoveAll(StateComparison.FindLosses(state, earlier, FieldUse.Cache).Contains);
         }
 
         return losses;
@@ -144,6 +143,21 @@ internal sealed partial class StateSerializer(SerializerChoice choice, DefaultJs
                 + $" cannot read it back: {failure.Message}",
                 failure);
         }
+    }
+
+    private void RequireRead<T>(List<string> dropped, StateMark? mark)
+    {
+        if (dropped.Count == 0)
+        {
+            return;
+        }
+
+        string acceptance = mark is null
+            ? ""
+            : $", or accept the loss by registering it with AddKeyedSingleton<IGrainStorageSerializer>(\"{mark.ServiceKey}\", ...)";
+        throw new OrleansConfigurationException(
+            $"a state of an earlier serializer in grain storage '{choice.Storage}' is not read, because {typeof(T)} would lose the value"
+            + $" of '{dropped[0]}'; let the serializer '{(mark ?? choice.Usual.Mark).Name}' set that member{acceptance}");
     }
 
     private void RequireNone<T>(List<string> losses, string cause)

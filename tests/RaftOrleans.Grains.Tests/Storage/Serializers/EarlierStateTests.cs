@@ -97,7 +97,7 @@ public sealed class EarlierStateTests
 
         Exception refusal = Assert.Throws<OrleansConfigurationException>(() => Read<GuardedAccount>(build.Open(), Typed));
 
-        Assert.Contains("cannot set GuardedAccount.Balance", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains("would lose the value of 'Balance'", refusal.Message, StringComparison.Ordinal);
     }
 
     [Fact]

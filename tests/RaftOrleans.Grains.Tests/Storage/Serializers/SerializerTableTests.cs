@@ -66,7 +66,8 @@ public sealed class SerializerTableTests(ITestOutputHelper output) : IDisposable
     private bool HasNoReader(string row)
     {
         (string account, string first, string next) = (row.Split(": ")[0], row.Split(": ")[1].Split(" to ")[0], row.Split(" to ")[1]);
-        return (first, next) is ("key=json", "unregistered") or ("json-default", "none" or "untyped" or "key=newtonsoft" or "unregistered")
+        return (first, next) is ("key=json" or "key=newtonsoft", "unregistered")
+            || (first == "json-default" && !next.Contains(first, StringComparison.Ordinal))
             || _rows[$"{account}: {first} to {first}"].Theirs != Right;
     }
 

@@ -1,4 +1,6 @@
 using System.Collections.Concurrent;
+using System.Collections.Immutable;
+using System.Diagnostics.CodeAnalysis;
 using System.Text.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Orleans.Serialization;
@@ -96,6 +98,9 @@ public sealed class StateSerializerTests
         using ApplicationBuild corrected = new("key=json");
         Assert.Equal(100, build.Open().Deserialize<GrownAccount>(stored)!.Balance);
         Assert.Equal(100, corrected.Open().Deserialize<GrownAccount>(stored)!.Balance);
+        Counting unmarked = new() { Number = 7 };
+        unmarked.Count();
+        Assert.Equal(7, build.Open().Deserialize<Counting>(build.Open().Serialize(unmarked))!.Number);
     }
 
     [Fact]
@@ -156,6 +161,45 @@ public sealed class StateSerializerTests
     }
 
     [Fact]
+    public void Nor_does_another_order_of_a_set_or_a_computed_truth_value_stop_it()
+    {
+        using ApplicationBuild first = new("none", more: AllowAllTypes);
+        using ApplicationBuild next = new("key=json", more: AllowAllTypes);
+        StateSerializer serializer = next.Open();
+        Lease state = new() { Holders = [.. Enumerable.Range(0, 30).Select(static number => new Counting { Number = number % 3 })] };
+        state.Renew();
+
+        Lease read = serializer.Deserialize<Lease>(first.Open().Serialize(state))!;
+
+        Assert.Equal(30, serializer.Deserialize<Lease>(serializer.Serialize(read))!.Holders.Count);
+    }
+
+    [Theory]
+    [InlineData("key=binary", "key=json")]
+    [InlineData("key=binary", "key=json unregistered")]
+    public void A_change_of_format_does_not_drop_a_field_behind_a_property(string firstSetUp, string nextSetUp)
+    {
+        using ApplicationBuild first = new(firstSetUp);
+        using ApplicationBuild next = new(nextSetUp);
+        StateSerializer serializer = next.Open();
+        Backed read = serializer.Deserialize<Backed>(first.Open().Serialize(new Backed { Balance = 100 }))!;
+
+        Exception refusal = Assert.Throws<InvalidOperationException>(() => serializer.Serialize(read));
+
+        Assert.Contains("would lose Backed._cents", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Another_key_does_not_stand_in_for_a_missing_one_of_the_same_class()
+    {
+        using ApplicationBuild first = new("key=json");
+        using ApplicationBuild next = new("key=other unregistered", more: static services =>
+            services.AddKeyedSingleton<IGrainStorageSerializer, SystemTextJsonGrainStorageSerializer>("other"));
+
+        Assert.Throws<OrleansConfigurationException>(() => next.Open().Deserialize<OpenAccount>(first.Open().Serialize(new OpenAccount())));
+    }
+
+    [Fact]
     public void A_serializer_may_move_from_the_options_to_a_key()
     {
         using ApplicationBuild first = new("none", more: static services => services.AddOptions<RaftGrainStorageOptions>("Default")
@@ -173,6 +217,17 @@ public sealed class StateSerializerTests
     private sealed class AsInAnApplication : ITypeNameFilter
     {
         public bool? IsTypeNameAllowed(string typeName, string assemblyName) => typeName == typeof(UnmarkedItem).FullName ? false : null;
+    }
+
+    private sealed class Lease
+    {
+        private int _renewals;
+
+        public ImmutableHashSet<Counting> Holders { get; init; } = [];
+
+        public bool IsValid => _renewals > 0;
+
+        public void Renew() => _renewals++;
     }
 
     private sealed class Counting
@@ -198,6 +253,10 @@ public sealed class StateSerializerTests
 
         public ConcurrentDictionary<string, (int Count, DateTime At)> Map { get; init; } = new();
 
+        public ConcurrentBag<int> Bag { get; init; } = [];
+
+        public Dictionary<string, object> Boxed { get; init; } = [];
+
         public Uri? Link { get; init; }
 
         public decimal? Price { get; init; }
@@ -218,6 +277,8 @@ public sealed class StateSerializerTests
                 Number = 7,
                 Names = { "hat" },
                 Map = new(Enumerable.Range(0, 100).ToDictionary(static key => $"{key}", static key => (key, DateTime.UnixEpoch))),
+                Bag = { 1, 2, 3 },
+                Boxed = { ["count"] = 1 },
                 Link = new Uri("urn:hat"),
                 Price = 1.50m,
                 Bytes = [1, 2],
@@ -234,3 +295,18 @@ public sealed class StateSerializerTests
 public class Item;
 
 public sealed class UnmarkedItem : Item;
+
+[GenerateSerializer]
+[Alias(nameof(Backed))]
+[SuppressMessage("Usage", "ORLEANS0004", Justification = "The property stores the field.")]
+public sealed class Backed
+{
+    private long _cents;
+
+    [Id(0)]
+    public long Balance
+    {
+        get => _cents / 100;
+        internal set => _cents = value * 100;
+    }
+}
