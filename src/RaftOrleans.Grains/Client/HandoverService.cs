@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using Microsoft.Extensions.Logging;
 
 namespace RaftOrleans.Grains;
@@ -23,8 +24,21 @@ internal sealed partial class HandoverService(SiloLab groups, SiloNodes nodes, I
         }
 
         using TimeLimit limit = new(Patience, time, cancellation);
-        await Parallel.ForEachAsync(nodes.LedGroups, new ParallelOptions { MaxDegreeOfParallelism = AtOnce, CancellationToken = limit.Token }, HandOverAsync)
-            .ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        ConcurrentDictionary<string, bool> untried =
+            new(nodes.LedGroups.Distinct().Select(static group => KeyValuePair.Create(group, true)));
+        ParallelOptions atOnce = new() { MaxDegreeOfParallelism = AtOnce, CancellationToken = limit.Token };
+        await Parallel.ForEachAsync(untried.Keys, atOnce, TryAsync).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!untried.IsEmpty)
+        {
+            string names = string.Join(", ", untried.Keys.Order(StringComparer.Ordinal));
+            LogNoTime(names);
+        }
+
+        ValueTask TryAsync(string group, CancellationToken token)
+        {
+            untried.TryRemove(group, out _);
+            return HandOverAsync(group, token);
+        }
     }
 
     private async ValueTask HandOverAsync(string group, CancellationToken cancellation)
@@ -41,6 +55,9 @@ internal sealed partial class HandoverService(SiloLab groups, SiloNodes nodes, I
 
     [LoggerMessage(Level = LogLevel.Information, Message = "Group '{Group}' has to elect a leader, because this silo stops: {Reason}")]
     private partial void LogNotHandedOver(string group, string reason);
+
+    [LoggerMessage(Level = LogLevel.Information, Message = "These groups have to elect a leader, because the stop has no time: {Groups}")]
+    private partial void LogNoTime(string groups);
 }
 
 /// <summary>Hands the leadership of a group over from one silo to a voter on another (dissertation, section 3.10).</summary>

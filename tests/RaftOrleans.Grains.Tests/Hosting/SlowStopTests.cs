@@ -82,6 +82,26 @@ public sealed class SlowStopTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task A_slow_service_finds_the_grains_that_cannot_save_as_they_were()
+    {
+        (IForgetful tally, int count) = (null!, 0);
+        _silos.Application = builder => builder.Services.AddHostedService(_ => new SlowService(async _ =>
+        {
+            await _silos.UntilAsync(() => _silos.Diaries.Saved.Contains("saving"), "an early round has ended");
+            count = await tally.CountAsync();
+        }));
+        await _silos.StartAsync(0);
+        await _silos.UntilGroupsExistAsync();
+        tally = _silos[0].Get<IGrainFactory>().GetGrain<IForgetful>("tally");
+        await tally.CountAsync();
+        await _silos.Diary(0, "saving").ReadAsync();
+
+        await _silos.StopAsync(0);
+
+        Assert.Equal(2, count);
+    }
+
+    [Fact]
     public async Task A_stop_without_any_time_names_its_groups_and_grains()
     {
         await StartAsync(static _ => { });
@@ -116,4 +136,19 @@ public sealed class SlowStopTests : IAsyncLifetime
 
         public Task StopAsync(CancellationToken cancellationToken) => stop(cancellationToken);
     }
+}
+
+[Alias(nameof(IForgetful))]
+public interface IForgetful : IGrainWithStringKey
+{
+    [Alias(nameof(CountAsync))]
+    Task<int> CountAsync();
+}
+
+/// <summary>It counts its calls in memory.</summary>
+public sealed class Forgetful : Grain, IForgetful
+{
+    private int _calls;
+
+    public Task<int> CountAsync() => Task.FromResult(++_calls);
 }

@@ -6,7 +6,8 @@ namespace RaftOrleans.Grains;
 /// <summary>Deactivates the application's grains again and again while the stop waits for other services, or for the hand-over.</summary>
 /// <remarks>
 /// Grains that save on deactivation would otherwise lose their changes to a kill, or to the host's timeout. The first period passes
-/// without that, so that the requests and services of a quick stop find their grains as they were.
+/// without that, so that the requests and services of a quick stop find their grains as they were. Grains that cannot save stay
+/// until the last round, because a deactivation would end the enumerations and long polls that the application is draining.
 /// </remarks>
 internal sealed class EarlySaves(
     ApplicationGrains grains,
@@ -65,7 +66,7 @@ internal sealed class EarlySaves(
             if (machines.Any() || handover.IsRunning)
             {
                 _hasSaved = true;
-                grains.DeactivateAsync(grains.Activated, _timeout.Token).Ignore();
+                grains.DeactivateAsync([.. grains.Activated.Where(SavingGrains.MaySave)], _timeout.Token).Ignore();
             }
         }
     }
