@@ -27,6 +27,9 @@ internal sealed class DocumentGrainStorage(
 
     public IGrainStorageSerializer Serializer => serializer;
 
+    /// <summary>Null for a storage of the library's own records.</summary>
+    private StateSerializer? States => serializer as StateSerializer;
+
     /// <summary>A storage of the same name that this one replaces has made Orleans expect this interface.</summary>
     public void Participate(ISiloLifecycle lifecycle)
     {
@@ -56,7 +59,7 @@ internal sealed class DocumentGrainStorage(
         ReadOnlyMemory<byte>? bytes = null;
         try
         {
-            bytes = Serialize(stateName, grainId, grainState.State);
+            bytes = Serialize(stateName, grainId, grainState);
             journal?.BeginWrite();
             await ReplaceAsync(stateName, grainId, grainState, bytes.Value, cancellationToken);
         }
@@ -67,6 +70,7 @@ internal sealed class DocumentGrainStorage(
         }
 
         journal?.Note(VersionOf(grainState.ETag), bytes.Value);
+        States?.Forget(grainState);
         grainState.RecordExists = true;
     }
 
@@ -92,6 +96,7 @@ internal sealed class DocumentGrainStorage(
         }
 
         Fence?.JournalOf<T>(grainId)?.Note(VersionOf(grainState.ETag), default);
+        States?.Forget(grainState);
         grainState.RecordExists = false;
         grainState.State = NewState<T>();
     }
@@ -116,7 +121,7 @@ internal sealed class DocumentGrainStorage(
             bytes = version == 0 ? await ReadEarlierAsync(stateName, grain, cancellation) : bytes;
             try
             {
-                state = Deserialize<T>(bytes);
+                state = Deserialize(bytes, grainState);
             }
             catch (Exception failure) when (journal is not null)
             {
@@ -130,20 +135,26 @@ internal sealed class DocumentGrainStorage(
         async Task<bool> IsCrowdedAsync() => documents is StorageGroups groups && await groups.IsCrowdedAsync(name, cancellation);
     }
 
-    private Task WhenVersionIsKnown(CancellationToken cancellation) =>
-        serializer is StateSerializer states ? states.Ready.WaitAsync(cancellation) : Task.CompletedTask;
+    private Task WhenVersionIsKnown(CancellationToken cancellation) => States?.Ready.WaitAsync(cancellation) ?? Task.CompletedTask;
 
-    private ReadOnlyMemory<byte> Serialize<T>(string stateName, GrainId grain, T? state)
+    private ReadOnlyMemory<byte> Serialize<T>(string stateName, GrainId grain, IGrainState<T> holder)
     {
-        StateTypes<T>.RequireUnchanged(state);
-        ReadOnlyMemory<byte> bytes = serializer.Serialize(state).ToMemory();
+        StateTypes<T>.RequireUnchanged(holder.State);
+        ReadOnlyMemory<byte> bytes = (States?.Serialize(holder.State, holder) ?? serializer.Serialize(holder.State)).ToMemory();
         (documents as StorageGroups)?.RequireFit(stateName, grain, bytes);
         return bytes;
     }
 
-    private T Deserialize<T>(ReadOnlyMemory<byte> bytes)
+    private T Deserialize<T>(ReadOnlyMemory<byte> bytes, IGrainState<T> holder)
     {
-        T state = (bytes.IsEmpty ? default : serializer.Deserialize<T>(bytes)) ?? NewState<T>();
+        States?.Forget(holder);
+        T? state = default;
+        if (!bytes.IsEmpty)
+        {
+            state = States is null ? serializer.Deserialize<T>(bytes) : States.Deserialize<T>(new BinaryData(bytes), holder);
+        }
+
+        state ??= NewState<T>();
         StateTypes<T>.RequireUnchanged(state);
         return state;
     }

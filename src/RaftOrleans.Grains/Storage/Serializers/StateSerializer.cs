@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using System.Runtime.CompilerServices;
 using Microsoft.Extensions.Logging;
 using Orleans.Serialization;
 using Orleans.Storage;
@@ -23,18 +24,31 @@ internal sealed partial class StateSerializer(SerializerChoice choice, DefaultJs
     private readonly DroppedValues _dropped = new(choice.Storage, logger);
     private readonly ConcurrentDictionary<string, IGrainStorageSerializer> _readers = new(StringComparer.Ordinal);
 
-    /// <summary>
-    /// For each class, another serializer than the writer that has read one of its states. The next write changes the format.
-    /// </summary>
-    private readonly ConcurrentDictionary<Type, IGrainStorageSerializer> _replaced = new();
+    /// <summary>The holders of states that another serializer than the writer has read. Their next write changes the format.</summary>
+    private readonly ConditionalWeakTable<object, IGrainStorageSerializer> _replaced = [];
     private readonly ConcurrentDictionary<Type, bool> _unsupported = new();
     private int _hasWarned;
 
     /// <inheritdoc cref="StorageVersion.Ready"/>
     public Task Ready => version.Ready;
 
+    public BinaryData Serialize<T>(T? input) => Serialize(input, holder: null);
+
+    public T? Deserialize<T>(BinaryData input) => Deserialize<T>(input, holder: null);
+
+    /// <summary>Notes that the stored state of this holder no longer has an earlier format.</summary>
+    public void Forget(object holder)
+    {
+        // Only the lookup takes no lock.
+        if (_replaced.TryGetValue(holder, out _))
+        {
+            _replaced.Remove(holder);
+        }
+    }
+
+    /// <param name="holder">The object that has read the stored state.</param>
     /// <exception cref="InvalidOperationException">The state could not be read back, or would lose a value.</exception>
-    public BinaryData Serialize<T>(T? input)
+    public BinaryData Serialize<T>(T? input, object? holder)
     {
         int active = version.Active();
         (MarkedSerializer writer, BinaryData payload, string? whyNotChosen) = Write(input, active);
@@ -46,7 +60,7 @@ internal sealed partial class StateSerializer(SerializerChoice choice, DefaultJs
             RequireNone<T>(StateComparison.FindLosses(input, copy, least), whyNotChosen);
             WarnOfDefaultFormat<T>(active, whyNotChosen);
         }
-        else if (_replaced.TryGetValue(typeof(T), out IGrainStorageSerializer? replaced))
+        else if (holder is not null && _replaced.TryGetValue(holder, out IGrainStorageSerializer? replaced))
         {
             RequireNone<T>(FindNewLosses(input, copy, replaced), $"it changes from {replaced.GetType().Name} to '{writer.Mark.Name}'");
         }
@@ -59,7 +73,7 @@ internal sealed partial class StateSerializer(SerializerChoice choice, DefaultJs
     }
 
     /// <exception cref="OrleansConfigurationException">The serializer of the state is missing or unknown.</exception>
-    public T? Deserialize<T>(BinaryData input)
+    public T? Deserialize<T>(BinaryData input, object? holder)
     {
         (IGrainStorageSerializer reader, ReadOnlyMemory<byte> payload, StateMark? other) = FindReader(input.ToMemory(), typeof(T));
         T? state = reader.Deserialize<T>(payload);
@@ -76,9 +90,9 @@ internal sealed partial class StateSerializer(SerializerChoice choice, DefaultJs
             RequireRead<T>([.. JsonComparison.FindDropped(payload, WriteAgain).Intersect(unset)], mark: null);
         }
 
-        if (isReplaced)
+        if (isReplaced && holder is not null)
         {
-            _replaced[typeof(T)] = reader;
+            _replaced.AddOrUpdate(holder, reader);
         }
 
         return state;

@@ -109,10 +109,10 @@ public sealed class StateSerializerTests
         using ApplicationBuild first = new("none", more: AllowAllTypes);
         using ApplicationBuild next = new("key=json", more: AllowAllTypes);
         StateSerializer serializer = next.Open();
-        Counting state = serializer.Deserialize<Counting>(first.Open().Serialize(new Counting { Number = 7 }))!;
+        Counting state = serializer.Deserialize<Counting>(first.Open().Serialize(new Counting { Number = 7 }), holder: this)!;
         state.Count();
 
-        Assert.Equal(7, serializer.Deserialize<Counting>(serializer.Serialize(state))!.Number);
+        Assert.Equal(7, serializer.Deserialize<Counting>(serializer.Serialize(state, holder: this))!.Number);
     }
 
     [Theory]
@@ -169,9 +169,9 @@ public sealed class StateSerializerTests
         Lease state = new() { Holders = [.. Enumerable.Range(0, 30).Select(static number => new Counting { Number = number % 3 })] };
         state.Renew();
 
-        Lease read = serializer.Deserialize<Lease>(first.Open().Serialize(state))!;
+        Lease read = serializer.Deserialize<Lease>(first.Open().Serialize(state), holder: this)!;
 
-        Assert.Equal(30, serializer.Deserialize<Lease>(serializer.Serialize(read))!.Holders.Count);
+        Assert.Equal(30, serializer.Deserialize<Lease>(serializer.Serialize(read, holder: this))!.Holders.Count);
     }
 
     [Theory]
@@ -182,11 +182,24 @@ public sealed class StateSerializerTests
         using ApplicationBuild first = new(firstSetUp);
         using ApplicationBuild next = new(nextSetUp);
         StateSerializer serializer = next.Open();
-        Backed read = serializer.Deserialize<Backed>(first.Open().Serialize(new Backed { Balance = 100 }))!;
+        Backed read = serializer.Deserialize<Backed>(first.Open().Serialize(new Backed { Balance = 100 }), holder: this)!;
 
-        Exception refusal = Assert.Throws<InvalidOperationException>(() => serializer.Serialize(read));
+        Exception refusal = Assert.Throws<InvalidOperationException>(() => serializer.Serialize(read, holder: this));
 
         Assert.Contains("would lose Backed._cents", refusal.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void It_does_not_concern_the_other_states_of_that_class()
+    {
+        using ApplicationBuild first = new("key=binary");
+        using ApplicationBuild next = new("key=json");
+        StateSerializer serializer = next.Open();
+        serializer.Deserialize<Backed>(first.Open().Serialize(new Backed { Balance = 100 }), holder: this);
+
+        serializer.Serialize(new Backed { Balance = 5 }, holder: new object());
+
+        Assert.Contains("does not keep Backed._cents", Assert.Single(next.Log.Take()), StringComparison.Ordinal);
     }
 
     [Fact]
