@@ -50,7 +50,7 @@ internal static class ClusterChecks
     }
 
     /// <summary>It asks no other silo. A group without a majority does not count while others have one, because no other silo would serve better.</summary>
-    private sealed class ReadyCheck(ClusterWatch watch, SiloNodes nodes, [Clock] TimeProvider time) : IHealthCheck
+    private sealed class ReadyCheck(ClusterWatch watch, SiloNodes nodes, StartStages start, [Clock] TimeProvider time) : IHealthCheck
     {
         private static readonly TimeSpan ElectionTime = TimeSpan.FromSeconds(2);
         private static readonly TimeSpan LookAgainAfter = TimeSpan.FromMilliseconds(50);
@@ -65,7 +65,7 @@ internal static class ClusterChecks
             }
 
             string? reason = !watch.IsActive ? "it is starting or stopping"
-                : watch.Missing.FirstOrDefault() is { } missing ? $"group '{missing}' does not exist yet"
+                : watch.Missing.FirstOrDefault() is { } missing ? WhyMissing(missing)
                 : nodes.All.FirstOrDefault(static node => node.Trouble.Stop == NodeStop.NewerVersion) is { } outdated ? $"its build cannot read the data of group '{outdated.Group}'"
                 : IsCutOff ? "none of its groups has a leader that it can reach"
                 : null;
@@ -73,5 +73,8 @@ internal static class ClusterChecks
                 ? HealthCheckResult.Healthy("this silo may get traffic")
                 : new HealthCheckResult(context.Registration.FailureStatus, $"this silo cannot serve, because {reason}");
         }
+
+        private string WhyMissing(string group) =>
+            $"group '{group}' does not exist yet{(start.Obstacles.TryGetValue(group, out string? obstacle) ? $": {obstacle}" : "")}";
     }
 }

@@ -67,6 +67,7 @@ public sealed class UnfitSiloTests : IAsyncLifetime
         await _cluster.UntilAsync(
             () => start.Obstacles.GetValueOrDefault(Group, "").Contains("register it on those silos", StringComparison.Ordinal),
             "the start names the remedy");
+        await _cluster.UntilHealthAsync(1, RaftHealthChecks.Ready, HealthStatus.Unhealthy, "register it on those silos");
 
         await _cluster.StartAsync(2, Fit);
 

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Diagnostics.CodeAnalysis;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
+using Orleans.Configuration;
 using RaftOrleans.Lab;
 
 namespace RaftOrleans.Grains.Tests.Hosting;
@@ -99,6 +100,27 @@ public sealed class SlowStopTests : IAsyncLifetime
         await _silos.StopAsync(0);
 
         Assert.Equal(2, count);
+    }
+
+    [Fact]
+    public async Task A_grain_whose_early_deactivation_reaches_Orleans_timeout_is_named()
+    {
+        TaskCompletionSource ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        _silos.Application = builder => builder.Services
+            .Configure<GrainCollectionOptions>(static grains => grains.DeactivationTimeout = TimeSpan.FromMilliseconds(200))
+            .AddHostedService(_ => new SlowService(_ => ended.Task));
+        _silos.Diaries.BeforeSaving["slow"] = grain =>
+        {
+            ((IGrainBase)grain).GrainContext.Deactivated.ContinueWith(_ => ended.SetResult(), TaskScheduler.Default).Ignore();
+            return _released.Task;
+        };
+        await _silos.StartAsync(0);
+        await _silos.UntilGroupsExistAsync();
+        await _silos.Diary(0, "slow").ReadAsync();
+
+        await _silos.StopAsync(0);
+
+        Assert.Matches("Error: .*DeactivationTimeout .* may not be saved: diary/slow", string.Join('\n', _silos.Logged));
     }
 
     [Fact]

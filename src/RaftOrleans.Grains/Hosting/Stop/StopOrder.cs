@@ -76,12 +76,12 @@ internal sealed partial class StopOrder(
         {
             await PassAsync(StopPhase.OwnStatus, timeout);
             await PassAsync(StopPhase.SecondRound, timeout, DeactivateRestAsync(timeout));
-            unsaved.Log(timeout.IsCancellationRequested ? grains.Unfinished : []);
+            unsaved.Log([.. grains.CutShort, .. timeout.IsCancellationRequested ? grains.Unfinished : []]);
             await PassAsync(StopPhase.OthersSecondRound, timeout);
         }
         else if (_wasLate)
         {
-            unsaved.Log(grains.Unfinished);
+            unsaved.Log([.. grains.CutShort, .. grains.Unfinished]);
         }
 
         stages.Reach(StopStage.NodesStop);
