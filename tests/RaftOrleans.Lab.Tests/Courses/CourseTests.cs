@@ -1,4 +1,5 @@
 using RaftOrleans.Simulation;
+using RaftOrleans.Verification;
 
 namespace RaftOrleans.Lab.Tests;
 
@@ -94,6 +95,14 @@ public sealed class CourseTests
         Assert.Contains(result.Transcript, line => line.Kind == LineKind.Picture);
     }
 
+    [Fact]
+    public void A_node_that_throws_is_a_failure_and_a_violation()
+    {
+        CourseTestResult result = CourseRunner.Run(Course.Tests[0], 1, null, null, new CourseTampering(), _ => new Throwing());
+        Assert.Contains(Throwing.Reason, result.Failure, StringComparison.Ordinal);
+        Assert.Equal(SafetyProperty.NodeIntegrity, result.Violation?.Property);
+    }
+
     [Theory]
     [InlineData("TestRPCBytes3B", "cost at most 200000 bytes")]
     [InlineData("TestCount3B", "the first election costs at most 30 requests")]
@@ -172,4 +181,11 @@ public sealed class CourseTests
 
     private static IReadOnlyList<CourseTestResult> Run(string name, string broken) => CourseRunner.Run(
         new CourseRunOptions { Tests = Course.Select(name), Seeds = 3, Broken = BrokenRule.Find(broken) });
+
+    private sealed class Throwing : IGuestNode
+    {
+        public const string Reason = "not written yet";
+
+        public GuestOutput Handle(GuestInput input) => throw new InvalidOperationException(Reason);
+    }
 }

@@ -187,9 +187,10 @@ internal sealed class CourseRun
         else if (_violation is null)
         {
             // The test continues, and may never notice it. This is then the moment to show.
-            _violation = violation;
             _transcript = _story.Tell(new BrokenExpectation("the nodes stay safe", $"they violate {violation.Property}"), Nodes);
         }
+
+        _violation ??= violation;
     }
 
     private void OnApply(CourseMachine machine, long index, string command)
