@@ -103,6 +103,12 @@ internal sealed class ScenarioOption
             return;
         }
 
+        if (file.Target.Property == SafetyProperty.Conformance)
+        {
+            terminal.Line("  it does not fail on grains, because only the simulator checks each step against the rules");
+            return;
+        }
+
         terminal.Line(file.Target.Bug is { NeedsSimulator: true } planted
             ? $"  grains cannot have this bug, because it lies in the simulator's {planted.SimulatedPart}"
             : $"  watch it on grains with: {command} --on host");

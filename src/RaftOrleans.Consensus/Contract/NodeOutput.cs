@@ -52,6 +52,8 @@ internal sealed partial class Outbox(SafetyRules rules)
 {
     private readonly List<(Message Message, long WaitsFor)> _held = [];
 
+    public int Count => _held.Count;
+
     /// <summary>Adds a message.</summary>
     /// <param name="waitsFor">The write that must be durable first; 0 if the message promises nothing.</param>
     /// <param name="durable">The last durable write.</param>

@@ -38,6 +38,9 @@ public partial class RaftNode
     /// <summary>The same limit for messages from outside the group. It is lower, so that they cannot use up the group's terms.</summary>
     public const long MaxOutsideTerm = MaxTerm / 2;
 
+    /// <summary>A node that has more messages to send is in a loop, which would take all memory.</summary>
+    private const int MaxWaitingMessages = 1 << 20;
+
     /// <summary>The purpose for which <see cref="_lastReadRequest"/> is derived from the seed.</summary>
     private const ulong ReadRequests = 1;
 
@@ -263,6 +266,18 @@ public partial class RaftNode
     /// <summary>Whether it ignores <see cref="RaftOptions.FollowerReads"/>, to repeat a run that version 0.1.0 has saved.</summary>
     internal bool ReadsAsBefore { get; set; }
 
+    /// <summary>Whether rounds of earlier terms count, to repeat a run that version 0.5.0 or an earlier one has saved.</summary>
+    internal bool CountsOldRounds { get; set; }
+
+    /// <summary>What a leader knows of the other members, for checks from outside.</summary>
+    internal ReadOnlySpan<Progress> Peers => _peers;
+
+    /// <summary>Whether a broken invariant throws. A debug build always checks them, and the simulator does in any build.</summary>
+    internal bool ChecksInvariants { get; set; }
+#if DEBUG
+        = true;
+#endif
+
     /// <summary>The current term; never goes back.</summary>
     public long Term => _hardState.Term;
 
@@ -301,9 +316,13 @@ public partial class RaftNode
         static peer => new FollowerProgress(peer.Id, peer.MatchIndex, peer.NextIndex, peer.State, peer.Inflight));
 
     /// <summary>Checks the invariants that stand beside the fields. No message may break them, not even a hand-made one.</summary>
-    [Conditional("DEBUG")]
     private void CheckInvariants()
     {
+        if (!ChecksInvariants)
+        {
+            return;
+        }
+
         long snapshotIndex = _snapshot?.Last.Index ?? 0;
         Invariant(_log.Base.Index <= snapshotIndex);
         Invariant(snapshotIndex <= LastApplied);
@@ -328,10 +347,9 @@ public partial class RaftNode
 
     /// <summary>Throws, because <see cref="Debug.Assert(bool)"/> would stop all nodes of the process.</summary>
     /// <remarks>A node with a planted bug continues, so that the laboratory can show the consequences.</remarks>
-    [Conditional("DEBUG")]
     private void Invariant(bool holds, [CallerArgumentExpression(nameof(holds))] string condition = "")
     {
-        if (!holds && _rules == SafetyRules.Standard && this is not Guest)
+        if (!holds && ChecksInvariants && _rules == SafetyRules.Standard && this is not Guest)
         {
             throw new UnreachableException($"{Id} has broken an invariant: {condition}");
         }

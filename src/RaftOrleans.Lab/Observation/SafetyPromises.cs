@@ -16,6 +16,7 @@ public static class SafetyPromises
         SafetyProperty.NodeIntegrity => "No node reaches a state that its code considers impossible.",
         SafetyProperty.Linearizability => "Clients see a single copy of the data, and each operation takes effect at one instant.",
         SafetyProperty.Liveness => "After the faults end, the group elects a leader and serves clients again.",
+        SafetyProperty.Conformance => "Each step of a node follows the rules of the protocol.",
         _ => "",
     };
 }

@@ -8,6 +8,9 @@ internal sealed class ApplicationWorld
     /// <summary>A run that takes longer waits for something that never comes.</summary>
     private static readonly TimeSpan MaxTime = TimeSpan.FromMinutes(10);
 
+    /// <summary>The workloads differ too much for a rate, and <see cref="MaxTime"/> bounds their time.</summary>
+    private static readonly RunLimits Limits = new(Burst: 50_000_000, PerSecond: 0, Waiting: 2_000_000);
+
     private readonly LibraryBug? _bug;
     private readonly TaskCompletionSource _ended = new();
     private readonly List<SimulatedProcess> _processes = [];
@@ -59,7 +62,16 @@ internal sealed class ApplicationWorld
         World world = new(plan.Seed, plan.Nodes.World);
         world.Log.Text = log;
         ApplicationWorld run = new(world, plan, bug);
-        new DrivenWorld(world, isClosed: true).Run(run.RunAsync);
+        world.Guard = new RunGuard(world, Limits, found => run.Fail(CheckOf(found), $"{found.Fact}; but {found.Conflict}", found.Property));
+        try
+        {
+            new DrivenWorld(world, isClosed: true).Run(run.RunAsync);
+        }
+        catch (Exception error) when (world.Guard.Catches(error))
+        {
+            world.Guard.Threw(error);
+        }
+
         return new SearchResult(
             plan.Nodes,
             run.Violation is { } violation ? [violation] : [],
@@ -150,6 +162,8 @@ internal sealed class ApplicationWorld
 
     /// <summary>Adds a line to the log of the run, and to its hash.</summary>
     public void Note(string what) => World.Log.Note(NodeId.None, what);
+
+    private static string CheckOf(Violation found) => found.Property == SafetyProperty.Liveness ? "no flood" : "no exception";
 
     private Task RunAsync()
     {

@@ -9,7 +9,7 @@ internal sealed class SimulatedWatch(World world, SimulatedGroup group)
     private readonly List<Watcher> _watchers = [];
     private DeterministicRandom? _delays;
 
-    private bool IsOn => group.Settings is { Options.SleepAfter.Ticks: > 0, Guest: null, ExactSeed: null };
+    public bool IsOn => group.Settings is { Options.SleepAfter.Ticks: > 0, Guest: null, ExactSeed: null };
 
     /// <summary>A process, a link or the options have changed.</summary>
     public void Changed()

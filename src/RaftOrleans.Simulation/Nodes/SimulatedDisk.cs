@@ -83,6 +83,9 @@ internal sealed class SimulatedDisk(
     /// <summary>The last entry that was removed at the front of the log.</summary>
     public LogPosition LogBase => _content.Base;
 
+    /// <summary>The term and vote that survive a crash.</summary>
+    public HardState HardState => _content.HardState;
+
     /// <summary>Whether an entry, or a snapshot that stands for it, would survive a crash.</summary>
     public bool Holds(LogPosition position) => _content.Holds(position);
 

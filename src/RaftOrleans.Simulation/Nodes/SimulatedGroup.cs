@@ -32,6 +32,12 @@ public sealed partial class SimulatedGroup : IDurableLogs
             Node(id).Load(state);
             _invariants.Loaded(id, state, world.Now);
         }
+
+        if (IsExact && MayBeAudited)
+        {
+            // A timer that fires by hand makes its clock jump.
+            BeginAudit().TrustsLeases = false;
+        }
     }
 
     /// <summary>The world that it lives in.</summary>
@@ -87,6 +93,13 @@ public sealed partial class SimulatedGroup : IDurableLogs
     /// <summary>Follows what reaches the nodes, or null.</summary>
     internal IInputWatcher? Inputs { get; set; }
 
+    /// <summary>Checks the steps of the nodes against the rules of the protocol, or null.</summary>
+    internal GroupAudit? Audit { get; private set; }
+
+    /// <summary>A planted bug is there to show its consequence, and a user's node may be any Raft.</summary>
+    internal bool MayBeAudited => _world.Options.Revision >= 3 && Settings is { Guest: null, NewDirectory: null, Disks.Count: 0 }
+        && Settings.Rules == SafetyRules.Standard && Settings.Host == HostDuties.Standard;
+
     /// <summary>Whether the nodes are to trace.</summary>
     internal bool IsTracing => Tracer is not null || Recorder is not null;
 
@@ -136,6 +149,7 @@ public sealed partial class SimulatedGroup : IDurableLogs
     /// <summary>Changes how all nodes behave: those that run now, the others when they start.</summary>
     public void ChangeOptions(RaftOptions options)
     {
+        Audit?.End();
         options = Settings.Options.GoingOnWith(options);
         Settings = Settings with { Options = options };
         Watch.Changed();
@@ -207,6 +221,10 @@ public sealed partial class SimulatedGroup : IDurableLogs
     /// <inheritdoc/>
     public bool Holds(NodeId node, LogPosition position) => Node(node).Holds(node, position);
 
+    /// <summary>Call it before the nodes start.</summary>
+    internal GroupAudit BeginAudit() =>
+        Audit = new GroupAudit(Founders, (fact, conflict) => Report(new Violation(SafetyProperty.Conformance, _world.Now, fact, conflict)));
+
     internal void Start()
     {
         foreach (SimulatedNode node in _nodes)
@@ -219,6 +237,7 @@ public sealed partial class SimulatedGroup : IDurableLogs
     internal void Seed(NodeId node, HardState hardState, Snapshot snapshot)
     {
         Node(node).Load(new PersistentState(hardState, Node(node).FileOfSeed(snapshot), snapshot.Last, []));
+        Audit?.End();
         _invariants.BeginsAfter(snapshot.Last.Index);
     }
 
@@ -302,6 +321,13 @@ public sealed partial class SimulatedGroup : IDurableLogs
     {
         Inputs?.Failed(node);
         _invariants.Failed(node.Id, input, error, _world.Now);
+        TellViolations();
+    }
+
+    /// <summary>Adds a violation that another check has found.</summary>
+    internal void Report(Violation violation)
+    {
+        _invariants.Add(violation);
         TellViolations();
     }
 

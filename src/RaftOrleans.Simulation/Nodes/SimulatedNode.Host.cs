@@ -1,3 +1,5 @@
+using System.Diagnostics;
+
 namespace RaftOrleans.Simulation;
 
 /// <content>Its process: what the host of the node orders becomes events.</content>
@@ -5,7 +7,8 @@ public sealed partial class SimulatedNode
 {
     /// <summary>Whether an exception is one with which a node's code reports an impossible state.</summary>
     internal static bool IsOfCode(Exception error) => error is InvalidOperationException or ArgumentException or IndexOutOfRangeException
-        or NullReferenceException or KeyNotFoundException or FormatException or ArithmeticException or InvalidDataException;
+        or NullReferenceException or KeyNotFoundException or FormatException or ArithmeticException or InvalidDataException
+        or UnreachableException;
 
     private static bool IsWatched(IStateMachine machine) => Unwrap(machine) is IWatchedMachine;
 
@@ -75,6 +78,7 @@ public sealed partial class SimulatedNode
         {
             server._group.Inputs?.Took(server, cause, null);
             server._group.OnTook(Core!);
+            Audit(cause, null);
             server._group.Recorder?.Met(server._world.Now, Core!, cause.Event, cause.Message, cause.Why);
         }
 
@@ -88,6 +92,7 @@ public sealed partial class SimulatedNode
             server.Record(output, cause);
             server._group.Inputs?.Took(server, cause, output);
             server._group.OnStepped(Core!, output);
+            Audit(cause, output);
             if (Core?.SnapshotFailure is { } failure && IsWatched(Core.StateMachine))
             {
                 server._group.OnFailed(server, cause.What, failure);
@@ -173,6 +178,28 @@ public sealed partial class SimulatedNode
         protected override bool IsOfNode(Exception error) =>
             IsOfCode(error) || error is NewerVersionException || (HasStores && IStoreDisk.IsOfStore(error))
             || (Core is { } core && IsOfApplication(core.StateMachine));
+
+        private void Audit(in StepCause cause, NodeOutput? output)
+        {
+            if (server._group.Audit is not { } audit || Core is null)
+            {
+                return;
+            }
+
+            if (server._disk.Trouble.Lies)
+            {
+                audit.End();
+            }
+
+            InputSource source = cause.Event switch
+            {
+                _ when cause.Message is not null => InputSource.Message,
+                TraceEvents.Tick when cause != NewPlan => InputSource.Timer,
+                TraceEvents.Client or TraceEvents.Control => InputSource.Caller,
+                _ => InputSource.Host,
+            };
+            audit.Took(Core, source, cause.Message, output);
+        }
 
         /// <summary>Does something after the time that long work takes, unless the process has ended.</summary>
         private void InThisLife(Action work)

@@ -22,8 +22,15 @@ public sealed partial class SimulatedNode
     /// <exception cref="ArgumentException">The node does not take this; the caller's mistake, and nothing has happened.</exception>
     internal void Input(string what, Action<RaftNode, TimeSpan> input) => Guarded(what, () => _host.Input(what, input));
 
-    internal void Propose(ReadOnlyMemory<byte> command, Action<ProposalAnswer> answer) =>
+    internal void Propose(ReadOnlyMemory<byte> command, Action<ProposalAnswer> answer)
+    {
+        if (_group.Audit is { } audit)
+        {
+            answer = (answered => audit.Answered(Id, command, answered)) + answer;
+        }
+
         Guarded("propose", () => _host.Propose(new Proposer(answer), [command], int.MaxValue));
+    }
 
     internal void Propose(IProposer caller, CommandBatch batch) =>
         Guarded("propose", () => _host.Propose(caller, batch.Commands, _group.Settings.Options.MaxCommandBytes, batch.Headers));
@@ -43,7 +50,8 @@ public sealed partial class SimulatedNode
 
     internal void Read(ReadRequest request, Action<ReadAnswer> answer) => Guarded("read", () =>
     {
-        if (!_host.Read(new Reader(answer), request))
+        Action<ReadAnswer>? check = Core is null ? null : _group.Audit?.Reads(Id, request);
+        if (!_host.Read(new Reader(check + answer), request))
         {
             answer(new ReadAnswer(ReadOutcome.NotLeader, 0, default, NodeId.None));
         }

@@ -116,9 +116,8 @@ public sealed partial class SimulatedNode
             core = settings.Guest is { } guest
                 ? new GuestNode(guest(Id), _world, settings.GuestCommands, Id, _founders, settings.Options, state, machine, seed, _clock.Now)
                 : new RaftNode(Id, _founders, settings.Options, state, machine, seed, _clock.Now, settings.Rules);
-            (core.IsTracing, core.ChecksMemory) = (_group.IsTracing, settings.ChecksMemory);
-            core.LaterRules = _world.Options.Revision == 0 ? EarlierRules.Instance : core.LaterRules;
-            core.ReadsAsBefore = _world.Options.Revision < 2;
+            (core.IsTracing, core.ChecksMemory, core.ChecksInvariants) = (_group.IsTracing, settings.ChecksMemory, true);
+            ApplyRevision(core);
             core.MayHavePromised &= Lives > 0 || !(IsExact ? settings.Disks.ContainsKey(Id) : settings.BeginsWithoutPromises);
             if (_disk.IsLog || _stateWork is not null || Stored is not null || (IsExact && settings.Guest is null))
             {
@@ -142,6 +141,7 @@ public sealed partial class SimulatedNode
         }
 
         _timerAt = _timerFor = TimeSpan.MaxValue;
+        _group.Audit?.Started(core, new AuditedMachine(_clock, _disk, _host, _group.Watch.IsOn));
         _host.Start(core, new StepCause("started", _hasStarted ? TraceEvents.Restart : TraceEvents.Start));
         _hasStarted = true;
         Lives++;
@@ -166,6 +166,10 @@ public sealed partial class SimulatedNode
             _lostDisks[Id] = _disk;
             Id = Id.NextIncarnation();
             _founders = Membership.None;
+        }
+        else
+        {
+            _group.Audit?.End();
         }
 
         bool wasDiskFaulty = IsDiskFaulty;
@@ -209,6 +213,17 @@ public sealed partial class SimulatedNode
         Note("resume", TraceEvents.Resume);
         Settle(_host.Resume);
         _group.Watch.Changed();
+    }
+
+    /// <summary>A saved run repeats with the behaviour of the version that has saved it.</summary>
+    private void ApplyRevision(RaftNode core)
+    {
+        int revision = _world.Options.Revision;
+        (core.ReadsAsBefore, core.CountsOldRounds) = (revision < 2, revision < 3);
+        if (revision == 0)
+        {
+            core.LaterRules = EarlierRules.Instance;
+        }
     }
 
     private void EndLife()

@@ -47,6 +47,11 @@ internal sealed class FaultInjector
             });
         }
 
+        if (_plan.Moves.HasFlag(SearchMoves.Aimed))
+        {
+            new FaultAim(_world, _group, _plan, this, number => Fault(FaultKinds.None, number)).Start();
+        }
+
         if (_plan.Faults.HasFlag(FaultKinds.YoungLeaders))
         {
             _group.LeaderElected = () => _world.At(NextLook(), MeetLeader);

@@ -25,7 +25,8 @@ internal static class HeartbeatCheck
         };
         group.TakeSnapshot(leader.Id);
         world.RunUntil(
-            () => leader.Core != core || core.Role != Role.Leader || core.IsAsleep || !core.Followers.Any() || (isSilent = world.Now - lastSent > timeout),
+            () => group.Violations.Count > 0 || leader.Core != core
+                || core.Role != Role.Leader || core.IsAsleep || !core.Followers.Any() || (isSilent = world.Now - lastSent > timeout),
             group.Settings.StateTime + timeout);
         group.Stepped = observer;
         return isSilent ? $"{leader.Id} has sent nothing for an election timeout while it took a snapshot" : null;

@@ -7,7 +7,7 @@ namespace RaftOrleans.Simulation;
 /// </remarks>
 internal sealed class MembershipChurn(World world, SimulatedGroup group, SearchPlan plan)
 {
-    private const int MaxNodes = 9;
+    public const int MaxNodes = 9;
 
     private bool _isOver;
     private bool _isReplacing;
@@ -26,6 +26,12 @@ internal sealed class MembershipChurn(World world, SimulatedGroup group, SearchP
         if (MissingOf(membership) is { IsNone: false } missing)
         {
             Replace(leader, missing);
+            return;
+        }
+
+        if (plan.Moves.HasFlag(SearchMoves.AnyMembers) && random.Chance(0.7))
+        {
+            ChangeFreely(leader, random);
             return;
         }
 
@@ -67,6 +73,38 @@ internal sealed class MembershipChurn(World world, SimulatedGroup group, SearchP
         return isPossible;
     }
 
+    /// <summary>
+    /// Asks for any other members. A second request may follow at once, or go to a node that wrongly believes that it leads.
+    /// </summary>
+    private void ChangeFreely(SimulatedNode leader, DeterministicRandom random)
+    {
+        for (int recruits = random.NextInt32(3); recruits > 0; recruits--)
+        {
+            Recruit(random);
+        }
+
+        group.ChangeMembership(leader.Id, AnyChange(random), _ => { });
+        foreach (SimulatedNode node in group.Nodes.Where(node => node.Core?.Role == Role.Leader && random.Chance(0.3)))
+        {
+            group.ChangeMembership(node.Id, AnyChange(random), _ => { });
+        }
+    }
+
+    private MembershipChange AnyChange(DeterministicRandom random)
+    {
+        NodeId[] nodes = [.. group.Members.OrderBy(_ => random.NextDouble())];
+        int voters = 1 + random.NextInt32(Math.Min(nodes.Length, 5));
+        int members = voters + random.NextInt32(nodes.Length - voters + 1);
+        return new MembershipChange
+        {
+            Voters = [.. nodes[..voters]],
+            Learners = [.. nodes[voters..members]],
+            Removed = [.. nodes[members..]],
+            AtOnce = random.Chance(0.7),
+            Joint = random.Chance(0.2),
+        };
+    }
+
     private bool CanDoWithoutOne() => !_isOver && group.Leader is { Core: { } core } && IsSettled(core) && IsNewest(core)
         && core.Membership.Voters.Length >= 3 && MissingOf(core.Membership).IsNone;
 
@@ -106,7 +144,14 @@ internal sealed class MembershipChurn(World world, SimulatedGroup group, SearchP
 
     /// <summary>Whether all membership changes are complete.</summary>
     public bool IsDone() =>
-        group.Leader is { Core: { } core } && IsSettled(core) && core.Membership.Joining.IsEmpty && MissingOf(core.Membership).IsNone;
+        group.Leader is { Core: { } core } && IsSettled(core) && core.Membership.Joining.IsEmpty && MissingOf(core.Membership).IsNone
+        && (!plan.Moves.HasFlag(SearchMoves.AnyMembers) || IsFinal(core));
+
+    /// <summary>
+    /// Whether no later leader and no waiting request has other members. Those could all be strangers to this leader, and be ended.
+    /// </summary>
+    private bool IsFinal(RaftNode leader) =>
+        leader.CommitIndex >= group.CommittedIndex && world.Now >= plan.FaultTime + plan.Options.ElectionTimeoutMax;
 
     private static bool IsSettled(RaftNode leader) => leader.MembershipIndex <= leader.CommitIndex && !leader.Membership.IsJoint
         && leader.Log.TermAt(leader.CommitIndex) == leader.Term;

@@ -72,6 +72,11 @@ public sealed record SearchPlan
     /// </summary>
     public IReadOnlyList<PlannedFault>? Schedule { get; init; }
 
+    /// <summary>What happens besides the faults.</summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    internal SearchMoves Moves { get; init; }
+
     /// <summary>Fewest nodes where they are those of the user: many are not made for smaller groups.</summary>
     internal const int FewestGuests = 3;
 
@@ -125,11 +130,14 @@ public sealed record SearchPlan
     /// <summary>In one run in five the group sleeps when it is idle, as in a silo. Its clients call rarely, so the other runs find more bugs.</summary>
     internal SearchPlan WithDrawnSleep() => RandomFor(Seed, Part.MaySleep).Chance(1 / 5.0) ? WithFaults(Faults | FaultKinds.Sleep) : this;
 
+    internal SearchPlan WithDrawnMoves() => MovePlans.Draw(this, RandomFor(Seed, Part.Moves));
+
     /// <summary>The bugs of the first releases are planted in the node of that time, so that the seeds which find them stay the same.</summary>
     internal SearchPlan For(BrokenRule? broken) => broken?.Number switch
     {
         >= 1 and <= 43 => this with { World = World with { Revision = 0 } },
         44 or 45 => this with { World = World with { Revision = 1 } },
+        46 when World.Revision > 2 => this with { World = World with { Revision = 2 } },
         _ => this,
     };
 
@@ -285,6 +293,7 @@ public sealed record SearchPlan
         Disks = 15,
         Sleep = 16,
         MaySleep = 17,
+        Moves = 18,
         StateTime = 30,
         Standby = 31,
     }

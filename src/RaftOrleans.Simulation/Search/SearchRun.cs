@@ -42,22 +42,29 @@ public static class SearchRun
     {
         SearchWorld begun = SearchWorld.Begin(plan, rules ?? SafetyRules.Standard, host ?? HostDuties.Standard, observer, workload);
         (World world, SimulatedGroup group) = (begun.World, begun.Group);
-        (List<SearchClient> clients, FaultInjector faults) = (begun.Clients, begun.Faults);
-        world.RunUntil(() => group.Violations.Count > 0, plan.FaultTime);
-        faults.Heal();
         List<Violation> violations = [];
-        if (group.Violations.Count == 0)
+        bool isJudged = true;
+        try
         {
-            Settle(world, group, plan, clients, faults, violations);
+            world.RunUntil(() => group.Violations.Count > 0, plan.FaultTime);
+            begun.Faults.Heal();
+            if (group.Violations.Count == 0)
+            {
+                Settle(world, group, plan, begun.Clients, begun.Faults, violations);
+            }
+
+            if (group.Violations.Count + violations.Count == 0)
+            {
+                isJudged = workload.Judge(world, violations);
+            }
+        }
+        catch (Exception error) when (world.Guard!.Catches(error))
+        {
+            // Healing and judging run between the events of the world.
+            world.Guard.Threw(error);
         }
 
         violations.InsertRange(0, group.Violations);
-        bool isJudged = true;
-        if (violations.Count == 0)
-        {
-            isJudged = workload.Judge(world, violations);
-        }
-
         observer.AtEnd?.Invoke(group);
         return new SearchResult(
             plan, violations, workload.History, world.Log.Hash, world.Events, world.Deliveries, world.Now, group.CommittedIndex, isJudged);
@@ -78,7 +85,7 @@ public static class SearchRun
         int elections = group.Settings.Guest is null ? PatienceInElections : PatienceInGuests;
         TimeSpan patience = (plan.Options.ElectionTimeoutMax + plan.World.SyncMax + plan.World.LatencyMax) * elections;
         TimeSpan healed = world.Now;
-        string? dead = null;
+        string? dead = plan.Moves.HasFlag(SearchMoves.Majority) ? MajorityCheck.Run(world, group, plan, patience) : null;
         bool maySleep = plan.Options.SleepAfter > TimeSpan.Zero;
 
         // A node of the user may keep its log to itself; its clients must be served all the same.
@@ -110,7 +117,8 @@ public static class SearchRun
             Require(() => HaveConverged(group, faults.Stuck), patience, "the nodes have not come to agree");
         }
 
-        if (dead is null && plan.StateTime > TimeSpan.Zero && (plan.Faults & FaultKinds.Beyond) == FaultKinds.None)
+        if (dead is null && group.Violations.Count == 0 && plan.StateTime > TimeSpan.Zero
+            && (plan.Faults & FaultKinds.Beyond) == FaultKinds.None)
         {
             dead = HeartbeatCheck.Run(world, group);
         }

@@ -69,6 +69,12 @@ public sealed class SearchWorld
         SimulatedGroup group = world.CreateGroup(settings, created =>
         {
             created.MustAgree = true;
+            world.Guard = new RunGuard(world, RunLimits.Of(plan), created.Report) { CatchesExceptions = !workload.RunsCodeOfTest };
+            if (created.MayBeAudited && !workload.RunsCodeOfTest && (plan.Faults & FaultKinds.Beyond) == FaultKinds.None)
+            {
+                created.BeginAudit();
+            }
+
             created.Steps = observer.Steps;
             observer.AtBegin?.Invoke(created);
         });

@@ -62,7 +62,7 @@ public sealed class Shrinker
         bool isSmaller = true;
         while (isSmaller && !IsOver)
         {
-            isSmaller = CutTime() | TakeAwayKinds() | TakeAwayFaults() | TakeAwayNodes() | TakeAwayLoad() | Simplify();
+            isSmaller = CutTime() | TakeAwayKinds() | TakeAwayMoves() | TakeAwayFaults() | TakeAwayNodes() | TakeAwayLoad() | Simplify();
         }
     }
 
@@ -92,6 +92,9 @@ public sealed class Shrinker
 
         return isSmaller;
     }
+
+    private bool TakeAwayMoves() => Enum.GetValues<SearchMoves>().Where(move => (_plan.Moves & move) != SearchMoves.None)
+        .Any(move => Try(_plan with { Moves = _plan.Moves & ~move }));
 
     /// <summary>Leaves out runs of faults: half of them, then quarters, down to single ones.</summary>
     private bool TakeAwayFaults()

@@ -195,7 +195,10 @@ public sealed record SwarmSearchOptions
         + (FaultWords is { } faults ? $" --faults {faults}" : "");
 
     /// <summary>The plan of a seed.</summary>
-    public SearchPlan PlanOf(long seed) => Broken is null && Faults is null ? PlanWithoutSleepOf(seed).WithDrawnSleep() : PlanWithoutSleepOf(seed);
+    public SearchPlan PlanOf(long seed) =>
+        Broken is null && Faults is null ? PlanWithoutMovesOf(seed).WithDrawnMoves() : PlanWithoutSleepOf(seed);
+
+    internal SearchPlan PlanWithoutMovesOf(long seed) => PlanWithoutSleepOf(seed).WithDrawnSleep();
 
     /// <summary>The plan of a seed for nodes of the user, which cannot sleep.</summary>
     internal SearchPlan GuestPlanOf(long seed) => PlanWithoutSleepOf(seed).ForGuests();

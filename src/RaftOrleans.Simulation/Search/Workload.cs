@@ -6,6 +6,9 @@ internal abstract class Workload
     /// <summary>The operations on keys, if the state has keys.</summary>
     public virtual IReadOnlyList<Operation> History => [];
 
+    /// <summary>Whether its clients run a user's test, which wants to see its own exceptions.</summary>
+    public virtual bool RunsCodeOfTest => true;
+
     /// <summary>A run begins; its nodes start next.</summary>
     public virtual void Begin(World world)
     {
@@ -39,6 +42,8 @@ internal sealed class KeyValueWorkload(Func<ISiloDisk>? newDisk = null, Func<Nod
     private readonly List<Operation> _history = [];
 
     public override IReadOnlyList<Operation> History => _history;
+
+    public override bool RunsCodeOfTest => false;
 
     public override Func<NodeId, IGuestNode>? Guest => guest;
 

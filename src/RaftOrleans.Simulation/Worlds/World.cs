@@ -48,6 +48,9 @@ public sealed partial class World
         : IsAlarmNext ? _alarms.NextTime
         : _queue.Count == 0 ? null : _queue.NextTime;
 
+    /// <summary>Ends a run of a search that throws or floods; null in other worlds.</summary>
+    internal RunGuard? Guard { get; set; }
+
     private bool IsAlarmNext => _alarms.Count > 0 && (_queue.Count == 0 || _alarms.NextTime <= _queue.NextTime);
 
     /// <summary>Creates a group and starts its nodes.</summary>
@@ -89,6 +92,25 @@ public sealed partial class World
     /// <summary>Handles the next event or alarm, or first repeats a recorded command.</summary>
     /// <returns>False where there was none.</returns>
     public bool Step()
+    {
+        if (Guard is not { } guard)
+        {
+            return TakeStep();
+        }
+
+        try
+        {
+            guard.Count(_queue.Count + _alarms.Count);
+            return TakeStep();
+        }
+        catch (Exception error) when (guard.Catches(error))
+        {
+            guard.Threw(error);
+            return true;
+        }
+    }
+
+    private bool TakeStep()
     {
         if (_repetitions.Count > 0 && IsRepetitionNext)
         {
@@ -226,11 +248,12 @@ public sealed record WorldOptions : IJsonOnDeserializing
     internal NarrowLinks? NarrowLinks { get; init; }
 
     /// <summary>
-    /// The behaviour of the nodes: 0 for <see cref="EarlierRules"/>, 1 without <see cref="RaftOptions.FollowerReads"/>, 2 for today's.
-    /// A saved run names it, so that it repeats in later versions.
+    /// The behaviour of the nodes: 0 for <see cref="EarlierRules"/>, 1 without <see cref="RaftOptions.FollowerReads"/>,
+    /// 2 with rounds of earlier terms and without the <see cref="GroupAudit"/>, 3 for today's. A saved run names it, so that it
+    /// repeats in later versions.
     /// </summary>
     [JsonInclude]
-    internal int Revision { get; set; } = 2;
+    internal int Revision { get; set; } = 3;
 
     /// <summary>The files of the first releases name no revision.</summary>
     void IJsonOnDeserializing.OnDeserializing() => Revision = 0;
@@ -249,6 +272,7 @@ internal enum RandomPurpose
     BitRot = 8,
     Batch = 9,
     Watch = 10,
+    Moves = 11,
     StateWork = 20,
     Client = 30,
     Application = 31,

@@ -100,6 +100,13 @@ public sealed partial class GroupInvariants(IDurableLogs disks)
         Report(SafetyProperty.NodeIntegrity, $"{node} was handling '{input}'", $"it failed: {error}");
     }
 
+    /// <summary>Adds what another check has found.</summary>
+    internal void Add(Violation violation)
+    {
+        _now = violation.Time;
+        Report(violation.Property, violation.Fact, violation.Conflict);
+    }
+
     /// <summary>A node has found, or has learned, that copies of the state differ.</summary>
     internal void Differed(NodeId node, string difference, TimeSpan now)
     {

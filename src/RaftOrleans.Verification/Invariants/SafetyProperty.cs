@@ -38,6 +38,11 @@ public enum SafetyProperty
 
     /// <summary>After all faults are healed, a leader is elected, clients read and write again, and all logs become equal.</summary>
     Liveness,
+
+    /// <summary>
+    /// Each step of a node is one that the protocol allows, given the messages that it has taken, its disk and its clock.
+    /// </summary>
+    Conformance,
 }
 
 /// <summary>A violated property, with the two facts that conflict and the time when this was noticed.</summary>

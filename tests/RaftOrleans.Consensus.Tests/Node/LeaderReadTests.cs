@@ -31,6 +31,33 @@ public class LeaderReadTests
         Assert.Equal("1@1", node.ResultOfRead(read));
     }
 
+    /// <summary>The follower has refused before the read began, and the network has delayed its answer.</summary>
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void The_refusal_of_a_message_from_an_earlier_leadership_does_not_confirm_a_read(bool isSnapshot)
+    {
+        Snapshot state = Pieces.Of(At(1, 1), "a");
+        Message old = isSnapshot
+            ? new InstallSnapshot(N2, N1, term: 1, state.Last, state.Membership, 0, state.Length, state.Checksum, 0L, state.Data, round: 1)
+            : new AppendEntries(N2, N1, term: 1, N2, LogPosition.Start, default, leaderCommit: 0, round: 1);
+        Message late = Assert.Single(Given.Follower(term: 3).Receive(old)) switch
+        {
+            InstallSnapshotReply reply => new InstallSnapshotReply(N2, N1, reply.Term, reply.Last, 0L, reply.IsInstalled, reply.Round),
+            AppendEntriesReply reply =>
+                new AppendEntriesReply(N2, N1, reply.Term, reply.IsSuccess, reply.Index, reply.Conflict, reply.Round),
+            var other => other,
+        };
+
+        NodeUnderTest node = Given.SettledLeader(term: 3);
+        long read = node.Read();
+        node.Receive(late);
+        Assert.Null(node.ResultOfRead(read));
+
+        node.Reject(N2, previous: 1, hint: At(1, 0), round: 1);
+        Assert.Equal("", node.ResultOfRead(read));
+    }
+
     [Fact]
     public void Acknowledgements_of_earlier_messages_do_not_confirm_a_read()
     {

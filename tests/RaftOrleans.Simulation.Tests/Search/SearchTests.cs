@@ -43,7 +43,7 @@ public sealed class SearchTests
     [InlineData(1_945_763)] // A pre-candidate learns that it is no voter any more, and its timer must not fire for ever.
     public void A_change_of_the_membership_comes_to_its_end(long seed)
     {
-        SearchResult result = SearchRun.Execute(new SwarmSearchOptions().PlanOf(seed));
+        SearchResult result = SearchRun.Execute(new SwarmSearchOptions().PlanWithoutMovesOf(seed));
         Assert.True(result.Violations.Count == 0, string.Join(Environment.NewLine, result.Violations));
     }
 

@@ -24,7 +24,10 @@ internal sealed class SimulatedFounderNode(FounderCluster cluster, FounderMachin
         cluster.Checks.Started(_id, machine.Disk, _content);
         Membership first = _id.Incarnation == 0 ? Membership.Of(Enumerable.Range(1, record.Logs.Count).Select(NodeId.Of)) : Membership.None;
         ulong seed = (ulong)founder.Process.NextRandom(long.MaxValue);
-        Start(new RaftNode(_id, first, cluster.Options, _content.State, new DocumentStore(), seed, cluster.Run.Now));
+        Start(new RaftNode(_id, first, cluster.Options, _content.State, new DocumentStore(), seed, cluster.Run.Now)
+        {
+            ChecksInvariants = true,
+        });
         Turn(new StepCause("start", TraceEvents.Control));
     }
 

@@ -49,7 +49,7 @@ internal sealed class SketchRun
             _current = move.Id;
             if ((_added.Count == 0 && move is not Move.Add ? move : Renumber(move)) is { } known && known.Node <= _group.Nodes.Count + 1)
             {
-                Make(known);
+                MakeGuarded(known);
             }
         }
     }
@@ -88,6 +88,18 @@ internal sealed class SketchRun
                 _script.Sent(_messages.Add(message, _current, _done.Count + 1));
                 return null;
             };
+        }
+    }
+
+    private void MakeGuarded(Move move)
+    {
+        try
+        {
+            Make(move);
+        }
+        catch (Exception error) when (RunGuard.IsOfRun(error))
+        {
+            _group.Report(RunGuard.ViolationOf(error, _group.World.Now));
         }
     }
 

@@ -1,0 +1,15 @@
+namespace RaftOrleans.Simulation;
+
+/// <summary>Shows the clock and the disk of one life of a simulated node to the <see cref="GroupAudit"/>.</summary>
+internal sealed class AuditedMachine(LocalClock clock, SimulatedDisk disk, NodeHost host, bool isWatched) : IAuditedMachine
+{
+    public TimeSpan Now => clock.Now;
+
+    public HardState Stored => disk.HardState;
+
+    public bool IsDiskIdle => host.IsDiskIdle;
+
+    public bool IsWatched => isWatched;
+
+    public bool Holds(LogPosition position) => disk.Holds(position);
+}

@@ -1,0 +1,59 @@
+namespace RaftOrleans.Simulation;
+
+/// <summary>What a run does besides its scheduled faults, to reach the situations that a feature exists for.</summary>
+[Flags]
+internal enum SearchMoves
+{
+    None = 0,
+
+    /// <summary>A change of members may have any result, and two may be requested at once.</summary>
+    AnyMembers = 1,
+
+    /// <summary>Faults hit a change of members, a transfer, a snapshot or a lease while it is in progress.</summary>
+    Aimed = 2,
+
+    /// <summary>Only a majority is healed at first, and it must serve.</summary>
+    Majority = 4,
+}
+
+/// <summary>Draws the moves of a seed. Each is in some runs only, because the plain runs find other bugs.</summary>
+internal static class MovePlans
+{
+    /// <summary>The churn takes a disk away only if the members can do without it, which an arbitrary change would undo.</summary>
+    private const FaultKinds LostDisks = FaultKinds.Wipes | FaultKinds.BitRot;
+
+    public static SearchPlan Draw(SearchPlan plan, DeterministicRandom random)
+    {
+        if (random.Chance(0.25))
+        {
+            plan = plan.WithFaults((plan.Faults | FaultKinds.MembershipChanges) & ~LostDisks) with { Moves = SearchMoves.AnyMembers };
+        }
+        else if (random.Chance(0.25) && plan.Nodes >= 3)
+        {
+            plan = plan.WithFaults(plan.Faults & ~(LostDisks | FaultKinds.MembershipChanges));
+            plan = plan with { Moves = SearchMoves.Majority, HasStuckDisk = false };
+        }
+
+        if (random.Chance(0.4))
+        {
+            plan = plan with { Moves = plan.Moves | SearchMoves.Aimed };
+        }
+
+        return random.Chance(1 / 50.0) && plan.Options.SleepAfter == TimeSpan.Zero ? WithHeavyLoad(plan, random) : plan;
+    }
+
+    /// <summary>
+    /// Many clients without pauses write thousands of entries. They have many keys, so that their history can still be judged.
+    /// </summary>
+    private static SearchPlan WithHeavyLoad(SearchPlan plan, DeterministicRandom random) => plan with
+    {
+        Clients = 8 + random.NextInt32(9),
+        Keys = 32,
+        ThinkTime = TimeSpan.FromMilliseconds(1),
+        Reads = 0.15,
+
+        // Clients that give up before a narrow pipeline answers would add load for ever.
+        Patience = TimeSpan.FromSeconds(2),
+        Options = plan.Options with { SnapshotEntries = random.Chance(0.5) ? 0 : 700, SnapshotBytes = 0, SnapshotChunkBytes = 1024 },
+    };
+}

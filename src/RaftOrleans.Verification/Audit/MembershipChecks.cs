@@ -1,0 +1,121 @@
+namespace RaftOrleans.Verification;
+
+/// <summary>The rules of membership, in logs and in snapshots (paper, sections 6 and 7; dissertation, chapter 4).</summary>
+internal sealed class MembershipChecks(AuditedNode node)
+{
+    /// <summary>The membership that was last compared, and the entry that it was compared with.</summary>
+    private (Membership? Said, LogPrefix? Logged) _compared;
+
+    public void Took()
+    {
+        (AuditedState before, AuditedState after) = (node.Before, node.After);
+        Membership said = node.Node.Membership;
+        if (!ReferenceEquals(said, _compared.Said) || after.Log.Configured != _compared.Logged)
+        {
+            _compared = (said, after.Log.Configured);
+            if (!IsMembershipOf(after.Log, said, node.Node.MembershipIndex))
+            {
+                node.Report(
+                    "membership",
+                    $"the log of {node.Id} has {Describe(after.Log)}",
+                    $"it uses {said} of entry {node.Node.MembershipIndex}");
+            }
+        }
+
+        if (before.Role == Role.Leader && before.Term == after.Term)
+        {
+            for (LogPrefix added = after.Log.Configured; added.Index > before.Log.Index; added = added.Before!.Configured)
+            {
+                CheckChange(added.Before!, added.Membership);
+            }
+        }
+    }
+
+    public void Stepped(NodeOutput output)
+    {
+        if (output.Write?.Snapshot is { } snapshot)
+        {
+            CheckSnapshot(snapshot.Last, snapshot.Membership, snapshot.MembershipIndex);
+        }
+
+        foreach (Message message in output.Messages)
+        {
+            if (message is InstallSnapshot { Start: 0 } piece)
+            {
+                CheckSnapshot(piece.Last, piece.Membership, piece.MembershipIndex);
+            }
+        }
+
+        AuditedState after = node.After;
+        if (after.Role == Role.Leader && after.Log.Configured.Index <= after.Commit && !after.Log.Membership.IsVoter(node.Id))
+        {
+            node.Report("removed leader", $"{node.Id} has committed {Describe(after.Log)}", "it still leads");
+        }
+    }
+
+    /// <summary>The founders are in no entry, so a node that was added later may not know them.</summary>
+    private static bool IsMembershipOf(LogPrefix log, Membership membership, long index) =>
+        index == log.Configured.Index && (membership == log.Membership || (index == 0 && membership.IsEmpty));
+
+    private static string Describe(LogPrefix log) => $"the members {log.Membership} of entry {log.Configured.Index}";
+
+    private void CheckSnapshot(LogPosition last, Membership membership, long index)
+    {
+        if (node.Group.Logs.Find(last) is not { } log)
+        {
+            node.Report("snapshot", $"no node has had entry {last}", $"{node.Id} has a snapshot up to it");
+        }
+        else if (!IsMembershipOf(log, membership, index))
+        {
+            node.Report(
+                "snapshot", $"the log up to {last} has {Describe(log)}", $"the snapshot of {node.Id} has {membership} of entry {index}");
+        }
+    }
+
+    /// <param name="log">The leader's log before the entry.</param>
+    private void CheckChange(LogPrefix log, Membership next)
+    {
+        (Membership now, long commit) = (log.Membership, node.After.Commit);
+        string change = $"it appends the members {next}";
+        if (log.Configured.Index > commit)
+        {
+            node.Report("change", $"{node.Id} has not committed {Describe(log)}", change);
+        }
+        else if (!now.IsJoint && log.TermAt(commit) != node.After.Term)
+        {
+            node.Report("change", $"{node.Id} has committed no entry of its term {node.After.Term}", change);
+        }
+
+        NodeId[] added = [.. next.Voters.Except(now.Voters)];
+        int changed = added.Length + now.Voters.Except(next.Voters).Count();
+        bool overlaps = (now.IsJoint, next.IsJoint) switch
+        {
+            (false, false) => changed <= 1,
+            (false, true) => next.Outgoing.SequenceEqual(now.Voters),
+            (true, false) => changed == 0,
+            _ => false,
+        };
+        if (!overlaps)
+        {
+            node.Report("change", $"{node.Id} has {Describe(log)}", $"{change}, whose majorities need not overlap with theirs");
+        }
+
+        // A caller may promote a node at once.
+        if (added is [var promoted] && node.Source != InputSource.Caller && node.Leadership!.AcknowledgedBy(promoted) is var acknowledged
+            && acknowledged < JoinedAt(log, promoted))
+        {
+            node.Report("catch up", $"{promoted} has acknowledged only {acknowledged} entries", $"{node.Id} makes it a voter");
+        }
+    }
+
+    private static long JoinedAt(LogPrefix log, NodeId member)
+    {
+        LogPrefix entry = log.Configured;
+        while (entry.Before?.Membership.Joining.Contains(member) == true)
+        {
+            entry = entry.Before.Configured;
+        }
+
+        return entry.Index;
+    }
+}

@@ -1,0 +1,78 @@
+namespace RaftOrleans.Verification;
+
+/// <summary>The rules of reads (dissertation, sections 6.4 and 6.4.1).</summary>
+internal sealed class ReadChecks(AuditedNode node)
+{
+    /// <summary>The order in which it has sent its requests for a read index.</summary>
+    private readonly Dictionary<long, int> _requests = [];
+
+    /// <summary>The place of the latest request that has had a reply; 0 for none.</summary>
+    private int _answered;
+
+    public void Took()
+    {
+        if (node.Taken is ReadIndexReply reply && (reply.IsGranted || reply.ReadIndex > 0))
+        {
+            _answered = Math.Max(_answered, _requests.GetValueOrDefault(reply.Request));
+        }
+    }
+
+    public void Sent(ReadIndexRequest request) => _requests.TryAdd(request.Request, _requests.Count + 1);
+
+    /// <returns>The check of the answer; null for a read that may be stale.</returns>
+    public Action<ReadAnswer>? Begin(in ReadRequest request)
+    {
+        if (request.Consistency is not (ReadConsistency.Linearizable or ReadConsistency.Lease))
+        {
+            return null;
+        }
+
+        LeaderChecks? leader = node.Leadership;
+        bool isLease = request.Consistency == ReadConsistency.Lease && node.Options is { Leases: true, LeaderStickiness: true };
+        long round = leader?.Round + 1 ?? 0;
+        if (isLease && leader is { HasTransferred: false })
+        {
+            round = leader.FirstRoundAfter(
+                node.Machine.Now - (node.Options.Promise / node.Options.LeaseDriftBound) - TimeSpan.FromTicks(1));
+        }
+
+        Arrival arrival = new(node.After, leader, round, _requests.Count, node.Group.Committed, isLease);
+        return answer => Check(arrival, answer);
+    }
+
+    private void Check(Arrival arrival, ReadAnswer answer)
+    {
+        if (answer.Outcome != ReadOutcome.Answered)
+        {
+            return;
+        }
+
+        if (answer.Index < arrival.Committed && (!arrival.IsLease || node.Group.TrustsLeases))
+        {
+            node.Report(
+                "read index",
+                $"entry {arrival.Committed} was committed before a read began",
+                $"{node.Id} answers it as of entry {answer.Index}");
+        }
+
+        if (arrival.Leadership != node.Leadership || _answered > arrival.Requests)
+        {
+            return;
+        }
+
+        if (arrival.Node.Role != Role.Leader)
+        {
+            node.Report("read round", $"no leader has answered a request that {node.Id} sent after a read began", "it answers the read");
+        }
+        else if (arrival.Node.Log.Configured == arrival.Leadership!.Log.Configured && !arrival.Leadership.IsConfirmed(arrival.Round))
+        {
+            string since = arrival.IsLease ? "within its lease" : "after a read began";
+            node.Report("read round", $"no majority has acknowledged a message that {node.Id} sent {since}", "it answers the read");
+        }
+    }
+
+    /// <summary>What was true when a read arrived.</summary>
+    /// <param name="Round">The first round that can confirm it.</param>
+    private readonly record struct Arrival(
+        AuditedState Node, LeaderChecks? Leadership, long Round, int Requests, long Committed, bool IsLease);
+}
