@@ -17,6 +17,11 @@ internal static class ExploreTeller
     {
         ExplorationProgress progress = report.Progress;
         string states = progress.States == 1 ? "1 state" : $"{progress.States:N0} states";
+        if (report.Doubt is { Shortcut: not Shortcut.Content } doubt && report.Bounds.Broken is null)
+        {
+            terminal.Line($"the search was repeated with fewer shortcuts, because {doubt.Step}");
+        }
+
         terminal.Line($"{states} of {Describe(report.Bounds)} in {progress.Elapsed.TotalSeconds:N1} s");
         if (report.Way is { } way)
         {
@@ -32,6 +37,7 @@ internal static class ExploreTeller
             ExplorationEnding.Exhausted => $"{what} in any order of events within these bounds; "
                 + $"the longest takes {Words.Count(progress.Steps - 1, "step")}, "
                 + $"with up to {Words.Count(reached.Committed, "entry")} committed",
+            ExplorationEnding.Inconclusive => $"{what}, but that is no proof, because {report.Doubt!.Step}",
             ExplorationEnding.Violation => "a property was violated, but the path to it could not be repeated: please report this",
             _ => $"{what} within {Words.Count(progress.Steps, "step")}, where the search ended because of "
                 + (report.Ending == ExplorationEnding.TooManyStates ? "--states" : isInterrupted ? "Ctrl+C" : "--time")
@@ -54,6 +60,7 @@ internal static class ExploreTeller
         report.Progress.Waiting,
         ElapsedSeconds = report.Progress.Elapsed.TotalSeconds,
         Ending = report.Ending.ToString(),
+        Doubt = report.Doubt?.Step,
         report.Reached,
         Violation = report.Way is not { } way ? null : new
         {

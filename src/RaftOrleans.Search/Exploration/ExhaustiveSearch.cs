@@ -44,30 +44,34 @@ internal sealed class ExhaustiveSearch
         ExplorationBounds bounds, Action<ExplorationProgress>? progress = null, CancellationToken cancellation = default)
     {
         Stopwatch watch = Stopwatch.StartNew();
-        ExplorationReport? report = null;
-        foreach (ExplorationBounds attempt in AttemptsOf(bounds))
+        Queue<ExplorationBounds> attempts = new(AttemptsOf(bounds));
+        ExplorationDoubt? doubt = null;
+        while (true)
         {
-            if (report is not null)
+            ExplorationBounds attempt = attempts.Dequeue();
+            ExplorationReport report = new ExhaustiveSearch(attempt, watch, progress, cancellation).Run();
+            doubt = report.Doubt ?? doubt;
+            if (report.Doubt is { Shortcut: not Shortcut.Content and var wrong })
             {
-                // The states of two attempts together could take more memory than there is.
-                GC.Collect();
+                attempts = new([wrong == Shortcut.Detours ? attempt with { IsThorough = true } : attempt with { MergesRenamed = false }]);
             }
 
-            report = new ExhaustiveSearch(attempt, watch, progress, cancellation).Run();
             bool isOpen = report.Ending switch
             {
                 ExplorationEnding.Violation => report.Way is null,
                 ExplorationEnding.Exhausted => bounds.Broken is not null && attempt.SkipsDetours,
                 ExplorationEnding.TooManyStates => bounds.Broken is not null,
+                ExplorationEnding.Inconclusive => true,
                 _ => false,
             };
-            if (!isOpen)
+            if (!isOpen || attempts.Count == 0)
             {
-                break;
+                return report with { Doubt = doubt };
             }
-        }
 
-        return report!;
+            // The states of two attempts together could take more memory than there is.
+            GC.Collect();
+        }
     }
 
     /// <summary>
@@ -100,7 +104,22 @@ internal sealed class ExhaustiveSearch
             : level.Length == 0 ? ExplorationEnding.Exhausted
             : _cancellation.IsCancellationRequested ? ExplorationEnding.Interrupted
             : ExplorationEnding.TooManyStates;
-        return new ExplorationReport(_bounds, Progress(), _reached, ending, _lastBefore is { } last ? WayTo(start, last) : null);
+        ExplorationDoubt? doubt = null;
+        if (ending == ExplorationEnding.Exhausted)
+        {
+            doubt = _group.FindDoubt(_cancellation);
+            if (doubt is not null)
+            {
+                ending = ExplorationEnding.Inconclusive;
+            }
+            else if (_cancellation.IsCancellationRequested)
+            {
+                ending = ExplorationEnding.Interrupted;
+            }
+        }
+
+        ExploredWay? way = _lastBefore is { } last ? WayTo(start, last) : null;
+        return new ExplorationReport(_bounds, Progress(), _reached, ending, way) { Doubt = doubt };
 
         ExplorationProgress Progress() => new(steps, _visited.Count, level.Length, _watch.Elapsed);
     }

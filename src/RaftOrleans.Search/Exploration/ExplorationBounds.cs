@@ -64,7 +64,8 @@ internal sealed record ExplorationBounds
         MaxEntriesPerMessage = 1,
     };
 
-    public SafetyRules Rules => Broken?.Rules ?? SafetyRules.Standard;
+    /// <summary>The rules of the nodes. A test sets others to plant a bug of which the search is not told.</summary>
+    public SafetyRules Rules { get => Broken?.Rules ?? field; init; } = SafetyRules.Standard;
 
     public HostDuties Host => Broken?.Host ?? HostDuties.Standard;
 

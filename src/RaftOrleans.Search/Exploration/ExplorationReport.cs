@@ -7,7 +7,27 @@ namespace RaftOrleans.Simulation;
 /// <param name="Ending">Why it ended.</param>
 /// <param name="Way">The way to a violation, or null.</param>
 internal sealed record ExplorationReport(
-    ExplorationBounds Bounds, ExplorationProgress Progress, ReachedBounds Reached, ExplorationEnding Ending, ExploredWay? Way);
+    ExplorationBounds Bounds, ExplorationProgress Progress, ReachedBounds Reached, ExplorationEnding Ending, ExploredWay? Way)
+{
+    /// <summary>The last shortcut that was found to be wrong for this node, in this attempt or an earlier one; or null.</summary>
+    public ExplorationDoubt? Doubt { get; init; }
+}
+
+/// <param name="Step">The step of a node that contradicts the shortcut, in words.</param>
+internal sealed record ExplorationDoubt(Shortcut Shortcut, string Step);
+
+/// <summary>The ways in which a search saves states.</summary>
+internal enum Shortcut
+{
+    /// <summary>It skips orders that make no difference to a correct node.</summary>
+    Detours,
+
+    /// <summary>It merges states that differ only in the names of the nodes.</summary>
+    Renaming,
+
+    /// <summary>It merges states of a node that have the same content. No search can do without that.</summary>
+    Content,
+}
 
 /// <summary>The highest term, and the most writes, crashes and committed entries, of all states that were visited.</summary>
 internal readonly record struct ReachedBounds(long Terms, int Writes, int Crashes, long Committed)
@@ -41,4 +61,7 @@ internal enum ExplorationEnding
 
     /// <summary>The user has interrupted it, or its time was up.</summary>
     Interrupted,
+
+    /// <summary>There is nothing left to try, but a shortcut is wrong for this node, so that proves nothing.</summary>
+    Inconclusive,
 }

@@ -41,6 +41,19 @@ internal sealed class ExploredGroup
 
     public ExploredNodes Nodes { get; }
 
+    /// <summary>After a complete search: tests on the real node what its shortcuts have assumed.</summary>
+    /// <returns>The first shortcut that is wrong for this node, or null.</returns>
+    public ExplorationDoubt? FindDoubt(CancellationToken cancellation)
+    {
+        StepGraph graph = new(Nodes);
+        if (_bounds.SkipsDetours && new DetourAudit(Nodes, graph, cancellation).FindDoubt() is { } step)
+        {
+            return new ExplorationDoubt(Shortcut.Detours, step);
+        }
+
+        return new SamenessAudit(_bounds, _renamings, graph, cancellation).FindDoubt();
+    }
+
     /// <summary>The group before its first step.</summary>
     public GroupState Start()
     {

@@ -9,7 +9,19 @@ internal sealed class ExploredNodes(ExplorationBounds bounds, Renamings renaming
     private readonly Pool<KnownMessage> _messages = new();
     private readonly Pool<NodeState> _states = new();
     private readonly ConcurrentDictionary<(int State, InputKind Kind, int Input), NodeStep> _steps = new();
+    private readonly ConcurrentDictionary<(int, int, int, bool), Omission> _omissions = new();
     private int _lastStep;
+
+    /// <summary>All steps so far, in the order in which they were made.</summary>
+    public IEnumerable<NodeStep> Steps => _steps.Values.OrderBy(static step => step.Number);
+
+    public IEnumerable<Omission> Omissions => _omissions.Values.OrderBy(static omission => omission.Key);
+
+    /// <summary>Keeps an omission for <see cref="DetourAudit"/>.</summary>
+    public void Note(Omission omission) => _omissions.TryAdd(omission.Key, omission);
+
+    /// <summary>What the input of a step does in another state.</summary>
+    public NodeStep Repeat(NodeStep step, NodeState state) => Step(state, step.Input, step.InputNumber);
 
     /// <summary>The state of a node that has never run.</summary>
     public NodeState Start(NodeId id)
@@ -43,7 +55,7 @@ internal sealed class ExploredNodes(ExplorationBounds bounds, Renamings renaming
     private NodeStep Step(NodeState state, NodeInput input, int number) =>
         _steps.TryGetValue((state.Number, input.Kind, number), out NodeStep? known)
             ? known
-            : _steps.GetOrAdd((state.Number, input.Kind, number), Take(state, input));
+            : _steps.GetOrAdd((state.Number, input.Kind, number), Take(state, input) with { InputNumber = number });
 
     private NodeStep Take(NodeState state, NodeInput input)
     {

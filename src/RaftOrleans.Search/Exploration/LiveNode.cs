@@ -110,5 +110,6 @@ internal sealed class LiveNode
         new(id, _bounds.Founders, ExplorationBounds.Options, Disk.Durable, new CounterMachine(), seed: 1, _now, _bounds.Rules)
         {
             IsTracing = Remarks is not null,
+            ChecksInvariants = true,
         };
 }

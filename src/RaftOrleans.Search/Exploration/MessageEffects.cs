@@ -12,8 +12,8 @@ namespace RaftOrleans.Simulation;
 /// <item>To hear later that an entry is held or committed changes no vote and no log. So such messages arrive at once
 /// (<see cref="NodeStep.OnlyInforms"/>), and of several only the latest counts.</item>
 /// </list>
-/// <para>This relies on Raft's rules and on disks that are written within a step. So with a broken rule the search also tries all detours.
-/// </para>
+/// <para>This relies on Raft's rules and on disks that are written within a step. So <see cref="DetourAudit"/> tries the node with what was
+/// left out, and with a broken rule the search also tries all detours.</para>
 /// </remarks>
 internal sealed class MessageEffects(ExplorationBounds bounds, ExploredNodes nodes, bool mayCrash)
 {
@@ -23,17 +23,37 @@ internal sealed class MessageEffects(ExplorationBounds bounds, ExploredNodes nod
         List<KnownMessage> left = [];
         foreach (KnownMessage message in inbox)
         {
-            if (Reduce(node, message.Message) is { } reduced)
+            KnownMessage? known = Reduce(node, message.Message) switch
             {
-                KnownMessage known = ReferenceEquals(reduced, message.Message) ? message : nodes.Know(reduced);
-                if (!left.Contains(known))
-                {
-                    left.Add(known);
-                }
+                null => null,
+                var reduced when ReferenceEquals(reduced, message.Message) => message,
+                var reduced => nodes.Know(reduced),
+            };
+            if (!ReferenceEquals(known, message))
+            {
+                nodes.Note(new Omission(node, message, known, mayCrash));
+            }
+
+            if (known is not null && !left.Contains(known))
+            {
+                left.Add(known);
             }
         }
 
-        return [.. left.Where(message => !left.Exists(other => other != message && IsCovered(node, message.Message, other.Message)))];
+        List<KnownMessage> needed = [];
+        foreach (KnownMessage message in left)
+        {
+            if (left.Find(other => other != message && IsCovered(node, message.Message, other.Message)) is { } better)
+            {
+                nodes.Note(new Omission(node, message, better, mayCrash));
+            }
+            else
+            {
+                needed.Add(message);
+            }
+        }
+
+        return [.. needed];
     }
 
     private Message? Reduce(NodeState node, Message message) => message switch

@@ -12,6 +12,7 @@ internal sealed class NodeState
     private readonly NodeState? _before;
     private readonly NodeInput _input;
     private readonly FollowerProgress[] _followers;
+    private readonly NodeId[] _votes;
 
     private NodeState(NodeState? before, NodeInput input, LiveNode live, NodeMemory memory, UInt128[] fingerprints)
     {
@@ -23,6 +24,7 @@ internal sealed class NodeState
         Role = live.Core.Role;
         Term = live.Core.Term;
         CommitIndex = live.Core.CommitIndex;
+        _votes = Role == Role.Candidate ? [.. live.Core.Votes] : [];
         _followers = Role == Role.Leader ? [.. live.Core.Followers] : [];
         Disk = live.Disk.Durable;
         RecordsUnderWay = live.Disk.RecordsUnderWay;
@@ -54,6 +56,9 @@ internal sealed class NodeState
     /// <summary>Its fingerprint under each renaming of the nodes.</summary>
     public UInt128[] Fingerprints { get; }
 
+    /// <summary>The inputs by which the search has first come here.</summary>
+    public IEnumerable<NodeInput> FirstPast => _before is null ? [] : _before.FirstPast.Append(_input);
+
     /// <summary>The state of a node after a step, or at its first start.</summary>
     public static NodeState Of(LiveNode live, NodeMemory memory, NodeState? before, NodeInput input, Renamings renamings)
     {
@@ -67,9 +72,17 @@ internal sealed class NodeState
     public FollowerProgress ProgressOf(NodeId follower) => Array.Find(_followers, progress => progress.Id == follower);
 
     /// <summary>Whether another state of this node has the same role, term, vote and log.</summary>
-    public bool IsSameButForKnowledge(NodeState other) => Role == other.Role && Term == other.Term
-        && Disk.HardState == other.Disk.HardState && Disk.Entries.Count == other.Disk.Entries.Count
+    public bool IsSameButForKnowledge(NodeState other) => HasRoleOf(other) && HasLogOf(other);
+
+    /// <summary>Whether another state of this node has the same role, term and vote.</summary>
+    public bool HasRoleOf(NodeState other) => Role == other.Role && Term == other.Term && Disk.HardState == other.Disk.HardState;
+
+    public bool HasLogOf(NodeState other) => Disk.Entries.Count == other.Disk.Entries.Count
         && Disk.Entries.Zip(other.Disk.Entries).All(pair => pair.First.Position == pair.Second.Position);
+
+    /// <summary>Whether another state of this node has at least its commit index, its votes and its acknowledgements.</summary>
+    public bool KnowsNoMoreThan(NodeState other) => CommitIndex <= other.CommitIndex && Array.TrueForAll(_votes, other._votes.Contains)
+        && Array.TrueForAll(_followers, follower => follower.MatchIndex <= other.ProgressOf(follower.Id).MatchIndex);
 
     /// <summary>Makes the node again.</summary>
     public LiveNode Revive(ExplorationBounds bounds)
@@ -98,6 +111,9 @@ internal sealed class NodeState
 /// <param name="IsPrivate">Whether no property depends on the rest of the group, and none is violated.</param>
 internal sealed record NodeStep(NodeState From, NodeInput Input, NodeState? To, KnownMessage[] Sent, bool IsPrivate, int Number)
 {
+    /// <summary>Tells the input from others of its kind.</summary>
+    public int InputNumber { get; init; }
+
     /// <summary>Whether the node only answers.</summary>
     public bool IsSilent => From == To && IsPrivate;
 

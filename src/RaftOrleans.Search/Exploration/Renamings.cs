@@ -22,6 +22,8 @@ internal sealed class Renamings
 
     public int Count => _newNumbers.Length;
 
+    public NodeId Rename(NodeId node, int renaming) => new(_newNumbers[renaming][node.Number]);
+
     /// <summary>The fingerprints of a set of facts.</summary>
     public UInt128[] Of(params IReadOnlyList<ContentFact> facts)
     {
