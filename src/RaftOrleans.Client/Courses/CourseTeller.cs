@@ -146,7 +146,7 @@ internal static class CourseTeller
         {
             terminal.Line($"{result.Test.Name}, seed {result.Seed}, after {result.Time.TotalSeconds:F1} s: {result.Test.Title}");
             TranscriptPrinter.Print(terminal, result.Transcript);
-            if (result.Violation is { } violation)
+            if (result is { Violation: { } violation, FailureTellsViolation: false })
             {
                 terminal.Line($"  the simulator found a violation of {Terminal.Clean(violation.ToString())}");
             }

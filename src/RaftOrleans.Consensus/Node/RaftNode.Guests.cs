@@ -182,7 +182,7 @@ public partial class RaftNode
             {
                 _log.TruncateFrom(from);
                 _storage.LogTruncated(from);
-                Trace(TraceKind.LogTruncated, index: from, reason: "its program gives no reason");
+                Trace(TraceKind.LogTruncated, index: from, reason: "the log that it now reports differs there");
             }
         }
     }

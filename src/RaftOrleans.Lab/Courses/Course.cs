@@ -72,6 +72,9 @@ public sealed record CourseTestResult
     /// <summary>The last steps before the failure or violation, and the logs. Only the first failed run of a test keeps it.</summary>
     internal IReadOnlyList<TranscriptLine> Transcript { get; init; } = [];
 
+    /// <summary>Whether <see cref="Failure"/> says all that <see cref="Violation"/> does.</summary>
+    internal bool FailureTellsViolation { get; init; }
+
     /// <summary>Whether the course's assertions held and the world saw no violation.</summary>
     public bool HasPassed => Failure is null && Violation is null;
 }

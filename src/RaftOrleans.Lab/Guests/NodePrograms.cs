@@ -206,6 +206,7 @@ internal sealed class NodeProgram : IGuestNode, IDisposable
         End();
         string input = GuestJson.Shorten(Encoding.UTF8.GetString(_line.WrittenSpan).TrimEnd());
         string errors = Errors.LastWords is { Count: > 0 } lines ? $"; its last output: {string.Join(" | ", lines)}" : "";
-        return new GuestFailedException($"'{string.Join(' ', _command)}' {what}; its last input was {input}{errors}");
+        string message = $"'{string.Join(' ', _command)}' {what}; its last input was {input}";
+        return new GuestFailedException(message + errors) { WithoutStandardError = message };
     }
 }

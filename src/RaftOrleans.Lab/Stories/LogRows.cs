@@ -8,6 +8,9 @@ internal static class LogRows
     /// <summary>Rows with more entries would wrap on a terminal.</summary>
     private const int MaxEntries = 12;
 
+    /// <summary>How many entries are shown before one that must be shown.</summary>
+    private const int LeadingEntries = 3;
+
     /// <param name="nameOf">Gives the name under which a node is shown.</param>
     /// <exception cref="LabException">The group does not answer.</exception>
     public static async Task<IReadOnlyList<string>> ReadAsync(ILabGroup group, Func<NodeId, string> nameOf, CancellationToken cancellation)
@@ -26,21 +29,29 @@ internal static class LogRows
 
     /// <summary>Draws a group of a simulated world that belongs to no lab.</summary>
     /// <param name="nameOf">Gives the name under which a node is shown.</param>
-    public static IReadOnlyList<string> Of(SimulatedGroup group, Func<NodeId, string> nameOf)
+    /// <param name="entries">The indexes that must be shown. Those that lie far apart get a block of rows each.</param>
+    public static IReadOnlyList<string> Of(SimulatedGroup group, Func<NodeId, string> nameOf, IEnumerable<long> entries)
     {
         NodeStatus[] statuses = [.. group.Nodes.Select(node => SimulatedStatus.Of(node, group.World.Now))];
-        long first = FirstColumn(statuses);
         IStateMachine machine = group.Settings.StateMachine();
-        IEnumerable<DrawnLog> rows = group.Nodes.Zip(
-            statuses, (node, status) => new DrawnLog(nameOf(node.Id), status, SimulatedStatus.LogOf(node, machine, first, MaxEntries)));
-        return Draw([.. rows], first);
+        List<string> lines = [];
+        foreach (long first in FirstColumns(entries, FirstColumn(statuses)))
+        {
+            long last = Math.Min(first + MaxEntries - 1, statuses.Max(static node => node.LastIndex));
+            IEnumerable<DrawnLog> rows = group.Nodes.Zip(statuses, (node, status) => new DrawnLog(
+                nameOf(node.Id), status, [.. SimulatedStatus.LogOf(node, machine, first, MaxEntries).Where(entry => entry.Index <= last)]));
+            lines.AddRange(Draw([.. rows], first, last));
+        }
+
+        return lines;
     }
 
     /// <param name="first">The index of the first column.</param>
-    public static IReadOnlyList<string> Draw(IReadOnlyList<DrawnLog> rows, long first)
+    /// <param name="through">An index that gets its column even if all nodes have it only in their snapshots.</param>
+    public static IReadOnlyList<string> Draw(IReadOnlyList<DrawnLog> rows, long first, long through = 0)
     {
         LogLine[] shown = [.. rows.SelectMany(static row => row.Entries ?? [])];
-        long last = shown.Select(static entry => entry.Index).Append(first).Max();
+        long last = shown.Select(static entry => entry.Index).Append(Math.Max(first, through)).Max();
         long[] indexes = [.. Enumerable.Range(0, (int)(last - first + 1)).Select(column => first + column)];
         int width = $"{shown.Select(static entry => entry.Term).Append(last).Max()}".Length;
         int names = rows.Max(static row => row.Name.Length);
@@ -54,6 +65,21 @@ internal static class LogRows
     private static long FirstColumn(IEnumerable<NodeStatus> nodes) =>
         Math.Max(1, nodes.Max(static node => node.LastIndex) - MaxEntries + 1);
 
+    /// <param name="ofEnd">The first column of the block that shows the end of the longest log.</param>
+    private static List<long> FirstColumns(IEnumerable<long> entries, long ofEnd)
+    {
+        List<long> firsts = [];
+        foreach (long entry in entries.Order())
+        {
+            if (firsts is not [.., var previous] || (entry >= previous + MaxEntries && previous < ofEnd))
+            {
+                firsts.Add(Math.Clamp(entry - LeadingEntries, 1, ofEnd));
+            }
+        }
+
+        return firsts is [] ? [ofEnd] : firsts;
+    }
+
     private static string CellsOf(DrawnLog row, long[] indexes, int width)
     {
         if (row.Entries is null)
@@ -64,8 +90,9 @@ internal static class LogRows
         long committed = row.Node.Health == NodeHealth.Crashed ? 0 : row.Node.CommitIndex;
         string cells = string.Concat(indexes.Select(index => $" {TermAt(row, index).PadLeft(width)}{(index == committed ? ']' : ' ')}"));
         string behind = row.Node.LastIndex > 0 && row.Node.LastIndex < indexes[0] ? $" its log ends with entry {row.Node.LastIndex}" : "";
+        string ahead = row.Node.LastIndex >= indexes[0] + MaxEntries ? $"  ... to entry {row.Node.LastIndex}" : "";
         string snapshot = row.Node.FirstIndex > indexes[0] ? "  (s: in its snapshot)" : "";
-        return cells.TrimEnd() + behind + snapshot;
+        return cells.TrimEnd() + behind + ahead + snapshot;
     }
 
     private static string TermAt(DrawnLog row, long index) =>

@@ -221,4 +221,8 @@ internal sealed class GuestNode : RaftNode.Guest
 }
 
 /// <summary>A node of the user has ended, does not answer, or answers what cannot be.</summary>
-public sealed class GuestFailedException(string message, Exception? cause = null) : InvalidOperationException(message, cause);
+public sealed class GuestFailedException(string message, Exception? cause = null) : InvalidOperationException(message, cause)
+{
+    /// <summary>The message without the lines of standard error that it quotes; null unless a program has failed.</summary>
+    internal string? WithoutStandardError { get; init; }
+}

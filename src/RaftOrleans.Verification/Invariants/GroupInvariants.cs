@@ -35,7 +35,9 @@ public sealed partial class GroupInvariants(IDurableLogs disks)
         {
             if (_entries.Conflict(entry, previousTerm, node) is { } conflict)
             {
-                Report(SafetyProperty.LogMatching, $"{node} begins with entry {entry.Position} after one of term {previousTerm}", conflict);
+                Report(
+                    SafetyProperty.LogMatching, $"{node} begins with entry {entry.Position} after one of term {previousTerm}", conflict,
+                    entry.Index);
             }
 
             previousTerm = entry.Term;
@@ -226,7 +228,8 @@ public sealed partial class GroupInvariants(IDurableLogs disks)
         {
             Report(
                 SafetyProperty.LeaderCompleteness, $"entry {committed.Position} was committed in term {committed.InTerm}",
-                $"{node.Id}, elected in term {node.Term}, does not hold it; its log ends at {node.Log.Last}");
+                $"{node.Id}, elected in term {node.Term}, does not hold it; its log ends at {node.Log.Last}",
+                committed.Position.Index, node.Log.LastIndex);
         }
     }
 
@@ -236,14 +239,14 @@ public sealed partial class GroupInvariants(IDurableLogs disks)
         {
             Report(
                 SafetyProperty.LeaderAppendOnly, $"{node.Id} leads term {node.Term}",
-                $"it removes its entries from {write.TruncateFrom} on");
+                $"it removes its entries from {write.TruncateFrom} on", write.TruncateFrom);
         }
 
         if (write.TruncateFrom != 0 && write.TruncateFrom <= memory.CommitIndex)
         {
             Report(
                 SafetyProperty.CommittedOnQuorum, $"{node.Id} knows that entry {memory.CommitIndex} is committed",
-                $"it removes its entries from {write.TruncateFrom} on");
+                $"it removes its entries from {write.TruncateFrom} on", write.TruncateFrom, memory.CommitIndex);
         }
 
         if (write.Snapshot is { } snapshot)
@@ -259,7 +262,8 @@ public sealed partial class GroupInvariants(IDurableLogs disks)
                 if (_entries.Conflict(entry, previousTerm, node.Id) is { } conflict)
                 {
                     Report(
-                        SafetyProperty.LogMatching, $"{node.Id} appends entry {entry.Position} after one of term {previousTerm}", conflict);
+                        SafetyProperty.LogMatching, $"{node.Id} appends entry {entry.Position} after one of term {previousTerm}", conflict,
+                        entry.Index);
                 }
             }
         }
@@ -293,7 +297,7 @@ public sealed partial class GroupInvariants(IDurableLogs disks)
             {
                 Report(
                     SafetyProperty.CommittedOnQuorum, $"entry {known.Position} was committed",
-                    $"{node.Id} takes {entry.Position} for committed");
+                    $"{node.Id} takes {entry.Position} for committed", index);
             }
         }
 
@@ -312,7 +316,7 @@ public sealed partial class GroupInvariants(IDurableLogs disks)
                 {
                     Report(
                         SafetyProperty.CommittedOnQuorum, $"{node.Id} takes entry {last} for committed",
-                        $"it is on {holders} of {voters.Length} disks");
+                        $"it is on {holders} of {voters.Length} disks", last.Index);
                 }
             }
         }
@@ -324,7 +328,7 @@ public sealed partial class GroupInvariants(IDurableLogs disks)
         {
             Report(
                 SafetyProperty.SnapshotWithinApplied, $"{node.Id} has applied entry {node.LastApplied}",
-                $"it writes down a snapshot to {snapshot}");
+                $"it writes down a snapshot to {snapshot}", node.LastApplied, snapshot.Index);
         }
 
         if (!_snapshots.TryAdd(snapshot, (checksum, node.Id)) && _snapshots[snapshot] is var known
@@ -332,7 +336,7 @@ public sealed partial class GroupInvariants(IDurableLogs disks)
         {
             Report(
                 SafetyProperty.StateMachineSafety, $"{known.Node} had a state with checksum {known.Checksum:x8} at entry {snapshot}",
-                $"{node.Id} has one with checksum {checksum:x8}");
+                $"{node.Id} has one with checksum {checksum:x8}", snapshot.Index);
         }
     }
 
@@ -346,7 +350,7 @@ public sealed partial class GroupInvariants(IDurableLogs disks)
                 snapshot.Index > _committed.LastIndex
                     ? $"no entry after {_committed.LastIndex} was committed"
                     : $"entry {_committed.Find(snapshot.Index)?.Position} was committed",
-                $"{node.Id} installs a snapshot to {snapshot}");
+                $"{node.Id} installs a snapshot to {snapshot}", snapshot.Index);
         }
     }
 
@@ -354,7 +358,9 @@ public sealed partial class GroupInvariants(IDurableLogs disks)
     {
         if (entry.Index != before + 1)
         {
-            Report(SafetyProperty.StateMachineSafety, $"{node.Id} has applied entry {before}", $"it applies entry {entry.Index} next");
+            Report(
+                SafetyProperty.StateMachineSafety, $"{node.Id} has applied entry {before}", $"it applies entry {entry.Index} next",
+                before, entry.Index);
         }
 
         CommittedEntry? known = _committed.Find(entry.Index);
@@ -364,15 +370,15 @@ public sealed partial class GroupInvariants(IDurableLogs disks)
             Report(
                 SafetyProperty.StateMachineSafety,
                 known is null ? $"no entry {entry.Index} was committed" : $"entry {known.Value.Position} was committed",
-                $"{node.Id} applies {entry.Position}");
+                $"{node.Id} applies {entry.Position}", entry.Index);
         }
     }
 
-    private void Report(SafetyProperty property, string fact, string conflict)
+    private void Report(SafetyProperty property, string fact, string conflict, params long[] entries)
     {
         if (!_violations.Exists(violation => violation.Property == property))
         {
-            _violations.Add(new Violation(property, _now, fact, conflict));
+            _violations.Add(new Violation(property, _now, fact, conflict) { Entries = entries });
         }
     }
 

@@ -49,6 +49,10 @@ public enum SafetyProperty
 public sealed record Violation(SafetyProperty Property, TimeSpan Time, string Fact, string Conflict)
 {
     private readonly Uncompared<string> _scene;
+    private readonly Uncompared<IReadOnlyList<long>> _entries;
+
+    /// <summary>The indexes of the entries that it names.</summary>
+    internal IReadOnlyList<long> Entries { get => _entries.Value ?? []; init => _entries = new(value); }
 
     /// <summary>The events and the state behind it, which a failed assertion should print. Null unless it is of a held group.</summary>
     internal string? Scene { get => _scene.Value; init => _scene = new(value); }

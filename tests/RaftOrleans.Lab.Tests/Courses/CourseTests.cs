@@ -105,7 +105,7 @@ public sealed class CourseTests
 
     [Theory]
     [InlineData("TestRPCBytes3B", "cost at most 200000 bytes")]
-    [InlineData("TestCount3B", "the first election costs at most 30 requests")]
+    [InlineData("TestCount3B", "the first leader costs at most 30 requests")]
     public void Limits_of_messages_and_bytes_are_noticed(string name, string reason)
     {
         CourseTampering hasty = new(options => options with { HeartbeatInterval = TimeSpan.FromMicroseconds(100) });

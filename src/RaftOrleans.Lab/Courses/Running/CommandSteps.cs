@@ -50,17 +50,51 @@ internal static class CommandSteps
         {
             throw run.Failure(
                 $"{CourseWords.Quote(accepted.Command)} gets position {string.Join(" or ", allowed)}",
-                $"{accepted.Leader} held {Plural.Of(accepted.Position - 1, "command")} before it");
+                $"{accepted.Leader} held {Plural.Of(accepted.Position - 1, "command")} before it",
+                accepted.Entry);
         }
     }
 
+    /// <param name="sent">How many commands the clients have sent so far, each to one leader.</param>
+    public static void ExpectNoSurplus(this CourseRun run, int sent)
+    {
+        if (run.Sequence.Length > sent)
+        {
+            int[] positions = [.. Enumerable.Range(1, sent + 1)];
+            string commands = Prose.List(positions.Select(position => CourseWords.Quote(run.Sequence.CommandAt(position))));
+            throw run.Failure(
+                $"the nodes apply no more than the {Plural.Of(sent, "command")} that clients have sent",
+                $"they have applied {run.Sequence.Length}, beginning with {commands}",
+                [.. positions.Select(run.Sequence.EntryAt)]);
+        }
+    }
+
+    /// <remarks>Call <see cref="ExpectNoSurplus"/> when the condition begins, or this blames it for what was applied before.</remarks>
     /// <param name="condition">Why no node may have applied it, as the end of a sentence.</param>
     public static void ExpectUnapplied(this CourseRun run, int position, string condition)
     {
         if (run.Sequence.Length >= position)
         {
-            throw run.Failure($"no node applies position {position} {condition}", run.Sequence.Describe(position));
+            throw run.Failure(
+                $"no node applies position {position} {condition}", run.Sequence.Describe(position), run.Sequence.EntryAt(position));
         }
+    }
+
+    /// <summary>Describes an accepted command that too few nodes have applied.</summary>
+    public static BrokenExpectation Unapplied(this CourseRun run, string expected, Acceptance accepted)
+    {
+        string fate = CourseWords.Fate(accepted, run.Nodes);
+        if (run.Guests?.UnreportedFields is [_, ..] fields)
+        {
+            fate += $". A node applies what it reports in 'log' and 'commit', and no answer had {string.Join(" or ", fields)}";
+        }
+
+        // The fate names the last position that each node has reached, up to that of the command.
+        IEnumerable<int> reached = run.Nodes.Select(node => Math.Min(node.Applied.Count, accepted.Position));
+        return new BrokenExpectation(expected, fate)
+        {
+            Entries = [accepted.Entry, .. reached.Where(static position => position > 0).Select(run.Sequence.EntryAt)],
+        };
     }
 
     public static void ExpectCatchUp(this CourseRun run, CourseNode node, Acceptance missed)
@@ -68,22 +102,23 @@ internal static class CommandSteps
         run.Tell($"The test waits until {node} has applied position {missed.Position}.");
         if (!run.PassUntil(() => missed.IsAppliedBy(node), CatchUpLimit))
         {
-            throw run.Failure($"{node} catches up within {CourseWords.Time(CatchUpLimit)}", CourseWords.Fate(missed, run.Nodes));
+            throw run.Failure(run.Unapplied($"{node} catches up within {CourseWords.Time(CatchUpLimit)}", missed));
         }
     }
 
     /// <summary>Gives the leader commands in one instant, which all nodes must apply in that order.</summary>
     /// <remarks>An election may drop accepted commands, so the step starts again after one.</remarks>
     /// <param name="leader">The leader for the first attempt.</param>
-    /// <returns>The requests that have arrived from the burst until all nodes had applied it.</returns>
-    public static long ReplicateBurst(this CourseRun run, CourseNode leader, int count)
+    /// <returns>The time of the successful burst, and the requests that have arrived since.</returns>
+    public static (TimeSpan Since, long Requests) ReplicateBurst(this CourseRun run, CourseNode leader, int count)
     {
         for (int attempt = 1; ; attempt++)
         {
+            TimeSpan since = run.World.Now;
             long requestsBefore = run.Network.ArrivedRequests;
             if (TryBurst(run, leader, count))
             {
-                return run.Network.ArrivedRequests - requestsBefore;
+                return (since, run.Network.ArrivedRequests - requestsBefore);
             }
 
             if (attempt == MaxBursts)
@@ -115,9 +150,9 @@ internal static class CommandSteps
             run.ExpectPosition(accepted, burst[0].Position + place);
             if (!run.Nodes.All(accepted.IsAppliedBy))
             {
-                throw run.Failure(
+                throw run.Failure(run.Unapplied(
                     $"all nodes apply the {count} commands in the order of their arrival, within {CourseWords.Time(CatchUpLimit)}",
-                    CourseWords.Fate(accepted, run.Nodes));
+                    accepted));
             }
         }
 

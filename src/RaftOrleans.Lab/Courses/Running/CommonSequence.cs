@@ -9,6 +9,11 @@ internal sealed class CommonSequence
     /// <summary>The highest position that any node has applied.</summary>
     public int Length => _decided.Count;
 
+    /// <summary>The index of the entry that has decided a position.</summary>
+    public long EntryAt(int position) => _decided[position - 1].Index;
+
+    public string CommandAt(int position) => _decided[position - 1].Command;
+
     /// <summary>Says who has decided a position.</summary>
     public string Describe(int position)
     {
@@ -22,7 +27,10 @@ internal sealed class CommonSequence
     {
         if (index <= machine.LastEntry)
         {
-            return new("each node applies its entries in order", $"{node} applies entry {index} after entry {machine.LastEntry}");
+            return new("each node applies its entries in order", $"{node} applies entry {index} after entry {machine.LastEntry}")
+            {
+                Entries = [index, machine.LastEntry],
+            };
         }
 
         RaftLog log = node.Server.Core!.Log;
@@ -30,7 +38,10 @@ internal sealed class CommonSequence
         {
             if (log[passed].Kind == EntryKind.Command)
             {
-                return new("each node applies every command of its log", $"{node} skips entry {passed} and applies entry {index}");
+                return new("each node applies every command of its log", $"{node} skips entry {passed} and applies entry {index}")
+                {
+                    Entries = [passed, index],
+                };
             }
         }
 
@@ -43,7 +54,10 @@ internal sealed class CommonSequence
         {
             return new(
                 $"all nodes apply the same command at position {position}",
-                $"{Describe(position)}, and now {node} applies {CourseWords.Quote(command)} (entry {index})");
+                $"{Describe(position)}, and now {node} applies {CourseWords.Quote(command)} (entry {index})")
+            {
+                Entries = [EntryAt(position), index],
+            };
         }
 
         return null;

@@ -80,9 +80,12 @@ internal sealed class CourseClient
             return new(inAll, "no connected node became a leader that could accept it");
         }
 
-        string fate = CourseWords.Fate(_accepted, _run.Nodes);
-        return _retries
-            ? new(inAll, $"{Plural.Of(_offers, "attempt")} failed. In the last, {fate}")
-            : new($"{applied} within {CourseWords.Time(TimePerOffer)} after a leader has accepted it", fate);
+        if (!_retries)
+        {
+            return _run.Unapplied($"{applied} within {CourseWords.Time(TimePerOffer)} after a leader has accepted it", _accepted);
+        }
+
+        BrokenExpectation broken = _run.Unapplied(inAll, _accepted);
+        return _offers == 1 ? broken : broken with { Found = $"all {_offers} attempts failed. In the last one, {broken.Found}" };
     }
 }

@@ -29,6 +29,7 @@ internal sealed class CourseFaults(CourseRun run, bool losesDisks)
         foreach (CourseNode node in nodes)
         {
             node.KeepMachine();
+            node.IsCrashedByTest = true;
             run.Group.Crash(node.Server.Id);
             if (losesDisks)
             {
@@ -48,6 +49,7 @@ internal sealed class CourseFaults(CourseRun run, bool losesDisks)
         run.Tell($"The test restarts {CourseWords.Names(nodes)}.");
         foreach (CourseNode node in nodes)
         {
+            node.IsCrashedByTest = false;
             run.Group.Restart(node.Server.Id);
         }
     }
@@ -81,8 +83,15 @@ internal sealed class CourseFaults(CourseRun run, bool losesDisks)
         }
     }
 
-    private static string Describe(IReadOnlyList<CourseNode> nodes) =>
-        Prose.List(nodes.Select(static node => node.Leads ? $"the leader {node}" : $"{node}"));
+    private static string Describe(IReadOnlyList<CourseNode> nodes)
+    {
+        if (nodes is [{ Leads: true } only])
+        {
+            return $"the leader {only}";
+        }
+
+        return Prose.List(nodes.Select(static node => node.Leads ? $"{node} (leader)" : $"{node}"));
+    }
 
     private void Rewire(Func<CourseNode, bool> isCutOff)
     {

@@ -13,7 +13,12 @@ internal sealed class CourseNode(SimulatedGroup group, SimulatedNode server)
 
     public bool IsCutOff { get; set; }
 
+    public bool IsCrashedByTest { get; set; }
+
     public bool IsRunning => server.Core is not null;
+
+    /// <summary>Whether it is down through a fault of its own.</summary>
+    public bool HasFailed => !IsRunning && !IsCrashedByTest;
 
     public bool IsReachable => IsRunning && !IsCutOff;
 
@@ -77,9 +82,11 @@ internal sealed class CourseNode(SimulatedGroup group, SimulatedNode server)
 
         // A user's node gets no input while it waits for its disk, so its log may still lack earlier commands of a burst.
         int promised = leadership.Unanswered > 0 ? leadership.LastPosition : 0;
-        leadership.LastPosition = Math.Max(CommandsHeld(core), promised) + 1;
+        int held = CommandsHeld(core);
+        leadership.LastPosition = Math.Max(held, promised) + 1;
         leadership.Unanswered++;
-        Acceptance accepted = new(this, command, leadership.LastPosition, group.World.Now);
+        long entry = core.Log.LastIndex + leadership.LastPosition - held;
+        Acceptance accepted = new(this, command, leadership.LastPosition, entry, group.World.Now);
         group.Propose(server.Id, bytes, _ => leadership.Unanswered--);
         return accepted;
     }
@@ -109,8 +116,8 @@ internal sealed class CourseNode(SimulatedGroup group, SimulatedNode server)
     }
 }
 
-/// <summary>A command that a leader has accepted, and the position at which it is due.</summary>
-internal sealed record Acceptance(CourseNode Leader, string Command, int Position, TimeSpan Time)
+/// <summary>A command that a leader has accepted, and the position and the index at which it is due.</summary>
+internal sealed record Acceptance(CourseNode Leader, string Command, int Position, long Entry, TimeSpan Time)
 {
     public bool IsAppliedBy(CourseNode node) => node.AppliedAt(Position) == Command;
 

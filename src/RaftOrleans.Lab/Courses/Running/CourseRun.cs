@@ -27,6 +27,7 @@ internal sealed class CourseRun
     private readonly List<string> _warnings = [];
     private BrokenExpectation? _broken;
     private Violation? _violation;
+    private bool _failureTellsViolation;
     private IReadOnlyList<TranscriptLine> _transcript = [];
 
     public CourseRun(World world, CourseTest test, BrokenRule? bug, CourseTampering tampering, Func<NodeId, IGuestNode>? guest)
@@ -36,6 +37,7 @@ internal sealed class CourseRun
         Random = RandomFor(ChoicePurpose);
         Commands = new CommandSource(Random);
         Network = new CourseNetwork(RandomFor(NetworkPurpose), test.IsReliable ? NetworkQuality.Reliable : NetworkQuality.Lossy);
+        Guests = guest is null ? null : new CourseGuests(guest);
         SimulatedGroupSettings settings = new()
         {
             Nodes = test.Servers,
@@ -43,7 +45,7 @@ internal sealed class CourseRun
             StateMachine = () => new CourseMachine(OnApply),
             Rules = bug?.Rules ?? SafetyRules.Standard,
             Host = bug?.Host ?? HostDuties.Standard,
-            Guest = guest,
+            Guest = Guests is null ? null : Guests.Create,
             GuestCommands = new CourseCommandWords(),
         };
         Tell($"{test.Servers} nodes start with empty disks. The network {Network.Description}.");
@@ -56,6 +58,9 @@ internal sealed class CourseRun
     public SimulatedGroup Group { get; }
 
     public IReadOnlyList<CourseNode> Nodes { get; private set; } = [];
+
+    /// <summary>Null for the built-in node.</summary>
+    public CourseGuests? Guests { get; }
 
     public CourseNetwork Network { get; }
 
@@ -92,6 +97,7 @@ internal sealed class CourseRun
             EventHash = World.Log.Hash,
             Failure = _broken?.ToString(),
             Violation = _violation,
+            FailureTellsViolation = _failureTellsViolation,
             Warnings = _warnings,
             Transcript = _transcript,
         };
@@ -106,9 +112,13 @@ internal sealed class CourseRun
     public void Break(BrokenExpectation broken) => _broken ??= broken;
 
     /// <summary>Fails the test from within one of its steps, which throws the result.</summary>
-    public CourseFailureException Failure(string expected, string found)
+    /// <param name="entries">See <see cref="BrokenExpectation.Entries"/>.</param>
+    public CourseFailureException Failure(string expected, string found, params IReadOnlyList<long> entries) =>
+        Failure(new BrokenExpectation(expected, found) { Entries = entries });
+
+    public CourseFailureException Failure(BrokenExpectation broken)
     {
-        Break(new BrokenExpectation(expected, found));
+        Break(broken);
         return new CourseFailureException($"{_broken}");
     }
 
@@ -182,12 +192,18 @@ internal sealed class CourseRun
     {
         if (violation.Property == SafetyProperty.NodeIntegrity)
         {
-            Break(new BrokenExpectation("each node handles every input", $"one has failed: {violation.Fact}; but {violation.Conflict}"));
+            if (_broken is null && _violation is null)
+            {
+                _failureTellsViolation = true;
+            }
+
+            Break(new BrokenExpectation("each node handles every input", $"{violation.Fact} when {violation.Conflict}"));
         }
         else if (_violation is null)
         {
             // The test continues, and may never notice it. This is then the moment to show.
-            _transcript = _story.Tell(new BrokenExpectation("the nodes stay safe", $"they violate {violation.Property}"), Nodes);
+            BrokenExpectation unsafeNodes = new("the nodes stay safe", $"they violate {violation.Property}");
+            _transcript = _story.Tell(unsafeNodes with { Entries = violation.Entries }, Nodes);
         }
 
         _violation ??= violation;

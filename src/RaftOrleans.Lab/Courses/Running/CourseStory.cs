@@ -45,7 +45,12 @@ internal sealed class CourseStory(World world)
             events.Add(LabEvents.Of(in happened));
         }
 
-        IReadOnlyList<string> logs = LogRows.Of(world.Groups[0], id => nodes[id.Number - 1].IsCutOff ? $"{id} (cut off)" : $"{id}");
+        IReadOnlyList<string> logs =
+        [
+            .. LogRows.Of(world.Groups[0], id => nodes[id.Number - 1].IsCutOff ? $"{id} (cut off)" : $"{id}", broken.Entries),
+            .. nodes.Where(static node => node.HasFailed)
+                .Select(static node => $"{node} has failed on its last input. Its row shows what it had stored before that input."),
+        ];
         StepTelling failure = new() { Sentence = $"{broken}", Failure = FailureScene.Of(events.Past, TimeSpan.Zero, logs) };
         List<TimelineEntry> timeline = [.. _steps.Select(static step => Entry(step.Time, new() { Sentence = step.Sentence }))];
         if (_forgottenSteps > 0)

@@ -34,5 +34,8 @@ internal static class CourseWords
 /// <param name="Found">What the nodes did instead, as a clause.</param>
 internal sealed record BrokenExpectation(string Expected, string Found)
 {
+    /// <summary>The indexes of the entries that it is about, which the picture of the logs must show.</summary>
+    public IReadOnlyList<long> Entries { get; init; } = [];
+
     public override string ToString() => $"Expected that {Expected}, but {Found}.";
 }

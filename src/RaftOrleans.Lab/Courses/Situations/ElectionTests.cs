@@ -27,8 +27,16 @@ internal static class ElectionTests
 
         (CourseNode leader, List<CourseNode> followers) = run.ExpectRoles();
         (CourseNode away, CourseNode alone) = (followers[0], followers[1]);
+        (long leaderTerm, long termBefore, bool ledBefore) = (leader.Term, alone.Term, alone.Leads);
         run.Faults.CutOff(leader, away);
         run.Wait(TimeSpan.FromSeconds(2));
+        if (alone.Leads && ledBefore && alone.Term == termBefore)
+        {
+            throw run.Failure(
+                $"{alone} steps down for {leader}, the leader of term {leaderTerm}",
+                $"it still leads term {alone.Term}, as it did while both were connected");
+        }
+
         if (alone.Leads)
         {
             throw run.Failure($"{alone} cannot win an election while it reaches no other node", $"it leads term {alone.Term}");

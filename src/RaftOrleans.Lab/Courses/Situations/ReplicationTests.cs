@@ -14,7 +14,7 @@ internal static class ReplicationTests
     {
         for (int position = 1; position <= 3; position++)
         {
-            run.ExpectUnapplied(position, "before a client has sent its command");
+            run.ExpectNoSurplus(sent: position - 1);
             run.ExpectPosition(run.Replicate(retries: false), position);
         }
     }
@@ -39,6 +39,7 @@ internal static class ReplicationTests
         ReplicateTwiceInPair(run);
 
         run.Faults.CutOff(run.ExpectLeader());
+        run.ExpectNoSurplus(sent: 3);
         foreach (CourseNode node in run.Nodes)
         {
             run.Offer(node);
@@ -130,6 +131,7 @@ internal static class ReplicationTests
     /// <summary>Gives a command to a leader that has lost its majority in this instant, and so cannot know it yet.</summary>
     private static void ExpectStranded(CourseRun run, CourseNode leader, int position)
     {
+        run.ExpectNoSurplus(sent: position - 1);
         run.ExpectPosition(run.Offer(leader)[0], position);
         run.Wait(TimeInMinority);
         run.ExpectUnapplied(position, WithoutMajority);

@@ -38,19 +38,23 @@ internal static class TrafficTests
             throw run.Failure("a leader has asked for votes", $"{leader} leads although no node has received a request");
         }
 
-        ExpectAtMost(run, MaxElectionRequests, "the first election", run.Network.ArrivedRequests);
-        ExpectAtMost(run, MaxBurstRequests, $"a burst of {burst} commands", run.ReplicateBurst(leader, burst));
+        ExpectAtMost(
+            run, MaxElectionRequests, "the time until the test finds the first leader", TimeSpan.Zero, run.Network.ArrivedRequests);
+        (TimeSpan burstTime, long burstRequests) = run.ReplicateBurst(leader, burst);
+        ExpectAtMost(run, MaxBurstRequests, $"a burst of {burst} commands", burstTime, burstRequests);
 
-        long before = run.Network.ArrivedRequests;
+        (TimeSpan idleSince, long before) = (run.World.Now, run.Network.ArrivedRequests);
         run.Wait(TimeSpan.FromSeconds(1));
-        ExpectAtMost(run, MaxIdleRequests, "an idle second", run.Network.ArrivedRequests - before);
+        ExpectAtMost(run, MaxIdleRequests, "an idle second", idleSince, run.Network.ArrivedRequests - before);
     }
 
-    private static void ExpectAtMost(CourseRun run, int limit, string what, long requests)
+    private static void ExpectAtMost(CourseRun run, int limit, string what, TimeSpan since, long requests)
     {
         if (requests > limit)
         {
-            throw run.Failure($"{what} costs at most {limit} requests", $"the nodes received {requests}");
+            throw run.Failure(
+                $"{what} costs at most {limit} requests",
+                $"the nodes received {requests} from {CourseWords.Time(since)} to {CourseWords.Time(run.World.Now)}, heartbeats included");
         }
     }
 }
