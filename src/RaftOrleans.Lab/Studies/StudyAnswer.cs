@@ -1,8 +1,11 @@
 namespace RaftOrleans.Lab;
 
-/// <summary>Finds the measures that a study's file is about, and says its result in one sentence.</summary>
+/// <summary>Finds the measures that a study's file is about, and says what differs between its variants.</summary>
 internal static class StudyAnswer
 {
+    private const int MaxNamed = 5;
+    private const string NoDifference = "with no clear difference between the variants";
+
     /// <summary>The most important one comes first.</summary>
     public static IReadOnlyList<RunMeasure> SubjectsOf(Scenario file)
     {
@@ -21,46 +24,101 @@ internal static class StudyAnswer
         static bool IsOutage(ScenarioFault fault) => fault is not (ScenarioFault.Delay or ScenarioFault.Duplication);
     }
 
-    /// <returns>Null if no run has measured anything.</returns>
+    /// <returns>Null if no run has measured anything, and all variants have the same verdict.</returns>
     public static string? Of(StudySummary summary)
     {
+        string? verdicts = OfVerdicts(summary);
         if (summary.Headline is not { } measure)
+        {
+            return verdicts;
+        }
+
+        string measured = OfMeasure(summary, measure, doubt: Doubt(summary, measure, isVerdictTold: verdicts is not null));
+        return verdicts is null ? measured : $"{verdicts} {measured}";
+    }
+
+    /// <returns>Null unless the scenario holds in some variants and fails in others. That matters more than any measure.</returns>
+    private static string? OfVerdicts(StudySummary summary)
+    {
+        (StudyVariant Variant, StudyRow[] Rows)[] all =
+            [.. summary.Plan.Variants.Select(one => (one, summary.Plan.Places.SelectMany(place => summary.RowsOf(one, place)).ToArray()))];
+        var holding = Array.FindAll(all, static one => one.Rows.Length > 0 && one.Rows.All(static row => row.Holds == true));
+        var failing = Array.FindAll(all, static one => one.Rows.Any(static row => row.Holds == false));
+        if (holding.Length == 0 || failing.Length == 0)
         {
             return null;
         }
 
+        StudyRow[] rows = [.. failing.SelectMany(static one => one.Rows)];
+        int broken = rows.Count(static row => row.Holds == false);
+        string share = broken == rows.Length ? "all" : $"{broken} of {rows.Length}";
+        return $"The scenario holds in the runs {With(holding.Select(static one => one.Variant))}, "
+            + $"but fails in {share} runs {With(failing.Select(static one => one.Variant))}.";
+    }
+
+    private static string OfMeasure(StudySummary summary, RunMeasure measure, string doubt)
+    {
         // Measured values say more than predicted ones, and those places come last.
         StudyPlan plan = summary.Plan;
         string place = plan.Places.Last(one => plan.Variants.Any(variant => summary.SampleOf(measure, variant, one) is not null));
         StudyStatistic statistic = plan.Statistics[0];
-        (StudyVariant Variant, double Value)[] values =
+
+        // Values that read the same are the same to a reader, so no range lies between them.
+        (double Value, StudyVariant[] Variants)[] levels =
         [
             .. from variant in plan.Variants
                let estimate = summary.EstimateOf(measure, variant, place, statistic)
                where estimate is not null
                orderby estimate.Value
-               select (variant, estimate.Value),
+               group (variant, estimate.Value) by measure.Format(estimate.Value) into same
+               select (same.First().Value, same.Select(static one => one.variant).ToArray()),
         ];
-        string result = values switch
+        int measured = levels.Sum(static level => level.Variants.Length);
+        bool differs = measured < plan.Variants.Count || (levels.Length > 1 && summary.Differs(measure, place, statistic));
+        string result = levels switch
         {
-            [var only] when plan.Variants.Count == 1 => $"is {measure.WithUnit(only.Value)}",
-            [var only] => $"is {ValueAt(only)}; the other variants have none",
-            _ when summary.Differs(measure, place, statistic) => $"ranges from {ValueAt(values[0])} to {ValueAt(values[^1])}",
-            _ => $"is {Range(values[0].Value, values[^1].Value)}, with no clear difference between the variants",
+            [var only] when plan.Variants.Count == 1 => Is(only.Value),
+            [var only] when differs => $"{Is(only.Value)} ({Names(only.Variants)}); the other variants have no such measure",
+            [var only] => $"{Is(only.Value)}, {NoDifference}",
+            _ when differs => $"ranges from {At(levels[0])} to {At(levels[^1])}",
+            _ => $"is {measure.Format(levels[0].Value)} to {measure.WithUnit(levels[^1].Value)}, {NoDifference}",
         };
         string where = place == StudyPlan.Simulated ? "In the simulator" : "On grains";
-        string doubt = summary.Rows.Count(static row => row.Holds == false) is > 0 and var broken
-            ? $", but the scenario does not hold in {Plural.Of(broken, "run")}"
-            : measure == RunMeasure.Outage && summary.Rows.Count(static row => row.Measures?.EndsInOutage == true) is > 0 and var cut
-            ? $", but it had not ended at the last step of {Plural.Of(cut, "run")}"
-            : "";
         string over = statistic == StudyStatistic.Median ? "" : $" ({statistic.Name} of the runs)";
-        return $"{where}, the {measure.Noun}{over} {result}{doubt}.";
+        string[] others = differs ? [] : [.. summary.Differing.Where(one => one != measure).Select(static one => $"the {one.Noun}")];
+        return $"{where}, the {measure.Noun}{over} {result}{doubt}." + (others.Length == 0 ? "" : $" They differ in {Few(others)}.");
 
-        string ValueAt((StudyVariant Variant, double Value) one) =>
-            $"{measure.WithUnit(one.Value)} ({SettingValue.InWords(one.Variant.Values)})";
+        string Is(double value) =>
+            $"{(measure == RunMeasure.Election && double.IsInfinity(value) ? "has" : "is")} {measure.WithUnit(value)}";
 
-        string Range(double low, double high) =>
-            measure.Format(low) == measure.Format(high) ? measure.WithUnit(low) : $"{measure.Format(low)} to {measure.WithUnit(high)}";
+        string At((double Value, StudyVariant[] Variants) level) => $"{measure.WithUnit(level.Value)} ({Names(level.Variants)})";
     }
+
+    private static string Doubt(StudySummary summary, RunMeasure measure, bool isVerdictTold)
+    {
+        int broken = summary.Rows.Count(static row => row.Holds == false);
+        if (broken > 0 && !isVerdictTold)
+        {
+            return $", but the scenario does not hold in {Plural.Of(broken, "run")}";
+        }
+
+        int cut = summary.Rows.Count(static row => row.Measures?.EndsInOutage == true);
+        return measure == RunMeasure.Outage && cut > 0 ? $", but it had not ended at the last step of {Plural.Of(cut, "run")}" : "";
+    }
+
+    /// <summary><c>with nodes=3 and nodes=5</c>, as the command line names them.</summary>
+    private static string With(IEnumerable<StudyVariant> variants) =>
+        $"with {Few([.. variants.Select(static one => string.Join(' ', one.Values))])}";
+
+    /// <summary>A variant of several values has commas of its own.</summary>
+    private static string Names(StudyVariant[] variants)
+    {
+        string[] names = [.. variants.Select(static one => SettingValue.InWords(one.Values))];
+        return variants[0].Values.Count == 1 ? Few(names) : string.Join(" / ", Limited(names));
+    }
+
+    private static string Few(string[] names) => Prose.List(Limited(names));
+
+    private static string[] Limited(string[] names) =>
+        names.Length <= MaxNamed ? names : [.. names[..(MaxNamed - 1)], $"{names.Length - MaxNamed + 1} more"];
 }

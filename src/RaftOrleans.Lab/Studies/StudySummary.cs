@@ -21,7 +21,10 @@ internal sealed class StudySummary(StudyPlan plan, IReadOnlyList<StudyRow> rows)
     /// The measures that the file is about, and then those in which variants differ; all measures if there are none such.
     /// </summary>
     public IReadOnlyList<RunMeasure> Leading =>
-        field ??= Subjects.Union(Measures.Where(Differs)).ToArray() is [_, ..] some ? some : [.. Measures];
+        field ??= Subjects.Union(Differing).ToArray() is [_, ..] some ? some : [.. Measures];
+
+    /// <summary>The measures in which variants differ.</summary>
+    public IEnumerable<RunMeasure> Differing => Measures.Where(Differs);
 
     /// <summary>The measure that answers the file's question; null without any.</summary>
     public RunMeasure? Headline => Subjects.Where(Differs).Concat(Leading).FirstOrDefault();

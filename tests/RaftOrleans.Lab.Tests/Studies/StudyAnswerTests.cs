@@ -36,6 +36,32 @@ public sealed class StudyAnswerTests
         StringComparison.Ordinal);
 
     [Fact]
+    public void Variants_with_other_verdicts_are_named_and_no_range_lies_between_equal_values()
+    {
+        Scenario file = ScenarioFile.Parse(
+            """
+            parameters: { who: n1 }
+            group:
+              nodes: 5
+              preset: paper
+              options: { electionTimeoutMin: 30m, electionTimeoutMax: 1h }
+              logs: { n1: [1, 1, 2], n2: [1, 1, 2, 3], n3: [1, 1, 2, 2], n4: [1], n5: [1, 1, 1, 1, 1] }
+            steps: [{ campaign: $who }, { wait: 100ms }, { expect: { leader: $who }, within: 0s }]
+            """,
+            "who.yaml");
+
+        Assert.Equal(
+            "The scenario holds in the runs with who=n1 and who=n2, but fails in all runs with who=n4 and who=n5. "
+            + "In the simulator, the time without a leader has no end (who n4 and who n5); the other variants have no such measure.",
+            StudyAnswer.Of(Study(file, runs: 1, "who=n1,n2,n4,n5")));
+    }
+
+    [Fact]
+    public void Where_the_subject_is_the_same_the_answer_names_the_measures_that_differ() => Assert.Matches(
+        @"no clear difference between the variants\. They differ in .*the number of messages",
+        StudyAnswer.Of(Study(File("network: { delay: 20ms }", "when: { logs: equal }, set: { key: x, value: 1 }"), runs: 6, "nodes=3,5")));
+
+    [Fact]
     public void The_answer_does_not_hide_broken_runs() => Assert.EndsWith(
         ", but the scenario does not hold in 2 runs.",
         StudyAnswer.Of(Study(File("seed: 1", "set: { key: x, value: 1 }, { expect: { leader: none }, within: 0s }"), runs: 2)),
