@@ -38,6 +38,7 @@ var host = new ConsoleHost
     OutputClosed = OutputPipe.Watch(),
     Variable = Environment.GetEnvironmentVariable,
     OutputIsTerminal = !Console.IsOutputRedirected,
+    ErrorIsTerminal = !Console.IsErrorRedirected,
     In = Console.IsInputRedirected ? Script.Decode(Console.OpenStandardInput()) : Console.In,
     Keyboard = Console.IsInputRedirected ? null : new TerminalKeyboard(),
     Width = () => Console.WindowWidth,

@@ -76,7 +76,7 @@ internal sealed class DiagramCommands : ICommandGroup
         }
         else if (path is null)
         {
-            run.Terminal.Line(text.TrimEnd('\n'));
+            run.Terminal.Verbatim(text.TrimEnd('\n'));
         }
         else
         {

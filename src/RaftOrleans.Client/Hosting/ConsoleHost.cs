@@ -21,6 +21,8 @@ public sealed class ConsoleHost
 
     public bool OutputIsTerminal { get; init; }
 
+    internal bool ErrorIsTerminal { get; init; }
+
     /// <summary>Cancelled when <see cref="Out"/> has no reader any more.</summary>
     internal CancellationToken OutputClosed { get; init; }
 
@@ -49,6 +51,7 @@ public sealed class ConsoleHost
         OutputClosed = OutputClosed,
         Variable = Variable,
         OutputIsTerminal = OutputIsTerminal,
+        ErrorIsTerminal = ErrorIsTerminal,
         Width = Width,
         Time = Time,
     };

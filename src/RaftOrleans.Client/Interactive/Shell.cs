@@ -14,7 +14,7 @@ internal sealed class Shell
     public Shell(ConsoleHost host, ConnectionSettings settings)
     {
         _host = host;
-        _sessions = new SessionKeeper(host.Time, host.Error.WriteLine);
+        _sessions = new SessionKeeper(host.Time, new Terminal(host).ErrorLine);
         _interpreter = new Interpreter(host, settings, _sessions);
         _editor = new LineEditor(host, _interpreter.History, Complete);
     }

@@ -63,7 +63,7 @@ internal sealed class StandardErrorReport
             terminal.Line($"last lines of {node ?? "the nodes"} on standard error{(until is { } time ? $", up to {time.TotalSeconds:F6} s" : "")}:");
             foreach (StandardErrorLine line in last)
             {
-                terminal.Line(Terminal.Clean($"{line}".Replace("\t", "    ", StringComparison.Ordinal)));
+                terminal.Verbatim(Terminal.Clean($"{line}".Replace("\t", "    ", StringComparison.Ordinal)));
             }
         }
 

@@ -70,12 +70,21 @@ internal sealed class Terminal
         Make(ansi: false, text).Write(table);
         foreach (string line in text.ToString().TrimEnd('\n').Split('\n'))
         {
-            Line(line.TrimEnd());
+            Verbatim(line.TrimEnd());
         }
     }
 
-    /// <summary>Writes a line of text as it is.</summary>
+    /// <summary>Writes a line for people. On a terminal it breaks between words, and its further lines are indented.</summary>
     public void Line(string text = "")
+    {
+        foreach (string line in _host.OutputIsTerminal ? Fitted(text) : [text])
+        {
+            Verbatim(line);
+        }
+    }
+
+    /// <summary>Writes what a user may copy or a program may read, such as a value or the text of a file.</summary>
+    public void Verbatim(string text)
     {
         Output.NoteLine(isLost: _host.OutputClosed.IsCancellationRequested);
         _host.Out.WriteLine(text);
@@ -86,7 +95,7 @@ internal sealed class Terminal
     public void Wrapped(string text, string label = "", string? style = null)
     {
         string indent = new(' ', label.Length);
-        foreach (string line in _host.OutputIsTerminal ? TextWidth.Wrap(text, _host.Columns - label.Length) : [text])
+        foreach (string line in _host.OutputIsTerminal ? LineBreaks.Of(text, _host.Columns - label.Length) : [text])
         {
             if (style is not null && HasColours)
             {
@@ -94,7 +103,7 @@ internal sealed class Terminal
             }
             else
             {
-                Line(label + line);
+                Verbatim(label + line);
             }
 
             label = indent;
@@ -121,12 +130,19 @@ internal sealed class Terminal
     public void MarkupLine(string markup) => Ansi.MarkupLine(markup);
 
     /// <summary>Writes the command's one JSON document.</summary>
-    public void Json<T>(T document) => Line(JsonSerializer.Serialize(document, WireJson.Indented));
+    public void Json<T>(T document) => Verbatim(JsonSerializer.Serialize(document, WireJson.Indented));
 
     /// <summary>Writes one of many JSON documents, each on a line of its own.</summary>
-    public void JsonLine<T>(T document) => Line(JsonSerializer.Serialize(document, WireJson.Compact));
+    public void JsonLine<T>(T document) => Verbatim(JsonSerializer.Serialize(document, WireJson.Compact));
 
-    public void ErrorLine(string text) => _host.Error.WriteLine(text);
+    /// <summary>As <see cref="Line"/>, to standard error.</summary>
+    public void ErrorLine(string text)
+    {
+        foreach (string line in _host.ErrorIsTerminal ? Fitted(text) : [text])
+        {
+            _host.Error.WriteLine(line);
+        }
+    }
 
     /// <summary>Prints what is wrong, its cause and what to do, a line each.</summary>
     public void Complain(string message, string? advice = null) => Complain(Diagnostic.Parse(message, Typed), advice);
@@ -166,6 +182,15 @@ internal sealed class Terminal
         : !text.AsSpan().ContainsAnyExceptInRange(' ', '~') ? text
         : string.Concat(text.EnumerateRunes().Select(static rune =>
             Rune.IsControl(rune) || rune.Value is 0xFFFE or 0xFFFF ? Rune.ReplacementChar : rune));
+
+    private IEnumerable<string> Fitted(string text) => text.Split('\n').SelectMany(paragraph =>
+    {
+        // Deeper than a line that belongs to this one, such as the cause of an error.
+        string indent = new(' ', paragraph.Length - paragraph.TrimStart(' ').Length + 4);
+        return TextWidth.Of(paragraph) <= _host.Columns
+            ? [paragraph]
+            : LineBreaks.Of(paragraph, _host.Columns, indent.Length).Select((line, place) => place == 0 ? line : indent + line);
+    });
 
     private IAnsiConsole Make(bool ansi, TextWriter? writer = null, bool isRedrawn = false) => AnsiConsole.Create(new AnsiConsoleSettings
     {

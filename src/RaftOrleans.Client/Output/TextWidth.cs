@@ -16,24 +16,4 @@ internal static class TextWidth
 
         return width;
     }
-
-    /// <summary>Breaks a text at spaces. A word that is longer than the width gets a line of its own.</summary>
-    public static IEnumerable<string> Wrap(string text, int width)
-    {
-        List<string> line = [];
-        int taken = 0;
-        foreach (string word in text.Split(' '))
-        {
-            if (line.Count > 0 && taken + Of(word) > width)
-            {
-                yield return string.Join(' ', line);
-                (line, taken) = ([], 0);
-            }
-
-            line.Add(word);
-            taken += Of(word) + 1;
-        }
-
-        yield return string.Join(' ', line);
-    }
 }

@@ -31,6 +31,7 @@ internal sealed record Raft(int ExitCode, string Out, string Error)
             Error = TextWriter.Synchronized(error),
             Variable = name => variables.GetValueOrDefault(name),
             OutputIsTerminal = options.IsTerminal,
+            ErrorIsTerminal = options.ErrorIsTerminal,
             Keyboard = options.Keyboard,
             In = options.Reader ?? new StringReader(options.Input),
             Width = () => options.Width,

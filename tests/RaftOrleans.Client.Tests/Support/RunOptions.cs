@@ -7,6 +7,8 @@ internal sealed record RunOptions(string? Url)
 
     public bool IsTerminal { get; init; }
 
+    public bool ErrorIsTerminal { get; init; }
+
     public int Width { get; init; } = 80;
 
     public IKeyReader? Keyboard { get; init; }
