@@ -33,7 +33,7 @@ internal sealed class EventCommands : ICommandGroup
         IAsyncEnumerable<Answer<EventRow>> events = connection.EventsAsync(after, follow, cancellation);
         if (name is not null)
         {
-            NodeId node = await FindAsync(connection, name, cancellation);
+            NodeId node = await FindAsync(run, connection, name, cancellation);
             events = events.Where(happened => happened.Value.ToEvent().Concerns(node));
         }
 
@@ -69,9 +69,10 @@ internal sealed class EventCommands : ICommandGroup
         return ExitCode.Done;
     }
 
-    private static async Task<NodeId> FindAsync(RaftConnection connection, string nameOrWord, CancellationToken cancellation)
+    private static async Task<NodeId> FindAsync(
+        Invocation run, RaftConnection connection, string nameOrWord, CancellationToken cancellation)
     {
-        string name = await NodeArgument.FindAsync(connection, nameOrWord, cancellation);
+        string name = await NodeArgument.FindAsync(run, nameOrWord, cancellation);
         string[] known = [.. (await connection.GetStatusAsync(cancellation)).Nodes.Select(static row => row.NodeId)];
         return known.Any(other => NodeArgument.IsSameServer(name, other)) && NodeId.TryParse(name, out NodeId node)
             ? node

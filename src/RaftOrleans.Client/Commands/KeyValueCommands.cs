@@ -65,7 +65,7 @@ internal sealed class KeyValueCommands : ICommandGroup
     private async Task<int> WriteAsync(Invocation run, string route, ChangeRequest body, CancellationToken cancellation)
     {
         RaftConnection connection = await run.ConnectAsync(cancellation);
-        Write write = new(route, body, await _node.FindAsync(run, connection, cancellation));
+        Write write = new(route, body, await _node.FindAsync(run, cancellation));
         Answer<WriteAnswer> answer = await _write.SendAsync(run, connection, write, cancellation);
         return run.Judge(answer, answer.Value.Success, $"ok, committed, index {answer.Value.Index}", answer.Value.Message);
     }
@@ -75,7 +75,7 @@ internal sealed class KeyValueCommands : ICommandGroup
         string key = Key(run);
         RaftConnection connection = await run.ConnectAsync(cancellation);
         Deadline deadline = new(run.Time, connection.Timeout);
-        string? node = await _node.FindAsync(run, connection, cancellation);
+        string? node = await _node.FindAsync(run, cancellation);
         run.Use.WarnIf(!run.Get(_consistency).IsWord("bounded"), "without --consistency bounded", _maxAge);
         run.Use.WarnIf(!run.Get(_consistency).IsWord("session"), "without --consistency session", _minIndex);
         ReadArguments choice = new(run.Get(_consistency) ?? "linearizable", MaxAge(run.Get(_maxAge)), run.Get(_minIndex));
@@ -88,7 +88,7 @@ internal sealed class KeyValueCommands : ICommandGroup
     {
         RaftConnection connection = await run.ConnectAsync(cancellation);
         IReadOnlyDictionary<string, JsonElement> state =
-            await connection.ReadStateAsync(await _node.FindAsync(run, connection, cancellation), cancellation);
+            await connection.ReadStateAsync(await _node.FindAsync(run, cancellation), cancellation);
         return run.Show(new { stateMachine = state }, () => Print(run.Terminal, state));
     }
 
@@ -103,7 +103,7 @@ internal sealed class KeyValueCommands : ICommandGroup
             // A table would have to measure megabytes of text.
             foreach (JsonProperty document in documents.EnumerateObject())
             {
-                terminal.Line($"{Terminal.Clean(document.Name)} {ValueArgument.Format(document.Value)}");
+                terminal.Verbatim($"{Terminal.Clean(document.Name)} {ValueArgument.Format(document.Value)}");
             }
         }
         else

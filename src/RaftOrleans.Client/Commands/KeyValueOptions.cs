@@ -24,8 +24,8 @@ internal sealed class NodeOption
 
     /// <summary>The node that is meant, or null where none is named.</summary>
     /// <exception cref="CommandException">It is no node's name.</exception>
-    public async Task<string?> FindAsync(Invocation run, RaftConnection connection, CancellationToken cancellation) =>
-        run.Get(_node) is { } node ? await NodeArgument.FindAsync(connection, NodeArgument.Parse(node), cancellation) : null;
+    public async Task<string?> FindAsync(Invocation run, CancellationToken cancellation) =>
+        run.Get(_node) is { } node ? await NodeArgument.FindAsync(run, NodeArgument.Parse(node), cancellation) : null;
 }
 
 /// <summary>How a write is sent: with an id, in a session, or just once.</summary>

@@ -78,7 +78,7 @@ internal sealed class LogCommands : ICommandGroup
         }
 
         RaftConnection connection = await run.ConnectAsync(cancellation);
-        string? node = name is null ? null : await NodeArgument.FindAsync(connection, name, cancellation);
+        string? node = name is null ? null : await NodeArgument.FindAsync(run, name, cancellation);
         if (run.Get(_export) is { } directory)
         {
             IReadOnlyList<string> files = await LogExport.WriteAsync(connection, node, directory, cancellation);

@@ -95,8 +95,8 @@ internal sealed class MemberCommands : ICommandGroup
         RaftConnection connection = await run.ConnectAsync(cancellation);
 
         // A host gives up before, and says how far it came; behind a gateway nothing else ends the wait.
-        TimeSpan within = connection.Timeout + TimeSpan.FromMinutes(run.Settings.Gateway is null ? 10 : 1);
-        Answer<ControlAnswer> answer = await connection.PostAsync<ControlAnswer>("control/replace", request, within, cancellation);
+        TimeSpan longer = TimeSpan.FromMinutes(run.Settings.Gateway is null ? 10 : 1);
+        Answer<ControlAnswer> answer = await new ElectionWait(run, connection).ControlAsync("replace", request, cancellation, longer);
         return run.Done(Terminal.Clean(answer.Value.Message), answer);
     }
 }

@@ -43,7 +43,7 @@ internal sealed class ProcessCommands : ICommandGroup
             new Command(action, description) { _nodes },
             async (run, cancellation) =>
             {
-                IReadOnlyList<string> names = NodeArgument.ParseList(run.Get(_nodes));
+                IReadOnlyList<string> names = NodeArgument.WithoutRepeats(NodeArgument.ParseList(run.Get(_nodes)));
                 if (names.Contains(NodeArgument.Others))
                 {
                     // The host needs the whole list to know the others.
@@ -72,7 +72,7 @@ internal sealed class ProcessCommands : ICommandGroup
         {
             try
             {
-                answers.Add(await connection.PostAsync<ControlAnswer>($"control/{action}", new NodeRequest(name), cancellation));
+                answers.Add(await new ElectionWait(run, connection).ControlAsync(action, new NodeRequest(name), cancellation));
 
                 // At once: a later node may fail.
                 run.Narration.Line(Terminal.Clean(answers[^1].Value.Message));

@@ -59,7 +59,7 @@ internal sealed class StateMachineCommands : ICommandGroup
         }
 
         RaftConnection connection = await run.ConnectAsync(cancellation);
-        string? node = await _node.FindAsync(run, connection, cancellation);
+        string? node = await _node.FindAsync(run, cancellation);
         Web.CallRequest request = new([.. run.Get(_words).Select(word => JsonSerializer.SerializeToElement(word))])
         {
             Session = session,
@@ -74,7 +74,7 @@ internal sealed class StateMachineCommands : ICommandGroup
     private async Task<int> AskAsync(Invocation run, CancellationToken cancellation)
     {
         RaftConnection connection = await run.ConnectAsync(cancellation);
-        string? node = await _node.FindAsync(run, connection, cancellation);
+        string? node = await _node.FindAsync(run, cancellation);
         string words = string.Join('&', run.Get(_words).Select(word => $"word={Uri.EscapeDataString(word)}"));
         string choice = RaftConnection.QueryOf(new ReadArguments(run.Get(_consistency) ?? "linearizable"), node);
         Answer<AskAnswer> answer = await connection.GetAsync<AskAnswer>($"ask?{words}&{choice}", cancellation);

@@ -81,7 +81,7 @@ internal sealed class SteppingCommands : ICommandGroup
     internal static async Task<FireRequest> NodeAsync(Invocation run, string text, CancellationToken cancellation)
     {
         string name = NodeArgument.Parse(text);
-        return new FireRequest(await NodeArgument.FindAsync(await run.ConnectAsync(cancellation), name, cancellation), run.Settings.Group);
+        return new FireRequest(await NodeArgument.FindAsync(run, name, cancellation), run.Settings.Group);
     }
 
     /// <summary>Does a step and prints what happened and where the world stands.</summary>

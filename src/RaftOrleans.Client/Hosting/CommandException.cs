@@ -59,6 +59,8 @@ public sealed class RequestException(RequestFailure reason, string message, stri
     /// <summary>The leader that the answering node knows of, or null.</summary>
     public string? Leader { get; init; }
 
+    internal FailureCode Code { get; init; }
+
     private static int ExitCodeOf(RequestFailure reason) => reason switch
     {
         RequestFailure.NoServer or RequestFailure.TimedOut or RequestFailure.NoLeader => Client.ExitCode.Unavailable,

@@ -119,7 +119,7 @@ internal sealed class Invocation : IAsyncDisposable
     public async Task<int> ControlAsync(string control, object request, CancellationToken cancellation)
     {
         RaftConnection connection = await ConnectAsync(cancellation);
-        Answer<ControlAnswer> answer = await connection.PostAsync<ControlAnswer>($"control/{control}", request, cancellation);
+        Answer<ControlAnswer> answer = await new ElectionWait(this, connection).ControlAsync(control, request, cancellation);
         return Done(Terminal.Clean(answer.Value.Message), answer);
     }
 
@@ -148,7 +148,7 @@ internal sealed class Invocation : IAsyncDisposable
 
     /// <summary>Prints an answer that is a success or a refusal.</summary>
     /// <param name="isSuccess">Which of them it is.</param>
-    /// <param name="line">The line of a success.</param>
+    /// <param name="line">The line of a success, which may be a value.</param>
     /// <param name="refusal">The error message of a refusal.</param>
     /// <exception cref="CommandException">It is a refusal, and no document is wanted.</exception>
     public int Judge<T>(Answer<T> answer, bool isSuccess, string line, string refusal)
@@ -158,7 +158,7 @@ internal sealed class Invocation : IAsyncDisposable
             throw CommandException.Failed(refusal);
         }
 
-        int exitCode = Done(line, answer);
+        int exitCode = Show(answer.Document, () => Terminal.Verbatim(line));
         return isSuccess ? exitCode : ExitCode.Failed;
     }
 

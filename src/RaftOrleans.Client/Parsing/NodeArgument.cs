@@ -38,9 +38,11 @@ internal static class NodeArgument
     /// The one node that a name or word means now, for requests that must name the node itself. Controls send the words as they are: the
     /// server knows best which node leads at that moment.
     /// </summary>
-    /// <exception cref="CommandException">No node is meant: no leader, or no follower that runs.</exception>
-    public static async Task<string> FindAsync(RaftConnection connection, string nameOrWord, CancellationToken cancellation)
+    /// <exception cref="CommandException">No node is meant: no leader in time, or no follower that runs.</exception>
+    public static async Task<string> FindAsync(Invocation run, string nameOrWord, CancellationToken cancellation)
     {
+        RaftConnection connection = await run.ConnectAsync(cancellation);
+
         // Even a name means a node of the chosen group.
         connection.NoteGroupUsed();
         if (!Words.Contains(nameOrWord))
@@ -48,13 +50,12 @@ internal static class NodeArgument
             return nameOrWord;
         }
 
-        GroupStatusAnswer status = await connection.GetStatusAsync(cancellation);
         if (nameOrWord == Leader)
         {
-            return status.Leader ?? throw CommandException.Unavailable(
-                "the group has no leader right now", "check the group with `raft status`");
+            return await new ElectionWait(run, connection).LeaderAsync(cancellation);
         }
 
+        GroupStatusAnswer status = await connection.GetStatusAsync(cancellation);
         NodeRow[] candidates = [.. status.Nodes.Where(node => node.IsAlive && (nameOrWord != Follower || node.NodeId != status.Leader))];
         return candidates.Length > 0
             ? candidates[System.Random.Shared.Next(candidates.Length)].NodeId
@@ -66,6 +67,10 @@ internal static class NodeArgument
 
     public static IReadOnlyList<string> ParseList(params IEnumerable<string> texts) =>
         [.. texts.SelectMany(static text => text.Split(',')).Select(static part => Parse(part, allowAll: true))];
+
+    /// <summary>A node that is named twice counts once. <c>follower follower</c> are two nodes, and stay.</summary>
+    public static IReadOnlyList<string> WithoutRepeats(IReadOnlyList<string> names) =>
+        [.. names.Where((name, place) => name is Follower or Random || !names.Take(place).Contains(name))];
 
     /// <summary>Reads nodes and words, and writes them as one field of a request.</summary>
     public static string ParseSeveral(params IEnumerable<string> texts) => string.Join(',', ParseList(texts));

@@ -33,6 +33,7 @@ internal static class Refusals
         return new RequestException(reason, message?.ToString() ?? problem.Text, Advice(reason, problem))
         {
             Leader = problem.Leader,
+            Code = problem.Code,
             Diagnostic = message,
         };
     }
@@ -162,7 +163,8 @@ internal static class Refusals
         }
 
         string? text = Member("detail") ?? Member("error") ?? Member("message") ?? Member("title");
-        string words = string.Join("; ", Errors(root).Prepend(text).Where(part => !string.IsNullOrEmpty(part)));
+        string fields = Diagnostic.All(Errors(root));
+        string words = fields.Length == 0 ? text ?? "" : $"{text?.TrimEnd('.') ?? "the request is invalid"}: {fields}";
         if (OneLine(words) is not { } line)
         {
             return null;

@@ -95,7 +95,8 @@ public sealed class FailureTests
     public async Task Without_a_leader_it_ends_with_3(string command, string route)
     {
         await using StubServer server = await StubServer.StartAsync();
-        server.On(route, StubAnswer.Problem(503, "group 'default' had no leader in time", "\"leader\":null"));
+        server.On(route, StubAnswer.Problem(503, "group 'default' had no leader in time", "\"leader\":null"))
+            .On("GET /api/status", StubAnswer.Json(Canned.Status));
 
         (await Raft.RunAsync(server, command.Split(' '))).EndsWith(3).Says("group 'default' had no leader in time", "raft status");
     }
@@ -195,7 +196,7 @@ public sealed class FailureTests
             "POST /api/set",
             StubAnswer.Json("""{"title":"One or more validation errors.","status":400,"errors":{"key":["too long","odd"]}}""", 400));
 
-        (await Raft.RunAsync(server, "set", "x", "1")).EndsWith(2).Says("key: too long; key: odd");
+        (await Raft.RunAsync(server, "set", "x", "1")).EndsWith(2).Says("validation errors: key: too long; and key: odd");
     }
 
     [Fact]
