@@ -31,7 +31,10 @@ internal static class ScenarioTest
         RunTranscript transcript = new();
         string details = string.Join('\n', (IEnumerable<string>)
         [
-            .. result.Expectations.Where(static one => one.Verdict == ScenarioVerdict.Broken).Select(one => $"{scenario.Source}, {one}"),
+            .. result.Expectations.Where(static one => one.Verdict == ScenarioVerdict.Broken).Select(Summary),
+            .. result.Violation is { Words: var words } && !result.Expectations.Any(one => one.Found == words)
+                ? [$"First violation: {words}"]
+                : (string[])[],
             .. result.Hint is { } hint ? [$"Hint: {hint}"] : (string[])[],
             "Steps:",
             .. result.Timeline.SelectMany(step => transcript.Of(step)).Select(static line => $"{line}"),
@@ -39,6 +42,11 @@ internal static class ScenarioTest
         throw result.Undecided is { } stall
             ? new TimeoutException($"{scenario.Name} has no verdict: {stall}. Run fewer tests in parallel.\n{details}")
             : new InvalidOperationException($"{scenario.Name} does not hold with seed {result.Seed}.\n{details}");
+
+        // The steps state a violation, beside the logs that show it.
+        string Summary(ExpectationResult broken) => broken.IsViolation
+            ? $"{scenario.Source}, {broken.Place} (line {broken.Line}): expected that {broken.Expected}; see BROKEN below"
+            : $"{scenario.Source}, {broken}";
     }
 
     private static IEnumerable<string> Above(string path) => Path.GetDirectoryName(path) is { Length: > 0 } folder ? [folder, .. Above(folder)] : [];

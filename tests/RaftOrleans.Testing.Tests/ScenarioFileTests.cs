@@ -12,7 +12,7 @@ public sealed class ScenarioFileTests : IDisposable
 
     [Fact]
     [Tier(Tier.Gate)]
-    public Task The_nodes_keep_committed_on_quorum() => RaftTestCluster.RunScenarioAsync("found.yaml");
+    public Task The_nodes_keep_CommittedOnQuorum() => RaftTestCluster.RunScenarioAsync("found.yaml");
 
     [Fact]
     [Tier(Tier.Gate)]

@@ -1,8 +1,8 @@
 # A run of the search with seed 33, shrunk until no step can go.
-# It holds as it is. It violates committed on quorum if a follower commits up to the end of its log instead of the last verified entry.
+# It holds as it is. It violates CommittedOnQuorum if a follower commits up to the end of its log instead of the last verified entry.
 # The comments tell the run with that bug. To plant it in a test, remove the '#' of the next line.
 # rules: { broken: follower-commits-unverified }
-title: A test of committed on quorum
+title: A test of CommittedOnQuorum
 byHand: true
 group:
   nodes: 3

@@ -50,7 +50,7 @@ internal sealed class ScenarioTeller(Invocation run, bool isVerbose)
     {
         Print(_transcript.OfStop(question: null, stop.Logs));
         string question = Terminal.Clean($"stop {stop.Number} of {stop.Count}: {stop.Question}".TrimEnd()) + " [Enter]";
-        (run.Json ? run.Host.Error : run.Host.Out).WriteLine(question);
+        Address(question);
         _hasAsked = true;
         if (run.Sessions is null)
         {
@@ -68,7 +68,7 @@ internal sealed class ScenarioTeller(Invocation run, bool isVerbose)
         }
     }
 
-    public void Repeat(string reason) => (run.Json ? run.Host.Error : run.Host.Out).WriteLine($"no verdict: {Terminal.Clean(reason)}");
+    public void Repeat(string reason) => Address($"no verdict: {Terminal.Clean(reason)}");
 
     public void Tell(TimelineEntry entry)
     {
@@ -104,7 +104,7 @@ internal sealed class ScenarioTeller(Invocation run, bool isVerbose)
             + $"and {Words.Count(result.Operations.AcknowledgedWrites, "acknowledged write")} (seed {result.Seed}{hash})");
         if (result is { Held: false, Violation: { } violation })
         {
-            run.Narration.Lines($"first violation: {violation.Words}");
+            PrintViolation(violation, result.Expectations.FirstOrDefault(one => one.Found == violation.Words));
         }
 
         if (result is { Undecided: not null } or { StallMs: not null })
@@ -116,6 +116,26 @@ internal sealed class ScenarioTeller(Invocation run, bool isVerbose)
         {
             run.Narration.Line(
                 Terminal.Clean($"the group was kept; use it with --group {group}, or delete it with `raft groups delete {group}`"));
+        }
+    }
+
+    /// <summary>Prints a line that the user must see, also beside a JSON document.</summary>
+    private void Address(string line)
+    {
+        Action<string> print = run.Json ? run.Terminal.ErrorLine : run.Terminal.Line;
+        print(line);
+    }
+
+    /// <param name="told">The expectation whose line has stated it already, or null.</param>
+    private void PrintViolation(ScenarioViolation violation, ExpectationResult? told)
+    {
+        if (told is null)
+        {
+            run.Narration.Lines($"first violation: {violation.Words}");
+        }
+        else if (told.Verdict == ScenarioVerdict.Broken && told.Time - violation.Time >= TimeSpan.FromMilliseconds(1))
+        {
+            run.Narration.Line($"the violation happened at {violation.Time.TotalSeconds:0.000} s, before the check that reports it");
         }
     }
 

@@ -75,9 +75,14 @@ internal sealed class ExploreCommands : ICommandGroup
         using CancellationTokenSource end = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         end.CancelAfter(SearchCommands.Duration(run, _time) ?? Timeout.InfiniteTimeSpan);
         ExplorationReport report = ExploreTeller.Exploring(run.Terminal, progress => ExhaustiveSearch.Run(bounds, progress, end.Token));
-        run.Show(ExploreTeller.Document(report), () => ExploreTeller.Tell(run.Terminal, report, cancellation.IsCancellationRequested));
-        if (report.Way is { } way)
+        Action tell = () => ExploreTeller.Tell(run.Terminal, report, cancellation.IsCancellationRequested);
+        _scenario.Show(run, ExploreTeller.Document(report), tell, conclude: () =>
         {
+            if (report.Way is not { } way)
+            {
+                return;
+            }
+
             files.Write(run, _ => throw new InvalidOperationException("there is no report"), "", "", way.Trace);
             if (wantsScenario)
             {
@@ -87,7 +92,7 @@ internal sealed class ExploreCommands : ICommandGroup
             {
                 run.Terminal.Line(ScenarioOption.Advice("the same command and"));
             }
-        }
+        });
 
         // The results so far are printed, but the search is not complete.
         cancellation.ThrowIfCancellationRequested();

@@ -1,10 +1,14 @@
 using System.CommandLine;
+using System.Text.Json;
+using System.Text.Json.Nodes;
 
 namespace RaftOrleans.Client;
 
 /// <summary>The option <c>--scenario</c> of the searches, which writes their failure as a short scenario file.</summary>
 internal sealed class ScenarioOption
 {
+    private string? _written;
+
     public Option<string?> Option { get; } = new("--scenario")
     {
         Description = "Write the failure to this file, as the shortest exact scenario that is found",
@@ -31,6 +35,37 @@ internal sealed class ScenarioOption
 
         string? folder = FileOutput.Write(path, () => Path.GetDirectoryName(Path.GetFullPath(path)));
         return Directory.Exists(folder) ? true : throw CommandException.Usage($"cannot write {path}, because there is no folder {folder}");
+    }
+
+    /// <summary>
+    /// Prints the result of a search, and concludes it. People see the result first, because shrinking takes time. The JSON document
+    /// comes last, because it names the file that was written.
+    /// </summary>
+    /// <param name="conclude">May call <see cref="Write"/>.</param>
+    public void Show(Invocation run, object document, Action tell, Action conclude)
+    {
+        _written = null;
+        if (!run.Json)
+        {
+            tell();
+            conclude();
+            return;
+        }
+
+        JsonNode json = JsonSerializer.SerializeToNode(document, WireJson.Indented)!;
+        try
+        {
+            conclude();
+        }
+        finally
+        {
+            if (_written is not null)
+            {
+                json["scenario"] = _written;
+            }
+
+            run.Terminal.Json(json);
+        }
     }
 
     /// <param name="program">The user's program, or null.</param>
@@ -64,6 +99,7 @@ internal sealed class ScenarioOption
             using StreamWriter file = new(new FileStream(path, FileMode.CreateNew));
             file.Write(found.File.Write(found.Result, Remarks(found.File, program, isComplete)));
         });
+        _written = path;
         Tell(run.Narration, found.File, path, program, isComplete);
     }
 
@@ -75,7 +111,7 @@ internal sealed class ScenarioOption
     {
         string found = file.Seed is { } seed ? $"A run of the search with seed {seed}" : "A way that the exhaustive search has found";
         yield return $"{found}, shrunk until {(isComplete ? "no step can go" : "an interrupt came")}.";
-        string property = ScenarioFact.IsViolated.InWords(file.Target.Property);
+        SafetyProperty property = file.Target.Property;
         if (file.Target.Bug is { } bug)
         {
             yield return $"It holds as it is. It violates {property} if {bug.Broken}.";
@@ -114,7 +150,7 @@ internal sealed class ScenarioOption
             : $"  watch it on grains with: {command} --on host");
         terminal.Line("  keep it as a test on Orleans' TestingHost:");
         terminal.Line("    [Fact]");
-        terminal.Line($"    public Task The_nodes_keep_{ScenarioFact.IsViolated.InWords(file.Target.Property).Replace(' ', '_')}() =>");
+        terminal.Line($"    public Task The_nodes_keep_{file.Target.Property}() =>");
         terminal.Line(Terminal.Clean($"        RaftTestCluster.RunScenarioAsync({SavedYaml.Text(Path.GetFileName(path))});"));
     }
 }

@@ -136,12 +136,18 @@ internal sealed class SearchCommands : ICommandGroup
             WriteFiles(run, files, small, file);
         }
 
-        run.Show(SearchTeller.Document(report, options, saved), () => SearchTeller.Tell(run.Terminal, report, options, saved, run.Get(_node)));
-        explained.ForEach(one => GuestTeller.ShowStandardError(run, one.Guest, one.File));
-        if (saved is [var (whole, smallest, runFile), ..])
-        {
-            Conclude(run, wantsScenario, smallest, whole.Plan, runFile, nodes, cancellation);
-        }
+        _scenario.Show(
+            run,
+            SearchTeller.Document(report, options, saved),
+            () => SearchTeller.Tell(run.Terminal, report, options, saved, run.Get(_node)),
+            () =>
+            {
+                explained.ForEach(one => GuestTeller.ShowStandardError(run, one.Guest, one.File));
+                if (saved is [var (whole, smallest, runFile), ..])
+                {
+                    Conclude(run, wantsScenario, smallest, whole.Plan, runFile, nodes, cancellation);
+                }
+            });
 
         // The results so far are printed, but the search is not complete.
         cancellation.ThrowIfCancellationRequested();
@@ -194,13 +200,14 @@ internal sealed class SearchCommands : ICommandGroup
         string name = $"{Path.GetFileNameWithoutExtension(run.Get(_file))}.small.json";
         string file = Save(run, small, name);
         GuestTeller.ShowStandardError(run, guest, file);
-        int exitCode = run.Done(
-            $"{Words.Count(recorded.Plan.Schedule!.Count, "fault")} became {small.Plan.Schedule!.Count}, "
-            + $"{Words.Count(recorded.Plan.Nodes, "node")} {small.Plan.Nodes}: {Terminal.Clean(file)}",
-            new { file, faults = small.Plan.Schedule.Count, nodes = small.Plan.Nodes, violation = small.Violation });
-        Conclude(run, wantsScenario, small, recorded.Plan, file, nodes, cancellation);
+        _scenario.Show(
+            run,
+            new { file, faults = small.Plan.Schedule!.Count, nodes = small.Plan.Nodes, violation = small.Violation },
+            () => run.Terminal.Line($"{Words.Count(recorded.Plan.Schedule!.Count, "fault")} became {small.Plan.Schedule.Count}, "
+                + $"{Words.Count(recorded.Plan.Nodes, "node")} {small.Plan.Nodes}: {Terminal.Clean(file)}"),
+            () => Conclude(run, wantsScenario, small, recorded.Plan, file, nodes, cancellation));
         cancellation.ThrowIfCancellationRequested();
-        return Task.FromResult(exitCode);
+        return Task.FromResult(ExitCode.Done);
     }
 
     /// <summary>Writes the scenario of a failing run, or says how to get it.</summary>

@@ -16,14 +16,8 @@ public static class ChecksTexts
     public const string SaveRunHint = "Saves the seed and commands to a file that raft open can replay up to any moment";
     public const string Waiting = "Looking...";
 
-    public static string Name(SafetyProperty property) => property switch
-    {
-        SafetyProperty.LeaderAppendOnly => "Leader append-only",
-        SafetyProperty.CommittedOnQuorum => "Committed entries stay",
-        SafetyProperty.Monotonicity => "Nothing goes back",
-        SafetyProperty.SnapshotWithinApplied => "Snapshots",
-        _ => Words.Sentence(Words.Of(property)),
-    };
+    /// <summary>The name that the console, files and JSON have too.</summary>
+    public static string Name(SafetyProperty property) => property.ToString();
 
     public static string Meaning(SafetyProperty property) => SafetyPromises.Of(property);
 

@@ -87,7 +87,7 @@ public static partial class SearchTexts
 
     public static string Violated(SearchFinding finding, bool isKnown) =>
         (isKnown ? "The smallest run known: " : $"Seed {finding.Run.Plan.Seed}: ")
-        + $"{ChecksTexts.Name(finding.Violation.Property).ToLowerInvariant()} is violated";
+        + $"{ChecksTexts.Name(finding.Violation.Property)} is violated";
 
     public static string Size(SearchFinding finding)
     {

@@ -53,6 +53,17 @@ public sealed class HoldCommandTests(GrainHost host) : IClassFixture<GrainHost>
         (await host.RunAsync($"rewind 0s --group {held.Name}")).EndsWith(1).Says("--world simulated");
     }
 
+    [Theory]
+    [InlineData("crash leader")]
+    [InlineData("fire leader")]
+    public async Task A_command_that_names_a_missing_leader_is_told_of_the_hold_without_a_wait(string command)
+    {
+        ILabGroup group = await host.NewGroupAsync();
+        await host.DoAsync(group, "pause-world; crash leader");
+
+        (await host.RunAsync($"{command} --group {group.Name} --timeout 1h")).EndsWith(3).Says("group is held");
+    }
+
     [Fact]
     public async Task The_status_shows_a_filter_and_a_wrong_name_is_refused()
     {
@@ -70,7 +81,7 @@ public sealed class HoldCommandTests(GrainHost host) : IClassFixture<GrainHost>
     public async Task A_planted_bug_is_named_and_its_group_cannot_be_kept(string option)
     {
         Raft run = (await host.RunAsync($"scenario run figure-8 --on host {option}")).EndsWith(1);
-        Assert.Matches("(?s)of virtual time.*LeaderCompleteness is violated", run.Out);
+        Assert.Matches("(?s)LeaderCompleteness is violated.*of virtual time", run.Out);
         (await host.RunAsync($"scenario run figure-8 --on host {option} --keep")).Says("bug");
 
         Assert.DoesNotContain(await host.Lab.GetGroupsAsync(), static name => name.Contains("figure-8", StringComparison.Ordinal));

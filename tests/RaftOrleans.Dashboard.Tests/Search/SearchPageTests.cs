@@ -23,7 +23,7 @@ public sealed class SearchPageTests : DashboardTest
         await Assertions.Expect(Switches).ToHaveCountAsync(1);
         await Switches.CheckAsync();
 
-        await Assertions.Expect(Finding).ToContainTextAsync("leader completeness is violated");
+        await Assertions.Expect(Finding).ToContainTextAsync("LeaderCompleteness is violated");
         await Finding.GetByRole(AriaRole.Link, new() { Name = "See it on the ring" }).ClickAsync();
         await Assertions.Expect(Page.Locator("g.node")).ToHaveCountAsync(4);
         await Assertions.Expect(Page.Locator(".lights.alarm")).ToContainTextAsync("is violated");

@@ -55,7 +55,7 @@ public sealed class StandardErrorTests : IDisposable
         Raft run = await FailAsync(
             "import sys\nprint('hello', file=sys.stderr)\nprint('starting', flush=True)\nsys.stdin.read()", "scenario", "run", PathOf("s.yaml"));
 
-        Assert.Matches("first violation: .*its answer cannot be read: .*it was starting; print debug output to standard error", run.Out);
+        Assert.Matches("BROKEN: .*its answer cannot be read: .*it was starting; print debug output to standard error", run.Out);
         Assert.Equal(["  0.000000 s  n1  hello", "  0.000000 s  n2  hello", "  0.000000 s  n3  hello"], Saved(run, "s-1"));
     }
 

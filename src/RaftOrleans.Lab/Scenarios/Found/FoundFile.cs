@@ -42,11 +42,10 @@ internal sealed record FoundFile(SketchTarget Target, int Nodes, RaftOptions Opt
     public string Write(ScenarioResult? result, IEnumerable<string> remarks)
     {
         string[] options = ChangedOptions(PaperPreset.PlainElections, Options);
-        string property = ScenarioFact.IsViolated.InWords(Target.Property);
         string[] lines =
         [
             .. remarks.Select(static remark => $"# {remark}"),
-            $"title: A test of {property}",
+            $"title: A test of {Target.Property}",
             IsAboutProgress ? "exact: true" : "byHand: true",
             "group:",
             $"  nodes: {Nodes}",

@@ -178,11 +178,7 @@ public abstract partial record ScenarioFact
     /// <summary>A safety property was violated: what follows where a rule is broken.</summary>
     public sealed record IsViolated(SafetyProperty Property) : ScenarioFact
     {
-        public override string Statement => $"the property '{InWords(Property)}' is violated";
-
-        /// <summary>The property as it is called in texts: <c>election safety</c>.</summary>
-        public static string InWords(SafetyProperty property) => string.Concat(property.ToString().Select(
-            (letter, place) => place > 0 && char.IsAsciiLetterUpper(letter) ? $" {char.ToLowerInvariant(letter)}" : char.ToLowerInvariant(letter).ToString()));
+        public override string Statement => $"{Property} is violated";
 
         public override bool IsSeen => true;
     }

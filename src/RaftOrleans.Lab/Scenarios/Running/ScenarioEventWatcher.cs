@@ -163,7 +163,12 @@ internal sealed class ScenarioEventWatcher(ILab lab, ILabGroup group, bool keeps
             }
 
             _last = labEvent.Number;
-            _story?.Add(labEvent);
+            if (labEvent.Kind != LabEventKind.Violation || FirstViolation is not null)
+            {
+                // The first violation is told by the expectation that it breaks, or with the verdict.
+                _story?.Add(labEvent);
+            }
+
             switch (labEvent.Kind)
             {
                 case LabEventKind.Violation:

@@ -7,6 +7,7 @@ internal sealed class StepNarrator(ScenarioRun run, ScenarioFactChecker facts, b
     private readonly PreparedText _text = new(isChanged);
     private readonly bool _hasStops = run.Scenario.HasNamedStops;
     private readonly bool _drawsLogs = isRead && run.Scenario.IsAboutLogs;
+    private readonly HashSet<string> _toldViolations = new(StringComparer.Ordinal);
     private IReadOnlyList<string>? _logs;
     private bool _hasShownFailure;
 
@@ -38,8 +39,12 @@ internal sealed class StepNarrator(ScenarioRun run, ScenarioFactChecker facts, b
         return entry with { Question = question, Say = say, Telling = telling };
     }
 
-    private string Broken(ScenarioStep step, TimelineEntry entry) =>
-        Prose.Sentence($"expected that {entry.Report?.Statement ?? entry.What}, but {entry.Found}{Since(step, entry)}");
+    private string Broken(ScenarioStep step, TimelineEntry entry)
+    {
+        bool isTold = entry.Report?.Finding is { IsViolation: true } violation && !_toldViolations.Add(violation.Words);
+        string found = isTold ? "the violation above remains" : $"{entry.Found}{Since(step, entry)}";
+        return Prose.Sentence($"expected that {entry.Report?.Statement ?? entry.What}, but {found}");
+    }
 
     /// <summary>The reader has not seen the mark that an expectation compares with.</summary>
     private string Since(ScenarioStep step, TimelineEntry entry) =>
