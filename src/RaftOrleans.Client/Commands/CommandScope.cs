@@ -127,7 +127,7 @@ internal static class CommandGroups
     {
         ["set" or "write" or "get" or "read" or "delete" or "cas" or "append", ..] => [new KeyValueCommands()],
         ["status", ..] => [new StatusCommands()],
-        _ when arguments.Any(static word => word.IsWord("figure")) => All,
+        _ when arguments.Any(static word => word.Contains("figure", StringComparison.OrdinalIgnoreCase)) => All,
 
         // Some figures are read from files.
         _ => [.. All.Select(static group => group is FigureCommands ? new FigureCommands { HasFigures = false } : group)],

@@ -14,6 +14,13 @@ internal sealed class CommandCompleter(Command root, IReadOnlyList<string> built
         string word = before[start..];
         string[] words = before[..start].Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries);
 
+        // An option may have its value in the same word.
+        if (word.StartsWith("--", StringComparison.Ordinal) && word.Split('=', 2) is [var option, var value])
+        {
+            (words, word) = ([.. words, option], value);
+            start += option.Length + 1;
+        }
+
         // In a list of nodes the last one is completed.
         int comma = word.LastIndexOf(',');
         if (comma >= 0)
@@ -22,7 +29,7 @@ internal sealed class CommandCompleter(Command root, IReadOnlyList<string> built
             word = word[(comma + 1)..];
         }
 
-        IEnumerable<string> known = words is ["help", ..] ? Names(Find(words[1..]).Command) : Known(words, word);
+        IEnumerable<string> known = Known(words, word);
         return new Completion(
             start,
             [.. known.Where(name => name.StartsWith(word, StringComparison.OrdinalIgnoreCase)).Distinct().Order(StringComparer.Ordinal)]);
@@ -40,7 +47,12 @@ internal sealed class CommandCompleter(Command root, IReadOnlyList<string> built
 
         if (word.StartsWith('-'))
         {
-            return Options(command).Select(known => known.Name);
+            return Options(command).Where(static known => !known.Hidden).Select(static known => known.Name);
+        }
+
+        if (command.Name == HelpCommands.Help)
+        {
+            return Names(Find([.. rest]).Command);
         }
 
         IEnumerable<string> names = rest.Count == 0 ? Names(command) : [];
@@ -63,6 +75,10 @@ internal sealed class CommandCompleter(Command root, IReadOnlyList<string> built
             {
                 // Its value is no argument.
                 i += option.ValueType == typeof(bool) ? 0 : 1;
+            }
+            else if (words[i].Split('=', 2) is [var name, _] && FindOption(command, name) is not null)
+            {
+                continue;
             }
             else if (rest.Count == 0 && command.Subcommands.FirstOrDefault(known => known.Aliases.Append(known.Name).Any(words[i].IsWord)) is { } inner)
             {

@@ -68,7 +68,8 @@ internal sealed class Interpreter
             words[0] = builtIn;
         }
 
-        return words is ["help", .. var command] ? [.. command, "--help"] : words;
+        // The parser knows nothing of the commands that only make sense between lines.
+        return words is ["help"] || (words is ["help", var topic] && BuiltIns.Any(topic.IsWord)) ? ["--help"] : words;
     }
 
     private async Task<int> RunAsync(string[] words, CancellationToken cancellation)
@@ -83,7 +84,7 @@ internal sealed class Interpreter
             case ["history"]:
                 for (int i = 0; i < History.Lines.Count; i++)
                 {
-                    Scope.Terminal.Line($"{i + 1,4}  {History.Lines[i]}");
+                    Scope.Terminal.Verbatim($"{i + 1,4}  {History.Lines[i]}");
                 }
 
                 break;

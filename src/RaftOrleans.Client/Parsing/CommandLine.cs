@@ -35,7 +35,7 @@ internal sealed class CommandLine
             Root.Add(option);
         }
 
-        foreach (Command command in groups.SelectMany(group => group.Create(scope)))
+        foreach (Command command in groups.Append(new HelpCommands(this)).SelectMany(group => group.Create(scope)))
         {
             Root.Add(command);
         }
@@ -87,13 +87,14 @@ internal sealed class CommandLine
     private void WarnOfUnknownOptions(ParseResult parsed)
     {
         Token[] beforeDashes = [.. parsed.Tokens.TakeWhile(static token => token.Type != TokenType.DoubleDash)];
-        foreach (ArgumentResult argument in parsed.CommandResult.Children.OfType<ArgumentResult>())
+        IEnumerable<string> warnings =
+            from argument in parsed.CommandResult.Children.OfType<ArgumentResult>()
+            from token in argument.Tokens.Intersect(beforeDashes)
+            where token.Value is ['-', '-', >= 'a' and <= 'z', ..] or ['-', >= 'a' and <= 'z', ..]
+            select $"there is no option '{token.Value}', so it counts as the {argument.Argument.Name}";
+        foreach (string warning in warnings)
         {
-            foreach (Token token in argument.Tokens.Intersect(beforeDashes).Where(static token => token.Value is ['-', '-', >= 'a' and <= 'z', ..]))
-            {
-                _scope.Terminal.Warn(
-                    $"there is no option '{token.Value}', so it counts as the {argument.Argument.Name}", "put '--' before it if you mean that");
-            }
+            _scope.Terminal.Warn(warning, "put '--' before it if you mean that");
         }
     }
 
@@ -128,12 +129,13 @@ internal sealed class CommandLine
     {
         public override int Invoke(ParseResult parseResult)
         {
-            scope.Terminal.Line(typeof(CommandLine).Assembly.GetName().Version!.ToString(3));
+            scope.Terminal.Line(HelpCommands.Version);
             return ExitCode.Done;
         }
     }
 
-    private int ComplainOfUsage(ParseResult parsed)
+    /// <returns><see cref="ExitCode.Usage"/>.</returns>
+    public int ComplainOfUsage(ParseResult parsed)
     {
         Command command = parsed.CommandResult.Command;
         string path = string.Join(' ', Upwards(parsed.CommandResult).Reverse().Select(static each => each is RootCommand ? "raft" : each.Name));

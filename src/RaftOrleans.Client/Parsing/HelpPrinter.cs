@@ -11,6 +11,7 @@ namespace RaftOrleans.Client;
 internal sealed class HelpPrinter(CommandScope scope) : SynchronousCommandLineAction
 {
     private const string WithoutHost = "Experiment without a host";
+    private const string AboutConsole = "Learn the console";
     private const string SimulatedOnly = "Simulated world: ";
 
     /// <summary>It must fit 24 lines of 80 columns, with the prompt.</summary>
@@ -35,7 +36,7 @@ internal sealed class HelpPrinter(CommandScope scope) : SynchronousCommandLineAc
         Start the host first: raft-silo, or raft-silo --preset paper to watch slowly.
           raft                         Start the interactive console
           raft < FILE                  Run the commands in a file
-          raft <command> --help        Explain one command
+          raft help <command>          Explain one command
           raft --help --all            List all commands and options
         """;
 
@@ -51,6 +52,7 @@ internal sealed class HelpPrinter(CommandScope scope) : SynchronousCommandLineAc
         ("Control time in the simulated world", "speed seek rewind record"),
         (WithoutHost, "menu scenario fuzz fuzz-library replay shrink kills explore open figure course node maelstrom check diagram"),
         ("Demonstrate and measure", "demo bench"),
+        (AboutConsole, "help version completion"),
     ];
 
     public override bool ClearsParseErrors => true;
@@ -105,7 +107,7 @@ internal sealed class HelpPrinter(CommandScope scope) : SynchronousCommandLineAc
     private static bool NeedsHost(Command command) => command.Parents.OfType<Command>().Single() switch
     {
         RootCommand => command.Name is not ("recover" or "kept")
-            && !Tasks.Single(static task => task.Title == WithoutHost).Commands.Split(' ').Contains(command.Name),
+            && !Tasks.Any(task => task.Title is WithoutHost or AboutConsole && task.Commands.Split(' ').Contains(command.Name)),
         { Name: "scenario" } => command.Name == "save",
         var parent => (parent.Name, command.Name) is not (("record", "show") or ("backup", "inspect")) && NeedsHost(parent),
     };
@@ -149,7 +151,7 @@ internal sealed class HelpPrinter(CommandScope scope) : SynchronousCommandLineAc
         terminal.Line();
         terminal.Line("Usage:");
         terminal.Line("  raft <command> [arguments] [options]");
-        terminal.Line("  raft <command> --help");
+        terminal.Line("  raft help <command>");
         terminal.Line();
         terminal.Wrapped("A <node> is n1, n2 and so on, or leader, follower or random. Commands that take several nodes also take "
             + "lists such as n1,n2, and all, crashed, followers and others.");

@@ -5,6 +5,15 @@ namespace RaftOrleans.Client;
 /// <summary>The part of <c>scenario run</c> that a single run and a study share: which scenario, with which changes, and where.</summary>
 internal sealed class ScenarioArguments
 {
+    public ScenarioArguments()
+    {
+        Name.CompletionSources.Add(static _ =>
+            ScenarioLibrary.Shipped.Files.Concat(ScenarioLibrary.Shipped.Studies.Files)
+                .Select(static file => Path.GetFileNameWithoutExtension(file)).Concat(OwnFiles()));
+        Break.CompletionSources.Add(static _ => BrokenRule.All.Select(static rule => rule.Name));
+        Set.CompletionSources.Add(static _ => GroupOptions.Names.Append("nodes").Select(static name => $"{name}="));
+    }
+
     public Argument<string> Name { get; } = new("scenario")
     {
         Description = "Its name or number, or the path of a file",
@@ -106,6 +115,11 @@ internal sealed class ScenarioArguments
 
         return string.Join(' ', words.Select(FileOutput.Quoted));
     }
+
+    /// <summary>The scenario files of the working directory, except those whose names a shell would have to quote.</summary>
+    private static IEnumerable<string> OwnFiles() => Directory.EnumerateFiles(".", "*.y*ml", new EnumerationOptions())
+        .Select(static file => Path.GetFileName(file))
+        .Where(static name => name.All(static letter => char.IsLetterOrDigit(letter) || letter is '-' or '_' or '.'));
 
     private IEnumerable<string> AllSettings(Invocation run, IReadOnlyList<SettingValue> varied) =>
         [.. run.Get(Set) ?? [], .. varied.Select(static value => value.ToString())];

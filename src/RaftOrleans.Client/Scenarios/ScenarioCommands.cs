@@ -14,13 +14,12 @@ internal sealed class ScenarioCommands : ICommandGroup
 
     private readonly Option<string> _out = NodeProgramOption.CreateOut();
 
+    private readonly Option<bool> _all = new("--all") { Description = "List all scenarios and studies, as a pipe and --json always do" };
+
     public IEnumerable<Command> Create(CommandScope scope)
     {
-        _arguments.Name.CompletionSources.Add(_ =>
-            ScenarioLibrary.Shipped.Files.Concat(ScenarioLibrary.Shipped.Studies.Files)
-                .Select(file => Path.GetFileNameWithoutExtension(file)));
-        var scenario = new Command("scenario", "Experiments with a lesson and a verdict, simulated or on the host");
-        scenario.Add(scope.Handle(new Command("list", "List the scenarios"), Telling(ListAsync)));
+        var scenario = new Command("scenario", "Experiments with a lesson and a verdict, simulated or on the host") { _all };
+        scenario.Add(scope.Handle(new Command("list", "List the scenarios to begin with, or all") { _all }, Telling(ListAsync)));
         scenario.Add(scope.Handle(new Command("show", "Describe a scenario and its steps") { _arguments.Name }, Telling(ShowAsync)));
         scenario.Add(scope.Handle(
             new Command("run", "Run a scenario once, or many times as a study; exit code 1 if an expectation fails")
@@ -38,7 +37,18 @@ internal sealed class ScenarioCommands : ICommandGroup
 
     private Task<int> ListAsync(Invocation run, CancellationToken cancellation)
     {
-        ScenarioListPrinter.Print(run, Reading(ScenarioLibrary.Shipped.LoadAll), Reading(ScenarioLibrary.Shipped.Studies.LoadAll));
+        bool isShort = !run.Get(_all) && !run.Json && run.Host.OutputIsTerminal;
+        IReadOnlyList<Scenario> scenarios = Reading(ScenarioLibrary.Shipped.LoadAll);
+        IReadOnlyList<Scenario> studies = Reading(ScenarioLibrary.Shipped.Studies.LoadAll);
+        if (isShort)
+        {
+            ScenarioListPrinter.PrintFirst(run.Terminal, scenarios, studies.Count);
+        }
+        else
+        {
+            ScenarioListPrinter.Print(run, scenarios, studies);
+        }
+
         return Task.FromResult(ExitCode.Done);
     }
 
@@ -96,7 +106,11 @@ internal sealed class ScenarioCommands : ICommandGroup
 
         // The part above the steps is printed already.
         int steps = scenario.Study is null && scenario.Parameters.Count == 0 ? text.IndexOf("\nsteps:", StringComparison.Ordinal) : -1;
-        run.Terminal.Lines(text[(steps + 1)..].TrimEnd());
+        foreach (string line in text[(steps + 1)..].TrimEnd().ReplaceLineEndings("\n").Split('\n'))
+        {
+            run.Terminal.Verbatim(Terminal.Clean(line));
+        }
+
         return Task.FromResult(ExitCode.Done);
     }
 
@@ -139,7 +153,7 @@ internal sealed class ScenarioCommands : ICommandGroup
             run.Terminal.Json(result);
         }
 
-        return result.Held ? ExitCode.Done : throw Broken(scenario, result);
+        return result.Held ? ExitCode.Done : throw Broken(scenario, result, isTold: !run.Json);
     }
 
     private IReadOnlyList<string> Commands(Invocation run, string report, string world, long seed)
@@ -148,7 +162,8 @@ internal sealed class ScenarioCommands : ICommandGroup
         return [command, $"raft diagram {report}.trace.ndjson -o {report}.svg"];
     }
 
-    private static CommandException Broken(Scenario scenario, ScenarioResult result)
+    /// <param name="isTold">Whether the run was printed, and with it any violation.</param>
+    private static CommandException Broken(Scenario scenario, ScenarioResult result, bool isTold)
     {
         if (result.Undecided is { } excuse)
         {
@@ -163,9 +178,10 @@ internal sealed class ScenarioCommands : ICommandGroup
         ExpectationResult first = broken[0];
         string more = broken.Count == 1 ? "" : $"; {Plural.Of(broken.Count - 1, "other expectation")} did not hold either";
         string found = first.Found.Split('\n')[0].TrimEnd('\r', ':');
+        string what = $"{scenario.Name} does not hold with seed {result.Seed}";
+        bool isViolation = first.IsViolation || first.Found == result.Violation?.Words;
         return CommandException.Failed(
-            Diagnostic.Because(
-                $"{scenario.Name} does not hold with seed {result.Seed}", $"the scenario expects that {first.Expected}, but {found}"),
+            isTold && isViolation ? what : Diagnostic.Because(what, $"the scenario expects that {first.Expected}, but {found}"),
             $"see {first.Place} at {scenario.Source}:{first.Line}{more}{(result.Hint is { } hint ? $"; {hint}" : "")}");
     }
 
@@ -204,7 +220,7 @@ internal sealed class ScenarioCommands : ICommandGroup
         }
         catch (LabException failure)
         {
-            throw CommandException.Usage(failure.Message, "run `raft scenario list` to see the built-in scenarios");
+            throw CommandException.Usage(failure.Message, "run `raft scenario list --all` to see the built-in scenarios");
         }
         catch (Exception failure) when (failure is IOException or UnauthorizedAccessException)
         {

@@ -23,6 +23,27 @@ internal static class ScenarioListPrinter
         run.Terminal.Table(["study", "title"], studies, static study => [study.Name, study.Title]);
     }
 
+    /// <summary>Prints the first lecture and the questions. They must fit 24 lines of 80 columns, with the prompt.</summary>
+    public static void PrintFirst(Terminal terminal, IReadOnlyList<Scenario> scenarios, int studies)
+    {
+        HashSet<string> names = [.. scenarios.Select(static scenario => scenario.Name)];
+        int width = LearnerQuestions.Lecture.Concat(LearnerQuestions.All).Max(static row => row.Scenario.Length);
+        Section("A first lecture:", LearnerQuestions.Lecture);
+        Section("Questions that learners ask:", LearnerQuestions.All);
+        terminal.Line("Run one with: raft scenario run <name>");
+        terminal.Line(
+            $"List all {Words.Count(scenarios.Count, "scenario")} and {Words.Count(studies, "study")} with: raft scenario list --all");
+
+        void Section(string title, IEnumerable<(string Question, string Scenario)> rows)
+        {
+            terminal.Wrapped(title, style: "bold");
+            foreach ((string question, string name) in rows.Where(row => names.Contains(row.Scenario)))
+            {
+                terminal.Wrapped(question, $"  {name.PadRight(width)}  ");
+            }
+        }
+    }
+
     /// <summary>Prints each scenario with the label by which the menu finds it.</summary>
     public static void PrintChoices(Terminal terminal, IReadOnlyList<Scenario> scenarios) =>
         PrintLists(terminal, scenarios, static subject => [Column.Right("number"), subject, "world"], static (label, scenario, subject) =>

@@ -4,6 +4,7 @@ public sealed class MistypedOptionTests
 {
     [Theory]
     [InlineData("set x --jsno", "warning: There is no option '--jsno', so it counts as the value.")]
+    [InlineData("set -f x", "warning: There is no option '-f', so it counts as the key.")]
     [InlineData("set x -- --jsno", "")]
     [InlineData("set x -5", "")]
     [InlineData("set x 1 --json", "")]

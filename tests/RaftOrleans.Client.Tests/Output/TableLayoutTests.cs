@@ -9,7 +9,7 @@ public sealed class TableLayoutTests
     private static readonly Dictionary<string, string> Plain = new() { ["TERM"] = "dumb" };
 
     [Theory]
-    [InlineData("scenario list")]
+    [InlineData("scenario list --all")]
     [InlineData("figure list")]
     [InlineData("course list")]
     [InlineData("fuzz --break list")]
