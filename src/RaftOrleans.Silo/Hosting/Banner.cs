@@ -16,11 +16,13 @@ internal static class Banner
         TextWriter output, SiloSettings settings, IReadOnlyDictionary<string, GroupStatus> kept, string world, string storage, Listeners listeners)
     {
         bool hasToken = settings.Http.Token is not null;
+        HashSet<int> known = [];
         Line("World", world);
         foreach (GroupSpecification group in settings.Groups)
         {
             GroupStatus? earlier = kept.GetValueOrDefault(group.Name);
             int[] numbers = [.. earlier?.Nodes.Select(static node => node.Id.Number) ?? Enumerable.Range(1, group.Nodes)];
+            known.UnionWith(numbers);
             string nodes = Nodes(group.Name, numbers, listeners);
             Line("Group", $"{group.Name}: {(earlier?.NumberedNodes ?? group.NumberedNodes ? NumberedNodes.InSentence(nodes) : nodes)}");
         }
@@ -29,6 +31,11 @@ internal static class Banner
         if (settings.Logs.Path is { } logs)
         {
             Line("Logs", $"those of the nodes are kept current in {Path.GetFullPath(logs)}");
+        }
+
+        if (NodeId.TryParse(settings.Logs.Follow, out NodeId followed) && !known.Contains(followed.Number))
+        {
+            Line("Beware", $"{SettingKeys.Follow} is {followed}, but no group above has such a node; no events are printed until one has");
         }
 
         Line("Settings", settings.File ?? "the defaults; there is no silo.json");

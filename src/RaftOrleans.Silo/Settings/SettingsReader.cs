@@ -63,9 +63,13 @@ internal sealed class SettingsReader(IConfigurationRoot raw)
         ? $"{key} is not given; it must be {allowed}"
         : $"{setting.Subject} is {(isSecret ? "invalid" : $"'{setting.Value}'")}; it must be {allowed}");
 
-    /// <summary>Notes an error behind the place of the first of these settings that users give.</summary>
-    public void Report(string error, params IEnumerable<string> keys) =>
-        Errors.Add(keys.Select(raw.Find).OfType<RawSetting>().FirstOrDefault() is { } setting ? $"{setting.Source}: {error}" : error);
+    /// <summary>Notes an error behind the strongest place that gives one of these settings, so a user's value before a preset.</summary>
+    public void Report(string error, params IEnumerable<string> keys)
+    {
+        RawSetting? blamed = raw.Providers.OfType<SettingsProvider>().Reverse()
+            .SelectMany(place => keys.Select(place.Find)).OfType<RawSetting>().FirstOrDefault();
+        Errors.Add(blamed is null ? error : $"{blamed.Source}: {error}");
+    }
 
     /// <summary>Notes every setting that no object has.</summary>
     public void RefuseUnknown()

@@ -97,8 +97,8 @@ public sealed class ScenarioErrorTests
     [InlineData("- options: { preVote: 1 }", "5:25: steps[1].options.preVote is '1'; it must be true or false")]
     [InlineData("- options: { speed: 1 }", "5:16: steps[1].options.speed is not a valid key here; use one of electionTimeoutMin,")]
     [InlineData("- options: { preVote: true, outcome: unknown }", "5:40: steps[1].options.outcome is 'unknown'; it must be applied or")]
-    [InlineData("- { wait: 8d }", "5:13: steps[1].wait is '8d'; it must be a time from 0s to 168h with its unit (us, ms, s, m, h), such")]
-    [InlineData("- { wait: -1s }", "5:13: steps[1].wait is '-1s'; it must be a time from 0s to 168h with its unit (us, ms, s, m, h),")]
+    [InlineData("- { wait: 8d }", "5:13: steps[1].wait is '8d'; it must be a time from 0s to 168h with its unit (us, ms, s, m, h, d), such")]
+    [InlineData("- { wait: -1s }", "5:13: steps[1].wait is '-1s'; it must be a time from 0s to 168h with its unit (us, ms, s, m, h, d),")]
     [InlineData("- { mark: 1st }", "5:13: steps[1].mark is '1st'; it must be a name of 1 to 32 letters, digits, '-' or '_', a letter")]
     [InlineData(
         "- { mark: m }\n- { mark: m }", "6:13: steps[2].mark is 'm', which an earlier step has marked already: choose another name")]

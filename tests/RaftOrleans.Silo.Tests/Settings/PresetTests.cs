@@ -27,5 +27,12 @@ public sealed class PresetTests
     public void A_typo_gets_the_choices() =>
         Assert.Equal("--preset is 'papr'; it must be paper", Assert.Throws<SettingsException>(() => Load("--preset papr")).Message);
 
+    [Theory]
+    [InlineData("--Raft:ElectionTimeoutMax=1ms")]
+    [InlineData("--Raft:ElectionTimeoutMin=1h")]
+    [InlineData("--Raft:HeartbeatInterval=1h")]
+    public void A_value_that_conflicts_with_the_preset_gets_the_blame(string own) => Assert.DoesNotContain(
+        "--preset", Assert.Throws<SettingsException>(() => Load($"--preset paper {own}")).Message, StringComparison.Ordinal);
+
     private static SiloSettings Load(string line) => SiloProgram.Load(new SiloCommandLine().Read(line.Split(' '), TextWriter.Null)!);
 }

@@ -10,7 +10,7 @@ namespace RaftOrleans;
 internal static class DurationText
 {
     /// <summary>What is allowed, in words for an error message.</summary>
-    public const string Allowed = "a number with a unit (us, ms, s, m, h), like 150ms, or hh:mm:ss.fff";
+    public const string Allowed = "a number with a unit (us, ms, s, m, h, d), like 150ms, or hh:mm:ss.fff";
 
     private static readonly SearchValues<char> NumberCharacters = SearchValues.Create("0123456789.");
 

@@ -168,7 +168,7 @@ internal sealed partial class Founding(SeatDirectory seats, FoundingRecord? stor
                 }
             }
 
-            if (string.Join("; ", all.Select(static one => one.Problem ?? WhyNotFound(one)).OfType<string>()) is { Length: > 0 } missing)
+            if (Diagnostic.All(all.Select(static one => one.Problem ?? WhyNotFound(one)).OfType<string>()) is { Length: > 0 } missing)
             {
                 process.Report(FoundingNotice.WaitsForOthers, missing);
             }

@@ -81,7 +81,7 @@ internal sealed class YamlTextShape(string allowed, Func<string, string?> read, 
         TimeSpan longest = most ?? TimeSpan.FromHours(1);
         string range = longest == TimeSpan.MaxValue ? "" : $" from {DurationText.Format(least)} to {DurationText.Format(longest)}";
         return new(
-            $"a time{range} with its unit (us, ms, s, m, h), such as 150ms",
+            $"a time{range} with its unit (us, ms, s, m, h, d), such as 150ms",
             text => ValueText.Time(text, bareUnit) is { } time && time >= least && time <= longest ? DurationText.Format(time) : null,
             () => ParameterOr($"{Digits} ?(us|ms|s|m|min|h|d)|[0-9.]+:[0-9:.]+", bareUnit is null ? null : "number"))
         {

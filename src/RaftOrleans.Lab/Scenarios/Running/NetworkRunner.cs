@@ -221,8 +221,14 @@ internal sealed class NetworkRunner(ScenarioRun run)
             .Select(Fault (link) => clogging.IsRelease ? new LinkFault.Release(link) : new LinkFault.Clog(link));
         await run.Group.InjectAsync(faults, run.Cancellation);
 
-        string what = drawn.Count == 0 ? "no link"
-            : $"the link{(drawn.Count == 1 ? "" : "s")} {Prose.List(drawn.Select(link => $"{link.From} -> {link.To}"))}";
+        (string from, string to) = (run.Roles.List(ends[0]), run.Roles.List(ends[1]));
+        string what = drawn.Count switch
+        {
+            0 => "no link",
+            > 1 when drawn.Count == status.Nodes.Count * (status.Nodes.Count - 1) => "all links",
+            > 2 when clogging.Share == 1 => $"the links from {from} to {to}{(clogging.IsOneWay ? "" : " (and back)")}",
+            _ => $"the link{(drawn.Count == 1 ? "" : "s")} {Prose.List(drawn.Select(link => $"{link.From} -> {link.To}"))}",
+        };
         (string verb, string done) = clogging.IsRelease ? ("release", "released") : ("clog", "clogged");
         string kinds = clogging.Messages.Suffix();
         return new($"{verb} {what}{kinds}")

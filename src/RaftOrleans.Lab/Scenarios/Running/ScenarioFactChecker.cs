@@ -297,7 +297,7 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
         IReadOnlyList<Operation> operations = run.Operations.Operations;
         int answered = operations.Count(static operation => operation.Outcome != OperationOutcome.Info);
         LinearizabilityResult result = LinearizabilityChecker.Check(
-            new OperationHistory(operations), new LinearizabilityOptions { MaxSteps = ScenarioRun.MaxCheckSteps });
+            RunHistory.Since(run.Begin, operations), new LinearizabilityOptions { MaxSteps = ScenarioRun.MaxCheckSteps });
         return result.Verdict switch
         {
             LinearizabilityVerdict.Linearizable =>

@@ -47,7 +47,7 @@ internal sealed partial class ConfigurationWatcher(
     public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
     {
         // Never unhealthy: all silos have the same values, and a restart does not repair them.
-        string problems = string.Join("; ", options.Problems.Prepend(_problem).OfType<string>());
+        string problems = Diagnostic.All(options.Problems.Prepend(_problem).OfType<string>());
         return Task.FromResult(problems.Length == 0 ? HealthCheckResult.Healthy("the shared values are in use") : HealthCheckResult.Degraded(problems));
     }
 
