@@ -14,6 +14,7 @@ public sealed class RunWordsTests(GrainHost host) : IDisposable
     [Theory]
     [InlineData("from: all, to: all", "All links are clogged.")]
     [InlineData("from: n1, to: [n2, n3]", "The links from n1 to n2 and n3 (and back) are clogged.")]
+    [InlineData("from: n1, to: all", "The links from n1 to n2 and n3 (and back) are clogged.")]
     [InlineData("from: n1, to: n2, oneWay: true", "The link n1 -> n2 is clogged.")]
     public async Task A_clog_of_many_links_does_not_list_each(string links, string sentence) =>
         Assert.Contains(sentence, (await RunAsync($"steps: [{{ clog: {{ {links} }} }}]")).Out, StringComparison.Ordinal);

@@ -127,6 +127,10 @@ internal static partial class LessonRules
         Rule($"^The links? ({X} -> {Y}(, | and )?)+ (is|are) (?<how>clogged|released)\\.$", static (it, facts) =>
             LinkFacts.AfterChanges(facts).Any(links => it["x"].Captures.Zip(it["y"].Captures)
                 .All(link => links.Has(link.First.Value, link.Second.Value, "clogged") == (Of(it, "how") == "clogged")))),
+        Rule($"^The links from {X} to (?<all>.+) are clogged\\.$", static (it, facts) =>
+            LinkFacts.AfterChanges(facts).Any(links => Nodes(it["all"]).All(node => links.Has(Of(it, "x"), node, "clogged")))),
+        Rule(@"^All links are released\.$", static (_, facts) =>
+            facts.Now.Any(static step => step is { Event: TraceEvents.Network, IsFaulty: false })),
         Rule($"^The disk of {X} .+\\.$", static (it, facts) => facts.Has(TraceEvents.Disk, Of(it, "x"))),
         Rule($"^The clock of {X} .+\\.$", static (it, facts) => facts.Has(TraceEvents.Clock, Of(it, "x"))),
         Rule($"^A new node, {X}, starts\\.$", static (it, facts) => facts.Has(TraceEvents.Start, Of(it, "x"))),

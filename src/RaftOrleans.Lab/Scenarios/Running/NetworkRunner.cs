@@ -221,7 +221,8 @@ internal sealed class NetworkRunner(ScenarioRun run)
             .Select(Fault (link) => clogging.IsRelease ? new LinkFault.Release(link) : new LinkFault.Clog(link));
         await run.Group.InjectAsync(faults, run.Cancellation);
 
-        (string from, string to) = (run.Roles.List(ends[0]), run.Roles.List(ends[1]));
+        string from = run.Roles.List(ends[0]);
+        string to = run.Roles.List(ends[1].Where(node => ends[0] is not [var only] || node != only));
         string what = drawn.Count switch
         {
             0 => "no link",
