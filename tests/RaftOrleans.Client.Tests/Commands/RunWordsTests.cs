@@ -1,8 +1,11 @@
 using System.Text.RegularExpressions;
+using RaftOrleans.Consensus;
+using RaftOrleans.Lab;
+using RaftOrleans.Web.Dashboard;
 
 namespace RaftOrleans.Client.Tests;
 
-/// <summary>What a run prints of many links, of its history, and of a crashed node's vote.</summary>
+/// <summary>What a run prints of many links, of its history, of lost records, and of a crashed node's vote.</summary>
 [Tier(Tier.Gate)]
 [Collection(nameof(GrainHost))]
 public sealed class RunWordsTests(GrainHost host) : IDisposable
@@ -49,6 +52,11 @@ public sealed class RunWordsTests(GrainHost host) : IDisposable
         """,
         "--on",
         world)).EndsWith(0);
+
+    [Fact]
+    public void The_event_of_lost_records_is_a_sentence() => Assert.Equal(
+        "n2 has lost its records in the grain storage",
+        StorySentences.Of(LabEvents.LostRecords(TimeSpan.Zero, NodeId.Of(2)), Membership.None));
 
     private async Task<Raft> RunAsync(string text, params string[] options)
     {
