@@ -32,7 +32,9 @@ public sealed class ElectionWaitTests
     public async Task It_ends_with_its_timeout_and_names_the_cause(string command)
     {
         await using SimulatedHost host = await SimulatedHost.StartAsync();
-        await host.RaftAsync("crash leader follower");
+
+        // In the other order, the follower could still elect the third node.
+        await host.RaftAsync("crash follower leader");
 
         (await Raft.RunAsync(host.Options, [.. command.Split(' '), "--timeout", "300ms"]))
             .EndsWith(3).Says("no leader after 300 ms", "only 1 of 3 voters is running");

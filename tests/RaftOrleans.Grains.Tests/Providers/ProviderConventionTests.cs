@@ -86,6 +86,8 @@ public sealed class ProviderConventionTests
         await cluster.StartAsync(0);
         Exception refusal = await Assert.ThrowsAsync<InvalidOperationException>(() => WriteAsync(cluster[0], "between"));
 
+        // The refused write has not waited for its group, and a version rises only when the silos of all groups are known.
+        await cluster.UntilAsync(static report => report is { Groups: > 0, GroupsWithoutLeader: 0, NodesDown: 0 }, "the nodes run");
         await cluster.Cluster.FinishUpgradeAsync();
         await WriteAsync(cluster[0], "new");
         await cluster.StopAsync(0);
