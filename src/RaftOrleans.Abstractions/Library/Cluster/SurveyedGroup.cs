@@ -93,7 +93,7 @@ internal sealed class SurveyedGroup
 
     /// <summary>What it lacks; null if nothing.</summary>
     /// <param name="mustSurviveLoss">Whether the cluster has three or more silos.</param>
-    public string? Trouble(bool mustSurviveLoss) => _problems.Count > 0 ? Diagnostic.All(_problems.Distinct(StringComparer.Ordinal))
+    public string? Trouble(bool mustSurviveLoss) => _problems.Count > 0 ? string.Join("; ", _problems.Distinct(StringComparer.Ordinal))
         : LossesSurvived > 0 || !mustSurviveLoss ? null
         : !IsSettled ? "its members are changing"
         : Voters < 3 ? $"it has {Plural.Of(Voters, "voter")}, and needs 3 to survive the loss of a silo"
