@@ -82,45 +82,62 @@ internal sealed class ScenarioOption
         SketchTarget target = program is null
             ? new SketchTarget(property, bug) { PlainOptions = PaperPreset.PlainElections }
             : new ProgramTarget(property, program) { PlainOptions = PaperPreset.PlainElections };
-        FoundScenario? found = SearchTeller.WithBar(run.Terminal, "shrinking", bar => find(new ScenarioFinder(
-            target,
-            bar is null ? null : steps => (bar.IsIndeterminate, bar.Description) = (true, $"shrinking, {Words.Count(steps, "step")}"),
-            cancellation)));
+        (FoundScenario? found, ScenarioFinder tried) = SearchTeller.WithBar(run.Terminal, "shrinking", bar =>
+        {
+            ScenarioFinder finder = new(
+                target,
+                bar is null ? null : steps => (bar.IsIndeterminate, bar.Description) = (true, $"shrinking, {Words.Count(steps, "step")}"),
+                cancellation);
+            return (find(finder), finder);
+        });
         string path = run.Get(Option)!;
         if (found is null)
         {
             throw CommandException.Failed($"{path} was not written, because "
-                + (cancellation.IsCancellationRequested ? "the interrupt came before a first file had failed" : WhyNot(property)));
+                + (cancellation.IsCancellationRequested ? "the interrupt came before a first file had failed" : WhyNot(tried, target)));
         }
 
         bool isComplete = !cancellation.IsCancellationRequested;
         FileOutput.Write(path, () =>
         {
             using StreamWriter file = new(new FileStream(path, FileMode.CreateNew));
-            file.Write(found.File.Write(found.Result, Remarks(found.File, program, isComplete)));
+            file.Write(found.File.Write(found.Result, Remarks(found, program, isComplete)));
         });
         _written = path;
         Tell(run.Narration, found.File, path, program, isComplete);
     }
 
-    private static string WhyNot(SafetyProperty property) => property == SafetyProperty.Liveness
-        ? "this group gets stuck only after its faults, and steps cannot show that it stays so"
-        : "the failure did not repeat step by step: it may need a torn write, a damaged disk, or a check that only the search makes";
-
-    private static IEnumerable<string> Remarks(FoundFile file, NodePool? program, bool isComplete)
+    private static string WhyNot(ScenarioFinder finder, SketchTarget target) => finder.Obstacle switch
     {
-        string found = file.Seed is { } seed ? $"A run of the search with seed {seed}" : "A way that the exhaustive search has found";
-        yield return $"{found}, shrunk until {(isComplete ? "no step can go" : "an interrupt came")}.";
-        SafetyProperty property = file.Target.Property;
-        if (file.Target.Bug is { } bug)
+        FileObstacle.TooLong => $"the shortest way to the failure has more than the {Scenario.MaxSteps} steps of a file",
+        FileObstacle.NotShown => "steps repeat the failure, but the checks of a scenario do not notice it",
+        FileObstacle.FailsWithCorrectNode => "each file that shows the failure also fails with a correct node",
+        _ when finder.Unsayable is not [] =>
+            $"the run has {Prose.List(finder.Unsayable)}, which steps cannot repeat, and its other events do not fail",
+        _ when target.NeedsEnding => "the group serves after the events of the run are repeated one by one and all is healed",
+        _ => "the failure does not come again when the events of the run are repeated one by one",
+    };
+
+    private static IEnumerable<string> Remarks(FoundScenario found, NodePool? program, bool isComplete)
+    {
+        FoundFile file = found.File;
+        string source = file.Seed is { } seed ? $"A run of the search with seed {seed}" : "A way that the exhaustive search has found";
+        yield return $"{source}, shrunk until {(isComplete ? "no step can go" : "an interrupt came")}.";
+        yield return (file.Target.Bug, program) switch
         {
-            yield return $"It holds as it is. It violates {property} if {bug.Broken}.";
-            yield return "The comments tell the run with that bug. To plant it in a test, remove the '#' of the next line.";
-            yield return $"rules: {{ broken: {bug.Name} }}";
+            ({ } bug, _) => $"It holds as it is. It fails if {bug.Broken}:",
+            (_, not null) => "It holds with the built-in node. It has failed with the user's node:",
+            _ => "It has failed with the built-in node, so no correct node has tried it yet:",
+        };
+        foreach (string line in found.Conflict)
+        {
+            yield return $"  {Terminal.Clean(line)}";
         }
-        else
+
+        if (file.Target.Bug is { } planted)
         {
-            yield return $"It has violated {property} in {(program is null ? "the built-in node" : "the user's node")}, as the comments tell.";
+            yield return "The comments tell the run with that bug. To plant it in a test, remove the '#' of the next line.";
+            yield return $"rules: {{ broken: {planted.Name} }}";
         }
     }
 
@@ -131,7 +148,7 @@ internal sealed class ScenarioOption
         string command = Terminal.Clean($"raft scenario run {FileOutput.Quoted(named)}"
             + (file.Target.Bug is { } bug ? $" --break {bug.Name}" : "")
             + (program is null ? "" : $" --node {FileOutput.Quoted(program.Name)}"));
-        terminal.Line(Terminal.Clean($"wrote {path}: {Words.Count(file.Steps.Count, "step")} on {Words.Count(file.Nodes, "node")}")
+        terminal.Line(Terminal.Clean($"wrote {path}: {Words.Count(file.Length, "step")} on {Words.Count(file.Nodes, "node")}")
             + (isComplete ? "" : ", the smallest before the interrupt"));
         terminal.Line($"  it fails with: {command}");
         if (program is not null)
@@ -139,9 +156,9 @@ internal sealed class ScenarioOption
             return;
         }
 
-        if (file.Target.Property == SafetyProperty.Conformance)
+        if (file.Target.Property is SafetyProperty.Conformance or SafetyProperty.Cost)
         {
-            terminal.Line("  it does not fail on grains, because only the simulator checks each step against the rules");
+            terminal.Line("  run it in the simulator, because grains check fewer rules and count no messages");
             return;
         }
 

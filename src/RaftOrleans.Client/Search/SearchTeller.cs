@@ -33,6 +33,15 @@ internal static class SearchTeller
             + $"{PerSecond(totals.Runs, totals.Elapsed):N0} runs/s, "
             + $"{totals.Simulated.TotalSeconds:N0} s simulated, {totals.Simulated / totals.Elapsed:N0} times real time, "
             + $"{PerSecond(totals.Deliveries, totals.Elapsed):N0} messages/s, {Plural.Grouped(report.Committed, "entry")} committed");
+        if (report.Costs is { Messages: > 0 } costs)
+        {
+            // The messages of a user's node are opaque.
+            string details = $" with {Plural.Grouped(costs.Bytes, "byte")} of data, refused {Plural.Grouped(costs.Refusals, "append")}"
+                + $" and failed {Plural.Grouped(costs.FailedTransfers, "transfer")}";
+            terminal.Line($"the nodes used {Plural.Grouped(costs.Terms, "term")} and {Plural.Grouped(costs.Messages, "message")}"
+                + (costs.Bytes == 0 ? "" : details));
+        }
+
         terminal.Line($"event log hash {FailingRun.HashText(report.EventHash)}");
     }
 
@@ -79,6 +88,7 @@ internal static class SearchTeller
             report.Totals.Deliveries,
             report.Committed,
             report.Unjudged,
+            Sums = report.Costs,
             EventHash = FailingRun.HashText(report.EventHash),
             Failures = saved.Select(one => new
             {

@@ -85,7 +85,8 @@ internal sealed partial class ControlGrain
         RequireExperiments("an exact run");
         if (State.Group is null)
         {
-            StopClock(new RemoteJudge());
+            bool isPlain = specification is { BrokenRule: null, Logs: null };
+            StopClock(new RemoteJudge(isPlain ? Membership.Of(Enumerable.Range(1, specification.Nodes).Select(NodeId.Of)) : null));
         }
 
         await Control.CreateAsync(specification);

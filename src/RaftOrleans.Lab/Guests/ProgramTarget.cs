@@ -12,5 +12,7 @@ internal sealed record ProgramTarget(SafetyProperty Property, NodePool Pool) : S
 
     public override int OtherSeeds => 30;
 
+    public override bool HasControl => true;
+
     public override T WithNodes<T>(Func<GuestNodes?, T> run) => Pool.Use(programs => run(new GuestNodes(Pool.Name, programs.Of)));
 }

@@ -17,6 +17,7 @@ public static class SafetyPromises
         SafetyProperty.Linearizability => "Clients see a single copy of the data, and each operation takes effect at one instant.",
         SafetyProperty.Liveness => "After the faults end, the group elects a leader and serves clients again.",
         SafetyProperty.Conformance => "Each step of a node follows the rules of the protocol.",
+        SafetyProperty.Cost => "Without faults, a read, a write or a repair costs no more than the options and the logs explain.",
         _ => "",
     };
 }

@@ -1,5 +1,4 @@
 using System.Collections.Concurrent;
-using static RaftOrleans.Verification.GroupInvariants;
 
 namespace RaftOrleans.Simulation;
 

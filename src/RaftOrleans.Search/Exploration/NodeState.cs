@@ -1,5 +1,3 @@
-using static RaftOrleans.Verification.GroupInvariants;
-
 namespace RaftOrleans.Simulation;
 
 /// <summary>

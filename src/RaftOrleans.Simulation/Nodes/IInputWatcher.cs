@@ -12,7 +12,8 @@ internal interface IInputWatcher
 
     void Requested(SimulatedNode node, LeaderRequest request);
 
-    void Campaigned(SimulatedNode node, bool isForced);
+    /// <summary>The node takes an order of an operator.</summary>
+    void Ordered(SimulatedNode node, Move order);
 
     /// <param name="output">What the node does about it; null if the input shares a turn with the next.</param>
     void Took(SimulatedNode node, StepCause cause, NodeOutput? output);

@@ -24,7 +24,11 @@ public sealed partial class SimulatedGroup
     /// <summary>Proposes a session's command to a node.</summary>
     public void ProposeOnce(NodeId node, SessionCommand command, Action<ProposalAnswer> answer) =>
         Asked(node, new SessionCommandRequest(command.Session, command.Sequence, command.FirstOutstanding, command.Command))
-            .Call("propose once", (core, call, now) => core.ProposeOnce(call, command, now), answer);
+            .Call("propose once", (core, call, now) => core.ProposeOnce(call, command, now), answered =>
+            {
+                Audit?.Answered(Node(node).Id, command, answered);
+                answer(answered);
+            });
 
     /// <summary>Opens a session; its number is the index in the answer.</summary>
     public void OpenSession(NodeId node, SessionOptions session, Action<ProposalAnswer> answer) =>
@@ -54,6 +58,23 @@ public sealed partial class SimulatedGroup
     /// <param name="ask">Gets the node, the number of the call, and the time by the node's clock.</param>
     public void Ask(NodeId node, string what, Action<RaftNode, long, TimeSpan> ask, Action<ProposalAnswer> answer) =>
         Node(node).Call(what, ask, answer);
+
+    /// <summary>Makes a node write its state down and compact its log.</summary>
+    public void TakeSnapshot(NodeId node) =>
+        Order(node, "snapshot", new Move.TakeSnapshot(node.Number), static (core, now) => core.TakeSnapshot(now));
+
+    /// <summary>Makes a leader step down.</summary>
+    public void StepDown(NodeId node) => Order(node, "step down", new Move.StepDown(node.Number), static (core, now) => core.StepDown(now));
+
+    /// <summary>Makes a node stand for election.</summary>
+    public void Campaign(NodeId node, bool isForced) =>
+        Order(node, "campaign", new Move.Campaign(node.Number, isForced), (core, now) => core.Campaign(isForced, now));
+
+    private void Order(NodeId node, string what, Move move, Action<RaftNode, TimeSpan> order) => Node(node).Input(what, (core, now) =>
+    {
+        Inputs?.Ordered(Node(node), move);
+        order(core, now);
+    });
 
     private SimulatedNode Asked(NodeId node, LeaderRequest request)
     {

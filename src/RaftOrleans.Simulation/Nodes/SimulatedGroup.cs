@@ -90,6 +90,8 @@ public sealed partial class SimulatedGroup : IDurableLogs
     /// <summary>Null unless its nodes can have stores.</summary>
     internal IStoreChecks? StoreChecks { get; set; }
 
+    internal GroupCosts Costs { get; set; }
+
     /// <summary>Follows what reaches the nodes, or null.</summary>
     internal IInputWatcher? Inputs { get; set; }
 
@@ -139,9 +141,6 @@ public sealed partial class SimulatedGroup : IDurableLogs
         bool isPair = row >= 0 && row < _links.Count && column >= 0 && column < _links.Count && row != column;
         return isPair ? _links[row][column]! : throw new ArgumentException($"there is no link from {from} to {to}", nameof(to));
     }
-
-    /// <summary>Makes a node write its state down and compact its log.</summary>
-    public void TakeSnapshot(NodeId node) => Node(node).Input("snapshot", static (core, now) => core.TakeSnapshot(now));
 
     /// <summary>Why the nodes cannot behave like this while they run; empty where they can.</summary>
     public IReadOnlyList<string> WhyNot(RaftOptions options) => Settings.Options.WhyNotChangeTo(options);
@@ -195,16 +194,6 @@ public sealed partial class SimulatedGroup : IDurableLogs
 
     /// <summary>Lets a frozen process go on.</summary>
     public void Resume(NodeId node) => Node(node).Resume();
-
-    /// <summary>Makes a leader step down.</summary>
-    public void StepDown(NodeId node) => Node(node).Input("step down", static (core, now) => core.StepDown(now));
-
-    /// <summary>Makes a node stand for election.</summary>
-    public void Campaign(NodeId node, bool isForced) => Node(node).Input("campaign", (core, now) =>
-    {
-        Inputs?.Campaigned(Node(node), isForced);
-        core.Campaign(isForced, now);
-    });
 
     /// <summary>Hands a node a message from outside the group, and collects the replies to its sender.</summary>
     /// <param name="message">Its sender must be an address made by <see cref="NodeId.Outside"/>.</param>
@@ -335,6 +324,7 @@ public sealed partial class SimulatedGroup : IDurableLogs
 
     internal void OnStepped(RaftNode node, NodeOutput output)
     {
+        Costs = Costs.After(node, output);
         _invariants.Stepped(node, output, _world.Now);
         if (MustAgree && node.CopyDifference is { } difference)
         {

@@ -25,6 +25,8 @@ public sealed partial class SimulatedNode
 
         private DeterministicRandom? _batches;
 
+        public bool HasOpenCalls => IsWaitedFor;
+
         protected override TimeSpan StepTime => IsStalled ? _stalledUntil - server._world.Now + server.StepTime : server.StepTime;
 
         /// <summary>As in a silo, where the disk is that of a silo.</summary>

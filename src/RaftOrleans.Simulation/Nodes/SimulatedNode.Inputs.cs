@@ -18,6 +18,8 @@ public sealed partial class SimulatedNode
     /// <inheritdoc cref="NodeHost.View"/>
     internal LeaderView? View => _host.View;
 
+    internal bool HasOpenCalls => _host.HasOpenCalls;
+
     /// <summary>Hands the node an input, now or when the process resumes.</summary>
     /// <exception cref="ArgumentException">The node does not take this; the caller's mistake, and nothing has happened.</exception>
     internal void Input(string what, Action<RaftNode, TimeSpan> input) => Guarded(what, () => _host.Input(what, input));
@@ -32,8 +34,15 @@ public sealed partial class SimulatedNode
         Guarded("propose", () => _host.Propose(new Proposer(answer), [command], int.MaxValue));
     }
 
-    internal void Propose(IProposer caller, CommandBatch batch) =>
+    internal void Propose(IProposer caller, CommandBatch batch)
+    {
+        if (_group.Audit is { } audit)
+        {
+            caller = new AuditedProposer(caller, batch, audit, Id);
+        }
+
         Guarded("propose", () => _host.Propose(caller, batch.Commands, _group.Settings.Options.MaxCommandBytes, batch.Headers));
+    }
 
     /// <param name="call">Gets the node, the number of the call, and the time by the node's clock.</param>
     internal void Call(string what, Action<RaftNode, long, TimeSpan> call, Action<ProposalAnswer> answer)
@@ -136,6 +145,23 @@ public sealed partial class SimulatedNode
     private sealed class Proposer(Action<ProposalAnswer> answered) : IProposer
     {
         public void Answer(int command, in ProposalAnswer answer) => answered(answer);
+    }
+
+    private sealed class AuditedProposer(IProposer caller, CommandBatch batch, GroupAudit audit, NodeId node) : IProposer
+    {
+        public void Answer(int command, in ProposalAnswer answer)
+        {
+            if (batch.Headers?[command] is { IsPlain: false } header)
+            {
+                audit.Answered(node, header.With(batch.Commands[command]), answer);
+            }
+            else
+            {
+                audit.Answered(node, batch.Commands[command], answer);
+            }
+
+            caller.Answer(command, answer);
+        }
     }
 
     private sealed class Reader(Action<ReadAnswer> answered) : IReader

@@ -141,7 +141,7 @@ public sealed partial class SimulatedNode
         }
 
         _timerAt = _timerFor = TimeSpan.MaxValue;
-        _group.Audit?.Started(core, new AuditedMachine(_clock, _disk, _host, _group.Watch.IsOn));
+        _group.Audit?.Started(core, new AuditedMachine(_clock, _disk, _host, _group));
         _host.Start(core, new StepCause("started", _hasStarted ? TraceEvents.Restart : TraceEvents.Start));
         _hasStarted = true;
         Lives++;

@@ -245,7 +245,8 @@ internal sealed partial class FaultAction(
             return;
         }
 
-        group.TransferLeadership(leader.Id, AnyNode().Id, _ => { });
+        group.TransferLeadership(leader.Id, AnyNode().Id, answer =>
+            group.Costs += new GroupCosts { FailedTransfers = answer.Outcome == ProposalOutcome.Applied ? 0 : 1 });
         if (random.Chance(0.4))
         {
             // It does not hear that another leads now.

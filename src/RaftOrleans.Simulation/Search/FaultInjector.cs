@@ -52,9 +52,19 @@ internal sealed class FaultInjector
             new FaultAim(_world, _group, _plan, this, number => Fault(FaultKinds.None, number)).Start();
         }
 
+        if (_plan.Moves.HasFlag(SearchMoves.ShortReigns))
+        {
+            new ShortReigns(_group, _plan, this, _churn).Start();
+        }
+
+        if (_plan.Moves.HasFlag(SearchMoves.RareCalls) && _group.Audit is { } audit)
+        {
+            new RareCaller(_group, _plan, audit, () => IsOver).Start();
+        }
+
         if (_plan.Faults.HasFlag(FaultKinds.YoungLeaders))
         {
-            _group.LeaderElected = () => _world.At(NextLook(), MeetLeader);
+            _group.LeaderElected += () => _world.At(NextLook(), MeetLeader);
         }
     }
 

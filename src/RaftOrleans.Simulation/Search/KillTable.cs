@@ -114,7 +114,7 @@ public static class KillTableDocument
         int scheduled = run.Plan.Schedule!.Count;
         string others = (run.Plan.Faults.HasFlag(FaultKinds.Clocks) ? ", drifting clocks" : "")
             + (run.Plan.HasStuckDisk ? ", a stuck disk" : "")
-            + (run.Plan.Faults.HasFlag(FaultKinds.YoungLeaders) ? $", {(scheduled > 0 ? "more " : "")}faults aimed at new leaders" : "");
+            + WordsOfAims(run.Plan, scheduled > 0 ? "more faults" : "faults");
         string faults = scheduled == 0 && others.Length > 0 ? "" : $", {Plural.Of(scheduled, "fault")}";
         return $"{Plural.Of(run.Plan.Nodes, "node")}, {Plural.Of(run.Plan.Clients, "client")}{faults}{others}";
     }
@@ -127,7 +127,8 @@ public static class KillTableDocument
             # Known bugs
 
             Each bug in this table breaks one rule of the Raft node or one duty of its host. The laboratory plants them to show that
-            [the search](search.md) finds them. The search finds no violation in the correct node.
+            [the search](search.md) finds them. The search finds no violation in the correct node. With a planted bug it checks no
+            [rule of the protocol](rules.md), so that the bug has to show its consequence.
 
             `raft kills --masters {options.Masters} --out docs/laboratory` generates this page, with the same numbers on every machine. It starts one search
             from each master seed and counts the runs until one shows a violation that the bug is known to cause. The master seeds are
@@ -155,6 +156,14 @@ public static class KillTableDocument
 
         return page.ToString();
     }
+
+    private static string WordsOfAims(SearchPlan plan, string faults) => plan switch
+    {
+        _ when plan.Faults.HasFlag(FaultKinds.YoungLeaders) || plan.Moves.HasFlag(SearchMoves.ShortReigns) =>
+            $", {faults} aimed at new leaders",
+        _ when (plan.Moves & (SearchMoves.Aimed | SearchMoves.Majority)) != SearchMoves.None => $", {faults} aimed at work in progress",
+        _ => "",
+    };
 
     private static string Invariant(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 }

@@ -52,6 +52,19 @@ internal sealed class MembershipChurn(World world, SimulatedGroup group, SearchP
         }
     }
 
+    /// <summary>Adds or removes one voter at once, so that the changes of two leaders may differ in two.</summary>
+    public void ChangeOneVoter(DeterministicRandom random)
+    {
+        if (_isOver || group.Leader is not { Core.Membership: { } members } leader || !MissingOf(members).IsNone)
+        {
+            return;
+        }
+
+        NodeId node = members.Voters.Length <= SmallestGroup ? Recruit(random) : AnyNode(random);
+        bool isRemoved = members.IsVoter(node) && members.Voters.Length > SmallestGroup;
+        group.ChangeMembership(leader.Id, isRemoved ? new() { Learners = [node] } : new() { Voters = [node], AtOnce = true }, _ => { });
+    }
+
     /// <summary>Takes a node's disk away, if the group can do without it.</summary>
     public void Wipe(DeterministicRandom random)
     {

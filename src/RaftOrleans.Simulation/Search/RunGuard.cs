@@ -71,6 +71,9 @@ internal sealed record RunLimits(long Burst, double PerSecond, long Waiting)
     /// <summary>The events of one exchange between two nodes, with its writes, timers and duplicates, and much to spare.</summary>
     private const int PerExchange = 20;
 
+    /// <summary>The ending of a sketch has few calls, and each of its messages takes a millisecond.</summary>
+    public static RunLimits OfSketch { get; } = new(Room, PerExchange * MembershipChurn.MaxNodes * 1_000, Room);
+
     /// <summary>Each pair of nodes may talk without a pause, besides the heartbeats and the calls of clients.</summary>
     public static RunLimits Of(SearchPlan plan)
     {

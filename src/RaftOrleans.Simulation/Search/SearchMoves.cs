@@ -14,6 +14,18 @@ internal enum SearchMoves
 
     /// <summary>Only a majority is healed at first, and it must serve.</summary>
     Majority = 4,
+
+    /// <summary>When all is healed, the costs of reads, writes and a repair are measured.</summary>
+    Calm = 8,
+
+    /// <summary>The nodes also get the calls that the clients never make.</summary>
+    RareCalls = 16,
+
+    /// <summary>Each leader fails before or just after its first commit.</summary>
+    ShortReigns = 32,
+
+    /// <summary>A client writes at each new leader, and then reads at the former ones.</summary>
+    Witness = 64,
 }
 
 /// <summary>Draws the moves of a seed. Each is in some runs only, because the plain runs find other bugs.</summary>
@@ -39,8 +51,32 @@ internal static class MovePlans
             plan = plan with { Moves = plan.Moves | SearchMoves.Aimed };
         }
 
-        return random.Chance(1 / 50.0) && plan.Options.SleepAfter == TimeSpan.Zero ? WithHeavyLoad(plan, random) : plan;
+        if (random.Chance(1 / 50.0) && plan.Options.SleepAfter == TimeSpan.Zero)
+        {
+            plan = WithHeavyLoad(plan, random);
+        }
+
+        if (random.Chance(0.12) && plan.Nodes >= 3)
+        {
+            plan = WithShortReigns(plan, random);
+        }
+
+        SearchMoves calls = Maybe(SearchMoves.Calm, 0.25) | Maybe(SearchMoves.RareCalls, 0.25) | Maybe(SearchMoves.Witness, 0.5);
+        return plan with { Moves = plan.Moves | calls };
+
+        SearchMoves Maybe(SearchMoves move, double chance) => random.Chance(chance) ? move : SearchMoves.None;
     }
+
+    /// <summary>
+    /// Entries travel one by one, so that a leader can fail between any two. Other faults are rare, so that many leaders come.
+    /// </summary>
+    private static SearchPlan WithShortReigns(SearchPlan plan, DeterministicRandom random) => plan with
+    {
+        Moves = plan.Moves | SearchMoves.ShortReigns,
+        Faults = plan.Faults & ~FaultKinds.YoungLeaders,
+        FaultInterval = plan.FaultInterval * 4,
+        Options = plan.Options with { MaxEntriesPerMessage = random.Chance(0.7) ? 1 : plan.Options.MaxEntriesPerMessage },
+    };
 
     /// <summary>
     /// Many clients without pauses write thousands of entries. They have many keys, so that their history can still be judged.

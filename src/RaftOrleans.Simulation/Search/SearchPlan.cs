@@ -132,15 +132,6 @@ public sealed record SearchPlan
 
     internal SearchPlan WithDrawnMoves() => MovePlans.Draw(this, RandomFor(Seed, Part.Moves));
 
-    /// <summary>The bugs of the first releases are planted in the node of that time, so that the seeds which find them stay the same.</summary>
-    internal SearchPlan For(BrokenRule? broken) => broken?.Number switch
-    {
-        >= 1 and <= 43 => this with { World = World with { Revision = 0 } },
-        44 or 45 => this with { World = World with { Revision = 1 } },
-        46 when World.Revision > 2 => this with { World = World with { Revision = 2 } },
-        _ => this,
-    };
-
     /// <summary>Every eighth seed has a state that takes longer to write than an election timeout.</summary>
     internal SearchPlan WithDrawnStateTime() =>
         Seed % 8 == 6 ? this with { StateTime = Options.ElectionTimeoutMax * (2 + (2 * RandomFor(Seed, Part.StateTime).NextDouble())) } : this;

@@ -36,13 +36,14 @@ public static class SearchRun
 
     /// <summary>Carries a plan out with another state and load.</summary>
     internal static SearchResult Execute(SearchPlan plan, BrokenRule? broken, SearchObserver observer, Workload workload) =>
-        Execute(plan.For(broken), broken?.Rules, broken?.Host, observer, workload);
+        Execute(plan, broken?.Rules, broken?.Host, observer, workload);
 
     private static SearchResult Execute(SearchPlan plan, SafetyRules? rules, HostDuties? host, SearchObserver observer, Workload workload)
     {
         SearchWorld begun = SearchWorld.Begin(plan, rules ?? SafetyRules.Standard, host ?? HostDuties.Standard, observer, workload);
         (World world, SimulatedGroup group) = (begun.World, begun.Group);
         List<Violation> violations = [];
+        List<Move.StayAway> away = [];
         bool isJudged = true;
         try
         {
@@ -50,7 +51,7 @@ public static class SearchRun
             begun.Faults.Heal();
             if (group.Violations.Count == 0)
             {
-                Settle(world, group, plan, begun.Clients, begun.Faults, violations);
+                Settle(begun, plan, violations, away);
             }
 
             if (group.Violations.Count + violations.Count == 0)
@@ -67,25 +68,26 @@ public static class SearchRun
         violations.InsertRange(0, group.Violations);
         observer.AtEnd?.Invoke(group);
         return new SearchResult(
-            plan, violations, workload.History, world.Log.Hash, world.Events, world.Deliveries, world.Now, group.CommittedIndex, isJudged);
+            plan, violations, workload.History, world.Log.Hash, world.Events, world.Deliveries, world.Now, group.CommittedIndex, isJudged)
+        {
+            Costs = group.Costs,
+            Away = begun.Faults.Stuck.IsNone ? away : [new Move.StayAway(begun.Faults.Stuck.Number, Absence.Stalled)],
+        };
     }
 
     /// <summary>
     /// After all faults there must be a leader again, every client must be served, and the nodes must agree. Idle clients prove nothing:
     /// they give up.
     /// </summary>
-    private static void Settle(
-        World world,
-        SimulatedGroup group,
-        SearchPlan plan,
-        List<SearchClient> clients,
-        FaultInjector faults,
-        List<Violation> violations)
+    /// <param name="away">Gets the minority without which the others do not serve.</param>
+    private static void Settle(SearchWorld begun, SearchPlan plan, List<Violation> violations, List<Move.StayAway> away)
     {
+        (World world, SimulatedGroup group, List<SearchClient> clients, FaultInjector faults) =
+            (begun.World, begun.Group, begun.Clients, begun.Faults);
         int elections = group.Settings.Guest is null ? PatienceInElections : PatienceInGuests;
         TimeSpan patience = (plan.Options.ElectionTimeoutMax + plan.World.SyncMax + plan.World.LatencyMax) * elections;
         TimeSpan healed = world.Now;
-        string? dead = plan.Moves.HasFlag(SearchMoves.Majority) ? MajorityCheck.Run(world, group, plan, patience) : null;
+        string? dead = plan.Moves.HasFlag(SearchMoves.Majority) ? MajorityCheck.Run(world, group, plan, patience, away) : null;
         bool maySleep = plan.Options.SleepAfter > TimeSpan.Zero;
 
         // A node of the user may keep its log to itself; its clients must be served all the same.
@@ -117,6 +119,12 @@ public static class SearchRun
             Require(() => HaveConverged(group, faults.Stuck), patience, "the nodes have not come to agree");
         }
 
+        if (group.Audit is not null)
+        {
+            // A client that gives up would hide such a call.
+            Require(() => !group.Nodes.Any(OwesAnswer), patience, "a member never answers a call");
+        }
+
         if (dead is null && group.Violations.Count == 0 && plan.StateTime > TimeSpan.Zero
             && (plan.Faults & FaultKinds.Beyond) == FaultKinds.None)
         {
@@ -131,12 +139,20 @@ public static class SearchRun
                 "the idle group does not sleep");
         }
 
+        if (dead is null && plan.Moves.HasFlag(SearchMoves.Calm) && group.Audit is not null && CalmCheck.Fits(group))
+        {
+            new CalmCheck(group, patience).Run();
+        }
+
         if (dead is not null && group.Violations.Count == 0)
         {
             violations.Add(new Violation(
                 SafetyProperty.Liveness, world.Now, $"all faults were healed {(world.Now - healed).TotalSeconds:F1} s ago",
                 $"{dead}: {Describe(group)}"));
         }
+
+        bool OwesAnswer(SimulatedNode node) =>
+            node.HasOpenCalls && node.Id != faults.Stuck && group.Leader?.Core!.Membership.Contains(node.Id) != false;
 
         void Require(Func<bool> condition, TimeSpan within, string otherwise)
         {
@@ -220,6 +236,11 @@ public sealed record SearchResult(
 {
     /// <summary>The kinds of faults that go beyond Raft's model; where there is one, a violation is what was to be expected.</summary>
     public IReadOnlyList<string> BeyondModel => FaultCatalog.BeyondIn(Plan.Faults);
+
+    internal GroupCosts Costs { get; init; }
+
+    /// <summary>The nodes that still had a fault at the end.</summary>
+    internal IReadOnlyList<Move.StayAway> Away { get; init; } = [];
 
     /// <summary>What the code of a test has thrown, or null.</summary>
     internal Exception? Thrown { get; init; }

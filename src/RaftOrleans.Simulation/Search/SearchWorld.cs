@@ -14,6 +14,7 @@ public sealed class SearchWorld
             client.Start();
         }
 
+        workload.Started(group, plan);
         Faults = new FaultInjector(world, group, plan);
         Faults.Start();
     }
@@ -40,7 +41,7 @@ public sealed class SearchWorld
 
     private static SearchWorld Begin(SearchPlan plan, BrokenRule? broken, SearchObserver observer, Workload workload)
     {
-        SearchWorld begun = Begin(plan.For(broken), broken?.Rules ?? SafetyRules.Standard, broken?.Host ?? HostDuties.Standard, observer, workload);
+        SearchWorld begun = Begin(plan, broken?.Rules ?? SafetyRules.Standard, broken?.Host ?? HostDuties.Standard, observer, workload);
         begun.World.At(plan.FaultTime, begun.Faults.Heal);
         return begun;
     }

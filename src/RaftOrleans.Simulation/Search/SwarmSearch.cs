@@ -21,6 +21,7 @@ public sealed class SwarmSearch
     private long _deliveries;
     private TimeSpan _simulated;
     private ulong _hash;
+    private GroupCosts _costs;
 
     private SwarmSearch(SwarmSearchOptions options, Func<long, SearchResult?> execute)
     {
@@ -105,6 +106,7 @@ public sealed class SwarmSearch
         _simulated += result.SimulatedTime;
         _deliveries += result.Deliveries;
         _committed += result.Committed;
+        _costs += result.Costs;
         _unjudged += result.IsHistoryJudged ? 0 : 1;
 
         // A sum does not depend on the order in which the runs have ended.
@@ -123,7 +125,7 @@ public sealed class SwarmSearch
     private SwarmReport Report()
     {
         SearchResult[] failures = [.. _failures.OrderBy(failure => failure.Plan.Seed).Take(_options.KeepsGoing ? int.MaxValue : 1)];
-        return new SwarmReport(_options.FirstSeed, _next, failures, _unjudged, _committed, Totals(), _hash);
+        return new SwarmReport(_options.FirstSeed, _next, failures, _unjudged, _committed, Totals(), _hash) { Costs = _costs };
     }
 }
 
@@ -195,8 +197,12 @@ public sealed record SwarmSearchOptions
         + (FaultWords is { } faults ? $" --faults {faults}" : "");
 
     /// <summary>The plan of a seed.</summary>
-    public SearchPlan PlanOf(long seed) =>
-        Broken is null && Faults is null ? PlanWithoutMovesOf(seed).WithDrawnMoves() : PlanWithoutSleepOf(seed);
+    public SearchPlan PlanOf(long seed) => this switch
+    {
+        { Faults: not null } => PlanWithoutSleepOf(seed),
+        { Broken: not null } => PlanWithoutSleepOf(seed).WithDrawnMoves(),
+        _ => PlanWithoutMovesOf(seed).WithDrawnMoves(),
+    };
 
     internal SearchPlan PlanWithoutMovesOf(long seed) => PlanWithoutSleepOf(seed).WithDrawnSleep();
 
@@ -238,4 +244,8 @@ public sealed record SwarmReport(
     long Unjudged,
     long Committed,
     SwarmProgress Totals,
-    ulong EventHash);
+    ulong EventHash)
+{
+    /// <summary>The sums over all runs.</summary>
+    internal GroupCosts Costs { get; init; }
+}

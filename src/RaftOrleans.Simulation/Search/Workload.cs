@@ -14,6 +14,11 @@ internal abstract class Workload
     {
     }
 
+    /// <summary>The nodes and the clients of a run have started.</summary>
+    public virtual void Started(SimulatedGroup group, SearchPlan plan)
+    {
+    }
+
     /// <summary>Makes the state machine of a node at each start.</summary>
     public abstract IStateMachine NewStateMachine();
 
@@ -48,6 +53,14 @@ internal sealed class KeyValueWorkload(Func<ISiloDisk>? newDisk = null, Func<Nod
     public override Func<NodeId, IGuestNode>? Guest => guest;
 
     public override IStateMachine NewStateMachine() => guest is null ? new KeyValueStore() : new GuestStore();
+
+    public override void Started(SimulatedGroup group, SearchPlan plan)
+    {
+        if (plan.Moves.HasFlag(SearchMoves.Witness))
+        {
+            new LeaderWitness(group, plan, _history).Start();
+        }
+    }
 
     public override ISiloDisk NewDisk() => newDisk?.Invoke() ?? base.NewDisk();
 

@@ -17,6 +17,9 @@ internal interface IAuditedMachine
     /// <summary>Whether the node may sleep or be hurried, because its host watches the other servers.</summary>
     bool IsWatched { get; }
 
+    /// <summary>Whether writing a snapshot takes no time.</summary>
+    bool HasQuickState { get; }
+
     /// <summary>Whether an entry would survive a crash.</summary>
     bool Holds(LogPosition position);
 }
@@ -45,6 +48,7 @@ internal sealed class AuditedNode
     private readonly CandidateChecks _candidate;
     private readonly FollowerChecks _follower;
     private readonly MembershipChecks _membership;
+    private readonly StorageChecks _storage;
     private LeaderChecks? _leader;
 
     /// <param name="earlier">Its previous life, or null.</param>
@@ -57,6 +61,7 @@ internal sealed class AuditedNode
         _candidate = new CandidateChecks(this);
         _follower = new FollowerChecks(this);
         _membership = new MembershipChecks(this);
+        _storage = new StorageChecks(this);
         Reads = new ReadChecks(this);
     }
 
@@ -164,8 +169,11 @@ internal sealed class AuditedNode
         {
             _terms.Settled();
             _follower.Settled(output);
+            _candidate.Settled();
+            _voter.Settled();
         }
 
+        _storage.Stepped(output, isSettled);
         _membership.Stepped(output);
         _leader?.Stepped(output, isSettled);
     }

@@ -43,6 +43,16 @@ internal sealed class CandidateChecks(AuditedNode node)
         }
     }
 
+    /// <summary>The node has no write in flight, so its own vote is on its disk.</summary>
+    public void Settled()
+    {
+        if (node.After.Role == Role.Candidate && node.Before.Log == node.After.Log && node.Node.IsVoter && HasMajority(isPreVote: false))
+        {
+            node.Report(
+                "votes", $"{node.Id} has votes of term {node.After.Term} from {Supporters(isPreVote: false)}", "it does not lead");
+        }
+    }
+
     public void Sent(RequestVote request)
     {
         if (request.IsPreVote || request.Term != _stood.Term)

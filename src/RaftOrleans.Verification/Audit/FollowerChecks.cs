@@ -9,6 +9,9 @@ internal sealed class FollowerChecks(AuditedNode node)
     /// <summary>The hint with which it has to refuse the latest input, or null.</summary>
     private LogPosition? _hint;
 
+    /// <summary>The last entry that a leader has sent it and that it has not acknowledged yet, or null.</summary>
+    private (long Term, long Index)? _owed;
+
     public void Took()
     {
         (AuditedState before, AuditedState after) = (node.Before, node.After);
@@ -39,6 +42,11 @@ internal sealed class FollowerChecks(AuditedNode node)
             _ => 0,
         };
 
+        if (reply.Term == _owed?.Term && index >= _owed.Value.Index)
+        {
+            _owed = null;
+        }
+
         // A later leader may have replaced the entries while the reply waited for the disk.
         if (index == 0 || reply.Term != node.After.Term)
         {
@@ -61,6 +69,11 @@ internal sealed class FollowerChecks(AuditedNode node)
     /// <summary>The node has no write in flight, so the reply to the latest input is its last one.</summary>
     public void Settled(NodeOutput output)
     {
+        if (_owed is var (term, index) && term == node.After.Term)
+        {
+            node.Report("acknowledgement", $"{node.Id} has stored the leader's entry {index}", "it does not acknowledge it");
+        }
+
         if (_hint is not { } hint)
         {
             return;
@@ -90,6 +103,11 @@ internal sealed class FollowerChecks(AuditedNode node)
                 "follow",
                 $"the log of {node.Id} matches {append}",
                 $"it ends at {after.Log.End} with commit index {after.Commit}, and its leader is {after.Leader}");
+        }
+
+        if (node.HearsLeader && !append.Entries.IsEmpty)
+        {
+            _owed = (append.Term, Math.Max(end.Index, _owed?.Term == append.Term ? _owed.Value.Index : 0));
         }
 
         return Math.Max(before.Commit, Math.Min(append.LeaderCommit, shown));

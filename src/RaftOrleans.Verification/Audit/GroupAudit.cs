@@ -11,6 +11,7 @@ internal sealed class GroupAudit(Membership founders, Action<string, string> rep
 {
     private readonly Dictionary<NodeId, AuditedNode> _nodes = [];
     private readonly Dictionary<long, LeaderChecks> _leaders = [];
+    private CommittedState? _state;
     private bool _isOver;
 
     public LogTree Logs { get; } = new(founders);
@@ -68,6 +69,50 @@ internal sealed class GroupAudit(Membership founders, Action<string, string> rep
             Report(
                 "answer", $"{node} answers that a command was applied at index {answer.Index}", "it has not committed that command there");
         }
+        else if (StateOf(node, answer.Index)?.ResultOf(answer.Index).Span.SequenceEqual(answer.Result.Span) == false)
+        {
+            Report("state", $"the log gives the command at index {answer.Index} one result", $"{node} answers it with another");
+        }
+    }
+
+    /// <summary>Checks the answer to a command of a session, or with an id.</summary>
+    public void Answered(NodeId node, in SessionCommand command, in ProposalAnswer answer)
+    {
+        if (answer.Outcome is not (ProposalOutcome.Applied or ProposalOutcome.SessionExpired) || StateOf(node) is not { } state)
+        {
+            return;
+        }
+
+        string name = command.Id is { } id ? $"the command with the id {id}" : $"command {command.Sequence} of session {command.Session}";
+        if (answer.Outcome == ProposalOutcome.SessionExpired)
+        {
+            if (command.Id is null && !state.IsLate(command))
+            {
+                Report("session", $"by the time of the log, {name} has met no expired session", $"{node} answers {answer.Outcome}");
+            }
+        }
+        else if (state.ResultOf(command) is not { } result)
+        {
+            Report("session", $"no committed entry has {name} within the life of its session", $"{node} answers {answer.Outcome}");
+        }
+        else if (!result.Span.SequenceEqual(answer.Result.Span))
+        {
+            Report("session", $"the log gives {name} one result", $"{node} answers it with another");
+        }
+    }
+
+    /// <summary>What the log gives up to a node's commit index, or further; null if that cannot be told.</summary>
+    /// <param name="index">The index up to which it is needed, if that is less.</param>
+    internal CommittedState? StateOf(NodeId node, long index = long.MaxValue)
+    {
+        if (_isOver || _nodes[node] is not { Node.StateMachine: KeyValueStore } audited)
+        {
+            return null;
+        }
+
+        _state ??= new CommittedState(Logs);
+        _state.Follow(Logs.Cut(audited.After.Log, Math.Min(index, audited.After.Commit)));
+        return _state.IsKnown ? _state : null;
     }
 
     internal void Elected(LeaderChecks leader) => _leaders[leader.Term] = leader;

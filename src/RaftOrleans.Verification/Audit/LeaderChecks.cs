@@ -15,6 +15,7 @@ internal sealed class LeaderChecks
     /// <summary>Since when it has been awake with these members. Silence before that does not count.</summary>
     private TimeSpan _since;
     private (NodeId Target, TimeSpan Began) _transfer;
+    private bool _hasBegun;
 
     public LeaderChecks(AuditedNode node)
     {
@@ -45,6 +46,9 @@ internal sealed class LeaderChecks
     /// <summary>Whether a majority has acknowledged a round or a later one.</summary>
     public bool IsConfirmed(long round) => HasMajorityWith(round, static (peer, round) => peer.Round >= round);
 
+    /// <summary>Whether a majority has accepted an append after a time.</summary>
+    public bool HasHeardMajority(TimeSpan since) => HasMajorityWith(since, static (peer, since) => peer.AcceptedAt > since);
+
     /// <summary>The first round that it has sent after a time, or else the next one.</summary>
     public long FirstRoundAfter(TimeSpan time)
     {
@@ -65,15 +69,20 @@ internal sealed class LeaderChecks
         }
 
         Log = _node.After.Log;
-        if (_node.Taken is AppendEntriesReply or InstallSnapshotReply && _node.Taken.Term == Term)
-        {
-            Find(_node.Taken.From)?.Took(_node.Taken);
-        }
+        bool isReply = _node.Taken is AppendEntriesReply or InstallSnapshotReply && _node.Taken.Term == Term;
+        PeerChecks? replier = isReply ? Find(_node.Taken!.From) : null;
+        long known = replier?.Acknowledged ?? 0;
+        replier?.Took(_node.Taken!);
 
         // The members before the input decide its commit, and it may have removed one of them.
         if (_node.After.Commit > _node.Before.Commit)
         {
             CheckCommit();
+        }
+
+        if (Leads && _members == Log.Configured && replier?.Acknowledged > known)
+        {
+            CheckCommitted(replier.Acknowledged);
         }
 
         FollowMembers();
@@ -98,7 +107,7 @@ internal sealed class LeaderChecks
                 NoteRound(append.Round);
                 LogPosition end = append.Entries.IsEmpty ? append.Previous : append.Entries.Span[^1].Position;
                 if (!Log.Holds(append.Previous) || !Log.Holds(end) || end.Index != append.Previous.Index + append.Entries.Length
-                    || append.LeaderCommit > _node.After.Commit)
+                    || append.LeaderCommit != _node.After.Commit)
                 {
                     _node.Report(
                         "append", $"the log of {_node.Id} ends at {Log.End} with commit index {_node.After.Commit}", $"it sends {append}");
@@ -147,6 +156,11 @@ internal sealed class LeaderChecks
         foreach (Progress said in _node.Node.Peers)
         {
             Find(said.Id)?.Stepped(said);
+        }
+
+        if (!_hasBegun)
+        {
+            CheckBeginning(output);
         }
 
         CheckUncommitted(output);
@@ -223,6 +237,35 @@ internal sealed class LeaderChecks
         }
     }
 
+    /// <summary>The node may not know yet what its disk has, so its own copy counts only while it writes nothing.</summary>
+    private void CheckCommitted(long index)
+    {
+        bool isStored = _node.Machine.IsDiskIdle && !_node.SharesOutput && _node.Before.Log == Log;
+        if (index > _node.After.Commit && Log.TermAt(index) == Term && HasMajority(
+            Log.Membership,
+            (Leader: this, index, isStored),
+            static (voter, at) => voter == at.Leader._node.Id ? at.isStored : at.Leader.AcknowledgedBy(voter) >= at.index))
+        {
+            _node.Report(
+                "commit",
+                $"a majority of {Log.Membership} has entry {index} of term {Term}",
+                $"{_node.Id} commits only {_node.After.Commit}");
+        }
+    }
+
+    private void CheckBeginning(NodeOutput output)
+    {
+        _hasBegun = true;
+        if (Log.End.Term != Term)
+        {
+            _node.Report("new leader", $"{_node.Id} has won term {Term}", "it appends no entry of that term");
+        }
+        else if (_peers.Find(peer => !output.Messages.Exists(sent => sent.To == peer.Id && sent.Term == Term)) is { } untold)
+        {
+            _node.Report("new leader", $"{_node.Id} has won term {Term}", $"it does not tell {untold.Id} at once");
+        }
+    }
+
     private bool Has(NodeId voter, LogPosition entry) =>
         voter == _node.Id ? _node.Machine.Holds(entry) : AcknowledgedBy(voter) >= entry.Index;
 
@@ -256,6 +299,12 @@ internal sealed class LeaderChecks
         if (_node.SharesOutput || _node.Before.Role != Role.Leader)
         {
             return;
+        }
+
+        if (Log.Index > _node.Before.Log.Index && Log.Entry is { Kind: EntryKind.Command or EntryKind.SessionCommand } entry
+            && bytes > Math.Max(entry.Command.Length, Options.MaxUncommittedBytes) && Log.Configured.Index <= _node.Before.Log.Index)
+        {
+            _node.Report("uncommitted", $"the limit is {Options.MaxUncommittedBytes} bytes", $"{_node.Id} takes a command and has {bytes}");
         }
 
         foreach ((_, ProposalAnswer answer) in output.Proposals)
@@ -292,9 +341,8 @@ internal sealed class LeaderChecks
 
     private void CheckStepDown()
     {
-        TimeSpan limit = _node.Now - Options.ElectionTimeoutMax;
         bool isRemoved = !Log.Membership.IsVoter(_node.Id) && Log.Configured.Index <= _node.After.Commit;
-        bool isHeard = HasMajorityWith(limit, static (peer, limit) => peer.AcceptedAt > limit);
+        bool isHeard = HasHeardMajority(_node.Now - Options.ElectionTimeoutMax);
         if (!isRemoved && (isHeard || !Options.CheckQuorum))
         {
             _node.Report("check quorum", $"{_node.Id} has a majority and a working disk", $"it steps down in term {Term}");

@@ -53,6 +53,28 @@ internal sealed class MembershipChecks(AuditedNode node)
         }
     }
 
+    /// <param name="log">The leader's log before the entry.</param>
+    /// <returns>What is true of the leader and forbids the change; null if it is allowed.</returns>
+    public static string? WhyNotChange(LogPrefix log, Membership next, long commit, long term)
+    {
+        Membership now = log.Membership;
+        int changed = next.Voters.Except(now.Voters).Count() + now.Voters.Except(next.Voters).Count();
+        bool overlaps = (now.IsJoint, next.IsJoint) switch
+        {
+            (false, false) => changed <= 1,
+            (false, true) => next.Outgoing.SequenceEqual(now.Voters),
+            (true, false) => changed == 0,
+            _ => false,
+        };
+        return overlaps switch
+        {
+            _ when log.Configured.Index > commit => $"has not committed {Describe(log)}",
+            _ when !now.IsJoint && log.TermAt(commit) != term => $"has committed no entry of its term {term}",
+            false => $"has {Describe(log)}, whose majorities need not overlap with the new ones",
+            true => null,
+        };
+    }
+
     /// <summary>The founders are in no entry, so a node that was added later may not know them.</summary>
     private static bool IsMembershipOf(LogPrefix log, Membership membership, long index) =>
         index == log.Configured.Index && (membership == log.Membership || (index == 0 && membership.IsEmpty));
@@ -75,30 +97,12 @@ internal sealed class MembershipChecks(AuditedNode node)
     /// <param name="log">The leader's log before the entry.</param>
     private void CheckChange(LogPrefix log, Membership next)
     {
-        (Membership now, long commit) = (log.Membership, node.After.Commit);
-        string change = $"it appends the members {next}";
-        if (log.Configured.Index > commit)
+        if (WhyNotChange(log, next, node.After.Commit, node.After.Term) is { } reason)
         {
-            node.Report("change", $"{node.Id} has not committed {Describe(log)}", change);
-        }
-        else if (!now.IsJoint && log.TermAt(commit) != node.After.Term)
-        {
-            node.Report("change", $"{node.Id} has committed no entry of its term {node.After.Term}", change);
+            node.Report("change", $"{node.Id} {reason}", $"it appends the members {next}");
         }
 
-        NodeId[] added = [.. next.Voters.Except(now.Voters)];
-        int changed = added.Length + now.Voters.Except(next.Voters).Count();
-        bool overlaps = (now.IsJoint, next.IsJoint) switch
-        {
-            (false, false) => changed <= 1,
-            (false, true) => next.Outgoing.SequenceEqual(now.Voters),
-            (true, false) => changed == 0,
-            _ => false,
-        };
-        if (!overlaps)
-        {
-            node.Report("change", $"{node.Id} has {Describe(log)}", $"{change}, whose majorities need not overlap with theirs");
-        }
+        NodeId[] added = [.. next.Voters.Except(log.Membership.Voters)];
 
         // A caller may promote a node at once.
         if (added is [var promoted] && node.Source != InputSource.Caller && node.Leadership!.AcknowledgedBy(promoted) is var acknowledged

@@ -6,10 +6,22 @@ namespace RaftOrleans.Verification;
 internal sealed class PeerChecks(AuditedNode leader, NodeId id)
 {
     private readonly Queue<(long Last, long Bytes)> _inFlight = new();
+
+    /// <summary>The end of the leader's log before it was elected, or before it added the member.</summary>
+    private readonly long _lastAtFirst = leader.Before.Log.Index;
     private long _bytesInFlight;
 
     /// <summary>What the leader said of the member after the previous input.</summary>
     private (ProgressState State, long Next) _said;
+
+    /// <summary>The last entry that the pipeline has carried, or the match that it began with.</summary>
+    private long _pipelined;
+
+    /// <summary>Whether a probe with entries has had neither an answer nor a heartbeat interval yet.</summary>
+    private bool _isProbing;
+
+    /// <summary>What the member had acknowledged before the latest input.</summary>
+    private long _acknowledgedBefore;
 
     public NodeId Id => id;
 
@@ -69,6 +81,9 @@ internal sealed class PeerChecks(AuditedNode leader, NodeId id)
             CheckBackOff(refusal, said.NextIndex);
         }
 
+        CheckState(said);
+        _acknowledgedBefore = Acknowledged;
+
         // A leader that probes or sends a snapshot has given up what was in flight.
         if (said.State != ProgressState.Replicate)
         {
@@ -93,11 +108,23 @@ internal sealed class PeerChecks(AuditedNode leader, NodeId id)
             leader.Report("in flight", "the options limit the entries and bytes of a message", $"{append} has {bytes} bytes");
         }
 
-        if (append.Entries.IsEmpty || _said.State != ProgressState.Replicate || leader.After.Role != Role.Leader)
+        if (append.Entries.IsEmpty || leader.After.Role != Role.Leader)
         {
             return;
         }
 
+        if (_said.State != ProgressState.Replicate)
+        {
+            CheckProbe(append);
+            return;
+        }
+
+        if (append.Previous.Index != Math.Max(_pipelined, Acknowledged))
+        {
+            leader.Report("pipeline", $"{id} has been sent the entries up to {_pipelined}, and has refused none", $"it gets {append}");
+        }
+
+        _pipelined = append.Previous.Index + append.Entries.Length;
         _inFlight.Enqueue((append.Previous.Index + append.Entries.Length, bytes));
         _bytesInFlight += bytes;
         if (_inFlight.Count > options.MaxInflightMessages || (_inFlight.Count > 1 && _bytesInFlight > options.MaxInflightBytes))
@@ -115,11 +142,63 @@ internal sealed class PeerChecks(AuditedNode leader, NodeId id)
             leader.Report("in flight", InFlight(), $"it counts {said.Inflight} with {said.InflightBytes} bytes");
         }
 
-        if (said.State == ProgressState.Replicate && _inFlight.Count == 0 && said.MatchIndex < leader.After.Log.Index
-            && !said.Retries.IsPausing)
+        long next = Math.Max(_pipelined, Acknowledged) + 1;
+        if (said.State == ProgressState.Replicate && next <= leader.After.Log.Index && HasRoomFor(next, said.Retries))
         {
-            leader.Report("in flight", $"{id} has acknowledged {Acknowledged} of {leader.After.Log.Index} entries", InFlight());
+            leader.Report("in flight", $"{id} has not been sent entry {next}, and there is room for it", InFlight());
         }
+    }
+
+    /// <summary>After a loss, a leader may pause, and then try one message at a time.</summary>
+    private bool HasRoomFor(long index, Retries retries)
+    {
+        if (_inFlight.Count == 0)
+        {
+            return !retries.IsPausing;
+        }
+
+        return !retries.IsOnTrial && _inFlight.Count < leader.Options.MaxInflightMessages
+            && _bytesInFlight + leader.Group.Logs.Cut(leader.After.Log, index).Entry!.Command.Length <= leader.Options.MaxInflightBytes;
+    }
+
+    /// <summary>A leader pipelines as soon as it knows where the logs match, and stops only when it has to.</summary>
+    private void CheckState(Progress said)
+    {
+        bool hasReplied = leader.Taken?.From == id;
+        bool hasRefused = hasReplied && leader.Taken is AppendEntriesReply { IsSuccess: false } refusal && refusal.Index > Acknowledged;
+        _isProbing &= !hasReplied && leader.Source != InputSource.Timer;
+        string? wrong = (_said.State, said.State) switch
+        {
+            (ProgressState.Replicate, ProgressState.Probe) when !hasRefused && !said.HasForgotten => "stops its pipeline without a refusal",
+            (ProgressState.Probe, ProgressState.Probe) when Acknowledged > _acknowledgedBefore => "still probes",
+            (not ProgressState.Snapshot, ProgressState.Snapshot) when said.NextIndex > leader.After.Base =>
+                $"sends a snapshot although it has entry {said.NextIndex}",
+            (_, ProgressState.Snapshot) when Acknowledged >= said.Transfer!.Snapshot.Last.Index => "still sends its snapshot",
+            _ => null,
+        };
+        if (wrong is not null)
+        {
+            leader.Report("pipeline", $"{id} has acknowledged {Acknowledged} of {leader.After.Log.Index} entries", $"{leader.Id} {wrong}");
+        }
+
+        if (_said.State != ProgressState.Replicate)
+        {
+            _pipelined = Acknowledged;
+        }
+    }
+
+    private void CheckProbe(AppendEntries append)
+    {
+        if (_isProbing)
+        {
+            leader.Report("probe", $"{id} has not answered the last probe, and no heartbeat is due", $"it gets {append}");
+        }
+        else if (HeardAt == TimeSpan.MinValue && append.Previous.Index < _lastAtFirst)
+        {
+            leader.Report("probe", $"{leader.Id} has to begin at the end of its log, after entry {_lastAtFirst}", $"it sends {append}");
+        }
+
+        _isProbing = true;
     }
 
     private string InFlight() => $"{leader.Id} has {_inFlight.Count} unacknowledged messages to {id} with {_bytesInFlight} bytes";

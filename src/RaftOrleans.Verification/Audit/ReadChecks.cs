@@ -19,12 +19,12 @@ internal sealed class ReadChecks(AuditedNode node)
 
     public void Sent(ReadIndexRequest request) => _requests.TryAdd(request.Request, _requests.Count + 1);
 
-    /// <returns>The check of the answer; null for a read that may be stale.</returns>
-    public Action<ReadAnswer>? Begin(in ReadRequest request)
+    /// <returns>The check of the answer.</returns>
+    public Action<ReadAnswer> Begin(ReadRequest request)
     {
         if (request.Consistency is not (ReadConsistency.Linearizable or ReadConsistency.Lease))
         {
-            return null;
+            return answer => CheckState(request, answer);
         }
 
         LeaderChecks? leader = node.Leadership;
@@ -37,7 +37,32 @@ internal sealed class ReadChecks(AuditedNode node)
         }
 
         Arrival arrival = new(node.After, leader, round, _requests.Count, node.Group.Committed, isLease);
-        return answer => Check(arrival, answer);
+        return answer =>
+        {
+            Check(arrival, answer);
+            CheckState(request, answer);
+        };
+    }
+
+    private void CheckState(in ReadRequest request, in ReadAnswer answer)
+    {
+        if (answer.Outcome != ReadOutcome.Answered)
+        {
+            return;
+        }
+
+        if (answer.Index > node.After.Commit || (request.Consistency == ReadConsistency.Session && answer.Index < request.MinIndex))
+        {
+            node.Report(
+                "read index",
+                $"{node.Id} has committed entry {node.After.Commit}, and a read asks for entry {request.MinIndex} or later",
+                $"it answers as of entry {answer.Index}");
+        }
+        else if (node.Group.StateOf(node.Id, answer.Index)?.Query(request.Query, answer.Index) is { } expected
+            && !expected.Span.SequenceEqual(answer.Result.Span))
+        {
+            node.Report("state", $"the log up to entry {answer.Index} gives a read one result", $"{node.Id} answers it with another");
+        }
     }
 
     private void Check(Arrival arrival, ReadAnswer answer)

@@ -7,17 +7,26 @@ namespace RaftOrleans.Verification;
 /// </summary>
 internal sealed class VoterChecks
 {
+    /// <summary>A range of a millisecond has 10,000 timeouts, so chance repeats one this often once in 10^16 times.</summary>
+    private const int TooOften = 5;
+
     private readonly AuditedNode _node;
     private readonly TimeSpan _started;
 
     /// <summary>The PreVotes that it may grant.</summary>
     private readonly HashSet<(NodeId Candidate, long Term)> _preVotes = [];
 
+    /// <summary>The requests that it has to grant, and has not answered so.</summary>
+    private readonly List<RequestVote> _owed = [];
+
     /// <summary>When it last heard a leader, and in which term.</summary>
     private (TimeSpan At, long Term)? _heard;
 
     /// <summary>When its election timer last had to restart; null if an operator has moved it since.</summary>
     private TimeSpan? _restarted;
+
+    /// <summary>Its latest election timeout, and how often it has had that in a row.</summary>
+    private (TimeSpan Length, int Times) _timeout;
 
     /// <param name="earlier">Those of its previous life, or null.</param>
     public VoterChecks(AuditedNode node, VoterChecks? earlier)
@@ -55,8 +64,19 @@ internal sealed class VoterChecks
         }
     }
 
+    /// <summary>The node has no write in flight, so no vote waits for the disk.</summary>
+    public void Settled()
+    {
+        if (_owed is [var request, ..])
+        {
+            _node.Report(request.IsPreVote ? "pre-vote" : "voting", $"{_node.Id} has to grant {request}", "it sends no such reply");
+        }
+    }
+
     public void Sent(RequestVoteReply reply)
     {
+        _owed.RemoveAll(
+            request => reply.IsGranted && (request.From, request.Term, request.IsPreVote) == (reply.To, reply.Term, reply.IsPreVote));
         if (reply is { IsPreVote: true, IsGranted: true } && !_preVotes.Contains((reply.To, reply.Term)))
         {
             _node.Report(
@@ -96,25 +116,35 @@ internal sealed class VoterChecks
         (AuditedState before, AuditedState after) = (_node.Before, _node.After);
         bool isSticky = Options.LeaderStickiness && !request.IsForced;
         TimeSpan? age = _node.Now - _heard?.At;
-        bool mustIgnore = isSticky && before.Role == Role.Follower && !before.Leader.IsNone && age < Options.ElectionTimeoutMin;
+        bool mustIgnore = isSticky && (before.Role == Role.Leader
+            ? Options.CheckQuorum && _node.Leadership!.HasHeardMajority(_node.Now - Options.ElectionTimeoutMin)
+            : before.Role == Role.Follower && !before.Leader.IsNone && age < Options.ElectionTimeoutMin);
         if (mustIgnore && (before.Term, before.VotedFor) != (after.Term, after.VotedFor))
         {
-            _node.Report("stickiness", $"{_node.Id} heard its leader {InWords(age!.Value)} ago", $"it follows {request}");
-        }
-
-        if (request.IsPreVote)
-        {
-            if (request.Term > before.Term && IsUpToDate(request) && !mustIgnore)
-            {
-                _preVotes.Add((request.From, request.Term));
-            }
-
-            return;
+            string heard =
+                before.Role == Role.Leader ? "leads and has just heard a majority" : $"heard its leader {InWords(age!.Value)} ago";
+            _node.Report("stickiness", $"{_node.Id} {heard}", $"it follows {request}");
         }
 
         TimeSpan longest = Options.Promise > Options.ElectionTimeoutMin ? Options.Promise : Options.ElectionTimeoutMin;
         bool mayIgnore = isSticky
             && (before.Role == Role.Leader || _node.Machine.IsWatched || age < longest || _node.Now - _started < longest);
+        if (request.IsPreVote)
+        {
+            if (request.Term > before.Term && IsUpToDate(request) && !mustIgnore)
+            {
+                _preVotes.Add((request.From, request.Term));
+                _owed.AddRange(mayIgnore ? [] : [request]);
+            }
+
+            return;
+        }
+
+        if ((after.Term, after.VotedFor) == (request.Term, request.From) && !mayIgnore && IsUpToDate(request))
+        {
+            _owed.Add(request);
+        }
+
         bool isFree = request.Term > before.Term || (request.Term == before.Term && before.VotedFor.IsNone);
         if (isFree && !mayIgnore && IsUpToDate(request) && after.VotedFor != request.From)
         {
@@ -140,6 +170,8 @@ internal sealed class VoterChecks
                 string cause = _node.HearsLeader ? "has heard its leader" : "has voted or begun an election";
                 _node.Report("election timer", $"{_node.Id} {cause}, which restarts its timer", $"the timer runs out in {InWords(left)}");
             }
+
+            CheckDrawn(left);
         }
         else if (_node.Source == InputSource.Caller && after.ElectionDeadline < before.ElectionDeadline)
         {
@@ -150,6 +182,17 @@ internal sealed class VoterChecks
             && after.ElectionDeadline != TimeSpan.MaxValue && !IsRepeatedVote(taken))
         {
             _node.Report("election timer", $"{_node.Id} has neither voted nor heard its leader", $"it restarts its timer for {taken}");
+        }
+    }
+
+    private void CheckDrawn(TimeSpan timeout)
+    {
+        _timeout = (timeout, timeout == _timeout.Length ? _timeout.Times + 1 : 1);
+        if (_timeout.Times == TooOften && timeout <= Options.ElectionTimeoutMax
+            && Options.ElectionTimeoutMax - Options.ElectionTimeoutMin >= TimeSpan.FromMilliseconds(1))
+        {
+            _node.Report(
+                "election timer", "each timeout is drawn anew", $"{_node.Id} waits {InWords(timeout)} for the {TooOften}th time in a row");
         }
     }
 

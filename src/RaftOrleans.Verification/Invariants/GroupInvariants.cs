@@ -304,21 +304,24 @@ public sealed partial class GroupInvariants(IDurableLogs disks)
         if (node.Role == Role.Leader && end == node.CommitIndex)
         {
             LogPosition last = new(node.CommitIndex, node.Log.TermAt(node.CommitIndex));
-            foreach (ImmutableArray<NodeId> voters in SafetyRules.Standard.DecidingSets(memory.Membership))
-            {
-                int holders = 0;
-                foreach (NodeId voter in voters)
-                {
-                    holders += disks.Holds(voter, last) ? 1 : 0;
-                }
+            CheckHolders(node.Id, last, memory.Membership.Voters);
+            CheckHolders(node.Id, last, memory.Membership.Outgoing);
+        }
+    }
 
-                if (holders < SafetyRules.Standard.Quorum(voters.Length))
-                {
-                    Report(
-                        SafetyProperty.CommittedOnQuorum, $"{node.Id} takes entry {last} for committed",
-                        $"it is on {holders} of {voters.Length} disks", last.Index);
-                }
-            }
+    private void CheckHolders(NodeId leader, LogPosition entry, ImmutableArray<NodeId> voters)
+    {
+        int holders = 0;
+        foreach (NodeId voter in voters)
+        {
+            holders += disks.Holds(voter, entry) ? 1 : 0;
+        }
+
+        if (!voters.IsEmpty && 2 * holders <= voters.Length)
+        {
+            Report(
+                SafetyProperty.CommittedOnQuorum, $"{leader} takes entry {entry} for committed",
+                $"it is on {holders} of {voters.Length} disks", entry.Index);
         }
     }
 
@@ -380,24 +383,5 @@ public sealed partial class GroupInvariants(IDurableLogs disks)
         {
             _violations.Add(new Violation(property, _now, fact, conflict) { Entries = entries });
         }
-    }
-
-    /// <summary>What is known of one node.</summary>
-    internal sealed record NodeMemory
-    {
-        public long Term { get; set; }
-
-        public long CommitIndex { get; set; }
-
-        /// <summary>The last entry whose commit was checked.</summary>
-        public long Judged { get; set; }
-
-        public long LastApplied { get; set; }
-
-        public HardState Promised { get; set; }
-
-        public bool WasLeader { get; set; }
-
-        public Membership Membership { get; set; } = Membership.None;
     }
 }

@@ -7,8 +7,19 @@ internal sealed class RemoteJudge : IDurableLogs
     private readonly Dictionary<NodeId, RaftLog> _logs = [];
     private readonly Dictionary<NodeId, LogShape> _disks = [];
     private readonly GroupInvariants _invariants;
+    private readonly NoteAudit? _audit;
+    private TimeSpan _now;
 
-    public RemoteJudge() => _invariants = new GroupInvariants(this);
+    /// <param name="founders">The first members of a group that begins with empty logs and has no planted bug; otherwise null.</param>
+    public RemoteJudge(Membership? founders = null)
+    {
+        _invariants = new GroupInvariants(this);
+        if (founders is not null)
+        {
+            _audit = new NoteAudit(founders, (rule, fact, conflict) =>
+                _invariants.Add(new Violation(SafetyProperty.Conformance, _now, fact, $"{conflict} (rule '{rule}')")));
+        }
+    }
 
     public IReadOnlyList<Violation> Violations => _invariants.Violations;
 
@@ -38,6 +49,13 @@ internal sealed class RemoteJudge : IDurableLogs
 
                 _invariants.Started(ViewOf(note), now);
                 break;
+        }
+
+        // After a violation, a broken rule would only be a consequence.
+        if (note.View is { } view && Violations.Count == 0)
+        {
+            _now = now;
+            _audit?.Check(view with { Log = _logs[note.Node] }, note.Output is null ? null : note.Promises);
         }
     }
 

@@ -43,6 +43,11 @@ public enum SafetyProperty
     /// Each step of a node is one that the protocol allows, given the messages that it has taken, its disk and its clock.
     /// </summary>
     Conformance,
+
+    /// <summary>
+    /// Without faults, a read, a write or a repair takes no more time, terms, messages and bytes than the options explain.
+    /// </summary>
+    Cost,
 }
 
 /// <summary>A violated property, with the two facts that conflict and the time when this was noticed.</summary>

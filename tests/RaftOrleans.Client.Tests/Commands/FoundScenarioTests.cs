@@ -8,8 +8,8 @@ namespace RaftOrleans.Client.Tests;
 [Tier(Tier.Gate)]
 public sealed class FoundScenarioTests(GrainHost host) : IDisposable
 {
-    /// <summary>The known runs that need a torn write, a check of the search alone, or a long past before they get stuck.</summary>
-    private static readonly int[] WithoutFile = [7, 20, 31, 43, 44, 45];
+    /// <summary>The known runs that need a torn write, drifting clocks, a slow state, or a check of the search alone.</summary>
+    private static readonly int[] WithoutFile = [28, 31, 43, 44, 45];
 
     private readonly string _folder = Directory.CreateTempSubdirectory().FullName;
 
@@ -30,6 +30,7 @@ public sealed class FoundScenarioTests(GrainHost host) : IDisposable
 
         string[] lines = await File.ReadAllLinesAsync(Found);
         await RequireFailureInBothWorldsAsync(bug);
+        Assert.Contains(lines[2..5], static line => line.StartsWith("#   ", StringComparison.Ordinal) && line.Contains("but"));
         Assert.Contains(lines, static line => line.Contains("  # n", StringComparison.Ordinal));
         for (int step = Array.IndexOf(lines, "steps:") + 1; lines[step] != "expect:"; step++)
         {
@@ -55,6 +56,35 @@ public sealed class FoundScenarioTests(GrainHost host) : IDisposable
 
         Assert.Equal(PaperPreset.PlainElections with { PreVote = true }, ScenarioFile.Load(Found).Group.Options);
     }
+
+    [Fact]
+    public async Task The_file_of_a_stuck_group_has_the_faults_of_its_run_and_no_others()
+    {
+        (await RunAsync("shrink", await KnownRunAsync(35), "--scenario", Found)).Succeeds();
+        string stalled = await File.ReadAllTextAsync(Found);
+        File.Delete(Found);
+        (await RunAsync("shrink", await KnownRunAsync(30), "--scenario", Found)).Succeeds();
+
+        Assert.Contains("stall: true", stalled, StringComparison.Ordinal);
+        Assert.Contains("Liveness is violated. Expected: 'set progress = 1' is applied\n#   but ", stalled, StringComparison.Ordinal);
+        Assert.DoesNotContain("crash", stalled, StringComparison.Ordinal);
+        Assert.Empty(ScenarioFile.Load(Found).Steps.SelectMany(static step => step.Action!.Faults));
+    }
+
+    [Theory]
+    [InlineData(44, "a state that is slow to write")]
+    [InlineData(43, "the checks of a scenario do not notice it")]
+    public async Task A_failure_without_a_file_gets_its_reason(int bug, string reason)
+    {
+        (await RunAsync("shrink", await KnownRunAsync(bug), "--scenario", Found)).EndsWith(1).Says(reason);
+
+        Assert.False(File.Exists(Found));
+    }
+
+    [Fact]
+    public async Task A_search_prints_its_sums() => Assert.Matches(
+        @"the nodes used \d+ terms and [\d,]+ messages with [\d,]+ bytes of data, refused \d+ appends and failed \d+ transfers?",
+        (await RunAsync("fuzz --runs 3")).Succeeds().Out);
 
     [Fact]
     public async Task A_failing_search_names_the_option() =>
@@ -106,7 +136,7 @@ public sealed class FoundScenarioTests(GrainHost host) : IDisposable
         FoundScenario? whole = new ScenarioFinder(target, null, CancellationToken.None).Find(run.Plan);
 
         Assert.True(early!.File.Steps.Count > whole!.File.Steps.Count);
-        Assert.NotNull(early.File.Try());
+        Assert.Null(early.File.Try(out _));
     }
 
     private async Task RequireFailureInBothWorldsAsync(int bug)

@@ -27,7 +27,7 @@ public sealed class SearchCommandTests : IDisposable
     {
         string folder = Path.Combine(_directory, "my out");
 
-        Raft found = await RunAsync("fuzz", "--break", "11", "--seed", "39", "--runs", "1", "--shrink-runs", "0", "--out", folder);
+        Raft found = await RunAsync("fuzz", "--break", "11", "--seed", "41", "--runs", "1", "--shrink-runs", "0", "--out", folder);
 
         Assert.Contains($"raft replay \"{Assert.Single(Directory.GetFiles(folder))}\"", found.Out, StringComparison.Ordinal);
     }
@@ -38,9 +38,9 @@ public sealed class SearchCommandTests : IDisposable
     {
         Raft found = await RunAsync("fuzz", "--break", "11", "--seed", "38", "--runs", "5", "--shrink-runs", "60", "--out", _directory);
         found.EndsWith(1);
-        Assert.Contains("seed 39 violates LeaderCompleteness at ", found.Out, StringComparison.Ordinal);
+        Assert.Contains("seed 41 violates LeaderCompleteness at ", found.Out, StringComparison.Ordinal);
         string file = Assert.Single(Directory.GetFiles(_directory));
-        Assert.Equal("run-39-up-to-date-by-index.json", Path.GetFileName(file));
+        Assert.Equal("run-41-up-to-date-by-index.json", Path.GetFileName(file));
 
         Raft shown = await RunAsync("replay", file, "--last", "5");
         shown.EndsWith(1);
@@ -51,18 +51,18 @@ public sealed class SearchCommandTests : IDisposable
         string story = (await RunAsync("replay", file)).Out;
         Assert.Matches(@"(?s) commits entr.* votes for .* is elected leader of term ", story);
         Assert.Matches(@"the links from n\d to n\d.* and n\d are cut", story);
-        Assert.Contains(shown.Lines, line => line.StartsWith("seed 39 violates LeaderCompleteness at ", StringComparison.Ordinal));
+        Assert.Contains(shown.Lines, line => line.StartsWith("seed 41 violates LeaderCompleteness at ", StringComparison.Ordinal));
         Assert.Contains(shown.Lines, line => line.EndsWith(", as recorded", StringComparison.Ordinal));
 
         Raft small = (await RunAsync("shrink", file, "--shrink-runs", "40", "--out", _directory)).Succeeds();
-        Assert.Contains("run-39-up-to-date-by-index.small.json", small.Out, StringComparison.Ordinal);
+        Assert.Contains("run-41-up-to-date-by-index.small.json", small.Out, StringComparison.Ordinal);
         Assert.Equal(2, Directory.GetFiles(_directory).Length);
     }
 
     [Theory]
     [InlineData("34-removed-leader-counts-itself", "has a new membership in its log", "uses it at once")]
-    [InlineData("10-always-truncate", "n3 receives entries 2 to 5 from n1 once more", "they conflict")]
-    [InlineData("29-deposed-leader-appends", "n2 appends entry 6 for a client although it does not lead", "all links are restored")]
+    [InlineData("10-always-truncate", "n2 receives entry 1 from n3 once more", "they conflict")]
+    [InlineData("29-deposed-leader-appends", "n3 appends entry 13 for a client although it does not lead", "all links are restored")]
     [InlineData("43-copy-differs", "differ after entry 1", "probably")]
     public async Task A_replay_gives_only_reasons_that_the_run_shows(string file, string shown, string invented)
     {

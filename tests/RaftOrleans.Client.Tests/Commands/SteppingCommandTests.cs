@@ -203,8 +203,8 @@ public sealed class SteppingCommandTests : IDisposable
     /// <summary>A run of the search, and the recording of one that went on from it.</summary>
     private async Task<(string Recording, string Run)> SavedAsync()
     {
-        await Raft.RunAsync(Nobody, "fuzz", "--break", "11", "--seed", "39", "--runs", "1", "--shrink-runs", "0", "--out", _directory);
-        string run = Path.Combine(_directory, "run-39-up-to-date-by-index.json");
+        await Raft.RunAsync(Nobody, "fuzz", "--break", "11", "--seed", "96", "--runs", "1", "--shrink-runs", "0", "--out", _directory);
+        string run = Path.Combine(_directory, "run-96-up-to-date-by-index.json");
         string recording = Path.Combine(_directory, "recording.json");
         (await Raft.RunAsync(Nobody, "open", run, "--until", "300ms", "--do", "fire n1", "--do", "step message", "--do", $"save {recording}")).Succeeds();
         return (recording, run);

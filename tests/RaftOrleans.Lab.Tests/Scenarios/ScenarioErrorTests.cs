@@ -4,7 +4,8 @@ namespace RaftOrleans.Lab.Tests.Scenarios;
 public sealed class ScenarioErrorTests
 {
     private const string Facts =
-        "leader, role, term, commit, applied, nextIndex, matchIndex, log, snapshot, process, inflight, voters, vote, membership, elections, acknowledged, gap, copies, logs, value, writes, history, safety";
+        "leader, role, term, commit, applied, nextIndex, matchIndex, log, snapshot, process, inflight, voters, vote, membership, "
+        + "elections, acknowledged, messages, bytes, gap, copies, logs, value, writes, history, safety";
 
     [Theory]
     [InlineData("", "1:1: the file is empty")]

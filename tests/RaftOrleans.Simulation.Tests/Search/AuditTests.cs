@@ -1,5 +1,6 @@
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
+using RaftOrleans.Verification;
 
 namespace RaftOrleans.Simulation.Tests;
 
@@ -20,7 +21,8 @@ public sealed class AuditTests
                 node.Log.Append(new LogEntry(node.Log.LastIndex + 1, node.Term, default, EntryKind.Command, new byte[1]))),
         ["old term"] = static (_, output) =>
             output.Messages.RemoveAll(static sent => sent is AppendEntriesReply { IsSuccess: false, Conflict.Index: 0 }),
-        ["heartbeats"] = static (_, output) => output.Messages.RemoveAll(static sent => sent is AppendEntries { To.Number: 1 }),
+        ["heartbeats"] = static (_, output) =>
+            output.Messages.RemoveAll(static sent => sent is AppendEntries { To.Number: 1, Entries.IsEmpty: true }),
         ["pre-vote"] = Forge<RequestVoteReply>(static vote => new RequestVoteReply(vote.From, vote.To, vote.Term + 1, true, true)),
         ["candidate"] =
             Forge<RequestVote>(static ask => new RequestVote(ask.From, ask.To, ask.Term, ask.From, new(9, 9), ask.IsPreVote, false)),
@@ -37,6 +39,10 @@ public sealed class AuditTests
         ["in flight"] = OnPeers(static (_, peer) => peer.Sent(peer.NextIndex - 1, entries: 1, bytes: 1, peer.SentCommit, peer.SentRound)),
         ["check quorum"] = OnPeers(static (_, peer) => peer.Contacted(TimeSpan.FromDays(1), 0)),
         ["read round"] = OnPeers(static (_, peer) => peer.Contacted(peer.LastContact, peer.SentRound)),
+        ["pipeline"] = OnPeers(static (_, peer) => peer.Rejected(long.MaxValue, 0)),
+        ["probe"] = OnPeers(static (_, peer) => peer.ProbeAgain()),
+        ["new leader"] = static (node, output) => output.Messages.RemoveAll(sent => sent is AppendEntries && sent.To.Number == 2),
+        ["state"] = static (node, _) => node.StateMachine.Apply(0, KeyValueCommand.Set("k0", "7")),
         ["catch up"] = OnPeers(static (node, peer) => peer.CatchUp?.Progressed(long.MaxValue, 0, TimeSpan.Zero, TimeSpan.MaxValue, 1)),
     };
 
@@ -61,6 +67,7 @@ public sealed class AuditTests
     [InlineData("lease-from-receipt", "read round")]
     [InlineData("membership-not-rolled-back", "membership")]
     [InlineData("answer-to-another-caller", "answer")]
+    [InlineData("no-duplicate-suppression", "state")]
     [InlineData("refusal-resets-timer", "election timer")]
     public void A_known_bug_breaks_its_rule(string bug, string rule) =>
         AssertBreaks(rule, plan => SearchRun.Execute(
@@ -70,6 +77,7 @@ public sealed class AuditTests
     [InlineData("follow")]
     [InlineData("lease promise")]
     [InlineData("read index")]
+    [InlineData("session")]
     public void A_careless_node_breaks_its_rule(string rule) => AssertBreaks(rule, plan =>
     {
         SearchObserver audits = new() { AtBegin = static group => group.BeginAudit() };
@@ -82,6 +90,19 @@ public sealed class AuditTests
     public void A_node_that_takes_every_election_for_a_forced_one_breaks_stickiness() => AssertBreaks("stickiness", static plan =>
         SearchRun.Execute(
             plan, null, new SearchObserver { AtBegin = static group => group.MessageArrived = message => Force(group, message) }));
+
+    [Theory]
+    [InlineData("change-before-own-commit", "change")]
+    [InlineData("commit-earlier-term", "commit")]
+    [InlineData("up-to-date-by-index", "voting")]
+    [InlineData("quorum-too-small", "votes")]
+    [InlineData("membership-not-rolled-back", "membership")]
+    public void The_notes_of_grains_show_a_known_bug(string bug, string rule) =>
+        Assert.Contains(rule, Enumerable.Range(1, Seeds).SelectMany(seed => BrokenInNotes(seed, BrokenRule.Find(bug))));
+
+    [Fact]
+    public void The_notes_of_the_real_node_break_no_rule() =>
+        Assert.Empty(Enumerable.Range(1, Seeds / 3).SelectMany(static seed => BrokenInNotes(seed, null)));
 
     [Fact]
     public void A_known_bug_and_a_run_of_an_earlier_version_are_not_audited()
@@ -100,6 +121,21 @@ public sealed class AuditTests
         Enumerable.Range(1, Seeds).Select(static seed => new SwarmSearchOptions().PlanOf(seed)).SelectMany(plan => run(plan).Violations)
             .Select(static violation => violation.Conflict),
         conflict => conflict.EndsWith($"(rule '{rule}')", StringComparison.Ordinal));
+
+    private static List<string> BrokenInNotes(int seed, BrokenRule? bug)
+    {
+        List<string> rules = [];
+        SearchRun.Execute(new SwarmSearchOptions().PlanOf(seed) with { HasLogs = false }, bug, new SearchObserver { AtBegin = Watch });
+        return rules;
+
+        void Watch(SimulatedGroup group)
+        {
+            NoteAudit audit = new(group.Founders, (rule, _, _) => rules.Add(rule));
+            HashSet<RaftNode> started = [];
+            group.Stepped += (node, output) =>
+                audit.Check(NodeView.Of(node), started.Add(node) ? null : [.. output.Messages.Select(OutputView.PromiseOf)]);
+        }
+    }
 
     private static void Force(SimulatedGroup group, Message message)
     {
@@ -131,6 +167,8 @@ public sealed class AuditTests
     {
         public override long FollowerCommit(long leaderCommit, long verified, long lastIndex) =>
             rule == "follow" ? 0 : base.FollowerCommit(leaderCommit, verified, lastIndex);
+
+        public override bool MayReopenSession() => rule == "session";
 
         public override bool KeepsPromise(TimeSpan now, TimeSpan end) => rule != "lease promise" && base.KeepsPromise(now, end);
 

@@ -227,6 +227,10 @@ internal sealed partial class ScenarioBuilder
                 return new ScenarioFact.Voters(_nodes.Many(item, path));
             case "term" or "commit" or "log" or "snapshot" or "elections" or "acknowledged" or "inflight" or "applied" or "nextIndex" or "matchIndex":
                 return BuildMeasure(Enumerated<ScenarioQuantity>(name), (YamlMap)item, path);
+            case "messages" or "bytes":
+                (long? least, long? limit) = BuildBounds((YamlMap)item, path, text => long.Parse(text, null));
+                _countsTraffic = true;
+                return new ScenarioFact.Traffic(name == "bytes", BuildSince((YamlMap)item, path), least, limit);
             case "gap":
                 (TimeSpan? shortest, TimeSpan? longest) = BuildBounds((YamlMap)item, path, text => Time(text));
                 return new ScenarioFact.Gap(BuildSince((YamlMap)item, path), shortest, longest);

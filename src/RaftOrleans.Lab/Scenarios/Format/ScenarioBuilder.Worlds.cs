@@ -3,6 +3,9 @@ namespace RaftOrleans.Lab;
 /// <content>Where a scenario can run, and what only one world can do.</content>
 internal sealed partial class ScenarioBuilder
 {
+    /// <summary>Whether a fact that was built so far counts messages or bytes.</summary>
+    private bool _countsTraffic;
+
     private IReadOnlyList<string> BuildWorlds(YamlMap root, GroupSpecification group, IReadOnlyList<ScenarioStep> steps)
     {
         YamlList? list = root["worlds"] as YamlList;
@@ -15,6 +18,11 @@ internal sealed partial class ScenarioBuilder
         if (group.BeyondGrains is { } what)
         {
             Require("simulated", what);
+        }
+
+        if (_countsTraffic)
+        {
+            Require("simulated", "count messages and bytes");
         }
 
         foreach (ScenarioStep step in steps.Where(static step => step.Action?.Worlds.Count == 1))

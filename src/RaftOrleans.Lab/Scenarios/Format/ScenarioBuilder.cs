@@ -26,7 +26,6 @@ internal sealed partial class ScenarioBuilder(ScenarioProblems problems)
         string name = root.TextOrNull("name") ?? defaultName;
         string[] parameters = [.. (root[ScenarioParameters.Key] as YamlMap)?.Entries.Select(static entry => entry.Key.Text) ?? []];
         IReadOnlyList<ScenarioStep> steps = BuildSteps((YamlList)root["steps"]!, "steps", isRepeated: false);
-        IReadOnlyList<string> worlds = BuildWorlds(root, group, steps);
         Scenario scenario = new()
         {
             Name = name,
@@ -35,12 +34,12 @@ internal sealed partial class ScenarioBuilder(ScenarioProblems problems)
             Lesson = root.TextOrNull("lesson")?.Trim() ?? "",
             Model = BuildModel(root, group, steps),
             Group = group,
-            Worlds = worlds,
             Off = root["off"] is YamlMap off ? BuildOff(off, group) : null,
             Seed = Long(root, "seed") ?? 1,
             Workload = setup.ReadWorkload(),
             Steps = steps,
             Expectations = root["expect"] is YamlList expected ? BuildExpectations(expected) : [],
+            Worlds = BuildWorlds(root, group, steps),
             SaysExact = IsSet(root, "exact"),
             IsByHand = IsSet(root, "byHand"),
             IsNarrated = IsSet(root, "narrated"),

@@ -54,6 +54,8 @@ internal static partial class ScenarioGrammar
         .. NodeFacts,
         new("elections", Measure("measure"), "How many elections were won; compare with a mark."),
         new("acknowledged", Measure("measure"), "How many writes of clients and steps were acknowledged."),
+        new("messages", Measure("measure"), "How many messages the nodes have sent. Only the simulator counts them."),
+        new("bytes", Measure("measure"), "How many bytes of commands and snapshots the nodes have sent. Only the simulator counts them."),
         new("gap", Bounds("gap", AnyTime, Since), "The longest time without an acknowledged write."),
         new("copies", Bounds("copies", Count,
             new YamlMapField("entry", YamlTextShape.Matching(

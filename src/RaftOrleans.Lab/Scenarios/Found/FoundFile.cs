@@ -11,30 +11,47 @@ internal sealed record FoundFile(SketchTarget Target, int Nodes, RaftOptions Opt
     /// <summary>The seed of the run that it was made from; null for an explored way.</summary>
     public long? Seed { get; init; }
 
-    /// <summary>A group that gets stuck has no last step. Its file lets time pass, and expects progress.</summary>
-    private bool IsAboutProgress => Target.Property == SafetyProperty.Liveness;
+    /// <summary>
+    /// The steps after <see cref="Steps"/> that heal a stuck or costly group and expect it to serve. None of them can go.
+    /// </summary>
+    public IReadOnlyList<string> Ending { get; init; } = [];
 
-    private string[] Expectations => Target.Property switch
-    {
-        SafetyProperty.Liveness => ["value: { key: y, absent: true }"],
-        SafetyProperty.Linearizability => ["safety: holds", "history: linearizable"],
-        _ => ["safety: holds"],
-    };
+    public int Length => Steps.Count + Ending.Count;
 
-    /// <summary>Runs the file as a user would, with the bug and without it.</summary>
-    /// <returns>The run with the bug if that shows the failure, and the other one holds; otherwise null.</returns>
-    public ScenarioResult? Try()
+    private string[] Expectations => Target.Property == SafetyProperty.Linearizability
+        ? ["safety: holds", "history: linearizable"]
+        : ["safety: holds"];
+
+    /// <summary>Runs the file as a user would, with the failing nodes, and then with the built-in ones if those are others.</summary>
+    /// <param name="failing">The run with the failing nodes, if the file serves.</param>
+    /// <returns>Why the file does not serve, or null.</returns>
+    public FileObstacle? Try(out ScenarioResult? failing)
     {
-        if (Steps.Count is 0 or > Scenario.MaxSteps || ScenarioFile.Draft(Write(null, []), Name) is not { Errors: [] } scenario)
+        failing = null;
+        if (Length > Scenario.MaxSteps)
         {
-            return null;
+            return FileObstacle.TooLong;
+        }
+
+        if (Length == 0 || ScenarioFile.Draft(Write(null, []), Name) is not { Errors: [] } scenario)
+        {
+            return FileObstacle.NotShown;
         }
 
         Scenario broken = Target.Bug is { } bug ? ScenarioFile.WithBrokenRule(scenario, bug.Name) : scenario;
         ScenarioResult result = Target.WithNodes(guests => ScenarioRunner.RunSimulated(broken, new() { Guests = guests }));
-        return !result.Held && PropertyOf(result) == Target.Property && (Target.Bug is null || ScenarioRunner.RunSimulated(scenario).Held)
-            ? result
-            : null;
+        if (result.Held || PropertyOf(result) != Target.Property)
+        {
+            return FileObstacle.NotShown;
+        }
+
+        if (Target.HasControl && !ScenarioRunner.RunSimulated(scenario).Held)
+        {
+            return FileObstacle.FailsWithCorrectNode;
+        }
+
+        failing = result;
+        return null;
     }
 
     /// <param name="result">Its run with the bug, which the comments tell; or null.</param>
@@ -46,7 +63,7 @@ internal sealed record FoundFile(SketchTarget Target, int Nodes, RaftOptions Opt
         [
             .. remarks.Select(static remark => $"# {remark}"),
             $"title: A test of {Target.Property}",
-            IsAboutProgress ? "exact: true" : "byHand: true",
+            "byHand: true",
             "group:",
             $"  nodes: {Nodes}",
             $"  preset: {PaperPreset.Name}",
@@ -55,6 +72,7 @@ internal sealed record FoundFile(SketchTarget Target, int Nodes, RaftOptions Opt
             "steps:",
             .. Steps.Select((step, place) =>
                 result?.Timeline.ElementAtOrDefault(place)?.Report?.Effect is { } effect ? $"  - {step}  # {effect}" : $"  - {step}"),
+            .. Ending.Select(static step => $"  - {step}"),
             "expect:",
             .. Expectations.Select(static fact => $"  - {fact}"),
         ];
@@ -64,8 +82,25 @@ internal sealed record FoundFile(SketchTarget Target, int Nodes, RaftOptions Opt
     private SafetyProperty? PropertyOf(ScenarioResult result) => result switch
     {
         { Violation: { } violation } => Enum.Parse<SafetyProperty>(violation.Property),
-        _ when IsAboutProgress => SafetyProperty.Liveness,
-        { Stopped: null, Expectations: [.., { IsViolation: true }] } when Expectations.Length > 1 => SafetyProperty.Linearizability,
+
+        // A step that was impossible says nothing about the nodes.
+        { Stopped: not null } => null,
+        _ when Ending is not [] => Target.Property,
+        { Expectations: [.., { IsViolation: true }] } when Expectations.Length > 1 => SafetyProperty.Linearizability,
         _ => null,
     };
+}
+
+/// <summary>Why a failure has no file. Each has come further than the one before it.</summary>
+internal enum FileObstacle
+{
+    /// <summary>The failure does not come again when the events of its run are repeated one by one.</summary>
+    NotRepeated,
+
+    TooLong,
+
+    /// <summary>It comes again, but not when the same steps are read from a file.</summary>
+    NotShown,
+
+    FailsWithCorrectNode,
 }

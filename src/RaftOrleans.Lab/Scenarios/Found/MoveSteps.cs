@@ -25,6 +25,8 @@ internal static class MoveSteps
         Move.Fire => $"fire: {node}",
         Move.Crash => $"crash: {node}",
         Move.Restart => $"restart: {node}",
+        Move.StepDown => $"stepDown: {node}",
+        Move.TakeSnapshot => $"snapshot: {node}",
         Move.Wipe => $"wipe: {node}",
         Move.Add => $"addNode: added{move.Node}",
         Move.Clock clock => $"clock: {Map($"node: {node}", $"offset: {Time(clock.By)}")}",
@@ -49,7 +51,7 @@ internal static class MoveSteps
         $"key: {Text(call.Operation.Key)}",
         call.Operation.Value is { } value ? $"value: {value}" : null,
         call.Operation.From is { } from ? $"from: {from}" : null,
-        call.IsByLease ? "consistency: lease" : null,
+        call.Consistency == ReadConsistency.Linearizable ? null : $"consistency: {Word(call.Consistency)}",
         call.Session == 0 ? null : $"session: {session(call.Session)}, sequence: {call.Sequence}",
     ];
 

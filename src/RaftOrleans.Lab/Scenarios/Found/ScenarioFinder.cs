@@ -13,17 +13,38 @@ internal sealed class ScenarioFinder(SketchTarget target, Action<int>? progress,
 
     private FoundScenario? _best;
 
-    private int Shortest => _best?.File.Steps.Count ?? int.MaxValue;
+    /// <summary>Why there is no file, if there is none.</summary>
+    public FileObstacle Obstacle { get; private set; }
+
+    /// <summary>What the smallest run of the search has, and a file by hand cannot have.</summary>
+    public IReadOnlyList<string> Unsayable { get; private set; } = [];
+
+    private int Shortest => _best?.File.Length ?? int.MaxValue;
 
     /// <param name="plans">The plans of a failing run of the search, the smallest first.</param>
     /// <returns>Null if no file shows the failure.</returns>
-    public FoundScenario? Find(params SearchPlan[] plans) => Keep(target.Property == SafetyProperty.Liveness
-        ? () => FindStuck(plans[0])
-        : () => Shrink(SketchSources.Of(plans, target, cancellation)));
+    public FoundScenario? Find(params SearchPlan[] plans) => Keep(() =>
+    {
+        Unsayable = [.. UnsayableIn(plans[0])];
+        Shrink(SketchSources.Of(plans, target, cancellation));
+    });
 
     /// <param name="way">A way that the exhaustive search has found.</param>
     /// <returns>Null if no file shows the failure.</returns>
     public FoundScenario? Find(Sketch way) => Keep(() => Shrink([(way, null)]));
+
+    private IEnumerable<string> UnsayableIn(SearchPlan plan)
+    {
+        (bool Has, string Words)[] parts =
+        [
+            (plan.StateTime > TimeSpan.Zero, "a state that is slow to write"),
+            (plan.HasLogs || plan.Faults.HasFlag(FaultKinds.UnsyncedLoss), "writes that a crash may tear"),
+            ((plan.Faults & (FaultKinds.BitRot | FaultKinds.QuorumBitRot)) != FaultKinds.None, "a damaged disk"),
+            (target.NeedsEnding && plan.Faults.HasFlag(FaultKinds.Clocks), "clocks that keep drifting"),
+            (plan.Options.SleepAfter > TimeSpan.Zero, "hosts that let the group sleep"),
+        ];
+        return parts.Where(static part => part.Has).Select(static part => part.Words);
+    }
 
     private FoundScenario? Keep(Action work)
     {
@@ -68,24 +89,11 @@ internal sealed class ScenarioFinder(SketchTarget target, Action<int>? progress,
         }
     }
 
-    private FoundFile FileOf(SketchRun run, long? seed) =>
-        new(target, run.Done.Nodes, run.Done.Options, MoveSteps.Of(run.Steps)) { Seed = seed };
-
-    /// <summary>Looks for a file in which the group of a stuck run, with its lasting fault, makes no progress.</summary>
-    private void FindStuck(SearchPlan plan)
+    private FoundFile FileOf(SketchRun run, long? seed) => new(target, run.Done.Nodes, run.Done.Options, MoveSteps.Of(run.Steps))
     {
-        string[] steps = plan.HasStuckDisk
-            ? ["when: { leader: any }", "disk: { node: leader, stall: true }", "set: { key: x, value: 1, background: true }", "wait: 5s"]
-            : ["set: { key: x, value: 1 }", "expect: { logs: equal }", "crash: leader", "restart: crashed", "set: { key: x, value: 2 }"];
-        IEnumerable<int> sizes = Enumerable.Range(1, plan.Nodes).Where(nodes => nodes >= target.FewestNodes);
-        foreach (RaftOptions options in (RaftOptions[])[target.PlainOptions, RaftOptions.Default, plan.Options])
-        {
-            foreach (int nodes in sizes.TakeWhile(_ => _best is null && !cancellation.IsCancellationRequested))
-            {
-                Shorten(new FoundFile(target, nodes, options, steps) { Seed = plan.Seed });
-            }
-        }
-    }
+        Seed = seed,
+        Ending = run.Ending is { } ending ? EndingSteps.Of(ending, ending.Overrun) : [],
+    };
 
     /// <summary>Removes lines, nodes and options from the file itself, until none can go.</summary>
     private void Shorten(FoundFile file)
@@ -98,6 +106,12 @@ internal sealed class ScenarioFinder(SketchTarget target, Action<int>? progress,
                 file = Try(file with { Steps = [.. file.Steps.Where((_, other) => other != place)] }) ?? file;
             }
 
+            // An ending is fair only to its own group and options.
+            if (target.NeedsEnding)
+            {
+                continue;
+            }
+
             file = Try(file with { Nodes = file.Nodes - 1 }) ?? file;
             FoundFile shortest = file;
             file = SketchChanges.Plainer(file.Options, target.PlainOptions).TakeWhile(_ => !cancellation.IsCancellationRequested)
@@ -108,16 +122,35 @@ internal sealed class ScenarioFinder(SketchTarget target, Action<int>? progress,
     /// <returns>The file if it shows the failure; otherwise null.</returns>
     private FoundFile? Try(FoundFile file)
     {
-        if (file.Nodes < target.FewestNodes || file.Try() is not { } result)
+        if (file.Nodes < target.FewestNodes)
         {
             return null;
         }
 
-        _best = file.Steps.Count <= Shortest ? new FoundScenario(file, result) : _best;
-        progress?.Invoke(file.Steps.Count);
+        if (file.Try(out ScenarioResult? result) is { } obstacle)
+        {
+            Obstacle = (FileObstacle)Math.Max((int)Obstacle, (int)obstacle);
+            return null;
+        }
+
+        if (file.Length <= Shortest)
+        {
+            _best = new FoundScenario(file, result!);
+        }
+
+        progress?.Invoke(file.Length);
         return file;
     }
 }
 
 /// <param name="Result">The failing run of the file.</param>
-internal sealed record FoundScenario(FoundFile File, ScenarioResult Result);
+internal sealed record FoundScenario(FoundFile File, ScenarioResult Result)
+{
+    /// <summary>The property and the two facts that conflict, as lines of text.</summary>
+    public string[] Conflict => Result switch
+    {
+        { Violation: { } violation } => violation.Words.Split('\n'),
+        _ when Result.Expectations.First(static one => one.Verdict == ScenarioVerdict.Broken) is var broken =>
+            $"{File.Target.Property} is violated. Expected: {broken.Expected}\nbut {broken.Found}".Split('\n'),
+    };
+}

@@ -121,6 +121,17 @@ public abstract partial record ScenarioFact
         };
     }
 
+    /// <summary>How many messages the nodes have sent, or how many bytes of commands and snapshots in them.</summary>
+    /// <param name="Since">The mark from which on it is counted; null for the beginning.</param>
+    internal sealed record Traffic(bool IsBytes, string? Since, long? AtLeast, long? AtMost) : ScenarioFact
+    {
+        public override string Statement =>
+            $"the nodes send {InWords(AtLeast, AtMost, static number => number.ToString())} {Unit}{((AtMost ?? AtLeast) == 1 ? "" : "s")}"
+            + After(Since);
+
+        internal string Unit => IsBytes ? "byte" : "message";
+    }
+
     /// <summary>The longest time without an acknowledged write.</summary>
     /// <param name="Since">The mark from which on it is measured; null for the beginning.</param>
     public sealed record Gap(string? Since, TimeSpan? AtLeast, TimeSpan? AtMost) : ScenarioFact

@@ -16,7 +16,7 @@ internal readonly record struct Finding(bool Holds, string Words, bool IsFinal =
     public static Finding Violation(string words) => new(false, words, IsFinal: true) { IsViolation = true };
 }
 
-internal sealed record Moment(GroupStatus Status, int Elections, int Acknowledged, TimeSpan Time);
+internal sealed record Moment(GroupStatus Status, int Elections, int Acknowledged, TimeSpan Time, GroupCosts Costs);
 
 internal sealed record StepReport(string What, string? Statement = null, Finding Finding = default)
 {

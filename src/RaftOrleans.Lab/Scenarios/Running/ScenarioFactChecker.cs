@@ -25,6 +25,7 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
                 ScenarioFact.HasVoted vote => new NodeFactChecker(run.Roles, status).Check(vote),
                 ScenarioFact.HasMembership members => new NodeFactChecker(run.Roles, status).Check(members),
                 ScenarioFact.Measure measure => Check(measure, status),
+                ScenarioFact.Traffic traffic => Check(traffic),
                 ScenarioFact.Gap gap => Check(gap),
                 ScenarioFact.Copies copies => await _logs.CheckAsync(copies, status),
                 ScenarioFact.EqualLogs => await _logs.CheckEqualAsync(status),
@@ -223,6 +224,14 @@ internal sealed class ScenarioFactChecker(ScenarioRun run)
                 ? node.Peers.Select(peer => peer.Inflight).DefaultIfEmpty().Max() : 0,
             _ => node.LastIndex,
         };
+    }
+
+    private Finding Check(ScenarioFact.Traffic fact)
+    {
+        GroupCosts before = fact.Since is null ? default : run.Moment(fact.Since).Costs;
+        long sent = fact.IsBytes ? run.Costs.Bytes - before.Bytes : run.Costs.Messages - before.Messages;
+        int excess = Compare(sent, fact.AtLeast, fact.AtMost);
+        return new Finding(excess == 0, $"the nodes sent {Plural.Grouped(sent, fact.Unit)}", excess > 0);
     }
 
     private Finding Check(ScenarioFact.Gap fact)

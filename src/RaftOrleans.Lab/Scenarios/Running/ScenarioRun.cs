@@ -94,6 +94,9 @@ internal sealed class ScenarioRun
     /// <summary>The waits for the user. The times of a scenario do not count them.</summary>
     public IReadOnlyList<Interruption> Waits => _pacer.Waits;
 
+    /// <summary>What the nodes have spent so far. Only the simulator counts it.</summary>
+    public GroupCosts Costs => (_world as SimulatedLab)?.Find(Group.Name).Costs ?? default;
+
     private TimeSpan Elapsed => Lab.Now - Begin;
 
     private RunPoint? Point => (_world as SimulatedLab)?.Point;
@@ -113,7 +116,7 @@ internal sealed class ScenarioRun
     public async Task<Moment> MarkAsync(string name)
     {
         GroupStatus status = await Events.CatchUpAsync(Cancellation);
-        Moment moment = new(status, Events.Elections, Operations.AcknowledgedCount, Lab.Now);
+        Moment moment = new(status, Events.Elections, Operations.AcknowledgedCount, Lab.Now, Costs);
         _moments[name] = moment;
         return moment;
     }

@@ -50,11 +50,19 @@ internal abstract record Move(int Node)
 
     public sealed record Campaign(int Node, bool IsForced) : Move(Node);
 
+    public sealed record StepDown(int Node) : Move(Node);
+
+    public sealed record TakeSnapshot(int Node) : Move(Node);
+
     public sealed record Disk(int Node, DiskFaults Faults) : Move(Node);
+
+    /// <summary>The node keeps a fault when all others are healed.</summary>
+    public sealed record StayAway(int Node, Absence How) : Move(Node);
 
     /// <summary>A client reads or writes a key.</summary>
     /// <param name="Session">The move that has opened its session, or 0.</param>
-    public sealed record Call(int Node, Operation Operation, bool IsByLease = false, int Session = 0, long Sequence = 0) : Move(Node);
+    public sealed record Call(int Node, Operation Operation, ReadConsistency Consistency = default, int Session = 0, long Sequence = 0)
+        : Move(Node);
 
     public sealed record OpenSession(int Node) : Move(Node);
 

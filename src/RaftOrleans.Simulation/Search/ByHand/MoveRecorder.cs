@@ -26,7 +26,12 @@ internal sealed class MoveRecorder(SimulatedGroup group) : IInputWatcher
     {
         KeyValueQueryView.Read(request.Query, out KeyValueQueryView query);
         Operation read = Asked(OperationFunction.Read, query.Key);
-        Queue(node, new Move.Call(node.Id.Number, read, request.Consistency == ReadConsistency.Lease));
+
+        // A step has no bounded or session read. The weakest one that it has shows the state of the node too.
+        ReadConsistency consistency = request.Consistency is ReadConsistency.Linearizable or ReadConsistency.Lease
+            ? request.Consistency
+            : ReadConsistency.Stale;
+        Queue(node, new Move.Call(node.Id.Number, read, consistency));
     }
 
     public void Requested(SimulatedNode node, LeaderRequest request) => Queue(node, request switch
@@ -40,7 +45,7 @@ internal sealed class MoveRecorder(SimulatedGroup group) : IInputWatcher
         _ => new Move.OpenSession(node.Id.Number),
     });
 
-    public void Campaigned(SimulatedNode node, bool isForced) => Add(node, new Move.Campaign(node.Id.Number, isForced));
+    public void Ordered(SimulatedNode node, Move order) => Add(node, order);
 
     public void Took(SimulatedNode node, StepCause cause, NodeOutput? output)
     {

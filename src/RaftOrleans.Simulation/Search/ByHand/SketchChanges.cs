@@ -11,9 +11,27 @@ internal static class SketchChanges
 
     private static readonly string[] Keys = ["x", "y", "z", "u", "v", "w"];
 
-    /// <summary>Turns off what makes a node look at its clock when a message comes.</summary>
-    public static RaftOptions WithoutClocks(RaftOptions options) =>
-        options.Leases ? options : options with { LeaderStickiness = false, CheckQuorum = false, DiskStallTimeout = TimeSpan.Zero };
+    /// <summary>The forms in which a recorded run may repeat, the plainest first.</summary>
+    public static IEnumerable<Sketch> FormsOf(Sketch sketch, SketchTarget target)
+    {
+        if (target.Property == SafetyProperty.Linearizability)
+        {
+            // A correct node may answer a stale read with an old value.
+            sketch = Map(sketch, static move => move is Move.Call { Consistency: ReadConsistency.Stale } ? null : move);
+        }
+
+        Sketch timeless = Map(sketch, static move => move is Move.Clock ? null : move);
+        Sketch[] forms = [timeless with { Options = WithoutClocks(sketch.Options) }, timeless, sketch];
+        if (!target.NeedsEnding)
+        {
+            return forms;
+        }
+
+        // A file has the times of an exact run, for which the timeouts of the search may be too short.
+        RaftOptions timed = WithTimesOf(target.PlainOptions, sketch.Options);
+        Sketch faultless = Map(sketch, static move => move as Move.StayAway);
+        return [faultless, faultless with { Options = timed }, .. forms, timeless with { Options = timed }];
+    }
 
     /// <summary>Each change that is kept lowers it, so the changes end.</summary>
     public static int WeightOf(Sketch sketch, SketchTarget target) =>
@@ -34,6 +52,18 @@ internal static class SketchChanges
             .Concat(WithPlainMoves(sketch))
             .Concat(sketch.Moves.Count <= Short ? WithJoinedClocks(sketch).Concat(WithOtherCampaigns(sketch)) : [])
             .Where(changed => WeightOf(changed, target) < WeightOf(sketch, target));
+
+    /// <summary>Turns off what makes a node look at its clock when a message comes.</summary>
+    private static RaftOptions WithoutClocks(RaftOptions options) =>
+        options.Leases ? options : options with { LeaderStickiness = false, CheckQuorum = false, DiskStallTimeout = TimeSpan.Zero };
+
+    private static RaftOptions WithTimesOf(RaftOptions plain, RaftOptions options) => options with
+    {
+        ElectionTimeoutMin = plain.ElectionTimeoutMin,
+        ElectionTimeoutMax = plain.ElectionTimeoutMax,
+        HeartbeatInterval = plain.HeartbeatInterval,
+        DiskStallTimeout = plain.DiskStallTimeout,
+    };
 
     private static IEnumerable<Sketch> WithoutKinds(Sketch sketch) => new Predicate<Move>[]
     {
@@ -66,13 +96,7 @@ internal static class SketchChanges
     /// <summary>The valid options that have more of the plain values.</summary>
     public static IEnumerable<RaftOptions> Plainer(RaftOptions options, RaftOptions plain)
     {
-        RaftOptions timed = options with
-        {
-            ElectionTimeoutMin = plain.ElectionTimeoutMin,
-            ElectionTimeoutMax = plain.ElectionTimeoutMax,
-            HeartbeatInterval = plain.HeartbeatInterval,
-            DiskStallTimeout = plain.DiskStallTimeout,
-        };
+        RaftOptions timed = WithTimesOf(plain, options);
         IEnumerable<RaftOptions> singly = Changed(options, plain)
             .Select(option => GroupOptions.With(options, option.Name, GroupOptions.Format(option.GetValue(plain)!)));
         return singly.Prepend(timed).Prepend(plain).Where(one => one != options && one.Validate() is []);

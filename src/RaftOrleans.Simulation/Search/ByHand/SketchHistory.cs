@@ -46,8 +46,7 @@ internal sealed class SketchHistory(SimulatedGroup group)
 
         if (asked.Function == OperationFunction.Read)
         {
-            ReadConsistency consistency = call.IsByLease ? ReadConsistency.Lease : ReadConsistency.Linearizable;
-            group.Read(node, KeyValueQuery.Get(asked.Key), consistency, answer => End(slot, new KeyValueRead(asked.Key, answer)));
+            group.Read(node, KeyValueQuery.Get(asked.Key), call.Consistency, answer => End(slot, new KeyValueRead(asked.Key, answer)));
             return call;
         }
 

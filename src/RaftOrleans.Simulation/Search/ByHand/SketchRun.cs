@@ -43,6 +43,7 @@ internal sealed class SketchRun
                 ? settings
                 : settings with { Guest = node => guests.NodeOf("", node), StateMachine = static () => new GuestStore() },
             CatchMessages);
+        _group.MustAgree = true;
         _history = new SketchHistory(_group);
         foreach (Move move in sketch.Moves.TakeWhile(_ => _group.Violations.Count == 0))
         {
@@ -60,11 +61,43 @@ internal sealed class SketchRun
     /// <summary>The same as steps of a file.</summary>
     public IReadOnlyList<Move> Steps => _script.Write();
 
-    /// <summary>The first property that the run violates, or null.</summary>
-    /// <param name="checksHistory">Whether the answers to clients count.</param>
-    public SafetyProperty? FindViolation(bool checksHistory) => _group.Violations is [var first, ..] ? first.Property
-        : checksHistory && _history.IsNotLinearizable() ? SafetyProperty.Linearizability
-        : null;
+    /// <summary>What has followed the moves, or null.</summary>
+    public SketchEnding? Ending { get; private set; }
+
+    /// <summary>The events of its ending.</summary>
+    public long Events => _group.World.Events;
+
+    /// <summary>Ends the run. Call it once.</summary>
+    /// <param name="sought">The property whose check has to run, if it does not run in every step.</param>
+    /// <returns>The first property that the run violates, or null.</returns>
+    public SafetyProperty? FindViolation(SafetyProperty sought)
+    {
+        if (_group.Violations is [] && sought is SafetyProperty.Liveness or SafetyProperty.Cost
+            && new SketchEnding(Done) is { IsFair: true } ending)
+        {
+            End(ending, sought == SafetyProperty.Cost);
+        }
+
+        if (_group.Violations is [var first, ..])
+        {
+            return first.Property;
+        }
+
+        return sought == SafetyProperty.Linearizability && _history.IsNotLinearizable() ? sought : null;
+    }
+
+    /// <summary>The messages that no move has delivered are lost.</summary>
+    private void End(SketchEnding ending, bool checksCost)
+    {
+        foreach (SimulatedLink link in _group.Links)
+        {
+            link.Carrier = null;
+        }
+
+        Ending = ending;
+        _group.World.Guard = new RunGuard(_group.World, RunLimits.OfSketch, _group.Report);
+        ending.Run(_group, checksCost);
+    }
 
     private static bool HasKept(SimulatedNode node, (HardState State, long LastIndex) kept) =>
         node.Durable is var disk && disk.HardState == kept.State && disk.LastIndex == kept.LastIndex;
@@ -110,6 +143,10 @@ internal sealed class SketchRun
             _group.AddNode();
             CatchMessages(_group);
             Note(move);
+        }
+        else if (move is Move.StayAway && move.Node <= _sketch.Nodes)
+        {
+            _done.Add(move with { Id = _done.Count + 1 });
         }
         else if (_group.Nodes.ElementAtOrDefault(move.Node - 1) is { } node)
         {
@@ -168,6 +205,12 @@ internal sealed class SketchRun
                 return new Move.Crash(move.Node);
             case Move.Campaign campaign:
                 _group.Campaign(node.Id, campaign.IsForced);
+                return move;
+            case Move.StepDown when node.Core!.Role == Role.Leader:
+                _group.StepDown(node.Id);
+                return move;
+            case Move.TakeSnapshot:
+                _group.TakeSnapshot(node.Id);
                 return move;
             case Move.Call call:
                 return _history.Make(call);

@@ -28,9 +28,8 @@ internal sealed class SketchShrinker
     /// <returns>The run of the smallest sketch; null if the given one does not show the failure.</returns>
     public static SketchRun? Shrink(Sketch sketch, SketchTarget target, Action<SketchRun> progress, CancellationToken cancellation)
     {
-        Sketch timeless = sketch with { Moves = [.. sketch.Moves.Where(static move => move is not Move.Clock)] };
-        Sketch[] forms = [timeless with { Options = SketchChanges.WithoutClocks(sketch.Options) }, timeless, sketch];
-        if (forms.Select(target.Try).FirstOrDefault(static run => run is not null) is not { } first)
+        IEnumerable<SketchRun?> runs = SketchChanges.FormsOf(sketch, target).Select(form => target.Try(form, static _ => { }));
+        if (runs.FirstOrDefault(static run => run is not null) is not { } first)
         {
             return null;
         }
@@ -89,7 +88,8 @@ internal sealed class SketchShrinker
     {
         // A run costs about as much before its first move as ten moves do.
         _movesMade += sketch.Moves.Count + 10;
-        if (IsOver || _target.Try(sketch) is not { } run || run.Done.Moves.Count >= Moves.Count + (mayKeepLength ? 1 : 0))
+        if (IsOver || _target.Try(sketch, events => _movesMade += events) is not { } run
+            || run.Done.Moves.Count >= Moves.Count + (mayKeepLength ? 1 : 0))
         {
             return false;
         }

@@ -16,15 +16,20 @@ internal static class SketchSources
         {
             MoveRecorder? recorder = null;
             SearchObserver observer = new() { AtBegin = group => group.Inputs = recorder = new MoveRecorder(group) };
-            bool mayFail = plans.Contains(plan) || Fails(plan, new SearchObserver());
-            if (mayFail && Fails(plan, observer))
+            bool mayFail = plans.Contains(plan) || Failing(plan, new SearchObserver()) is not null;
+            if (mayFail && Failing(plan, observer) is { } failed)
             {
-                yield return (new Sketch(plan.Nodes, plan.Options, recorder!.Moves), plan.Seed);
+                IEnumerable<Move> away = target.NeedsEnding ? failed.Away : [];
+                Move[] moves = [.. recorder!.Moves, .. away.Select((move, place) => move with { Id = recorder.Moves.Count + place + 1 })];
+                yield return (new Sketch(plan.Nodes, plan.Options, moves), plan.Seed);
             }
         }
 
-        bool Fails(SearchPlan plan, SearchObserver observer) => target.WithNodes(guests => SearchRun.Execute(
-            plan, target.Bug, observer, new KeyValueWorkload(guest: guests is null ? null : node => guests.NodeOf("", node))))
-            .Failure?.Property == target.Property;
+        SearchResult? Failing(SearchPlan plan, SearchObserver observer)
+        {
+            SearchResult result = target.WithNodes(guests => SearchRun.Execute(
+                plan, target.Bug, observer, new KeyValueWorkload(guest: guests is null ? null : node => guests.NodeOf("", node))));
+            return result.Failure?.Property == target.Property ? result : null;
+        }
     }
 }

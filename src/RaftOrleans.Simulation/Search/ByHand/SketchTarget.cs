@@ -18,14 +18,22 @@ internal record SketchTarget(SafetyProperty Property, BrokenRule? Bug)
     /// <summary>Makes one run with the user's nodes, or with null for those of this project.</summary>
     public virtual T WithNodes<T>(Func<GuestNodes?, T> run) => run(null);
 
+    /// <summary>Whether the built-in node is free of the failure, and can show that a sketch asks nothing impossible.</summary>
+    public virtual bool HasControl => Bug is not null;
+
+    /// <summary>Whether a sketch needs a <see cref="SketchEnding"/> to show the failure.</summary>
+    public bool NeedsEnding => Property is SafetyProperty.Liveness or SafetyProperty.Cost;
+
+    /// <param name="events">Gets the number of events that the run has had besides its moves.</param>
     /// <returns>The run if it shows the failure; otherwise null.</returns>
-    public SketchRun? Try(Sketch sketch)
+    public SketchRun? Try(Sketch sketch, Action<long> events)
     {
-        bool checksHistory = Property == SafetyProperty.Linearizability;
-        SketchRun run = WithNodes(guests => new SketchRun(sketch, Bug, guests));
-        return run.FindViolation(checksHistory) == Property
-            && (Bug is null || new SketchRun(run.Done, null, null).FindViolation(checksHistory) is null)
-                ? run
-                : null;
+        (SketchRun run, SafetyProperty? violated) = WithNodes(guests =>
+        {
+            SketchRun made = new(sketch, Bug, guests);
+            return (made, made.FindViolation(Property));
+        });
+        events(run.Events);
+        return violated == Property && (!HasControl || new SketchRun(run.Done, null, null).FindViolation(Property) is null) ? run : null;
     }
 }

@@ -1,0 +1,143 @@
+namespace RaftOrleans.Simulation;
+
+/// <summary>
+/// What follows the moves of a stuck or costly run: all is healed, time passes, and the group has to serve. It cannot be shrunk, so a
+/// correct node passes it whichever moves remain.
+/// </summary>
+internal sealed record SketchEnding(Sketch Sketch)
+{
+    public const string Key = "progress";
+
+    /// <summary>Each election succeeds at least every second time, so this many fail in a row once in a million million runs.</summary>
+    private const int Elections = 40;
+
+    /// <summary>Enough to send the longest log of a file one entry at a time.</summary>
+    private static readonly TimeSpan LeastPatience = TimeSpan.FromSeconds(2);
+
+    /// <summary>A vote request, the write of the vote, and the reply.</summary>
+    private static readonly TimeSpan Broadcast = (2 * ExactSchedule.Latency(TimeSpan.Zero)) + ExactSchedule.WriteTime;
+
+    public Move.StayAway[] Away { get; } = [.. Sketch.Moves.OfType<Move.StayAway>()];
+
+    public bool ChangesMembers => Sketch.Moves.Any(static move => move is Move.Members);
+
+    /// <summary>How long each of its steps may take.</summary>
+    public TimeSpan Patience => TimeSpan.FromTicks(Math.Max((Sketch.Options.ElectionTimeoutMax * Elections).Ticks, LeastPatience.Ticks));
+
+    /// <summary>How long the group may settle before the write.</summary>
+    public TimeSpan Pause => Patience / 4;
+
+    /// <summary>The voters that a change has not reached, if that is how the run fails; otherwise null.</summary>
+    public IReadOnlyList<NodeId>? Voters { get; private set; }
+
+    /// <summary>The task that costs too much, if that is how the run fails; otherwise null.</summary>
+    public Overrun? Overrun { get; private set; }
+
+    /// <summary>
+    /// Whether Raft promises progress: no disk is lost, a majority is there, and elections have time (paper, section 5.6).
+    /// </summary>
+    public bool IsFair => Sketch.Options is var options
+        && options.ElectionTimeoutMin >= 3 * Broadcast && options.ElectionTimeoutMax - options.ElectionTimeoutMin >= 3 * Broadcast
+        && !Sketch.Moves.Any(static move => move is Move.Wipe or Move.Disk { Faults.Lie: true })
+        && (Away is []
+            || (2 * Away.Length < Sketch.Nodes && !ChangesMembers && Array.TrueForAll(Away, away => away.How.IsToleratedBy(options))));
+
+    /// <summary>Lets the group run by itself, and reports to it if it is stuck or costs too much.</summary>
+    public void Run(SimulatedGroup group, bool checksCost)
+    {
+        foreach (SimulatedNode node in group.Nodes)
+        {
+            if (node.DiskTrouble != DiskTrouble.None)
+            {
+                group.Inject(new MachineFault.Disk(node.Id, DiskFaults.None));
+            }
+
+            FaultInjector.Revive(node);
+        }
+
+        Array.ForEach(Away, away => away.How.Begin(group, group.Nodes[away.Node - 1]));
+        if (WhyStuck(group) is { } stuck && group.Violations.Count == 0)
+        {
+            group.Report(new Violation(SafetyProperty.Liveness, group.World.Now, "a majority is healed", stuck));
+        }
+        else if (checksCost && Away is [] && CalmCheck.Fits(group))
+        {
+            foreach (SimulatedNode stranger in group.Nodes.Where(node => group.Leader?.Core!.Membership.Contains(node.Id) == false))
+            {
+                stranger.Crash();
+            }
+
+            CalmCheck calm = new(group, Patience);
+            calm.Run();
+            Overrun = calm.Overrun;
+        }
+    }
+
+    private string? WhyStuck(SimulatedGroup group)
+    {
+        (long written, bool hasRead) = (0, false);
+        if (Array.Exists(Away, static away => away.How == Absence.Stalled))
+        {
+            // Only a write shows a leader that its disk has stalled.
+            Write(static _ => { });
+        }
+
+        group.World.RunUntil(() => group.Violations.Count > 0, Pause);
+        return this switch
+        {
+            _ when !Await(() => written > 0, () => Write(answer => written = Math.Max(written, answer.Index))) => "no write is answered",
+            _ when !Await(HaveApplied) => "a member does not catch up",
+
+            // A read makes the leader send, which would hide a member that it has forgotten.
+            _ when !Await(() => hasRead, Read) => "no read is answered",
+            _ when ChangesMembers && !Await(HasSettled) => "the members are still changing",
+            _ => null,
+        };
+
+        void Write(Action<ProposalAnswer> applied) => AtLeader(leader => group.Propose(leader, KeyValueCommand.Set(Key, "1"), answer =>
+        {
+            if (answer.Outcome == ProposalOutcome.Applied)
+            {
+                applied(answer);
+            }
+        }));
+
+        void Read() => AtLeader(leader => group.Read(
+            leader, KeyValueQuery.Get(Key), ReadConsistency.Linearizable, answer => hasRead |= answer.Outcome == ReadOutcome.Answered));
+
+        void AtLeader(Action<NodeId> call)
+        {
+            if (group.Leader is { } leader)
+            {
+                call(leader.Id);
+            }
+        }
+
+        bool HaveApplied() => group.Leader is { Core: { } leader } && group.Nodes
+            .Where(node => leader.Membership.Contains(node.Id) && !Array.Exists(Away, away => away.Node == node.Id.Number))
+            .All(node => node.Core?.LastApplied >= written);
+
+        bool HasSettled()
+        {
+            RaftNode? leader = group.Leader?.Core;
+            bool hasSettled = leader is { Membership: { IsJoint: false, Joining.IsEmpty: true } }
+                && leader.MembershipIndex <= leader.CommitIndex;
+            Voters = hasSettled || leader is null ? null : [.. leader.Membership.Voters.Union(leader.Membership.Joining)];
+            return hasSettled;
+        }
+
+        bool Await(Func<bool> condition, Action? call = null)
+        {
+            for (TimeSpan end = group.World.Now + Patience; group.World.Now < end;)
+            {
+                call?.Invoke();
+                if (group.World.RunUntil(() => group.Violations.Count > 0 || condition(), Sketch.Options.ElectionTimeoutMax))
+                {
+                    return true;
+                }
+            }
+
+            return false;
+        }
+    }
+}

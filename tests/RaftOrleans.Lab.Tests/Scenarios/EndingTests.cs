@@ -1,0 +1,135 @@
+using RaftOrleans.Consensus;
+using RaftOrleans.Simulation;
+using RaftOrleans.Verification;
+
+namespace RaftOrleans.Lab.Tests;
+
+/// <summary>The last steps of the file of a stuck or costly run ask nothing that a correct node cannot do.</summary>
+[Tier(Tier.Gate)]
+public sealed class EndingTests
+{
+    private static readonly SketchTarget Stuck = new(SafetyProperty.Liveness, null) { PlainOptions = PaperPreset.PlainElections };
+    private static readonly Sketch Empty = new(3, RaftOptions.Default, []);
+
+    public static TheoryData<int> Tasks => [.. Enum.GetValues<CalmTask>().Select(static task => (int)task)];
+
+    /// <summary>The shrinking of a failure of the built-in node has no other node that could object.</summary>
+    [Fact]
+    public void The_real_node_passes_the_ending_after_any_part_of_a_run()
+    {
+        int files = 0;
+        foreach (Sketch sketch in Enumerable.Range(1, 150).Select(PartOfRun))
+        {
+            SketchRun run = new(sketch, null, null);
+            Assert.Null(run.FindViolation(SafetyProperty.Cost));
+            if (run.Ending is { } ending)
+            {
+                files++;
+                FoundFile file =
+                    new(Stuck, sketch.Nodes, sketch.Options, MoveSteps.Of(run.Steps)) { Ending = EndingSteps.Of(ending, null) };
+                Assert.True(Run(file).Held, file.Write(null, []));
+            }
+        }
+
+        Assert.InRange(files, 100, 150);
+    }
+
+    [Theory]
+    [InlineData("Crashed")]
+    [InlineData("Isolated")]
+    [InlineData("Deaf")]
+    [InlineData("Stalled")]
+    public void A_minority_may_stay_away_and_a_majority_may_not(string how)
+    {
+        Absence absence = Enum.Parse<Absence>(how);
+        Sketch sketch = Empty with { Moves = [new Move.Fire(1), new Move.StayAway(1, absence)] };
+        SketchEnding ending = new(sketch);
+
+        Assert.True(ending.IsFair);
+        Assert.Null(new SketchRun(sketch, null, null).FindViolation(SafetyProperty.Liveness));
+        Assert.True(Run(new FoundFile(Stuck, 3, sketch.Options, []) { Ending = EndingSteps.Of(ending, null) }).Held);
+        Assert.False(new SketchEnding(sketch with { Nodes = 2 }).IsFair);
+    }
+
+    [Theory]
+    [MemberData(nameof(Tasks))]
+    public void The_steps_of_a_task_hold_with_its_bound_and_fail_with_less(int number)
+    {
+        CalmTask task = (CalmTask)number;
+        CostBounds bounds = new(Empty.Options, ExactSchedule.Latency(TimeSpan.Zero), ExactSchedule.WriteTime, peers: 2);
+        int size = KeyValueCommand.Set(CalmCheck.Key, "1").Length;
+        CostBound bound = task switch
+        {
+            CalmTask.Rest => bounds.Rest(),
+            CalmTask.Read => bounds.Read(),
+            CalmTask.FollowerRead => bounds.FollowerRead(),
+            CalmTask.Writes => bounds.Writes(5, size),
+            CalmTask.Transfer => bounds.Transfer(),
+            _ => bounds.Repair(6, size, 0),
+        };
+
+        Assert.True(RunWith(bound).Held, RunWith(bound).ToJson());
+        Assert.Contains(RunWith(bound with { Messages = 1 }).Expectations, static one => one.Verdict == ScenarioVerdict.Broken);
+        Assert.Equal(task == CalmTask.Rest, RunWith(bound with { Time = TimeSpan.FromMilliseconds(1) }).Held);
+
+        ScenarioResult RunWith(CostBound limit) => Run(new FoundFile(Stuck, 3, Empty.Options, [])
+        {
+            Ending = EndingSteps.Of(new SketchEnding(Empty), new Overrun(task, 5, limit)),
+        });
+    }
+
+    [Fact]
+    public void An_impossible_step_is_no_sign_of_a_stuck_group()
+    {
+        FoundFile file = new(Stuck, 3, Empty.Options, []) { Ending = ["crash: leader\n    for: 1s"] };
+
+        Assert.False(Run(file).Held);
+        Assert.Equal(FileObstacle.NotShown, file.Try(out _));
+    }
+
+    [Fact]
+    public void A_file_that_a_correct_node_fails_too_is_rejected()
+    {
+        FoundFile file =
+            new(Stuck with { Bug = BrokenRule.Find("30") }, 3, Empty.Options, []) { Ending = ["expect: { term: { atLeast: 9 } }"] };
+
+        Assert.Equal(FileObstacle.FailsWithCorrectNode, file.Try(out _));
+        Assert.Equal(FileObstacle.TooLong, (file with { Steps = [.. Enumerable.Repeat("fire: n1", Scenario.MaxSteps)] }).Try(out _));
+    }
+
+    [Fact]
+    public void Only_the_simulator_counts_messages_and_bytes()
+    {
+        // The command has 9 bytes, and two followers get and acknowledge it.
+        const string text = """
+            exact: true
+            steps:
+              - when: { leader: agreed }
+              - wait: 10ms
+              - mark: before
+              - set: { key: x, value: 1 }
+              - wait: 5ms
+            expect:
+              - messages: { since: before, exactly: 4 }
+              - bytes: { since: before, exactly: 18 }
+            """;
+        Scenario scenario = ScenarioFile.Parse(text, "costs");
+
+        Assert.Equal(["simulated"], scenario.Worlds);
+        Assert.Equal(
+            ["the nodes sent 4 messages", "the nodes sent 18 bytes"],
+            ScenarioRunner.RunSimulated(scenario).Expectations.Skip(1).Select(static one => one.Found));
+    }
+
+    private static ScenarioResult Run(FoundFile file) => ScenarioRunner.RunSimulated(ScenarioFile.Parse(file.Write(null, []), "found"));
+
+    private static Sketch PartOfRun(int seed)
+    {
+        SearchPlan plan = new SwarmSearchOptions().PlanOf(seed) with { FaultTime = TimeSpan.FromMilliseconds(600) };
+        MoveRecorder? recorder = null;
+        SearchRun.Execute(plan, null, new SearchObserver { AtBegin = group => group.Inputs = recorder = new MoveRecorder(group) });
+        DeterministicRandom random = new((ulong)seed);
+        IEnumerable<Move> moves = recorder!.Moves.Where(move => move is not Move.Clock && random.Chance(0.9));
+        return new Sketch(plan.Nodes, plan.Options, [.. moves.Take(random.NextInt32(300))]);
+    }
+}

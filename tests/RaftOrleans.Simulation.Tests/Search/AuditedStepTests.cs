@@ -1,0 +1,105 @@
+using RaftOrleans.Consensus;
+using RaftOrleans.Verification;
+
+namespace RaftOrleans.Simulation.Tests;
+
+/// <summary>The rules that no bug of a node's rules can break. The test shows the audit a node that lacks a step which is due.</summary>
+public sealed class AuditedStepTests
+{
+    private static readonly NodeId Id = NodeId.Of(1);
+    private readonly List<string> _conflicts = [];
+
+    [Fact]
+    public void A_node_that_takes_no_snapshot_when_one_is_due_breaks_compaction()
+    {
+        (RaftNode node, GroupAudit audit) = Lead(Membership.Of(Id));
+        node.ChangeOptions(node.Options with { SnapshotEntries = 1 }, default);
+
+        for (int turn = 0; turn < 10; turn++)
+        {
+            audit.Took(node, InputSource.Host, null, new NodeOutput());
+        }
+
+        Assert.EndsWith("(rule 'compaction')", Assert.Single(_conflicts), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_write_that_changes_nothing_breaks_its_rule()
+    {
+        (RaftNode node, GroupAudit audit) = Lead(Membership.Of(Id));
+        node.Propose(1, KeyValueCommand.Set("x", "1"), default);
+        NodeOutput output = Turn(node, audit);
+
+        audit.Took(node, InputSource.Host, null, output);
+
+        Assert.Equal(["it writes to its disk again (rule 'stored')"], _conflicts);
+    }
+
+    [Fact]
+    public void A_leader_that_stays_after_its_removal_breaks_its_rule()
+    {
+        NodeId other = NodeId.Of(2);
+        (RaftNode node, GroupAudit audit) = Lead(Membership.Of(Id));
+        node.ChangeMembership(1, new MembershipChange { Voters = [other], AtOnce = true }, default);
+        Store(node, audit, Turn(node, audit));
+        Turn(node, audit, Acknowledge());
+        node.ChangeMembership(2, new MembershipChange { Removed = [Id] }, default);
+        Store(node, audit, Turn(node, audit));
+        Assert.Empty(_conflicts);
+
+        // It would step down in the turn that the test leaves out.
+        audit.Took(node, InputSource.Message, Acknowledge(), new NodeOutput());
+
+        Assert.Equal(["it still leads (rule 'removed leader')"], _conflicts);
+
+        Message Acknowledge()
+        {
+            AppendEntriesReply reply = new(other, Id, node.Term, true, node.Log.LastIndex, default, 0);
+            node.Receive(reply, default);
+            return reply;
+        }
+    }
+
+    private static NodeOutput Turn(RaftNode node, GroupAudit audit, Message? taken = null)
+    {
+        NodeOutput output = new();
+        node.Collect(output);
+        audit.Took(node, taken is null ? InputSource.Caller : InputSource.Message, taken, output);
+        return output;
+    }
+
+    private static void Store(RaftNode node, GroupAudit audit, NodeOutput output)
+    {
+        while (output.Write is { } write)
+        {
+            node.StorageCompleted(write.Ticket, default);
+            output = Turn(node, audit);
+        }
+    }
+
+    private (RaftNode Node, GroupAudit Audit) Lead(Membership members)
+    {
+        RaftNode node = new(Id, members, RaftOptions.Default, PersistentState.Empty, new KeyValueStore(), 1, default);
+        GroupAudit audit = new(members, (_, conflict) => _conflicts.Add(conflict));
+        audit.Started(node, new FaithfulMachine(node));
+        node.Campaign(isForced: true, default);
+        Store(node, audit, Turn(node, audit));
+        return (node, audit);
+    }
+
+    /// <summary>Its disk has whatever the node has.</summary>
+    private sealed class FaithfulMachine(RaftNode node) : IAuditedMachine
+    {
+        public TimeSpan Now => default;
+
+        public HardState Stored => new(node.Term, node.VotedFor);
+
+        public bool IsDiskIdle => true;
+
+        public bool IsWatched => false;
+
+        public bool HasQuickState => true;
+
+        public bool Holds(LogPosition position) => true;
+    }
+}
