@@ -21,7 +21,11 @@ public sealed partial class SimulatedLab
     internal IReadOnlyDictionary<string, SimulatedGroup> Groups => _runner.Groups;
 
     /// <summary>Seed and commands up to the latest moment that is known. Only in a turn.</summary>
-    internal RunRecording KnownRun => _known is { } known && known.Time > _world.Now ? known : Record();
+    internal RunRecording KnownRun => _known is { } known && IsBefore(known) ? known : Record();
+
+    /// <summary>A run by hand may take no time at all, so events and commands count too.</summary>
+    private bool IsBefore(RunRecording run) =>
+        _world.Now < run.Time || (_world.Now == run.Time && (_world.Events < run.Events || _world.Repetitions > 0));
 
     /// <summary>Opens a saved run at a moment, with time stopped. Later commands are repeated until a user does something else.</summary>
     /// <param name="time">The moment; null for the end.</param>
