@@ -23,16 +23,15 @@ group:
 seed: 1
 
 steps:
-  - pick: { top: n1, a: n2, b: n3, c: n4, d: n5, e: n6, f: n7 }
-    say: n1 is the node at the top of the figure, and n2 to n7 are the followers (a) to (f). All start with the logs shown there.
+  - say: n1 is the node at the top of the figure, and n2 to n7 are the followers (a) to (f). All start with the logs shown there.
   - expect: { copies: { entry: "9", term: 6, exactly: 4 } }
     within: 0s
     stop: logs
     ask: Compare the logs. What is the last entry that could have been committed?
-    say: Entry 9 of term 6 is on four of seven nodes, and so are the entries before it. The others cannot be committed.
+    say: Entry 9 of term 6 is on four of seven nodes, and so are the entries before it. The later ones cannot have been committed yet.
     notes: |
       Compare by index and term: two entries are the same only if both are equal.
-  - campaign: { node: f, forced: true }
+  - campaign: { node: n7, forced: true }
     stop: longest
     ask: n7's log is longer than most. Can n7 win an election?
     say: n7 starts an election in term 8.
@@ -41,14 +40,14 @@ steps:
   - expect: { leader: none }
     within: 0s
     say: n7 is not elected. Its last entry is from term 3, and theirs are from later terms, however short their logs are.
-  - campaign: { node: top, forced: true }
+  - campaign: { node: n1, forced: true }
     stop: leader
     ask: Now n1 is about to start an election. Which nodes will vote for it?
     say: n1 starts an election in term 9.
     if: { term: { of: n1, exactly: 9 } }
-  - expect: { leader: top }
+  - expect: { leader: n1 }
     say: n2, n3, n6 and n7 can vote for n1. n4 and n5 cannot, because their own logs are more up to date.
-  - expect: { term: { of: top, exactly: 9 } }
+  - expect: { term: { of: n1, exactly: 9 } }
     within: 0s
     say: The figure shows term 8, because it leaves out the election that n7 has just lost.
   - expect: { logs: equal }

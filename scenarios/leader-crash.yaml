@@ -24,9 +24,9 @@ steps:
     as: L
     stop: crash
     ask: The leader is about to crash. How will the followers notice?
-    say: The leader's process crashes. The followers are not notified.
+    say: The leader's process crashes. The followers are not notified, and notice only that it is silent.
     notes: |
-      They notice only that it is silent. There is no other sign of a crash in Raft.
+      There is no other sign of a crash in Raft.
       Point at the arcs around the nodes: each is the time that a follower still waits.
   - expect: { leader: { not: L } }
     stop: election

@@ -5,7 +5,7 @@ title: The in-memory storage loses a node's records when a silo fails
 lesson: |
   Orleans' in-memory storage keeps records in grains, and these live on silos. It survives the crash of a node, because that only
   changes the state of the node's grain. It does not survive the loss of a silo. The records on that silo are gone, and the node is
-  activated elsewhere with the same name and an empty disk. Raft's model does not allow for this kind of amnesia. Here A and B are the
+  activated elsewhere with the same name and an empty disk. Raft's model does not allow for this kind of amnesia. Here L and B are the
   majority that holds a write, B loses its records, and B and C are a majority that knows nothing of it. So this storage is suitable
   only for a single silo or for demonstrations. To avoid the problem, use files or a storage provider that outlives silos. A silo that
   is lost takes arbitrary records with it; here only those of B are lost.
@@ -22,14 +22,14 @@ seed: 1
 steps:
   - when: { leader: agreed }
     say: Three nodes, which are grains, have a leader.
-  - pick: { A: leader, B: follower, C: follower }
-    say: A is the leader.
+  - pick: { L: leader, B: follower, C: follower }
+    say: L is the leader.
   - set: { key: early, value: 1 }
     say: The group is working normally.
   - isolate: C
     say: C is cut off.
   - set: { key: choice, value: juice }
-    say: A and B hold the write, and the client is told that it is safe.
+    say: L and B hold the write, and the client is told that it is safe.
   - isolate: all
     say: All nodes are cut off from each other.
   - loseRecords: B
@@ -37,7 +37,7 @@ steps:
   - expect: { log: { of: B, exactly: 0 } }
     within: 0s
     say: B has lost all its state.
-  - partition: [[A], [B, C]]
+  - partition: [[L], [B, C]]
     say: B and C can reach each other again.
   - expect: { leader: C }
     say: B has voted for C, which does not hold the write. Before, it would have refused.

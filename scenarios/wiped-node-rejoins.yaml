@@ -20,7 +20,7 @@ steps:
   - when: { leader: agreed }
     say: Three nodes have elected a leader.
   - set: { key: choice, value: juice }
-    say: A client writes a value, which F may have promised to keep.
+    say: A client writes a value, which a follower may have promised to keep.
   - pick: { L: leader, F: follower, G: follower }
     say: F is the node that will lose its disk.
   - wipe: F

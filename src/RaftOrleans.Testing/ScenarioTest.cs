@@ -45,7 +45,7 @@ internal static class ScenarioTest
 
         // The steps state a violation, beside the logs that show it.
         string Summary(ExpectationResult broken) => broken.IsViolation
-            ? $"{scenario.Source}, {broken.Place} (line {broken.Line}): expected that {broken.Expected}; see BROKEN below"
+            ? $"{scenario.Source}, {broken.Place} (line {broken.Line}): expected that {broken.Told}; see BROKEN below"
             : $"{scenario.Source}, {broken}";
     }
 

@@ -126,7 +126,7 @@ public sealed class FlippedScenarioTests
         "the highest commit index of L and F does not grow",
         "no safety property is violated")]
     [InlineData("no-quorum", "quorum-too-small", "the highest commit index does not grow")]
-    [InlineData("isolated-leader-read", "read-unconfirmed", "the read of 'choice' via n2 (L) is not answered", "the history is linearizable")]
+    [InlineData("isolated-leader-read", "read-unconfirmed", "the read of 'choice' via n2 is not answered", "the history is linearizable")]
     [InlineData("duplicates-and-reordering", "always-truncate", "no safety property is violated")]
     [InlineData("member-added-as-learner", "learners-counted", "at least 20 writes are acknowledged after the mark 'two'")]
     [InlineData("retried-write-once", "no-duplicate-suppression", "key 'safe' holds [1,2] on all", "the history is linearizable")]
@@ -154,7 +154,7 @@ public sealed class FlippedScenarioTests
     [Theory]
     [InlineData("all-restart", typeof(ScenarioAction.Process), "the highest commit index is exactly 0")]
     [InlineData("leader-crash", typeof(ScenarioAction.Process), "a node other than L is the leader")]
-    [InlineData("split-leader-in-minority", typeof(ScenarioAction.Partition), "'set choice = \"tea\" via n2 (L)' is of unknown outcome")]
+    [InlineData("split-leader-in-minority", typeof(ScenarioAction.Partition), "'set choice = \"tea\" via n2' is of unknown outcome")]
     [InlineData("no-quorum", typeof(ScenarioAction.Partition), "no write is acknowledged after the mark 'split'")]
     [InlineData("cloudflare-plain", typeof(ScenarioAction.Cut), "at least 1 election is won after the mark 'cut'")]
     [InlineData("cloudflare-prevote", typeof(ScenarioAction.Cut), "the commit index of F does not grow after the mark 'cut'")]
@@ -164,13 +164,13 @@ public sealed class FlippedScenarioTests
     [InlineData(
         "retried-write-once",
         typeof(ScenarioAction.Link),
-        "'append 1 to key 'safe' as command 1 of session 'S' via n2 (L)' is of unknown outcome")]
+        "'append 1 to key 'safe' as command 1 of session 'S' via n2' is of unknown outcome")]
     [InlineData("options-while-running", typeof(ScenarioAction.ChangeOptions), "the snapshot index of the leader is at least 20")]
     [InlineData("leader-with-stuck-disk", typeof(ScenarioAction.Disk), "a node other than L is the leader")]
     [InlineData("flow-control-busy", typeof(ScenarioAction.Disk), "is refused by a busy leader")]
     [InlineData(
         "member-added-as-voter", typeof(ScenarioAction.Link), "the longest pause in writes after the mark 'voter' is at least 700ms")]
-    [InlineData("follower-read", typeof(ScenarioAction.Isolate), "the read of 'choice' via n3 (F) is not answered")]
+    [InlineData("follower-read", typeof(ScenarioAction.Isolate), "the read of 'choice' via n3 is not answered")]
     [InlineData("lease-read-and-drift", typeof(ScenarioAction.Clock), "by lease is answered with a stale state")]
     [InlineData("slow-follower-needs-snapshot", typeof(ScenarioAction.TakeSnapshot), "the snapshot index of the leader is at least 100")]
     [InlineData("clogged-links", typeof(ScenarioAction.Clogging), "a node other than L is the leader")]

@@ -17,7 +17,7 @@ internal sealed record WatchedStep(IReadOnlyList<WatchedEvent> Events, bool IsCo
         IsComplete && Events.Count < MaxEvents,
         [
             .. Nodes.Append(next.Node!).GroupBy(static node => node.After.Status.Id.Number).OrderBy(static same => same.Key)
-                .Select(same => same.First() with { After = same.Last().After, FirstWritten = same.Min(node => node.FirstWritten) }),
+                .Select(same => same.First() with { After = same.Last().After }),
         ]);
 }
 
@@ -65,13 +65,11 @@ internal enum EventFate
     Duplicated,
 }
 
-/// <param name="FirstWritten">The index from which on the entries of its log are new.</param>
-internal sealed record WatchedNode(string Group, NodeMoment Before, NodeMoment After, long FirstWritten);
+internal sealed record WatchedNode(string Group, NodeMoment Before, NodeMoment After);
 
 /// <param name="LastTerm">The term of the last log entry.</param>
-/// <param name="LastTermStart">The first index of that term; 0 if it is unknown.</param>
-internal sealed record NodeMoment(NodeStatus Status, long LastTerm, long LastTermStart)
+/// <param name="Terms">Null for a node that does not run, and from a silo of an earlier release.</param>
+internal sealed record NodeMoment(NodeStatus Status, long LastTerm, LogTerms? Terms)
 {
-    public static NodeMoment Of(NodeStatus status, RaftLog log) =>
-        new(status, log.Last.Term, log.LastIndex >= log.FirstIndex ? log.FirstIndexOfTermAt(log.LastIndex) : 0);
+    public static NodeMoment Of(NodeStatus status, RaftLog log) => new(status, log.Last.Term, log.Terms());
 }

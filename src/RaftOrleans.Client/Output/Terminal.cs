@@ -110,6 +110,9 @@ internal sealed class Terminal
         }
     }
 
+    /// <summary>Whether a line is printed without a break.</summary>
+    public bool Fits(string line) => !_host.OutputIsTerminal || line.Length <= _host.Columns;
+
     /// <summary>Writes text from outside, which may have several lines.</summary>
     public void Lines(string text, string indent = "")
     {

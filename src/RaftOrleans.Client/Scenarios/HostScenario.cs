@@ -10,6 +10,7 @@ internal static class HostScenario
     {
         RaftConnection host = await run.ConnectAsync(cancellation);
         string? route = null;
+        Dictionary<string, string?> told = [];
         try
         {
             await foreach (ScenarioUpdate update in host.RunScenarioAsync(request, cancellation))
@@ -22,17 +23,21 @@ internal static class HostScenario
                             scenario, start.World, request.Seed!.Value, Watch(run.Settings, start), $"{host.Target}");
                         break;
                     case { Step: { } step }:
+                        told[step.Place] = update.Telling?.Expected;
                         teller?.Tell(step with { Telling = update.Telling });
                         break;
                     case { Repeat: { } reason }:
                         teller?.Repeat(reason);
+                        told.Clear();
                         break;
                     case { Stop: { } stop }:
                         await teller!.WaitAsync(stop, cancellation);
                         await host.PostAsync<ControlAnswer>($"{route}/continue", new NoRequest(), cancellation);
                         break;
                     case { Result: { } result, Record: var record }:
-                        return record?.AddTo(result) ?? result;
+                        IEnumerable<ExpectationResult> expectations =
+                            result.Expectations.Select(one => one with { Told = told.GetValueOrDefault(one.Place) ?? one.Expected });
+                        return (record?.AddTo(result) ?? result) with { Expectations = [.. expectations] };
                     case { Error: { } error }:
                         throw CommandException.Unavailable(error, "run it again, or without the host: --on simulated, --on orleans");
                     default:

@@ -181,7 +181,7 @@ internal sealed class ScenarioCommands : ICommandGroup
         string what = $"{scenario.Name} does not hold with seed {result.Seed}";
         bool isViolation = first.IsViolation || first.Found == result.Violation?.Words;
         return CommandException.Failed(
-            isTold && isViolation ? what : Diagnostic.Because(what, $"the scenario expects that {first.Expected}, but {found}"),
+            isTold && isViolation ? what : Diagnostic.Because(what, $"the scenario expects that {first.Told}, but {found}"),
             $"see {first.Place} at {scenario.Source}:{first.Line}{more}{(result.Hint is { } hint ? $"; {hint}" : "")}");
     }
 

@@ -9,8 +9,10 @@ internal static class ReplayStory
     /// <param name="end">The time of the violation; null for a run without one.</param>
     public static void Print(Terminal terminal, IEnumerable<TraceStep> trace, TimeSpan? end)
     {
-        List<TraceStep> steps = [.. trace.TakeWhile(step => end is null || (step.Time <= end && step.Event != TraceEvents.Violation))];
-        List<(TimeSpan Time, string Text)> lines = Lines(steps);
+        IReadOnlyList<NodeFact> facts = new FactReader().Read(
+            trace.TakeWhile(step => end is null || (step.Time <= end && step.Event != TraceEvents.Violation)));
+        List<TraceStep> steps = [.. facts.OfType<NodeFact.Happens>().Select(static fact => fact.Step)];
+        List<(TimeSpan Time, string Text)> lines = Lines(facts, GroupChanges(steps));
         if (lines.Count > MaxLines)
         {
             terminal.Line($"  ({Words.Count(lines.Count - MaxLines, "earlier line")} left out)");
@@ -43,79 +45,73 @@ internal static class ReplayStory
 
     private static string DescribeChange(TraceStep step) => IsOfMembers(step) ? Narrator.Members(step) : Narrator.Snapshot(step);
 
-    private static List<(TimeSpan Time, string Text)> Lines(List<TraceStep> trace)
+    private static List<(TimeSpan Time, string Text)> Lines(IReadOnlyList<NodeFact> facts, IEnumerable<TraceStep> groupChanges)
     {
         List<(TimeSpan Time, string Text)> lines = [];
-        HashSet<(NodeId Node, long Term)> leaders = [];
         (long First, long Last, int Line) commits = (0, 0, -1);
         (TimeSpan Time, int Lines)? network = null;
         List<TraceStep> links = [];
 
         // Votes are many, and only those of the last leader can have caused the violation just now.
-        long lastTerm = trace.Max(static step => step.State is { Role: Role.Leader } state ? state.Term : (long?)null) ?? 0;
-        RunWitness witness = new();
-        HashSet<TraceStep> changes = new(GroupChanges(trace), ReferenceEqualityComparer.Instance);
-        foreach (TraceStep step in trace)
+        long lastTerm = facts.OfType<NodeFact.Leads>().Max(static leader => (long?)leader.Term) ?? 0;
+        HashSet<TraceStep> changes = new(groupChanges, ReferenceEqualityComparer.Instance);
+        foreach (NodeFact fact in facts)
         {
-            witness.Take(step);
+            TraceStep step = fact.Step;
             if (step.Event == TraceEvents.Network && network == (step.Time, lines.Count))
             {
                 // One fault changes several links, each in a step of its own.
                 links.Add(step);
                 lines[^1] = (step.Time, string.Join("; ", Narrator.Network(links)));
             }
-            else if ((changes.Contains(step) ? DescribeChange(step) : Describe(step, lastTerm, witness)) is { } text)
+            else if (fact is NodeFact.Commits { AsLeader: true, Entries: var entries } && entries.Last > commits.Last)
+            {
+                // Commits that follow each other share a line.
+                long first = commits.Last + 1;
+                if (lines.Count > 0 && commits.Line == lines.Count - 1)
+                {
+                    first = commits.First;
+                    lines.RemoveAt(commits.Line);
+                }
+
+                commits = (first, entries.Last, lines.Count);
+                lines.Add((step.Time, $"{fact.Node} commits {new EntryRange(first, entries.Last, null)} in term {fact.Term}"));
+            }
+            else if ((changes.Contains(step) ? DescribeChange(step) : Describe(fact, lastTerm)) is { } text)
             {
                 lines.Add((step.Time, text));
                 network = step.Event == TraceEvents.Network ? (step.Time, lines.Count) : null;
                 links = [step];
-            }
-
-            if (step.State is not { Role: Role.Leader } state)
-            {
-                continue;
-            }
-
-            if (leaders.Add((step.Node, state.Term)))
-            {
-                lines.Add((step.Time, $"{step.Node} is elected leader of term {state.Term}"));
-            }
-
-            if (state.Commit > commits.Last)
-            {
-                // Commits that follow each other share a line.
-                bool continues = commits.Line == lines.Count - 1;
-                if (continues)
-                {
-                    lines.RemoveAt(commits.Line);
-                }
-
-                commits = (continues ? commits.First : commits.Last + 1, state.Commit, lines.Count);
-                string entries = commits.First == commits.Last ? $"entry {commits.Last}" : $"entries {commits.First} to {commits.Last}";
-                lines.Add((step.Time, $"{step.Node} commits {entries} in term {state.Term}"));
             }
         }
 
         return lines;
     }
 
-    private static string? Describe(TraceStep step, long lastTerm, RunWitness witness) => step.Event switch
+    private static string? Describe(NodeFact fact, long lastTerm) => fact switch
+    {
+        NodeFact.Leads => $"{fact.Node} is elected leader of term {fact.Term}",
+        NodeFact.Votes { Step: { IsPreVote: false, State: { } voter } } when voter.Term == lastTerm =>
+            $"{fact.Node} votes for {fact.Step.Peer} in term {voter.Term}; its own log "
+            + (voter.Length == 0 ? "is empty" : $"ends at entry {voter.Length} of term {voter.LastTerm}"),
+        NodeFact.ChangesLog { Removed.IsEmpty: false } change => Narrator.Log(change),
+        NodeFact.InstallsSnapshot => Narrator.Snapshot(fact.Step),
+        NodeFact.Strays stray => stray.Words,
+        NodeFact.Happens(var step) => Describe(step),
+        _ => null,
+    };
+
+    private static string? Describe(TraceStep step) => step.Event switch
     {
         TraceEvents.Crash => $"{step.Node} crashes",
         TraceEvents.Restart => $"{step.Node} restarts from its disk",
         TraceEvents.Start when step.Time > TimeSpan.Zero => $"{step.Node} starts with an empty disk",
         TraceEvents.Pause => $"{step.Node} is paused",
         TraceEvents.Resume => $"{step.Node} continues",
-        TraceEvents.Wipe => $"{witness.Wiped(step)} loses its disk",
-        TraceEvents.Network when witness.HealsNothing(step) => null,
+        TraceEvents.Wipe => $"{step.Node} loses its disk",
         TraceEvents.Network => Narrator.Network(step),
         TraceEvents.Disk or TraceEvents.Clock => Narrator.Machine(step),
-        nameof(TraceKind.SnapshotInstalled) => Narrator.Snapshot(step),
         nameof(TraceKind.TransferStarted) or nameof(TraceKind.TransferEnded) => Narrator.Transfer(step),
-        nameof(TraceKind.LogTruncated) => witness.ExplainRemoval(step),
-        nameof(TraceKind.VoteGranted) when step is { IsPreVote: false, State: { } voter } && voter.Term == lastTerm =>
-            $"{step.Node} votes for {step.Peer} in term {voter.Term}; its own log "
-            + (voter.Length == 0 ? "is empty" : $"ends at entry {voter.Length} of term {voter.LastTerm}"),
-        _ => witness.Suspicion(step),
+        _ => null,
     };
 }

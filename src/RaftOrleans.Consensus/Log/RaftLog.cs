@@ -204,6 +204,10 @@ public sealed class RaftLog
         return term == Base.Term ? Base.Index : 0;
     }
 
+    /// <param name="known">An earlier result, which is returned while it is still true; or null.</param>
+    internal LogTerms Terms(LogTerms? known = null) =>
+        known?.Base == Base && _termStarts.SequenceEqual(known.Starts) ? known : new LogTerms(Base, [.. _termStarts]);
+
     private static int SlotOf(long index) => (int)((index - 1) % SegmentLength);
 
     private int SegmentOf(long index) => (int)(((index - 1) / SegmentLength) - _firstSegment);

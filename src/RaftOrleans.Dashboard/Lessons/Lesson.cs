@@ -73,7 +73,19 @@ public sealed class Lesson
 
         // After the violation the search only heals the faults.
         TraceStep[] trace = [.. run.Trace.TakeWhile(step => step.Time < end || (step.Time == end && step.Event != TraceEvents.Violation))];
-        SortedDictionary<TimeSpan, List<LessonLine>> told = Tell(trace, new LessonNarrator(isBusy: true, isAlone: true, isBroken: run.Run.Rule is not null));
+        LessonNarrator narrator = new(isBusy: true, isAlone: true, isBroken: run.Run.Rule is not null);
+        SortedDictionary<TimeSpan, List<LessonLine>> told = [];
+        List<TimedFact> facts = [];
+        FactReader reader = new();
+        int steps = 0;
+        foreach (IGrouping<TimeSpan, TraceStep> atOnce in trace.GroupBy(static step => step.Time))
+        {
+            IReadOnlyList<NodeFact> read = reader.Read(atOnce);
+            steps += atOnce.Count();
+            facts.AddRange(read.Select(fact => new TimedFact(fact, steps)));
+            Add(told, atOnce.Key, narrator.Tell(read));
+        }
+
         foreach (Operation operation in conflict?.Operations ?? [])
         {
             Add(told, new TimeSpan(operation.Return ?? operation.Call), [new LessonLine(LessonTexts.Conflicting(operation), LessonTexts.Clients)]);
@@ -87,18 +99,19 @@ public sealed class Lesson
         // The end matters most.
         IReadOnlyList<string> title = [run.Run.Rule is { } rule ? LessonTexts.Broken(rule) : LessonTexts.Search(run.Run.Plan.Seed)];
         List<LessonMoment> moments = [];
-        int steps = 0;
+        steps = 0;
         foreach ((TimeSpan time, List<LessonLine> lines) in told)
         {
-            while (steps < trace.Length && trace[steps].Time <= time)
+            int before = steps;
+            for (; steps < trace.Length && trace[steps].Time <= time; steps++)
             {
-                steps++;
+                before += trace[steps].Time < time ? 1 : 0;
             }
 
-            moments.Add(new LessonMoment(time, title, false, lines) { StepCount = steps });
+            moments.Add(new LessonMoment(time, title, false, lines) { StepCount = steps, FirstStep = before });
         }
 
-        return new Lesson(LessonStops.Name([.. moments.TakeLast(MostMoments)], trace), 0, trace, TimeSpan.Zero);
+        return new Lesson(LessonStops.Name([.. moments.TakeLast(MostMoments)], facts), 0, trace, TimeSpan.Zero);
     }
 
     /// <summary>Index of the latest moment up to now; -1 before the first.</summary>
@@ -147,17 +160,6 @@ public sealed class Lesson
         return _history.Show(from, now);
     }
 
-    private static SortedDictionary<TimeSpan, List<LessonLine>> Tell(IEnumerable<TraceStep> trace, LessonNarrator narrator)
-    {
-        SortedDictionary<TimeSpan, List<LessonLine>> told = [];
-        foreach (IGrouping<TimeSpan, TraceStep> atOnce in trace.GroupBy(static step => step.Time))
-        {
-            Add(told, atOnce.Key, narrator.Tell([.. atOnce]));
-        }
-
-        return told;
-    }
-
     /// <summary>Adds lines to a moment, each once.</summary>
     private static void Add(SortedDictionary<TimeSpan, List<LessonLine>> told, TimeSpan time, IEnumerable<LessonLine> lines)
     {
@@ -198,6 +200,12 @@ public sealed record LessonMoment(TimeSpan Time, IReadOnlyList<string> Sayings, 
     /// <summary>The question that is asked here, before the next moment answers it; or null.</summary>
     public string? Question { get; init; }
 
+    /// <summary>The answer to the latest question that the lesson has asked by itself; null at all other moments.</summary>
+    internal string? Answer { get; init; }
+
+    /// <summary>What the step of the scenario does that begins here, as a clause; or null.</summary>
+    internal string? Deed { get; init; }
+
     /// <summary>Notes for the speaker, or null.</summary>
     public string? Notes { get; init; }
 }
@@ -211,6 +219,11 @@ public sealed record LessonLine(string Words, string? Section = null, bool? Hold
     /// <summary>Whether it is one of many small events, such as a vote, that are told together.</summary>
     public bool IsSmall { get; init; }
 
+    /// <summary>
+    /// Whether a question or an expectation may be about it. Only the author of a narrated file can tell it in its place.
+    /// </summary>
+    internal bool IsKey { get; init; }
+
     /// <summary>The event of the node that it tells, as in a trace; null for other lines.</summary>
     internal string? Event { get; init; }
 
@@ -221,7 +234,7 @@ public sealed record LessonLine(string Words, string? Section = null, bool? Hold
     internal IReadOnlyList<NodeId>? Nodes { get => _nodes.Value; init => _nodes = new(value); }
 
     /// <summary>Whether a sentence of the author names all its nodes. Then the line would say the same again.</summary>
-    internal bool IsSaidBy(string saying) => Nodes?.All(node => NameSearch.Names(saying, node)) == true;
+    internal bool IsSaidBy(string saying) => !IsKey && Nodes?.All(node => NameSearch.Names(saying, node)) == true;
 }
 
 /// <summary>The speed at which a lesson plays: users need time to see messages and to read.</summary>
@@ -241,7 +254,8 @@ public static partial class LessonPace
     /// <summary>The time to read a moment.</summary>
     public static TimeSpan ToRead(LessonMoment moment)
     {
-        int characters = moment.Lines.Sum(static line => line.Words.Length) + (moment.IsSaidNow ? moment.Sayings.Sum(static saying => saying.Length) : 0);
+        int characters = moment.Lines.Sum(static line => line.Words.Length) + (moment.Answer?.Length ?? 0)
+            + (moment.IsSaidNow ? moment.Sayings.Sum(static saying => saying.Length) : 0);
         TimeSpan time = First + (characters * PerCharacter);
         return time < Longest ? time : Longest;
     }

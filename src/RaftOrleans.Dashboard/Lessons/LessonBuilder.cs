@@ -11,7 +11,9 @@ internal sealed class LessonBuilder
 
     private readonly ScenarioResult _result;
     private readonly LessonNarrator _narrator;
-    private readonly LessonNames _names;
+    private readonly Scenario _scenario;
+    private readonly FactReader _reader = new();
+    private readonly List<TimedFact> _facts = [];
     private readonly List<LessonMoment> _moments = [];
     private IReadOnlyList<string> _sayings;
     private int _told;
@@ -25,9 +27,8 @@ internal sealed class LessonBuilder
 
     private LessonBuilder(Scenario scenario, ScenarioResult result)
     {
-        _result = result;
+        (_scenario, _result) = (scenario, result);
         _narrator = new LessonNarrator(isBusy: scenario.Workload is not null, isBroken: scenario.Group.BrokenRule is not null);
-        _names = new LessonNames(result.Names);
         _sayings = [scenario.ChangeText ?? scenario.Title];
     }
 
@@ -44,7 +45,7 @@ internal sealed class LessonBuilder
 
         foreach (TimelineEntry entry in isSafety[true].Where(static entry => entry.Verdict is not null))
         {
-            builder.Tell(entry, new ScenarioStep { Action = new ScenarioAction.Expect(new ScenarioFact.IsSafe()) }, isExpectation: false);
+            builder.Tell(entry, new ScenarioStep { Action = new ScenarioAction.Expect(new ScenarioFact.IsSafe()) }, isExpectation: true);
         }
 
         if (result.Points is [.., var last])
@@ -55,11 +56,11 @@ internal sealed class LessonBuilder
         // Until the author's first notes the speaker sees what the scenario is about.
         int start = Math.Min(builder._start, builder._moments.Count - 1);
         LessonMoment opening = builder._moments[start];
-        builder._moments[start] = opening with { Notes = opening.Notes ?? builder._names.Resolve(scenario.Introduction) };
+        builder._moments[start] = opening with { Notes = opening.Notes ?? builder.Resolve(scenario.Introduction) };
         return LessonFolding.Fold(
             builder._moments.Exists(static moment => moment.Stop is not null)
                 ? builder._moments
-                : LessonStops.Add(builder._moments, result, start, builder._end ?? builder._moments.Count - 1),
+                : LessonStops.Add(builder._moments, builder._facts, result, start, builder._end ?? builder._moments.Count),
             start);
     }
 
@@ -75,41 +76,47 @@ internal sealed class LessonBuilder
             _end ??= _moments.Count;
         }
 
-        if (entry.Question is { } question)
-        {
-            _sayings = [_names.Resolve(question)];
-            Add(begun, []);
-            Mark(step, entry, isQuestion: true);
-        }
+        Ask(entry, step, begun);
 
         // What the step does at once belongs to its sentence. What it waits for comes after that.
-        RunPoint atOnce = begun with { Commands = done.Commands };
-        RunPoint now = done.Events == begun.Events ? done : begun;
+        string? deed = _scenario.IsByHand && done.Time == begun.Time ? entry.Report?.Deed : null;
+        _narrator.TellsAll = deed is not null;
+        RunPoint atOnce = deed is null ? begun with { Commands = done.Commands } : done;
+        RunPoint now = done.Events == begun.Events || deed is not null ? done : begun;
         List<LessonLine> lines = [];
         _first = _told;
         _isChecking = step.Action is ScenarioAction.Expect;
-        while (TakeEvent(atOnce) is var (point, steps))
+        while (TakeEvent(atOnce) is var (point, more))
         {
-            now = point;
-            lines.AddRange(_narrator.Tell(steps));
+            now = deed is null ? point : now;
+            lines.AddRange(more);
         }
 
-        if (entry.Verdict is null && IsSeenInNoNode(step.Action))
+        _narrator.TellsAll = false;
+        if (entry.Verdict is null && IsSeenInNoNode(step.Action) && (deed is null || entry.Say is not null))
         {
-            lines.Add(new LessonLine(LessonCheckTexts.Of(step.Action, entry, _names.Strip)) { Nodes = entry.Report?.Nodes });
+            lines.Add(new LessonLine(LessonCheckTexts.Of(step.Action, entry)) { Nodes = entry.Report?.Nodes });
         }
 
         if (entry.Hint is not null)
         {
-            lines.AddRange(entry.Remarks.Select(remark => new LessonLine($"{Words.Sentence(_names.Strip(remark))}.")));
+            lines.AddRange(entry.Remarks.Select(static remark => new LessonLine($"{Words.Sentence(remark)}.")));
         }
 
+        int told = _moments.Count;
         if (entry.Say is { } say)
         {
-            _sayings = [say == step.Say ? _names.Resolve(say) : _names.Strip(say)];
+            _sayings = [Resolve(say)];
             lines.RemoveAll(line => line.IsSaidBy(_sayings[0]));
             Add(now, lines, isSaidNow: true);
             Mark(step, entry, isQuestion: false);
+        }
+        else if (deed is not null)
+        {
+            // In a run by hand the author has chosen every event, so each is a step of the lesson.
+            _sayings = [Prose.Sentence(deed)];
+            lines.RemoveAll(static line => line.Event == TraceEvents.Client);
+            Add(now, lines, isSaidNow: true);
         }
         else if (lines.Count > 0)
         {
@@ -117,14 +124,34 @@ internal sealed class LessonBuilder
             _moments[^1] = _moments[^1] with { IsSilent = true };
         }
 
+        if (told < _moments.Count)
+        {
+            _moments[told] = _moments[told] with { Deed = entry.Report?.Deed };
+        }
+
         TellUntil(done);
         _isChecking = false;
+        TellVerdict(entry, step, done);
+    }
+
+    private void Ask(TimelineEntry entry, ScenarioStep step, RunPoint begun)
+    {
+        if (entry.Question is { } question)
+        {
+            _sayings = [Resolve(question)];
+            Add(begun, []);
+            Mark(step, entry, isQuestion: true);
+        }
+    }
+
+    private void TellVerdict(TimelineEntry entry, ScenarioStep step, RunPoint done)
+    {
         if (entry.Verdict is { } verdict)
         {
-            // The success of a step is worth a line only if the author speaks of it. What is checked at the end always is.
+            // In a narrated file, the success of a step is worth a line only if the author speaks of it, or checks it at the end.
             bool isSmall = verdict == ScenarioVerdict.Held && entry.Say is null && _end is null;
-            string words = LessonCheckTexts.Of(step.Action, entry, _names.Strip);
-            Check(done, new LessonLine(words, null, verdict == ScenarioVerdict.Held) { IsSmall = isSmall });
+            LessonLine check = new(LessonCheckTexts.Of(step.Action, entry), null, verdict == ScenarioVerdict.Held);
+            Check(done, check with { IsSmall = isSmall, IsKey = !_scenario.IsNarrated && step.Action is ScenarioAction.Expect });
         }
     }
 
@@ -155,9 +182,9 @@ internal sealed class LessonBuilder
 
     private void TellUntil(RunPoint end)
     {
-        for (_first = _told; TakeEvent(end) is var (point, steps); _first = _told)
+        for (_first = _told; TakeEvent(end) is var (point, told); _first = _told)
         {
-            LessonLine[] lines = [.. _narrator.Tell(steps).Distinct()];
+            LessonLine[] lines = [.. told.Distinct()];
             if (lines.Length > 0 && _moments is [.., { IsSaidNow: false, Question: null, Lines: [_, ..] } last]
                 && last.Lines.Concat(lines).All(static line => line.IsSmall) && last.Lines.Count + lines.Length <= MostLines)
             {
@@ -170,8 +197,8 @@ internal sealed class LessonBuilder
         }
     }
 
-    /// <summary>The steps of the next event or command, up to a point of the run; null if there is none.</summary>
-    private (RunPoint Point, IReadOnlyList<TraceStep> Steps)? TakeEvent(RunPoint end)
+    /// <summary>The lines of the next event or command, up to a point of the run; null if there is none.</summary>
+    private (RunPoint Point, IEnumerable<LessonLine> Lines)? TakeEvent(RunPoint end)
     {
         if (_told >= _result.Points.Count)
         {
@@ -190,15 +217,20 @@ internal sealed class LessonBuilder
             _told++;
         }
 
-        return (point, [.. _result.Trace.Skip(first).Take(_told - first).Where(step => !_isChecking || !IsOfClient(step))]);
+        IEnumerable<TraceStep> steps = _result.Trace.Skip(first).Take(_told - first);
+        NodeFact[] facts = [.. _reader.Read(steps).Where(fact => !_isChecking || !IsOfClient(fact.Step))];
+        _facts.AddRange(facts.Select(fact => new TimedFact(fact, _told)));
+        return (point, _narrator.Tell(facts).Select(line => _scenario.IsNarrated ? line with { IsKey = false } : line));
     }
 
     private void Add(RunPoint point, IReadOnlyList<LessonLine> lines, bool isSaidNow = false)
     {
         IEnumerable<LessonLine[]> pages = lines.Count == 0 ? [[]] : lines.Distinct().Chunk(MostLines);
-        foreach (LessonLine[] page in pages)
+        foreach ((int place, LessonLine[] page) in pages.Index())
         {
-            _moments.Add(new LessonMoment(point.Time, _sayings, isSaidNow, page) { Point = point, StepCount = _told, FirstStep = _first });
+            // The further lines of a step by hand must not move under the heading of the next.
+            LessonLine[] shown = place > 0 && _scenario.IsByHand ? [.. page.Select(static line => line with { IsKey = true })] : page;
+            _moments.Add(new LessonMoment(point.Time, _sayings, isSaidNow, shown) { Point = point, StepCount = _told, FirstStep = _first });
             isSaidNow = false;
         }
     }
@@ -210,9 +242,12 @@ internal sealed class LessonBuilder
         {
             Stop = isQuestion || entry.Question is null ? step.Stop : null,
             Question = isQuestion ? _sayings[0] : null,
-            Notes = step.Notes is { } notes && entry.Say == step.Say ? _names.Resolve(notes) : null,
+            Notes = step.Notes is { } notes && entry.Telling?.IsPrepared == true ? Resolve(notes) : null,
         };
     }
+
+    /// <summary>A lesson comes after its run, so it also knows the names that a later step gives.</summary>
+    private string Resolve(string text) => NamedNodes.Resolve(text, _result.Names);
 
     private static bool IsOfClient(TraceStep step) => step.Event is TraceEvents.Client or nameof(TraceKind.ReadConfirmed) or nameof(TraceKind.ReadRefused);
 

@@ -74,7 +74,8 @@ internal sealed class LessonFolding
     }
 
     private bool IsFolded(LessonMoment moment, LessonMoment next) =>
-        moment is { IsSaidNow: false, Question: null } && moment.Lines.All(static line => line.Holds is null || line.IsSmall)
+        moment is { IsSaidNow: false, Question: null, Answer: null }
+        && moment.Lines.All(static line => !line.IsKey && (line.Holds is null || line.IsSmall))
         && (moment.IsSilent || moment.Lines.All(line => IsMinor(line, moment) || IsRepeated(line)) || (next.IsSaidNow && moment.StepCount == next.StepCount));
 
     /// <summary>Whether a line can be left out: it is small or repeated, or the latest sentence of the author has said it. Each leader is worth a line.</summary>

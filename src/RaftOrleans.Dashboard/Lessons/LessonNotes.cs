@@ -22,6 +22,6 @@ internal sealed record LessonNotes(string Title, string Place, string Said, IRea
             next);
     }
 
-    private static string Sentence(LessonMoment moment) =>
-        moment.IsSaidNow || moment.Question is not null || moment.Lines.Count == 0 ? moment.Sayings[0] : moment.Lines[0].Words;
+    private static string Sentence(LessonMoment moment) => moment.Answer
+        ?? (moment.IsSaidNow || moment.Question is not null || moment.Lines.Count == 0 ? moment.Sayings[0] : moment.Lines[0].Words);
 }

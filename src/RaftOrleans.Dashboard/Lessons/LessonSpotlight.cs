@@ -10,21 +10,19 @@ public static class LessonSpotlight
         IReadOnlyList<string> sayings = moment.IsSaidNow || moment.Question is not null ? moment.Sayings : [];
         IEnumerable<NamedMessage> messages = sayings.SelectMany(saying => SentBy(saying, sample))
             .Concat(moment.Lines.SelectMany(line => MessagesOf(line, sample.Status)));
-        return Spotlight.Of([.. sayings, .. moment.Lines.Select(static line => line.Words)], sample.Status, logs)
+        return Spotlight.Of([.. sayings, moment.Answer ?? "", .. moment.Lines.Select(static line => line.Words)], sample.Status, logs)
             .With([.. messages.Reverse().DistinctBy(static message => (message.From, message.To)).Reverse()]);
     }
 
-    /// <summary>The message that the line about a step tells, or null.</summary>
-    internal static NamedMessage? MessageOf(TraceStep step) => step.Event switch
+    /// <summary>The message that the line about a fact tells, or null.</summary>
+    internal static NamedMessage? MessageOf(NodeFact fact) => fact switch
     {
-        nameof(TraceKind.ElectionStarted) or TraceEvents.Role when step.State?.Role == Role.Candidate => new(step.Node, NodeId.None, ClusterTexts.AsksForVote),
-        nameof(TraceKind.ElectionStarted) => new(step.Node, NodeId.None, ClusterTexts.AsksForPreVote),
-        nameof(TraceKind.VoteGranted) =>
-            new(step.Node, step.Peer, step.IsPreVote ? ClusterTexts.GivesPreVote : ClusterTexts.LegendVoteReply),
-        nameof(TraceKind.VoteReceived) => new(step.Peer, step.Node, ClusterTexts.LegendVoteReply),
-        nameof(TraceKind.VoteRefused) or nameof(TraceKind.AppendRefused) => new(step.Node, step.Peer, ClusterTexts.LegendRefusal),
-        nameof(TraceKind.SnapshotSent) => new(step.Node, step.Peer, ClusterTexts.Snapshot),
-        TraceEvents.Send => new(step.Node, NodeId.None, ClusterTexts.LegendAppend),
+        NodeFact.Stands stands => new(fact.Node, NodeId.None, stands.IsPreVote ? ClusterTexts.AsksForPreVote : ClusterTexts.AsksForVote),
+        NodeFact.Votes => new(fact.Node, fact.Step.Peer, fact.Step.IsPreVote ? ClusterTexts.GivesPreVote : ClusterTexts.LegendVoteReply),
+        NodeFact.CountsVote => new(fact.Step.Peer, fact.Node, ClusterTexts.LegendVoteReply),
+        NodeFact.RefusesVote or NodeFact.RefusesEntries => new(fact.Node, fact.Step.Peer, ClusterTexts.LegendRefusal),
+        NodeFact.SendsEntries => new(fact.Node, NodeId.None, ClusterTexts.LegendAppend),
+        { Step.Event: nameof(TraceKind.SnapshotSent) } => new(fact.Node, fact.Step.Peer, ClusterTexts.Snapshot),
         _ => null,
     };
 

@@ -6,82 +6,125 @@ namespace RaftOrleans.Web.Dashboard;
 public sealed record LessonStop(string Name, int Place);
 
 /// <summary>
-/// Stops for a run whose author has set none: the first fault, the next leader, what it commits, the repair and the end. Each asks a
-/// question before its event.
+/// Stops for a run whose author has set none: the first fault, the next election, what is committed, the repair and the end. Each asks a
+/// question before its event, and has its answer before the next one asks.
 /// </summary>
 internal static class LessonStops
 {
     private const int Most = 6;
 
     /// <param name="start">Index of the moment with which the lesson begins.</param>
-    /// <param name="end">Index of the first check after the last step.</param>
+    /// <param name="end">Index of the first check after the last step; the number of moments if there is none.</param>
     /// <returns>The moments, with a new one for each question.</returns>
-    public static IReadOnlyList<LessonMoment> Add(IReadOnlyList<LessonMoment> moments, ScenarioResult result, int start, int end)
+    public static IReadOnlyList<LessonMoment> Add(
+        IReadOnlyList<LessonMoment> moments, IReadOnlyList<TimedFact> facts, ScenarioResult result, int start, int end)
     {
-        List<LessonMoment> all = [.. moments];
-        foreach ((string name, int place) in Find(moments, result.Trace, start, end).OrderByDescending(static stop => stop.Place))
+        facts = [.. facts.TakeWhile(one => end > 0 && one.StepCount <= moments[end - 1].StepCount)];
+        LessonQuestions questions = new(facts);
+        List<(string Name, int Place, LessonQuestion Question, int Answered)> stops = [];
+        foreach ((string name, int place, TimedFact fact) in Find(moments, facts, start, end))
         {
+            if (stops is not [.., var last] || last.Answered < place)
+            {
+                LessonQuestion question = questions.About(fact, moments[place]);
+                stops.Add(
+                    (name, place, question, place + moments.Skip(place).TakeWhile(one => one.StepCount < question.StepCount).Count()));
+            }
+        }
+
+        if (end > start && moments.Skip(end).SelectMany(static moment => moment.Lines).Any(static line => line.Holds is not null))
+        {
+            stops.Add(("end", end, AboutEnd(result), moments.Count - 1));
+        }
+
+        List<LessonMoment> all = [.. moments];
+        foreach ((string name, int place, LessonQuestion question, int answered) in Enumerable.Reverse(stops))
+        {
+            for (int open = place; open <= answered && !all[open].IsSaidNow; open++)
+            {
+                all[open] = all[open] with { Sayings = [question.Text] };
+            }
+
+            all[answered] = all[answered] with { Answer = question.Answer };
+
             // The question shows the state before the event.
-            string question = LessonTexts.Question(name);
             int first = Math.Max(1, moments[place].FirstStep);
             RunPoint point = all[place - 1].Point is { } before && result.Points[first - 1].IsBefore(before) ? before : result.Points[first - 1];
-            all.Insert(place, new LessonMoment(point.Time, [question], false, []) { Point = point, StepCount = first, Stop = name, Question = question });
+            all.Insert(place,
+                new(point.Time, [question.Text], false, []) { Point = point, StepCount = first, Stop = name, Question = question.Text });
         }
 
         return all;
     }
 
     /// <summary>Names the stops of a run without adding questions.</summary>
-    public static IReadOnlyList<LessonMoment> Name(IReadOnlyList<LessonMoment> moments, IReadOnlyList<TraceStep> trace)
+    public static IReadOnlyList<LessonMoment> Name(IReadOnlyList<LessonMoment> moments, IReadOnlyList<TimedFact> facts)
     {
-        Dictionary<int, string> names = Find(moments, trace, 0, moments.Count - 1).ToDictionary(static stop => stop.Place, static stop => stop.Name);
+        int end = moments.Count - 1;
+        Dictionary<int, string> names = Find(moments, facts, 0, end).ToDictionary(static stop => stop.Place, static stop => stop.Name);
+        if (end > 0)
+        {
+            names[end] = "end";
+        }
+
         return [.. moments.Select((moment, place) => moment with { Stop = names.GetValueOrDefault(place) })];
     }
 
-    private static IReadOnlyList<(string Name, int Place)> Find(IReadOnlyList<LessonMoment> moments, IReadOnlyList<TraceStep> trace, int start, int end)
+    private static LessonQuestion AboutEnd(ScenarioResult result)
     {
-        int begun = moments[start].StepCount;
-        int fault = Next(begun, static step => FaultOf(step) is not null);
-        int from = fault < 0 ? begun : fault;
-        int election = Next(from, static step => step.Event == nameof(TraceKind.ElectionStarted));
-        int repair = fault < 0 ? -1 : Next(from, static step => step is { Event: TraceEvents.Restart or TraceEvents.Resume } or { Event: TraceEvents.Network, IsFaulty: false });
-        (string Name, int Step, string? Told)[] found =
-        [
-            (fault < 0 ? "" : FaultOf(trace[fault])!, fault, null),
-            ("members", Next(begun, static step => step.Event == nameof(TraceKind.MembershipChanged)), null),
-            ("election", election, nameof(TraceKind.ElectionStarted)),
-            ("commit", Next(election < 0 ? from : election, static step => step is { Event: TraceEvents.Commit, State.Role: Role.Leader }), TraceEvents.Commit),
-            ("snapshot", Next(from, static step => step.Event == nameof(TraceKind.SnapshotSent)), nameof(TraceKind.SnapshotSent)),
-            ("repair", repair, null),
-            ("conflict", Next(from, static step => step is { Event: nameof(TraceKind.LogTruncated), Why: null }), nameof(TraceKind.LogTruncated)),
-        ];
-
-        return
-        [
-            .. found.Where(static stop => stop.Step >= 0).Select(stop => (stop.Name, Place: PlaceOf(stop.Step, stop.Told)))
-                .Where(stop => stop.Place > start && stop.Place < end).OrderBy(static stop => stop.Place).DistinctBy(static stop => stop.Place).Take(Most - 1),
-            .. end > start ? [(trace[^1].Event == TraceEvents.Violation ? "violation" : "end", end)] : ((string, int)[])[],
-        ];
-
-        int Next(int after, Func<TraceStep, bool> isIt)
+        string verdict = result.Held ? "Yes." : "No.";
+        if (result.Expectations is [var only])
         {
-            for (int i = after; i < trace.Count; i++)
-            {
-                if (isIt(trace[i]))
-                {
-                    return i;
-                }
-            }
-
-            return -1;
+            return new LessonQuestion($"The run is over. Is it true that {only.Told}?", verdict, 0);
         }
 
-        // The question needs an answer, so it waits for a moment that tells such an event.
-        int PlaceOf(int step, string? told) => moments.TakeWhile(moment => moment.StepCount <= step || (told is not null && !Tells(moment, step, told))).Count();
-
-        bool Tells(LessonMoment moment, int step, string told) =>
-            moment.Lines.Any(line => line.Event == told) || (moment.IsSaidNow && moment.FirstStep <= step && NameSearch.Names(moment.Sayings[0], trace[step].Node));
+        int met = result.Expectations.Count(static one => one.Verdict == ScenarioVerdict.Held);
+        return new LessonQuestion(
+            "The run is over. Has it met all expectations?", $"{verdict} It has met {met} of {result.Expectations.Count}.", 0);
     }
+
+    private static IEnumerable<(string Name, int Place, TimedFact Fact)> Find(
+        IReadOnlyList<LessonMoment> moments, IReadOnlyList<TimedFact> facts, int start, int end)
+    {
+        // A question needs a moment that begins before its fact, and tells it.
+        List<(int Place, TimedFact Told)> told = [];
+        int place = 0;
+        foreach (TimedFact fact in facts)
+        {
+            while (place < end && moments[place].StepCount < fact.StepCount)
+            {
+                place++;
+            }
+
+            if (place > start && place < end && moments[place].FirstStep < fact.StepCount)
+            {
+                told.Add((place, fact));
+            }
+        }
+
+        int fault = Next(0, static fact => FaultOf(fact.Step) is not null);
+        int election = Next(fault, static fact => fact is NodeFact.Stands { Cause: not ElectionCause.PreVotes });
+        (string Name, int Found)[] stops =
+        [
+            (fault < 0 ? "" : FaultOf(told[fault].Told.Fact.Step)!, fault),
+            ("members", Next(0, static fact => fact is NodeFact.Happens { Step.Event: nameof(TraceKind.MembershipChanged) })),
+            ("election", election),
+            ("commit", Next(Math.Max(fault, election), static fact => fact is NodeFact.Commits { AsLeader: true })),
+            ("snapshot", Next(fault, static fact => fact.Step.Event == nameof(TraceKind.SnapshotSent))),
+            ("repair", fault < 0 ? -1 : Next(fault, IsRepair)),
+            ("conflict", Next(fault, IsConflict)),
+        ];
+        return stops.Where(static stop => stop.Found >= 0).Select(stop => (stop.Name, told[stop.Found].Place, told[stop.Found].Told))
+            .OrderBy(static stop => stop.Place).DistinctBy(static stop => stop.Place).Take(Most - 1);
+
+        int Next(int from, Func<NodeFact, bool> isIt) => told.FindIndex(Math.Max(0, from), one => isIt(one.Told.Fact));
+    }
+
+    private static bool IsRepair(NodeFact fact) =>
+        fact is NodeFact.Happens({ Event: TraceEvents.Restart or TraceEvents.Resume } or { Event: TraceEvents.Network, IsFaulty: false });
+
+    private static bool IsConflict(NodeFact fact) =>
+        fact is NodeFact.ChangesLog { Removed.IsEmpty: false, Step: { Event: nameof(TraceKind.LogTruncated), Why: null } };
 
     private static string? FaultOf(TraceStep step) => step switch
     {

@@ -16,7 +16,7 @@ public sealed class LogReader(ILabGroup group)
         _age = isSamePlace && _age < Patience ? _age + 1 : 0;
         LogRow[] rows = await Task.WhenAll(status.Nodes.Select(
             node => isSamePlace && _age > 0 && _last!.Rows.FirstOrDefault(row => IsSame(row.Node, node)) is { Problem: null } known
-                ? Task.FromResult(known with { Node = node })
+                ? Task.FromResult(known with { Node = LogRows.AsOnDisk(node, first, known.Lines) })
                 : ReadAsync(node, first, columns, cancellation)));
         return _last = new LogWindow(first, columns, rows);
     }
@@ -58,7 +58,9 @@ public sealed class LogReader(ILabGroup group)
     internal Task<LogWindow> ReadNewestAsync(GroupStatus status, int columns, CancellationToken cancellation) =>
         ReadAsync(status, Math.Max(1, status.Nodes.Max(static node => node.LastIndex) - columns + 1), columns, cancellation);
 
+    /// <summary>A follower that replaces uncommitted entries by as many others shows that only by restarting its timer.</summary>
     private static bool IsSame(NodeStatus before, NodeStatus now) => before.Id == now.Id
+        && (now.CommitIndex >= now.LastIndex || before.ElectionAt == now.ElectionAt)
         && (before.Health, before.Term, before.FirstIndex, before.LastIndex, before.CommitIndex)
         == (now.Health, now.Term, now.FirstIndex, now.LastIndex, now.CommitIndex);
 
@@ -67,7 +69,7 @@ public sealed class LogReader(ILabGroup group)
 
     private async Task<LogRow> ReadAsync(NodeStatus node, long first, int columns, CancellationToken cancellation)
     {
-        if (first > node.LastIndex || first + columns <= node.FirstIndex)
+        if (node.Health != NodeHealth.Crashed && (first > node.LastIndex || first + columns <= node.FirstIndex))
         {
             return new LogRow(node, []);
         }
@@ -75,7 +77,7 @@ public sealed class LogReader(ILabGroup group)
         try
         {
             IReadOnlyList<LogLine> lines = await group.ReadLogAsync(node.Id, first, columns, cancellation);
-            return new LogRow(node, [.. lines.Where(line => line.Index < first + columns)]);
+            return new LogRow(LogRows.AsOnDisk(node, first, lines), [.. lines.Where(line => line.Index < first + columns)]);
         }
         catch (LabException failure)
         {

@@ -6,20 +6,17 @@ public sealed record LogWindow(long First, int Columns, IReadOnlyList<LogRow> Ro
 {
     public long Last => First + Columns - 1;
 
-    /// <summary>The log with which the others are compared, or null.</summary>
+    /// <summary>The leader's log, with which the others are compared; null while no node leads.</summary>
     public LogRow? Reference { get; } = ReferenceOf(Rows.Select(static row => row.Node)) is { } node ? Rows.First(row => row.Node == node) : null;
 
     public Membership Members { get; } = GroupMembers.Of(Rows.Select(static row => row.Node));
 
     /// <summary>
-    /// The node whose log the others will get: the leader, or without one the node with the most complete log, which all would elect
-    /// (paper, section 5.4.1).
+    /// The running leader of the highest term, or null. Without one, no log is the right one: several can win an election, and the
+    /// longest may not be among them (paper, section 5.4.1).
     /// </summary>
-    public static NodeStatus? ReferenceOf(IEnumerable<NodeStatus> nodes) => nodes
-        .OrderByDescending(static node => node is { Health: NodeHealth.Running, Role: Role.Leader } ? node.Term : 0)
-        .ThenByDescending(static node => node.CommitIndex)
-        .ThenByDescending(static node => node.LastIndex)
-        .FirstOrDefault();
+    public static NodeStatus? ReferenceOf(IEnumerable<NodeStatus> nodes) =>
+        nodes.Where(static node => node is { Health: NodeHealth.Running, Role: Role.Leader }).MaxBy(static node => node.Term);
 
     /// <summary>The same part at an earlier moment. Of the entries that came after the status, only a leader has its own.</summary>
     public LogWindow At(GroupStatus status) => new(
@@ -30,15 +27,21 @@ public sealed record LogWindow(long First, int Columns, IReadOnlyList<LogRow> Ro
     public LogCell Cell(LogRow row, long index)
     {
         LogLine? line = row.At(index);
-        LogLine? expected = Reference?.At(index);
-        LogCellState state = line is not null
-            ? expected is not null && expected.Term != line.Term ? LogCellState.Different
-                : expected is null && index > Reference?.Node.LastIndex ? LogCellState.Different
-                : LogCellState.Same
-            : index < row.Node.FirstIndex ? LogCellState.Compacted
-            : row.Problem is null && index <= Reference?.Node.LastIndex ? LogCellState.Missing
-            : LogCellState.Empty;
-        return new LogCell(state, line);
+
+        // A node in a later term takes nothing from this leader any more.
+        LogRow? leader = Reference?.Node.Term >= row.Node.Term ? Reference : null;
+        LogCellState state = line switch
+        {
+            null when index < row.Node.FirstIndex => LogCellState.Compacted,
+            null when row.Problem is null && index <= leader?.Node.LastIndex => LogCellState.Missing,
+            null => LogCellState.Empty,
+            _ when leader?.At(index) is { } expected => expected.Term == line.Term ? LogCellState.Same : LogCellState.Different,
+
+            // The leader may have appended an entry of its own term since its status was read.
+            _ when index > leader?.Node.LastIndex && line.Term != leader.Node.Term => LogCellState.Different,
+            _ => LogCellState.Same,
+        };
+        return new LogCell(state, line) { IsUnsynced = line is not null && row.Node.HasOnlyInMemory(index) };
     }
 }
 
@@ -64,7 +67,11 @@ public sealed record LogRow(NodeStatus Node, IReadOnlyList<LogLine> Lines, strin
     }
 }
 
-public readonly record struct LogCell(LogCellState State, LogLine? Line);
+public readonly record struct LogCell(LogCellState State, LogLine? Line)
+{
+    /// <summary>Whether the entry is only in the node's memory, so that it does not count for a commit yet.</summary>
+    internal bool IsUnsynced { get; init; }
+}
 
 /// <summary>A place of a log, compared with <see cref="LogWindow.Reference"/>.</summary>
 public enum LogCellState

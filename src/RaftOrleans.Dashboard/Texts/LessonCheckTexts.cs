@@ -4,24 +4,23 @@ namespace RaftOrleans.Web.Dashboard;
 internal static class LessonCheckTexts
 {
     /// <param name="action">The action of the step, or null.</param>
-    /// <param name="rename">Gives the nodes in the runner's words the names of the ring.</param>
-    public static string Of(ScenarioAction? action, TimelineEntry entry, Func<string, string> rename)
+    public static string Of(ScenarioAction? action, TimelineEntry entry)
     {
-        string found = rename(entry.Found ?? "").Split('\n')[0].TrimEnd('.', ':');
+        string found = (entry.Found ?? "").Split('\n')[0].TrimEnd('.', ':');
         if (entry.Verdict == ScenarioVerdict.Broken)
         {
-            return $"Expected: {rename(entry.What)}. But {found}.";
+            return $"Expected: {entry.What}. But {found}.";
         }
 
         if (action is not null && entry.Report?.Outcome is { } outcome)
         {
-            return Of(action, outcome, rename);
+            return Of(action, outcome);
         }
 
-        return entry.Verdict is null ? Prose.Sentence(rename(entry.Report?.Deed ?? entry.What)) : Found(action, found);
+        return entry.Verdict is null ? Prose.Sentence(entry.Report?.Deed ?? entry.What) : Found(action, found);
     }
 
-    private static string Of(ScenarioAction action, StepOutcome outcome, Func<string, string> rename) => outcome switch
+    private static string Of(ScenarioAction action, StepOutcome outcome) => outcome switch
     {
         StepOutcome.Written(var index) => $"The client is told that its write was applied as entry {index}.",
         StepOutcome.WriteTimedOut => "The client gets no answer in time. It cannot know whether its write was applied.",
@@ -30,7 +29,7 @@ internal static class LessonCheckTexts
         StepOutcome.Leads(var node, var term) => $"{node} leads in term {term}.",
         StepOutcome.LongestPause(var time) => $"The longest pause in writes lasted {Rough(time)}.",
         StepOutcome.Values(var key, var reads) =>
-            Prose.Sentence(string.Join("; ", reads.Select(read => $"a read of '{key}' on {rename(read.Where)} {read.Result}"))),
+            Prose.Sentence(string.Join("; ", reads.Select(read => $"a read of '{key}' on {read.Where} {read.Result}"))),
         _ => throw new ArgumentException($"{outcome.GetType().Name} has no words", nameof(outcome)),
     };
 

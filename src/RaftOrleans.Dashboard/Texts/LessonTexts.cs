@@ -43,25 +43,6 @@ public static partial class LessonTexts
 
     public static string Search(long seed) => $"Run {seed} of the search";
 
-    /// <summary>The question at a stop that the run itself has given. The picture still shows the moment before the event.</summary>
-    public static string Question(string stop) => stop switch
-    {
-        "crash" => "A node is about to crash. What will the others do?",
-        "pause" => "A process is about to freeze without noticing. What will the others do?",
-        "wipe" => "A node is about to lose its disk. What role can it still play in the group?",
-        "network" => "The network is about to get a fault. Which nodes will still reach a majority?",
-        "disk" => "A disk is about to get a fault. What can the node still promise the others?",
-        "clock" => "A clock is about to go wrong. Which of the rules depend on time?",
-        "members" => "The members of the group are about to change. Whose votes count during the change?",
-        "election" => "A node is about to start an election. Who will vote for it?",
-        "commit" => "The leader has new entries. How many nodes must hold one before it is committed?",
-        "snapshot" => "A follower needs entries that the leader no longer has. What can the leader send?",
-        "repair" => "A fault is about to be repaired. What does a returning node need to catch up on?",
-        "conflict" => "Two logs differ. Whose entries will be replaced?",
-        "violation" => "This bug is about to break one of Raft's guarantees. Which one?",
-        _ => "Was any acknowledged write lost?",
-    };
-
     /// <summary>The name of a stop for people.</summary>
     public static string Stop(string name) => name.Length == 1 ? $"({name})" : Words.Sentence(name.Replace('-', ' '));
 
@@ -129,16 +110,20 @@ public static partial class LessonTexts
 
     public static string VoteArrived(TraceStep step) => $"{step.Peer}'s vote reaches {step.Node}, which is still a candidate.";
 
-    public static string Entries(TraceMessage message, IReadOnlyList<NodeId> receivers) =>
-        $"{message.From} sends {(message.Count == 1 ? "entry" : "entries from")} {message.Previous + 1}{(message.Count == 1 ? "" : " on")} to {Words.List(receivers)}.";
+    internal static string Sends(NodeFact.SendsEntries sent) => $"{sent.Node} sends {sent.Entries} to {Words.List(sent.Receivers)}.";
 
-    public static string Committed(TraceStep step) =>
-        $"{step.Node} learns that a majority holds entry {step.Index}, so the entry is committed.";
+    /// <param name="isBroken">Whether the nodes have a bug, so that they may count wrongly.</param>
+    internal static string Commit(NodeFact.Commits commit, bool isBroken) => commit switch
+    {
+        _ when isBroken => $"{commit.Node} treats {commit.Entries.End} as committed.",
+        { AsLeader: true } => $"{commit.Node} learns that a majority holds {commit.Entries.End}, so the entry is committed.",
+        _ => $"{commit.Node} learns from the leader that {commit.Entries.End} is committed.",
+    };
 
-    /// <summary>The same for nodes with a bug, which may count wrongly.</summary>
-    public static string TakesAsCommitted(TraceStep step) => $"{step.Node} treats entry {step.Index} as committed.";
+    internal static string Late(NodeFact.KeepsLog late) => $"A late message of {late.Step.Message!.From} with {late.Late} "
+        + $"reaches {late.Node}, which keeps its log up to entry {late.Step.State?.Length}.";
 
-    public static string LearnsCommit(TraceStep step) => $"{step.Node} learns from the leader that entry {step.Index} is committed.";
+    internal static string Lost(NodeFact loss) => $"{loss.Node} {FactClauses.Lost(loss)}, which its disk did not have.";
 
     /// <param name="isHeartbeat">Whether the message has no entries.</param>
     /// <param name="isLeading">Whether its sender still leads.</param>
@@ -153,8 +138,6 @@ public static partial class LessonTexts
         };
         return $"{step.Node} refuses {(isHeartbeat ? "a heartbeat" : "entries")} from {step.Peer} because {Cause(step)}.{next}";
     }
-
-    public static string Truncated(TraceStep step) => $"{RunWitness.Removal(step)}.";
 
     public static string Snapshot(TraceStep step) => $"{Narrator.Snapshot(step)}.";
 
@@ -230,10 +213,10 @@ public static partial class LessonTexts
     public static string Violation(Violation violation) =>
         $"{ChecksTexts.Name(violation.Property)} is violated: {Words.Entries(violation.Fact)}, but {Words.Entries(violation.Conflict.Split('\n')[0].TrimEnd(':'))}.";
 
-    public static string Violation(TraceStep step) => $"A safety property does not hold: {step.Why}.";
+    public static string Violation(TraceStep step) => $"A safety property does not hold: {Words.Entries(step.Why ?? "")}.";
 
     /// <summary>A step of a scenario, or the verdict of an expectation.</summary>
-    public static string Of(TimelineEntry entry) => LessonCheckTexts.Of(null, entry, static words => words);
+    public static string Of(TimelineEntry entry) => LessonCheckTexts.Of(null, entry);
 
     private static string Wants(TraceStep step, bool isTimer) => isTimer
         ? $"{step.Node}'s election timer runs out because {Cause(step)}."

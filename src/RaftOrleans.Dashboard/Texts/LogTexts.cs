@@ -28,12 +28,15 @@ public static class LogTexts
     [
         ("same committed", "1", "committed"),
         ("same open", "1", "not known to be committed"),
+        ("same open unsynced", "1", Unsynced),
         ("different open", "2", "differs from the leader's log"),
         ("missing", "", Missing),
         ("compacted", "", Compacted),
     ];
 
     public const string Missing = "not there yet";
+    internal const string Unsynced = "not on disk yet";
+    internal const string NoLeader = "No node leads, so no log is the one that the others must match.";
     public const string Compacted = "in the snapshot";
     public const string Different = "differs";
 
@@ -59,14 +62,23 @@ public static class LogTexts
         line.ReadWrite() is { IsSet: true, Value: var value } ? value.Trim('"') : line.Command;
 
     /// <summary>One short word for a narrow cell: the value of a write if it fits, otherwise the kind of the command.</summary>
-    public static string Word(LogLine line) => Value(line) is { Length: <= LongestWord } value ? value
-        : line.Kind == EntryKind.Membership ? "config"
-        : line.ReadWrite().Word ?? line.Command.Split(' ')[0].ToLowerInvariant();
+    public static string Word(LogLine line) => Value(line) switch
+    {
+        // The value of an initial entry repeats its term, which the cell shows already.
+        var value when value == $"term {line.Term}" => "",
+        { Length: <= LongestWord } value => value,
+        _ when line.Kind == EntryKind.Membership => "config",
+        _ => line.ReadWrite().Word ?? line.Command.Split(' ')[0].ToLowerInvariant(),
+    };
+
+    /// <summary>The same beside the term, where a bare number would look like another term.</summary>
+    internal static string Cell(LogLine line) => Word(line) is [>= '0' and <= '9', ..] ? VariableTexts.Command(line) : Word(line);
 
     /// <summary>For screen readers.</summary>
     public static string Describe(NodeId node, long index, LogCell cell) => cell switch
     {
         { Line: { } line } => $"{node}, entry {index}, term {line.Term}, {line.Command}, {(line.Committed ? "committed" : "not known to be committed")}"
+            + (cell.IsUnsynced ? $", {Unsynced}" : "")
             + (cell.State == LogCellState.Different ? ", differs from the leader's log" : ""),
         { State: LogCellState.Compacted } => $"{node}, entry {index}, {Compacted}",
         { State: LogCellState.Missing } => $"{node}, entry {index}, {Missing}",
@@ -98,7 +110,10 @@ public static class LogTexts
 
     public static string Term(long term, TimeSpan time) => $"Term {term}, appended by its leader at {Words.Seconds(time)}";
 
-    public static string Stored(IReadOnlyList<NodeId> nodes, int all) => $"Stored on {Names(nodes)}: {nodes.Count} of {all}";
+    public static string Stored(IReadOnlyList<NodeId> nodes, int all) =>
+        nodes.Count == 0 ? "Stored on no node" : $"Stored on {Names(nodes)}: {nodes.Count} of {all}";
+
+    internal static string InMemory(IReadOnlyList<NodeId> nodes) => $"Only in the memory of {Names(nodes)}";
 
     public static string Committed(IReadOnlyList<NodeId> nodes) =>
         nodes.Count == 0 ? "No node knows that it is committed" : $"Known to be committed by {Names(nodes)}";

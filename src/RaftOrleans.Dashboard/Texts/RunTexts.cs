@@ -19,6 +19,8 @@ public static class RunTexts
     internal const string ScenarioNotKept = "this scenario was too long for a link; open its file again on the Scenarios page";
     internal const string LinkedScenario = "the scenario in the link";
 
+    internal static string Untitled(int nodes) => $"A scenario with {Plural.Of(nodes, "node")}";
+
     internal static string NeedsOrleans(string name) =>
         $"{name} runs in the orleans world only, and a lesson plays in the simulated world; run it with raft scenario run, or add simulated to its 'worlds'";
 

@@ -6,6 +6,11 @@ public static class StoryTexts
     public const string Title = "What happened";
     public const string Nothing = "Nothing yet. Crash the leader and watch.";
 
+    internal const string Earlier = "The earlier questions and their answers";
+    internal const string Deleted = "The run is over, and its group has been deleted.";
+    internal const string ToDefault = "Go to the default group";
+    internal const string Unread = "Its log could not be read.";
+
     internal static string Stop(ScenarioStop stop) =>
         $"This is stop {stop.Number} of {stop.Count}. Press Enter in the console to continue.";
 

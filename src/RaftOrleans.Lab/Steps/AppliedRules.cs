@@ -1,7 +1,7 @@
 namespace RaftOrleans.Lab;
 
-/// <summary>Finds the rules that a node has followed in an event, from its input, its remarks, its messages, and its state before and after.</summary>
-internal sealed class AppliedRules(TraceStep cause, List<TraceStep> effects, WatchedNode node)
+/// <summary>Names the rules behind the facts of an event. A leader's progress is in no trace, and comes from its variables.</summary>
+internal sealed class AppliedRules(TraceStep cause, List<TraceStep> effects, WatchedNode node, IReadOnlyList<NodeFact> facts)
 {
     private NodeStatus Before => node.Before.Status;
 
@@ -11,26 +11,26 @@ internal sealed class AppliedRules(TraceStep cause, List<TraceStep> effects, Wat
 
     private IEnumerable<TraceMessage> Sent => effects.Where(static effect => effect.Event == TraceEvents.Send).Select(static effect => effect.Message!);
 
-    private bool HasCommitted => After.CommitIndex > Before.CommitIndex;
+    private bool HasCommitted => Has<NodeFact.Commits>();
 
-    private bool HasAppended => After.LastIndex > Before.LastIndex || node.After.LastTerm != node.Before.LastTerm;
+    private bool HasAppended => facts.Any(static fact => fact is NodeFact.ChangesLog { Added.IsEmpty: false });
 
     /// <summary>Names no rule for a node with a planted bug or a user's code, which may have had other reasons.</summary>
-    public static IReadOnlyList<PaperRule> Of(WatchedEvent happened) => happened switch
+    public static IReadOnlyList<PaperRule> Of(WatchedEvent happened, IReadOnlyList<NodeFact> facts) => happened switch
     {
         { HasStandardRules: false } or { Cause.Event: TraceEvents.Start or TraceEvents.Wipe } => [],
         { Cause.Event: TraceEvents.Crash or TraceEvents.Restart } => [PaperRule.Volatile],
         { Cause: { } cause, Node: { } node } =>
-            [.. new AppliedRules(cause, happened.Effects, node).All().Where(static one => one.Applies).Select(static one => one.Rule)],
+            [.. new AppliedRules(cause, happened.Effects, node, facts).All().Where(one => one.Applies).Select(one => one.Rule)],
         _ => [],
     };
 
     private (PaperRule Rule, bool Applies)[] All() =>
     [
-        (PaperRule.HigherTerm, Received is { } message && After.Term > Before.Term && After.Term == message.Term && After.VotedFor != After.Id),
+        (PaperRule.HigherTerm, Has<NodeFact.EntersTerm>()),
         (PaperRule.Persist, cause.Event == TraceEvents.Synced && Sent.Any(static sent => sent.Type is "RV" or "RVR" or "AER")),
         .. OfCandidate(),
-        .. Received is { Type: "RV" } request && !Has(TraceKind.MessageIgnored) ? OfVoter(request) : [],
+        .. Received?.Type == "RV" ? OfVoter() : [],
         .. Received is { Type: "AE" } append ? OfFollower(append) : [],
         .. After.Role == Role.Leader ? OfLeader() : [],
         (PaperRule.Snapshot, Has(TraceKind.SnapshotSent) || Has(TraceKind.SnapshotInstalled)),
@@ -39,7 +39,7 @@ internal sealed class AppliedRules(TraceStep cause, List<TraceStep> effects, Wat
 
     private (PaperRule, bool)[] OfCandidate()
     {
-        bool stands = After.Term > Before.Term && After.VotedFor == After.Id;
+        bool stands = facts.Any(static fact => fact is NodeFact.Stands { IsPreVote: false });
         bool hasTimedOut = cause.Event == TraceEvents.Timeout;
         return
         [
@@ -51,39 +51,31 @@ internal sealed class AppliedRules(TraceStep cause, List<TraceStep> effects, Wat
         ];
     }
 
-    private (PaperRule, bool)[] OfVoter(TraceMessage request)
-    {
-        bool isCurrent = request.Term == After.Term;
-        bool isDenied = isCurrent && After.VotedFor != request.From;
-        bool isBehind = request.LastLogTerm < node.Before.LastTerm || (request.LastLogTerm == node.Before.LastTerm && request.LastLogIndex < Before.LastIndex);
-        return
-        [
-            (PaperRule.OldCandidate, request.Term < Before.Term),
-            (PaperRule.Vote, isCurrent && !isDenied && !isBehind),
-            (PaperRule.LogBehind, isCurrent && isBehind),
-            (PaperRule.OneVote, isDenied && !isBehind && !After.VotedFor.IsNone),
-        ];
-    }
+    private (PaperRule, bool)[] OfVoter() =>
+    [
+        (PaperRule.Vote, Has<NodeFact.Votes>()),
+        .. facts.OfType<NodeFact.RefusesVote>().Where(static refusal => refusal.Rule is not null).Select(refusal => (refusal.Rule!, true)),
+    ];
 
     private (PaperRule, bool)[] OfFollower(TraceMessage append)
     {
         bool follows = append.Term == After.Term && After.Role == Role.Follower;
-        bool isRefused = effects.Exists(effect => effect.Event == nameof(TraceKind.AppendRefused) && effect.Peer == append.From && effect.Index == append.Previous);
         return
         [
-            (PaperRule.OldLeader, append.Term < Before.Term),
-            (PaperRule.Concede, follows && Before.Role == Role.Candidate && Before.Term == After.Term),
-            (PaperRule.StayFollower, follows && !isRefused && !HasAppended && !HasCommitted),
-            (PaperRule.Mismatch, follows && isRefused),
-            (PaperRule.Truncate, Has(TraceKind.LogTruncated)),
+            (PaperRule.Concede, follows && Before.Term == After.Term && facts.Any(IsConcession)),
+            .. facts.OfType<NodeFact.RefusesEntries>().Select(static refusal => (refusal.Rule, true)),
+            (PaperRule.StayFollower, follows && !Has<NodeFact.RefusesEntries>() && !HasAppended && !HasCommitted),
+            (PaperRule.Truncate, facts.Any(static fact => fact is NodeFact.ChangesLog { Removed.IsEmpty: false })),
             (PaperRule.Append, HasAppended),
             (PaperRule.FollowCommit, HasCommitted),
         ];
+
+        static bool IsConcession(NodeFact fact) => fact is NodeFact.BecomesFollower { Was: Role.Candidate };
     }
 
     private (PaperRule, bool)[] OfLeader()
     {
-        bool isNew = Before.Role != Role.Leader;
+        bool isNew = Has<NodeFact.Leads>();
         (PeerStatus Old, PeerStatus New)[] peers = [.. Before.Peers.Join(After.Peers, static peer => peer.Id, static peer => peer.Id, static (old, now) => (old, now))];
         PeerStatus[] matched = [.. peers.Where(static peer => peer.New.MatchIndex > peer.Old.MatchIndex).Select(static peer => peer.New)];
         return
@@ -96,13 +88,16 @@ internal sealed class AppliedRules(TraceStep cause, List<TraceStep> effects, Wat
             (PaperRule.BackUp, Received is { Type: "AER", Ok: false } && peers.Any(static peer => peer.New.NextIndex < peer.Old.NextIndex)),
             (PaperRule.Replicate, Sent.Any(static sent => sent is { Type: "AE", Count: > 0 })),
             (PaperRule.Pipeline, peers.Any(static peer => peer.New.NextIndex > Math.Max(peer.Old.NextIndex, peer.New.MatchIndex + 1))),
-            (PaperRule.Commit, effects.Exists(static effect => effect.Event == TraceEvents.Commit)),
-            (PaperRule.OldEntry, matched.Any(peer => peer.MatchIndex > After.CommitIndex && peer.MatchIndex < node.After.LastTermStart && IsOnMajority(peer.MatchIndex))),
+            (PaperRule.Commit, HasCommitted),
+            (PaperRule.OldEntry, matched.Any(peer => IsOldEntryOnQuorum(peer.MatchIndex))),
         ];
     }
 
-    private bool IsOnMajority(long index) =>
-        GroupMembers.IsMajority(After.Membership!, After.Peers.Where(peer => peer.MatchIndex >= index).Select(static peer => peer.Id).Append(After.Id));
+    private bool IsOldEntryOnQuorum(long index) => index > After.CommitIndex && node.After.Terms?.TermAt(index) < After.Term
+        && Quorum.ToCommit(After.Membership!)
+            .IsMetBy([After.Id, .. After.Peers.Where(peer => peer.MatchIndex >= index).Select(peer => peer.Id)]);
 
-    private bool Has(TraceKind remark) => effects.Exists(effect => effect.Event == remark.ToString());
+    private bool Has<TFact>() => facts.OfType<TFact>().Any();
+
+    private bool Has(TraceKind remark) => facts.Any(fact => fact.Step.Event == remark.ToString());
 }

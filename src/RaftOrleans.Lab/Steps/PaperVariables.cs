@@ -38,7 +38,10 @@ internal static class PaperVariables
             Change(State),
             Change(CurrentTerm),
             Change(VotedFor),
-            new(node.Group, after.Id, Log, NodeId.None, EndOf(node.Before), EndOf(node.After)) { FirstWritten = node.FirstWritten },
+            new(node.Group, after.Id, Log, NodeId.None, EndOf(node.Before), EndOf(node.After))
+            {
+                FirstWritten = NodeView.Of(node.Before).FirstDifference(NodeView.Of(node.After)),
+            },
             Change(CommitIndex),
             Change(LastApplied),
             .. after.Peers.Select(peer => Change(NextIndex, peer.Id)),

@@ -50,12 +50,16 @@ internal sealed record StepAccount(IReadOnlyList<StepEvent> Events, bool IsCompl
 internal sealed record StepEvent(
     TimeSpan Time, string Group, NodeId Node, string What, IReadOnlyList<string> Reactions, IReadOnlyList<VariableChange> Changes, IReadOnlyList<PaperRule> Rules)
 {
-    public static StepEvent Of(WatchedEvent happened) => new(
-        happened.Time,
-        happened.Group,
-        happened.Node?.After.Status.Id ?? NodeId.None,
-        StepSentences.What(happened),
-        [.. StepSentences.Reactions(happened)],
-        happened.Node is null ? [] : [.. PaperVariables.ChangesOf(happened.Node)],
-        AppliedRules.Of(happened));
+    public static StepEvent Of(WatchedEvent happened)
+    {
+        IReadOnlyList<NodeFact> facts = FactReader.Of(happened);
+        return new(
+            happened.Time,
+            happened.Group,
+            happened.Node?.After.Status.Id ?? NodeId.None,
+            StepSentences.What(happened),
+            [.. StepSentences.Reactions(happened, facts)],
+            happened.Node is null ? [] : [.. PaperVariables.ChangesOf(happened.Node)],
+            AppliedRules.Of(happened, facts));
+    }
 }

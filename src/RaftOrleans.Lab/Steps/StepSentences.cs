@@ -6,7 +6,7 @@ internal static class StepSentences
     public static string What(WatchedEvent happened) => happened.Cause is { } cause ? Of(cause, happened.Node?.Before.Status) : OfUnhandled(happened);
 
     /// <summary>The decisions that no variable shows, then the messages.</summary>
-    public static IEnumerable<string> Reactions(WatchedEvent happened)
+    public static IEnumerable<string> Reactions(WatchedEvent happened, IReadOnlyList<NodeFact> facts)
     {
         IEnumerable<string> messages = happened.Effects
             .Where(static effect => effect.Message is not null)
@@ -17,7 +17,7 @@ internal static class StepSentences
                 TraceEvents.Dup => $"the network duplicates the message to {string.Join(", ", same)}",
                 _ => $"the network loses the message to {string.Join(", ", same)}",
             });
-        return happened.Effects.Select(Decision).OfType<string>().Concat(messages);
+        return facts.Select(Decision).OfType<string>().Concat(messages);
     }
 
     private static string Of(TraceStep cause, NodeStatus? before) => cause.Event switch
@@ -69,21 +69,27 @@ internal static class StepSentences
         };
     }
 
+    private static string? Decision(NodeFact fact) => fact switch
+    {
+        NodeFact.RefusesVote(var step) =>
+            $"denies {step.Peer} its {(step.IsPreVote ? "pre-vote" : "vote")}, because {Narrator.OwnCause(step)}",
+        NodeFact.CountsVote(var step) => $"counts the {(step.IsPreVote ? "PreVote" : "vote")} of {step.Peer}",
+        NodeFact.RefusesEntries => $"rejects the request of {fact.Step.Peer}, because {Narrator.OwnCause(fact.Step)}",
+        NodeFact.ChangesLog { Removed.IsEmpty: false } change => FactClauses.OfLog(change),
+        NodeFact.InstallsSnapshot => $"installs a snapshot up to index {fact.Step.Index}",
+        NodeFact.Leads => $"wins the election, because {Narrator.OwnCause(fact.Step)}",
+        NodeFact.BecomesFollower => $"becomes a follower, because {Narrator.OwnCause(fact.Step)}",
+        NodeFact.Happens(var remark) => Decision(remark),
+        _ => null,
+    };
+
     private static string? Decision(TraceStep remark) => remark.Event switch
     {
-        nameof(TraceKind.VoteRefused) =>
-            $"denies {remark.Peer} its {(remark.IsPreVote ? "pre-vote" : "vote")}, because {Narrator.OwnCause(remark)}",
-        nameof(TraceKind.VoteReceived) => $"counts the {(remark.IsPreVote ? "PreVote" : "vote")} of {remark.Peer}",
-        nameof(TraceKind.AppendRefused) => $"rejects the request of {remark.Peer}, because {Narrator.OwnCause(remark)}",
-        nameof(TraceKind.LogTruncated) => $"deletes its entries from index {remark.Index} on",
         nameof(TraceKind.MessageIgnored) => $"ignores the message ({remark.Why})",
         nameof(TraceKind.ProposalRefused) or nameof(TraceKind.ReadRefused) =>
             $"rejects the client's request, because {Narrator.OwnCause(remark)}",
         nameof(TraceKind.SnapshotTaken) => $"takes a snapshot up to index {remark.Index}",
-        nameof(TraceKind.SnapshotInstalled) => $"installs a snapshot up to index {remark.Index}",
         nameof(TraceKind.MembershipChanged) => $"uses a new membership: {remark.Why}",
-        TraceEvents.Leader => $"wins the election, because {Narrator.OwnCause(remark)}",
-        TraceEvents.Role when remark.State?.Role == Role.Follower => $"becomes a follower, because {Narrator.OwnCause(remark)}",
         _ => null,
     };
 }

@@ -18,8 +18,10 @@ internal static class FailureScene
         .. logs.Select(static row => $"  {row}"),
     ];
 
-    /// <summary>The last events with their times. An election takes one line.</summary>
+    /// <summary>
+    /// The last events with their times. An election takes one line, and one more for each vote that a loser did not get.
+    /// </summary>
     public static IEnumerable<string> EventLines(IReadOnlyList<LabEvent> story, TimeSpan origin, int count) =>
-        StoryPart.Of(story).TakeLast(count).Select(part => FormattableString.Invariant(
-            $"{(part.Headline.Time - origin).TotalSeconds,7:0.000} s  {StorySentences.Of(part.Headline, Membership.None)}"));
+        StoryPart.Of(story).SelectMany(static part => part.Summary).TakeLast(count).Select(line => FormattableString.Invariant(
+            $"{(line.Time - origin).TotalSeconds,7:0.000} s  {StorySentences.Of(line, Membership.None)}"));
 }

@@ -48,6 +48,20 @@ internal static class Narrator
         _ => $"{step.Node} has installed {step.Peer}'s snapshot up to entry {step.Index}",
     };
 
+    /// <summary>A change of a log. Where it removes entries, it says why; without a conflict, also what has caused it.</summary>
+    public static string Log(NodeFact.ChangesLog change)
+    {
+        string sentence = $"{change.Node} {FactClauses.OfLog(change)}";
+        return change switch
+        {
+            { WithoutConflict: not null, RepeatedBy.IsNone: false } =>
+                $"{change.Node} receives entries from {change.RepeatedBy} once more. {sentence}",
+            { WithoutConflict: null, Removed.IsEmpty: false, Step: { Event: nameof(TraceKind.LogTruncated), Why: null } } =>
+                $"{sentence}, because its log conflicts with the leader's",
+            _ => sentence,
+        };
+    }
+
     /// <summary>A change of members. It does not say that the node uses them, because one with a bug may not.</summary>
     public static string Members(TraceStep step) => step.EarlierMembership is { } earlier
         ? $"{step.Node} loses the entry with the new membership, and returns to the old one: {earlier}"
@@ -129,7 +143,12 @@ internal static class Narrator
 
     /// <summary>A side of the network, marked if it is a majority, which can elect a leader and commit.</summary>
     private static string Side(IReadOnlyList<NodeId> nodes, Membership members) =>
-        string.Join(", ", nodes) + (GroupMembers.IsMajority(members, nodes) ? " (a majority)" : nodes.Count == 1 ? " (alone)" : "");
+        string.Join(", ", nodes) + nodes switch
+        {
+            _ when Quorum.CanServe(members, nodes) => " (a majority)",
+            [_] => " (alone)",
+            _ => "",
+        };
 
     private static string OfNetwork(NetworkNote note) => note.Change switch
     {

@@ -21,6 +21,15 @@ public sealed record StoryPart(LabEvent Headline, IReadOnlyList<LabEvent> Steps,
     /// <summary>Whether it has steps worth a list of their own.</summary>
     public bool IsElection => Steps.Count > 1;
 
+    /// <summary>The last refusal of each voter to each candidate that has not won; empty for any other line.</summary>
+    internal IEnumerable<LabEvent> Refusals => Steps
+        .Where(step => step.Name == nameof(TraceKind.VoteRefused)
+            && !(LabEvents.IsElection(Headline) && step.ReadFacts().Peer == Headline.Node))
+        .Reverse().DistinctBy(static step => (step.Node, step.ReadFacts().Peer)).Reverse();
+
+    /// <summary>The lines of a view without a list of steps. Only the refusals say why an election was lost.</summary>
+    internal IEnumerable<LabEvent> Summary => Steps.Intersect(Refusals.Append(Headline));
+
     /// <param name="story">Lines in order of time.</param>
     /// <returns>Parts in the same order.</returns>
     public static IReadOnlyList<StoryPart> Of(IReadOnlyList<LabEvent> story)

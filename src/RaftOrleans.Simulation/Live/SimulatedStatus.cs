@@ -90,6 +90,7 @@ internal static class NodeLogs
     {
         long last = node.Core?.Log.LastIndex ?? node.Durable.LastIndex;
         IReadOnlyList<LogLine> lines = SimulatedStatus.LogOf(node, machine, last - MaxLines + 1, MaxLines);
-        return new NodeLog(node.Id, node.Core is not null, node.Core?.CommitIndex ?? 0, last, lines);
+        long? unsynced = node.Core?.DurableIndex < last ? node.Core.DurableIndex + 1 : null;
+        return new NodeLog(node.Id, node.Core is not null, node.Core?.CommitIndex ?? 0, last, lines) { FirstUnsynced = unsynced };
     }
 }

@@ -8,7 +8,6 @@ internal sealed class StepWatcher
     private readonly string? _group;
     private readonly Queue<WatchedEvent> _events = new();
     private readonly Dictionary<(string Group, int Node), NodeMoment> _first;
-    private readonly Dictionary<(string Group, int Node), long> _truncatedAt = [];
     private Dictionary<(string Group, int Node), NodeMoment> _latest = [];
     private World _world;
     private WatchedEvent? _input;
@@ -83,7 +82,7 @@ internal sealed class StepWatcher
         NodeStatus status = SimulatedStatus.Of(node, _world.Now);
         return node.Core?.Log is { } log
             ? NodeMoment.Of(status, log)
-            : new NodeMoment(status, node.Durable.Entries is [.., var last] ? last.Term : node.Durable.LogBase.Term, 0);
+            : new NodeMoment(status, node.Durable.Entries is [.., var last] ? last.Term : node.Durable.LogBase.Term, null);
     }
 
     private WatchedStep Follow(Action step, bool isAll)
@@ -109,11 +108,6 @@ internal sealed class StepWatcher
 
     private void Note(SimulatedGroup group, TraceStep step)
     {
-        if (step.Event == nameof(TraceKind.LogTruncated))
-        {
-            _truncatedAt.TryAdd((group.Settings.Name, step.Node.Number), step.Index);
-        }
-
         if (!WatchedEvent.IsCause(step))
         {
             _input?.Effects.Add(step);
@@ -164,9 +158,7 @@ internal sealed class StepWatcher
     private WatchedNode Since(Dictionary<(string, int), NodeMoment> before, SimulatedNode node)
     {
         NodeMoment now = MomentOf(node);
-        (string, int) key = (node.GroupName, node.Id.Number);
-        NodeMoment then = before.GetValueOrDefault(key, now);
-        return new WatchedNode(node.GroupName, then, now, Math.Min(then.Status.LastIndex + 1, _truncatedAt.GetValueOrDefault(key, long.MaxValue)));
+        return new WatchedNode(node.GroupName, before.GetValueOrDefault((node.GroupName, node.Id.Number), now), now);
     }
 
     private Dictionary<(string, int), NodeMoment> Moments() =>

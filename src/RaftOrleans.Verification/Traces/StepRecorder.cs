@@ -10,6 +10,7 @@ namespace RaftOrleans.Verification;
 public sealed class StepRecorder(Action<TraceStep> sink)
 {
     private readonly ConditionalWeakTable<Message, object> _ids = [];
+    private readonly ConditionalWeakTable<RaftNode, Recorded> _recorded = [];
     private long _lastId;
 
     /// <summary>Records an input of a node.</summary>
@@ -31,6 +32,7 @@ public sealed class StepRecorder(Action<TraceStep> sink)
         ArgumentNullException.ThrowIfNull(remarks);
         foreach (TraceEvent remark in remarks)
         {
+            (LogTerms? terms, Membership? members) = ChangesOf(node);
             sink(new TraceStep
             {
                 Time = time,
@@ -47,6 +49,8 @@ public sealed class StepRecorder(Action<TraceStep> sink)
                 Index = remark.Index,
                 Why = remark.Reason.Length == 0 ? null : remark.Reason,
                 Cause = remark.Cause,
+                Terms = terms,
+                Members = members,
             });
         }
     }
@@ -79,17 +83,42 @@ public sealed class StepRecorder(Action<TraceStep> sink)
     public void Changed(TimeSpan time, NodeId node, string happened, string why, bool isFaulty, string faults) =>
         sink(new TraceStep { Time = time, Node = node, Event = happened, Why = why, IsFaulty = isFaulty, Faults = faults });
 
-    private void Record(TimeSpan time, NodeId at, RaftNode? node, string happened, Message? message, string? why) => sink(new TraceStep
+    private void Record(TimeSpan time, NodeId at, RaftNode? node, string happened, Message? message, string? why)
     {
-        Time = time,
-        Node = at,
-        Event = happened,
-        State = node is null ? null : TraceState.Of(node),
-        Message = message is null ? null : TraceMessage.Of(message, IdOf(message)),
-        Why = why,
-    });
+        (LogTerms? terms, Membership? members) = node is null ? default : ChangesOf(node);
+        sink(new TraceStep
+        {
+            Time = time,
+            Node = at,
+            Event = happened,
+            State = node is null ? null : TraceState.Of(node),
+            Message = message is null ? null : TraceMessage.Of(message, IdOf(message)),
+            Why = why,
+            Terms = terms,
+            Members = members,
+        });
+    }
+
+    /// <summary>Traces cross silos, and would double in size if every step repeated these.</summary>
+    private (LogTerms? Terms, Membership? Members) ChangesOf(RaftNode node)
+    {
+        Recorded last = _recorded.GetOrCreateValue(node);
+        (LogTerms? terms, Membership? members) = (last.Terms, last.Members);
+        (last.Terms, last.Members) = (node.Log.Terms(terms), node.Membership);
+        return (NewOrNull(terms, last.Terms), NewOrNull(members, last.Members));
+
+        static T? NewOrNull<T>(T? before, T now)
+            where T : class => ReferenceEquals(before, now) ? null : now;
+    }
 
     private long IdOf(Message message) => (long)_ids.GetValue(message, _ => (object)Interlocked.Increment(ref _lastId));
+
+    private sealed class Recorded
+    {
+        public LogTerms? Terms { get; set; }
+
+        public Membership? Members { get; set; }
+    }
 }
 
 /// <summary>The receivers of a group's steps: one trace, and any number of temporary followers. Any thread may use it.</summary>

@@ -6,6 +6,8 @@ namespace RaftOrleans.Verification;
 public sealed record TraceStep
 {
     private readonly Uncompared<TraceReason> _cause;
+    private readonly Uncompared<LogTerms> _terms;
+    private readonly Uncompared<Membership> _members;
 
     /// <summary>The time since the run began, by one clock for all nodes; negative for events before the first step.</summary>
     public required TimeSpan Time { get; init; }
@@ -40,6 +42,14 @@ public sealed record TraceStep
     /// <summary>The facts behind the <see cref="Why"/> of a node's remark; null in a step from a file or an older silo.</summary>
     [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     internal TraceReason? Cause { get => _cause.Value; init => _cause = new(value); }
+
+    /// <summary>The terms of the node's log if they differ from those at its last step; always null in a step from a file.</summary>
+    [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal LogTerms? Terms { get => _terms.Value; init => _terms = new(value); }
+
+    /// <summary>The same for the node's membership.</summary>
+    [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal Membership? Members { get => _members.Value; init => _members = new(value); }
 }
 
 /// <summary>The state of a node after a step.</summary>

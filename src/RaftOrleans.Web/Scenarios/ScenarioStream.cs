@@ -18,6 +18,9 @@ internal sealed class ScenarioStream
     private readonly AsyncGate? _turn;
     private volatile TaskCompletionSource? _stop;
 
+    /// <summary>Null until the lab has accepted the run, and for the many runs of a study.</summary>
+    private ScenarioBoard? _board;
+
     public ScenarioStream(ILab lab, Scenario scenario, ScenarioRequest request)
     {
         ScenarioRunOptions options = new()
@@ -25,7 +28,7 @@ internal sealed class ScenarioStream
             Seed = request.Seed,
             KeepGroup = request.Keep,
             RecordsAll = request.Record,
-            Narrate = step => Send(new ScenarioUpdate { Step = step, Telling = step.Telling }),
+            Narrate = Tell,
             AtStop = request.Step ? WaitAsync : null,
         };
         _records = request.Record;
@@ -33,8 +36,17 @@ internal sealed class ScenarioStream
         _scenario = new LiveScenario(lab, scenario, options)
         {
             RunsOnce = _turn is not null,
-            Started = dashboard => Send(new ScenarioUpdate { Started = new ScenarioStart(Group, lab.Capabilities.World, dashboard) }),
-            Repeating = reason => Send(new ScenarioUpdate { Repeat = reason }),
+            Started = dashboard =>
+            {
+                _board = request.Study == true ? null : ScenarioBoard.Open(Group);
+                Send(new ScenarioUpdate { Started = new ScenarioStart(Group, lab.Capabilities.World, dashboard) });
+            },
+            Repeating = reason =>
+            {
+                _board?.Clear();
+                Send(new ScenarioUpdate { Repeat = reason });
+            },
+            Ending = (result, cancellation) => _board?.EndAsync(result, lab.Group(Group), cancellation) ?? Task.CompletedTask,
         };
     }
 
@@ -91,14 +103,17 @@ internal sealed class ScenarioStream
             await Task.WhenAny(running, _cancelled.Task);
             await cancellation.CancelAsync();
             ScenarioResult result = await running;
+            _board?.Abandon(result.Undecided ?? "its group is gone");
             Send(new ScenarioUpdate { Result = result, Record = _records ? ScenarioRecord.Of(result) : null });
             _updates.Writer.Complete();
         }
         catch (Exception failure)
         {
-            _updates.Writer.Complete(failure is OperationCanceledException
+            Exception reason = failure is OperationCanceledException
                 ? new LabException(LabFailure.Unavailable, stopping.IsCancellationRequested ? "the host is stopping" : "the run was cancelled")
-                : failure);
+                : failure;
+            _board?.Abandon(reason.Message);
+            _updates.Writer.Complete(reason);
         }
 
         _ended.SetResult();
@@ -132,7 +147,7 @@ internal sealed class ScenarioStream
     private async Task WaitAsync(ScenarioStop stop, CancellationToken cancellation)
     {
         _stop = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        ScenarioStops.Waiting[Group] = stop;
+        _board?.Wait(stop);
         Send(new ScenarioUpdate { Stop = stop });
         try
         {
@@ -140,8 +155,14 @@ internal sealed class ScenarioStream
         }
         finally
         {
-            ScenarioStops.Waiting.TryRemove(Group, out _);
+            _board?.Continue();
         }
+    }
+
+    private void Tell(TimelineEntry step)
+    {
+        _board?.Tell(step);
+        Send(new ScenarioUpdate { Step = step, Telling = step.Telling });
     }
 
     private void Send(ScenarioUpdate update) => _updates.Writer.TryWrite(update);

@@ -151,6 +151,7 @@ public sealed class FoundScenarioTests(GrainHost host) : IDisposable
         {
             ScenarioResult grains = await new LiveScenario(host.Lab, broken, new()).RunAsync(default);
             Assert.Equal(simulated.Violation?.Property, grains.Violation?.Property);
+            Assert.Equal(simulated.Timeline.Select(static one => one.Report?.Effect), grains.Timeline.Select(one => one.Report?.Effect));
             Assert.Equal(simulated.Expectations.Select(static one => one.Verdict), grains.Expectations.Select(static one => one.Verdict));
         }
     }

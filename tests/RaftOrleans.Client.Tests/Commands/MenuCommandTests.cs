@@ -37,8 +37,8 @@ public sealed class MenuCommandTests
         Raft run = (await AnswerAsync("4", "q", "1")).Succeeds();
 
         Assert.Contains(run.Lines, line => line.StartsWith("A node that believes it is the leader may be wrong", StringComparison.Ordinal));
-        Assert.Contains(run.Lines, line => line.EndsWith("and is not notified. (L is n2.)", StringComparison.Ordinal));
-        Assert.Contains(run.Lines, line => line.EndsWith(" s  L follows the new leader.", StringComparison.Ordinal));
+        Assert.Contains(run.Lines, line => line.EndsWith("and is not notified.", StringComparison.Ordinal));
+        Assert.Contains(run.Lines, line => line.EndsWith(" s  n2 follows the new leader.", StringComparison.Ordinal));
         Assert.Contains("isolated-leader-read holds: 12 of 12 expectations met", run.Lines);
         Assert.Single(Verdicts(run));
     }

@@ -1,7 +1,6 @@
 using System.Text.RegularExpressions;
 using RaftOrleans.Consensus;
 using RaftOrleans.Lab;
-using RaftOrleans.Web.Dashboard;
 
 namespace RaftOrleans.Client.Tests;
 

@@ -69,7 +69,7 @@ public sealed class ScenarioCommandTests
         Assert.Equal("4 isolated-leader-read: A client reads from an isolated leader", run.Lines[0]);
         Assert.Equal("running 5 nodes in the simulator, with seed 1", run.Lines[1]);
         Assert.Contains(run.Lines, line => line.EndsWith("and is not notified.", StringComparison.Ordinal));
-        Assert.Contains(run.Lines, line => line.EndsWith(" s  isolate n2 (L)", StringComparison.Ordinal));
+        Assert.Contains(run.Lines, line => line.EndsWith(" s  isolate n2", StringComparison.Ordinal));
         Assert.Contains(run.Lines, line => line.Contains(" s  met     set", StringComparison.Ordinal));
         Assert.Equal("isolated-leader-read holds: 12 of 12 expectations met", run.Lines[^2]);
         Assert.Matches(
@@ -102,7 +102,7 @@ public sealed class ScenarioCommandTests
 
         run.EndsWith(1).Says(
             "error: returning-follower-prevote does not hold with seed 1.",
-            "cause: The scenario expects that F is a pre-candidate, but n5 (F) is a candidate",
+            "cause: The scenario expects that n5 is a pre-candidate, but n5 is a candidate",
             "step 7 at ",
             "returning-follower-prevote.yaml:",
             "did not hold either");

@@ -61,8 +61,8 @@ public sealed class SearchCommandTests : IDisposable
 
     [Theory]
     [InlineData("34-removed-leader-counts-itself", "has a new membership in its log", "uses it at once")]
-    [InlineData("10-always-truncate", "n2 receives entry 1 from n3 once more", "they conflict")]
-    [InlineData("29-deposed-leader-appends", "n3 appends entry 13 for a client although it does not lead", "all links are restored")]
+    [InlineData("10-always-truncate", "n2 receives entries from n3 once more. n2 replaces entry 1 of term 1", "its log conflicts")]
+    [InlineData("29-deposed-leader-appends", "n3 appends entry 13 of term 14 for a client although", "all links are restored")]
     [InlineData("43-copy-differs", "differ after entry 1", "probably")]
     public async Task A_replay_gives_only_reasons_that_the_run_shows(string file, string shown, string invented)
     {

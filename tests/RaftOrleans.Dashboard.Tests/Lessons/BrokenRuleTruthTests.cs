@@ -11,15 +11,15 @@ public sealed class BrokenRuleTruthTests
     /// <summary>The step that leads to the violation, where the ordinary sentences would hide it.</summary>
     private static readonly Dictionary<int, string> Triggers = new()
     {
-        [2] = "n2 commits entry 7, which is from an earlier term",
-        [9] = "confirms its log only up to entry 5",
-        [10] = "n3 receives entries 2 to 5 from n1 once more",
-        [14] = "from its state up to entry 0, although entry 20 was committed",
-        [16] = "n3 serves a read in term 1",
-        [28] = "n2 counts a reply that n3 sent in term 3",
+        [2] = "n3 commits entry 3, which is from an earlier term",
+        [9] = "n1 treats entry 4 of term 2 as committed, although the message of n2 confirms",
+        [10] = "n2 receives entries from n3 once more. n2 replaces entry 1 of term 1 with entry 1 of term 1",
+        [14] = "from its state up to entry 0, although entry 35 was committed",
+        [16] = "n1 serves a read in term 2",
+        [28] = "n3 counts a reply that n1 sent in term 2",
         [29] = "although it does not lead",
-        [32] = "n2 forgets that it has voted for n1",
-        [33] = "n1 counts the vote of n3 once more",
+        [32] = "n1 forgets that it has voted for n1",
+        [33] = "n3 counts the vote of n1 once more",
         [35] = "no fault except one stalled disk",
     };
 
@@ -51,7 +51,7 @@ public sealed class BrokenRuleTruthTests
     }
 
     [Theory]
-    [InlineData("always-truncate", "It takes 3 nodes, 3 clients and 3 crashes.")]
+    [InlineData("always-truncate", "It takes 3 nodes, 1 client and 1 network fault.")]
     [InlineData("quorum-too-small", "It takes 2 nodes, 1 client and no fault.")]
     public void The_summary_counts_the_faults_that_happen(string rule, string summary)
     {

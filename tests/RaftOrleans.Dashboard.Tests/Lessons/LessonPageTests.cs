@@ -69,7 +69,7 @@ public sealed class LessonPageTests : DashboardTest
         await Assertions.Expect(Page.Locator("g.node.named .name")).ToHaveTextAsync(["n1", "n2", "n3"]);
         await Assertions.Expect(Page.Locator(".entry.named span")).ToHaveTextAsync(["tea", "tea", "tea"]);
         await Assertions.Expect(Page.Locator(".logs-beside h2")).ToContainTextAsync("Logs");
-        await Assertions.Expect(Page.Locator(".log-legend li")).ToHaveCountAsync(4);
+        await Assertions.Expect(Page.Locator(".log-legend li")).ToHaveCountAsync(5);
         await Assertions.Expect(Page).ToHaveTitleAsync(new Regex("figure 8", default, TimeSpan.FromSeconds(1)));
 
         await Page.Keyboard.PressAsync("Tab");

@@ -33,9 +33,10 @@ internal static partial class LessonRules
         Rule($"^{X} has a new membership in its log: (?<why>.+)\\.$", static (it, facts) =>
             facts.Has(nameof(TraceKind.MembershipChanged), Of(it, "x"), step => step.Why == Of(it, "why"))),
         Rule(
-            $"^{X} receives entries (?<index>\\d+) to (?<last>\\d+) from {Y} once more\\. \\k<x> removes .+ is not a conflict, "
-            + ".+ as long as before\\.$", static (it, facts) =>
-            facts.Has(nameof(TraceKind.LogTruncated), Of(it, "x"), step => !facts.HasChangedLog(step) && facts.StateBefore(step).Length == step.State?.Length
+            $"^{X} receives entries from {Y} once more\\. \\k<x> replaces {Entries} with {Entries}, although .+ is not a conflict, .+\\.$",
+            static (it, facts) =>
+            facts.Has(
+                nameof(TraceKind.LogTruncated), Of(it, "x"), step => !facts.HasChangedLog(step) && step.State?.Length == Number(it, "last")
                 && facts.Received(step).Count(sent => sent.Previous + 1 == Number(it, "index") && sent.Previous + sent.Count == Number(it, "last")) > 1)),
         Rule($"^{X} forgets that it has voted for {Y} in {Term}\\.$", static (it, facts) => facts.StateOf(Of(it, "x")).Vote != NodeId.Parse(Of(it, "y"))
             && facts.Past.Any(step => $"{step.Node}" == Of(it, "x") && step.State?.Term == Number(it, "term") && $"{step.State?.Vote}" == Of(it, "y"))),

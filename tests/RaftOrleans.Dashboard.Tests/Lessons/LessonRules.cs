@@ -10,7 +10,10 @@ internal static partial class LessonRules
     private const string X = @"(?<x>n\d+(?:\.\d+)?)";
     private const string Y = @"(?<y>n\d+(?:\.\d+)?)";
     private const string Term = @"term (?<term>\d+)";
-    private const string Entry = @"entry (?<index>\d+)";
+    private const string Entry = @"entry (?<index>\d+)( of term \d+)?";
+
+    /// <summary>The terms of entries are compared with the nodes themselves, in <c>OneStoryTests</c>.</summary>
+    private const string Entries = @"entr(y (?<index>(?<last>\d+))|ies (?<index>\d+) to (?<last>\d+)) of terms? [0-9, andto]*[0-9]";
 
     private static IReadOnlyList<(Regex Form, Func<GroupCollection, TraceFacts, bool> IsTrue)> All { get; } =
     [
@@ -61,13 +64,13 @@ internal static partial class LessonRules
         Rule($"^{X} ignores {Y}'s request for votes because \\k<x> (?<why>.+)\\.$", static (it, facts) =>
             facts.Has(nameof(TraceKind.MessageIgnored), Of(it, "x"), step => $"{step.Peer}" == Of(it, "y")
                 && (it["why"].Value == "is a leader itself") == (step.State?.Role == Role.Leader))),
-        Rule($"^{X} ignores {Y} because it is for \\S+\\.$", static (it, facts) =>
+        Rule($"^{X} ignores {Y} because (it is for \\S+|\\k<y> does not lead, or this node cannot succeed it)\\.$", static (it, facts) =>
             facts.Has(nameof(TraceKind.MessageIgnored), Of(it, "x"))),
 
         // Logs.
-        Rule($"^{X} sends (?<how>entry|entries from) (?<index>\\d+)( on)? to (?<all>.+)\\.$", static (it, facts) => Nodes(it["all"]).All(node =>
+        Rule($"^{X} sends {Entries} to (?<all>n.+)\\.$", static (it, facts) => Nodes(it["all"]).All(node =>
             facts.Has(TraceEvents.Send, Of(it, "x"), step => $"{step.Message!.To}" == node && step.Message.Previous + 1 == Number(it, "index")
-                && (step.Message.Count == 1) == (it["how"].Value == "entry")))),
+                && step.Message.Previous + step.Message.Count == Number(it, "last")))),
         Rule($"^{X} learns that a majority holds {Entry}, so the entry is committed\\.$", static (it, facts) =>
             facts.Has(TraceEvents.Commit, Of(it, "x"), step => step.Index == Number(it, "index") && facts.IsOnMajority(step))),
         Rule($"^{X} treats {Entry} as committed\\.$", static (it, facts) =>
@@ -77,9 +80,11 @@ internal static partial class LessonRules
             && facts.Past.Any(step => step.Event == TraceEvents.Commit && step.State?.Role == Role.Leader && step.Index >= Number(it, "index"))),
         Rule($"^{X} refuses (?<what>entries|a heartbeat) from {Y} because (?<why>.+?)\\.( (?<next>.+)\\.)?$", static (it, facts) =>
             facts.Has(nameof(TraceKind.AppendRefused), Of(it, "x"), step => $"{step.Peer}" == Of(it, "y") && IsReason(it["why"].Value, step, facts)) && IsNext(it, facts)),
-        Rule($"^{X} removes its entries from index (?<index>\\d+) on, because they conflict with those of the leader\\.$",
-            static (it, facts) =>
-            facts.Has(nameof(TraceKind.LogTruncated), Of(it, "x"), step => step.Index == Number(it, "index") && facts.HasChangedLog(step))),
+        Rule($"^{X} replaces {Entries} with {Entries}, because its log conflicts with the leader's\\.$", static (it, facts) =>
+            facts.Has(nameof(TraceKind.LogTruncated), Of(it, "x"), step =>
+                step.Index == Number(it, "index") && step.State?.Length == Number(it, "last") && facts.HasChangedLog(step))),
+        Rule($"^{X} has lost {Entries}, which its disk did not have\\.$", static (it, facts) =>
+            facts.Has(TraceEvents.Restart, Of(it, "x"), step => step.State?.Length < Number(it, "index"))),
         Rule($"^A late message of {Y} with entr(y|ies \\d+ to) (?<last>\\d+) reaches {X}, which keeps its log up to {Entry}\\.$", static (it, facts) =>
             facts.Has(TraceEvents.Recv, Of(it, "x"), step => step.Message!.Previous + step.Message.Count == Number(it, "last") && step.State?.Length == Number(it, "index")
                 && facts.Received(step).Any(earlier => earlier.Id > step.Message.Id))),
@@ -226,6 +231,7 @@ internal static partial class LessonRules
         }
 
         (long index, long term) = facts.LogAsked(step);
+        own = facts.StateAsked(step);
         return why == $"{Log(step.Peer, index, term)}, while {Log(step.Node, own.Length, own.LastTerm)}";
 
         static string Log(NodeId node, long index, long term) =>

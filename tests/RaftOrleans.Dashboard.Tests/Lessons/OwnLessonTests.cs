@@ -16,6 +16,26 @@ public sealed class OwnLessonTests : DashboardTest
     }
 
     [BrowserFact]
+    public async Task A_file_by_hand_has_a_lesson_whose_cells_keep_their_words()
+    {
+        const string text = "{ byHand: true, group: { preset: paper }, steps: [fire: n1, deliver: { from: n1, to: n2 }, "
+            + "deliver: { from: n2, to: n1 }, set: { key: x, value: wwwwww, via: n1, background: true }] }";
+        await VisitAsync("?view=scenarios");
+        await TeachersFile.ChooseAsync(Page, Encoding.UTF8.GetBytes(text));
+
+        string[] steps = ["A scenario with 3 nodes", "n1 is about to", "The timer of n1", "n2 gives n1", "n1 wins term 1"];
+        foreach (string words in steps)
+        {
+            await Assertions.Expect(Page.Locator(".lesson .words")).ToContainTextAsync(words);
+            await Page.Locator(".lesson button[data-main]").ClickAsync();
+        }
+
+        ILocator value = Page.Locator(".lesson .entry.unsynced span", new() { HasText = "wwwwww" });
+        await Assertions.Expect(value).ToBeVisibleAsync();
+        Assert.True(await value.EvaluateAsync<bool>("span => span.scrollWidth <= span.clientWidth + 1"));
+    }
+
+    [BrowserFact]
     public async Task Files_that_cannot_be_lessons_name_the_cause_and_one_that_is_too_long_for_a_link_opens()
     {
         await VisitAsync("?view=scenarios");

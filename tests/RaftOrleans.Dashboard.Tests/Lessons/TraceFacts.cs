@@ -43,7 +43,14 @@ internal sealed class TraceFacts(IReadOnlyList<TraceStep> trace, int from, int t
         .ElementAt(1).State!.Value;
 
     /// <summary>Whether a log ended with an entry of another term before a step. Replacing a conflicting entry always has that effect.</summary>
-    public bool HasChangedLog(TraceStep step) => StateBefore(step).LastTerm != step.State!.Value.LastTerm;
+    public bool HasChangedLog(TraceStep step) =>
+        Before(step).Where(other => other.Node == step.Node && other.State is not null).SkipWhile(other => other.Time == step.Time)
+            .Select(static other => other.State!.Value).Take(1).Append(StateBefore(step))
+            .Any(earlier => earlier.LastTerm != step.State!.Value.LastTerm);
+
+    /// <summary>The state of a voter when the request came. A busy node takes several inputs before it remarks on them.</summary>
+    public TraceState StateAsked(TraceStep vote) => Before(vote).First(step => step.Event == TraceEvents.Recv && step.Node == vote.Node
+        && step.Message is { Type: "RV" or "PV" } message && message.From == vote.Peer).State!.Value;
 
     /// <summary>The end of a candidate's log when it asked for the vote that a step gives or refuses.</summary>
     public (long Index, long Term) LogAsked(TraceStep vote)

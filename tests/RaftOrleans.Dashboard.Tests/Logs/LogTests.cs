@@ -45,7 +45,10 @@ public sealed class LogTests : DashboardTest
         await Assertions.Expect(Page.Locator(".differences")).ToContainTextAsync("n3 differs from n1 from entry 601 on");
         await Assertions.Expect(Entry("n1", 900)).ToBeVisibleAsync();
         await ClickAsync("First difference");
-        await Assertions.Expect(Entry("n3", 601)).ToHaveAccessibleDescriptionAsync("n3, entry 601, term 2, SET entry601 \"term 2\", not known to be committed, differs from the leader's log");
+        await Assertions.Expect(Entry("n3", 601))
+            .ToHaveAccessibleDescriptionAsync("n3, entry 601, term 2, SET entry601 \"term 2\", not known to be committed");
+        await Assertions.Expect(Page.Locator(".differences")).ToContainTextAsync("No node leads");
+        await Assertions.Expect(Page.Locator(".differences .wrong, .log-grid .different")).ToHaveCountAsync(0);
         await Assertions.Expect(Entry("n3", 600)).ToBeVisibleAsync();
 
         // By hand to the beginning: only what is seen is there.

@@ -30,6 +30,39 @@ public sealed class SteppedRunTests : DashboardTest
     }
 
     [BrowserFact]
+    public async Task The_page_shows_each_answer_and_stays_with_the_last_picture_and_the_verdict()
+    {
+        const string text =
+            "name: two\nsteps: [{ crash: n2, as: F, stop: a, ask: First?, say: F is gone. }, { stop: b, ask: Second?, say: Done. }]";
+        using HttpClient console = new();
+        using HttpRequestMessage request = new(HttpMethod.Post, $"{Host.Address}api/scenario_runs");
+        request.Content = JsonContent.Create(new { text, step = true });
+        await OpenAsync();
+        using HttpResponseMessage run = await console.SendAsync(request, HttpCompletionOption.ResponseHeadersRead);
+        await Page.Locator(".scenario-notice a").ClickAsync();
+
+        await ContinueAtAsync("First?");
+        await Assertions.Expect(Page.Locator(".words .answered p")).ToContainTextAsync(["First?", "n2 is gone."]);
+        await ContinueAtAsync("Second?");
+        await run.Content.ReadAsStringAsync();
+        await Page.ReloadAsync();
+
+        await Assertions.Expect(Page.Locator(".ended .words p"))
+            .ToContainTextAsync(["Second?", "Done.", "two holds: 1 of 1 expectation met"]);
+        await Assertions.Expect(Page.Locator(".ended .earlier")).ToContainTextAsync("n2 is gone.");
+        await Assertions.Expect(Page.Locator(".ended g.node")).ToHaveCountAsync(3);
+        await Assertions.Expect(Page.Locator(".ended .variables tr[data-node=n2] th")).ToContainTextAsync("crashed");
+
+        async Task ContinueAtAsync(string question)
+        {
+            await Assertions.Expect(Page.Locator(".words .stop .question")).ToHaveTextAsync(question);
+            string? group = System.Web.HttpUtility.ParseQueryString(new Uri(Page.Url).Query)["group"];
+            using HttpResponseMessage continued = await console.PostAsync($"{Host.Address}api/scenario_runs/{group}/continue", null);
+            continued.EnsureSuccessStatusCode();
+        }
+    }
+
+    [BrowserFact]
     public async Task The_logs_mark_the_entry_that_the_question_names()
     {
         const string text = "steps: [{ set: { key: x, value: tea } }, { when: { logs: equal }, stop: a, ask: 'Who has tea?', say: All. }]";

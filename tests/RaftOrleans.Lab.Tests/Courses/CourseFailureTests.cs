@@ -14,7 +14,7 @@ public sealed class CourseFailureTests
         CourseTestResult result = Run("TestBackup3B", "apply-skips");
 
         Assert.EndsWith("skips entry 5 and applies entry 6.", result.Failure, StringComparison.Ordinal);
-        Assert.Equal([Enumerable.Range(2, 12)], Columns(Told(result)));
+        Assert.Equal([Enumerable.Range(2, 11)], Columns(Told(result)));
         Assert.Contains("... to entry 103", Told(result), StringComparison.Ordinal);
     }
 

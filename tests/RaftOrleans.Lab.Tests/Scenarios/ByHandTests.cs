@@ -15,8 +15,22 @@ public sealed class ByHandTests
 
         Assert.Equal(TimeSpan.Zero, result.Duration);
         Assert.Equal(
-            ["n1 starts an election for term 1", "n2 votes for n1 in term 1", "n1 becomes leader of term 1 and appends entry 1"],
+            ["n1 starts an election for term 1", "n2 votes for n1 in term 1", "n1 becomes leader of term 1 and appends entry 1 of term 1"],
             result.Timeline.Take(3).Select(static step => step.Report!.Effect));
+    }
+
+    [Theory]
+    [InlineData("[1]", "n2 appends entries 2 to 3 of terms 2 and 3")]
+    [InlineData("[1, 1]", "n2 replaces entry 2 of term 1 with entries 2 to 3 of terms 2 and 3")]
+    [InlineData("[1, 1, 1]", "n2 replaces entries 2 to 3 of term 1 with entries 2 to 3 of terms 2 and 3")]
+    public void A_repair_tells_the_entries_that_go_and_those_that_come(string log, string told)
+    {
+        Scenario scenario = ScenarioFile.Parse(
+            $"{{ byHand: true, group: {{ preset: paper, logs: {{ n1: [1, 2], n2: {log}, n3: [1, 2] }} }}, steps: [{Elects}, "
+            + "deliver: { from: n1, to: n2 }, deliver: { from: n2, to: n1 }, deliver: { from: n1, to: n2 }] }",
+            "file.yaml");
+
+        Assert.Equal(told, ScenarioRunner.RunSimulated(scenario).Timeline[5].Report!.Effect);
     }
 
     [Theory]

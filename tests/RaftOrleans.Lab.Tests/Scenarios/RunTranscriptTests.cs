@@ -11,7 +11,7 @@ public sealed class RunTranscriptTests
         [
             "n1 is told to start an election.",
             "The commit index is 1 for n1, 1 for n2 and 1 for n3.",
-            "n2 (F) crashes.",
+            "n2 crashes.",
             "A client asks the group to set x = 1. The write was applied at index 2.",
             "As expected, n1 leads in term 1.",
         ],
@@ -19,10 +19,29 @@ public sealed class RunTranscriptTests
             .SkipLast(1));
 
     [Theory]
-    [InlineData("", new[] { "Watch F.", "n2 (F) crashes." })]
-    [InlineData("narrated: true\n", new[] { "Watch F. (F is n2.)" })]
+    [InlineData("", new[] { "Watch n2.", "n2 crashes." })]
+    [InlineData("narrated: true\n", new[] { "Watch n2." })]
     public void Only_in_a_narrated_file_does_a_comment_stand_for_its_step(string head, string[] told) =>
         Assert.Equal(told, Tell(head + "steps: [{ crash: n2, as: F, say: Watch F. }]").Take(told.Length));
+
+    [Theory]
+    [InlineData("L2", "L2's log, L'ancien, L21 and 'L2'", "n2's log, L'ancien, L21 and 'L2'")]
+    [InlineData("hub", "The hub crashes.", "The hub crashes. (hub is n2.)")]
+    [InlineData("A", "A crashes.", "A crashes. (A is n2.)")]
+    public void A_name_that_is_a_word_too_stays_in_the_text_and_gets_a_key(string name, string say, string told) =>
+        Assert.Equal(told, Tell($"narrated: true\nsteps: [{{ crash: n2, as: {name}, say: \"{say}\" }}]")[0]);
+
+    [Theory]
+    [InlineData("F", "that n2 is the leader, but")]
+    [InlineData("hub", "that hub is the leader (hub is n2), but")]
+    public void A_broken_expectation_says_which_node_it_means(string name, string told) =>
+        Assert.Contains(
+            Tell($"steps: [{{ crash: n2, as: {name} }}, {{ expect: {{ leader: {name} }}, within: 0s }}]"), line => line.Contains(told));
+
+    [Fact]
+    public void Copies_of_an_entry_are_counted_with_its_term() => Assert.Contains(
+        "As expected, entry 2 of term 2 is stored on n1 and n3.",
+        Tell("group: { logs: { n1: [1, 2], n2: [1, 1], n3: [1, 2] } }\nsteps: [expect: { copies: { entry: '2', exactly: 2 } }]"));
 
     [Fact]
     public void A_stop_shows_the_logs_between_its_question_and_its_answer() => Assert.Equal(
@@ -30,15 +49,16 @@ public sealed class RunTranscriptTests
             "",
             "Which?",
             "                 index   1  2",
-            "  n1  leader    term 1   1] 1",
+            "  n1  leader    term 1   1]*1",
             "  n2  crashed   term 1   1",
             "  n3  follower  term 1   1]",
+            "  *: not on the node's disk yet",
             $"  {LogRows.Legend}",
             "That.",
         ],
         Tell(Plain + Elect + "- crash: n2\n- isolate: n3\n- set: { key: x, value: 1, background: true }\n"
             + "- { when: { copies: { entry: '2', exactly: 1 } }, stop: s, ask: Which?, say: That. }")
-            .SkipWhile(static line => line != "").Take(8));
+            .SkipWhile(static line => line != "").Take(9));
 
     [Fact]
     public void The_first_failure_shows_the_events_and_the_state()

@@ -27,7 +27,7 @@ public sealed class ScenarioRunnerTests
         Assert.Equal("n2 leads in term 1", told[0].What);
         Assert.Equal("set x = 1", told[1].What);
         Assert.Equal("the write was applied at index 2", told[1].Found);
-        Assert.Equal("crash n2 (L)", told[2].What);
+        Assert.Equal("crash n2", told[2].What);
         Assert.Equal("", told[3].What);
         Assert.Equal("key 'x' holds 1", told[4].What);
         Assert.True(told[1].Time >= TimeSpan.FromSeconds(1));

@@ -18,12 +18,12 @@ public sealed class StepReportTests
         TimelineEntry entry = Last($"{FollowerBehind}, expect: {{ applied: {{ of: all, exactly: 3 }} }}");
 
         Assert.Equal((ScenarioVerdict.Held, "the highest applied index of all nodes is exactly 3"), (entry.Verdict, entry.What));
-        Assert.Matches(@"1 for n\d \(F\).*'each'", entry.Hint);
+        Assert.Matches(@"1 for n\d.*'each'", entry.Hint);
     }
 
     [Theory]
-    [InlineData("wait: 0", ScenarioVerdict.Broken, "1 for n3 (F)")]
-    [InlineData("reconnect: F", ScenarioVerdict.Held, "3 for n3 (F)")]
+    [InlineData("wait: 0", ScenarioVerdict.Broken, "1 for n3")]
+    [InlineData("reconnect: F", ScenarioVerdict.Held, "3 for n3")]
     public void Each_checks_and_names_every_node(string step, ScenarioVerdict verdict, string found)
     {
         TimelineEntry entry = Last($"{FollowerBehind}, {step}, expect: {{ applied: {{ each: all, exactly: 3 }} }}");

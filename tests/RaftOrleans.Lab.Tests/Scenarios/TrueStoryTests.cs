@@ -26,7 +26,7 @@ public sealed class TrueStoryTests
             int departure = run.Expectations.FirstOrDefault(IsBroken)?.Line ?? int.MaxValue;
             foreach ((TimelineEntry entry, ScenarioStep step) in run.Timeline.Zip(steps).Where(static pair => pair.Second.Say is not null))
             {
-                bool isShown = entry.Say == step.Say;
+                bool isShown = entry.Say is not null && entry.Telling!.IsPrepared;
                 bool isTrue = !refuted.Contains(step.Line) && (step.Line < departure || entry.Verdict == ScenarioVerdict.Held);
                 Assert.True(isShown ? isTrue : !isTrue || step.Line > departure, $"seed {seed}, line {step.Line}: {entry.Say}");
                 Assert.True(isShown || seed != scenario.Seed, $"the file's own seed loses line {step.Line}: {entry.Say}");

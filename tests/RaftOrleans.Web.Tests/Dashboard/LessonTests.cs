@@ -31,7 +31,7 @@ public sealed class LessonTests
                     TraceEvents.Leader => $"{step.Node} leads term {step.State?.Term} because {step.Why}.",
                     nameof(TraceKind.VoteGranted) when step.Why is null =>
                         $"{step.Node} gives {step.Peer} its vote in term {step.State?.Term} because ",
-                    nameof(TraceKind.LogTruncated) => $"{step.Node} removes its entries from index {step.Index} on",
+                    nameof(TraceKind.LogTruncated) => $"{step.Node} replaces entr",
                     nameof(TraceKind.SnapshotInstalled) => $"{step.Node} has installed {step.Peer}'s snapshot",
                     _ => null,
                 };

@@ -148,7 +148,6 @@ internal sealed class HeldNode(NodeServer server, EventReporter reporter)
         }
 
         TraceStep? cause = steps.Find(WatchedEvent.IsCause);
-        long firstWritten = steps.Find(static step => step.Event == nameof(TraceKind.LogTruncated))?.Index ?? before.Status.LastIndex + 1;
         PendingKind kind = message is null ? KindOf(order.Event) : PendingKind.Message;
         return new WatchedEvent(node.Clock.Now, node.Group.Name)
         {
@@ -162,7 +161,7 @@ internal sealed class HeldNode(NodeServer server, EventReporter reporter)
                 _ => EventFate.Happened,
             },
             Effects = steps.FindAll(step => cause is not null && !WatchedEvent.IsCause(step)),
-            Node = new WatchedNode(node.Group.Name, before, await MomentAsync(), firstWritten),
+            Node = new WatchedNode(node.Group.Name, before, await MomentAsync()),
             HasStandardRules = node.Group.PlantedBug is null,
         };
 

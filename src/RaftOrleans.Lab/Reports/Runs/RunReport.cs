@@ -95,7 +95,7 @@ public sealed class RunReport
                     expectation.Place,
                     Seconds(expectation.Time),
                     Verdict(expectation.Verdict),
-                    expectation.Expected,
+                    expectation.Told,
                     expectation.Found,
                 ]));
         }
@@ -115,7 +115,7 @@ public sealed class RunReport
             [
                 Seconds(entry.Time),
                 new HtmlCell(entry.Place, HtmlTone.Muted),
-                string.Join('\n', entry.Remarks.Prepend(entry.What)),
+                string.Join('\n', new[] { entry.What, entry.Telling?.Effect }.OfType<string>().Concat(entry.Remarks)),
                 entry.Verdict is { } verdict ? Verdict(verdict) : "",
                 new HtmlCell($"{entry.Question} {entry.Say}".Trim(), HtmlTone.Muted),
             ]));

@@ -18,6 +18,9 @@ internal sealed class LiveScenario(ILab lab, Scenario scenario, ScenarioRunOptio
     /// <summary>Called with the reason before the scenario starts again.</summary>
     public Action<string>? Repeating { get; init; }
 
+    /// <summary>Awaited with the final result, before the group is deleted.</summary>
+    public Func<ScenarioResult, CancellationToken, Task>? Ending { get; init; }
+
     /// <summary>Whether a stalled run stands. A study that repeated such runs would drop them from its statistics.</summary>
     public bool RunsOnce { get; init; }
 
@@ -32,7 +35,8 @@ internal sealed class LiveScenario(ILab lab, Scenario scenario, ScenarioRunOptio
         CheckWorld();
         for (int run = 1; ; run++)
         {
-            await using IRunWatch? watch = lab is IRealTimeLab real ? await real.WatchRunAsync(Group, options.RecordsAll, cancellation) : null;
+            bool traces = options.RecordsAll || scenario.IsByHand;
+            await using IRunWatch? watch = lab is IRealTimeLab real ? await real.WatchRunAsync(Group, traces, cancellation) : null;
             (run == 1 ? Started : null)?.Invoke(watch?.Dashboard);
             Scenario leased = scenario with { Group = scenario.Group with { IsTemporary = watch is not null } };
             ScenarioRun attempt = new(lab, leased, options with { Group = Group, KeepGroup = true }, cancellation) { Watch = watch };
@@ -46,7 +50,9 @@ internal sealed class LiveScenario(ILab lab, Scenario scenario, ScenarioRunOptio
                 {
                     await (options.KeepGroup && watch is not null ? watch.KeepGroupAsync() : Task.CompletedTask);
                     mustDelete = !options.KeepGroup;
-                    return result with { KeptGroup = options.KeepGroup ? Group : null };
+                    result = result with { KeptGroup = options.KeepGroup ? Group : null };
+                    await (Ending?.Invoke(result, cancellation) ?? Task.CompletedTask);
+                    return result;
                 }
 
                 // The next run needs the name of the group.

@@ -84,9 +84,9 @@ internal sealed class RunTranscript(bool isVerbose = false)
 
     private IEnumerable<TranscriptLine> Picture(IEnumerable<string> rows)
     {
-        rows = _hasLegend ? rows : rows.Append($"  {LogRows.Legend}");
+        TranscriptLine[] legend = _hasLegend ? [] : [new(Margin, $"  {LogRows.Legend}", LineKind.Legend)];
         _hasLegend = true;
-        return [.. rows.Select(static row => new TranscriptLine(Margin, row, LineKind.Picture))];
+        return [.. rows.Select(static row => new TranscriptLine(Margin, row, LineKind.Picture)), .. legend];
     }
 }
 
@@ -102,6 +102,7 @@ internal enum LineKind
     Question,
     Broken,
     Hint,
+    Legend,
 
     /// <summary>Its columns must stay as they are.</summary>
     Picture,

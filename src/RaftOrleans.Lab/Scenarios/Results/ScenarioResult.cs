@@ -118,6 +118,13 @@ public sealed record ScenarioViolation(string Property, [property: JsonIgnore] T
 public sealed record ExpectationResult(
     string Place, int Line, [property: JsonIgnore] TimeSpan Time, ScenarioVerdict Verdict, string Expected, string Found)
 {
+    private readonly Uncompared<string> _told;
+
+    /// <summary>
+    /// The expectation for a reader, with nodes in place of the file's names. <see cref="Expected"/> is the same for all seeds.
+    /// </summary>
+    internal string Told { get => _told.Value ?? Expected; init => _told = new(value); }
+
     [JsonInclude]
     public double TimeMs { get => Time.TotalMilliseconds; private init => Time = TimeSpan.FromMilliseconds(value); }
 
@@ -125,8 +132,8 @@ public sealed record ExpectationResult(
     internal bool IsViolation { get; init; }
 
     public override string ToString() => Verdict == ScenarioVerdict.Held
-        ? $"{Place} (line {Line}): {Expected}: {Found}"
-        : $"{Place} (line {Line}): expected that {Expected}, but {Found}";
+        ? $"{Place} (line {Line}): {Told}: {Found}"
+        : $"{Place} (line {Line}): expected that {Told}, but {Found}";
 }
 
 /// <param name="Place">Which: <c>step 3</c> or <c>expectation 2</c>.</param>

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace RaftOrleans.Lab;
 
 /// <summary>How a step is told to a reader, besides the author's text. All of it comes from the run.</summary>
@@ -6,7 +8,17 @@ internal sealed record StepTelling
     /// <summary>What the step did or found; null for bookkeeping, and where the author's text stands for the step.</summary>
     public string? Sentence { get; init; }
 
-    /// <summary>The nodes behind the names that the step has given, such as <c>L is n2</c>; or null.</summary>
+    /// <summary>The <see cref="ExpectationResult.Told"/> of a step with a verdict, which the JSON of a result does not have.</summary>
+    public string? Expected { get; init; }
+
+    /// <inheritdoc cref="StepReport.Effect"/>
+    public string? Effect { get; init; }
+
+    /// <summary>Whether <see cref="TimelineEntry.Say"/> is the author's text, rather than what was found instead.</summary>
+    [JsonIgnore]
+    public bool IsPrepared { get; init; }
+
+    /// <summary>The nodes behind the names that stay in the author's text, such as <c>hub is n2</c>; or null.</summary>
     public string? Names { get; init; }
 
     /// <summary>The <see cref="LogRows"/> at a stop, before its action; or null.</summary>

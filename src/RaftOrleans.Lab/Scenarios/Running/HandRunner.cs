@@ -14,14 +14,13 @@ internal sealed class HandRunner(ScenarioRun run)
     /// <summary>Does any step of a run by hand, and adds what it has changed in the nodes.</summary>
     public async Task<StepReport> WatchAsync(Func<Task<StepReport>> act, ScenarioStep step)
     {
-        // After a restart, nodes begin anew, which is all that there is to say. A fault with 'for' is two steps, and neither can go alone.
-        bool isRestart = step.Action is ScenarioAction.Process { Kind: ProcessAction.Restart };
+        // A fault with 'for' is two steps, and neither can go alone.
         bool maySkip = !step.IsTimed && step.Action is not ScenarioAction.EndFault;
-        GroupStatus before = await StatusAsync();
+        await SettledFactsAsync();
         try
         {
             StepReport report = await act();
-            return isRestart ? report : report with { Effect = NodeChanges.Between(before, await StatusAsync(), run.Roles.Describe) };
+            return report with { Effect = FactClauses.Of(await SettledFactsAsync(), hasBug: run.Scenario.Group.BrokenRule is not null) };
         }
         catch (LabException refusal) when (maySkip && refusal.Reason is LabFailure.Conflict or LabFailure.Unavailable)
         {
@@ -128,6 +127,13 @@ internal sealed class HandRunner(ScenarioRun run)
         }
 
         return found;
+    }
+
+    /// <summary>A held group answers for its status only when its nodes have finished their turns.</summary>
+    private async Task<IReadOnlyList<NodeFact>> SettledFactsAsync()
+    {
+        await StatusAsync();
+        return await run.Facts.TakeAsync();
     }
 
     private Task<GroupStatus> StatusAsync() => run.Group.GetStatusAsync(run.Cancellation);

@@ -2,7 +2,8 @@ namespace RaftOrleans.Lab;
 
 /// <summary>Records what the nodes of a run do: all of it for a report, and otherwise enough for its measures.</summary>
 /// <remarks>If the run has an <see cref="IRunWatch"/>, that collects the steps instead.</remarks>
-internal sealed class RunRecorder(ILab lab, ILabGroup group, bool recordsAll) : IDisposable
+/// <param name="reader">Also gets every step, or null.</param>
+internal sealed class RunRecorder(ILab lab, ILabGroup group, bool recordsAll, Action<TraceStep>? reader) : IDisposable
 {
     /// <summary>Most entries of each log that a report shows.</summary>
     private const int MaxLogLines = 400;
@@ -26,12 +27,13 @@ internal sealed class RunRecorder(ILab lab, ILabGroup group, bool recordsAll) : 
         {
             Outage = simulated.Clock is UnsupportedClock ? new GroupOutage() : null;
             _steps = new StepCollector(recordsAll, Outage is null ? null : Outage.Add);
-            _following = await simulated.FollowAsync(group.Name, recordsAll ? AddWithPoint : _steps.Add);
+            Action<TraceStep> sink = recordsAll ? AddWithPoint : _steps.Add;
+            _following = await simulated.FollowAsync(group.Name, sink + reader);
         }
-        else if (recordsAll)
+        else if (recordsAll || (reader is not null && lab is ITracingLab))
         {
             ITracingLab tracing = lab as ITracingLab ?? throw new LabException(LabFailure.Unsupported, "this lab cannot trace its nodes");
-            tracing.Trace(group.Name, _steps.Add);
+            tracing.Trace(group.Name, _steps.Add + reader);
         }
     }
 
@@ -49,7 +51,8 @@ internal sealed class RunRecorder(ILab lab, ILabGroup group, bool recordsAll) : 
             {
                 IReadOnlyList<LogLine> lines = await group.ReadLogAsync(node.Id, Math.Max(1, from), MaxLogLines, cancellation);
                 bool isRunning = node.Health is NodeHealth.Running or NodeHealth.Paused;
-                logs.Add(new NodeLog(node.Id, isRunning, node.CommitIndex, node.LastIndex, lines));
+                long? unsynced = node.HasOnlyInMemory(node.LastIndex) ? node.DurableIndex + 1 : null;
+                logs.Add(new NodeLog(node.Id, isRunning, node.CommitIndex, node.LastIndex, lines) { FirstUnsynced = unsynced });
             }
             catch (LabException)
             {

@@ -22,8 +22,8 @@ internal sealed class ScenarioLogComparer(ScenarioRun run) : LogComparer(run.Gro
         long term = fact.Term ?? (holders.Count == 0 ? 0 : holders.Max(holder => holder.Line.Term));
         List<NodeId> copies = [.. holders.Where(holder => holder.Line.Term == term).Select(holder => holder.Node)];
         bool holds = !(copies.Count < fact.AtLeast) && !(copies.Count > fact.AtMost);
-        return new Finding(
-            holds, copies.Count == 0 ? $"no node stores entry {index}" : $"entry {index} is stored on {run.Roles.List(copies)}");
+        string entry = term == 0 ? $"entry {index}" : $"entry {index} of term {term}";
+        return new Finding(holds, copies.Count == 0 ? $"no node stores {entry}" : $"{entry} is stored on {run.Roles.List(copies)}");
     }
 
     /// <summary>Whether every acknowledged write is committed, at its index, in the log of every running node.</summary>

@@ -69,12 +69,8 @@ internal sealed class ScenarioRoles(Random random)
             : throw new LabException(LabFailure.Invalid, $"'{set}' is {Describe(nodes)}; it must be one node");
     }
 
-    /// <summary>A node with the names it has been given: <c>n3 (L)</c>.</summary>
-    public string Describe(NodeId node)
-    {
-        string[] names = [.. _names.Where(name => name.Value is [var only] && only == node).Select(name => name.Key)];
-        return names.Length == 0 ? node.ToString() : $"{node} ({string.Join(", ", names)})";
-    }
+    /// <summary>A node as every picture calls it, whichever names the steps have given it.</summary>
+    public string Describe(NodeId node) => node.ToString();
 
     public string List(IEnumerable<NodeId> nodes) => Prose.List(nodes.Select(Describe));
 

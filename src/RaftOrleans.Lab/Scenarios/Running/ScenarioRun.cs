@@ -40,14 +40,14 @@ internal sealed class ScenarioRun
         _seed = options.Seed ?? scenario.Seed;
         string group = options.Group ?? $"{GroupSpecification.ScenarioPrefix}{scenario.Name}";
         _world = lab;
-        Lab = ExactViewOf(lab, group) ?? lab;
+        Lab = ScenarioRunner.ExactViewOf(lab, scenario, group, _seed) ?? lab;
         Group = Lab.Group(group);
         Roles = new ScenarioRoles(new SelectorRandom(RandomFor(CastPurpose)));
         Chance = RandomFor(ChancePurpose);
         Members = [.. Enumerable.Range(1, scenario.Group.Nodes).Select(NodeId.Of)];
         Operations = new OperationRecorder(Lab, Group, scenario.Workload?.Size);
         Events = new ScenarioEventWatcher(Lab, Group, keepsStory: options.Narrate is not null);
-        Meter = new RunMeter(this);
+        (Meter, Facts) = (new RunMeter(this), new RunFacts(this));
         _faults = new FaultRunner(this);
         _pacer = new StepPacer(this, _seed);
         _actions = new ActionRunner(this, _faults);
@@ -70,6 +70,8 @@ internal sealed class ScenarioRun
     public ScenarioEventWatcher Events { get; }
 
     public RunMeter Meter { get; }
+
+    public RunFacts Facts { get; }
 
     /// <summary>The links as the latest fault has left them.</summary>
     public LinkTable Links { get; set; } = new([], []);
@@ -159,7 +161,7 @@ internal sealed class ScenarioRun
 
     public async Task<ScenarioResult> RunAsync()
     {
-        using RunRecorder recorder = new(_world, Group, _options.RecordsAll);
+        using RunRecorder recorder = new(_world, Group, _options.RecordsAll, Scenario.IsByHand ? Facts.Add : null);
         if (Watch is null)
         {
             await recorder.StartAsync();
@@ -195,16 +197,6 @@ internal sealed class ScenarioRun
 
     /// <summary>Waits for something other than the lab.</summary>
     public Task<T> OutsideAsync<T>(Func<Task<T>> call) => Lab is ExactLab exact ? exact.OutsideAsync(call) : call();
-
-    /// <summary>The simulator follows the grains where they can run the file too. Otherwise it draws its own times.</summary>
-    private ExactLab? ExactViewOf(ILab lab, string group) => lab switch
-    {
-        _ when !Scenario.IsExact => null,
-        IRealTimeLab real => real.Exactly(group, _seed),
-        SimulatedLab simulated when Scenario.PicksEvents || (Scenario.Worlds.Contains("orleans") && !simulated.HasGuestNodes) =>
-            simulated.Exactly(group, _seed),
-        _ => null,
-    };
 
     private async Task<ScenarioResult> PlayAsync(RunRecorder recorder)
     {
@@ -297,8 +289,10 @@ internal sealed class ScenarioRun
         ScenarioVerdict? verdict = null;
         if (report.Statement is { } statement)
         {
+            report = report with { Statement = NamedNodes.Resolve(statement, Roles.Names) };
             verdict = report.Finding.Holds ? ScenarioVerdict.Held : ScenarioVerdict.Broken;
-            _expectations.Add(new ExpectationResult(place, step.Line, Elapsed, verdict.Value, statement, report.Finding.Words) { IsViolation = report.Finding.IsViolation });
+            ExpectationResult judged = new(place, step.Line, Elapsed, verdict.Value, statement, report.Finding.Words);
+            _expectations.Add(judged with { IsViolation = report.Finding.IsViolation, Told = report.Statement });
         }
 
         string done = report.What.Length == 0 && report.Statement is not null ? report.Statement : report.What;
@@ -346,8 +340,9 @@ internal sealed class ScenarioRun
 
     private async Task<string> StopAsync(ScenarioStep step, string place, string statement, string words, string? hint = null)
     {
-        _expectations.Add(new ExpectationResult(place, step.Line, Elapsed, ScenarioVerdict.Broken, statement, words));
-        await TellAsync(step, new TimelineEntry(place, step.Line, Elapsed, null, statement, ScenarioVerdict.Broken, words) { Hint = hint });
+        string told = NamedNodes.Resolve(statement, Roles.Names);
+        _expectations.Add(new ExpectationResult(place, step.Line, Elapsed, ScenarioVerdict.Broken, statement, words) { Told = told });
+        await TellAsync(step, new TimelineEntry(place, step.Line, Elapsed, null, told, ScenarioVerdict.Broken, words) { Hint = hint });
         return $"{place}: {words}";
     }
 

@@ -45,6 +45,16 @@ public static class ScenarioRunner
         }
     }
 
+    /// <summary>The simulator follows the grains where they can run the file too. Otherwise it draws its own times.</summary>
+    internal static ExactLab? ExactViewOf(ILab lab, Scenario scenario, string group, long seed) => lab switch
+    {
+        _ when !scenario.IsExact => null,
+        IRealTimeLab real => real.Exactly(group, seed),
+        SimulatedLab simulated when scenario.PicksEvents || (scenario.Worlds.Contains("orleans") && !simulated.HasGuestNodes) =>
+            simulated.Exactly(group, seed),
+        _ => null,
+    };
+
     /// <summary>Runs a scenario in a simulated world of its own, as fast as it goes. The same seed gives the same run.</summary>
     public static ScenarioResult RunSimulated(
         Scenario scenario, ScenarioRunOptions? options = null, CancellationToken cancellation = default) =>

@@ -1,5 +1,3 @@
-using System.Collections.Concurrent;
-
 namespace RaftOrleans.Lab;
 
 /// <summary>A place at which a run waits for the user.</summary>
@@ -13,9 +11,6 @@ internal sealed record ScenarioStop(int Number, int Count, string? Question)
 
 internal static class ScenarioStops
 {
-    /// <summary>The stop at which each run of this process waits, by the name of its group, for the pages that show that group.</summary>
-    public static ConcurrentDictionary<string, ScenarioStop> Waiting { get; } = new(StringComparer.Ordinal);
-
     /// <summary>The stop before a step, or null. A scenario that names no stops has one before each explained step, or else before each step.</summary>
     public static ScenarioStop? At(Scenario scenario, ScenarioStep step)
     {

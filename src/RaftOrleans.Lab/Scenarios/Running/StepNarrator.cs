@@ -1,3 +1,5 @@
+using RaftOrleans.Web.Dashboard;
+
 namespace RaftOrleans.Lab;
 
 /// <summary>Adds to each finished step what a reader is told of it: the author's text as far as it is true, or the run's own.</summary>
@@ -18,7 +20,7 @@ internal sealed class StepNarrator(ScenarioRun run, ScenarioFactChecker facts, b
         bool isEnd = !_hasStops && run.Scenario.Expectations is [var first, ..] && ReferenceEquals(first, step);
         _logs = _drawsLogs && (step.Stop is not null || isEnd) ? await ReadLogsAsync() : null;
         return waits && ScenarioStops.At(run.Scenario, step) is { } stop
-            ? stop with { Question = _text.QuestionOf(step), Logs = _logs }
+            ? stop with { Question = Resolve(_text.QuestionOf(step)), Logs = _logs }
             : null;
     }
 
@@ -28,22 +30,35 @@ internal sealed class StepNarrator(ScenarioRun run, ScenarioFactChecker facts, b
         string? question = _text.QuestionOf(step);
         string? say = _text.SayOf(step, entry.Verdict, await FindContraryAsync(step), entry.Report?.IsSkipped == true);
         bool isBroken = entry.Verdict == ScenarioVerdict.Broken;
+        string? resolved = say == step.Say ? Resolve(say) : say;
         StepTelling telling = new()
         {
-            Sentence = isBroken ? Broken(step, entry) : IsToldByAuthor(step, say) ? null : Done(step, entry, condition),
-            Names = isBroken ? null : NamesOf(step),
+            Sentence = SentenceOf(step, entry, condition, say),
+            Names = isBroken || resolved is null ? null : NamesOf(step, resolved),
+            Expected = entry.Verdict is null ? null : entry.Report?.Statement ?? entry.What,
+            Effect = entry.Report?.Effect,
+            IsPrepared = say is not null && say == step.Say,
             Logs = _logs,
             Failure = isBroken ? await FailureAsync(entry) : null,
         };
         _logs = null;
-        return entry with { Question = question, Say = say, Telling = telling };
+        return entry with { Question = Resolve(question), Say = resolved, Telling = telling };
     }
 
-    private string Broken(ScenarioStep step, TimelineEntry entry)
+    private string? Resolve(string? text) => text is null ? null : NamedNodes.Resolve(text, run.Roles.Names);
+
+    private string? SentenceOf(ScenarioStep step, TimelineEntry entry, string? condition, string? say)
     {
+        if (entry.Verdict != ScenarioVerdict.Broken)
+        {
+            return IsToldByAuthor(step, say) ? null : Done(step, entry, condition);
+        }
+
+        string expected = entry.Report?.Statement ?? entry.What;
+        string key = NamedNodes.KeyOf(expected, run.Roles.Names) is { } names ? $" ({names})" : "";
         bool isTold = entry.Report?.Finding is { IsViolation: true } violation && !_toldViolations.Add(violation.Words);
         string found = isTold ? "the violation above remains" : $"{entry.Found}{Since(step, entry)}";
-        return Prose.Sentence($"expected that {entry.Report?.Statement ?? entry.What}, but {found}");
+        return Prose.Sentence($"expected that {expected}{key}, but {found}");
     }
 
     /// <summary>The reader has not seen the mark that an expectation compares with.</summary>
@@ -60,7 +75,7 @@ internal sealed class StepNarrator(ScenarioRun run, ScenarioFactChecker facts, b
     {
         if (step.Action is ScenarioAction.Expect)
         {
-            return Prose.Sentence($"as expected, {entry.Found}{Since(step, entry)}");
+            return Prose.Sentences([$"as expected, {entry.Found}{Since(step, entry)}", .. RefusalsBehind(step)]);
         }
 
         string? ended = entry.Ended is { } fault && step.Action!.Faults.Any() ? $"this clears an earlier fault ({fault})" : null;
@@ -69,17 +84,23 @@ internal sealed class StepNarrator(ScenarioRun run, ScenarioFactChecker facts, b
             : null;
     }
 
-    private string? NamesOf(ScenarioStep step)
+    /// <summary>An expectation that no node leads is about the votes that the last candidate did not get.</summary>
+    private IEnumerable<string> RefusalsBehind(ScenarioStep step) =>
+        step.Action is ScenarioAction.Expect(ScenarioFact.Leader { State: LeaderState.None }) && !run.Scenario.IsByHand
+        && StoryPart.Of(run.Events.Story(untilViolation: false)) is [.., var last]
+            ? last.Refusals.Select(static refusal => StorySentences.Of(refusal, Membership.None))
+            : [];
+
+    /// <summary>The key to the names that a step gives, as far as they stay in its text.</summary>
+    private string? NamesOf(ScenarioStep step, string text)
     {
-        IEnumerable<string> names = step.Action switch
+        string?[] given = step.Action switch
         {
-            ScenarioAction.Pick(var picked) => picked.Select(static one => one.Key),
+            ScenarioAction.Pick(var picked) => [.. picked.Select(static one => one.Key)],
             ScenarioAction.AddNode(var name) => [name],
-            _ => step.As is { } name ? [name] : [],
+            _ => [step.As],
         };
-        IReadOnlyDictionary<string, NodeId> nodes = run.Roles.Names;
-        string text = string.Join(", ", names.Where(nodes.ContainsKey).Select(name => $"{name} is {nodes[name]}"));
-        return text.Length == 0 ? null : text;
+        return NamedNodes.KeyOf(text, run.Roles.Names.Where(name => given.Contains(name.Key)).ToDictionary());
     }
 
     /// <summary>Every run checks these facts, so that one which reads a key has the same events whether or not its text is shown.</summary>
@@ -122,7 +143,7 @@ internal sealed class StepNarrator(ScenarioRun run, ScenarioFactChecker facts, b
         try
         {
             await run.Events.CatchUpAsync(run.Cancellation);
-            return await LogRows.ReadAsync(run.Group, run.Roles.Describe, run.Cancellation);
+            return await LogRows.ReadAsync(run.Group, run.Cancellation);
         }
         catch (LabException)
         {

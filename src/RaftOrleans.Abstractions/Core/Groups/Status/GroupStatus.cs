@@ -154,6 +154,10 @@ public sealed record NodeStatus
     /// <summary>Whether its membership is committed and not joint.</summary>
     internal bool HasSettledMembership => Membership is { IsJoint: false } && MembershipIndex <= CommitIndex;
 
+    /// <summary>Whether its log has this entry, and a crash would lose it.</summary>
+    internal bool HasOnlyInMemory(long index) =>
+        Health is NodeHealth.Running or NodeHealth.Paused && index > DurableIndex && index <= LastIndex;
+
     /// <summary>How long ago it was last heard of; null where that is not known.</summary>
     public TimeSpan? Age(TimeSpan now) => Health == NodeHealth.Unreachable && LastSeen == TimeSpan.Zero ? null
         : LastSeen < now ? now - LastSeen

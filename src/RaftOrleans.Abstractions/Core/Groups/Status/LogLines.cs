@@ -77,4 +77,9 @@ public sealed record LogLine(long Index, long Term, TimeSpan Timestamp, EntryKin
 /// <summary>The log of a node at a moment.</summary>
 /// <param name="IsRunning">Whether its process runs; else these are the entries on its disk.</param>
 /// <param name="CommitIndex">Its commit index; 0 where it does not run.</param>
-public sealed record NodeLog(NodeId Node, bool IsRunning, long CommitIndex, long LastIndex, IReadOnlyList<LogLine> Lines);
+public sealed record NodeLog(NodeId Node, bool IsRunning, long CommitIndex, long LastIndex, IReadOnlyList<LogLine> Lines)
+{
+    /// <summary>The first entry that is not on its disk yet; null if there is none, or that is not known.</summary>
+    [JsonInclude, JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal long? FirstUnsynced { get; init; }
+}

@@ -1,7 +1,7 @@
 namespace RaftOrleans.Lab;
 
-/// <summary>What views ask about a step of a trace.</summary>
-internal static class StepFacts
+/// <summary>The reason that a step of a trace gives.</summary>
+internal static class StepReasons
 {
     extension(TraceStep step)
     {
