@@ -48,8 +48,13 @@ public sealed class ScenarioSchemaTests
 
     [Fact]
     [Tier(Tier.Gate)]
-    public void Every_shipped_scenario_validates() =>
-        Assert.All(ScenarioLibrary.Shipped.Files, file => Assert.Empty(Validate(File.ReadAllText(file))));
+    public void Every_shipped_scenario_and_study_validates()
+    {
+        string[] files = Directory.GetFiles(RepositoryFiles.Path("scenarios"), "*.yaml", SearchOption.AllDirectories);
+
+        Assert.Contains(files, static file => Path.GetFileName(file) == "throughput.yaml");
+        Assert.All(files, static file => Assert.Empty(Validate(File.ReadAllText(file))));
+    }
 
     [Theory]
     [InlineData("- wait: 10ms", "- leader: any", 0)]
@@ -57,6 +62,7 @@ public sealed class ScenarioSchemaTests
     [InlineData("- { crash: [n1, L], as: K }", "- { term: { since: m, atLeast: 1 }, within: 2s }", 0)]
     [InlineData("- { set: { key: x, value: [1, { a: null }], outcome: [applied, unknown] } }", "- value: { key: x, is: 1 }", 0)]
     [InlineData("- wait: 10", "- leader: any", 1)]
+    [InlineData("- { link: { from: n1, to: n2, delay: 0 } }", "- leader: any", 0)]
     [InlineData("- wait: 10 ms", "- leader: any", 0)]
     [InlineData("- explode: n1", "- leader: any", 1)]
     [InlineData("- { wait: 1s, heal: network }", "- leader: any", 1)]

@@ -83,7 +83,7 @@ internal sealed class YamlTextShape(string allowed, Func<string, string?> read, 
         return new(
             $"a time{range} with its unit (us, ms, s, m, h, d), such as 150ms",
             text => ValueText.Time(text, bareUnit) is { } time && time >= least && time <= longest ? DurationText.Format(time) : null,
-            () => ParameterOr($"{Digits} ?(us|ms|s|m|min|h|d)|[0-9.]+:[0-9:.]+", bareUnit is null ? null : "number"))
+            () => TimeSchema(takesNumber: bareUnit is not null, takesZero: least <= TimeSpan.Zero))
         {
             Guess = static text => double.TryParse(text, NumberStyles.AllowDecimalPoint, CultureInfo.InvariantCulture, out double number)
                 && number > 0 ? $"{text}ms or {text}s" : null,
@@ -144,6 +144,18 @@ internal sealed class YamlTextShape(string allowed, Func<string, string?> read, 
         }
 
         return schema;
+    }
+
+    /// <summary>The time 0 needs no unit.</summary>
+    private static JsonObject TimeSchema(bool takesNumber, bool takesZero)
+    {
+        const string withUnit = $"{Digits} ?(us|ms|s|m|min|h|d)|[0-9.]+:[0-9:.]+";
+        if (takesNumber)
+        {
+            return ParameterOr($"{withUnit}|{Digits}", "number");
+        }
+
+        return takesZero ? InRange(ParameterOr($"{withUnit}|0", "integer"), 0, 0) : ParameterOr(withUnit);
     }
 
     private static JsonObject InRange(JsonObject schema, double least, double most)
