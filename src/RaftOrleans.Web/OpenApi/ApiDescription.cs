@@ -12,11 +12,13 @@ namespace RaftOrleans.Web;
 /// <summary>The OpenAPI document and the page that shows it.</summary>
 internal static partial class ApiDescription
 {
+    private const string Token = "token";
+
     public static void AddApiDescription(this IServiceCollection services) =>
         services.AddOpenApi("v1", options =>
         {
             options.AddOperationTransformer(DescribeAsync);
-            options.AddSchemaTransformer(AllowNumbersAsync);
+            options.DescribeOpenValues();
             options.AddDocumentTransformer(static (document, _, _) =>
             {
                 document.Info = new OpenApiInfo
@@ -34,6 +36,7 @@ internal static partial class ApiDescription
                     server.Url = server.Url?.TrimEnd('/');
                 }
 
+                DescribeToken(document);
                 return Task.CompletedTask;
             });
         });
@@ -57,14 +60,16 @@ internal static partial class ApiDescription
         return Results.Stream(content, $"{mediaType}; charset=utf-8").ExecuteAsync(context);
     }).ExcludeFromDescription();
 
-    private static Task AllowNumbersAsync(OpenApiSchema schema, OpenApiSchemaTransformerContext context, CancellationToken cancellation)
+    /// <summary>A host without a token ignores the header, so one client serves both kinds of host.</summary>
+    private static void DescribeToken(OpenApiDocument document)
     {
-        if (NumberedAttribute.Of(context.JsonPropertyInfo) is { Kind: not NamesIn.Sentence })
+        document.AddComponent<IOpenApiSecurityScheme>(Token, new OpenApiSecurityScheme
         {
-            (schema.Items as OpenApiSchema ?? schema).Type |= JsonSchemaType.Number;
-        }
-
-        return Task.CompletedTask;
+            Type = SecuritySchemeType.Http,
+            Scheme = "bearer",
+            Description = "The setting Http:Token. A host without it needs none.",
+        });
+        document.Security = [new() { [new OpenApiSecuritySchemeReference(Token, document)] = [] }];
     }
 
     // The generator takes parameters from a method's signature, which all routes share; here they come from the route's pattern and metadata.
@@ -77,6 +82,11 @@ internal static partial class ApiDescription
         // The generator prefers the documentation of the method, which is one and the same for all routes.
         operation.Summary = metadata.OfType<IEndpointSummaryMetadata>().LastOrDefault()?.Summary;
         operation.OperationId = OperationId(context.Description.HttpMethod, path);
+        if ($"/{path}" is ApiPaths.Live or ApiPaths.Ready)
+        {
+            operation.Security = [];
+        }
+
         operation.Parameters ??= [];
         foreach (Match match in PathParameter().Matches(path))
         {

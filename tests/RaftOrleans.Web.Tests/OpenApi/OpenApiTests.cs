@@ -94,6 +94,38 @@ public sealed class OpenApiTests : ApiTest
             [.. schemas.GetProperty(schema).GetProperty("properties").EnumerateObject().Select(property => property.Name)];
     }
 
+    [Theory]
+    [InlineData("SetRequest", "value")]
+    [InlineData("ValueAnswer", "value")]
+    [InlineData("CallAnswer", "result")]
+    [InlineData("NodeRow", "node_id")]
+    [InlineData("GroupRow", "leader")]
+    public async Task A_field_with_several_JSON_types_is_described_inline_as_null_or_anything_else(string schema, string field)
+    {
+        JsonElement schemas = (await ApiDocument.GetAsync()).GetProperty("components").GetProperty("schemas");
+
+        JsonElement described = schemas.GetProperty(schema).GetProperty("properties").GetProperty(field);
+
+        Assert.Equal("""[{"type":"null"},{"not":{"type":"null"}}]""", JsonSerializer.Serialize(described.GetProperty("oneOf")));
+        Assert.False(described.TryGetProperty("type", out _));
+    }
+
+    [Fact]
+    public async Task All_routes_but_the_probes_ask_for_the_bearer_token()
+    {
+        JsonElement document = await ApiDocument.GetAsync();
+
+        string name = Assert.Single(document.GetProperty("security")[0].EnumerateObject()).Name;
+        Assert.Equal(
+            "bearer",
+            document.GetProperty("components").GetProperty("securitySchemes").GetProperty(name).GetProperty("scheme").GetString());
+        Assert.Equal(
+            ["/health/live", "/health/ready"],
+            document.GetProperty("paths").EnumerateObject()
+                .Where(static path => path.Value.EnumerateObject().Any(static route => route.Value.TryGetProperty("security", out _)))
+                .Select(static path => path.Name).Order(StringComparer.Ordinal));
+    }
+
     [Fact]
     public async Task Every_route_that_takes_a_session_may_say_that_it_is_gone()
     {
