@@ -153,6 +153,59 @@ tests:
         exp_samples:
           - { labels: '{alertname="RaftBackupOverdue"}', value: 1 }
 
+  - name: A backup that was never saved is overdue although the silo restarts every hour, until one is saved
+    interval: 1m
+    input_series:
+      - { series: 'raft_cluster_health{raft_silo="a"}', values: 0x260 }
+      - { series: 'raft_backup_age_seconds{raft_silo="a"}', values: 0+60x59 0+60x59 0+60x59 0+60x59 0+60x20 }
+      - { series: 'raft_backup_interval_seconds{raft_silo="a"}', values: 3600x260 }
+      - { series: 'raft_backup_found{raft_silo="a"}', values: 0x239 1x20 }
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 125m
+      - expr: *firing
+        eval_time: 190m
+        exp_samples:
+          - { labels: '{alertname="RaftBackupOverdue"}', value: 1 }
+      - expr: *firing
+        eval_time: 250m
+
+  - name: A file that was found before the first scrape counts, and one that is not repaired keeps counting
+    interval: 1m
+    input_series:
+      - { series: 'raft_cluster_health{raft_silo="a"}', values: 0x480 }
+      - { series: 'raft_storage_damaged_total{raft_silo="a", raft_kind="repaired"}', values: 1x480 }
+      - { series: 'raft_storage_damaged_total{raft_silo="a", raft_kind="unrepaired"}', values: 1x480 }
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 5h
+        exp_samples:
+          - { labels: '{alertname="RaftFileDamaged"}', value: 2 }
+      - expr: *firing
+        eval_time: 8h
+        exp_samples:
+          - { labels: '{alertname="RaftFileDamaged"}', value: 1 }
+
+  - name: Alerts last through a restart of all silos, which get new addresses
+    interval: 1m
+    input_series:
+      - { series: 'raft_cluster_health{raft_silo="a", instance="old"}', values: 0x20 stale }
+      - { series: 'raft_cluster_health{raft_silo="a", instance="new"}', values: _x24 0x20 }
+      - { series: 'raft_cluster_groups_differing{raft_silo="a", instance="old"}', values: 1x20 stale }
+      - { series: 'raft_cluster_groups_differing{raft_silo="a", instance="new"}', values: _x24 0 1x4 0x15 }
+      - { series: 'raft_disk_free_bytes{raft_silo="a", instance="old"}', values: 14x20 stale }
+      - { series: 'raft_disk_free_bytes{raft_silo="a", instance="new"}', values: _x24 14x5 50x15 }
+      - { series: 'raft_disk_size_bytes{raft_silo="a", instance="old"}', values: 100x20 stale }
+      - { series: 'raft_disk_size_bytes{raft_silo="a", instance="new"}', values: _x24 100x20 }
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 24m
+        exp_samples:
+          - { labels: '{alertname="RaftCopiesDiffer"}', value: 1 }
+          - { labels: '{alertname="RaftDiskNearlyFull"}', value: 1 }
+      - expr: *firing
+        eval_time: 36m
+
   - name: Silence is an alert
     interval: 1m
     input_series:
@@ -166,3 +219,29 @@ tests:
         eval_time: 11m
         exp_samples:
           - { labels: '{alertname="RaftMetricsMissing"}', value: 1 }
+
+  - name: So is a Prometheus that has never seen a silo
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 5m
+        exp_samples:
+          - { labels: '{alertname="RaftMetricsMissing"}', value: 1 }
+
+  - name: A dead cluster beside a live one alerts while it has targets, and a retired one for a day
+    interval: 5m
+    input_series:
+      - { series: 'raft_cluster_health{job="shop", namespace="live"}', values: 0x320 }
+      - { series: 'raft_cluster_health{job="shop", namespace="dead"}', values: 0 stale }
+      - { series: 'raft_cluster_health{job="shop", namespace="retired"}', values: 0 stale }
+      - { series: 'up{job="shop", namespace="dead"}', values: 1 0x320 }
+      - { series: 'up{job="other"}', values: 0x320 }
+    promql_expr_test:
+      - expr: &missing count by (namespace) (ALERTS{alertstate="firing", alertname="RaftMetricsMissing"})
+        eval_time: 10m
+        exp_samples:
+          - { labels: '{namespace="dead"}', value: 1 }
+          - { labels: '{namespace="retired"}', value: 1 }
+      - expr: *missing
+        eval_time: 26h
+        exp_samples:
+          - { labels: '{namespace="dead"}', value: 1 }

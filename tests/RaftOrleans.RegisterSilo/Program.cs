@@ -7,7 +7,17 @@ builder.AddRaftSilo();
 builder.Services.AddRaftGroup<Registers>("registers", nodes: 3);
 builder.UseOrleans(static silo => silo.UseTransactions());
 builder.Services.AddSingleton<Bank>().Configure<TransactionalStateOptions>(builder.Configuration.GetSection("Transactions"));
+bool isTrial = builder.Configuration.GetValue<bool>("Trial");
+if (isTrial)
+{
+    builder.Services.AddRaftGroup<Notes>("notes", nodes: 3);
+}
+
 WebApplication app = builder.Build();
+if (isTrial)
+{
+    app.MapTrial();
+}
 
 app.MapHealthChecks("/health");
 app.MapGet("/group/{key}", (string key, IRaftGroup<Registers> registers, CancellationToken stop) => registers.AskAsync(new Read(key), stop));

@@ -42,7 +42,7 @@ internal sealed partial class BackupSchedule(
 
         // This work starts again after an unexpected failure, which must not hide the age.
         BackupAges ages = _ages ??= new BackupAges(Time, _options.Interval);
-        metrics.SetBackup(ages.Newest ?? ages.Started, _options.Interval);
+        metrics.SetBackup(ages.Newest, ages.Started, _options.Interval);
         for (; !stop.IsCancellationRequested; await DelayAsync(_times.Period, stop))
         {
             try
@@ -70,7 +70,7 @@ internal sealed partial class BackupSchedule(
             _failure = null;
         }
 
-        metrics.SetBackup(ages.Newest ?? ages.Started, _options.Interval);
+        metrics.SetBackup(ages.Newest, ages.Started, _options.Interval);
     }
 
     private async Task SaveAsync(string directory, BackupAges ages, CancellationToken stop)

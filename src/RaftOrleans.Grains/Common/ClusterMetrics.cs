@@ -79,8 +79,7 @@ internal sealed class ClusterMetrics
             ByGroup("raft.state.quota", "The quota of the same groups; 0 for none", static node => node.QuotaBytes),
             OfDisk("raft.disk.free", "Free space on the disk of the silo's data directory", static disk => disk.FreeBytes),
             OfDisk("raft.disk.size", "The size of that disk", static disk => disk.TotalBytes),
-            OfBackups("raft.backup.age", "The age of the newest scheduled backup; without one, the time since the silo started", backups => time.GetUtcNow() - backups.Newest),
-            OfBackups("raft.backup.interval", "The setting Raft:Backup:Interval", static backups => backups.Interval),
+            .. ObserveBackups(meter),
 
             // Observed, so that each series exists from the start. Prometheus cannot see the increase with which a series begins.
             meter.CreateObservableCounter(
@@ -112,9 +111,6 @@ internal sealed class ClusterMetrics
         Instrument OfDisk(string name, string description, Func<DiskSpace, long> bytes) =>
             Gauge(name, "By", description, () => Recent(_disk) is { } disk ? [Measure(bytes(disk))] : []);
 
-        Instrument OfBackups(string name, string description, Func<Backups, TimeSpan> span) =>
-            Gauge(name, "s", description, () => _backups is { } backups ? [Measure((long)span(backups).TotalSeconds)] : []);
-
         Instrument Gauge(string name, string unit, string description, Func<IEnumerable<Measurement<long>>> observe) =>
             meter.CreateObservableGauge(name, observe, unit, description);
     }
@@ -131,13 +127,35 @@ internal sealed class ClusterMetrics
 
     public void SetDisk((long Free, long Total)? bytes) => _disk = bytes is { } disk ? new(new DiskSpace(disk.Free, disk.Total), _time.GetTimestamp()) : null;
 
-    public void SetBackup(DateTimeOffset newest, TimeSpan interval) => _backups = new Backups(newest, interval);
+    public void SetBackup(DateTimeOffset? newest, DateTimeOffset started, TimeSpan interval) =>
+        _backups = new Backups(newest ?? started, IsFound: newest is not null, interval);
 
     public void CountLostLease(LeaseEnd reason) => Interlocked.Increment(ref _lostLeases[(int)reason]);
 
     public void CountDamagedFile(bool isRepaired) => Interlocked.Increment(ref isRepaired ? ref _repairedFiles : ref _unrepairedFiles);
 
     private static double UsageOf(NodeReport node) => node.QuotaBytes > 0 ? (double)node.StateBytes / node.QuotaBytes : 0;
+
+    private Instrument[] ObserveBackups(Meter meter)
+    {
+        return
+        [
+            Gauge(
+                "raft.backup.age",
+                "s",
+                "The age of the newest scheduled backup; without one, the time since the silo started",
+                backups => (long)(_time.GetUtcNow() - backups.Newest).TotalSeconds),
+            Gauge("raft.backup.interval", "s", "The setting Raft:Backup:Interval", static backups => (long)backups.Interval.TotalSeconds),
+            Gauge(
+                "raft.backup.found",
+                "{state}",
+                "1 if the silo has found a scheduled backup, otherwise 0",
+                static backups => backups.IsFound ? 1 : 0),
+        ];
+
+        Instrument Gauge(string name, string unit, string description, Func<Backups, long> value) => meter.CreateObservableGauge(
+            name, IEnumerable<Measurement<long>> () => _backups is { } backups ? [Measure(value(backups))] : [], unit, description);
+    }
 
     /// <remarks>A silo may have several nodes of one group.</remarks>
     private NodeReport[] FullestOf(ClusterView cluster) =>
@@ -156,7 +174,7 @@ internal sealed class ClusterMetrics
 
     private Measurement<long> Measure(long value, string attribute, string text) => new(value, _silo, new(attribute, text));
 
-    private sealed record Backups(DateTimeOffset Newest, TimeSpan Interval);
+    private sealed record Backups(DateTimeOffset Newest, bool IsFound, TimeSpan Interval);
 
     private sealed record DiskSpace(long FreeBytes, long TotalBytes);
 

@@ -55,6 +55,7 @@ public sealed class BackupScheduleTests
         listener.RecordObservableInstruments();
         await cluster.StopAsync();
         Assert.Equal(1, measured["raft.backup.interval"]);
+        Assert.Equal(1, measured["raft.backup.found"]);
         Assert.InRange(measured["raft.backup.age"], 0, 180);
         Assert.True(File.Exists(foreign));
         string newest = Own().Max(StringComparer.Ordinal)!;
