@@ -57,7 +57,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
-      - run: git config --global --add safe.directory "$PWD" && .ci/run $TIERS
+      - run: git config --global --add safe.directory "$PWD" && .ci/run ${TIERS:+"$TIERS"}
 
   # The packages accept any later 10.x. A release of Orleans must not fail an unrelated pull request.
   newest-orleans:

@@ -1,3 +1,4 @@
+# shellcheck shell=bash
 # Three hosts on one machine, for the scripts of the samples: network namespaces with an address and a directory each. Needs Linux, root,
 # iproute2 and curl. Nothing is left when the script ends.
 work=$(mktemp -d)
