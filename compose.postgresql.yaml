@@ -49,7 +49,7 @@ services:
     ports: ["127.0.0.1:8081:8080"]
     environment:
       <<: *settings
-      RAFT_Http__AllowedHosts__0: 127.0.0.1:8081
+      RAFT_Http__AllowedHosts__0: silo-1
       RAFT_Orleans__Name: silo-1
       RAFT_Orleans__Endpoints__AdvertisedIPAddress: 172.28.0.11
     networks:
@@ -61,7 +61,7 @@ services:
     ports: ["127.0.0.1:8082:8080"]
     environment:
       <<: *settings
-      RAFT_Http__AllowedHosts__0: 127.0.0.1:8082
+      RAFT_Http__AllowedHosts__0: silo-2
       RAFT_Orleans__Name: silo-2
       RAFT_Orleans__Endpoints__AdvertisedIPAddress: 172.28.0.12
     networks:
@@ -73,7 +73,7 @@ services:
     ports: ["127.0.0.1:8083:8080"]
     environment:
       <<: *settings
-      RAFT_Http__AllowedHosts__0: 127.0.0.1:8083
+      RAFT_Http__AllowedHosts__0: silo-3
       RAFT_Orleans__Name: silo-3
       RAFT_Orleans__Endpoints__AdvertisedIPAddress: 172.28.0.13
     networks:

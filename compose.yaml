@@ -1,7 +1,8 @@
 # Three silos without a database. Each keeps its nodes in a volume of its own. Before the first start:
 #     printf 'RAFT_SECRET=%s\nRAFT_TOKEN=%s\n' "$(openssl rand -hex 16)" "$(openssl rand -hex 16)" >> .env
 # The API of the first silo is at http://127.0.0.1:8081, those of the others at 8082 and 8083; requests carry RAFT_TOKEN as bearer token.
-# compose.postgresql.yaml runs three silos with PostgreSQL instead.
+# The console is in each container: docker compose exec silo-1 raft cluster
+# samples/Prometheus adds metrics and alerts. compose.postgresql.yaml runs three silos with PostgreSQL instead.
 
 x-silo: &silo
   build: .
@@ -24,6 +25,7 @@ services:
     volumes: ["silo-1:/data"]
     environment:
       <<: *settings
+      RAFT_Http__AllowedHosts__0: silo-1
       RAFT_Raft__Name: silo-1
       RAFT_Raft__Self: silo-1:11110
 
@@ -33,6 +35,7 @@ services:
     volumes: ["silo-2:/data"]
     environment:
       <<: *settings
+      RAFT_Http__AllowedHosts__0: silo-2
       RAFT_Raft__Name: silo-2
       RAFT_Raft__Self: silo-2:11110
 
@@ -42,6 +45,7 @@ services:
     volumes: ["silo-3:/data"]
     environment:
       <<: *settings
+      RAFT_Http__AllowedHosts__0: silo-3
       RAFT_Raft__Name: silo-3
       RAFT_Raft__Self: silo-3:11110
 

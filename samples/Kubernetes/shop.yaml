@@ -114,7 +114,7 @@ spec:
             failureThreshold: 6
             terminationGracePeriodSeconds: 30
           lifecycle:
-            # Keeps the silo running while a group needs it for its majority.
+            # Keeps the silo running while a majority or a repair needs it.
             preStop:
               httpGet: { path: /health/before-stop, port: http }
           resources:

@@ -9,6 +9,8 @@ namespace RaftOrleans.SystemTests.Deployment;
 public sealed partial class ComposeTests
 {
     private const string Value = "a-value-from-the-env-file";
+    private const string Monitoring = "samples/Prometheus";
+    private const string TokenFile = "/run/secrets/raft-token";
 
     [ToolFact("docker-compose")]
     public async Task Compose_accepts_both_files()
@@ -22,6 +24,13 @@ public sealed partial class ComposeTests
                 string printed = await TestProcess.SucceedAsync(["docker-compose", "--env-file", variables, "--file", Manifest.PathOf(file), "config"]);
                 Assert.Equal(3, printed.Split("\nx-")[0].Split($"RAFT_Raft__Secret: {Value}").Length - 1);
             }
+
+            string watched = await TestProcess.SucceedAsync(
+                ["docker-compose", "--env-file", variables, "--file", "compose.yaml",
+                    "--file", $"{Monitoring}/compose.prometheus.yaml", "config"],
+                RepositoryTop.Find());
+            Assert.Contains($"source: {Manifest.PathOf(Monitoring)}\n", watched, StringComparison.Ordinal);
+            Assert.Contains($"target: {TokenFile}\n", watched, StringComparison.Ordinal);
         }
         finally
         {
@@ -51,8 +60,47 @@ public sealed partial class ComposeTests
         Assert.Equal(GssEncryptionMode.Disable, new NpgsqlConnectionStringBuilder(Variable().Replace(text, Value)).GssEncryptionMode);
     }
 
+    [Theory]
+    [Tier(Tier.Quick)]
+    [InlineData("compose.yaml")]
+    [InlineData("compose.postgresql.yaml")]
+    public void Each_silo_answers_to_the_name_of_its_service(string file) => Assert.All(
+        ["silo-1", "silo-2", "silo-3"],
+        name => Assert.Equal(name, Manifest.Read(file).Single().Text($"services.{name}.environment.RAFT_Http__AllowedHosts__0")));
+
     [NetworkNamespaceFact]
-    public async Task The_silos_of_compose_form_a_cluster()
+    public Task The_silos_of_compose_form_a_cluster_that_the_console_of_their_image_shows() => WithSilosAsync(static async network =>
+    {
+        string printed = await ImageConsole.RunAsync(network, $"RAFT_Http__Token={Value}", "cluster");
+
+        Assert.Contains("on 3 silos", printed, StringComparison.Ordinal);
+    });
+
+    [PrometheusFact]
+    public Task Prometheus_scrapes_the_silos_by_name_with_the_configuration_of_the_sample() => WithSilosAsync(static async network =>
+    {
+        string settings = await File.ReadAllTextAsync(Manifest.PathOf($"{Monitoring}/prometheus.yml"));
+        await File.WriteAllTextAsync(
+            network.PathOf("prometheus.yml"), settings.Replace(TokenFile, network.PathOf("token"), StringComparison.Ordinal));
+        await File.WriteAllTextAsync(network.PathOf("token"), Value);
+        File.Copy(Manifest.PathOf($"{Monitoring}/raft.rules.yml"), network.PathOf("raft.rules.yml"));
+        await using TestProcess prometheus = new(
+            [.. network.Enter(0), "prometheus", $"--config.file={network.PathOf("prometheus.yml")}",
+                $"--storage.tsdb.path={network.PathOf("series")}", "--web.listen-address=127.0.0.1:9090"]);
+        string[] query = [.. network.Enter(0), "promtool", "query", "instant", "http://127.0.0.1:9090",
+            "count(raft_cluster_health) * count(raft:cluster:known)"];
+
+        await prometheus.UntilAsync(
+            async () =>
+            {
+                // Each query is a process.
+                await Task.Delay(TimeSpan.FromSeconds(3));
+                return (await TestProcess.RunAsync(query)).Printed.Contains("=> 3 @", StringComparison.Ordinal);
+            },
+            "three silos are scraped, and the rules have seen their cluster");
+    });
+
+    private static async Task WithSilosAsync(Func<ContainerNetwork, Task> check)
     {
         using ContainerNetwork network = new();
         TestProcess[] silos = [.. Manifest.Read("compose.yaml").Single().At("services").AsObject().Select((service, host) => Start(host, service.Key, service.Value!))];
@@ -61,6 +109,7 @@ public sealed partial class ComposeTests
             // The host is ready when its group has a leader, and it creates the group when all three silos are there.
             Assert.Equal(3, (await Task.WhenAll(silos.Select(static silo => silo.ReadyAsync()))).Length);
             Assert.All(silos, static silo => Assert.DoesNotContain("without protection", silo.Errors, StringComparison.Ordinal));
+            await check(network);
         }
         finally
         {
@@ -80,4 +129,11 @@ public sealed partial class ComposeTests
 
     [GeneratedRegex(@"\$\{[^}]*\}")]
     private static partial Regex Variable();
+
+    [AttributeUsage(AttributeTargets.Method)]
+    private sealed class PrometheusFactAttribute : FactAttribute
+    {
+        public PrometheusFactAttribute() =>
+            Skip = Tools.WhyNot("prometheus") ?? Tools.WhyNot("promtool") ?? new NetworkNamespaceFactAttribute().Skip;
+    }
 }

@@ -7,26 +7,31 @@ namespace RaftOrleans.SystemTests.Deployment;
 /// <summary>One pod of the sample's StatefulSet, run and probed as a kubelet would. The test reaches its HTTP port by a Unix socket.</summary>
 internal sealed class Pod : IAsyncDisposable
 {
+    public const string Secret = "the secret of the pods";
+
     private readonly JsonNode _spec;
     private readonly JsonNode _container;
     private readonly ContainerNetwork _network;
     private readonly int _ordinal;
+    private readonly string _socket;
     private readonly TestProcess _process;
     private readonly CancellationTokenSource _deleted = new();
     private readonly Task _probing;
     private volatile bool _isReady;
 
-    public Pod(JsonNode set, int ordinal, ContainerNetwork network)
+    public Pod(JsonNode set, int ordinal, ContainerNetwork network, string programFolder)
     {
         (_spec, _network, _ordinal) = (set.At("spec.template.spec"), network, ordinal);
         _container = _spec.Items("containers").Single();
         Name = $"{set.Text("metadata.name")}-{ordinal}";
         string address = network.Attach(ordinal, $"{Name}.{set.Text("spec.serviceName")}");
-        string socket = network.PathOf(address);
+        string socket = _socket = network.PathOf(address);
         Dictionary<string, string> settings = _container.Items("env").ToDictionary(static setting => setting.Text("name"), setting => ValueOf(setting, address));
         settings["Raft__Data"] = network.PathOf(Name) + settings["Raft__Data"];
         settings["ASPNETCORE_URLS"] = $"http://unix:{socket}";
-        _process = Programs.StartContainer(network.Enter(ordinal), "Shop", settings);
+        _process = new TestProcess(
+            [.. network.Enter(ordinal), "dotnet", Path.Combine(programFolder, "Shop.dll")],
+            environment: [.. settings.Select(static setting => (setting.Key, setting.Value))]);
         Http = new HttpClient(new SocketsHttpHandler { UseProxy = false, ConnectCallback = (_, cancellation) => ConnectAsync(socket, cancellation) })
         {
             BaseAddress = new Uri("http://pod"),
@@ -42,7 +47,11 @@ internal sealed class Pod : IAsyncDisposable
     /// <summary>Whether the service sends it requests.</summary>
     public bool IsReady => _isReady && !_deleted.IsCancellationRequested;
 
+    public bool Listens => File.Exists(_socket);
+
     public string Log => $"== {Name}\n{string.Join('\n', _process.Output.Split('\n').TakeLast(60))}\n{_process.Errors}";
+
+    public bool HasPrinted(string text) => _process.Printed.Contains(text, StringComparison.Ordinal);
 
     /// <summary>Fails if a kubelet would have restarted the container.</summary>
     public async Task AssertAliveAsync()
@@ -101,7 +110,7 @@ internal sealed class Pod : IAsyncDisposable
     private string ValueOf(JsonNode setting, string address) => setting["valueFrom"] switch
     {
         null => setting.Text("value"),
-        var source when source["secretKeyRef"] is not null => "the secret of the pods",
+        var source when source["secretKeyRef"] is not null => Secret,
         var source => new Dictionary<string, string> { ["metadata.name"] = Name, ["status.podIP"] = address }[source.Text("fieldRef.fieldPath")],
     };
 

@@ -1,6 +1,4 @@
-using System.Collections.Concurrent;
 using System.Diagnostics;
-using System.Net.Http.Json;
 using System.Text.Json.Nodes;
 using Xunit.Abstractions;
 
@@ -17,8 +15,7 @@ public sealed class StatefulSetTests(ITestOutputHelper output)
     private readonly JsonNode _set = Manifest.Read(Manifest.Shop).Single(static item => item.Text("kind") == "StatefulSet");
     private readonly Pod[] _pods = new Pod[TestHosts.Count];
     private readonly List<Pod> _created = [];
-    private readonly ConcurrentQueue<(string Order, Pod Pod)> _acknowledged = new();
-    private readonly ConcurrentQueue<string> _failed = new();
+    private readonly Customers _customers = new();
     private readonly Stopwatch _time = Stopwatch.StartNew();
 
     [NetworkNamespaceFact]
@@ -30,7 +27,7 @@ public sealed class StatefulSetTests(ITestOutputHelper output)
         try
         {
             Pod[] first = [.. Enumerable.Range(0, _set.Number("spec.replicas")).Select(ordinal => Create(ordinal, network))];
-            ordering = OrderAsync(stop.Token);
+            ordering = _customers.OrderAsync(() => _pods, stop.Token);
             await ServesAsync(first);
 
             // The controller replaces the next pod as soon as the previous one is ready.
@@ -42,18 +39,15 @@ public sealed class StatefulSetTests(ITestOutputHelper output)
             }
 
             await ServesAsync(_pods);
-            Assert.Empty(_failed);
+            Assert.Empty(_customers.Failed);
 
             await LoseOnePodAndRestartAnotherAsync(network);
 
             await stop.CancelAsync();
             await ordering;
-            foreach (Pod pod in _pods)
-            {
-                Assert.Empty(_acknowledged.Select(static done => done.Order).Except((await pod.Http.GetFromJsonAsync<string[]>("/orders"))!));
-            }
-
-            output.WriteLine($"{_acknowledged.Count} orders were acknowledged; {_failed.Count} failed while pods were lost");
+            await _customers.AssertNoOrderIsLostAsync(_pods);
+            output.WriteLine(
+                $"{_customers.Acknowledged.Count} orders were acknowledged; {_customers.Failed.Count} failed while pods were lost");
         }
         finally
         {
@@ -71,8 +65,8 @@ public sealed class StatefulSetTests(ITestOutputHelper output)
 
         // The controller begins a rollout although a pod is missing. Only the hook keeps the majority.
         Task deleting = _pods[2].DeleteAsync();
-        int before = _acknowledged.Count;
-        await UntilAsync(() => _acknowledged.Count >= before + 100, "the majority has lasted for 100 more orders", _pods[1..]);
+        int before = _customers.Acknowledged.Count;
+        await UntilAsync(() => _customers.Acknowledged.Count >= before + 100, "the majority has lasted for 100 more orders", _pods[1..]);
         Assert.False(deleting.IsCompleted);
 
         Create(0, network);
@@ -83,12 +77,12 @@ public sealed class StatefulSetTests(ITestOutputHelper output)
 
     private Pod Create(int ordinal, ContainerNetwork network)
     {
-        _created.Add(_pods[ordinal] = new Pod(_set, ordinal, network));
+        _created.Add(_pods[ordinal] = new Pod(_set, ordinal, network, RepositoryTop.OutputOf("Shop")));
         return _pods[ordinal];
     }
 
     private Task ServesAsync(params Pod[] pods) => UntilAsync(
-        () => pods.All(pod => _acknowledged.Any(done => done.Pod == pod)), $"{string.Join(", ", pods.Select(static pod => pod.Name))} took orders", pods);
+        () => pods.All(_customers.WereServedBy), $"{string.Join(", ", pods.Select(static pod => pod.Name))} took orders", pods);
 
     private async Task UntilAsync(Func<bool> condition, string what, Pod[] running)
     {
@@ -102,33 +96,5 @@ public sealed class StatefulSetTests(ITestOutputHelper output)
         }
 
         output.WriteLine($"{_time.Elapsed.TotalSeconds:F0} s: {what}");
-    }
-
-    /// <summary>Sends up to ten orders a second to the pods that are ready, and never retries one.</summary>
-    private async Task OrderAsync(CancellationToken stop)
-    {
-        for (int number = 0; !stop.IsCancellationRequested; number++)
-        {
-            if (_pods.Where(static pod => pod.IsReady).ToArray() is [_, ..] ready)
-            {
-                (string order, Pod pod) = ($"order-{number}", ready[number % ready.Length]);
-                try
-                {
-                    using HttpResponseMessage response = await pod.Http.PutAsync($"/orders/{order}", content: null, stop);
-                    response.EnsureSuccessStatusCode();
-                    _acknowledged.Enqueue((order, pod));
-                }
-                catch (HttpRequestException failure)
-                {
-                    _failed.Enqueue($"{order} on {pod.Name}: {failure.Message}");
-                }
-                catch (OperationCanceledException)
-                {
-                    return;
-                }
-            }
-
-            await Task.Delay(100, CancellationToken.None);
-        }
     }
 }

@@ -13,6 +13,7 @@ internal sealed class ClusterView
     private readonly Dictionary<string, SurveyedGroup> _byName = new(StringComparer.Ordinal);
     private readonly IReadOnlyList<string> _active;
     private ClusterReport? _report;
+    private string[]? _hosts;
 
     /// <param name="groups">The groups that exist.</param>
     /// <param name="active">The silos that Orleans counts as active, whether or not they have answered.</param>
@@ -87,6 +88,13 @@ internal sealed class ClusterView
             isNeeded: Groups.Any(group => group.MayNeed(silo)),
             hasLeaders: Groups.Any(group => group.Members.Any(member => member.Silo == silo && member.Id == group.Leader)));
 
+    /// <summary>No stop waits for a redundancy that a group can never have. A silo whose drain has not ended can still give it.</summary>
+    public bool IsTooSmallForLoss(SurveyedGroup group)
+    {
+        _hosts ??= [.. Silos.Where(silo => MarkOf(silo) != SiloMark.HoldsNone && !MayGo(silo))];
+        return group.IsComplete && group.IsSettled && (group.Voters < 3 || _hosts.Count(silo => !group.Hosts.IsUnfit(silo)) < 3);
+    }
+
     private string? WhyNeeded(string silo) => _reports.GetValueOrDefault(silo)?.WhyNeeded;
 
     /// <summary>Why the keeper has not begun to replace a member that has failed.</summary>
@@ -151,7 +159,7 @@ internal sealed class ClusterView
         string[] silos = [.. Silos.Union(voters.Select(static member => member.ShownSilo).OfType<string>(), StringComparer.Ordinal)];
         int losses = Doubt is not null ? 0 : Groups.Select(static group => group.LossesSurvived).DefaultIfEmpty(Math.Max(0, _reports.Count - 1)).Min();
         int version = Reports.Select(static report => report.ActiveVersion).DefaultIfEmpty().Max();
-        bool mayStop = Doubt is null && AllowsStop();
+        bool mayStop = Doubt is null && Groups.All(group => group.LossesSurvived > 0 || IsTooSmallForLoss(group));
         return new ClusterReport
         {
             Health = troubles.Exists(static group => !group.HasMajority) ? ClusterHealth.Unhealthy
@@ -176,14 +184,6 @@ internal sealed class ClusterView
             RepairsWaiting = Keeper.Waiting,
             Warnings = warnings,
         };
-    }
-
-    /// <summary>A rollout must not wait for a redundancy that a group can never have. A silo whose drain has not ended can still give it.</summary>
-    private bool AllowsStop()
-    {
-        string[] hosts = [.. Silos.Where(silo => MarkOf(silo) != SiloMark.HoldsNone && !MayGo(silo))];
-        return Groups.All(group => group.LossesSurvived > 0
-            || (group.IsComplete && group.IsSettled && (group.Voters < 3 || hosts.Count(silo => !group.Hosts.IsUnfit(silo)) < 3)));
     }
 
     private string Summarize(int silos, int losses, List<TroubledGroup> troubles, List<string> warnings)

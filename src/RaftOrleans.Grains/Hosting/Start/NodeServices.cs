@@ -52,6 +52,7 @@ internal static class NodeServices
         SiloWorker.Add<BackupSchedule>(services);
         services.AddFromExisting<ISiloWarnings, BackupSchedule>();
         ClusterChecks.AddTo(services);
+        RaftProbes.AddTo(services);
         services.TryAddSingleton<IRaftTransfer, RaftTransfer>();
         services.AddSingleton<SiloControls>().AddSingleton<ControlReports>().AddFromExisting<ISiloWarnings, ControlReports>();
         services.AddSingleton<GroupRecords>().AddFromExisting<IGroupRecords, GroupRecords>();

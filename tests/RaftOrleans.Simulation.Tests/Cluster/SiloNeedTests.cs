@@ -1,0 +1,71 @@
+using RaftOrleans.Consensus;
+using RaftOrleans.Lab;
+
+namespace RaftOrleans.Simulation.Tests.Cluster;
+
+/// <summary>Each test lists the silos that must wait with their stop.</summary>
+public sealed class SiloNeedTests
+{
+    [Theory]
+    [InlineData("ABC", "ABC", "")]
+    [InlineData("ABC", "AAB", "A")]
+    [InlineData("AB", "AAB", "")] // No wait can give these two groups a reserve.
+    [InlineData("ABC", "A", "")]
+    public void A_silo_of_a_complete_group_waits_only_for_a_reserve_that_can_come(string silos, string homes, string needed) =>
+        Assert.Equal(needed, Needed(new Reported(silos, homes).View));
+
+    [Theory]
+    [InlineData("C", "", "", "", "", "AB")]
+    [InlineData("", "C", "", "", "", "AB")]
+    [InlineData("", "", "C", "", "", "AB")]
+    [InlineData("", "", "", "BC", "", "A")]
+    [InlineData("", "", "", "", "C", "AB")]
+    [InlineData("", "BC", "", "", "", "A")]
+    [InlineData("C", "B", "", "", "", "AB")]
+    [InlineData("A", "", "", "", "", "BC")]
+    public void The_silos_that_a_majority_needs_wait_but_not_the_one_in_trouble(
+        string away, string behind, string wiped, string cut, string stopping, string needed) =>
+        Assert.Equal(needed, Needed(
+            new Reported("ABCD", "ABC") { Away = away, Behind = behind, Wiped = wiped, Cut = cut, Stopping = stopping }.View));
+
+    [Theory]
+    [InlineData("E", "")]
+    [InlineData("DE", "ABC")]
+    [InlineData("CDE", "")]
+    public void Only_the_last_majority_is_kept(string away, string needed) =>
+        Assert.Equal(needed, Needed(new Reported("ABCDE", "ABCDE") { Away = away }.View));
+
+    [Fact]
+    public void A_group_without_a_majority_does_not_free_a_silo_that_another_group_needs()
+    {
+        ClusterView view = new Reported("ABCD", "ACD", "ABC") { Away = "CD" }.View;
+
+        Assert.Equal("group 'group-1' needs it for its majority", new SiloNeed(view, "A").Reason);
+    }
+
+    [Theory]
+    [InlineData("", true)]
+    [InlineData("B", false)]
+    public void A_silo_that_only_answers_late_may_complete_a_majority(string unheard, bool waits)
+    {
+        SiloReport own = new Reported("ABC", "ABC").View.ReportOf("A")! with { Unheard = [unheard] };
+        ClusterView view = new(["group-0"], ["A", "B"], [own], KeeperReport.None);
+
+        Assert.Equal(waits, new SiloNeed(view, "A").Reason is not null);
+        Assert.Equal("it has not reported its nodes in time", new SiloNeed(view, "B").Reason);
+    }
+
+    [Theory]
+    [InlineData(RepairReason.SiloAway, "", "AF")]
+    [InlineData(RepairReason.SiloAway, "F", "")]
+    [InlineData(RepairReason.Balance, "", "")]
+    public void The_leader_and_the_new_member_wait_for_a_repair_that_advances(RepairReason reason, string wiped, string needed)
+    {
+        ClusterView before = new Reported("ABCDEF", "ABCDEF") { Away = "E", Joining = "F", Wiped = wiped }.View;
+        KeeperReport keeper = KeeperReport.None with { Repairs = [new NodeRepair("group-0", NodeId.Of(5), "E", "F", reason)] };
+
+        Assert.Equal(needed, Needed(new ClusterView(["group-0"], ["A", "B", "C", "D", "F"], before.Reports, keeper)));
+    }
+
+    private static string Needed(ClusterView view) => string.Concat(view.Silos.Where(silo => new SiloNeed(view, silo).Reason is not null));
+}
