@@ -15,6 +15,9 @@ internal static partial class ViolationWords
         return $"{violation.Property} is violated, because {Spell(violation.Property, facts)}";
     }
 
+    /// <summary>The violation that a step of a trace reports.</summary>
+    public static string Of(TraceStep step) => Position().Replace(step.Why ?? "", "entry ${index} of term ${term}");
+
     public static LabEvent EventOf(Violation violation) =>
         new(0, violation.Time, "", LabEventKind.Violation, violation.Property.ToString(), NodeId.None, 0, Of(violation));
 

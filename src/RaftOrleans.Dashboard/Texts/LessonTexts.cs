@@ -213,7 +213,7 @@ public static partial class LessonTexts
     public static string Violation(Violation violation) =>
         $"{ChecksTexts.Name(violation.Property)} is violated: {Words.Entries(violation.Fact)}, but {Words.Entries(violation.Conflict.Split('\n')[0].TrimEnd(':'))}.";
 
-    public static string Violation(TraceStep step) => $"A safety property does not hold: {Words.Entries(step.Why ?? "")}.";
+    public static string Violation(TraceStep step) => $"A safety property does not hold: {ViolationWords.Of(step)}.";
 
     /// <summary>A step of a scenario, or the verdict of an expectation.</summary>
     public static string Of(TimelineEntry entry) => LessonCheckTexts.Of(null, entry);
