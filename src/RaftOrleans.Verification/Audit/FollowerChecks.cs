@@ -105,7 +105,8 @@ internal sealed class FollowerChecks(AuditedNode node)
                 $"it ends at {after.Log.End} with commit index {after.Commit}, and its leader is {after.Leader}");
         }
 
-        if (node.HearsLeader && !append.Entries.IsEmpty)
+        // Entries that a snapshot covers count as none, so their append is answered like a heartbeat.
+        if (node.HearsLeader && !append.Entries.IsEmpty && end.Index > before.Base)
         {
             _owed = (append.Term, Math.Max(end.Index, _owed?.Term == append.Term ? _owed.Value.Index : 0));
         }
