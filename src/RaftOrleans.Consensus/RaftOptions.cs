@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using System.Text.Json.Serialization;
 
 namespace RaftOrleans.Consensus;
 
@@ -133,6 +134,13 @@ public sealed record RaftOptions
     /// </summary>
     public long StandbyBytes { get; init; } = 4 << 20;
 
+    /// <summary>
+    /// The name of the group's <see cref="RaftVariant"/>, or null. It is no setting, so that no application gets one by mistake.
+    /// </summary>
+    [JsonInclude]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    internal string? Variant { get; init; }
+
     /// <summary>The options of running nodes after a change to the given ones: the promise that leases rely on stays as it was.</summary>
     public RaftOptions GoingOnWith(RaftOptions options)
     {
@@ -157,6 +165,7 @@ public sealed record RaftOptions
         Refuse(options.LeasePromise != TimeSpan.Zero && options.LeasePromise != Promise, nameof(LeasePromise), "change", promises);
         Refuse(options.LeaseDriftBound < LeaseDriftBound, nameof(LeaseDriftBound), "fall", "it would lengthen leases that others rely on");
         Refuse(options.MaxCommandBytes < MaxCommandBytes, nameof(MaxCommandBytes), "fall", "larger commands may be in flight");
+        Refuse(options.Variant != Variant, nameof(Variant), "change", "its quorums need not meet those of another");
         return refusals;
 
         void Refuse(bool isRefused, string name, string what, string reason)
@@ -170,8 +179,12 @@ public sealed record RaftOptions
 
     /// <summary>Checks every option.</summary>
     /// <returns>One line for each option that is out of its range, with name, value and allowed values; empty if all are valid.</returns>
-    public IReadOnlyList<string> Validate() =>
-        FindInvalid() is [_, ..] invalid ? [.. invalid.Select(static option => $"{option.Name} {option.Problem}")] : [];
+    public IReadOnlyList<string> Validate() => (FindInvalid(), KnownVariants.WhyNot(Variant)) switch
+    {
+        ([_, ..] invalid, _) => [.. invalid.Select(static option => $"{option.Name} {option.Problem}")],
+        (_, { } absent) => [absent],
+        _ => [],
+    };
 
     internal IReadOnlyList<InvalidOption> FindInvalid()
     {

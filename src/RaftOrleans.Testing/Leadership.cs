@@ -14,7 +14,7 @@ internal sealed record Leadership(NodeStatus Leader, IReadOnlyList<NodeStatus> F
         LinkTable links = new([], network.Links);
         NodeStatus[] reached = [.. status.Nodes.Where(node => node != leader && node.Health == NodeHealth.Running && members.Contains(node.Id) && IsLinked(node))];
         return reached.All(node => node.Leader == leader.Id && node.Term == leader.Term)
-            && GroupMembers.IsMajority(members, [leader.Id, .. reached.Select(static node => node.Id)])
+            && Quorum.ToCommit(members, status.Variant).IsMetBy([leader.Id, .. reached.Select(static node => node.Id)])
             ? new Leadership(leader, reached)
             : null;
 

@@ -32,6 +32,7 @@ internal sealed class CommandScope(ConsoleHost host, ConnectionSettings? default
         {
             FileOutput.KeepInputs(parsed);
             await using var invocation = new Invocation(host, Terminal, Options, parsed, defaults) { Sessions = Sessions };
+            VariantOptions.Load(invocation, parsed, host.Variable);
             int exitCode = await run(invocation, cancellation);
             if (exitCode != ExitCode.Usage)
             {

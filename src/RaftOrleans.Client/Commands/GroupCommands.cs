@@ -31,13 +31,17 @@ internal sealed class GroupCommands : ICommandGroup
         HelpName = "name",
     };
 
+    private readonly Option<string?> _variant =
+        new("--variant") { Description = "A variant of Raft that the host has loaded [default: standard]", HelpName = "name" };
+
     private readonly Option<bool> _numbered = new("--numbered-nodes") { Description = "Name its nodes 1, 2, 3 instead of n1, n2, n3" };
 
     public IEnumerable<Command> Create(CommandScope scope)
     {
         var groups = new Command("groups", "List the groups") { _search, _after, _limit };
         groups.Add(scope.Handle(
-            new Command("create", "Create a group and start its nodes n1, n2, ...") { _name, _nodes, _machine, _numbered }, CreateAsync));
+            new Command("create", "Create a group and start its nodes n1, n2, ...") { _name, _nodes, _machine, _numbered, _variant },
+            CreateAsync));
         groups.Add(scope.Handle(new Command("delete", "Delete a group and all its data") { _name }, DeleteAsync));
         groups.Add(scope.Handle(
             new Command("machines", "List the state machines, with their commands for call and queries for ask"), MachinesAsync));
@@ -88,7 +92,7 @@ internal sealed class GroupCommands : ICommandGroup
 
         RaftConnection connection = await run.ConnectAsync(cancellation);
         string? machine = run.Get(_machine);
-        GroupRequest request = new(specification.Name, specification.Nodes, machine, run.Get(_numbered) ? true : null);
+        GroupRequest request = new(specification.Name, specification.Nodes, machine, run.Get(_numbered) ? true : null, run.Get(_variant));
         await connection.PostAsync<JsonElement>("/api/groups", request, cancellation);
         string of = machine is null ? "" : $" of {machine}";
         return run.Done(

@@ -53,6 +53,9 @@ internal sealed class Invocation : IAsyncDisposable
     /// <summary>The sessions of the interactive mode, or null where this is the only command.</summary>
     public SessionKeeper? Sessions { get; init; }
 
+    /// <summary>What a command that this one suggests needs to load the same variants; empty, or with a space in front.</summary>
+    public string VariantsWords { get; set; } = "";
+
     public TimeProvider Time => Host.Time;
 
     public T Get<T>(Argument<T> argument) => Parsed.GetValue(argument)!;

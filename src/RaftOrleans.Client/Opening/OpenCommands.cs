@@ -29,7 +29,7 @@ internal sealed class OpenCommands : ICommandGroup
         yield return scope.Handle(
             new Command("open", "Open a saved run at a moment, and continue by hand: deliver, drop, fire, step; no server is needed")
             {
-                _file, _until, _do,
+                _file, _until, _do, VariantOptions.CreateFile(),
             },
             OpenAsync);
     }

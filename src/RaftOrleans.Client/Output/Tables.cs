@@ -14,7 +14,8 @@ internal static class StatusTable
             : "no leader";
         string trouble = status.Trouble is { } why ? $", {(status.Leader is null ? "because" : "but")} {Terminal.Clean(why)}" : "";
         int strangers = status.Nodes.Count(static node => node.Member is "none");
-        return $"group {group}: "
+        string variant = status.Variant is { } name ? $" of the variant '{Terminal.Clean(name)}'" : "";
+        return $"group {group}{variant}: "
             + $"{Words.Count(status.Nodes.Count, "node")}{(strangers == 0 ? "" : $" ({Words.Count(strangers, "non-member")})")}, "
             + $"{alive} running, {leader}{trouble}";
     }

@@ -40,6 +40,8 @@ internal sealed class ScenarioArguments
         HelpName = "bug",
     };
 
+    public Option<string?> Variant { get; } = VariantOptions.CreateName();
+
     public Option<bool> Off { get; } = new("--off") { Description = "Turn off the option or rule that the file names under 'off'" };
 
     public Option<string?> Report { get; } = new("--report")
@@ -59,7 +61,7 @@ internal sealed class ScenarioArguments
     public Option<string?> NodeLag { get; } = NodeProgramOption.CreateLag();
 
     public IReadOnlyList<SettingValue> Settings(Invocation run, Scenario file) =>
-        CommandException.AsUsage(() => ScenarioChanges.Read(file, run.Get(Set) ?? []), Set.Name);
+        CommandException.AsUsage(() => ScenarioChanges.Read(file, AllSettings(run, [])), Set.Name);
 
     /// <summary>The scenario with all changes of the command line.</summary>
     /// <param name="varied">The values of a study's variant.</param>
@@ -95,8 +97,9 @@ internal sealed class ScenarioArguments
 
     /// <summary>Opens the user's own nodes, or returns null.</summary>
     public NodePool? OpenNodes(Invocation run, Scenario scenario, IReadOnlyList<string> places, CancellationToken cancellation) =>
-        run.Get(Node) is not null && (places is not [ScenarioPlaces.Simulated] || scenario.Group.BrokenRule is not null)
-            ? throw CommandException.Usage("--node needs the simulated world and no broken rule")
+        run.Get(Node) is not null
+            && (places is not [ScenarioPlaces.Simulated] || scenario.Group is not { BrokenRule: null, Options.Variant: null })
+            ? throw CommandException.Usage("--node needs the simulated world and no broken rule or variant")
             : NodeProgramOption.Open(run, Node, cancellation);
 
     /// <summary>The command that repeats one run. It never contains a token or secret.</summary>
@@ -113,7 +116,7 @@ internal sealed class ScenarioArguments
             words.AddRange(run.Settings.Gateway is { } gateway ? ["--gateway", $"{gateway}"] : ["--server", $"{run.Settings.Server}"]);
         }
 
-        return string.Join(' ', words.Select(FileOutput.Quoted));
+        return string.Join(' ', words.Select(FileOutput.Quoted)) + run.VariantsWords;
     }
 
     /// <summary>The scenario files of the working directory, except those whose names a shell would have to quote.</summary>
@@ -122,5 +125,9 @@ internal sealed class ScenarioArguments
         .Where(static name => name.All(static letter => char.IsLetterOrDigit(letter) || letter is '-' or '_' or '.'));
 
     private IEnumerable<string> AllSettings(Invocation run, IReadOnlyList<SettingValue> varied) =>
-        [.. run.Get(Set) ?? [], .. varied.Select(static value => value.ToString())];
+    [
+        .. run.Get(Set) ?? [],
+        .. run.Get(Variant) is { } variant ? [$"group.variant={variant}"] : (string[])[],
+        .. varied.Select(static value => value.ToString()),
+    ];
 }

@@ -20,13 +20,16 @@ internal sealed class ScenarioCommands : ICommandGroup
     {
         var scenario = new Command("scenario", "Experiments with a lesson and a verdict, simulated or on the host") { _all };
         scenario.Add(scope.Handle(new Command("list", "List the scenarios to begin with, or all") { _all }, Telling(ListAsync)));
-        scenario.Add(scope.Handle(new Command("show", "Describe a scenario and its steps") { _arguments.Name }, Telling(ShowAsync)));
+        scenario.Add(scope.Handle(
+            new Command("show", "Describe a scenario and its steps") { _arguments.Name, VariantOptions.CreateFile() },
+            Telling(ShowAsync)));
         scenario.Add(scope.Handle(
             new Command("run", "Run a scenario once, or many times as a study; exit code 1 if an expectation fails")
             {
                 _arguments.Name, _arguments.Places.On, _arguments.Seed, _arguments.Set,
                 _study.Vary, _study.Runs, _study.Show, _study.Csv, _arguments.Report,
                 _arguments.Places.Step, _arguments.Places.Keep, _arguments.Break, _arguments.Off, _arguments.Trace, _study.Cores,
+                VariantOptions.CreateFile(), _arguments.Variant,
                 _arguments.Node, _arguments.NodeLag, _out,
                 _arguments.Places.Verbose,
             },

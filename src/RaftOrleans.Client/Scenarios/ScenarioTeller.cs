@@ -22,6 +22,7 @@ internal sealed class ScenarioTeller(Invocation run, bool isVerbose)
         run.Narration.MarkupLine($"[bold]{Markup.Escape(Heading(scenario))}[/]");
         string network = scenario.NetworkText is { } text ? $" ({text})" : "";
         string broken = scenario.Group.BrokenRule is { } rule ? $" and the planted bug '{rule}'" : "";
+        string variant = scenario.Group.Options.Variant is { } name ? $" of the variant '{name}'" : "";
         string place = (IsOrleans: world == "orleans", host) switch
         {
             (true, null) => "on Orleans",
@@ -29,7 +30,7 @@ internal sealed class ScenarioTeller(Invocation run, bool isVerbose)
             (false, null) => "in the simulator",
             (false, _) => $"in the simulator of the host at {host}",
         };
-        run.Narration.Line($"running {Words.Count(scenario.Group.Nodes, "node")} {place}, with seed {seed}{broken}{network}");
+        run.Narration.Line($"running {Words.Count(scenario.Group.Nodes, "node")}{variant} {place}, with seed {seed}{broken}{network}");
         if (scenario.ChangeText is { } change)
         {
             bool hasText = scenario.Steps.Concat(scenario.Expectations).Any(static step => step.Say is not null);

@@ -46,6 +46,7 @@ internal sealed class ExploreCommands : ICommandGroup
         HelpName = "file",
     };
 
+    private readonly Option<string?> _variant = VariantOptions.CreateName();
     private readonly ScenarioOption _scenario = new();
 
     public IEnumerable<Command> Create(CommandScope scope)
@@ -55,6 +56,7 @@ internal sealed class ExploreCommands : ICommandGroup
             new Command("explore", "Try every order of events of a small group; exit code 1 if a property is violated. No server is needed")
             {
                 _nodes, _terms, _writes, _crashes, _slowDisks, _thorough, _break, _states, _time, _cores, _trace, _scenario.Option,
+                VariantOptions.CreateFile(), _variant,
             },
             ExploreAsync);
     }
@@ -66,6 +68,19 @@ internal sealed class ExploreCommands : ICommandGroup
         HelpName = "n",
     };
 
+    private static ExplorationReport Explore(ExplorationBounds bounds, Action<ExplorationProgress>? progress, CancellationToken end)
+    {
+        try
+        {
+            return ExhaustiveSearch.Run(bounds, progress, end);
+        }
+        catch (InvalidOperationException failure) when (bounds.Variant is not null)
+        {
+            // A variant that fails in the start of a node leaves no way to show.
+            throw CommandException.Failed(failure.Message);
+        }
+    }
+
     private Task<int> ExploreAsync(Invocation run, CancellationToken cancellation)
     {
         ExplorationBounds bounds = Bounds(run);
@@ -74,7 +89,7 @@ internal sealed class ExploreCommands : ICommandGroup
         bool wantsScenario = _scenario.Prepare(run);
         using CancellationTokenSource end = CancellationTokenSource.CreateLinkedTokenSource(cancellation);
         end.CancelAfter(SearchCommands.Duration(run, _time) ?? Timeout.InfiniteTimeSpan);
-        ExplorationReport report = ExploreTeller.Exploring(run.Terminal, progress => ExhaustiveSearch.Run(bounds, progress, end.Token));
+        ExplorationReport report = ExploreTeller.Exploring(run.Terminal, progress => Explore(bounds, progress, end.Token));
         Action tell = () => ExploreTeller.Tell(run.Terminal, report, cancellation.IsCancellationRequested);
         _scenario.Show(run, ExploreTeller.Document(report), tell, conclude: () =>
         {
@@ -86,7 +101,8 @@ internal sealed class ExploreCommands : ICommandGroup
             files.Write(run, _ => throw new InvalidOperationException("there is no report"), "", "", way.Trace);
             if (wantsScenario)
             {
-                _scenario.Write(run, way.Violation.Property, bounds.Broken, null, finder => finder.Find(way.Sketch), cancellation);
+                _scenario.Write(
+                    run, way.Violation.Property, bounds.Broken, bounds.Variant, null, finder => finder.Find(way.Sketch), cancellation);
             }
             else if (!run.Json)
             {
@@ -116,6 +132,7 @@ internal sealed class ExploreCommands : ICommandGroup
             SlowDisks = run.Get(_slowDisks),
             IsThorough = run.Get(_thorough),
             Broken = broken,
+            Variant = VariantOptions.Read(run, _variant, _break),
             MaxStates = run.InRange(_states, 1, ExplorationBounds.MaxMaxStates),
             Cores = run.InRange(_cores, 1, 1_024),
         };

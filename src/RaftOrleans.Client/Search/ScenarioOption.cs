@@ -75,12 +75,13 @@ internal sealed class ScenarioOption
         Invocation run,
         SafetyProperty property,
         BrokenRule? bug,
+        string? variant,
         NodePool? program,
         Func<ScenarioFinder, FoundScenario?> find,
         CancellationToken cancellation)
     {
         SketchTarget target = program is null
-            ? new SketchTarget(property, bug) { PlainOptions = PaperPreset.PlainElections }
+            ? new SketchTarget(property, bug) { PlainOptions = PaperPreset.PlainElections with { Variant = variant } }
             : new ProgramTarget(property, program) { PlainOptions = PaperPreset.PlainElections };
         (FoundScenario? found, ScenarioFinder tried) = SearchTeller.WithBar(run.Terminal, "shrinking", bar =>
         {
@@ -104,7 +105,7 @@ internal sealed class ScenarioOption
             file.Write(found.File.Write(found.Result, Remarks(found, program, isComplete)));
         });
         _written = path;
-        Tell(run.Narration, found.File, path, program, isComplete);
+        Tell(run, found.File, path, program, isComplete);
     }
 
     private static string WhyNot(ScenarioFinder finder, SketchTarget target) => finder.Obstacle switch
@@ -127,6 +128,7 @@ internal sealed class ScenarioOption
         {
             ({ } bug, _) => $"It holds as it is. It fails if {bug.Broken}:",
             (_, not null) => "It holds with the built-in node. It has failed with the user's node:",
+            _ when file.Options.Variant is { } variant => $"It holds with standard Raft. It fails with the variant '{variant}':",
             _ => "It has failed with the built-in node, so no correct node has tried it yet:",
         };
         foreach (string line in found.Conflict)
@@ -141,11 +143,13 @@ internal sealed class ScenarioOption
         }
     }
 
-    private static void Tell(Terminal terminal, FoundFile file, string path, NodePool? program, bool isComplete)
+    private static void Tell(Invocation run, FoundFile file, string path, NodePool? program, bool isComplete)
     {
+        Terminal terminal = run.Narration;
+
         // A bare word would name a built-in scenario.
         string named = Path.HasExtension(path) || Path.GetFileName(path) != path ? path : $"./{path}";
-        string command = Terminal.Clean($"raft scenario run {FileOutput.Quoted(named)}"
+        string command = Terminal.Clean($"raft scenario run {FileOutput.Quoted(named)}{run.VariantsWords}"
             + (file.Target.Bug is { } bug ? $" --break {bug.Name}" : "")
             + (program is null ? "" : $" --node {FileOutput.Quoted(program.Name)}"));
         terminal.Line(Terminal.Clean($"wrote {path}: {Words.Count(file.Length, "step")} on {Words.Count(file.Nodes, "node")}")
@@ -165,7 +169,8 @@ internal sealed class ScenarioOption
         terminal.Line(file.Target.Bug is { NeedsSimulator: true } planted
             ? $"  grains cannot have this bug, because it lies in the simulator's {planted.SimulatedPart}"
             : $"  watch it on grains with: {command} --on host");
-        terminal.Line("  keep it as a test on Orleans' TestingHost:");
+        string registered = KnownVariants.Find(file.Options.Variant) is { } variant ? $", after new {variant.Class}().Register()" : "";
+        terminal.Line($"  keep it as a test on Orleans' TestingHost{registered}:");
         terminal.Line("    [Fact]");
         terminal.Line($"    public Task The_nodes_keep_{file.Target.Property}() =>");
         terminal.Line(Terminal.Clean($"        RaftTestCluster.RunScenarioAsync({SavedYaml.Text(Path.GetFileName(path))});"));

@@ -63,6 +63,7 @@ internal sealed class SearchCommands : ICommandGroup
 
     private readonly ScenarioOption _scenario = new();
 
+    private readonly Option<string?> _variant = VariantOptions.CreateName();
     private readonly Option<string?> _node = NodeProgramOption.Create();
 
     private readonly Argument<string> _file = new("file") { Description = "A run that fuzz, shrink or a test has written" };
@@ -75,19 +76,19 @@ internal sealed class SearchCommands : ICommandGroup
             new Command("fuzz", "Search seeds for a run that violates a property; exit code 1 if one is found. No server is needed")
             {
                 _seeds.Runs, _seeds.Seed, _seeds.Time, _break, _faults, _listFaults, _seeds.Cores, _seeds.KeepGoing, _out, _shrinkRuns, _report, _node,
-                NodeProgramOption.CreateLag(), _scenario.Option,
+                NodeProgramOption.CreateLag(), _scenario.Option, VariantOptions.CreateFile(), _variant,
             },
             FuzzAsync);
         yield return scope.Handle(
             new Command("replay", "Replay a run of the search and show how it ends; exit code 1 if it violates a property")
             {
-                _file, _until, _last, _trace, _events, _report, _node, NodeProgramOption.CreateLag(),
+                _file, _until, _last, _trace, _events, _report, _node, NodeProgramOption.CreateLag(), VariantOptions.CreateFile(),
             },
             ReplayAsync);
         yield return scope.Handle(
             new Command("shrink", "Make a failing run smaller, and write it beside the file")
             {
-                _file, _out, _shrinkRuns, _node, NodeProgramOption.CreateLag(), _scenario.Option,
+                _file, _out, _shrinkRuns, _node, NodeProgramOption.CreateLag(), _scenario.Option, VariantOptions.CreateFile(),
             },
             ShrinkAsync);
     }
@@ -139,7 +140,7 @@ internal sealed class SearchCommands : ICommandGroup
         _scenario.Show(
             run,
             SearchTeller.Document(report, options, saved),
-            () => SearchTeller.Tell(run.Terminal, report, options, saved, run.Get(_node)),
+            () => SearchTeller.Tell(run.Terminal, report, options, saved, run.Get(_node), run.VariantsWords),
             () =>
             {
                 explained.ForEach(one => GuestTeller.ShowStandardError(run, one.Guest, one.File));
@@ -220,12 +221,13 @@ internal sealed class SearchCommands : ICommandGroup
         {
             SafetyProperty property = small.Violation?.Property
                 ?? throw CommandException.Failed($"the run of seed {whole.Seed} violates nothing, so there is no scenario to write");
-            _scenario.Write(run, property, small.Rule, nodes, finder => finder.Find(small.Plan, whole), cancellation);
+            _scenario.Write(
+                run, property, small.Rule, small.Plan.Options.Variant, nodes, finder => finder.Find(small.Plan, whole), cancellation);
         }
         else if (!run.Json && small.Violation is not null)
         {
             string node = nodes is null ? "" : $" --node {FileOutput.Quoted(nodes.Name)}";
-            run.Terminal.Line(Terminal.Clean(ScenarioOption.Advice($"raft shrink {FileOutput.Quoted(file)}{node}")));
+            run.Terminal.Line(Terminal.Clean(ScenarioOption.Advice($"raft shrink {FileOutput.Quoted(file)}{node}{run.VariantsWords}")));
         }
     }
 
@@ -243,7 +245,8 @@ internal sealed class SearchCommands : ICommandGroup
         SwarmSearchOptions seeds = _seeds.Read(run);
         BrokenRule? broken = run.Get(_break) is { } bug ? BugOf(bug) : null;
         (FaultKinds? faults, bool isDrawnToo) = run.Get(_faults) is { } words ? FaultWords.Parse(words) : (null, false);
-        return seeds with { Broken = broken, Faults = faults, DrawsFaultsToo = isDrawnToo };
+        string? variant = VariantOptions.Read(run, _variant, _break, _node);
+        return seeds with { Broken = broken, Variant = variant, Faults = faults, DrawsFaultsToo = isDrawnToo };
     }
 
     private int ShrinkRuns(Invocation run) => run.InRange(_shrinkRuns, 0, MaxShrinkRuns);

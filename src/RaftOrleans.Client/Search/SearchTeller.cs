@@ -26,22 +26,15 @@ internal static class SearchTeller
                 $"shrinking, {Words.Count(runs, "run")}: {Words.Count(plan.Nodes, "node")}, {Words.Count(plan.Schedule!.Count, "fault")}";
         }));
 
-    public static void PrintTotals(Terminal terminal, SwarmReport report)
+    public static void PrintTotals(Terminal terminal, SwarmReport report, string? variant = null)
     {
         SwarmProgress totals = report.Totals;
         terminal.Line($"{Plural.Grouped(totals.Runs, "run")} from seed {report.FirstSeed} in {totals.Elapsed.TotalSeconds:N1} s: "
             + $"{PerSecond(totals.Runs, totals.Elapsed):N0} runs/s, "
             + $"{totals.Simulated.TotalSeconds:N0} s simulated, {totals.Simulated / totals.Elapsed:N0} times real time, "
             + $"{PerSecond(totals.Deliveries, totals.Elapsed):N0} messages/s, {Plural.Grouped(report.Committed, "entry")} committed");
-        if (report.Costs is { Messages: > 0 } costs)
-        {
-            // The messages of a user's node are opaque.
-            string details = $" with {Plural.Grouped(costs.Bytes, "byte")} of data, refused {Plural.Grouped(costs.Refusals, "append")}"
-                + $" and failed {Plural.Grouped(costs.FailedTransfers, "transfer")}";
-            terminal.Line($"the nodes used {Plural.Grouped(costs.Terms, "term")} and {Plural.Grouped(costs.Messages, "message")}"
-                + (costs.Bytes == 0 ? "" : details));
-        }
-
+        PrintSums(terminal, variant is null ? "the nodes" : variant, report.Costs);
+        PrintSums(terminal, "standard Raft", report.StandardCosts);
         terminal.Line($"event log hash {FailingRun.HashText(report.EventHash)}");
     }
 
@@ -50,9 +43,10 @@ internal static class SearchTeller
         SwarmReport report,
         SwarmSearchOptions options,
         IReadOnlyList<(SearchResult Result, FailingRun Small, string File)> saved,
-        string? node = null)
+        string? node = null,
+        string variants = "")
     {
-        PrintTotals(terminal, report);
+        PrintTotals(terminal, report, options.Variant);
         if (report.Unjudged > 0)
         {
             terminal.Line($"{Words.Count(report.Unjudged, "history")} could not be checked within the limits: linearizability is unknown");
@@ -64,14 +58,14 @@ internal static class SearchTeller
             // The shrunk run is the one that the user can replay; its nodes and terms differ from those of the run that was found.
             Tell(terminal, result.Plan.Seed, RunFaults.Fit(small.Violation ?? result.Violations[0], small));
             TellBeyond(terminal, result);
-            terminal.Line($"  replay the saved run with: raft replay {Terminal.Clean(FileOutput.Quoted(file))}");
+            terminal.Line($"  replay the saved run with: raft replay {Terminal.Clean(FileOutput.Quoted(file) + variants)}");
         }
 
         if (saved.Count == 0)
         {
             string what = options.Broken is { } broken ? $"'{broken.Name}' was not found" : "no property was violated";
             terminal.Line($"{what}; continue with: {(options with { FirstSeed = report.NextSeed, Runs = null, Time = null }).ToCommand()}"
-                + (node is null ? "" : $" --node {FileOutput.Quoted(node)}"));
+                + variants + (node is null ? "" : $" --node {FileOutput.Quoted(node)}"));
         }
     }
 
@@ -89,6 +83,8 @@ internal static class SearchTeller
             report.Committed,
             report.Unjudged,
             Sums = report.Costs,
+            options.Variant,
+            StandardSums = options.Variant is null ? (GroupCosts?)null : report.StandardCosts,
             EventHash = FailingRun.HashText(report.EventHash),
             Failures = saved.Select(one => new
             {
@@ -120,7 +116,8 @@ internal static class SearchTeller
         }
 
         SearchPlan plan = recorded.Plan;
-        terminal.Line($"seed {plan.Seed} runs {Words.Count(plan.Nodes, "node")} and {Words.Count(plan.Clients, "client")}, "
+        string variant = plan.Options.Variant is { } name ? $" of the variant '{name}'" : "";
+        terminal.Line($"seed {plan.Seed} runs {Words.Count(plan.Nodes, "node")}{variant} and {Words.Count(plan.Clients, "client")}, "
             + $"and injects faults for {plan.FaultTime.TotalSeconds:0.###} s");
         ViolationPrinter.PrintRule(terminal, recorded.Rule);
 
@@ -152,6 +149,18 @@ internal static class SearchTeller
         terminal.Line(hash == recorded.EventHash
             ? $"the event log hash is {hash}, as recorded"
             : $"the event log hash is {hash}, but {recorded.EventHash} was recorded; the file or the program has changed since");
+    }
+
+    private static void PrintSums(Terminal terminal, string nodes, GroupCosts costs)
+    {
+        // The messages of a user's node are opaque.
+        string details = $" with {Plural.Grouped(costs.Bytes, "byte")} of data, refused {Plural.Grouped(costs.Refusals, "append")}"
+            + $" and failed {Plural.Grouped(costs.FailedTransfers, "transfer")}";
+        if (costs.Messages > 0)
+        {
+            terminal.Line($"{nodes} used {Plural.Grouped(costs.Terms, "term")} and {Plural.Grouped(costs.Messages, "message")}"
+                + (costs.Bytes == 0 ? "" : details));
+        }
     }
 
     private static object Document(Violation violation) => new

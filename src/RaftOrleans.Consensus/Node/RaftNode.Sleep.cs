@@ -59,7 +59,9 @@ public partial class RaftNode
             _doubt = (Term, _lastReadRequest);
         }
 
-        if (!IsAsleep && PresenceOf(Leader) == ServerPresence.Absent && LaterRules.HurriesWithoutLeader())
+        // The timeouts of a variant decide who stands first.
+        if (!IsAsleep && _variant is not { HasOwnTimeouts: true } && PresenceOf(Leader) == ServerPresence.Absent
+            && LaterRules.HurriesWithoutLeader())
         {
             _electionDeadline = Earlier(_electionDeadline, EarliestElection());
         }

@@ -68,6 +68,7 @@ public partial class RaftNode
     private (long Term, long Commit) _firstHeard; // what the leader of a term had committed when it was first heard
     private TimeSpan _electionDeadline;
     private (TimeSpan SetAt, TimeSpan Timeout) _electionTimer;
+    private int _elections; // started since it last knew a leader
     private (TimeSpan Last, TimeSpan BeforeLast) _writeTimes; // two, so that a single stall does not count as a slow disk
 
     // ---- Candidate --------------------------------------------------------------------------------------------------
@@ -102,6 +103,7 @@ public partial class RaftNode
     private readonly MembershipHistory _memberships; // those in the log
     private Progress[] _peers = []; // the other members, and what a leader knows of each
     private Quorums _quorums = null!; // the sets of voters that decide
+    private readonly CheckedVariant? _variant; // changes some decisions, for an experiment
 
     // ---- Snapshots --------------------------------------------------------------------------------------------------
     private long _bytesSinceSnapshot; // of commands that were applied
@@ -211,6 +213,7 @@ public partial class RaftNode
         Id = id;
         _options = options;
         _rules = rules ?? SafetyRules.Standard;
+        _variant = KnownVariants.Find(options.Variant);
         LaterRules = _rules;
         _random = new DeterministicRandom(seed);
         _state = new ReplicatedState(machine, _rules);

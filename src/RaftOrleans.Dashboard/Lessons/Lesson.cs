@@ -73,7 +73,7 @@ public sealed class Lesson
 
         // After the violation the search only heals the faults.
         TraceStep[] trace = [.. run.Trace.TakeWhile(step => step.Time < end || (step.Time == end && step.Event != TraceEvents.Violation))];
-        LessonNarrator narrator = new(isBusy: true, isAlone: true, isBroken: run.Run.Rule is not null);
+        LessonNarrator narrator = new(isBusy: true, isAlone: true, isBroken: run.Run.Rule is not null) { Variant = run.Run.Plan.Options.Variant };
         SortedDictionary<TimeSpan, List<LessonLine>> told = [];
         List<TimedFact> facts = [];
         FactReader reader = new();

@@ -28,7 +28,10 @@ internal sealed class LessonBuilder
     private LessonBuilder(Scenario scenario, ScenarioResult result)
     {
         (_scenario, _result) = (scenario, result);
-        _narrator = new LessonNarrator(isBusy: scenario.Workload is not null, isBroken: scenario.Group.BrokenRule is not null);
+        _narrator = new LessonNarrator(isBusy: scenario.Workload is not null, isBroken: scenario.Group.BrokenRule is not null)
+        {
+            Variant = scenario.Group.Options.Variant,
+        };
         _sayings = [scenario.ChangeText ?? scenario.Title];
     }
 
@@ -60,7 +63,8 @@ internal sealed class LessonBuilder
         return LessonFolding.Fold(
             builder._moments.Exists(static moment => moment.Stop is not null)
                 ? builder._moments
-                : LessonStops.Add(builder._moments, builder._facts, result, start, builder._end ?? builder._moments.Count),
+                : LessonStops.Add(
+                    builder._moments, builder._facts, result, start, builder._end ?? builder._moments.Count, scenario.Group.Options.Variant),
             start);
     }
 

@@ -17,6 +17,9 @@ public sealed partial class LessonNarrator(bool isBusy, bool isAlone = false, bo
     /// <summary>Elections in a row that no node has won. After a few of them the next ones say nothing new.</summary>
     private int _failedElections;
 
+    /// <summary>The name of the group's variant, or null.</summary>
+    internal string? Variant { get; init; }
+
     /// <summary>Whether the author has chosen the next events by hand, so that none is routine or a repetition.</summary>
     internal bool TellsAll { get; set; }
 
@@ -100,7 +103,7 @@ public sealed partial class LessonNarrator(bool isBusy, bool isAlone = false, bo
         return fact switch
         {
             _ when _failedElections > MaxFailedElections && !TellsAll => null,
-            NodeFact.Stands { Cause: ElectionCause.PreVotes } => new(LessonTexts.Welcome(step), LessonTexts.Elections),
+            NodeFact.Stands { Cause: ElectionCause.PreVotes } => new(LessonTexts.Welcome(step, Variant), LessonTexts.Elections),
             NodeFact.Stands { IsPreVote: true, Cause: var cause } =>
                 new(LessonTexts.PreCandidate(step, cause == ElectionCause.Timer), LessonTexts.PreVote),
             NodeFact.Stands { Cause: var cause } => new(LessonTexts.Candidate(step, cause == ElectionCause.Timer), LessonTexts.Elections),
@@ -124,9 +127,9 @@ public sealed partial class LessonNarrator(bool isBusy, bool isAlone = false, bo
         NodeFact.SendsEntries sent when IsNew(("Entries", fact.Node, default, isBusy ? -fact.Term : sent.Entries.First)) =>
             Small(LessonTexts.Sends(sent), LessonTexts.Replication),
         NodeFact.Commits { AsLeader: true } commit when IsNew((TraceEvents.Commit, fact.Node, default, NumberOf(commit))) =>
-            new(LessonTexts.Commit(commit, isBroken), LessonTexts.Commits),
+            new(LessonTexts.Commit(commit, isBroken, Variant), LessonTexts.Commits),
         NodeFact.Commits { AsLeader: false } commit when !isBusy && IsNew(("Learned", default, default, commit.Entries.Last)) =>
-            Small(LessonTexts.Commit(commit, isBroken), LessonTexts.Replication),
+            Small(LessonTexts.Commit(commit, isBroken, Variant), LessonTexts.Replication),
         NodeFact.RefusesEntries refusal when IsNew(fact.Step, isBusy ? -_changes : fact.Step.Index) => Small(
             LessonTexts.AppendRefused(fact.Step, refusal.IsHeartbeat, refusal.IsSenderLeading),
             refusal.Rule == PaperRule.OldLeader ? LessonTexts.Terms : LessonTexts.Replication),

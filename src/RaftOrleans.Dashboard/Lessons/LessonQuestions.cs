@@ -8,8 +8,11 @@ internal sealed record LessonQuestion(string Text, string Answer, int StepCount)
 
 /// <summary>Asks about a fact before it happens, and takes the answer from the facts that follow.</summary>
 /// <param name="facts">Those of the run up to its final checks.</param>
-internal sealed class LessonQuestions(IReadOnlyList<TimedFact> facts)
+/// <param name="variant">The name of the group's variant, by whose quorums the answers count; or null.</param>
+internal sealed class LessonQuestions(IReadOnlyList<TimedFact> facts, string? variant)
 {
+    private string Enough => $"a {Quorum.Noun(variant)}";
+
     /// <param name="moment">The moment that tells the fact.</param>
     public LessonQuestion About(TimedFact asked, LessonMoment moment)
     {
@@ -24,7 +27,7 @@ internal sealed class LessonQuestions(IReadOnlyList<TimedFact> facts)
         {
             NodeFact.Commits commit => (
                 $"{node} is about to commit {commit.Entries.End}. How many nodes must hold that entry?",
-                $"To be committed, the entry must be on the disks of {Quorum.ToCommit(fact.Members).Needed}."),
+                $"To be committed, the entry must be on the disks of {Quorum.ToCommit(fact.Members, variant).Needed}."),
             NodeFact.ChangesLog change => (
                 $"The log of {node} differs from the leader's at index {change.Removed.First}. Whose entry stays?",
                 $"The leader's entry stays, and {node} gives up its own."),
@@ -36,19 +39,19 @@ internal sealed class LessonQuestions(IReadOnlyList<TimedFact> facts)
     private static string Are(IReadOnlyList<NodeId> nodes, string singular, string plural) =>
         $"{(nodes.Count == 0 ? "No voter" : Words.List(nodes))} {(nodes.Count > 1 ? plural : singular)}";
 
-    private static string Left(GroupSituation group) => $"{(Quorum.CanServe(group.Members, group.Running) ? "Yes" : "No")}. "
-        + $"{Are(group.Running, "is", "are")} left, and a leader needs {Quorum.ToElect(group.Members).Needed}.";
+    /// <summary>The trace has single links, and only the scenario's step names the fault.</summary>
+    private static string Condition(LessonMoment moment) => moment.Deed is { } deed ? $" if {deed}" : "";
 
-    private static string Reach(GroupSituation group)
+    private string Left(GroupSituation group) => $"{(Quorum.CanServe(group.Members, variant, group.Running) ? "Yes" : "No")}. "
+        + $"{Are(group.Running, "is", "are")} left, and a leader needs {Quorum.ToElect(group.Members, variant).Needed}.";
+
+    private string Reach(GroupSituation group)
     {
         IReadOnlyList<NodeId> apart = [.. group.Running.Except(group.Connected)];
         string others = apart.Count == 0 || group.Connected.Count == 0 ? "" : $", and {Are(apart, "does", "do")} not";
         string disturbed = group.HasDisturbedLinks ? " An open link may still lose or delay messages." : "";
-        return $"{Are(group.Connected, "has", "have")} open links to {Quorum.ToElect(group.Members).Needed}{others}.{disturbed}";
+        return $"{Are(group.Connected, "has", "have")} open links to {Quorum.ToElect(group.Members, variant).Needed}{others}.{disturbed}";
     }
-
-    /// <summary>The trace has single links, and only the scenario's step names the fault.</summary>
-    private static string Condition(LessonMoment moment) => moment.Deed is { } deed ? $" if {deed}" : "";
 
     private (string Text, string Answer) AboutEvent(NodeFact fact, LessonMoment moment)
     {
@@ -60,8 +63,8 @@ internal sealed class LessonQuestions(IReadOnlyList<TimedFact> facts)
             TraceEvents.Wipe =>
                 ($"{node} is about to lose its disk. What does it forget?", $"{node} forgets its term, its vote and its log."),
             TraceEvents.Network when step.IsFaulty == true =>
-                ($"The network is about to get a fault. Which nodes will still reach a majority{Condition(moment)}?", Reach(after)),
-            TraceEvents.Network => ("The network is about to be repaired. Which nodes will then reach a majority?", Reach(after)),
+                ($"The network is about to get a fault. Which nodes will still reach {Enough}{Condition(moment)}?", Reach(after)),
+            TraceEvents.Network => ($"The network is about to be repaired. Which nodes will then reach {Enough}?", Reach(after)),
             TraceEvents.Disk => (
                 $"The disk of {node} is about to get a fault. What does {node} need its disk for?",
                 $"{node} must store its term, its vote and its entries before it promises them to another node."),
@@ -75,7 +78,7 @@ internal sealed class LessonQuestions(IReadOnlyList<TimedFact> facts)
                 ($"{node} is about to continue. What does it still know?", $"{node} knows all that it knew before the pause."),
             nameof(TraceKind.MembershipChanged) => (
                 $"{node} is about to get a new membership. Whose votes count for it then?",
-                $"With that membership, a leader needs {Quorum.ToElect(fact.Members).Needed}."),
+                $"With that membership, a leader needs {Quorum.ToElect(fact.Members, variant).Needed}."),
             nameof(TraceKind.SnapshotSent) => (
                 $"{step.Peer} needs entries that {node} no longer has. What can {node} send?",
                 $"{node} can send its snapshot, which stands for all entries up to {step.Index}."),
@@ -124,9 +127,9 @@ internal sealed class LessonQuestions(IReadOnlyList<TimedFact> facts)
         return new LessonQuestion(text, Lost(round, [.. voters], At(stepCount).Stopped), stepCount);
     }
 
-    private static string Lost(NodeFact.Stands round, IReadOnlyList<NodeId> voters, IReadOnlyList<NodeId> stopped)
+    private string Lost(NodeFact.Stands round, IReadOnlyList<NodeId> voters, IReadOnlyList<NodeId> stopped)
     {
-        Quorum quorum = Quorum.ToElect(round.Members);
+        Quorum quorum = Quorum.ToElect(round.Members, variant);
         (string one, string many) = round.IsPreVote ? ("would vote", "would vote") : ("votes", "vote");
         if (quorum.IsMetBy([round.Node, .. voters]))
         {
@@ -138,5 +141,6 @@ internal sealed class LessonQuestions(IReadOnlyList<TimedFact> facts)
         return $"{votes} for {round.Node}, so it does not win: it needs {quorum.Needed}.{down}";
     }
 
-    private GroupSituation At(int stepCount) => new(facts.TakeWhile(one => one.StepCount <= stepCount).Select(static one => one.Fact));
+    private GroupSituation At(int stepCount) =>
+        new(facts.TakeWhile(one => one.StepCount <= stepCount).Select(static one => one.Fact), variant);
 }

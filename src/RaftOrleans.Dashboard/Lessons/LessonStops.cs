@@ -17,10 +17,10 @@ internal static class LessonStops
     /// <param name="end">Index of the first check after the last step; the number of moments if there is none.</param>
     /// <returns>The moments, with a new one for each question.</returns>
     public static IReadOnlyList<LessonMoment> Add(
-        IReadOnlyList<LessonMoment> moments, IReadOnlyList<TimedFact> facts, ScenarioResult result, int start, int end)
+        IReadOnlyList<LessonMoment> moments, IReadOnlyList<TimedFact> facts, ScenarioResult result, int start, int end, string? variant)
     {
         facts = [.. facts.TakeWhile(one => end > 0 && one.StepCount <= moments[end - 1].StepCount)];
-        LessonQuestions questions = new(facts);
+        LessonQuestions questions = new(facts, variant);
         List<(string Name, int Place, LessonQuestion Question, int Answered)> stops = [];
         foreach ((string name, int place, TimedFact fact) in Find(moments, facts, start, end))
         {

@@ -83,11 +83,11 @@ public sealed class StartGroup
 
     /// <summary>
     /// The sides of a split with the leader on the small one, together with as many others as the rest can spare; null if the rest would be
-    /// no majority.
+    /// no majority, and for a variant, whose quorums need not be counts.
     /// </summary>
     public (IReadOnlyList<NodeId> Small, IReadOnlyList<NodeId> Large)? Split()
     {
-        if (Leader is not { } leader || !CanLose(leader.Id))
+        if (Leader is not { } leader || !CanLose(leader.Id) || Sample.Status.Variant is not null)
         {
             return null;
         }
@@ -98,5 +98,5 @@ public sealed class StartGroup
         return ([.. small.Order()], [.. Sample.Status.Nodes.Select(static node => node.Id).Except(small)]);
     }
 
-    private bool IsMajority(IEnumerable<NodeId> nodes) => GroupMembers.IsMajority(_members, nodes);
+    private bool IsMajority(IEnumerable<NodeId> nodes) => Quorum.CanServe(_members, Sample.Status.Variant, [.. nodes]);
 }

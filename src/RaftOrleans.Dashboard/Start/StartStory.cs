@@ -178,6 +178,9 @@ public sealed class StartStory
     private string Tell(StartGroup group) => group switch
     {
         { Running.Count: 0 } => StartTexts.NobodyRuns,
+
+        // The other sentences explain majorities by their numbers.
+        { Sample.Status.Variant: not null } => ClusterTexts.Hint(group.Sample, isSlow: false, isInviting: false),
         { LargeSide: null, IsSplit: true } => StartTexts.NoLargeSide(group),
         { LargeSide: null } => StartTexts.TooFew(group),
         { LeaderOfMost: null } => TellElection(group),

@@ -81,11 +81,12 @@ public static class ClusterTexts
             return Hint(sample.Status, isSlow, isInviting);
         }
 
-        string few = group.LeaderOfFew is { } old ? $" {old.Id} still leads term {old.Term}, without a majority." : "";
-        string most = group.LargeSide is not { } side ? "No side has a majority."
-            : group.LeaderOfMost is { } leader ? $"{leader.Id} leads the majority in term {leader.Term}."
-            : group.Candidates.FirstOrDefault(node => side.Contains(node.Id)) is { } candidate ? $"{candidate.Id} asks the majority for votes."
-            : "The majority has no leader yet.";
+        string enough = Quorum.Noun(sample.Status.Variant);
+        string few = group.LeaderOfFew is { } old ? $" {old.Id} still leads term {old.Term}, without a {enough}." : "";
+        string most = group.LargeSide is not { } side ? $"No side has a {enough}."
+            : group.LeaderOfMost is { } leader ? $"{leader.Id} leads the {enough} in term {leader.Term}."
+            : group.Candidates.FirstOrDefault(node => side.Contains(node.Id)) is { } candidate ? $"{candidate.Id} asks the {enough} for votes."
+            : $"The {enough} has no leader yet.";
         return $"The network is split. {most}{few}";
     }
 
@@ -98,8 +99,8 @@ public static class ClusterTexts
             string leads = $"{status.Leader} leads in term {status.Node(status.Leader).Term}.";
             return isSlow ? $"{status.Leader} leads."
                 : !isInviting ? leads
-                : GroupMembers.IsMajority(GroupMembers.Of(status.Nodes), others) ? $"{leads} Crash it and watch."
-                : $"{leads} Without it there is no majority to elect another.";
+                : Quorum.ToElect(GroupMembers.Of(status.Nodes), status.Variant).IsMetBy(others) ? $"{leads} Crash it and watch."
+                : $"{leads} Without it there is no {Quorum.Noun(status.Variant)} to elect another.";
         }
 
         NodeId[] candidates = [.. GroupMembers.RunningVoters(status).Where(static node => node.Role == Role.Candidate).Select(static node => node.Id).Order()];

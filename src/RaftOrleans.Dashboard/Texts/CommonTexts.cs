@@ -58,6 +58,8 @@ public static class CommonTexts
 
     public static string Seed(long seed) => $"seed {seed}";
 
+    public static string Variant(string name) => $"Variant: {name}";
+
     internal static string WatchScenario(string run) => $"Watch the scenario {run}";
 }
 

@@ -73,8 +73,10 @@ public static partial class LessonTexts
     public static string Candidate(TraceStep step, bool isTimer) =>
         $"{Wants(step, isTimer)} It enters term {step.State?.Term}, votes for itself, and asks the others for their votes.";
 
-    public static string Welcome(TraceStep step) =>
-        $"A majority would vote for {step.Node}. It enters term {step.State?.Term}, votes for itself, and asks the others for their votes.";
+    public static string Welcome(TraceStep step) => Welcome(step, variant: null);
+
+    internal static string Welcome(TraceStep step, string? variant) => $"A {Quorum.Noun(variant)} would vote for {step.Node}. "
+        + $"It enters term {step.State?.Term}, votes for itself, and asks the others for their votes.";
 
     public static string Follower(TraceStep step) =>
         $"{step.Node} is a follower in term {step.State?.Term} because {Cause(step)}.";
@@ -113,10 +115,10 @@ public static partial class LessonTexts
     internal static string Sends(NodeFact.SendsEntries sent) => $"{sent.Node} sends {sent.Entries} to {Words.List(sent.Receivers)}.";
 
     /// <param name="isBroken">Whether the nodes have a bug, so that they may count wrongly.</param>
-    internal static string Commit(NodeFact.Commits commit, bool isBroken) => commit switch
+    internal static string Commit(NodeFact.Commits commit, bool isBroken, string? variant = null) => commit switch
     {
         _ when isBroken => $"{commit.Node} treats {commit.Entries.End} as committed.",
-        { AsLeader: true } => $"{commit.Node} learns that a majority holds {commit.Entries.End}, so the entry is committed.",
+        { AsLeader: true } => $"{commit.Node} learns that a {Quorum.Noun(variant)} holds {commit.Entries.End}, so the entry is committed.",
         _ => $"{commit.Node} learns from the leader that {commit.Entries.End} is committed.",
     };
 

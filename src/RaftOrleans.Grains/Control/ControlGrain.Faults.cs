@@ -64,13 +64,15 @@ internal sealed partial class ControlGrain
     }
 
     /// <summary>A node of an earlier release would ignore the new parts of a plan.</summary>
-    private void RequireExperiments(string what)
+    private void RequireExperiments(string what) => RequireVersion(ClusterVersions.Experiments, what);
+
+    private void RequireVersion(int version, string what)
     {
-        if (ServiceProvider.GetRequiredService<SiloGate>().Gate.Active < ClusterVersions.Experiments)
+        if (ServiceProvider.GetRequiredService<SiloGate>().Gate.Active < version)
         {
             throw new LabException(
                 LabFailure.Unsupported,
-                $"{what} needs version {ClusterVersions.Experiments} of the cluster; upgrade all silos, and run `raft upgrade finish`");
+                $"{what} needs version {version} of the cluster; upgrade all silos, and run `raft upgrade finish`");
         }
     }
 

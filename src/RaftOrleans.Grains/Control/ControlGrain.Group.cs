@@ -61,6 +61,13 @@ internal sealed partial class ControlGrain
 
     public async Task Create(GroupSpecification specification)
     {
+        if (specification.Options.Variant is { } variant)
+        {
+            ServiceProvider.GetRequiredService<FaultGate>().Require($"run the variant '{variant}'");
+            RequireVersion(ClusterVersions.Marks, "a variant");
+            specification = specification with { QuorumsMark = specification.MarkQuorums() };
+        }
+
         await WhileCreatingAsync(async () =>
         {
             await _nodes.Hosts.LearnAsync(specification.StateMachine);
@@ -151,6 +158,7 @@ internal sealed partial class ControlGrain
             IsHeld = _clock.IsHeld,
             StateMachine = group.StateMachine,
             NumberedNodes = group.NumberedNodes,
+            Variant = group.Options.Variant,
         };
     }
 
@@ -185,8 +193,10 @@ internal sealed partial class ControlGrain
         // The restore would wait for steps, and the pending events belong to the data that it replaces.
         await EndHoldAsync();
 
-        // The archive of a test must not bring its planted bug along.
-        order = order with { Group = order.Group with { ExactSeed = null, BrokenRule = null, Logs = null } };
+        // The archive of a test must not bring its planted bug or its variant along. A group that exists keeps its own variant.
+        RaftOptions options = order.Group.Options with { Variant = State.Group?.Options.Variant };
+        GroupSpecification restored = order.Group with { Options = options, QuorumsMark = State.Group?.QuorumsMark };
+        order = order with { Group = restored with { ExactSeed = null, BrokenRule = null, Logs = null } };
         RestoreMark? mark = null;
         await WhileCreatingAsync(async () => mark = await Control.BeginRestoreAsync(order));
         return mark!;

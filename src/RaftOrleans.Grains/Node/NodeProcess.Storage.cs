@@ -60,6 +60,11 @@ internal sealed partial class NodeProcess
             }
 
             NodeEnvironment environment = _environment;
+            if (environment.Group.WhyNotVariant() is { } refusal)
+            {
+                throw new InvalidOperationException(refusal);
+            }
+
             IStateMachine machine = Files?.Home is { } home ? new DocumentStore { Home = home } : environment.Machines.Create(environment.Group.StateMachine);
             BrokenRule? bug = environment.Group.PlantedBug;
             ulong seed = ExactSchedule.SeedOfLife(environment.Seed, _storage.Incarnation, bug?.Host ?? HostDuties.Standard);

@@ -15,7 +15,7 @@ internal sealed class AppliedRules(TraceStep cause, List<TraceStep> effects, Wat
 
     private bool HasAppended => facts.Any(static fact => fact is NodeFact.ChangesLog { Added.IsEmpty: false });
 
-    /// <summary>Names no rule for a node with a planted bug or a user's code, which may have had other reasons.</summary>
+    /// <summary>Names no rule for a node with a planted bug, a variant or a user's code, which may have had other reasons.</summary>
     public static IReadOnlyList<PaperRule> Of(WatchedEvent happened, IReadOnlyList<NodeFact> facts) => happened switch
     {
         { HasStandardRules: false } or { Cause.Event: TraceEvents.Start or TraceEvents.Wipe } => [],
@@ -94,7 +94,7 @@ internal sealed class AppliedRules(TraceStep cause, List<TraceStep> effects, Wat
     }
 
     private bool IsOldEntryOnQuorum(long index) => index > After.CommitIndex && node.After.Terms?.TermAt(index) < After.Term
-        && Quorum.ToCommit(After.Membership!)
+        && Quorum.ToCommit(After.Membership!, variant: null)
             .IsMetBy([After.Id, .. After.Peers.Where(peer => peer.MatchIndex >= index).Select(peer => peer.Id)]);
 
     private bool Has<TFact>() => facts.OfType<TFact>().Any();

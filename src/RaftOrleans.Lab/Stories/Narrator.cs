@@ -4,7 +4,7 @@ namespace RaftOrleans.Lab;
 internal static class Narrator
 {
     /// <param name="members">The group's members, which decide whether a side of the network is a majority.</param>
-    public static string Story(LabEvent line, Membership members)
+    public static string Story(LabEvent line, Membership members, string? variant = null)
     {
         EventFacts facts = line.ReadFacts();
         string sentence = facts.Story ?? (line.Kind, line.Name) switch
@@ -17,7 +17,7 @@ internal static class Narrator
             (LabEventKind.Network, "Healed") => $"The network is healed, and {line.Details}",
             (LabEventKind.Network, "Partitioned") when !facts.Isolated.IsNone => $"{facts.Isolated} is isolated from the other nodes",
             (LabEventKind.Network, "Partitioned") => "The network is split: "
-                + (facts.Sides is { } sides ? string.Join(" | ", sides.Select(side => Side(side, members))) : line.Details),
+                + (facts.Sides is { } sides ? string.Join(" | ", sides.Select(side => Side(side, members, variant))) : line.Details),
             (LabEventKind.Group, "Deleted") => "The group was deleted",
             (LabEventKind.Group, "Created") => $"The group begins with {facts.What ?? line.Details}",
             (LabEventKind.Node, _) when facts.Reason is { } reason && Enum.IsDefined(reason.Code) => WithReason(line, facts, reason),
@@ -117,7 +117,7 @@ internal static class Narrator
         TraceCode.ElectionTimeout => $"{subject} has not heard from a leader in time",
         TraceCode.NotLeader => $"{subject} does not lead",
         TraceCode.NoLongerLeader => $"{subject} does not lead any more",
-        TraceCode.NoQuorum => $"no majority has answered {node} for an election timeout",
+        TraceCode.NoQuorum => $"too few nodes have answered {node} for an election timeout",
         TraceCode.LogMismatch => $"{subject} lacks the preceding entry",
 
         // The sender may have crashed or stepped down since.
@@ -142,10 +142,10 @@ internal static class Narrator
     };
 
     /// <summary>A side of the network, marked if it is a majority, which can elect a leader and commit.</summary>
-    private static string Side(IReadOnlyList<NodeId> nodes, Membership members) =>
+    private static string Side(IReadOnlyList<NodeId> nodes, Membership members, string? variant) =>
         string.Join(", ", nodes) + nodes switch
         {
-            _ when Quorum.CanServe(members, nodes) => " (a majority)",
+            _ when Quorum.CanServe(members, variant, nodes) => $" (a {Quorum.Noun(variant)})",
             [_] => " (alone)",
             _ => "",
         };

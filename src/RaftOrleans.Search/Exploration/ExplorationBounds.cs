@@ -33,8 +33,10 @@ internal sealed record ExplorationBounds
     /// <summary>Whether detours are tried, too (<see cref="MessageEffects"/>). With slow disks they always are.</summary>
     public bool IsThorough { get; init; }
 
-    /// <summary>Whether states that differ only in the names of the nodes count as one.</summary>
-    public bool MergesRenamed { get; init; } = true;
+    /// <summary>
+    /// Whether states that differ only in the names of the nodes count as one. A variant may treat each node differently.
+    /// </summary>
+    public bool MergesRenamed { get => field && Variant is null; init; } = true;
 
     /// <summary>Whether messages that do not change a node are answered at once.</summary>
     public bool AnswersAtOnce { get; init; } = true;
@@ -47,6 +49,11 @@ internal sealed record ExplorationBounds
 
     /// <summary>The broken rule, or null for the real node.</summary>
     public BrokenRule? Broken { get; init; }
+
+    /// <summary>The name of the nodes' variant, or null.</summary>
+    public string? Variant { get; init; }
+
+    public RaftOptions NodeOptions => Variant is null ? Options : Options with { Variant = Variant };
 
     /// <summary>
     /// The options of the nodes. What only saves time or relies on clocks is off, so that no time tells states apart. Entries travel one by

@@ -107,7 +107,7 @@ internal sealed class LiveNode
     }
 
     private RaftNode Start(NodeId id) =>
-        new(id, _bounds.Founders, ExplorationBounds.Options, Disk.Durable, new CounterMachine(), seed: 1, _now, _bounds.Rules)
+        new(id, _bounds.Founders, _bounds.NodeOptions, Disk.Durable, new CounterMachine(), seed: 1, _now, _bounds.Rules)
         {
             IsTracing = Remarks is not null,
             ChecksInvariants = true,

@@ -10,7 +10,7 @@ internal sealed class WayMoves(ExplorationBounds bounds)
     private readonly List<Move> _moves = [];
     private readonly Dictionary<Message, int> _origins = new(ReferenceEqualityComparer.Instance);
 
-    public Sketch Sketch => new(bounds.Nodes, ExplorationBounds.Options, _moves);
+    public Sketch Sketch => new(bounds.Nodes, bounds.NodeOptions, _moves);
 
     /// <summary>A node has taken a step.</summary>
     public void Add(LiveNode live, NodeInput input)

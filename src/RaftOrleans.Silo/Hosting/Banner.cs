@@ -108,11 +108,16 @@ internal static class KeptSettings
             lines.Add($"{wanted.Name} names its nodes {(status.NumberedNodes ? "1, 2, 3" : "n1, n2, n3")}; only a new group can name them otherwise");
         }
 
+        if (status.Variant != wanted.Options.Variant)
+        {
+            lines.Add($"{wanted.Name} runs the variant '{status.Variant ?? KnownVariants.Standard}'; only a new group can run another");
+        }
+
         // One command, because the options limit each other.
         (GroupOption Has, GroupOption Asked)[] changed = [.. GroupOptions.Describe(options).Zip(GroupOptions.Describe(wanted.Options))
             .Where(static two => two.First.Value != two.Second.Value)];
         string has = $"has {string.Join(", and ", changed.Select(static one => $"{one.Has.Name} {one.Has.Value}, not {one.Asked.Value}"))}";
-        if (Prose.List(GroupOptions.FindFixed(options, wanted.Options)) is { Length: > 0 } names)
+        if (Prose.List(GroupOptions.FindFixed(options, wanted.Options with { Variant = options.Variant })) is { Length: > 0 } names)
         {
             lines.Add($"{wanted.Name} {has}; only a new group can have the wanted {names}");
         }

@@ -6,6 +6,8 @@ internal static class SettingKeys
     public const string World = "World";
     public const string NodePorts = "NodePorts";
     public const string Node = "Node";
+    public const string Variants = "Variants";
+    public const string Variant = "Variant";
     public const string Seed = "Seed";
     public const string Address = "Http:Address";
     public const string Port = "Http:Port";
@@ -38,7 +40,7 @@ internal static class SettingKeys
     /// <summary>The section that the logging of .NET reads.</summary>
     public const string Logging = "Logging";
 
-    public static IReadOnlyList<string> TopLevel { get; } = [World, NodePorts, Seed, Node];
+    public static IReadOnlyList<string> TopLevel { get; } = [World, NodePorts, Seed, Node, Variants, Variant];
 
     /// <summary>The keys of the library that mean the same as a key of the host.</summary>
     public static IReadOnlyDictionary<string, string> Synonyms { get; } = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase)

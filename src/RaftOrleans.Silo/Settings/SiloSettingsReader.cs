@@ -16,7 +16,7 @@ internal static class SiloSettingsReader
         SettingsReader reader = new(raw);
         SiloSettings settings = reader.Read(new SiloSettings { File = file, Raw = raw });
         settings.Raft = ReadRaft(reader);
-        settings.Groups = ReadGroups(reader, settings.Raft);
+        settings.Groups = ReadGroups(reader, settings.Raft with { Variant = LoadVariant(reader, settings) });
         settings = LibrarySettings.Read(reader, raw, settings);
         settings.Http.Certificate.Loaded = ReadCertificate(reader, settings.Http.Certificate);
         reader.Pass(SettingKeys.Orleans, SettingKeys.Logging, SettingKeys.ConnectionStrings);
@@ -58,6 +58,35 @@ internal static class SiloSettingsReader
         }
 
         return options;
+    }
+
+    /// <returns>The variant of the first groups, or null.</returns>
+    private static string? LoadVariant(SettingsReader reader, SiloSettings settings)
+    {
+        string? variant = KnownVariants.Read(settings.Variant);
+        try
+        {
+            if (settings.Variants is { } file)
+            {
+                VariantFiles.Load(file);
+            }
+
+            if (KnownVariants.WhyNot(variant) is { } absent)
+            {
+                reader.Report(absent, SettingKeys.Variant);
+            }
+        }
+        catch (LabException failure)
+        {
+            reader.Report(failure.Message, SettingKeys.Variants);
+        }
+
+        if (variant is not null && settings.Node is not null)
+        {
+            reader.Refuse(SettingKeys.Variant, "unset with your own node, because a variant changes the built-in one");
+        }
+
+        return variant;
     }
 
     private static List<GroupSpecification> ReadGroups(SettingsReader reader, RaftOptions options)

@@ -42,6 +42,7 @@ internal sealed partial class SimulatedLabGroup(SimulatedLab lab, string name)
         {
             StateMachine = lab.MachineOf(name),
             NumberedNodes = lab.HasNumberedNodes(name),
+            Variant = group.Settings.Options.Variant,
         };
 
     private NodeStatus StatusOf(SimulatedNode node, LatestMessages? messages) =>

@@ -97,9 +97,10 @@ internal sealed class FaultInjector
             Revive(node);
         }
 
-        if (_plan.HasStuckDisk)
+        NodeId victim = (_group.Leader ?? _group.Nodes[^1]).Id;
+        if (_plan.HasStuckDisk && _plan.Options.CanServeWithout(_group.Founders, voter => voter == victim))
         {
-            Stuck = (_group.Leader ?? _group.Nodes[^1]).Id;
+            Stuck = victim;
             _group.StallDisk(Stuck, TimeSpan.MaxValue);
         }
     }

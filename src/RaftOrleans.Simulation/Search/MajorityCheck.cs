@@ -15,6 +15,10 @@ internal static class MajorityCheck
         SimulatedNode? first = random.Chance(0.7) ? group.Leader : null;
         SimulatedNode[] minority =
             [.. group.Nodes.OrderBy(node => node == first ? -1 : random.NextDouble()).Take((group.Nodes.Count - 1) / 2)];
+        while (!plan.Options.CanServeWithout(group.Founders, voter => Array.Exists(minority, node => node.Id == voter)))
+        {
+            minority = minority[..^1];
+        }
 
         Absence absence = (Absence)random.NextInt32(Absence.Deaf.IsToleratedBy(plan.Options) ? 3 : 2);
         SimulatedNode[] majority = [.. group.Nodes.Except(minority)];

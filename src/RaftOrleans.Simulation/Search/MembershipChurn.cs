@@ -119,7 +119,8 @@ internal sealed class MembershipChurn(World world, SimulatedGroup group, SearchP
     }
 
     private bool CanDoWithoutOne() => !_isOver && group.Leader is { Core: { } core } && IsSettled(core) && IsNewest(core)
-        && core.Membership.Voters.Length >= 3 && MissingOf(core.Membership).IsNone;
+        && core.Membership.Voters.Length >= 3 && MissingOf(core.Membership).IsNone
+        && core.Membership.Voters.All(one => plan.Options.CanServeWithout(core.Membership, voter => voter == one));
 
     /// <summary>Whether no node has been in a later term. A deposed leader may not know of a missing disk.</summary>
     private bool IsNewest(RaftNode leader) => group.Nodes.All(node => (node.Core?.Term ?? node.Durable.HardState.Term) <= leader.Term);

@@ -132,6 +132,18 @@ public sealed record SearchPlan
 
     internal SearchPlan WithDrawnMoves() => MovePlans.Draw(this, RandomFor(Seed, Part.Moves));
 
+    /// <summary>
+    /// The same run with a variant. A change of members could make a quorum depend on a disk that is lost, so it has only one of both.
+    /// Quorums may be wrong for one size alone, so every fifth seed has six to nine nodes.
+    /// </summary>
+    internal SearchPlan WithVariant(string? variant) => variant is null ? this : this with
+    {
+        Options = Options with { Variant = variant },
+        Nodes = Seed % 5 == 0 ? 6 + (int)(Seed / 5 & 3) : Nodes,
+        Faults = Faults.HasFlag(FaultKinds.MembershipChanges) ? Faults & ~(FaultKinds.Wipes | FaultKinds.BitRot) : Faults,
+        Moves = Moves & ~SearchMoves.Calm,
+    };
+
     /// <summary>Every eighth seed has a state that takes longer to write than an election timeout.</summary>
     internal SearchPlan WithDrawnStateTime() =>
         Seed % 8 == 6 ? this with { StateTime = Options.ElectionTimeoutMax * (2 + (2 * RandomFor(Seed, Part.StateTime).NextDouble())) } : this;

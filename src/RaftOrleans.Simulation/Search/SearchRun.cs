@@ -75,6 +75,17 @@ public static class SearchRun
         };
     }
 
+    private static TimeSpan Patience(SimulatedGroup group, SearchPlan plan)
+    {
+        TimeSpan step = plan.World.SyncMax + plan.World.LatencyMax;
+        int elections = group.Settings.Guest is null ? PatienceInElections : PatienceInGuests;
+        TimeSpan forElections = (plan.Options.LongestTimeout(group.Members) + step) * elections;
+
+        // After heavy load, a long log may have to travel one entry in each round trip, and grows meanwhile.
+        long entries = plan.World.Revision >= 3 ? group.Nodes.Max(static node => node.Core?.Log.LastIndex ?? 0) : 0;
+        return TimeSpan.FromTicks(Math.Max(forElections.Ticks, 4 * entries * step.Ticks));
+    }
+
     /// <summary>
     /// After all faults there must be a leader again, every client must be served, and the nodes must agree. Idle clients prove nothing:
     /// they give up.
@@ -84,8 +95,7 @@ public static class SearchRun
     {
         (World world, SimulatedGroup group, List<SearchClient> clients, FaultInjector faults) =
             (begun.World, begun.Group, begun.Clients, begun.Faults);
-        int elections = group.Settings.Guest is null ? PatienceInElections : PatienceInGuests;
-        TimeSpan patience = (plan.Options.ElectionTimeoutMax + plan.World.SyncMax + plan.World.LatencyMax) * elections;
+        TimeSpan patience = Patience(group, plan);
         TimeSpan healed = world.Now;
         string? dead = plan.Moves.HasFlag(SearchMoves.Majority) ? MajorityCheck.Run(world, group, plan, patience, away) : null;
         bool maySleep = plan.Options.SleepAfter > TimeSpan.Zero;
@@ -199,8 +209,9 @@ public static class SearchRun
 
     private static string Describe(SimulatedGroup group) => string.Join(
         "; ",
-        group.Nodes.Select(node =>
-            $"{node.Id} {node.Core?.Role} term {node.Core?.Term} log {node.Core?.Log.Last} applied {node.Core?.LastApplied}"));
+        group.Nodes.Select(static node => node.Core is { } core
+            ? $"{node.Id} {core.Role} term {core.Term} log {core.Log.Last} applied {core.LastApplied}"
+            : $"{node.Id} does not run"));
 }
 
 /// <summary>Callbacks that observe a run of the search and do not change it.</summary>
@@ -238,6 +249,9 @@ public sealed record SearchResult(
     public IReadOnlyList<string> BeyondModel => FaultCatalog.BeyondIn(Plan.Faults);
 
     internal GroupCosts Costs { get; init; }
+
+    /// <summary>What the same plan costs without its variant.</summary>
+    internal GroupCosts StandardCosts { get; init; }
 
     /// <summary>The nodes that still had a fault at the end.</summary>
     internal IReadOnlyList<Move.StayAway> Away { get; init; } = [];

@@ -22,6 +22,7 @@ public sealed class SwarmSearch
     private TimeSpan _simulated;
     private ulong _hash;
     private GroupCosts _costs;
+    private GroupCosts _standardCosts;
 
     private SwarmSearch(SwarmSearchOptions options, Func<long, SearchResult?> execute)
     {
@@ -40,7 +41,7 @@ public sealed class SwarmSearch
     /// <param name="cancellation">Ends the search after the runs under way; what was found so far is reported.</param>
     /// <exception cref="ArgumentOutOfRangeException">Fewer than one run, core, or tick of time.</exception>
     public static SwarmReport Run(SwarmSearchOptions options, Action<SwarmProgress>? progress = null, CancellationToken cancellation = default) =>
-        Run(options, seed => SearchRun.Execute(options.PlanOf(seed), options.Broken), progress, cancellation);
+        Run(options, seed => Execute(options.PlanOf(seed), options.Broken), progress, cancellation);
 
     /// <summary>Searches with runs of another kind.</summary>
     /// <param name="execute">Makes the run of a seed, or gives null where it was cut short; the search then ends before that seed.</param>
@@ -70,6 +71,14 @@ public sealed class SwarmSearch
         }
 
         return search.Report();
+    }
+
+    private static SearchResult Execute(SearchPlan plan, BrokenRule? broken)
+    {
+        SearchResult result = SearchRun.Execute(plan, broken);
+        return plan.Options.Variant is null
+            ? result
+            : result with { StandardCosts = SearchRun.Execute(plan with { Options = plan.Options with { Variant = null } }, broken).Costs };
     }
 
     private void Work(Action<SwarmProgress>? progress, CancellationToken cancellation)
@@ -106,7 +115,7 @@ public sealed class SwarmSearch
         _simulated += result.SimulatedTime;
         _deliveries += result.Deliveries;
         _committed += result.Committed;
-        _costs += result.Costs;
+        (_costs, _standardCosts) = (_costs + result.Costs, _standardCosts + result.StandardCosts);
         _unjudged += result.IsHistoryJudged ? 0 : 1;
 
         // A sum does not depend on the order in which the runs have ended.
@@ -125,7 +134,11 @@ public sealed class SwarmSearch
     private SwarmReport Report()
     {
         SearchResult[] failures = [.. _failures.OrderBy(failure => failure.Plan.Seed).Take(_options.KeepsGoing ? int.MaxValue : 1)];
-        return new SwarmReport(_options.FirstSeed, _next, failures, _unjudged, _committed, Totals(), _hash) { Costs = _costs };
+        return new SwarmReport(_options.FirstSeed, _next, failures, _unjudged, _committed, Totals(), _hash)
+        {
+            Costs = _costs,
+            StandardCosts = _standardCosts,
+        };
     }
 }
 
@@ -152,6 +165,9 @@ public sealed record SwarmSearchOptions
 
     /// <summary>The broken rule, or null for the real node.</summary>
     public BrokenRule? Broken { get; init; }
+
+    /// <summary>The name of the nodes' variant, or null.</summary>
+    internal string? Variant { get; init; }
 
     /// <summary>The kinds of faults of every run, within Raft's model or beyond it; null to draw them from each seed.</summary>
     public FaultKinds? Faults { get; init; }
@@ -194,15 +210,20 @@ public sealed record SwarmSearchOptions
         + (Runs is { } runs ? FormattableString.Invariant($" --runs {runs}") : "")
         + (Time is { } time ? FormattableString.Invariant($" --time {time.TotalSeconds:0.###}s") : "")
         + (Broken is { } rule ? $" --break {rule.Name}" : "")
+        + (Variant is null ? "" : $" --variant {Variant}")
         + (FaultWords is { } faults ? $" --faults {faults}" : "");
 
     /// <summary>The plan of a seed.</summary>
-    public SearchPlan PlanOf(long seed) => this switch
+    public SearchPlan PlanOf(long seed)
     {
-        { Faults: not null } => PlanWithoutSleepOf(seed),
-        { Broken: not null } => PlanWithoutSleepOf(seed).WithDrawnMoves(),
-        _ => PlanWithoutMovesOf(seed).WithDrawnMoves(),
-    };
+        SearchPlan plan = this switch
+        {
+            { Faults: not null } => PlanWithoutSleepOf(seed),
+            { Broken: not null } => PlanWithoutSleepOf(seed).WithDrawnMoves(),
+            _ => PlanWithoutMovesOf(seed).WithDrawnMoves(),
+        };
+        return plan.WithVariant(Variant);
+    }
 
     internal SearchPlan PlanWithoutMovesOf(long seed) => PlanWithoutSleepOf(seed).WithDrawnSleep();
 
@@ -248,4 +269,7 @@ public sealed record SwarmReport(
 {
     /// <summary>The sums over all runs.</summary>
     internal GroupCosts Costs { get; init; }
+
+    /// <summary>Those of the same runs without their variant.</summary>
+    internal GroupCosts StandardCosts { get; init; }
 }

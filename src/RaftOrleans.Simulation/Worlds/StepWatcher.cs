@@ -121,7 +121,8 @@ internal sealed class StepWatcher
         {
             Cause = step,
             Node = node is null ? null : Advance(node),
-            HasStandardRules = settings.Guest is null && settings.Host == HostDuties.Standard && settings.Rules == SafetyRules.Standard,
+            HasStandardRules = settings.Guest is null && settings.Host == HostDuties.Standard && settings.Rules == SafetyRules.Standard
+                && settings.Options.Variant is null,
         };
         _input = step.State is null ? _input : happened;
         _crash = step.Event == TraceEvents.Crash ? (happened, node!) : null;

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace RaftOrleans.Verification;
 
 /// <summary>The machine of a node, as the simulator sees it.</summary>
@@ -55,6 +53,7 @@ internal sealed class AuditedNode
     public AuditedNode(GroupAudit group, RaftNode node, IAuditedMachine machine, LogPrefix log, AuditedNode? earlier)
     {
         (Group, Node, Machine, Now) = (group, node, machine, machine.Now);
+        Quorums = JudgedQuorums.Of(node.Options.Variant);
         Before = After = MomentOf(log);
         _terms = new TermChecks(this);
         _voter = new VoterChecks(this, earlier?._voter);
@@ -76,6 +75,11 @@ internal sealed class AuditedNode
     public NodeId Id => Node.Id;
 
     public RaftOptions Options => Node.Options;
+
+    public JudgedQuorums Quorums { get; }
+
+    /// <summary>A variant chooses timeouts, candidates and votes, so no rule can demand them.</summary>
+    public bool HasVariant => Quorums.Variant is not null;
 
     /// <summary>The time of the input, on the node's clock.</summary>
     public TimeSpan Now { get; private set; }
@@ -100,23 +104,6 @@ internal sealed class AuditedNode
 
     /// <summary>Whether the input is from the leader of its term, and the node has to listen.</summary>
     public bool HearsLeader => Taken is AppendEntries or InstallSnapshot && Taken.Term >= Before.Term && !Before.IsAsleep;
-
-    /// <summary>Whether a majority of each set of voters has a quality (paper, section 6).</summary>
-    public static bool HasMajority<T>(Membership membership, T state, Func<NodeId, T, bool> has)
-    {
-        return IsMajority(membership.Voters) && (membership.Outgoing.IsEmpty || IsMajority(membership.Outgoing));
-
-        bool IsMajority(ImmutableArray<NodeId> voters)
-        {
-            int count = 0;
-            foreach (NodeId voter in voters)
-            {
-                count += has(voter, state) ? 1 : 0;
-            }
-
-            return 2 * count > voters.Length;
-        }
-    }
 
     public static string InWords(TimeSpan time) => FormattableString.Invariant($"{time.TotalMilliseconds:0.###} ms");
 

@@ -27,13 +27,13 @@ internal sealed class CandidateChecks(AuditedNode node)
             Entered();
         }
         else if (node.Taken is TimeoutNow told && told.Term == before.Term && told.From == before.Leader && before.Role == Role.Follower
-            && node.Node.IsVoter)
+            && node.Node.IsVoter && !node.HasVariant)
         {
             node.Report("transfer", $"{node.Id} has taken {told} from its leader", "it begins no election");
         }
 
         HasWon = after.Role == Role.Leader && (before.Role != Role.Leader || before.Term != after.Term);
-        if (HasWon && (!HasMajority(isPreVote: false) || node.Machine.Stored != new HardState(after.Term, node.Id)))
+        if (HasWon && (!IsElected(isPreVote: false) || node.Machine.Stored != new HardState(after.Term, node.Id)))
         {
             string own = node.Machine.Stored.Term == after.Term ? "its own" : "its own, which is not on its disk";
             node.Report(
@@ -46,7 +46,7 @@ internal sealed class CandidateChecks(AuditedNode node)
     /// <summary>The node has no write in flight, so its own vote is on its disk.</summary>
     public void Settled()
     {
-        if (node.After.Role == Role.Candidate && node.Before.Log == node.After.Log && node.Node.IsVoter && HasMajority(isPreVote: false))
+        if (node.After.Role == Role.Candidate && node.Before.Log == node.After.Log && node.Node.IsVoter && IsElected(isPreVote: false))
         {
             node.Report(
                 "votes", $"{node.Id} has votes of term {node.After.Term} from {Supporters(isPreVote: false)}", "it does not lead");
@@ -86,7 +86,7 @@ internal sealed class CandidateChecks(AuditedNode node)
         }
 
         _stood = (after.Term, before.Log.End, node.WasToldToStand, node.Source == InputSource.Caller);
-        if (node.Options.PreVote && !node.WasToldToStand && !HasMajority(isPreVote: true))
+        if (node.Options.PreVote && !node.WasToldToStand && !IsElected(isPreVote: true))
         {
             node.Report(
                 "pre-vote",
@@ -107,7 +107,7 @@ internal sealed class CandidateChecks(AuditedNode node)
         }
     }
 
-    private bool HasMajority(bool isPreVote) => AuditedNode.HasMajority(
+    private bool IsElected(bool isPreVote) => node.Quorums.Elect(
         node.Before.Log.Membership, GrantedBy(isPreVote).Append(node.Id).ToArray(), static (voter, granted) => granted.Contains(voter));
 
     private IEnumerable<NodeId> GrantedBy(bool isPreVote) =>

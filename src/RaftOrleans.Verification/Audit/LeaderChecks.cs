@@ -183,8 +183,8 @@ internal sealed class LeaderChecks
         return null;
     }
 
-    /// <summary>Whether it is a majority together with the members that have reached a limit.</summary>
-    private bool HasMajorityWith<T>(T limit, Func<PeerChecks, T, bool> hasReached) => HasMajority(
+    /// <summary>Whether it meets every election together with the members that have reached a limit, as a majority does.</summary>
+    private bool HasMajorityWith<T>(T limit, Func<PeerChecks, T, bool> hasReached) => _node.Quorums.MeetElections(
         Log.Membership,
         (Leader: this, limit, hasReached),
         static (voter, at) => voter == at.Leader._node.Id || (at.Leader.Find(voter) is { } peer && at.hasReached(peer, at.limit)));
@@ -230,10 +230,13 @@ internal sealed class LeaderChecks
         {
             _node.Report("commit", $"{_node.Id} leads term {Term}", $"it commits up to entry {entry} of an earlier term");
         }
-        else if (!HasMajority(_node.Before.Log.Membership, (Leader: this, entry), static (voter, at) => at.Leader.Has(voter, at.entry)))
+        else if (!_node.Quorums.Commit(
+            _node.Before.Log.Membership, (Leader: this, entry), static (voter, at) => at.Leader.Has(voter, at.entry)))
         {
             _node.Report(
-                "commit", $"no majority of {_node.Before.Log.Membership} has acknowledged entry {entry}", $"{_node.Id} commits it");
+                "commit",
+                $"no {_node.Quorums.Noun} of {_node.Before.Log.Membership} has acknowledged entry {entry}",
+                $"{_node.Id} commits it");
         }
     }
 
@@ -241,7 +244,7 @@ internal sealed class LeaderChecks
     private void CheckCommitted(long index)
     {
         bool isStored = _node.Machine.IsDiskIdle && !_node.SharesOutput && _node.Before.Log == Log;
-        if (index > _node.After.Commit && Log.TermAt(index) == Term && HasMajority(
+        if (index > _node.After.Commit && Log.TermAt(index) == Term && _node.Quorums.Commit(
             Log.Membership,
             (Leader: this, index, isStored),
             static (voter, at) => voter == at.Leader._node.Id ? at.isStored : at.Leader.AcknowledgedBy(voter) >= at.index))

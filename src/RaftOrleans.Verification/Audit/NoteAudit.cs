@@ -71,10 +71,11 @@ internal sealed class NoteAudit(Membership founders, Action<string, string, stri
         }
 
         HardState own = new(after.Term, after.Id);
-        if ((before.Role, before.Term) != (Role.Leader, after.Term) && !AuditedNode.HasMajority(
+        JudgedQuorums quorums = JudgedQuorums.Of(after.Variant);
+        if ((before.Role, before.Term) != (Role.Leader, after.Term) && !quorums.Elect(
             earlier.Membership, (_votes, own), static (voter, at) => voter == at.own.VotedFor || at._votes.Contains((voter, at.own))))
         {
-            report("votes", $"no majority of {earlier.Membership} has voted for {after.Id} in term {after.Term}", "it leads");
+            report("votes", $"no {quorums.Noun} of {earlier.Membership} has voted for {after.Id} in term {after.Term}", "it leads");
         }
 
         if (after.CommitIndex > before.CommitIndex && log.TermAt(after.CommitIndex) != after.Term)

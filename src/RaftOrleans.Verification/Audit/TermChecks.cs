@@ -17,7 +17,8 @@ internal sealed class TermChecks(AuditedNode node)
             node.Report("term", $"{node.Id} was in term {before.Term} and has heard of no term {after.Term}", "it enters that term");
         }
 
-        bool mayIgnore = taken is TimeoutNow || (taken is RequestVote { IsForced: false } && node.Options.LeaderStickiness);
+        bool mayIgnore = taken is TimeoutNow || (taken is RequestVote { IsForced: false } && node.Options.LeaderStickiness)
+            || (taken is RequestVote && node.HasVariant);
         if (heard > before.Term && !mayIgnore && (after.Term != heard || after.Role != Role.Follower))
         {
             node.Report("term", $"{node.Id} has taken {taken}", $"it is {after.Role} in term {after.Term}");

@@ -53,7 +53,7 @@ internal sealed class VoterChecks
             Took(request);
         }
 
-        if (!_node.Machine.IsWatched)
+        if (!_node.Machine.IsWatched && !_node.HasVariant)
         {
             CheckTimer(hasVoted);
         }
@@ -127,8 +127,8 @@ internal sealed class VoterChecks
         }
 
         TimeSpan longest = Options.Promise > Options.ElectionTimeoutMin ? Options.Promise : Options.ElectionTimeoutMin;
-        bool mayIgnore = isSticky
-            && (before.Role == Role.Leader || _node.Machine.IsWatched || age < longest || _node.Now - _started < longest);
+        bool mayIgnore = _node.HasVariant
+            || (isSticky && (before.Role == Role.Leader || _node.Machine.IsWatched || age < longest || _node.Now - _started < longest));
         if (request.IsPreVote)
         {
             if (request.Term > before.Term && IsUpToDate(request) && !mustIgnore)

@@ -304,25 +304,26 @@ public sealed partial class GroupInvariants(IDurableLogs disks)
         if (node.Role == Role.Leader && end == node.CommitIndex)
         {
             LogPosition last = new(node.CommitIndex, node.Log.TermAt(node.CommitIndex));
-            CheckHolders(node.Id, last, memory.Membership.Voters);
-            CheckHolders(node.Id, last, memory.Membership.Outgoing);
+            if (!memory.Membership.IsEmpty
+                && !JudgedQuorums.Of(node.Variant).MeetElections(
+                    memory.Membership, (disks, last), static (voter, at) => at.disks.Holds(voter, at.last)))
+            {
+                ReportHolders(node, last, memory.Membership);
+            }
         }
     }
 
-    private void CheckHolders(NodeId leader, LogPosition entry, ImmutableArray<NodeId> voters)
+    private void ReportHolders(in NodeView leader, LogPosition entry, Membership members)
     {
-        int holders = 0;
-        foreach (NodeId voter in voters)
-        {
-            holders += disks.Holds(voter, entry) ? 1 : 0;
-        }
-
-        if (!voters.IsEmpty && 2 * holders <= voters.Length)
-        {
-            Report(
-                SafetyProperty.CommittedOnQuorum, $"{leader} takes entry {entry} for committed",
-                $"it is on {holders} of {voters.Length} disks", entry.Index);
-        }
+        JudgedQuorums quorums = JudgedQuorums.Of(leader.Variant);
+        bool Holds(NodeId voter) => disks.Holds(voter, entry);
+        bool areNewEnough = quorums.MeetElections(members with { Outgoing = [] }, 0, (voter, _) => Holds(voter));
+        ImmutableArray<NodeId> voters = areNewEnough ? members.Outgoing : members.Voters;
+        string others =
+            quorums.Variant is null ? "" : $", and {string.Join(' ', voters.Where(voter => !Holds(voter)))} can elect without it";
+        Report(
+            SafetyProperty.CommittedOnQuorum, $"{leader.Id} takes entry {entry} for committed",
+            $"it is on {voters.Count(Holds)} of {voters.Length} disks{others}", entry.Index);
     }
 
     private void CheckSnapshot(in NodeView node, LogPosition snapshot, uint checksum)

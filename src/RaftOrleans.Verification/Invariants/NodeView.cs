@@ -9,8 +9,15 @@ internal readonly record struct NodeView(
     [JsonIgnore]
     public RaftLog Log { get; init; } = null!;
 
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Variant { get; init; }
+
     public static NodeView Of(RaftNode node) =>
-        new(node.Id, node.Term, node.VotedFor, node.Role, node.CommitIndex, node.LastApplied, node.Membership) { Log = node.Log };
+        new(node.Id, node.Term, node.VotedFor, node.Role, node.CommitIndex, node.LastApplied, node.Membership)
+        {
+            Log = node.Log,
+            Variant = node.Options.Variant,
+        };
 }
 
 /// <summary>What it reads of the output of a step, apart from the messages.</summary>

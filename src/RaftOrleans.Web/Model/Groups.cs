@@ -39,8 +39,13 @@ internal sealed record GroupsAnswer(
 /// <param name="Nodes">How many nodes, 1 to 99; default 3.</param>
 /// <param name="StateMachine">What it replicates; default <c>key-value</c>.</param>
 /// <param name="NumberedNodes">True to name the nodes 1, 2, 3 instead of n1, n2, n3; answers then give them as JSON numbers.</param>
+/// <param name="Variant">A variant of Raft that the host has loaded; default <c>standard</c>.</param>
 internal sealed record GroupRequest(
-    string Name, [Allowed(1, GroupSpecification.MaxNodes)] int Nodes = 3, string? StateMachine = null, bool? NumberedNodes = null);
+    string Name,
+    [Allowed(1, GroupSpecification.MaxNodes)] int Nodes = 3,
+    string? StateMachine = null,
+    bool? NumberedNodes = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Variant = null);
 
 /// <summary>What a group looks like at a moment.</summary>
 /// <param name="Group">The group's name.</param>
@@ -51,6 +56,7 @@ internal sealed record GroupRequest(
 /// <param name="Trouble">Why it can have no leader, or null.</param>
 /// <param name="Faults">All faults in force in the group, a line each.</param>
 /// <param name="NetworkFaults">Those of them that no row of a node shows: a hold, sides and links.</param>
+/// <param name="Variant">The variant of Raft that its nodes run; absent for standard Raft.</param>
 internal sealed record GroupStatusAnswer(
     string Group,
     string World,
@@ -60,7 +66,8 @@ internal sealed record GroupStatusAnswer(
     double Timestamp,
     [property: Numbered(NamesIn.Sentence)] string? Trouble,
     [property: Numbered(NamesIn.Sentence)] IReadOnlyList<string>? Faults = null,
-    [property: Numbered(NamesIn.Sentence)] IReadOnlyList<string>? NetworkFaults = null)
+    [property: Numbered(NamesIn.Sentence)] IReadOnlyList<string>? NetworkFaults = null,
+    [property: JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)] string? Variant = null)
 {
     [JsonIgnore]
     public NodeRow? LeaderNode => Leader is null ? null : Nodes.FirstOrDefault(node => node.NodeId == Leader);
@@ -77,7 +84,8 @@ internal sealed record GroupStatusAnswer(
             status.Time.TotalSeconds,
             GroupMembers.WhyNoMajority(status),
             FaultsInForce.Of(status, network),
-            [.. FaultsInForce.OfGroup(status, network)]);
+            [.. FaultsInForce.OfGroup(status, network)],
+            status.Variant);
     }
 }
 

@@ -74,6 +74,12 @@ internal static class GroupRoutes
             throw ApiException.Invalid("name", error.Message);
         }
 
+        specification = specification.WithVariant(request.Variant);
+        if (specification.Options.Validate() is [var absent, ..])
+        {
+            throw ApiException.Invalid("variant", $"on this host, {absent}");
+        }
+
         if (await rules.WhyFullAsync(call.Lab, call.Ended) is { } full)
         {
             throw new ApiException(StatusCodes.Status409Conflict, full, "groups");

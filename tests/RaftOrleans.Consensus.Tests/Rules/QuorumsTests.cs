@@ -93,5 +93,5 @@ public class QuorumsTests
         ((IReadOnlyCollection<NodeId>[])[membership.Voters, membership.Outgoing]).Where(set => set.Count > 0);
 
     private static Quorums Of(Membership membership) => new(
-        SafetyRules.Standard, membership, N1, [.. membership.All.Where(member => member != N1).Select(member => new Progress(member))]);
+        SafetyRules.Standard, membership, N1, [.. membership.All.Where(member => member != N1).Select(member => new Progress(member))], null);
 }

@@ -45,6 +45,18 @@ public sealed class FrameTests : DashboardTest
     }
 
     [BrowserFact]
+    public async Task The_header_names_the_variant_of_a_group()
+    {
+        await Host.Lab.CreateGroupAsync(new() { Name = "varied", Options = new Unchanged().ApplyTo(RaftOptions.Default) });
+        await OpenAsync();
+        await Assertions.Expect(Page.Locator(".top .tag")).ToHaveCountAsync(0);
+
+        await Page.Locator(".top select").First.SelectOptionAsync("varied");
+
+        await Assertions.Expect(Page.Locator(".top .tag")).ToHaveTextAsync("Variant: unchanged");
+    }
+
+    [BrowserFact]
     public async Task On_a_phone_the_notice_of_a_scenario_covers_nothing()
     {
         await OpenAsync("");
@@ -78,5 +90,10 @@ public sealed class FrameTests : DashboardTest
         await Assertions.Expect(Page.Locator("main .notice")).ToContainTextAsync("--step, which waits at each stop, or --keep");
         await Host.Lab.CreateGroupAsync(run with { Name = "scenario-early" });
         await Assertions.Expect(Page.Locator(".variables tbody tr")).ToHaveCountAsync(5);
+    }
+
+    private sealed class Unchanged : RaftVariant
+    {
+        public override string Name => "unchanged";
     }
 }

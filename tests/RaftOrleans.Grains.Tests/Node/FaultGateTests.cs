@@ -25,8 +25,9 @@ public sealed class FaultGateTests
         await host.Get<IRaftCounter>().AddAsync(1);
         await using OrleansLab lab = ActivatorUtilities.CreateInstance<OrleansLab>(host.Services);
         ILabGroup group = lab.Group("sold");
+        GroupSpecification varied = new() { Name = "varied", Options = new Unchanged().ApplyTo(RaftOptions.Default) };
 
-        foreach (Func<Task> fault in FaultsOf(group).Concat(ExperimentsOf(lab)))
+        foreach (Func<Task> fault in FaultsOf(group).Concat(ExperimentsOf(lab)).Append(() => lab.CreateGroupAsync(varied)))
         {
             LabException refusal = await Assert.ThrowsAsync<LabException>(fault);
             Assert.Equal(LabFailure.Unsupported, refusal.Reason);
@@ -125,4 +126,9 @@ public sealed class FaultGateTests
         () => group.SetClockAsync(One, new ClockFaults(Second)),
         () => group.SlowAsync(One, Second),
     ];
+
+    private sealed class Unchanged : RaftVariant
+    {
+        public override string Name => "unchanged";
+    }
 }

@@ -179,7 +179,7 @@ public sealed class SiloSettingsReaderTests
         "Weather:Endpoint",
         "x",
         "Weather:Endpoint is not a setting; the known settings are Cluster, Groups, Http, Logs, Node, NodePorts, Raft, Seed, Storage, "
-        + "Telemetry, World, Orleans, "
+        + "Telemetry, Variant, Variants, World, Orleans, "
         + "Logging, ConnectionStrings")]
     [InlineData("Telemetry:Otlp:Endpoint", "localhost", "Telemetry:Otlp:Endpoint is 'localhost'; it must be the address of a collector")]
     [InlineData("Telemetry:Otlp:Interval", "5ms", "Telemetry:Otlp:Interval is '5ms'; it must be 100ms to 1h")]

@@ -10,6 +10,7 @@ public sealed class GuideTests(ITestOutputHelper output)
 
     private const string FirstApplication = "08-first-application.md";
     private const string MovingIn = "09-move-grains-in.md";
+    private const string Variants = "15-change-raft.md";
 
     private static readonly string[] Laboratory =
         ["02-break-a-group.md", "03-write-a-scenario.md", "06-run-a-study.md", "07-teach.md", "../../README.md"];
@@ -22,7 +23,7 @@ public sealed class GuideTests(ITestOutputHelper output)
     public void No_page_with_commands_is_left_out() => Assert.Empty(Directory.GetFiles(Folder, "*.md")
         .Where(static page => File.ReadLines(page).Contains("```console"))
         .Select(Path.GetFileName)
-        .Except([.. Laboratory, FirstApplication, MovingIn, .. Cluster]));
+        .Except([.. Laboratory, FirstApplication, MovingIn, Variants, .. Cluster]));
 
     [NetworkNamespaceFact]
     [Tier(Tier.Gate)]
@@ -35,6 +36,11 @@ public sealed class GuideTests(ITestOutputHelper output)
     public Task Grains_move_in_as_shown() => FollowAsync(output, [MovingIn], $$"""
         carts='{{RepositoryTop.OutputOf("Carts")}}'
         dotnet() { [ "${*:1:4}" = 'run --project samples/Carts --' ] && command dotnet "$carts/Carts.dll" --contentRoot "$carts" "${@:5}"; }
+        """);
+
+    [NetworkNamespaceFact]
+    public Task A_variant_works_as_shown() => FollowAsync(output, [Variants], $"""
+        rm out && ln -s '{RepositoryTop.OutputOf("Variants")}' out && cp '{RepositoryTop.Find()}'/samples/Variants/*.yaml .
         """);
 
     internal static async Task FollowAsync(ITestOutputHelper output, string[] pages, string preparation = "")

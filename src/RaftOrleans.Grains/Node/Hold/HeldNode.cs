@@ -162,7 +162,7 @@ internal sealed class HeldNode(NodeServer server, EventReporter reporter)
             },
             Effects = steps.FindAll(step => cause is not null && !WatchedEvent.IsCause(step)),
             Node = new WatchedNode(node.Group.Name, before, await MomentAsync()),
-            HasStandardRules = node.Group.PlantedBug is null,
+            HasStandardRules = node.Group is { PlantedBug: null, Options.Variant: null },
         };
 
         void Note(TraceStep step)

@@ -130,6 +130,13 @@ internal sealed partial class ScenarioBuilder(ScenarioProblems problems)
             }
         }
 
+        options = options with { Variant = KnownVariants.Read(map?.TextOrNull("variant")) };
+        if (KnownVariants.WhyNot(options.Variant) is { } absent)
+        {
+            problems.Add(map!["variant"]!, "group.variant", $"cannot be used, because {absent}");
+            options = options with { Variant = null };
+        }
+
         return new GroupSpecification { Name = "scenario", Nodes = nodes, Options = options, Logs = BuildLogs(map?["logs"] as YamlMap, nodes) };
     }
 

@@ -214,6 +214,11 @@ internal static partial class ScenarioGrammar
                 Scenario.MaxNodes),
             "The initial logs of nodes, as the term of each entry; default empty."),
         new YamlMapField(
+            "variant",
+            YamlTextShape.Matching(
+                $"^[A-Za-z0-9-]{{1,{KnownVariants.MaxNameLength}}}$", $"the name of a variant, or {KnownVariants.Standard}"),
+            "A variant of Raft that the console, the host or the test has loaded; default standard."),
+        new YamlMapField(
             "preset", YamlTextShape.Word(PaperPreset.Name), "Plain Raft: turns off the five extensions of elections and reads."));
 
     private static readonly YamlTextShape BrokenName = YamlTextShape.Word([.. BrokenRule.All.Select(rule => rule.Name)]);

@@ -45,7 +45,8 @@ internal sealed record FoundFile(SketchTarget Target, int Nodes, RaftOptions Opt
             return FileObstacle.NotShown;
         }
 
-        if (Target.HasControl && !ScenarioRunner.RunSimulated(scenario).Held)
+        Scenario standard = scenario with { Group = scenario.Group with { Options = scenario.Group.Options with { Variant = null } } };
+        if (Target.HasControl && !ScenarioRunner.RunSimulated(standard).Held)
         {
             return FileObstacle.FailsWithCorrectNode;
         }
@@ -67,6 +68,7 @@ internal sealed record FoundFile(SketchTarget Target, int Nodes, RaftOptions Opt
             "group:",
             $"  nodes: {Nodes}",
             $"  preset: {PaperPreset.Name}",
+            .. Options.Variant is { } variant ? [$"  variant: {variant}"] : (string[])[],
             .. options is [] ? (string[])[] : ["  options:", .. options.Select(static option => $"    {option}")],
             .. Target.Bug is { } bug ? [$"off: {{ broken: {bug.Name} }}"] : (string[])[],
             "steps:",

@@ -5,9 +5,11 @@ internal sealed class GroupSituation
 {
     private readonly HashSet<int> _stopped = [];
     private readonly Dictionary<(int From, int To), string[]> _links = [];
+    private readonly string? _variant;
 
-    public GroupSituation(IEnumerable<NodeFact> facts)
+    public GroupSituation(IEnumerable<NodeFact> facts, string? variant)
     {
+        _variant = variant;
         foreach (NodeFact fact in facts)
         {
             Take(fact);
@@ -23,8 +25,8 @@ internal sealed class GroupSituation
     public IReadOnlyList<NodeId> Stopped => [.. Voters.Except(Running)];
 
     /// <summary>The running voters that have open links to enough others to lead.</summary>
-    public IReadOnlyList<NodeId> Connected =>
-        [.. Running.Where(node => Quorum.CanServe(Members, [.. Running.Where(other => IsOpen(node, other) && IsOpen(other, node))]))];
+    public IReadOnlyList<NodeId> Connected => [.. Running.Where(node =>
+        Quorum.CanServe(Members, _variant, [.. Running.Where(other => IsOpen(node, other) && IsOpen(other, node))]))];
 
     /// <summary>Whether an open link loses or delays some messages.</summary>
     public bool HasDisturbedLinks => _links.Values.Any(static faults => faults.Length > 0 && !faults.Any(Closes));

@@ -22,7 +22,8 @@ internal sealed record SketchEnding(Sketch Sketch)
     public bool ChangesMembers => Sketch.Moves.Any(static move => move is Move.Members);
 
     /// <summary>How long each of its steps may take.</summary>
-    public TimeSpan Patience => TimeSpan.FromTicks(Math.Max((Sketch.Options.ElectionTimeoutMax * Elections).Ticks, LeastPatience.Ticks));
+    public TimeSpan Patience =>
+        TimeSpan.FromTicks(Math.Max((Sketch.Options.LongestTimeout(Founders.Voters) * Elections).Ticks, LeastPatience.Ticks));
 
     /// <summary>How long the group may settle before the write.</summary>
     public TimeSpan Pause => Patience / 4;
@@ -39,8 +40,11 @@ internal sealed record SketchEnding(Sketch Sketch)
     public bool IsFair => Sketch.Options is var options
         && options.ElectionTimeoutMin >= 3 * Broadcast && options.ElectionTimeoutMax - options.ElectionTimeoutMin >= 3 * Broadcast
         && !Sketch.Moves.Any(static move => move is Move.Wipe or Move.Disk { Faults.Lie: true })
+        && options.CanServeWithout(Founders, voter => Array.Exists(Away, away => away.Node == voter.Number))
         && (Away is []
             || (2 * Away.Length < Sketch.Nodes && !ChangesMembers && Array.TrueForAll(Away, away => away.How.IsToleratedBy(options))));
+
+    private Membership Founders => Membership.Of(Enumerable.Range(1, Sketch.Nodes).Select(NodeId.Of));
 
     /// <summary>Lets the group run by itself, and reports to it if it is stuck or costs too much.</summary>
     public void Run(SimulatedGroup group, bool checksCost)

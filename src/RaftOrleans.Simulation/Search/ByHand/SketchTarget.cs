@@ -19,7 +19,7 @@ internal record SketchTarget(SafetyProperty Property, BrokenRule? Bug)
     public virtual T WithNodes<T>(Func<GuestNodes?, T> run) => run(null);
 
     /// <summary>Whether the built-in node is free of the failure, and can show that a sketch asks nothing impossible.</summary>
-    public virtual bool HasControl => Bug is not null;
+    public virtual bool HasControl => Bug is not null || PlainOptions.Variant is not null;
 
     /// <summary>Whether a sketch needs a <see cref="SketchEnding"/> to show the failure.</summary>
     public bool NeedsEnding => Property is SafetyProperty.Liveness or SafetyProperty.Cost;
@@ -34,6 +34,12 @@ internal record SketchTarget(SafetyProperty Property, BrokenRule? Bug)
             return (made, made.FindViolation(Property));
         });
         events(run.Events);
-        return violated == Property && (!HasControl || new SketchRun(run.Done, null, null).FindViolation(Property) is null) ? run : null;
+        return violated == Property && (!HasControl || PassesAsStandard(run.Done)) ? run : null;
+    }
+
+    private bool PassesAsStandard(Sketch sketch)
+    {
+        SketchRun run = new(sketch with { Options = sketch.Options with { Variant = null } }, null, null);
+        return run.FindViolation(Property) is null;
     }
 }

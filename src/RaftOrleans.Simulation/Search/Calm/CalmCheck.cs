@@ -45,9 +45,9 @@ internal sealed class CalmCheck(SimulatedGroup group, TimeSpan patience)
     private CostBounds Bounds => new(Options, Latency, Sync, Leader.Core!.Membership.All.Count() - 1);
 
     /// <summary>
-    /// Whether the bounds hold. A user's node may be plain, and a large state, a stuck disk or sleep have costs of their own.
+    /// Whether the bounds hold. A user's node or variant may be slow, and a large state, a stuck disk or sleep have costs of their own.
     /// </summary>
-    public static bool Fits(SimulatedGroup group) => group.Settings is { Guest: null, StateTime.Ticks: 0 }
+    public static bool Fits(SimulatedGroup group) => group.Settings is { Guest: null, Options.Variant: null, StateTime.Ticks: 0 }
         && group.Settings.Options.SleepAfter == TimeSpan.Zero && group.Nodes.All(static node => node.DiskStall == TimeSpan.Zero);
 
     public void Run()

@@ -96,7 +96,7 @@ public static class ForcedLeader
         }
 
         NodeId[] cutOff = [.. status.Nodes.Select(static other => other.Id).Where(other => IsCut(node, other) || IsCut(other, node))];
-        if (cutOff.Length > 0 && !GroupMembers.IsMajority(GroupMembers.Of(status.Nodes), status.Nodes.Select(static other => other.Id).Except(cutOff)))
+        if (cutOff.Length > 0 && !GroupMembers.Elect(status, GroupMembers.Of(status.Nodes), status.Nodes.Select(static other => other.Id).Except(cutOff)))
         {
             return $"{within}, because it is cut off from {Prose.List(cutOff.Select(static other => $"{other}"))}, and got no majority";
         }

@@ -35,10 +35,10 @@ public static class GroupMembers
         Membership members = Of(status.Nodes);
         NodeId[] running = [.. RunningVoters(status).Select(static node => node.Id)];
         string count = running.Length == 0 ? "0" : $"only {running.Length}";
-        return IsMajority(members, running)
+        return Elect(status, members, running)
             ? null
             : $"{count} of {members.All.Count(members.IsVoter)} voters {(running.Length == 1 ? "is" : "are")} running, "
-                + "which is not a majority";
+                + (status.Variant is null ? "which is not a majority" : $"which is not a quorum of the variant '{status.Variant}'");
     }
 
     /// <summary>Whether a running voter reaches a majority, so that it can be elected.</summary>
@@ -48,8 +48,21 @@ public static class GroupMembers
         HashSet<(int, int)> closed =
             [.. network.Links.Where(static link => link.IsCut || link.IsClogged).Select(static link => (link.From.Number, link.To.Number))];
         NodeId[] running = [.. RunningVoters(status).Select(static node => node.Id)];
-        return running.Any(candidate => IsMajority(members, running.Where(voter =>
+        return running.Any(candidate => Elect(status, members, running.Where(voter =>
             !closed.Contains((candidate.Number, voter.Number)) && !closed.Contains((voter.Number, candidate.Number)))));
+    }
+
+    /// <summary>A process that has not loaded the group's variant cannot say that some nodes are too few.</summary>
+    internal static bool Elect(GroupStatus status, Membership members, IEnumerable<NodeId> nodes)
+    {
+        HashSet<NodeId> there = [.. nodes];
+        if (status.Variant is null || there.Count == 0)
+        {
+            return IsMajority(members, there);
+        }
+
+        return KnownVariants.Find(status.Variant) is not { } variant
+            || SafetyRules.Standard.DecidingSets(members).All(voters => variant.QuorumsOf(voters).Elects(there.Contains));
     }
 
     /// <summary>Whether a node knows that something else than another one's membership is committed at the place of its entry.</summary>

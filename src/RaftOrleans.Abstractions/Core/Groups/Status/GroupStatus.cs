@@ -10,6 +10,10 @@ public sealed record GroupStatus(string Group, TimeSpan Time, IReadOnlyList<Node
     /// <summary>The name of the state machine that the group replicates.</summary>
     public string StateMachine { get; init; } = StateMachineRegistry.KeyValue;
 
+    /// <summary>The name of the group's <see cref="RaftVariant"/>; null for standard Raft.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Variant { get; init; }
+
     /// <summary>The group's <see cref="GroupSpecification.NumberedNodes"/>.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool NumberedNodes { get; init; }

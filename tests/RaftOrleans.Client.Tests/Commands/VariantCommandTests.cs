@@ -1,0 +1,147 @@
+using System.Text.Json;
+using RaftOrleans.Consensus;
+using RaftOrleans.Lab;
+using Variants;
+
+namespace RaftOrleans.Client.Tests;
+
+/// <summary>The console loads a user's variants, and runs them wherever it runs a planted bug.</summary>
+[Collection(nameof(GrainHost))]
+[Tier(Tier.Gate)]
+public sealed class VariantCommandTests(GrainHost host) : IDisposable
+{
+    private static readonly string Library = typeof(FlexibleQuorums).Assembly.Location;
+
+    private readonly string _folder = Directory.CreateTempSubdirectory().FullName;
+
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
+
+    [Theory]
+    [InlineData("fuzz")]
+    [InlineData("explore")]
+    public async Task An_unsafe_variant_gives_a_short_file_that_fails_on_grains_and_holds_with_standard_raft(string command)
+    {
+        string file = Path.Combine(_folder, "found.yaml");
+        string[] more = command == "fuzz" ? ["--out", _folder] : ["--nodes", "2"];
+
+        Raft search = (await RunAsync([command, "--variant", "disjoint-quorums", "--scenario", file, .. more])).EndsWith(1);
+
+        Scenario found = ScenarioFile.Load(file);
+        Assert.Contains($"raft scenario run {file} --variants {Library}", search.Out, StringComparison.Ordinal);
+        Assert.InRange(found.Steps.Count, 1, 30);
+        Assert.Equal("CommittedOnQuorum", (await new LiveScenario(host.Lab, found, new()).RunAsync(default)).Violation?.Property);
+        (await RunAsync("scenario", "run", file)).EndsWith(1);
+        (await RunAsync("scenario", "run", file, "--variant", "standard")).Succeeds();
+    }
+
+    [Fact]
+    public async Task A_saved_run_repeats_with_its_variant()
+    {
+        (await RunAsync("fuzz", "--variant", "disjoint-quorums", "--out", _folder)).EndsWith(1);
+
+        Raft replay = (await RunAsync("replay", Assert.Single(Directory.GetFiles(_folder)))).EndsWith(1);
+
+        Assert.Contains("of the variant 'disjoint-quorums'", replay.Out, StringComparison.Ordinal);
+        Assert.Contains(", as recorded", replay.Out, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_search_prints_the_sums_of_both() => Assert.Matches(
+        @"backoff-timeouts used \d+ terms.*\s+standard Raft used \d+ terms",
+        (await RunAsync("fuzz", "--variant", "Backoff-Timeouts", "--runs", "3")).Succeeds().Out);
+
+    /// <summary>A client is 5 ms from the leader, which needs an answer from 5 ms away or from 40 ms away.</summary>
+    [Theory]
+    [InlineData("standard", 10 + 80)]
+    [InlineData("flexible-quorums", 10 + 10)]
+    public async Task Two_near_nodes_commit_without_the_far_ones(string variant, double milliseconds)
+    {
+        JsonElement run = (await RunAsync("scenario", "run", Sample("far-nodes"), "--variant", variant, "--json")).Succeeds().Json;
+
+        Assert.InRange(run.GetProperty("measures").GetProperty("write_p50_ms").GetDouble(), milliseconds, milliseconds + 1);
+    }
+
+    /// <summary>Without priorities each of the four nodes wins every fourth time.</summary>
+    [Fact]
+    public async Task The_preferred_node_leads_after_every_failover()
+    {
+        Raft study = await RunAsync("scenario", "run", Sample("failover"), "--vary", "variant=standard,priority-elections", "--runs", "30");
+
+        Assert.Matches(@"standard +([4-9]|1[0-2]) passed", study.Out);
+        Assert.Matches("priority-elections +30 passed", study.Out);
+    }
+
+    [Fact]
+    public async Task A_host_runs_a_variant_that_it_has_loaded_and_its_status_names_it()
+    {
+        new FlexibleQuorums().Register();
+        await using SimulatedHost simulated = await SimulatedHost.StartAsync();
+
+        await simulated.RaftAsync("groups create four --nodes 4 --variant flexible-quorums");
+        await simulated.RaftAsync("crash n3 n4 --group four");
+
+        string status = string.Join(' ', (await simulated.RaftAsync("status --group four")).Lines);
+        Assert.StartsWith("group four of the variant 'flexible-quorums': ", status, StringComparison.Ordinal);
+        Assert.Contains("which is not a quorum of the variant", status, StringComparison.Ordinal);
+        (await Raft.RunAsync(simulated.Options, "groups", "create", "other", "--variant", "absent")).Says("'absent' is not loaded");
+        Assert.DoesNotContain("other", await simulated.Lab.GetGroupsAsync());
+    }
+
+    [Theory]
+    [InlineData("fuzz --variant absent", "choose one of backoff-timeouts")]
+    [InlineData("fuzz --variant flexible-quorums --break 2", "cannot be combined with --break")]
+    [InlineData("scenario run leader-crash --variant absent", "'absent' is not loaded")]
+    public async Task A_wrong_choice_is_named(string command, string words) => (await RunAsync(command.Split(' '))).EndsWith(2).Says(words);
+
+    [Fact]
+    public async Task A_file_without_variants_is_named_with_its_cause()
+    {
+        string text = Path.Combine(_folder, "Variant.cs");
+        await File.WriteAllTextAsync(text, "class Mine { }");
+
+        (await LoadAsync(Path.Combine(_folder, "absent.dll"))).Says("there is no such file");
+        (await LoadAsync(text)).Says("it is not an assembly");
+        (await LoadAsync(typeof(Scenario).Assembly.Location)).Says("no public class that derives from RaftVariant");
+
+        static async Task<Raft> LoadAsync(string file) =>
+            (await Raft.RunAsync(new RunOptions(null), "fuzz", "--variants", file)).EndsWith(2);
+    }
+
+    [Fact]
+    public async Task An_exploration_names_a_variant_that_fails_at_the_start()
+    {
+        new Rebuilt("no-quorum", needed: 9).Register();
+
+        (await RunAsync("explore", "--variant", "no-quorum")).EndsWith(1).Says("the variant 'no-quorum' accepts no quorum");
+    }
+
+    [Theory]
+    [InlineData(2, true)]
+    [InlineData(1, false)]
+    public async Task A_node_starts_with_a_rebuilt_variant_only_if_its_quorums_are_the_same(int needed, bool starts)
+    {
+        string name = $"rebuilt-{needed}";
+        await host.Lab.CreateGroupAsync(new() { Name = name, Options = new Rebuilt(name, 2).ApplyTo(RaftOptions.Default) });
+        ILabGroup group = host.Lab.Group(name);
+        await group.CrashAsync(NodeId.Of(1));
+
+        new Rebuilt(name, needed).Register();
+        await group.RestartAsync(NodeId.Of(1));
+
+        NodeStatus node = (await group.GetStatusAsync()).Node(NodeId.Of(1));
+        await host.Lab.DeleteGroupAsync(name);
+        Assert.Equal(starts, node.Health == NodeHealth.Running);
+        Assert.Equal(!starts, $"{node}".Contains("has other quorums than when the group was created", StringComparison.Ordinal));
+    }
+
+    private static string Sample(string name) => Path.Combine(RepositoryTop.Find(), "samples", "Variants", $"{name}.yaml");
+
+    private static Task<Raft> RunAsync(params string[] words) => Raft.RunAsync(new RunOptions(null), [.. words, "--variants", Library]);
+
+    private sealed class Rebuilt(string name, int needed) : RaftVariant
+    {
+        public override string Name => name;
+
+        public override bool Commits(IReadOnlyList<NodeId> nodes, IReadOnlyList<NodeId> voters) => nodes.Count >= needed;
+    }
+}
